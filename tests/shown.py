@@ -1,4 +1,8 @@
-"""Runs the commands of a page in one shell, as a reader would."""
+"""Runs the commands of a page in one shell, as a reader would.
+
+A `Block` is a code block of a documentation page. Its `Command`s have the text to run and the
+output that the page shows. `missing` returns what the real output lacks of that.
+"""
 
 import os
 import re
@@ -8,6 +12,7 @@ from pathlib import Path
 
 from handbook.shown import Block, Command, missing
 
+# Printed before and after each exit code, so that the shell's output can be split by command.
 END = "\x01"
 
 
@@ -16,9 +21,9 @@ def run(blocks: list[Block], folder: Path, **environment: str) -> None:
 
     Each command must print the output that the documentation shows.
     """
-    commands = [one for block in blocks for one in block.commands]
+    commands = [command for block in blocks for command in block.commands]
     assert commands
-    script = "\n".join(f"{one.text}\nprintf '{END}%d{END}\\n' $?" for one in commands)
+    script = "\n".join(f"{command.text}\nprintf '{END}%d{END}\\n' $?" for command in commands)
     done = subprocess.run(
         ["bash", "-c", script],
         cwd=folder,
@@ -41,6 +46,7 @@ def run(blocks: list[Block], folder: Path, **environment: str) -> None:
 
 
 def path() -> str:
+    """Return a PATH that begins with the programs of this Python environment."""
     return f"{Path(sys.executable).parent}:{os.environ['PATH']}"
 
 

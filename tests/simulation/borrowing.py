@@ -2,6 +2,11 @@
 
 A flag, an option or an upmap is set only if the step that needs it follows in the same command,
 unless that command is killed or meets a fault. None is left at rest without its operation.
+
+To borrow is to set a flag, an option or an upmap that must be unset later. `ceph` is the simulated
+cluster, and an act is one change that the orchestrator makes to it. The cluster is at rest after a
+run that has converged. An operation, such as a maintenance, is open while its request is stored;
+`move/current` is the request of a throttled backfill.
 """
 
 _INITIAL_WEIGHT, _BALANCER = "osd_crush_initial_weight", "mgr/balancer/active"
@@ -9,13 +14,16 @@ _UPMAPS, _NOOUT = "an upmap", "noout on "
 
 
 def _upgraded(ceph):
+    """Return the type, id and version of each running mon, mgr and OSD."""
     units = (pair for kind in ("mon", "mgr", "osd") for pair in ceph.units(kind))
     return {(unit.type, unit.id, unit.version) for _, unit in units if unit.version}
 
 
 _RESULTS = {
     "noautoscale": _upgraded,
-    "norebalance": lambda ceph: {(x.uuid, x.weight, x.reweight) for x in ceph.data.osds.values()},
+    "norebalance": lambda ceph: {
+        (osd.uuid, osd.weight, osd.reweight) for osd in ceph.data.osds.values()
+    },
     _INITIAL_WEIGHT: lambda ceph: {osd.uuid for osd in ceph.data.osds.values()},
     _BALANCER: lambda ceph: {frozenset(ceph.data.upmaps.items())},
 }
@@ -23,6 +31,7 @@ _RESULTS = {
 
 
 def borrowed(ceph):
+    """Return the names of the flags and options that are set now, and of upmaps and `noout`."""
     values = {(_INITIAL_WEIGHT, "0.000000"), (_BALANCER, "false")}
     options = (name for (_, name), value in ceph.config.items() if (name, value) in values)
     upmaps = [_UPMAPS] if ceph.data.upmaps else []
@@ -41,7 +50,11 @@ def _has_operation(ceph, name):
 
 
 class Ledger:
-    """Follows the acts of one cluster. `_unused` has what is set and still awaits its step."""
+    """Follows what the acts of one cluster borrow.
+
+    `_unused` maps each setting that still awaits its step to its set from `_RESULTS` at the time
+    when it was set. `_foreign` has the settings that the orchestrator did not make.
+    """
 
     def __init__(self, ceph):
         self._ceph, self._borrowed, self._unused = ceph, set(), {}
@@ -54,10 +67,14 @@ class Ledger:
         self._borrowed = present
 
     def note(self):
-        """Look at the cluster after an act."""
+        """After an act, drop the settings whose step has come, and check or note the new ones."""
         ceph, before = self._ceph, self._borrowed
         self._borrowed = borrowed(ceph)
-        self._unused = {x: was for x, was in self._unused.items() if _RESULTS[x](ceph) <= was}
+        self._unused = {
+            name: earlier_items
+            for name, earlier_items in self._unused.items()
+            if _RESULTS[name](ceph) <= earlier_items
+        }
         for name in self._borrowed - before:
             if name in _RESULTS:
                 self._unused[name] = _RESULTS[name](ceph)
@@ -69,9 +86,11 @@ class Ledger:
         self._unused = {}
 
     def check_used(self):
+        """Assert that each setting was followed by the step that needs it."""
         assert not self._unused, f"{min(self._unused)} is set without need: no step has used it"
 
     def check_rest(self):
+        """Assert that each of our settings that is still set belongs to an open operation."""
         ours = borrowed(self._ceph) - self._foreign
         left = sorted(name for name in ours if not _has_operation(self._ceph, name))
         assert not left, f"{left[0]} is left at rest"

@@ -2,6 +2,11 @@
 
 An event is a name of a method of `Life` and a number, which picks its host, OSD or daemon. So any
 list of events is a life, and a failing one can be shortened.
+
+`self.ceph` is the simulated cluster. An act is one change that the orchestrator makes to it, and
+`ceph.acts` is the log. `ceph.requests()` returns the requests in the mons' config-key store, such
+as `move/current` for a throttled backfill (a move). `ceph.meanwhile` is a fault that happens
+between the next fact gathering and its act. `promises` and `borrowing` have the checks.
 """
 
 import json
@@ -43,11 +48,18 @@ _NO_HOME = files.Home(Path("/dev/null"))
 
 
 def pick(items, number):
+    """Return the item at `number` in sorted order, wrapping around, or None if there is none."""
     ordered = sorted(items)
     return ordered[number % len(ordered)] if ordered else None
 
 
 class Life:
+    """A cluster with `disks` disks on each of `hosts` hosts. `gently` throttles its backfills.
+
+    Two workstations manage it. `_stations` has their stored state, and `_station` is the index of
+    the one in use. `overlaps` collects the pairs of operations that were open at the same time.
+    """
+
     MODEL, SPEC = Living, MappingProxyType({})
 
     def __init__(self, hosts, disks, mons, gently, pools=(REPLICATED,)):
@@ -76,13 +88,16 @@ class Life:
             self.overlaps |= promises.overlaps(self)
 
     def world(self):
-        """Each command begins with nothing but the state folder of its workstation."""
+        """Return the manifest, runner and stores for one command.
+
+        Each command begins with nothing but the state folder of its workstation.
+        """
         manifest = replace(clusters.cluster(**self.spec), annotations=self.pace)
-        kept = self._stations[self._station]
+        stored_state = self._stations[self._station]
         return replace(
             stores.world(manifest, self.ceph),
-            statuses=kept.statuses,
-            identities=kept.identities,
+            statuses=stored_state.statuses,
+            identities=stored_state.identities,
             owner=Owner(name="root@here", id=f"station-{self._station}"),
             now=lambda: stores.NOW + timedelta(seconds=self.ceph.clock),
         )
@@ -90,6 +105,7 @@ class Life:
     # Commands
 
     def run(self, _number=0):
+        """Make one pass, as `orchestrator run` does, and check what it leaves set in Ceph."""
         world, meets_fault = self.world(), bool(self.ceph.meanwhile)
         result = converge(world.specs.cluster.key, world, self._patience())
         if result.failed or meets_fault:
@@ -100,6 +116,7 @@ class Life:
         return result
 
     def _patience(self):
+        """Return a limit for waiting that uses the simulated clock."""
         return WaitLimit(
             seconds=PATIENCE_SECONDS,
             sleep=lambda _seconds: self.ceph.wait(PAUSE_SECONDS),
@@ -109,7 +126,7 @@ class Life:
     def waiting_run(self, _number):
         """What cannot be done now must wait with a reason. It must not be tried, and fail."""
         result = self.run()
-        assert not (result.failed and any(one.task for one in result.outcome.failures)), (
+        assert not (result.failed and any(failure.task for failure in result.outcome.failures)), (
             result.outcome
         )
 
@@ -132,6 +149,7 @@ class Life:
                 self.ceph.apply(variables.for_step(step, facts, step.fsid))
 
     def _retire(self, goal, number, **more):
+        """Request the drain, removal or replacement of the OSD that `number` picks."""
         ids = [pick(self.ceph.data.osds, number)]
         self._ask(partial(osd_requests.decommission, ids=ids, goal=goal, **more))
 
@@ -142,8 +160,11 @@ class Life:
         self._retire(OsdGoal.REMOVE, number)
 
     def force_osd_out(self, number):
-        """Of fewer than three OSDs, each may restart unasked. So three stay."""
-        forced = sum(bool(x.get("force") and not x["done"]) for x in self.ceph.requests().values())
+        """Force a removal if three OSDs stay. With fewer, each may restart without ok-to-stop."""
+        forced = sum(
+            bool(request.get("force") and not request["done"])
+            for request in self.ceph.requests().values()
+        )
         if len(self.ceph.data.osds) - forced > SIZE:
             self._retire(OsdGoal.REMOVE, number, force=True)
 
@@ -151,7 +172,11 @@ class Life:
         self._retire(OsdGoal.REPLACE, number)
 
     def cancel_osd(self, number):
-        ids = {x["id"] for x in self.ceph.requests().values() if "id" in x and not x["done"]}
+        ids = {
+            request["id"]
+            for request in self.ceph.requests().values()
+            if "id" in request and not request["done"]
+        }
         if ids:
             self._ask(partial(osd_requests.cancel, ids=[pick(ids, number)]))
 
@@ -162,18 +187,23 @@ class Life:
         self._ask(partial(host_requests.maintenance, name=pick(self.ceph.machines, number)))
 
     def return_host(self, number):
-        hosts = {x["host"] for key, x in self.ceph.requests().items() if key.startswith("host/")}
+        hosts = {
+            request["host"]
+            for key, request in self.ceph.requests().items()
+            if key.startswith("host/")
+        }
         if hosts:
             self._ask(partial(host_requests.return_to_service, name=pick(hosts, number)))
 
     def _store(self, name, request):
+        """Write a request directly into the mons' store, if they have a quorum."""
         if self.ceph.quorum():
             self.ceph.keys[intents.PREFIX + name] = json.dumps(request)
 
     def _restart(self, kind, number):
-        """The request is stored unasked, as if all had been well a moment ago."""
-        if found := pick((unit.id for _, unit in self.ceph.units(kind)), number):
-            self._store(f"restart/{kind}.{found}", {})
+        """Store a request to restart a daemon, without checks, as if they had just passed."""
+        if daemon_id := pick((unit.id for _, unit in self.ceph.units(kind)), number):
+            self._store(f"restart/{kind}.{daemon_id}", {})
 
     def restart_mon(self, number):
         self._restart("mon", number)
@@ -192,6 +222,7 @@ class Life:
         )
 
     def _rebooting(self, *names):
+        """Return the procedure that reboots these hosts, without starting it."""
         arguments = RebootOptions(
             names=names, before=None, after=None, if_needed=False, force=False
         )
@@ -228,6 +259,7 @@ class Life:
             self.recover()
 
     def _wish(self, wish):
+        """Ask to pause, undo or resume the throttled backfill, if there is one."""
         if "move/current" in self.ceph.requests():
             self._store("move/wish", {"wish": wish})
 
@@ -260,12 +292,13 @@ class Life:
         self.spec["mon"]["count"] = 5 if self.spec["mon"]["count"] == 3 else 3
 
     def upgrade(self, _number):
-        """This one is not undone. The admin installs the packages, on hosts that are off too."""
+        """This is never undone. The admin installs the packages, also on hosts that are off."""
         self.spec["cephVersion"] = {"image": f"example.test/ceph:v{NEW_VERSION}"}
         for machine in self.ceph.machines.values():
             machine.version = NEW_VERSION
 
     def convert(self, _number):
+        """Switch the inventory from packages to containers, or back."""
         is_podman = self.ceph.runtime.has_containers
         self.ceph.runtime = Runtime.PACKAGES if is_podman else Runtime.PODMAN
 
@@ -309,22 +342,25 @@ class Life:
         osd = pick(self.ceph.data.osds, number)
         if min(self.ceph.data.spare_copies([osd]).values()) > 0:
             machine = self.ceph.machines[self.ceph.data.osds[osd].host]
-            machine.disks = [x for x in machine.disks if not x.osd or x.osd["id"] != osd]
+            machine.disks = [
+                disk for disk in machine.disks if not disk.osd or disk.osd["id"] != osd
+            ]
             if unit := machine.units.get(f"osd.{osd}"):
                 unit.active = "failed"
             self.ceph.data.forget_data(osd)
 
     def stores_fail(self, number):
         """All mons but one of the quorum lose their stores, or their whole folders."""
-        kept = pick(self.ceph.quorum(), number)
-        for machine, mon in list(self.ceph.units("mon")) if kept else ():
-            if mon.id != kept and number % 2:
+        surviving_mon = pick(self.ceph.quorum(), number)
+        for machine, mon in list(self.ceph.units("mon")) if surviving_mon else ():
+            if mon.id != surviving_mon and number % 2:
                 del machine.units[f"mon.{mon.id}"]
-            elif mon.id != kept:
+            elif mon.id != surviving_mon:
                 mon.store, mon.active = "broken", "failed"
 
     @contextmanager
     def _killed_after(self, acts):
+        """Kill the command in the `with` block once it has made this number of acts."""
         self.ceph.kill_after = acts
         try:
             yield
@@ -340,11 +376,13 @@ class Life:
         promises.check_copies(self.ceph)
 
     def end(self):
-        """All faults end, and the admins release their brakes."""
+        """End all faults, pauses and maintenances, run up to six times, and check the result."""
         self.ceph.meanwhile = None
         self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0)])
         self.play([("hours_pass", 0)])
-        if not self.ceph.quorum() or any(x.recovering for x in self.ceph.machines.values()):
+        if not self.ceph.quorum() or any(
+            machine.recovering for machine in self.ceph.machines.values()
+        ):
             self.recover()
         self.resume_upgrade(0)  # it needs a quorum
         if any(key.startswith("reboot/") for key in self.ceph.requests()):
@@ -361,4 +399,6 @@ class Life:
         self.status()
         if result.plan.converged:
             listed = self.world().statuses.status["overview"]["operations"]
-            assert "restart" not in {one["kind"] for one in listed}, "status lists a restart"
+            assert "restart" not in {operation["kind"] for operation in listed}, (
+                "status lists a restart"
+            )

@@ -2,6 +2,9 @@
 
 `PYTHONPATH=.venv/collections python -m tests.simulation.lives FIRST LAST` plays these seeds, and
 prints each failure as a case for test_lives.py. With `full` after them, it uses `of_full_seed`.
+
+A life is a shape (see `play`) and a list of events. An event is the name of a method of `Life`, and
+a number that picks its host, OSD or daemon.
 """
 
 import random
@@ -35,15 +38,15 @@ LENGTH = 20
 
 
 def of_seed(seed):
-    """A life has only some kinds of events, so that these meet each other often."""
+    """Return a random shape and events. Only some kinds of events occur, so they meet often."""
     chance = random.Random(seed)  # noqa: S311 - it must repeat
     shape = (chance.randint(3, 5), chance.randint(1, 2), 3, chance.random() < 0.5)
     if seed % 3 == 2:
-        shape, own = (*shape, "nodes"), ON_NODES
+        shape, platform_events = (*shape, "nodes"), ON_NODES
     else:
-        own = chance.sample((*ON_HOSTS, "upgrade", "upgrade", "convert", "convert"), 3)
-        own += RECOVERY if seed % 3 and chance.random() < 0.5 else ()
-    kinds = [*chance.sample(EVENTS, 6), *own, *ALWAYS]
+        platform_events = chance.sample((*ON_HOSTS, "upgrade", "upgrade", "convert", "convert"), 3)
+        platform_events += RECOVERY if seed % 3 and chance.random() < 0.5 else ()
+    kinds = [*chance.sample(EVENTS, 6), *platform_events, *ALWAYS]
     return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
 
 
@@ -87,6 +90,7 @@ def play(shape, events):
 
 
 def failure(shape, events):
+    """Play a life, and return the message of the check that fails, or None."""
     try:
         play(shape, events)
     except AssertionError as error:

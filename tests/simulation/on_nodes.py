@@ -1,4 +1,8 @@
-"""A life in Kubernetes, where others cordon and drain nodes, and only the budgets hold them up."""
+"""A life in Kubernetes, where others cordon and drain nodes, and only the budgets hold them up.
+
+The budgets are PodDisruptionBudgets. The operator updates them in a loop of their own, beside its
+passes. Each public method is an event of `Life`, whose `number` picks the node.
+"""
 
 from types import MappingProxyType
 
@@ -22,11 +26,13 @@ class LifeOnNodes(Life):
         return None if self.is_refused else super().run(number)
 
     def _follow(self):
+        """Run the budgets' loop once: plan the budgets from fresh facts, and write them."""
         facts = build_facts(self.ceph.members(), self.ceph.observe())
         for step in budgets.plan(self.world().specs.cluster.spec, facts).steps:
             self.ceph.write_budgets(variables.for_step(step, facts, step.fsid))
 
     def refuse_manifest(self, _number):
+        """Make the manifest invalid, or valid again."""
         self.is_refused = not self.is_refused
 
     def cordon(self, number):
@@ -43,7 +49,7 @@ class LifeOnNodes(Life):
             self.ceph.uncordon(node)
 
     def hours_pass(self, number):
-        """The loop takes `noout` away after half an hour."""
+        """Let hours pass. The budgets' loop runs first, as it unsets `noout` after half an hour."""
         for _ in range(2):
             self._follow()
             self.ceph.wait(1800)

@@ -1,6 +1,11 @@
 """What must hold in a simulated cluster, judged from the model alone.
 
 `Living.act` checks each act of the orchestrator. These checks are for the times in between.
+
+`ceph` is the simulated cluster, and an act is one change to it. `ceph.requests()` returns the
+requests in the mons' store by key, such as `host/store-1`, or `move/current` for a throttled
+backfill. `works_without(hosts)` returns what would still work with these hosts off: the quorum and
+PGs. `clients_without` does so for clients. `host.programs` is a host's version of Ceph.
 """
 
 from itertools import combinations
@@ -26,22 +31,25 @@ _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWai
 
 
 def _is_upgrading(ceph):
-    return any(x.version not in {"", host.programs} for host, x in _units(ceph))
+    return any(unit.version not in {"", host.programs} for host, unit in _units(ceph))
 
 
 def overlaps(life):
     """Return the pairs of operations that are open now."""
-    found = {"upgrade"} if _is_upgrading(life.ceph) else set()
-    found |= {"conversion"} if _unconverted(life.ceph) else set()
-    found |= {"recovery" for host in life.ceph.machines.values() if host.recovering}
+    open_operations = {"upgrade"} if _is_upgrading(life.ceph) else set()
+    open_operations |= {"conversion"} if _unconverted(life.ceph) else set()
+    open_operations |= {"recovery" for host in life.ceph.machines.values() if host.recovering}
     for key, request in life.ceph.requests().items():
         topic, goal = key.partition("/")[0], request.get("goal")
         if not request.get("done") and topic != "upgrade" and not _is_closed_rotation(key):
-            found.add("host drain" if (topic, goal) == ("host", "drain") else goal or topic)
-    return set(combinations([name for name in OPERATIONS if name in found], 2))
+            open_operations.add(
+                "host drain" if (topic, goal) == ("host", "drain") else goal or topic
+            )
+    return set(combinations([name for name in OPERATIONS if name in open_operations], 2))
 
 
 def _unconverted(ceph):
+    """Return the daemons that have not failed, and do not use the inventory's runtime yet."""
     is_podman = ceph.runtime == "podman"
     working = (unit for _, unit in _units(ceph) if unit.active != "failed")
     return [unit for unit in working if bool(unit.image) != is_podman]
@@ -56,17 +64,20 @@ def _units(ceph):
 
 
 def check_status(ceph, status):
+    """Assert that the cluster survives each loss of a host or OSD that its status calls safe."""
     level = status["overview"].get("survives", {}).get("level")
     working = ceph.works_without(())
     for host in ceph.machines if level == "host" else ():
         assert ceph.works_without({host}) == working, f"status promises to survive {host}"
-    for one in status["overview"].get("operations", ()) if working else ():
-        if one["progress"] == "it may be switched off":
-            assert ceph.works_without({one["subject"]}) == working, (
-                f"status lets {one['subject']} go off"
+    for operation in status["overview"].get("operations", ()) if working else ():
+        if operation["progress"] == "it may be switched off":
+            assert ceph.works_without({operation["subject"]}) == working, (
+                f"status lets {operation['subject']} go off"
             )
             clients = getattr(ceph, "clients_without", lambda _hosts: ())
-            assert clients({one["subject"]}) == clients(()), f"clients need {one['subject']}"
+            assert clients({operation["subject"]}) == clients(()), (
+                f"clients need {operation['subject']}"
+            )
     for osd in ceph.data.osds if level else ():
         assert ceph.data.active([osd]) == ceph.data.active(), (
             f"status promises to survive osd.{osd}"
@@ -119,7 +130,11 @@ def check_copies(ceph):
 
 
 def _was_seen(move, number, osd):
-    """A run that ends right after it has made an OSD leaves it to the next run to bring it in."""
+    """Return False for a new or replaced OSD that the throttled backfill still keeps empty.
+
+    A run that ends right after it has created an OSD leaves it to the next run to give it its
+    weight. `known` is a hexadecimal bitmap of the ids of the OSDs that the backfill knows.
+    """
     is_new = not int(move.get("known", "0"), 16) >> number & 1 or number in move["replaced"]
     return not (move and is_new) or (osd.weight > 1 and osd.reweight == 1)
 
@@ -129,9 +144,9 @@ def check_end(ceph, result, mons):
     assert not result.failed, result.outcome.failures
     untrue = [why for why in result.plan.blocked if not _is_true(ceph, why.code, mons)]
     assert not untrue, untrue
-    is_held = "upgrade/autoscaler" in ceph.requests()
-    assert result.plan.upgrade or not is_held, "the autoscaler stays held"
-    flags = ceph.data.flags - ({"noautoscale"} if is_held else set())
+    is_autoscaler_paused = "upgrade/autoscaler" in ceph.requests()
+    assert result.plan.upgrade or not is_autoscaler_paused, "the autoscaler stays held"
+    flags = ceph.data.flags - ({"noautoscale"} if is_autoscaler_paused else set())
     assert (ceph.lock, flags, ceph.data.noout) == (None, set(), set()), "it stays"
     assert not [key for key in ceph.requests() if key.startswith("reboot/")], "a reboot stays"
     assert not any(host.recovering for host in ceph.machines.values()), "a recovery stays"
@@ -144,7 +159,9 @@ def check_end(ceph, result, mons):
         )
         assert not _is_upgrading(ceph), "it is not upgraded"
         assert not _unconverted(ceph), "it is not converted"
-        assert not [x for x in ceph.secrets.values() if "pending_key" in x], "a key is pending"
+        assert not [secret for secret in ceph.secrets.values() if "pending_key" in secret], (
+            "a key is pending"
+        )
         assert len(ceph.quorum()) == len(ceph.members_in_map)
     if "move/current" not in ceph.requests():
         assert not ceph.data.upmaps, "upmaps stay"
@@ -153,13 +170,22 @@ def check_end(ceph, result, mons):
 
 
 def _is_true(ceph, code, mons):
-    requests = [one for one in ceph.requests().values() if one.get("goal") != "keep"]
-    leaving = {one["uuid"] for one in requests if "uuid" in one}
+    """Return whether the cluster's state justifies a plan that is blocked with this code.
+
+    `mons` is the manifest's number of mons. The goal `keep` cancels a request. A request with a
+    `uuid` is for an OSD, and one with only a CRUSH `bucket` is for a host.
+    """
+    requests = [request for request in ceph.requests().values() if request.get("goal") != "keep"]
+    leaving = {request["uuid"] for request in requests if "uuid" in request}
     with_osds = {osd.host for osd in ceph.data.osds.values() if osd.up and osd.uuid not in leaving}
-    drained = {one["host"] for one in requests if "bucket" in one and "uuid" not in one}
+    drained = {
+        request["host"] for request in requests if "bucket" in request and "uuid" not in request
+    }
     if code in {"MonPlacement", "MonNotReplaced", "HostExcluded"}:
         return len(ceph.machines.keys() - drained) < mons
-    if code in _BEHIND_A_DEAD_DISK and any(x.active == "failed" for _, x in ceph.units("osd")):
+    if code in _BEHIND_A_DEAD_DISK and any(
+        unit.active == "failed" for _, unit in ceph.units("osd")
+    ):
         return True
     waits_for_upgrade = code == "KeyRotationWaits" and _is_upgrading(ceph)
     lacks_hosts = len(with_osds) < max(pool.size for pool in ceph.data.pools)

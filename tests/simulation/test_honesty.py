@@ -20,13 +20,17 @@ GATE = "orchestrator.planning.gate.Gate"
 
 
 def answer(value):
+    """Return a function that ignores its arguments and returns `value`."""
     return lambda *_given, **_named: value
 
 
 def only_noout(order, request):
+    """Stand in for the beginning of a maintenance: set `noout`, but store no request."""
     order._send("osd set-group", flags="noout", who=[request["bucket"]])
 
 
+# Each entry has: the protection to patch, its replacement, the cluster's shape (see `lives.play`),
+# the events (see `lives.of_text`), and a part of the message with which the simulation must fail.
 FAULTS = [
     (
         f"{GATE}.blocker",
@@ -126,7 +130,7 @@ FAULTS = [
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault[0].rpartition(".")[2])
 def test_a_fault_that_is_put_back_is_found(fault):
-    name, broken, shape, text, words = fault
-    assert lives.failure(shape, lives.of_text(text)) is None
-    with mock.patch(name, broken):
-        assert words in (lives.failure(shape, lives.of_text(text)) or "")
+    name, replacement, shape, events, expected_message = fault
+    assert lives.failure(shape, lives.of_text(events)) is None
+    with mock.patch(name, replacement):
+        assert expected_message in (lives.failure(shape, lives.of_text(events)) or "")

@@ -1,4 +1,10 @@
-"""Plays simulated lives: those that once went wrong, and those of fixed seeds."""
+"""Plays simulated lives: those that once went wrong, and those of fixed seeds.
+
+A life is a cluster's shape and a list of events. The shape has the numbers of hosts, disks per host
+and mons, and whether backfills (moves) are throttled. In an event such as `maintenance:2`, the name
+is a method of `Life`, and the number picks a host, OSD or daemon; for `killed_run` it is the number
+of changes before the kill. `lives.play` asserts that no harm is done.
+"""
 
 from itertools import combinations
 from unittest import mock
@@ -102,8 +108,10 @@ def test_a_life_by_chance(seed):
 @pytest.mark.long
 @pytest.mark.timeout(3 * 3600)
 def test_in_many_lives_every_pair_of_operations_overlaps():
-    met = {pair for seed in range(2000) for pair in lives.play(*lives.of_seed(seed)).overlaps}
-    assert met == set(combinations(promises.OPERATIONS, 2))
+    overlapping_pairs = {
+        pair for seed in range(2000) for pair in lives.play(*lives.of_seed(seed)).overlaps
+    }
+    assert overlapping_pairs == set(combinations(promises.OPERATIONS, 2))
 
 
 @pytest.mark.long
@@ -127,6 +135,7 @@ def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
 
 
 def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
+    """During a maintenance, upmaps keep all PGs on the six old OSDs, away from the new host."""
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
         life = lives.Life(*GENTLE)
         life.play(lives.of_text("maintenance:0 add_host waiting_run"))

@@ -1,4 +1,8 @@
-"""The stored state of a throttled backfill: that of release 0.2, and one that cannot be written."""
+"""The stored state of a throttled backfill: that of release 0.2, and one that cannot be written.
+
+`Life(3, 1, 3, ...)` is a simulated cluster with three hosts, one disk each, and three mons.
+`gently` throttles its backfills (moves). `life.end()` runs until it converges, and checks it.
+"""
 
 import errno
 import itertools
@@ -19,6 +23,11 @@ KEY = "ceph-orchestrator/intents/move/current"
 
 @pytest.mark.parametrize("wish", ["resume", "pause", "undo"])
 def test_a_move_of_format_3_gets_its_weights_and_ends(wish):
+    """A backfill that release 0.2 began gives the new osd.3 its full weight, and ends.
+
+    The test builds that release's state by hand: osd.3 has the smallest CRUSH weight, and an upmap
+    has sent one PG (`seed`) to it. `known` and `sent` are hexadecimal bitmaps of OSDs and of PGs.
+    """
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
         life = Life(3, 1, 3, gently=False)
         data, pace = life.ceph.data, {"ceph-orchestrator/move-share": "20%"}

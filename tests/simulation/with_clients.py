@@ -1,4 +1,8 @@
-"""A life on hosts whose cluster also has a filesystem, an object store and NFS servers."""
+"""A life on hosts whose cluster also has a filesystem, an object store and NFS servers.
+
+Public methods are events of `Life`. Their `number` picks the kind of server, and the daemon.
+`ceph.clients_without(hosts)` returns the clients that would be served with these hosts off.
+"""
 
 import json
 from dataclasses import replace
@@ -18,6 +22,7 @@ _POOL = {"replicated": {"size": 3}}
 
 @cache
 def _children(text):
+    """Return the resources of a manifest, without its CephCluster."""
     return manifest.parse_manifest(text, source="cluster.yaml", kinds=CHILDREN).children
 
 
@@ -84,6 +89,7 @@ class LifeWithClients(Life):
         promises.check_endpoint(self.ceph, access.store_endpoint(store, facts))
 
     def maintenance(self, number):
+        """Begin a maintenance. If a client needs the host, the plan must say so."""
         before = self.ceph.clients_without(self.ceph.in_maintenance())
         meets_fault, self.ceph.is_admin_asking = bool(self.ceph.meanwhile), True
         super().maintenance(number)
@@ -109,7 +115,10 @@ class LifeWithClients(Life):
             server["resources"] = {"limits": {"memory": "8Gi"}}
 
     def edit_server_count(self, number):
-        """There is always one to spare, as nobody can restart a lone daemon without an outage."""
+        """Switch between the fewest servers and one more.
+
+        There is always one to spare, as nobody can restart a lone daemon without an outage.
+        """
         kind = _KINDS[number % 3]
         field, fewest = {"mds": ("activeCount", 1), "rgw": ("instances", 2), "nfs": ("active", 2)}[
             kind
@@ -120,6 +129,7 @@ class LifeWithClients(Life):
         self.servers["rgw"]["port"] = 81 if self.servers["rgw"]["port"] == 80 else 80
 
     def break_gateways(self, _number=0):
+        """Add an option with which the gateways fail, or remove it again."""
         if not self.servers["rgw"].pop("rgwConfig", None):
             self.servers["rgw"]["rgwConfig"] = {FATAL_OPTION: "1"}
 

@@ -1,4 +1,8 @@
-"""`python -m tests.tiers TIER`: fast, first, more, `long [PART…]`, or `parts` for their table."""
+"""`python -m tests.tiers TIER`: fast, first, more, `long [PART…]`, or `parts` for their table.
+
+A tier is a set of test jobs. A part is a named group of long tests, and is due if it has not passed
+since the last change that touches it. A lab is a set of test hosts or nodes.
+"""
 
 import os
 import shutil

@@ -71,7 +71,7 @@ class Jobs:
         """Start the jobs in their order. A failure holds up only the jobs that need this one."""
         waiting, ended = list(jobs), []
         while True:
-            passed = {one.name for one in ended if one.code == 0}
+            passed = {result.name for result in ended if result.code == 0}
             for job in list(waiting):
                 if passed.issuperset(job.needs) and self._has_room(job):
                     waiting.remove(job)
@@ -98,12 +98,14 @@ class Jobs:
         os.write(sys.stderr.fileno(), b"\nstopping: the jobs remove their labs\n")
 
     def _signal_jobs(self) -> None:
+        """Send SIGINT to each running job that has not got one yet."""
         with suppress(queue.Empty):
             while process := self._unsignalled.get_nowait():
                 if process.poll() is None:
                     os.killpg(process.pid, signal.SIGINT)
 
     def _has_room(self, job: Job) -> bool:
+        """Return whether the job may start within the limits for jobs and for labs."""
         labs = sum(other.has_lab for other, _ in self._running.values())
         has_room = len(self._running) < self._at_once and labs + job.has_lab <= self._labs
         return has_room and not self.is_interrupted
@@ -128,6 +130,7 @@ class Jobs:
         threading.Thread(target=self._follow, args=(job, process)).start()
 
     def _follow(self, job: Job, process: "subprocess.Popen[str]") -> None:
+        """Copy the job's output into its log, and queue its result when it ends."""
         began = time.monotonic()
         try:
             with process, (self._folder / f"{job.name}.log").open("w", buffering=1) as log:
@@ -139,6 +142,7 @@ class Jobs:
             self._endings.put(Ended(job.name, process.returncode, time.monotonic() - began))
 
     def _tell(self, ended: Ended) -> None:
+        """Print a job's result, and its log if it has failed."""
         if ended.code and not self.is_interrupted:
             say((self._folder / f"{ended.name}.log").read_text())
         verb = "passed" if ended.code == 0 else "stopped" if self.is_interrupted else "FAILED"

@@ -1,4 +1,8 @@
-"""Keeps the last result of each part of the long tests, and makes the jobs for those still due."""
+"""Keeps the last result of each part of the long tests, and makes the jobs for those still due.
+
+A part is a named group of long tests. It is due unless it has passed, and no file that touches it
+has changed since. A lab is a set of test hosts or nodes, which several parts may share.
+"""
 
 import json
 import os
@@ -32,7 +36,7 @@ def results() -> dict[str, dict[str, Any]]:
     """Return the last result of each part with the present runtime."""
     lines = RESULTS.read_text().splitlines() if RESULTS.exists() else []
     every = (json.loads(line) for line in lines if line.endswith("}"))  # else the disk was full
-    return {one["part"]: one for one in every if one["runtime"] == _runtime()}
+    return {result["part"]: result for result in every if result["runtime"] == _runtime()}
 
 
 def why_due(part: str, result: dict[str, Any] | None) -> str:
@@ -56,11 +60,15 @@ def table_lines() -> Iterator[str]:
     last = results()
     yield f"{'PART':22}{'RESULT':8}{'TIME':>7}  {'COMMIT':10}DUE"
     for name in _available():
-        one = last.get(name)
-        result = _WORDS[one["passed"]] if one else "-"
-        time_, commit = (minutes(one["seconds"]), one["commit"][:8]) if one else ("-", "-")
-        yield f"{name:22}{result:8}{time_:>7}  {commit:10}{why_due(name, one)}".rstrip()
-    hours = sum(one["seconds"] for name, one in last.items() if name in parts.PARTS) / 3600
+        last_result = last.get(name)
+        result = _WORDS[last_result["passed"]] if last_result else "-"
+        time_, commit = (
+            (minutes(last_result["seconds"]), last_result["commit"][:8])
+            if last_result
+            else ("-", "-")
+        )
+        yield f"{name:22}{result:8}{time_:>7}  {commit:10}{why_due(name, last_result)}".rstrip()
+    hours = sum(result["seconds"] for name, result in last.items() if name in parts.PARTS) / 3600
     took = f"; the last runs took {hours:.1f} hours" if last else ""
     yield f"{len(due())} of {len(_available())} parts are due{took}"
 
@@ -68,12 +76,15 @@ def table_lines() -> Iterator[str]:
 def jobs(chosen: Sequence[str]) -> list[Job]:
     """Return one job for each lab. The labs build their images when they need them."""
     wanted = set(chosen) & set(_available())
-    by_lab = {lab: [name for name in own if name in wanted] for lab, own in parts.LABS.items()}
+    by_lab = {
+        lab: [name for name in lab_parts if name in wanted] for lab, lab_parts in parts.LABS.items()
+    }
     labs = (_job(lab, names) for lab, names in by_lab.items() if names)
     return [table.make(table.VENV), table.make("kubernetes"), *labs]
 
 
 def _job(lab: str, names: Sequence[str], attempt: int = 1) -> Job:
+    """Return the pytest job that runs these parts in one lab."""
     began = time.time()
 
     def rest() -> Job | None:
@@ -94,6 +105,7 @@ def _job(lab: str, names: Sequence[str], attempt: int = 1) -> Job:
 
 
 def _available() -> list[str]:
+    """Return the parts that can run with the present runtime. Those on Ceph 16 need packages."""
     on_16 = (*parts.SHARED["ceph-16"], "clients-16") if _runtime() == "podman" else ()
     return [name for name in parts.PARTS if name not in on_16]
 
@@ -104,7 +116,10 @@ def _runtime() -> str:
 
 @cache
 def _state() -> dict[str, str]:
-    """`tree` has the edits that are not committed too. Making it changes no file and no branch."""
+    """Return the commit, tree and runtime that are stored with each result.
+
+    `tree` has the edits that are not committed too. Making it changes no file and no branch.
+    """
     commit = (_git("rev-parse", "HEAD") or "").strip()
     tree = (_git("stash", "create") or "").strip() or commit
     return {"commit": commit, "tree": tree, "runtime": _runtime()}

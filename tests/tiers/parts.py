@@ -2,6 +2,9 @@
 
 A part has whole files, because a long test often goes on with the cluster that a short one has
 left. Only the laws are split, by kind, and files that run with several releases of Ceph.
+
+The laws are the tests in `test_laws.py`, which run for each kind of resource. A lab is a set of
+test hosts or nodes. `files("e2e", "a b")` returns `tests/e2e/test_a.py` and `tests/e2e/test_b.py`.
 """
 
 import re
@@ -22,10 +25,12 @@ def _e2e(names: str, only: str = "") -> Part:
 
 
 def _in(folder: str, **parts: str) -> dict[str, Part]:
+    """Return a part for each keyword. Its value names the part's test files in `folder`."""
     return {name.replace("_", "-"): Part(files(folder, names)) for name, names in parts.items()}
 
 
 def _on_three_hosts(major: int) -> dict[str, Part]:
+    """Return the parts that share the lab with this major release of Ceph."""
     parts = {
         "applications": "applications",
         "cluster": "cluster host_keys passwords pool_safety",
@@ -98,6 +103,7 @@ SHARED = {
 }
 """The parts of each shared lab, in the order in which they run."""
 
+# The parts that each need a lab of their own, or none.
 ALONE = {
     **_in(
         "e2e",
@@ -183,6 +189,7 @@ def has(name: str, test: str) -> bool:
 
 
 def of(test: str) -> str:
+    """Return the name of the part that has the test with this id."""
     return next(name for name in PARTS if has(name, test))
 
 

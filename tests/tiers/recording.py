@@ -17,6 +17,12 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 class Recorder:
+    """Appends one JSON line for each test to `path`.
+
+    `chosen` names the parts (groups of long tests) to run, separated by spaces. `_left` counts the
+    tests of each part that have not ended yet.
+    """
+
     def __init__(self, path: Path, chosen: str) -> None:
         self._path, self._chosen = path, chosen.split()
         self._reports: list[pytest.TestReport] = []
@@ -36,10 +42,12 @@ class Recorder:
         self._reports.append(report)
         if report.when != "teardown":
             return
-        own = [one for one in self._reports if one.nodeid == report.nodeid]
-        self._reports = [one for one in self._reports if one.nodeid != report.nodeid]
-        worst = min(own, key=lambda one: ("failed", "skipped", "passed").index(one.outcome))
-        seconds = sum(one.duration for one in own)
+        phase_reports = [phase for phase in self._reports if phase.nodeid == report.nodeid]
+        self._reports = [phase for phase in self._reports if phase.nodeid != report.nodeid]
+        worst = min(
+            phase_reports, key=lambda one: ("failed", "skipped", "passed").index(one.outcome)
+        )
+        seconds = sum(phase.duration for phase in phase_reports)
         record = {"test": report.nodeid, "outcome": worst.outcome, "reason": _reason(worst)}
         with self._path.open("a") as file:
             print(json.dumps({**record, "job": self._path.stem, "seconds": seconds}), file=file)
@@ -47,14 +55,15 @@ class Recorder:
             self._count(parts.of(report.nodeid), seconds, worst.outcome)
 
     def _count(self, part: str, seconds: float, outcome: str) -> None:
+        """Count an ended test. After a part's last one, store its result, and stop if it failed."""
         self._left[part] -= 1
         self._seconds[part] += seconds
-        seen = self._outcomes.setdefault(part, set())
-        seen.add(outcome)
+        outcomes = self._outcomes.setdefault(part, set())
+        outcomes.add(outcome)
         if not self._left[part]:
-            passed = None if seen == {"skipped"} else "failed" not in seen
+            passed = None if outcomes == {"skipped"} else "failed" not in outcomes
             long.note(part, passed=passed, seconds=self._seconds[part])
-            if "failed" in seen:
+            if "failed" in outcomes:
                 self._session.shouldfail = f"{part} has failed; the next part gets a new lab"
 
 

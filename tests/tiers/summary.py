@@ -16,6 +16,10 @@ def records(folder: Path) -> list[dict[str, Any]]:
 
 
 def lines(ended: Sequence[Ended], tests: Sequence[dict[str, Any]]) -> Iterator[str]:
+    """Yield a line for each job, for each skipped or failed test, and for the totals.
+
+    A job that did not pass but has no failed test, such as a linter, counts as one failure.
+    """
     for job in ended:
         state = {0: "passed", None: "not run"}.get(job.code, "FAILED")
         yield f"  {job.name:24} {state:8} {minutes(job.seconds):>6}"

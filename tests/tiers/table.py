@@ -21,10 +21,12 @@ _SPARE_CORES = (os.cpu_count() or 1) - 2
 
 
 def make(target: str, *needs: str) -> Job:
+    """Return a job that runs a target of the Makefile after the jobs named in `needs`."""
     return Job(target, ["make", target], needs)
 
 
 def pytest(name: str, marks: str, words: Sequence[str], *needs: str, has_lab: bool = False) -> Job:
+    """Return a job that runs pytest with `-m marks` and the arguments `words`."""
     command = [".venv/bin/python", "-m", "pytest", "-m", marks, "-rfE", *words]
     return Job(name, command, (VENV, *needs), has_lab)
 
@@ -48,6 +50,7 @@ def fast() -> list[Job]:
 
 
 def first() -> list[Job]:
+    """Return the fast jobs, and a few tests of a real cluster and of the operator."""
     cluster = [*files("e2e", "cluster clients"), "-k", "ceph20"]
     operator = files("integration/apiserver", "pools")
     return [
@@ -65,7 +68,7 @@ def more() -> list[Job]:
     def lab(name: str, words: Sequence[str], *needs: str) -> Job:
         return pytest(name, "not long", words, *needs, has_lab=True)
 
-    twenty = "image-20"
+    ceph_20_image = "image-20"
     nodes = files("kubernetes", "backups beside cluster leadership mending resources teardown")
     plane = files("kubernetes", "control_plane deploy objects rights services_play spare_osds")
     shared = files("e2e", "applications host_keys passwords pool_safety without_quorum")
@@ -73,33 +76,33 @@ def more() -> list[Job]:
     integration = ["tests/integration", "--ignore", API_SERVER]
     return [
         make(VENV),
-        make(twenty),
+        make(ceph_20_image),
         make("kubernetes"),
-        lab("ceph-20", hosts, twenty),
-        lab("small", ["tests/e2e/small"], twenty),
-        make("image-operator", VENV, twenty, "kubernetes"),
+        lab("ceph-20", hosts, ceph_20_image),
+        lab("small", ["tests/e2e/small"], ceph_20_image),
+        make("image-operator", VENV, ceph_20_image, "kubernetes"),
         lab("nodes", nodes, "image-operator"),
-        lab("production", ["tests/e2e/production"], twenty),
+        lab("production", ["tests/e2e/production"], ceph_20_image),
         make("image-16"),
         make("image-cephadm"),
-        make("image-guest", twenty),
-        lab("cephadm", files("e2e", "cephadm"), twenty, "image-cephadm"),
+        make("image-guest", ceph_20_image),
+        lab("cephadm", files("e2e", "cephadm"), ceph_20_image, "image-cephadm"),
         lab("encryption", files("e2e", "volumes"), "image-guest"),
-        lab("retirement", files("e2e", "retirement"), twenty),
-        lab("disks", files("e2e", "disks"), twenty),
-        lab("molecule", files("e2e", "molecule"), twenty),
-        lab("adoption", files("e2e", "adoption"), twenty),
+        lab("retirement", files("e2e", "retirement"), ceph_20_image),
+        lab("disks", files("e2e", "disks"), ceph_20_image),
+        lab("molecule", files("e2e", "molecule"), ceph_20_image),
+        lab("adoption", files("e2e", "adoption"), ceph_20_image),
         lab("ceph-16", [*files("e2e", "cluster"), "-k", "ceph16"], "image-16"),
-        lab("interruption", files("e2e", "interruption"), twenty),
+        lab("interruption", files("e2e", "interruption"), ceph_20_image),
         pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
         pytest("control-plane", "not long", plane, "kubernetes"),
-        pytest("packaging", "not long", ["tests/packaging"], twenty),
+        pytest("packaging", "not long", ["tests/packaging"], ceph_20_image),
         make("promtool", VENV),
         pytest(
             "integration",
             "not long",
             [*integration, *files("e2e", "refusals")],
-            twenty,
+            ceph_20_image,
             "promtool",
         ),
         # It has no time limit, so it can take what the last labs leave of the processors.

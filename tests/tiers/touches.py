@@ -1,6 +1,8 @@
 """Tells which parts of the long tests a changed file touches.
 
 A file of the product touches all parts, unless its path names one area.
+
+A part is a named group of long tests. A file touches it if a change of the file requires a new run.
 """
 
 import re
@@ -45,13 +47,13 @@ def _sources(part: str) -> dict[str, str]:
     """Return the texts of the part's files, their conftest files, and all tests' code they use."""
     waiting = [Path(name) for name in PARTS[part].files]
     waiting += [folder / "conftest.py" for path in waiting for folder in path.parents]
-    found: dict[str, str] = {}
+    texts: dict[str, str] = {}
     while waiting:
         path = waiting.pop()
-        if str(path) not in found and (ROOT / path).is_file():
-            found[str(path)] = (ROOT / path).read_text()
-            for module, names in _IMPORT.findall(found[str(path)]):
+        if str(path) not in texts and (ROOT / path).is_file():
+            texts[str(path)] = (ROOT / path).read_text()
+            for module, names in _IMPORT.findall(texts[str(path)]):
                 package = Path(*module.split("."))
                 waiting += [package.with_suffix(".py"), package / "__init__.py"]
                 waiting += [package / f"{name}.py" for name in re.findall(r"\w+", names)]
-    return found
+    return texts

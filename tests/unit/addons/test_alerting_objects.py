@@ -46,4 +46,5 @@ def test_a_server_is_probed_at_its_service(services, url):
     ],
 )
 def test_only_the_first_start_and_the_deletion_are_not_watched(workload, count):
+    """A Deployment is no target during its first rollout, or while it is being deleted."""
     assert len(list(alerting_objects.probe_targets([workload], []))) == count

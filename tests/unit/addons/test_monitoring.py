@@ -1,4 +1,11 @@
-"""Which hosts and servers are watched, also while they are stopped, dead or drained."""
+"""Which hosts and servers are watched, also while they are stopped, dead or drained.
+
+Helpers from `test_planning`: `wish(address)` returns a cluster and an object store with this
+virtual IP, or with none for "". `on_hosts` also names the hosts for that IP. `with_gateways` adds
+RGWs to the facts, `plan` plans the add-ons, and `converged` returns the facts once they are
+installed. `facts.silent` is an unreachable host, and `facts.changed` replaces hosts in the facts.
+`host_services.ready` is a running service, and `.lines` lists the planned changes of services.
+"""
 
 import json
 from dataclasses import replace
@@ -28,6 +35,7 @@ RGW_A, RGW_B = "rgw.s3.a=http://store-a:8080", "rgw.s3.b=http://store-b:8080"
 
 
 def targets(objects, state, earlier=""):
+    """Return the probe targets as strings. `earlier` has the targets of the last run."""
     return probe_targets.to_text(probe_targets.find(objects, state, [earlier])).split()
 
 
@@ -44,6 +52,7 @@ def changes(proposal):
 
 
 def listener(port, address=""):
+    """Return a port on which the RGW of store-a listens."""
     return HeldPort(port=port, address=address, daemon="rgw.s3.a")
 
 

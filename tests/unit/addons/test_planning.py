@@ -1,4 +1,10 @@
-"""What hosts get beside Ceph, and what keeps them from it."""
+"""What hosts get beside Ceph, and what keeps them from it.
+
+These add-ons are programs such as haproxy, keepalived and Prometheus. `seen` and `state` are facts.
+`facts.healthy()` has store-a to store-c, at 192.0.2.1 to 192.0.2.3, and `facts.changed` replaces
+hosts in the facts. A plan has `steps`, of which `first` runs next, the changes that come `later`,
+and the reasons why something is `blocked`. `step.hosts` has each host's role variables.
+"""
 
 import re
 from dataclasses import replace
@@ -22,6 +28,7 @@ ADDRESS = "192.0.2.100"
 
 
 def wish(address=ADDRESS, port=8080, **annotations):
+    """Return a cluster with these annotations, and an object store with this virtual IP, if any."""
     store = Child(
         key=ObjectKey("CephObjectStore", "rook-ceph", "s3"),
         spec=ObjectStoreSpec.model_validate({"gateway": {"port": port}}),
@@ -31,6 +38,7 @@ def wish(address=ADDRESS, port=8080, **annotations):
 
 
 def with_gateways(seen, letters):
+    """Return the facts with an RGW on each of these hosts: "ab" means store-a and store-b."""
     for host in (seen.hosts[f"store-{letter}"] for letter in letters):
         daemons = (*host.daemons, facts.daemon(DaemonType.RGW, f"s3.{host.name[-1]}"))
         seen = facts.changed(
@@ -46,22 +54,23 @@ def plan(objects, seen):
 
 
 def converged(objects):
-    seen = with_gateways(facts.healthy(), "ab")
-    while step := plan(objects, seen).first:
-        for name, own in step.hosts.items():
+    """Return the facts of a cluster with two RGWs, after all planned add-ons are installed."""
+    state = with_gateways(facts.healthy(), "ab")
+    while step := plan(objects, state).first:
+        for name, host_variables in step.hosts.items():
             new = (
                 FoundAddon(
                     active="active",
                     enabled=True,
-                    described=one["record"].settings,
-                    **{key: one[key] for key in ("name", "record", "peers")},
+                    described=addon["record"].settings,
+                    **{key: addon[key] for key in ("name", "record", "peers")},
                 )
-                for one in own["addons_wanted"]
+                for addon in host_variables["addons_wanted"]
             )
-            seen = facts.changed(
-                seen, replace(seen.hosts[name], addons=(*seen.hosts[name].addons, *new))
+            state = facts.changed(
+                state, replace(state.hosts[name], addons=(*state.hosts[name].addons, *new))
             )
-    return seen
+    return state
 
 
 def test_nothing_comes_unasked():
@@ -81,17 +90,18 @@ def test_the_others_learn_of_a_new_host_before_it_starts():
 
 
 def on_hosts(names):
+    """Return the objects of `wish()`, with the virtual IP restricted to these hosts."""
     (store,) = (objects := wish()).children
     store = replace(store, annotations={**store.annotations, addon_requests.HOSTS: names})
     return replace(objects, children=(store,))
 
 
 def test_a_host_without_a_gateway_can_have_the_address():
-    seen = with_gateways(facts.healthy(), "ab")
-    front = seen.hosts["store-c"]
-    seen = facts.changed(seen, replace(front, interfaces={front.addresses[0]: "eth0"}))
-    (group,) = virtual_addresses.groups(on_hosts("store-c"), seen)
-    assert [f"{x.name.partition('.')[0]} {x.host.name[-1]}" for x in group.addons] == [
+    state = with_gateways(facts.healthy(), "ab")
+    front = state.hosts["store-c"]
+    state = facts.changed(state, replace(front, interfaces={front.addresses[0]: "eth0"}))
+    (group,) = virtual_addresses.groups(on_hosts("store-c"), state)
+    assert [f"{addon.name.partition('.')[0]} {addon.host.name[-1]}" for addon in group.addons] == [
         *("haproxy c", "keepalived c", "haproxy a", "drain a", "haproxy b", "drain b")
     ]
     (conf,) = group.addons[0].files.values()
@@ -116,23 +126,23 @@ def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
     [("a", {}, False), ("ab", {}, True), ("a", {"VRRP from": "peers"}, True)],
 )
 def test_a_lone_keepalived_of_an_earlier_release_keeps_its_address(hosts, described, is_unicast):
-    seen = with_gateways(facts.healthy(), hosts)
+    state = with_gateways(facts.healthy(), hosts)
     lone = FoundAddon(name="keepalived.rgw.s3", peers={"store-a": "192.0.2.1"}, described=described)
-    seen = facts.changed(seen, replace(seen.hosts["store-a"], addons=(lone,)))
-    (group,) = virtual_addresses.groups(wish(), seen)
+    state = facts.changed(state, replace(state.hosts["store-a"], addons=(lone,)))
+    (group,) = virtual_addresses.groups(wish(), state)
     (conf,) = next(addon for addon in group.addons if addon.protocol).files.values()
     assert ("unicast_peer" in conf) == is_unicast
 
 
 def test_a_silent_host_stays_a_peer():
-    seen = facts.changed(converged(wish()), facts.host("store-b", reachable=False))
-    assert plan(wish(), seen).steps == ()
+    state = facts.changed(converged(wish()), facts.host("store-b", reachable=False))
+    assert plan(wish(), state).steps == ()
 
 
 def test_a_silent_host_stays_a_target():
     objects = wish("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
-    seen = facts.changed(converged(objects), facts.host("store-b", reachable=False))
-    assert plan(objects, seen).steps == ()
+    state = facts.changed(converged(objects), facts.host("store-b", reachable=False))
+    assert plan(objects, state).steps == ()
 
 
 @pytest.mark.parametrize(
@@ -155,16 +165,17 @@ def test_a_mistyped_host_leaves_the_address():
 
 
 def test_the_port_of_another_program_is_not_taken():
-    seen = with_gateways(facts.healthy(), "ab")
-    busy = replace(seen.hosts["store-b"], held_ports=(HeldPort(port=80, program="nginx"),))
-    planned = plan(wish(), facts.changed(seen, busy))
+    state = with_gateways(facts.healthy(), "ab")
+    busy = replace(state.hosts["store-b"], held_ports=(HeldPort(port=80, program="nginx"),))
+    planned = plan(wish(), facts.changed(state, busy))
     assert (planned.steps, planned.blocked[0].code) == ((), "PortInUse")
 
 
 def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
-    seen = converged(wish())
-    assert [change.action for change in plan(wish(""), seen).changes] == ["remove"] * 6
-    assert plan(replace(wish(), children=()), seen).converged
+    """Dropping the annotation removes three add-ons from two hosts. Omitting the store does not."""
+    state = converged(wish())
+    assert [change.action for change in plan(wish(""), state).changes] == ["remove"] * 6
+    assert plan(replace(wish(), children=()), state).converged
 
 
 @pytest.mark.parametrize(
@@ -191,19 +202,20 @@ def test_a_muted_check_gives_no_alert():
 
 
 def on_all(seen, **values):
+    """Return the facts with these values set on every host."""
     return facts.changed(seen, *(replace(host, **values) for host in seen.hosts.values()))
 
 
 def test_needrestart_is_told_to_leave_packaged_daemons_alone():
-    seen = on_all(facts.healthy(), system=System(needrestart=True))
+    state = on_all(facts.healthy(), system=System(needrestart=True))
     container = facts.daemon(DaemonType.MON, "b", unit=f"ceph-{facts.OURS}@mon.b.service")
-    seen = facts.changed(
-        seen,
-        replace(seen.hosts["store-b"], daemons=(container,)),
-        replace(seen.hosts["store-c"], daemons=()),
+    state = facts.changed(
+        state,
+        replace(state.hosts["store-b"], daemons=(container,)),
+        replace(state.hosts["store-c"], daemons=()),
     )
 
-    (step,) = plan(wish(""), seen).steps
+    (step,) = plan(wish(""), state).steps
 
     assert (list(step.hosts), list(step.roles)) == (["store-a"], ["addons"])
     (entry,) = step.hosts["store-a"]["addons_wanted"]
@@ -215,14 +227,15 @@ SELINUX = System(selinux=True, limits_haproxy=True)
 
 
 def entries(objects, seen):
+    """Return the add-ons that the first step gives store-a, by the name of their program."""
     wanted = plan(objects, seen).first.hosts["store-a"]["addons_wanted"]
-    return {one["name"].partition(".")[0]: one for one in wanted}
+    return {addon["name"].partition(".")[0]: addon for addon in wanted}
 
 
 @pytest.mark.parametrize(("system", "is_there"), [(System(), True), (SELINUX, False)])
 def test_selinux_may_move_haproxy_and_keepalived_into_their_domains(system, is_there):
-    found = entries(wish(), on_all(with_gateways(facts.healthy(), "ab"), system=system))
-    units = [found[name]["unit"] for name in ("haproxy", "keepalived")]
+    addons = entries(wish(), on_all(with_gateways(facts.healthy(), "ab"), system=system))
+    units = [addons[name]["unit"] for name in ("haproxy", "keepalived")]
     assert ["NoNewPrivileges=true" in unit for unit in units] == [is_there] * 2
 
 
@@ -231,14 +244,14 @@ def test_an_address_that_is_set_up_does_not_restart_for_selinux():
 
 
 def test_a_port_that_selinux_refuses_is_named():
-    seen = with_gateways(facts.healthy(), "a")
-    planned = plan(wish(port=7480), on_all(seen, system=SELINUX))
+    state = with_gateways(facts.healthy(), "a")
+    planned = plan(wish(port=7480), on_all(state, system=SELINUX))
     assert planned.steps == ()
     assert planned.blocked[0].message.endswith(
         "SELinux keeps haproxy on store-a from port 7480; run `setsebool -P haproxy_connect_any "
         "on` there, or use only 80, 443, 8080 and 8443"
     )
-    assert plan(wish(port=7480), on_all(seen, system=System(selinux=True))).blocked == ()
+    assert plan(wish(port=7480), on_all(state, system=System(selinux=True))).blocked == ()
 
 
 @pytest.mark.parametrize(
@@ -254,12 +267,12 @@ def test_keepalived_calls_a_script_that_may_use_systemctl(system, command, first
         spec=NfsSpec.model_validate({"server": {"active": 1}}),
         annotations={addon_requests.ADDRESS: ADDRESS},
     )
-    seen = with_gateways(facts.healthy(), "a")
+    state = with_gateways(facts.healthy(), "a")
     host = replace(
-        seen.hosts["store-a"], system=system, daemons=(facts.daemon(DaemonType.NFS, "n.a"),)
+        state.hosts["store-a"], system=system, daemons=(facts.daemon(DaemonType.NFS, "n.a"),)
     )
 
-    files = entries(replace(wish(), children=(nfs,)), facts.changed(seen, host))["keepalived"][
+    files = entries(replace(wish(), children=(nfs,)), facts.changed(state, host))["keepalived"][
         "files"
     ]
 

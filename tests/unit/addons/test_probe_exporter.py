@@ -15,6 +15,7 @@ from orchestrator.addons import probe
 from orchestrator.addons.probe import Target
 from tests.waiting import eventually
 
+# What each kind of server answers. `NFS` is a successful RPC reply.
 RGW = b"HTTP/1.1 200 OK\r\nx-amz-request-id: 1\r\n\r\n"
 HAPROXY_WITHOUT_RGWS = b"HTTP/1.1 503 Service Unavailable\r\n\r\n"
 NFS = struct.pack(">7I", 1 << 31 | 24, 1, 1, 0, 0, 0, 0)
@@ -70,6 +71,7 @@ def scrape(tmp_path):
 
 
 def test_only_the_answer_of_the_right_server_counts(serve, scrape):
+    """A target's metric is 1 only if the expected kind of server answers, and otherwise 0."""
     mdss = {"a": serve(b"ceph v2\n"), "b": f"127.0.0.1:{unused_port()}", "c": serve(RGW)}
     metadata = "".join(
         f'ceph_mds_metadata{{ceph_daemon="mds.{name}",public_addr="{address}/7"}} 1.0\n'

@@ -34,37 +34,44 @@ SERVICES = (
 
 
 def translated(*specs):
+    """Translate these specs. Return the manifests by kind, and the whole translation.
+
+    The translation has the texts `manifests`, `inventory` and `notes` (remarks for the admin).
+    """
     text = "".join(f"---\n{{{spec}}}\n" for spec in specs)
-    found = cephadm.translate({"hosts.yaml": HOSTS, "specs.yaml": text}, "ceph")
-    assert "Correct line" not in found.notes
-    return {one["kind"]: one for one in yaml.safe_load_all(found.manifests)}, found
+    translation = cephadm.translate({"hosts.yaml": HOSTS, "specs.yaml": text}, "ceph")
+    assert "Correct line" not in translation.notes
+    return {
+        document["kind"]: document for document in yaml.safe_load_all(translation.manifests)
+    }, translation
 
 
 def nodes(*specs, placement="{hosts: [a1]}"):
-    kinds, found = translated(
+    """Translate these OSD specs. Return `storage.nodes` of the CephCluster, and the notes."""
+    kinds, translation = translated(
         *(
-            f"service_type: osd, service_id: {n}, placement: {placement}, {one}"
-            for n, one in enumerate(specs)
+            f"service_type: osd, service_id: {n}, placement: {placement}, {spec}"
+            for n, spec in enumerate(specs)
         )
     )
-    return kinds["CephCluster"]["spec"].get("storage", {}).get("nodes", []), found.notes
+    return kinds["CephCluster"]["spec"].get("storage", {}).get("nodes", []), translation.notes
 
 
 def test_services_become_resources_and_the_rest_is_named():
-    kinds, found = translated(*SERVICES)
+    kinds, translation = translated(*SERVICES)
     store = kinds["CephObjectStore"]
     assert (len(kinds), kinds["CephCluster"]["spec"]["mon"]) == (6, {"count": 3})
     assert store["spec"]["gateway"].items() >= {"port": 8080, "instances": 2}.items()
     assert list(store["metadata"]["annotations"].values()) == ["192.0.2.9/24", "81"]
     assert "'values': ['ba']" in str(kinds["CephNFS"])
-    assert "topology.rook.io/rack: r1" in found.inventory
+    assert "topology.rook.io/rack: r1" in translation.inventory
     for words in (
         "grafana: left out",
         "translated: monitor_password",
         "a1: not translated: _admin",
     ):
-        assert words in found.notes
-    assert "hunter2" not in str(found)
+        assert words in translation.notes
+    assert "hunter2" not in str(translation)
 
 
 @pytest.mark.parametrize("pattern", ["'a*'", "{pattern: a, pattern_type: regex}"])
@@ -72,8 +79,8 @@ def test_a_filter_goes_to_the_hosts_of_its_pattern(pattern):
     spec = "spec: {data_devices: {rotational: false}, encrypted: true, filter_logic: AND}"
     config = {"encryptedDevice": "true", "rotational": "0", "wholeDisks": "true"}
     selection = {"useAllDevices": True, "config": config}
-    found, _ = nodes(spec, placement=f"{{host_pattern: {pattern}}}")
-    assert found == [{"name": name, **selection} for name in ("a1", "a2")]
+    storage_nodes, _ = nodes(spec, placement=f"{{host_pattern: {pattern}}}")
+    assert storage_nodes == [{"name": name, **selection} for name in ("a1", "a2")]
 
 
 def test_an_osd_spec_without_a_placement_is_for_no_host():
@@ -110,7 +117,7 @@ def test_the_usual_specs_give_whole_disks(specs, config):
 def test_named_disks_are_spread_over_named_database_devices():
     data = "[/dev/sda, /dev/sdb, {path: /dev/sdc, crush_device_class: slow}]"
     (node,), _ = nodes(f"data_devices: {{paths: {data}}}, db_devices: {{paths: [/dev/x, /dev/y]}}")
-    assert [one["config"] for one in node["devices"]] == [
+    assert [device["config"] for device in node["devices"]] == [
         {"metadataDevice": "/dev/x"},
         {"metadataDevice": "/dev/x"},
         {"metadataDevice": "/dev/y", "deviceClass": "slow"},
@@ -136,7 +143,7 @@ def test_a_size_means_what_ceph_volume_prints(size, disk, is_taken):
 
 
 def test_an_ingress_keeps_https_and_its_port():
-    kinds, found = translated(
+    kinds, translation = translated(
         "service_type: rgw, service_id: s3, placement: {label: edge}, rgw_frontend_port: 443",
         "service_type: ingress, placement: {hosts: [ba]}, backend_service: rgw.s3,"
         " virtual_ip: 192.0.2.9/24, frontend_port: 443, ssl_cert: hunter2",
@@ -146,7 +153,7 @@ def test_an_ingress_keeps_https_and_its_port():
     assert ("port" in gateway, gateway["securePort"]) == (False, 7480)
     assert store["metadata"]["annotations"]["ceph-orchestrator/virtual-secure-port"] == "443"
     assert store["metadata"]["annotations"]["ceph-orchestrator/virtual-hosts"] == "ba"
-    assert "hunter2" not in str(found)
+    assert "hunter2" not in str(translation)
 
 
 @pytest.mark.parametrize(
@@ -164,18 +171,18 @@ def test_a_filter_that_can_choose_other_disks_says_so(spec, words):
 
 
 def test_an_ingress_with_several_addresses_names_that_field():
-    _, found = translated(
+    _, translation = translated(
         "service_type: rgw, service_id: s3",
         "service_type: ingress, backend_service: rgw.s3, virtual_ips_list: [192.0.2.9/24]",
     )
-    assert "of virtual_ips_list, choose one" in found.notes
+    assert "of virtual_ips_list, choose one" in translation.notes
 
 
 def test_mgrs_on_eight_hosts_give_a_valid_manifest():
     hosts = (f"service_type: host, hostname: m{number}" for number in range(8))
-    kinds, found = translated(*hosts, "service_type: mgr, placement: {host_pattern: 'm*'}")
+    kinds, translation = translated(*hosts, "service_type: mgr, placement: {host_pattern: 'm*'}")
     assert kinds["CephCluster"]["spec"]["mgr"] == {"count": 5}
-    assert "5 is the most, not 8" in found.notes
+    assert "5 is the most, not 8" in translation.notes
 
 
 def test_unmanaged_mons_keep_their_hosts():
@@ -201,8 +208,8 @@ def test_unmanaged_mons_keep_their_hosts():
     ],
 )
 def test_what_does_not_translate_whole_takes_no_disk(specs, words):
-    found, notes = nodes(*specs)
-    assert (found, words in notes) == ([], True)
+    storage_nodes, notes = nodes(*specs)
+    assert (storage_nodes, words in notes) == ([], True)
 
 
 @pytest.mark.parametrize(

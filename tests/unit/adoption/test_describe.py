@@ -1,4 +1,10 @@
-"""`adopt` must describe a cluster exactly, or say why it cannot."""
+"""`adopt` must describe a cluster exactly, or say why it cannot.
+
+A description has `manifests`, `notes` for the admin, and the reasons why it was `refused`.
+`untouched()` returns the facts (`seen`, `state`) of a healthy cluster that we do not manage yet.
+`on_hosts(state, "ab", ...)` sets fields of store-a and store-b, and `with_line` gives them a line
+in ceph.conf. `facts.silent` is an unreachable host, and `facts.empty` has hosts without Ceph.
+"""
 
 from dataclasses import replace
 
@@ -25,17 +31,20 @@ RULES = (
 
 
 def described(seen, **options):
-    found = adoption.describe(seen, name="ceph", **options)
-    assert found.refused == ()
-    return found
+    """Return the description of a cluster, and assert that it is not refused."""
+    description = adoption.describe(seen, name="ceph", **options)
+    assert description.refused == ()
+    return description
 
 
 def specs(seen, **options):
-    found = yaml.safe_load_all(described(seen, **options).manifests)
-    return {one["metadata"]["name"]: one["spec"] for one in found}
+    """Return the spec of each generated manifest, by the resource's name."""
+    documents = yaml.safe_load_all(described(seen, **options).manifests)
+    return {document["metadata"]["name"]: document["spec"] for document in documents}
 
 
 def first_plan(seen, edit=lambda text: text):
+    """Return the plan for the generated manifests, after `edit` has changed their text."""
     manifest = parse_manifest(edit(described(seen).manifests), source="", kinds=CHILDREN)
     return plan_for(manifest.cluster.spec, seen, children=manifest.children)
 
@@ -93,69 +102,72 @@ def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(
 @pytest.mark.parametrize("port", ["", "9443", "443"])
 def test_a_dashboard_keeps_tls_port_and_users_and_the_admin_keeps_its_caps(port):
     setting = model.Setting(section="mgr", name="mgr/dashboard/ssl_server_port", value=port)
-    seen = untouched(
+    state = untouched(
         config=(setting,) if port else (),
         mgr=replace(facts.view().mgr, services={"dashboard": f"https://192.0.2.1:{port or 8443}/"}),
         mgr_modules=model.MgrModules(enabled=("dashboard",), always_on=("balancer",)),
         dashboard=model.Dashboard(certificate=True, users=("boss",)),
     )
-    assert specs(seen)["ceph"]["dashboard"] == {
+    assert specs(state)["ceph"]["dashboard"] == {
         "enabled": True,
         "ssl": True,
         "port": int(port or 8443),
     }
-    _record, *steps = first_plan(seen).steps
+    _record, *steps = first_plan(state).steps
     reasons = {change.reason for step in steps for change in step.changes}
     assert reasons == {"it was not set up by this manifest yet"}
 
 
 def test_networks_keep_their_spelling_so_that_the_file_does_not_block_the_plan():
-    seen = with_line(untouched(), "abc", "global", "public_network", "192.0.2.0/24, 10.0.0.0/8")
-    assert specs(seen)["ceph"]["network"] == {
+    state = with_line(untouched(), "abc", "global", "public_network", "192.0.2.0/24, 10.0.0.0/8")
+    assert specs(state)["ceph"]["network"] == {
         "addressRanges": {"public": ["192.0.2.0/24", "10.0.0.0/8"]}
     }
 
 
 def test_mons_with_only_v2_give_clients_no_new_option():
-    seen = untouched(mons=tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.view().mons))
-    assert specs(seen)["ceph"]["network"] == {"connections": {"requireMsgr2": True}}
-    assert "set" not in {one.action for one in first_plan(seen).changes}
+    state = untouched(mons=tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.view().mons))
+    assert specs(state)["ceph"]["network"] == {"connections": {"requireMsgr2": True}}
+    assert "set" not in {change.action for change in first_plan(state).changes}
 
 
 def test_pools_that_a_manifest_would_change_are_left_out_and_named():
     coded = pool("cold", erasure_coded=True, data_chunks=2)
-    seen = untouched(crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big 1")))
-    assert list(specs(seen)) == ["ceph", "cold"]
-    assert specs(seen)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
-    assert "- CephBlockPool own: " in described(seen).notes
-    assert "- CephBlockPool Big 1: metadata.name must be" in described(seen).notes
+    state = untouched(crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big 1")))
+    assert list(specs(state)) == ["ceph", "cold"]
+    assert specs(state)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
+    assert "- CephBlockPool own: " in described(state).notes
+    assert "- CephBlockPool Big 1: metadata.name must be" in described(state).notes
 
 
 def test_a_name_that_kubernetes_refuses_is_kept_on_hosts_with_an_annotation():
-    seen = untouched(crush_rules=RULES, pools=(pool("My_pool"),))
-    assert [one.subject for one in first_plan(seen).steps[-1].changes] == ["pool My_pool"]
+    state = untouched(crush_rules=RULES, pools=(pool("My_pool"),))
+    assert [change.subject for change in first_plan(state).steps[-1].changes] == ["pool My_pool"]
     with pytest.raises(SpecError, match="must be a DNS name"):
-        first_plan(seen, lambda text: text.replace("keep-name", "other"))
+        first_plan(state, lambda text: text.replace("keep-name", "other"))
     with pytest.raises(SpecError, match="must be a DNS name"):
         parse_manifest(
-            described(seen).manifests, source="", kinds=CHILDREN, platform=Platform.KUBERNETES
+            described(state).manifests, source="", kinds=CHILDREN, platform=Platform.KUBERNETES
         )
 
 
 def test_only_users_of_applications_become_clients():
     names = ("app", "bootstrap-rbd", "osd-lockbox.1234", "rgw.a")
-    users = (model.AuthEntity(entity=f"client.{one}", caps={"mon": "allow r"}) for one in names)
+    users = (model.AuthEntity(entity=f"client.{name}", caps={"mon": "allow r"}) for name in names)
     assert list(specs(untouched(auth=(ADMIN, *users)))) == ["ceph", "app"]
 
 
 def with_services():
+    """Return the facts of a cluster that also has a filesystem, two MDSs and two RGWs."""
     pools = (pool("fs_meta", "cephfs"), pool("fs_data", "cephfs"), pool("default.rgw.meta", "rgw"))
     files = model.Filesystem(name="cephfs", metadata_pool="fs_meta", data_pools=("fs_data",))
-    seen = untouched(crush_rules=RULES, pools=pools, filesystems=(files,))
+    state = untouched(crush_rules=RULES, pools=pools, filesystems=(files,))
     for letter in "ab":
-        own = (facts.daemon(model.DaemonType(kind), f"store-{letter}") for kind in ("mds", "rgw"))
-        seen = on_hosts(seen, letter, daemons=(*seen.hosts[f"store-{letter}"].daemons, *own))
-    return on_hosts(seen, "abc", binaries=(*facts.PROGRAMS, "ceph-mds", "radosgw"))
+        servers = (
+            facts.daemon(model.DaemonType(kind), f"store-{letter}") for kind in ("mds", "rgw")
+        )
+        state = on_hosts(state, letter, daemons=(*state.hosts[f"store-{letter}"].daemons, *servers))
+    return on_hosts(state, "abc", binaries=(*facts.PROGRAMS, "ceph-mds", "radosgw"))
 
 
 def test_no_second_mds_gateway_zone_or_pool_is_made():
@@ -177,17 +189,17 @@ def test_mds_and_gateways_can_be_added():
         )
 
     plan = first_plan(with_services(), more)
-    assert [one.subject for one in plan.steps[-1].changes if one.action == "create"] == [
+    assert [change.subject for change in plan.steps[-1].changes if change.action == "create"] == [
         "mds.cephfs-a",
         "rgw.default.a",
     ]
 
 
 def test_options_are_taken_only_on_request():
-    seen = with_line(untouched(), "abc", "osd", "osd_max_scrubs", "2")
-    assert "cephConfig" not in specs(seen)["ceph"]
-    assert specs(seen, take_options=True)["ceph"]["cephConfig"] == {"osd": {"osd_max_scrubs": "2"}}
-    unused = on_hosts(seen, "abc", running_options={})
+    state = with_line(untouched(), "abc", "osd", "osd_max_scrubs", "2")
+    assert "cephConfig" not in specs(state)["ceph"]
+    assert specs(state, take_options=True)["ceph"]["cephConfig"] == {"osd": {"osd_max_scrubs": "2"}}
+    unused = on_hosts(state, "abc", running_options={})
     assert "may be obsolete): osd_max_scrubs" in described(unused, take_options=True).notes
 
 
@@ -206,9 +218,9 @@ def test_options_are_taken_only_on_request():
     ],
 )
 def test_an_option_that_cannot_move_is_named_with_the_reason(line, why):
-    found = described(with_line(untouched(), *line), take_options=True)
-    assert line[2] not in found.manifests
-    assert f"({why}): {line[2]}" in found.notes
+    description = described(with_line(untouched(), *line), take_options=True)
+    assert line[2] not in description.manifests
+    assert f"({why}): {line[2]}" in description.notes
 
 
 def test_variables_of_ceph_ansible_are_named_once_and_others_not_at_all():
@@ -218,6 +230,7 @@ def test_variables_of_ceph_ansible_are_named_once_and_others_not_at_all():
 
 
 def kept_by(keeper):
+    """Return the facts of a host with a mon of another cluster, which `keeper` manages."""
     other = model.OtherCluster(fsid=facts.OTHER, keeper=keeper, path="/x", daemons=("mon.a",))
     return on_hosts(facts.empty("store-a"), "a", other_clusters=(other,))
 
@@ -225,6 +238,7 @@ def kept_by(keeper):
 PORT = model.Listener(address="192.0.2.1", port=3300, program="ceph-mon")
 V1 = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
 TWO = {"overall": {"ceph version 18.2.7 (a)": 1, "ceph version 20.2.4 (b)": 1}}
+# A part of each refusal's message, with the facts that cause it.
 REFUSED = {
     "stopped or not the only one": kept_by("cephadm"),
     "are stopped": kept_by("ceph-ansible"),
@@ -250,9 +264,9 @@ REFUSED = {
 
 @pytest.mark.parametrize("words", REFUSED)
 def test_what_is_not_understood_is_refused_with_the_reason(words):
-    found = adoption.describe(REFUSED[words], name="ceph")
-    assert words in found.refused[0].message
-    assert not found.manifests
+    description = adoption.describe(REFUSED[words], name="ceph")
+    assert words in description.refused[0].message
+    assert not description.manifests
 
 
 def test_only_the_mons_apply_the_section_of_a_service():

@@ -9,6 +9,10 @@ from orchestrator.ansible import ansible_environment
 
 @pytest.fixture
 def around(tmp_path, monkeypatch):
+    """Return a function that loads the settings from this ansible.cfg text and environment.
+
+    Its result's `environment(forks)` returns the environment variables for Ansible.
+    """
     monkeypatch.chdir(tmp_path)
 
     def found(text="", **environment):
@@ -19,9 +23,9 @@ def around(tmp_path, monkeypatch):
 
 
 def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(around):
-    found = around("[ssh_connection]\nssh_extra_args = -o ServerAliveInterval=60\n")
+    settings = around("[ssh_connection]\nssh_extra_args = -o ServerAliveInterval=60\n")
 
-    assert found.environment(1)["ANSIBLE_SSH_EXTRA_ARGS"] == (
+    assert settings.environment(1)["ANSIBLE_SSH_EXTRA_ARGS"] == (
         "-o ServerAliveInterval=60 -o ServerAliveInterval=5 -o ServerAliveCountMax=4"
     )
 
@@ -56,6 +60,7 @@ def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(ar
     ],
 )
 def test_a_look_has_its_own_limits(around, text, expected):
+    """Fact gathering caps ssh's retries and timeouts, because some hosts may be off."""
     assert around(text).short_timeouts() == expected
 
 
@@ -63,8 +68,8 @@ def test_ssh_does_not_compress_unless_the_user_has_own_arguments(around):
     usual = around().environment(1)["ANSIBLE_SSH_ARGS"]
     assert usual == "-o ControlMaster=auto -o ControlPersist=60s"
     for given in ("-C", ""):
-        found = around(f"[ssh_connection]\nssh_args = {given}\n")
-        assert "ANSIBLE_SSH_ARGS" not in found.environment(1)
+        settings = around(f"[ssh_connection]\nssh_args = {given}\n")
+        assert "ANSIBLE_SSH_ARGS" not in settings.environment(1)
 
 
 def test_retries_of_the_environment_are_limited_too(around):
@@ -72,12 +77,12 @@ def test_retries_of_the_environment_are_limited_too(around):
 
 
 def test_ansible_asks_nobody_and_large_results_are_not_cut(around, tmp_path):
-    found = around("[defaults]\nask_pass = True\n").environment(5)
+    variables = around("[defaults]\nask_pass = True\n").environment(5)
 
     names = ("ANSIBLE_ASK_PASS", "ANSIBLE_BECOME_ASK_PASS", "ANSIBLE_ASK_VAULT_PASS")
-    assert [found[name] for name in names] == ["False", "False", "False"]
-    assert (found["MAX_EVENT_RES"], found["ANSIBLE_FORKS"]) == ("50000000", "5")
-    assert found["ANSIBLE_CONFIG"] == str(tmp_path / "ansible.cfg")
+    assert [variables[name] for name in names] == ["False", "False", "False"]
+    assert (variables["MAX_EVENT_RES"], variables["ANSIBLE_FORKS"]) == ("50000000", "5")
+    assert variables["ANSIBLE_CONFIG"] == str(tmp_path / "ansible.cfg")
 
 
 def test_collections_of_the_user_follow_ours(around, tmp_path, monkeypatch):
@@ -86,15 +91,15 @@ def test_collections_of_the_user_follow_ours(around, tmp_path, monkeypatch):
 
     usual = "~/.ansible/collections:/usr/share/ansible/collections"
     assert around().collections(ours) == f"{ours}:{usual}"
-    found = around("[defaults]\ncollections_path = ./theirs:~/more\n")
-    assert found.collections(ours) == f"{ours}:{tmp_path}/theirs:/home/me/more"
+    settings = around("[defaults]\ncollections_path = ./theirs:~/more\n")
+    assert settings.collections(ours) == f"{ours}:{tmp_path}/theirs:/home/me/more"
     assert around(ANSIBLE_COLLECTIONS_PATH="/a").collections(ours) == f"{ours}:/a"
 
 
 def test_an_inventory_of_ours_is_read_whatever_plugins_are_chosen(around):
-    found = around("[inventory]\nenable_plugins = ini, auto\n").environment(1)
+    variables = around("[inventory]\nenable_plugins = ini, auto\n").environment(1)
 
-    assert found["ANSIBLE_INVENTORY_ENABLED"] == "ini, auto,yaml"
+    assert variables["ANSIBLE_INVENTORY_ENABLED"] == "ini, auto,yaml"
     assert "ANSIBLE_INVENTORY_ENABLED" not in around().environment(1)
 
 

@@ -1,4 +1,7 @@
-"""Test the variables that one host gets in a step: its devices and daemons."""
+"""Test the variables that one host gets in a step: its devices and daemons.
+
+A `record` is a daemon's config hash. In `facts.healthy()`, store-c has mon c and no other mon.
+"""
 
 import pytest
 import yaml
@@ -25,6 +28,7 @@ AMOUNTS = DaemonResources(memory_limit=7, memory_request=5, cpu_limit=1500)
 
 
 def osds(**values):
+    """Return the variables of store-d in an OSD step. `values` are fields of its `OsdHost`."""
     host = OsdHost(host="store-d", crush_location="", record="r", **values)
     return host_variables.variables_by_host(
         OsdStep(phase=Phase.OSDS, hosts=(host,), **BASE), facts.healthy()
@@ -42,10 +46,10 @@ def test_device_options_are_plain_values_for_yaml():
         initial_weight="0",
     )
 
-    found = osds(devices=(full,), ignored=(facts.uuid(3),))
+    osd_variables = osds(devices=(full,), ignored=(facts.uuid(3),))
 
-    assert found["osd_ignored_uuids"] == [facts.uuid(3)]
-    assert yaml.safe_load(yaml.safe_dump(found))["osd_devices"] == [
+    assert osd_variables["osd_ignored_uuids"] == [facts.uuid(3)]
+    assert yaml.safe_load(yaml.safe_dump(osd_variables))["osd_devices"] == [
         {
             "path": "/dev/sdb",
             "mode": "lvm",
@@ -70,48 +74,49 @@ def test_device_options_are_plain_values_for_yaml():
 def test_the_keys_leave_a_host_with_its_last_mon_and_its_data(name, data, expected):
     mon = RemovedDaemon(type=DaemonType.MON, id=name, host="store-c", data=data)
 
-    found = host_variables.variables_by_host(
+    by_host = host_variables.variables_by_host(
         AbsentStep(phase=Phase.MONS, daemons=(mon,), **BASE), facts.healthy()
     )
 
-    assert found["store-c"].get("mon_keys_removed", False) is expected
+    assert by_host["store-c"].get("mon_keys_removed", False) is expected
 
 
 def test_only_limits_are_given_to_the_supervisor():
     target = PlacedDaemon(id="a", host="store-d", record="r", resources=AMOUNTS)
 
-    found = host_variables.variables_by_host(
+    by_host = host_variables.variables_by_host(
         MgrStep(phase=Phase.MGRS, targets=(target,), modules=(), **BASE), facts.healthy()
     )
 
     limits = {"memory_limit": 7, "cpu_limit": 1500}
-    assert found["store-d"]["mgr_daemons"] == [{"id": "a", "record": "r", "resources": limits}]
+    assert by_host["store-d"]["mgr_daemons"] == [{"id": "a", "record": "r", "resources": limits}]
 
 
 def test_osds_are_limited_by_their_class():
-    one = OsdClass(record="r.s", resources=AMOUNTS, environment={"POD_MEMORY_LIMIT": "7"})
+    osd_class = OsdClass(record="r.s", resources=AMOUNTS, environment={"POD_MEMORY_LIMIT": "7"})
 
-    found = osds(classes={"": one}, device_classes={3: "ssd"})
+    osd_variables = osds(classes={"": osd_class}, device_classes={3: "ssd"})
 
-    assert found["osd_resources"] == {
+    assert osd_variables["osd_resources"] == {
         "": {
             "record": "r.s",
             "resources": {"memory_limit": 7, "cpu_limit": 1500},
             "environment": {"POD_MEMORY_LIMIT": "7"},
         }
     }
-    assert found["osd_known_classes"] == {"3": "ssd"}
+    assert osd_variables["osd_known_classes"] == {"3": "ssd"}
 
 
 def test_a_type_whose_role_takes_nothing_away_goes_with_its_whole_description(monkeypatch):
+    """A daemon whose type is not in `REMOVING` goes into the general list `daemon_removed`."""
     monkeypatch.setattr(host_variables, "REMOVING", frozenset({DaemonType.MON}))
     gone = RemovedDaemon(type=DaemonType.MGR, id="b", host="store-b", data=DataPolicy.DELETE)
 
-    found = host_variables.variables_by_host(
+    by_host = host_variables.variables_by_host(
         AbsentStep(phase=Phase.MONS, daemons=(gone,), **BASE), facts.healthy()
     )
 
-    assert found == {
+    assert by_host == {
         "store-b": {
             "daemon_removed": [
                 {

@@ -9,6 +9,7 @@ from orchestrator.ansible.results.facts import Member
 
 
 def member(**variables: Any) -> Member:
+    """Return the parsed inventory host ceph-1 with these variables."""
     return inventory.parse_hosts({"_meta": {"hostvars": {"ceph-1": variables}}})[0]
 
 

@@ -4,7 +4,7 @@ from orchestrator.ansible.arguments import role_defaults
 
 
 def test_only_arguments_of_roles_are_reset_to_defaults():
-    found = role_defaults.defaults_to_restore(
+    defaults = role_defaults.defaults_to_restore(
         {
             "osd_restarts": [1],
             "osd_memory_target": 1,
@@ -17,4 +17,4 @@ def test_only_arguments_of_roles_are_reset_to_defaults():
         }
     )
 
-    assert found == {"osd_restarts": [], "mgr_removed_users": []}
+    assert defaults == {"osd_restarts": [], "mgr_removed_users": []}

@@ -32,16 +32,17 @@ def test_a_step_without_settings_gives_no_more_variables():
 
 
 def test_secrets_go_where_nothing_is_shown():
-    named = ConfigSetting(
+    """Values from Secrets, and passwords in the manifest, get a variable of their own."""
+    from_secret = ConfigSetting(
         section="osd", name="y", value="sha256:1", secret=SecretKey(name="n", key="k")
     )
-    told = ConfigSetting(section="client", name="smtp_password", value="hunter2")
-    found = settings.config_variables(
-        ConfigStep(phase=Phase.SETTINGS, **BASE, settings=(PLAIN, named, told))
+    plain_password = ConfigSetting(section="client", name="smtp_password", value="hunter2")
+    variables = settings.config_variables(
+        ConfigStep(phase=Phase.SETTINGS, **BASE, settings=(PLAIN, from_secret, plain_password))
     )
 
-    assert found["config_settings"] == [{"section": "osd", "name": "x", "value": "1"}]
-    assert found["config_secret_settings"] == [
+    assert variables["config_settings"] == [{"section": "osd", "name": "x", "value": "1"}]
+    assert variables["config_secret_settings"] == [
         {"section": "osd", "name": "y", "secret": {"name": "n", "key": "k"}},
         {"section": "client", "name": "smtp_password", "value": "hunter2"},
     ]

@@ -1,4 +1,7 @@
-"""The variables of a run are in temporary files, and override those of the inventory."""
+"""The variables of a run are in temporary files, and override those of the inventory.
+
+The overlay is an extra inventory with the hosts and variables of one step.
+"""
 
 import stat
 
@@ -22,7 +25,7 @@ def test_a_limit_of_any_length_goes_through_a_file(tmp_path, limit, check, expec
     path = tmp_path / "limit"
 
     words = variable_files.playbook_options(limit, path, check=check)
-    assert words == [one.format(path=path) for one in expected]
+    assert words == [word.format(path=path) for word in expected]
     assert limit is None or path.read_text() == "a\nb\n"
 
 
@@ -38,6 +41,7 @@ def test_variables_lie_in_a_private_directory_that_goes_away():
 
 
 def test_a_look_needs_no_inventory_of_its_own():
+    """Fact gathering has no overlay, so no inventory file is written."""
     with private.directory() as folder:
         assert variable_files.write_variables(folder, None, {}) == []
 
@@ -54,9 +58,9 @@ def test_variables_of_a_host_lie_where_ansible_reads_them_last(tmp_path):
 
 def test_missing_variables_get_the_defaults_of_the_role():
     overlay = {"all": {"hosts": {"a": {"osd_record": "x"}}, "children": {}}}
-    neutral = {"a": {"osd_record": "", "osd_devices": []}, "b": {"osd_devices": []}}
+    defaults = {"a": {"osd_record": "", "osd_devices": []}, "b": {"osd_devices": []}}
 
-    assert variable_files.add_host_defaults(neutral, overlay) == {
+    assert variable_files.add_host_defaults(defaults, overlay) == {
         "all": {"hosts": {"a": {"osd_record": "x", "osd_devices": []}}, "children": {}}
     }
-    assert variable_files.add_host_defaults(neutral, None) is None
+    assert variable_files.add_host_defaults(defaults, None) is None

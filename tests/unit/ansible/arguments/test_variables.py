@@ -1,4 +1,9 @@
-"""Test the Ansible variables of each kind of step."""
+"""Test the Ansible variables of each kind of step.
+
+A `record` is a daemon's config hash. The admin host runs Ceph's commands. `facts.healthy()` has
+mons on store-a to store-c, `facts.changed` adds or replaces hosts, and `facts.silent` is an
+unreachable host.
+"""
 
 import pytest
 
@@ -32,6 +37,7 @@ BASE = {"changes": (), "fsid": facts.OURS, "mons": facts.MONS, "admin_host": Hos
 
 
 def vector(number):
+    """Return the address vector of the mon at 192.0.2.NUMBER."""
     return f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]"
 
 
@@ -65,8 +71,14 @@ HOSTS = facts.changed(facts.healthy(), facts.host("store-d"))
 
 
 def for_step(step, seen=HOSTS):
-    found = variables.for_step(step, seen, facts.OURS)
-    return found.playbook, found.targets, dict(found.hosts), dict(found.extra)
+    """Return a step's playbook, target hosts, variables by host, and extra variables."""
+    step_variables = variables.for_step(step, seen, facts.OURS)
+    return (
+        step_variables.playbook,
+        step_variables.targets,
+        dict(step_variables.hosts),
+        dict(step_variables.extra),
+    )
 
 
 @pytest.mark.parametrize("new_cluster", [True, False])
@@ -269,9 +281,9 @@ def test_an_absent_step_groups_by_host_and_kind():
 
 
 def test_a_mon_of_no_known_host_leaves_the_map_on_the_admin_host():
-    found = for_step(AbsentStep(phase=Phase.MONS, unmapped=("d",), **BASE))
+    result = for_step(AbsentStep(phase=Phase.MONS, unmapped=("d",), **BASE))
 
-    assert (found[1], found[3]["mon_unmapped"]) == (("store-a",), ["d"])
+    assert (result[1], result[3]["mon_unmapped"]) == (("store-a",), ["d"])
 
 
 def creation():
@@ -313,6 +325,7 @@ def test_a_part_that_a_creation_lacks_has_no_hosts():
 
 
 def test_restarts_and_whom_to_ask_about_next_are_named_only_when_there_are_any():
+    """Only a host with restarts gets `osd_restarts`. The facts ask ok-to-stop for waiting OSDs."""
     hosts = (
         OsdHost(host="store-a", crush_location="", record="r", restarts=(26,)),
         OsdHost(host="store-b", crush_location="", record="r"),
@@ -328,13 +341,13 @@ def test_restarts_and_whom_to_ask_about_next_are_named_only_when_there_are_any()
         next=Restarts(waiting=(28, 27), begun=(26, 27, 28), at_once=20),
     )
 
-    found = variables.for_step(step, facts.healthy(), facts.OURS)
+    step_variables = variables.for_step(step, facts.healthy(), facts.OURS)
 
-    assert found.hosts["store-a"]["osd_restarts"] == [26]
-    assert "osd_restarts" not in found.hosts["store-b"]
-    assert found.extra["osd_restarts_need_consent"] is False
-    assert found.extra["facts_restarting_osds"] == [28, 27]
-    assert found.extra["facts_restarting_at_once"] == 20
+    assert step_variables.hosts["store-a"]["osd_restarts"] == [26]
+    assert "osd_restarts" not in step_variables.hosts["store-b"]
+    assert step_variables.extra["osd_restarts_need_consent"] is False
+    assert step_variables.extra["facts_restarting_osds"] == [28, 27]
+    assert step_variables.extra["facts_restarting_at_once"] == 20
 
 
 def test_services_are_for_their_hosts_and_come_with_any_step():

@@ -4,6 +4,8 @@ import pytest
 
 from orchestrator.ansible.inventories import error_messages
 
+# Ansible's output for a wrong YAML inventory, invalid YAML, a wrong INI file, and in an old
+# release.
 YAML = """\
 [WARNING]: Failed to parse inventory with 'auto' plugin: no root 'plugin' key found
 
@@ -73,11 +75,11 @@ def test_the_error_of_the_plugin_that_fits_the_file_is_shown(said: str, expected
 
 
 def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
-    said = """\
+    output = """\
 [WARNING]: Skipping unexpected key (host) in group (mons), only "vars", "children" and
 "hosts" are valid
 """
-    assert error_messages.skipped_keys_message(said) == (
+    assert error_messages.skipped_keys_message(output) == (
         "the inventory has keys that Ansible skips: host in group mons; "
         "remedy: a group has only vars, children and hosts: correct or remove the others"
     )

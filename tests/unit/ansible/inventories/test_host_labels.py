@@ -84,8 +84,8 @@ def test_members_carry_both_and_a_slip_names_its_host():
     variables = {"ceph_labels": {"disk": "ssd"}, "ceph_taints": ["dedicated=db:NoSchedule"]}
     listing = {"_meta": {"hostvars": {"ceph-1": variables}}}
 
-    (found,) = inventory.parse_hosts(listing)
+    (host,) = inventory.parse_hosts(listing)
 
-    assert (found.labels, found.taints) == ({"disk": "ssd"}, (DEDICATED,))
+    assert (host.labels, host.taints) == ({"disk": "ssd"}, (DEDICATED,))
     with pytest.raises(inventory.InventoryError, match=r"^ceph-1: ceph_labels is 7; write"):
         inventory.parse_hosts({"_meta": {"hostvars": {"ceph-1": {"ceph_labels": 7}}}})

@@ -10,12 +10,13 @@ from orchestrator.model.facts import DaemonType
 
 
 def listing(**groups):
+    """Return the output of `ansible-inventory --list` for these groups and `hostvars`."""
     hosts = groups.pop("hostvars", {})
     return {"_meta": {"hostvars": hosts}, "all": {"children": [*groups]}, **groups}
 
 
 def test_members_come_in_natural_order_with_their_groups():
-    found = inventory.parse_hosts(
+    hosts = inventory.parse_hosts(
         listing(
             mons={"hosts": ["ceph-1", "ceph-10", "ceph-2"]},
             cluster={"children": ["mons", "osds"]},
@@ -24,7 +25,7 @@ def test_members_come_in_natural_order_with_their_groups():
         )
     )
 
-    assert [(one.name, one.groups) for one in found] == [
+    assert [(host.name, host.groups) for host in hosts] == [
         ("alone", ("ungrouped",)),
         ("ceph-1", ("cluster", "mons")),
         ("ceph-2", ("cluster", "mons", "osds")),
@@ -33,11 +34,11 @@ def test_members_come_in_natural_order_with_their_groups():
 
 
 def test_groups_that_contain_each_other_cause_no_endless_loop():
-    found = inventory.parse_hosts(
+    hosts = inventory.parse_hosts(
         listing(one={"children": ["two"], "hosts": ["ceph-1"]}, two={"children": ["one"]})
     )
 
-    assert found[0].groups == ("one", "two")
+    assert hosts[0].groups == ("one", "two")
 
 
 @pytest.mark.parametrize(
@@ -59,9 +60,9 @@ def test_groups_that_contain_each_other_cause_no_endless_loop():
     ],
 )
 def test_the_address_is_an_ip_or_nothing(name, variables, expected):
-    (found,) = inventory.parse_hosts(listing(hostvars={name: variables}))
+    (host,) = inventory.parse_hosts(listing(hostvars={name: variables}))
 
-    assert found.address == expected
+    assert host.address == expected
 
 
 @pytest.mark.parametrize(
@@ -79,16 +80,16 @@ def test_the_address_is_an_ip_or_nothing(name, variables, expected):
 def test_only_the_inventory_allows_loop_devices(value, expected):
     hostvars = {"ceph-1": {"ceph_allow_loop_devices": value}}
 
-    (found,) = inventory.parse_hosts(listing(hostvars=hostvars))
+    (host,) = inventory.parse_hosts(listing(hostvars=hostvars))
 
-    assert found.allow_loop_devices is expected
+    assert host.allow_loop_devices is expected
 
 
 @pytest.mark.parametrize(("value", "expected"), [("managed", True), ("unmanaged", False)])
 def test_only_the_inventory_allows_opening_ports(value, expected):
-    (found,) = inventory.parse_hosts(listing(hostvars={"ceph-1": {"ceph_firewall": value}}))
+    (host,) = inventory.parse_hosts(listing(hostvars={"ceph-1": {"ceph_firewall": value}}))
 
-    assert found.firewall_managed is expected
+    assert host.firewall_managed is expected
 
 
 def test_a_misspelt_firewall_policy_is_refused():
@@ -101,10 +102,10 @@ def test_a_misspelt_firewall_policy_is_refused():
 def test_no_other_variable_is_kept():
     hostvars = {"ceph-1": {"ansible_password": "hunter2", "ansible_host": "192.0.2.7"}}
 
-    found = inventory.parse_hosts(listing(hostvars=hostvars))
+    hosts = inventory.parse_hosts(listing(hostvars=hostvars))
 
-    assert found == (Member(name="ceph-1", address="192.0.2.7"),)
-    assert "hunter2" not in repr(found)
+    assert hosts == (Member(name="ceph-1", address="192.0.2.7"),)
+    assert "hunter2" not in repr(hosts)
 
 
 def test_two_hosts_that_differ_only_in_case_are_refused():
@@ -155,7 +156,7 @@ def test_a_binary_file_is_refused():
 
 def test_renamed_groups_of_ceph_ansible_are_recognised():
     renamed = {"osd_group_name": "storage", "mon_group_name": "mons"}
-    found = inventory.parse_hosts(
+    hosts = inventory.parse_hosts(
         listing(
             storage={"hosts": ["ceph-1"]},
             web={"hosts": ["proxy"]},
@@ -163,8 +164,8 @@ def test_renamed_groups_of_ceph_ansible_are_recognised():
         )
     )
 
-    assert [one.groups for one in found] == [
+    assert [host.groups for host in hosts] == [
         ("storage", "storage (ceph-ansible's osd_group_name)"),
         ("web",),
     ]
-    assert inventory_groups.similar_groups(DaemonType.OSD, found[0].groups) == found[0].groups[1:]
+    assert inventory_groups.similar_groups(DaemonType.OSD, hosts[0].groups) == hosts[0].groups[1:]

@@ -22,12 +22,14 @@ def keys(tmp_path_factory):
 
 
 def taken(path, environment=None):
+    """Return {"a": the repaired key} for a host "a" with this key; {} if it needs no repair."""
     return repair_keys(
         {"a": {"ansible_ssh_private_key_file": str(path)}}, path.parent, environment or {}
     )
 
 
 def written(path, data, mode=0o600):
+    """Write a file with this mode, and return its path."""
     path.write_bytes(data)
     path.chmod(mode)
     return path
@@ -74,19 +76,19 @@ def test_unknown_forms_of_keys_are_left_to_ssh(tmp_path, text):
 def test_a_step_gets_copies_only_for_its_own_hosts(tmp_path):
     overlay = {"all": {"hosts": {"a": {"x": 1}}, "children": {"ceph_targets": {"hosts": {}}}}}
 
-    found = write_key_files(tmp_path, overlay, {"a": "k", "b": "k"})
+    new_overlay = write_key_files(tmp_path, overlay, {"a": "k", "b": "k"})
 
-    assert set(found["all"]["hosts"]) == {"a"}
-    assert found["all"]["hosts"]["a"]["x"] == 1
-    assert found["all"]["children"] == overlay["all"]["children"]
+    assert set(new_overlay["all"]["hosts"]) == {"a"}
+    assert new_overlay["all"]["hosts"]["a"]["x"] == 1
+    assert new_overlay["all"]["children"] == overlay["all"]["children"]
     assert write_key_files(tmp_path, overlay, {}) is overlay
 
 
 def test_the_folder_of_the_inventory_is_known(keys):
-    own = {"ansible_private_key_file": "{{ inventory_dir }}/protected"}
+    host_variables = {"ansible_private_key_file": "{{ inventory_dir }}/protected"}
 
     with pytest.raises(KeyRefusedError):
-        repair_keys({"a": own}, keys, {})
+        repair_keys({"a": host_variables}, keys, {})
     assert (
         repair_keys({"a": {"ansible_private_key_file": "{{ other }}/x"}, "b": {}}, keys, {}) == {}
     )

@@ -1,3 +1,8 @@
+"""Creating a Job waits until an old Job of the same name is gone.
+
+`Server.asked` counts the tries.
+"""
+
 import pytest
 from kubernetes.client.exceptions import ApiException
 
@@ -25,6 +30,7 @@ class Server:
 
 @pytest.fixture(autouse=True)
 def _impatient(monkeypatch):
+    """Remove the pause between tries."""
     monkeypatch.setattr(api, "PAUSE_SECONDS", 0.0)
 
 

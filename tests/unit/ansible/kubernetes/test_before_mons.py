@@ -1,4 +1,8 @@
-"""Before the first mons are created, only their nodes are checked for old mon data."""
+"""Before the first mons are created, only their nodes are checked for old mon data.
+
+A look is one search for mon data. `facts.OURS` and `facts.OTHER` are the fsids of this cluster and
+of another. The annotation `new-cluster-despite` gives up the cluster with the named fsid.
+"""
 
 import base64
 import threading
@@ -25,7 +29,11 @@ def node(name):
 
 
 class Cluster:
-    """A CephCluster that has no daemons yet, with fake results for the scan of its nodes."""
+    """A CephCluster that has no daemons yet, with fake results for the search of its nodes.
+
+    `mons` has the mon folders by node, and `looks` logs the nodes and purpose of each search.
+    `fsid` is the one in the status, and `secret` is the cluster's own Secret.
+    """
 
     def __init__(self, tmp_path, monkeypatch, *, fsid="", despite=""):
         metadata = {"name": "c", "namespace": "n", "uid": "u"}
@@ -49,11 +57,12 @@ class Cluster:
         yield {}
 
     def seen(self, searched=None):
-        found = nodes.read(map(node, NAMES))
+        """Return the facts with foreign mons added. `searched` is an earlier search's result."""
+        all_nodes = nodes.read(map(node, NAMES))
         host = {"mon_services": True, "binaries": facts.PROGRAMS}
         answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
-        outcome = reports.build_outcome(found, answer, {})
-        return self.runner._mon_search.add_foreign_mons(found, outcome, searched or {})
+        outcome = reports.build_outcome(all_nodes, answer, {})
+        return self.runner._mon_search.add_foreign_mons(all_nodes, outcome, searched or {})
 
 
 @pytest.fixture
@@ -62,13 +71,14 @@ def cluster(tmp_path, monkeypatch):
 
 
 def others(outcome):
+    """Return the mons of other clusters by node, or None for a node that was not searched."""
     return {name: report["host"].get("other_mons") for name, report in outcome.reports.items()}
 
 
 def test_one_look_tells_of_all_nodes_that_get_a_mon(cluster):
-    found = others(cluster.seen())
+    other_mons = others(cluster.seen())
     theirs = {"id": "a", "fsid": facts.OTHER, "path": "/data/mon-a"}
-    assert found == {"a": [theirs], "b": [], "c": [], "d": None}
+    assert other_mons == {"a": [theirs], "b": [], "c": [], "d": None}
     assert cluster.looks == [(("a", "b", "c"), jobs.MON_SEARCH)]
 
 
@@ -98,8 +108,8 @@ def test_no_pod_starts_for_a_cluster_that_lost_its_identity_until_it_is_given_up
 
 @pytest.mark.parametrize(("answered", "looks"), [("abc", 0), ("ab", 1), ("abd", 1)])
 def test_an_early_search_counts_only_if_it_has_the_nodes_of_all_mons(cluster, answered, looks):
-    found = others(cluster.seen({**dict.fromkeys(answered, ()), "a": THEIRS}))
-    assert (len(found["a"]), found["c"], len(cluster.looks)) == (1, [], looks)
+    other_mons = others(cluster.seen({**dict.fromkeys(answered, ()), "a": THEIRS}))
+    assert (len(other_mons["a"]), other_mons["c"], len(cluster.looks)) == (1, [], looks)
 
 
 def observe_with_image(cluster, monkeypatch, *, plausible, error="", check=lambda: None):
@@ -121,7 +131,7 @@ def test_the_search_runs_while_the_image_is_checked_and_is_not_repeated(cluster,
         assert cluster.searching.wait(60)
 
     outcome = observe_with_image(cluster, monkeypatch, plausible=True, check=check)
-    assert [one["fsid"] for one in others(outcome)["a"]] == [facts.OTHER]
+    assert [mon["fsid"] for mon in others(outcome)["a"]] == [facts.OTHER]
     assert len(cluster.looks) == 1
 
 
@@ -131,6 +141,10 @@ def test_the_search_runs_while_the_image_is_checked_and_is_not_repeated(cluster,
 def test_a_refused_image_reaches_nodes_only_if_its_tag_was_wrong_and_the_cluster_is_new(
     tmp_path, monkeypatch, plausible, fsid, looks
 ):
+    """The search starts before the image is refused only for a new cluster and a plausible tag."""
     cluster = Cluster(tmp_path, monkeypatch, fsid=fsid)
     outcome = observe_with_image(cluster, monkeypatch, plausible=plausible, error="too old")
-    assert ([one.message for one in outcome.failures], len(cluster.looks)) == (["too old"], looks)
+    assert ([failure.message for failure in outcome.failures], len(cluster.looks)) == (
+        ["too old"],
+        looks,
+    )

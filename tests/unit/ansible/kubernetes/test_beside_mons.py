@@ -21,9 +21,11 @@ PATIENCE_SECONDS = 60.0
 
 
 class Machine:
-    """A fake runner setup with one mon step and one disk scan.
+    """A fake runner setup with one mon step and one disk scan (a look).
 
-    Each of the two playbooks continues only after both have started.
+    Each of the two playbooks continues only after both have started; `began` has their events.
+    `heard` lists the playbooks whose results were cached as disk scans. If `refused` is set,
+    starting the scan's pods fails with this message.
     """
 
     def __init__(self, tmp_path, monkeypatch):
@@ -60,10 +62,11 @@ class Machine:
         yield {name: f"pod-of-{name}" for name in names}
 
     def ran(self, variables, _pods, callbacks=None, *, check=False):
+        """Stand in for running a playbook. Except in check mode, wait until all have started."""
         self.began[variables.playbook].set()
         assert (callbacks is None) is (variables.playbook != runner.FACTS_PLAYBOOK)
         if not check:
-            assert all(one.wait(PATIENCE_SECONDS) for one in self.began.values())
+            assert all(event.wait(PATIENCE_SECONDS) for event in self.began.values())
         return Outcome(ok=True, run="", playbook=variables.playbook)
 
 
@@ -98,5 +101,6 @@ def test_disks_are_looked_at_only_while_mons_are_made(machine, playbook):
 
 
 def test_a_rehearsal_makes_no_pod(machine):
+    """Check mode starts no disk scan."""
     assert machine.runner.apply(MONS, check=True).ok
     assert not machine.began[runner.FACTS_PLAYBOOK].is_set()

@@ -14,6 +14,7 @@ CLUSTER = {
 
 
 def running(name):
+    """Return a list with one running pod of this name."""
     state = {"running": {"startedAt": "then"}}
     return [{"metadata": {"name": name}, "status": {"containerStatuses": [{"state": state}]}}]
 

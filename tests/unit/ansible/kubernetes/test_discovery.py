@@ -1,4 +1,9 @@
-"""A new or empty disk in the report of a discovery daemon causes a new disk scan."""
+"""A new or empty disk in the report of a discovery daemon causes a new disk scan.
+
+A look is a disk scan, and a note is its result, cached in a ConfigMap. Its `basis` is the node's
+state before the scan: a hash (`signature`) and the discovered devices. `news` and `stale` return
+whether a new scan is needed. `Disks` takes functions for the API, the CephCluster and a cancel.
+"""
 
 import json
 
@@ -15,10 +20,7 @@ CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "s
 
 
 def rook(**devices):
-    """Build a device list in Rook's format and return it parsed.
-
-    Each device is empty or holds a filesystem.
-    """
+    """Build a device list in Rook's format and return it parsed. `sda=True` is an empty sda."""
     listed = [
         {"name": name, "size": 4096, "type": "disk", "empty": empty, "devLinks": "/dev/x"}
         for name, empty in devices.items()
@@ -57,8 +59,8 @@ def test_a_broken_text_gives_no_devices(text):
 
 
 def test_a_stored_text_is_read_back():
-    found = rook(sda=True, sdb=False)
-    assert discovery.parse(found.text()) == found
+    devices = rook(sda=True, sdb=False)
+    assert discovery.parse(devices.text()) == devices
 
 
 @pytest.mark.parametrize(
@@ -85,7 +87,7 @@ class Server:
 
     def config_maps(self, selector):
         app = selector.partition(",")[0].partition("=")[2]
-        return [one for one in self.maps if one["metadata"]["labels"]["app"] == app]
+        return [stored for stored in self.maps if stored["metadata"]["labels"]["app"] == app]
 
 
 def test_a_note_is_read_back_with_its_basis():
@@ -93,9 +95,9 @@ def test_a_note_is_read_back_with_its_basis():
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
     basis = NodeState(signature="s", discovered=rook(sda=True))
     disks.note(HostName("node-1"), basis, {"devices": ["d"], "daemons": ["not of disks"]})
-    (found,) = disks.notes().values()
-    assert found.basis == basis
-    assert found.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
+    (cached_scan,) = disks.notes().values()
+    assert cached_scan.basis == basis
+    assert cached_scan.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
 
 
 def test_a_list_of_disks_cannot_pose_as_a_note():
@@ -130,31 +132,34 @@ def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, op
 
     If the operator has no namespace, the cluster's namespace is used.
     """
-    seen = []
+    queries = []
 
     class Api:
         def __init__(self, _client, namespace):
             self.namespace = namespace
 
         def config_maps(self, selector):
-            seen.append((self.namespace, selector))
+            queries.append((self.namespace, selector))
             return []
 
     monkeypatch.setattr(runner_module, "Api", Api)
     cluster = {"metadata": {"name": "c", "namespace": "storage", "uid": "u"}, "spec": {}}
-    one = cluster_runner(tmp_path, lambda: cluster, operator_namespace=operators)
-    one._disks.discovered()
-    one._disks.notes()
+    runner = cluster_runner(tmp_path, lambda: cluster, operator_namespace=operators)
+    runner._disks.discovered()
+    runner._disks.notes()
 
-    assert seen[0] == (asked, "app=rook-discover")
-    assert seen[1][0] == "storage"
+    assert queries[0] == (asked, "app=rook-discover")
+    assert queries[1][0] == "storage"
 
 
 def test_rooks_maps_are_known_by_their_label_or_their_name():
     server = Server()
-    for name, own in (("local-device-x", {"rook.io/node": "node-1"}), ("local-device-n2", {})):
+    for name, node_label in (
+        ("local-device-x", {"rook.io/node": "node-1"}),
+        ("local-device-n2", {}),
+    ):
         data = {"devices": json.dumps([{"name": "sda", "empty": True}])}
-        labels = {"app": "rook-discover", **own}
+        labels = {"app": "rook-discover", **node_label}
         server.put_config_map({"metadata": {"name": name, "labels": labels}, "data": data})
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
     assert set(disks.discovered()) == {"node-1", "n2"}

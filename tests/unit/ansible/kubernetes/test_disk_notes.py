@@ -1,4 +1,8 @@
-"""Test which nodes get a disk scan, and when a scan must be repeated."""
+"""Test which nodes get a disk scan, and when a scan must be repeated.
+
+`asked` means that Ceph has answered, so the mons have a quorum. A cached scan's `basis` is the
+node's state at that time. `facts.silent` is an unreachable host.
+"""
 
 import pytest
 
@@ -25,6 +29,7 @@ def cluster(*, deleted=False, **spec):
 
 
 def searched(raw, *, asked):
+    """Return the names of the nodes whose disks are scanned for the CephCluster `raw`."""
     return [host.name for host in disk_notes.possible_osd_nodes(raw, NODES, NOTHING, asked=asked)]
 
 
@@ -58,6 +63,7 @@ def test_only_outdated_nodes_are_looked_at_again():
 
 
 def reported(*daemons):
+    """Return the result of a fact gathering in which both nodes have these daemons."""
     host = {"mon_services": True, "binaries": facts.PROGRAMS, "daemons": list(daemons)}
     reports = {name: {"host": {**host, "hostname": name}, "cluster": None} for name in "ab"}
     return Outcome(ok=True, run="", playbook="facts.yml", reports=reports)
@@ -109,8 +115,8 @@ def test_a_deletion_leaves_out_a_tainted_node_that_was_never_used(
     tainted = nodes.read([{"metadata": metadata, "spec": {"taints": taints}}])
     raw = cluster(deleted=True, placement=placement, **DESTROY)
 
-    found = disk_notes.possible_osd_nodes(
+    hosts = disk_notes.possible_osd_nodes(
         raw, tainted, reported(*daemons), asked=True, scanned=lambda: list(scanned)
     )
 
-    assert [host.name for host in found] == names
+    assert [host.name for host in hosts] == names

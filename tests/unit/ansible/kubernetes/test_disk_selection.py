@@ -1,4 +1,8 @@
-"""Test which changes of the manifest cause a new scan of a node's disks."""
+"""Test which changes of the manifest cause a new scan of a node's disks.
+
+A new scan (a look) follows if the result of `fields_for_node` changes. In that result, `own` has
+the node's entries in `storage.nodes`, and `all` is `useAllNodes`.
+"""
 
 import pytest
 
@@ -17,10 +21,12 @@ STORAGE = {
 
 
 def changed(**fields):
+    """Return a spec with these fields of `storage` replaced."""
     return {"storage": {**STORAGE, **fields}}
 
 
 def node(**fields):
+    """Return a spec with these fields replaced in the entry of node-1."""
     return changed(nodes=[{**STORAGE["nodes"][0], **fields}, STORAGE["nodes"][1]])
 
 
@@ -76,8 +82,8 @@ def test_fields_about_another_node_cause_no_new_look():
 
 def test_a_node_may_be_meant_by_its_short_name():
     spec = changed(nodes=[{"name": "Node-1", "useAllDevices": True}])
-    (own,) = disk_selection.fields_for_node(spec, "node-1.example.com")["own"]
-    assert own["useAllDevices"] is True
+    (node_entry,) = disk_selection.fields_for_node(spec, "node-1.example.com")["own"]
+    assert node_entry["useAllDevices"] is True
 
 
 def test_an_empty_spec_says_nothing():

@@ -1,4 +1,9 @@
-"""If the disks of a node can't be reached, only this node fails. Its disks never count as empty."""
+"""If the disks of a node can't be reached, only this node fails. Its disks never count as empty.
+
+`Disks.reached` provides pods for a step, and `Disks.scan_pods` for a look: a scan of disks, or a
+search for mon data. Both yield the pods' names by node. Inside `keeping_pods`, the pods of a look
+stay for reuse. A note is the cached result of a scan.
+"""
 
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -28,7 +33,9 @@ def node(name, *, ready):
 class Server:
     """A fake API server that accepts Jobs.
 
-    A Job for a node in `with_pods` gets its pod at once.
+    A Job for a node in `with_pods` gets its pod at once. `ready` has each node's Ready status, and
+    `made` counts the created Jobs. `state` is that of each pod's container, and `steps` has the
+    statuses of its init containers.
     """
 
     ready: dict
@@ -78,8 +85,9 @@ class Server:
 
 
 def reached(server):
-    found = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    with found.reached([ONE, TWO]) as pods:
+    """Return the pods that a step on both nodes gets, by node."""
+    disk_access = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
+    with disk_access.reached([ONE, TWO]) as pods:
         return dict(pods)
 
 
@@ -101,14 +109,15 @@ def test_a_pod_that_does_not_come_is_waited_for_on_a_node_that_is_ready(monkeypa
 
 
 def made(tmp_path, pods, *, canceled=False):
-    found = cluster_runner(tmp_path, lambda: CLUSTER, canceled=canceled)
+    """Return a runner whose steps get exactly these pods for disk access."""
+    runner = cluster_runner(tmp_path, lambda: CLUSTER, canceled=canceled)
 
     @contextmanager
     def reaching(_names, _purpose=None):
         yield pods
 
-    found._disks = SimpleNamespace(reached=reaching, why_stuck={})
-    return found
+    runner._disks = SimpleNamespace(reached=reaching, why_stuck={})
+    return runner
 
 
 def step(*names):
@@ -133,10 +142,12 @@ def server(monkeypatch):
 
 @pytest.fixture
 def found(server):
+    """Return the `Disks` under test, which uses the fake API server."""
     return disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
 
 
 def scan_pods(found, *names):
+    """Start and end a scan of these nodes, and return its pods by node."""
     with found.scan_pods(names) as pods:
         return dict(pods)
 
@@ -222,14 +233,15 @@ def test_the_first_pod_on_a_node_is_waited_for_while_its_image_comes(
     monkeypatch.setattr(disks.time, "monotonic", lambda: clock[0])
     monkeypatch.setattr(disks.time, "sleep", lambda _seconds: clock.__setitem__(0, clock[0] + 10))
     server = Server({"node-1": "True"}, ("node-1",), state={"waiting": {"reason": reason}})
-    found = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    with found.scan_pods([ONE], purpose) as pods:
+    disk_access = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
+    with disk_access.scan_pods([ONE], purpose) as pods:
         assert (pods, clock[0]) == ({}, waited)
 
 
 def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, found):
-    word = {"terminated": {"message": "done"}}
-    server.steps = [{"name": disks.mon_folders.STEP, "state": word}]
+    """The mon folders come from the init containers' messages. Without one, a node is left out."""
+    state = {"terminated": {"message": "done"}}
+    server.steps = [{"name": disks.mon_folders.STEP, "state": state}]
     with found.scan_pods([ONE, TWO], disks.jobs.MON_SEARCH) as pods:
         assert found.mons(pods) == {ONE: (), TWO: ()}
         server.steps = []

@@ -8,8 +8,10 @@ from orchestrator.ansible.kubernetes import ClusterRunner
 from orchestrator.ansible.kubernetes.fact_gathering import FactsError
 from tests.fakes.runners import cluster_runner
 
+# The Secret `rook-ceph-mon`, as it is now and from an older import of an external cluster.
 SECRET = {"data": {"fsid": "eA==", "ceph-secret": "eA=="}}
 OLDER = {"data": {"fsid": "eA==", "admin-secret": "YWRtaW4tc2VjcmV0"}}
+# The mons' endpoints: after the first quorum, before it, and of an external cluster.
 FORMED = {"data": {"maxMonId": "2", "data": "a=10.0.0.1:6789"}}
 NOT_YET = {"data": {"maxMonId": "-1"}}
 FOREIGN = {"data": {"data": "a=10.9.0.1:3300"}}
@@ -17,6 +19,8 @@ FOREIGN = {"data": {"data": "a=10.9.0.1:3300"}}
 
 @dataclass
 class Looker:
+    """A fake reader of facts. It logs each request in `asked`, and answers with `cluster`."""
+
     cluster: object = None
     asked: list = field(default_factory=list)
 
@@ -37,18 +41,19 @@ class Api:
 
 
 def runner(monkeypatch, tmp_path, secret, endpoints, cluster=None):
-    found = cluster_runner(tmp_path)
-    found._looker = Looker(cluster)
+    """Return a runner with this Secret and these mon endpoints, to which Ceph answers `cluster`."""
+    fake_runner = cluster_runner(tmp_path)
+    fake_runner._looker = Looker(cluster)
     stored = {"rook-ceph-mon": secret, "rook-ceph-mon-endpoints": endpoints}
     monkeypatch.setattr(ClusterRunner, "_api", Api(stored))
-    return found
+    return fake_runner
 
 
 def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
-    one = runner(monkeypatch, tmp_path, SECRET, FORMED, {"fsid": "x"})
+    checker = runner(monkeypatch, tmp_path, SECRET, FORMED, {"fsid": "x"})
 
-    assert one.health() == {"fsid": "x"}
-    assert one._looker.asked == [
+    assert checker.health() == {"fsid": "x"}
+    assert checker._looker.asked == [
         {
             "stored": {
                 "Secret/rook-ceph-mon": SECRET,
@@ -61,20 +66,20 @@ def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
 
 
 def test_the_user_of_an_older_import_is_handed_over_too(monkeypatch, tmp_path):
-    one = runner(monkeypatch, tmp_path, OLDER, FOREIGN, {"fsid": "x"})
-    one._api.stored["rook-ceph-operator-creds"] = {"data": {"userKey": "eA=="}}
+    checker = runner(monkeypatch, tmp_path, OLDER, FOREIGN, {"fsid": "x"})
+    checker._api.stored["rook-ceph-operator-creds"] = {"data": {"userKey": "eA=="}}
 
-    assert one.health() == {"fsid": "x"}
-    (asked,) = one._looker.asked
+    assert checker.health() == {"fsid": "x"}
+    (asked,) = checker._looker.asked
     assert asked["stored"]["Secret/rook-ceph-operator-creds"] == {"data": {"userKey": "eA=="}}
 
 
 @pytest.mark.parametrize(("secret", "endpoints"), [(None, None), (SECRET, None), (None, FORMED)])
 def test_without_an_identity_nobody_is_asked(monkeypatch, tmp_path, secret, endpoints):
-    one = runner(monkeypatch, tmp_path, secret, endpoints)
+    checker = runner(monkeypatch, tmp_path, secret, endpoints)
 
-    assert one.health() is None
-    assert one._looker.asked == []
+    assert checker.health() is None
+    assert checker._looker.asked == []
 
 
 def test_mons_that_once_had_a_quorum_and_are_silent_are_an_error(monkeypatch, tmp_path):

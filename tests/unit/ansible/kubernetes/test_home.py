@@ -8,6 +8,7 @@ from tests.fakes.runners import cluster_runner
 
 
 def notes(tmp_path):
+    """Return the files that name each runner's process (`parent`) and key folder (`private`)."""
     return sorted((tmp_path / "processes").glob("home-*/parent.json"))
 
 

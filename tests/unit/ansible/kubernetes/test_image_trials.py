@@ -9,6 +9,7 @@ TAINT = {"key": "storage", "operator": "Exists"}
 
 
 def ended(message):
+    """Return the status of a pod whose container has ended with this message."""
     return {"containerStatuses": [{"state": {"terminated": {"message": message}}}]}
 
 
@@ -16,7 +17,11 @@ GOOD = ended("ceph version 20.2.5 (0123) tentacle (stable)")
 
 
 class Nodes:
-    """node-1 and node-2 have daemons, node-3 has none, and node-4 is not ready."""
+    """A fake API server: node-1 and node-2 have daemons, node-3 has none, node-4 is not ready.
+
+    `second` is the status of the trial's pod on node-2. `present` has the Jobs that exist,
+    `created` all that were created, and `cached` the images whose result was stored.
+    """
 
     def __init__(self, second=GOOD):
         self.second, self.present, self.created, self.cached = second, {}, [], []
@@ -24,13 +29,15 @@ class Nodes:
     def nodes(self):
         ready = {"conditions": [{"type": "Ready", "status": "True"}]}
         return [
-            {"metadata": {"name": f"node-{x}"}, "status": ready if x < 4 else {}}
-            for x in (1, 2, 3, 4)
+            {"metadata": {"name": f"node-{number}"}, "status": ready if number < 4 else {}}
+            for number in (1, 2, 3, 4)
         ]
 
     def pods(self, selector):
         if selector == "ceph_daemon_type,rook_cluster=n":
-            specs = ({"nodeName": f"node-{x}", "tolerations": [TAINT]} for x in (1, 1, 2, 4))
+            specs = (
+                {"nodeName": f"node-{number}", "tolerations": [TAINT]} for number in (1, 1, 2, 4)
+            )
             return [{"spec": spec} for spec in (*specs, {})]
         names = ("earlier", *(job["metadata"]["name"] for job in self.jobs(selector)))
         return [
@@ -45,7 +52,9 @@ class Nodes:
     def jobs(self, selector):
         jobs = self.present.values()
         return [
-            x for x in jobs if selector == f"app={x['metadata']['labels']['app']},rook_cluster=n"
+            job
+            for job in jobs
+            if selector == f"app={job['metadata']['labels']['app']},rook_cluster=n"
         ]
 
     def create_job(self, body, _seconds, _canceled):
@@ -65,6 +74,7 @@ class Nodes:
 
 
 def trouble(api, *, is_upgrade=True, **fields):
+    """Check the image, and return why it is refused, or "". `fields` are added to the spec."""
     spec = {"cephVersion": {"image": IMAGE}, "placement": {"mon": {"nodeAffinity": {"x": 1}}}}
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}, "spec": spec | fields}
     detector = versions.Detector(lambda: api, lambda: cluster, lambda: False)

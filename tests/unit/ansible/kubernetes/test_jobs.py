@@ -32,7 +32,7 @@ def test_jobs_for_the_data_of_mons_may_run_on_the_node_of_the_tiebreaker(purpose
         "spec": {"placement": {"arbiter": {"tolerations": [{"key": "a"}]}}},
     }
     pod = jobs.job(cluster, "node-1", purpose)["spec"]["template"]["spec"]
-    assert [one["key"] for one in pod["tolerations"]] == keys
+    assert [toleration["key"] for toleration in pod["tolerations"]] == keys
 
 
 @pytest.mark.parametrize("purpose", [jobs.LAST_SCAN, jobs.CLEANUP])

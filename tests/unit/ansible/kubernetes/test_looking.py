@@ -1,4 +1,7 @@
-"""Test the separate process that collects facts: its result, and what stops it."""
+"""Test the separate process that collects facts: its result, and what stops it.
+
+`FactsReader.look(request, is_canceled)` gathers facts once, in a child of a server process.
+"""
 
 import os
 import signal
@@ -12,6 +15,7 @@ from orchestrator.ansible.kubernetes.fact_gathering import FactsError, FactsRead
 from orchestrator.ansible.processes import find_process
 from tests.fakes.runners import cluster_runner
 
+# Bodies for the function `answer(asked)`, which stands in for the fact gathering.
 ECHO = "time.sleep(0.3); return {'got': asked}"
 BULKY = "return {'a': 'x' * 10**6}"
 SILENT = "time.sleep(600)"
@@ -69,28 +73,31 @@ def test_clusters_share_the_server_but_no_process_and_no_environment(looker):
 
 
 def test_a_dead_server_is_replaced(looker):
-    one = looker(PIDS)
-    server = one.look({})["server"]
+    reader = looker(PIDS)
+    server = reader.look({})["server"]
     os.kill(server, signal.SIGKILL)
     wait_until_ended(server)
-    assert one.look({})["server"] != server
+    assert reader.look({})["server"] != server
 
 
 def test_a_hanging_look_holds_no_other_and_is_killed(looker, tmp_path):
-    one = looker("os.symlink(str(os.getpid()), asked['mark']); time.sleep(asked['s']); return {}")
+    """Each request writes its pid into a symlink. The second link cancels the first request."""
+    reader = looker(
+        "os.symlink(str(os.getpid()), asked['mark']); time.sleep(asked['s']); return {}"
+    )
     hangs, ends = tmp_path / "hangs", tmp_path / "ends"
     with ThreadPoolExecutor() as threads:
-        hanging = threads.submit(one.look, {"mark": str(hangs), "s": 600}, ends.is_symlink)
+        hanging = threads.submit(reader.look, {"mark": str(hangs), "s": 600}, ends.is_symlink)
         while not (hangs.is_symlink() or hanging.done()):
             time.sleep(0.02)
-        assert one.look({"mark": str(ends), "s": 0}) == {}
+        assert reader.look({"mark": str(ends), "s": 0}) == {}
         assert "cancelled" in str(hanging.exception())
     wait_until_ended(int(hangs.readlink().name))
 
 
 def test_the_collection_answers_without_ansible(tmp_path):
-    found = FactsReader({"CEPH_CONF": str(tmp_path / "ceph.conf")}).look({"stored": {}})
-    assert found["cluster"] is None
+    answer = FactsReader({"CEPH_CONF": str(tmp_path / "ceph.conf")}).look({"stored": {}})
+    assert answer["cluster"] is None
 
 
 def test_a_cancel_ends_it_at_once(looker):
@@ -112,14 +119,14 @@ def test_it_is_waited_for_no_longer_than_its_limits_say(looker, monkeypatch):
 def test_a_pass_whose_look_was_cut_off_was_cancelled_and_has_not_failed(
     monkeypatch, tmp_path, canceled
 ):
-    one = cluster_runner(tmp_path)
-    monkeypatch.setattr(one, "_alone", lambda: False)
-    monkeypatch.setattr(one, "_canceled", lambda: canceled)
+    reader = cluster_runner(tmp_path)
+    monkeypatch.setattr(reader, "_alone", lambda: False)
+    monkeypatch.setattr(reader, "_canceled", lambda: canceled)
 
     def cut_off(_self, _restarts):
         raise FactsError("the look was cancelled")
 
     monkeypatch.setattr(ClusterRunner, "_read_full_state", cut_off)
-    outcome = one.observe()
+    outcome = reader.observe()
 
     assert (outcome.ok, outcome.canceled) == (False, canceled)

@@ -16,9 +16,9 @@ STORED = {
 
 def test_only_what_the_manifest_names_is_read():
     asked = []
-    found = manifest_secrets.read(SPEC, lambda name: asked.append(name) or STORED.get(name))
+    secrets = manifest_secrets.read(SPEC, lambda name: asked.append(name) or STORED.get(name))
     assert asked == ["mine", "rook-ceph-dashboard-password"]
-    assert found == {"mine": {"k": "hidden"}}
+    assert secrets == {"mine": {"k": "hidden"}}
 
 
 def test_a_dashboard_that_is_off_needs_no_password():

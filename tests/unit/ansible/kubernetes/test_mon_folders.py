@@ -1,6 +1,8 @@
 """Test the search for mon data on a node.
 
 The real search script runs. Shell scripts replace Ceph's programs.
+
+`OURS` and `OTHER` are fsids. A `Folder` has a mon's name, its fsid, and the digest of its key.
 """
 
 import base64
@@ -35,12 +37,14 @@ def digest(key: str) -> str:
 
 @pytest.fixture
 def data(tmp_path: Path) -> Path:
+    """Return an empty folder that stands for `dataDirHostPath`."""
     folder = tmp_path / "rook"
     folder.mkdir()
     return folder
 
 
 def store(data: Path, name: str, key: str, fsid: str = "") -> None:
+    """Create a mon's folder with a keyring, and with a store if `fsid` is given."""
     folder = data / name / "data"
     folder.mkdir(parents=True)
     (folder / "keyring").write_text(key)
@@ -53,19 +57,20 @@ def store(data: Path, name: str, key: str, fsid: str = "") -> None:
 
 def looked(data: Path) -> dict:
     """Run the search script, and return a pod whose termination message is the result."""
-    programs, word = data.parent / "programs", data.parent / "word"
+    programs, message_file = data.parent / "programs", data.parent / "word"
     programs.mkdir()
     for name, text in PROGRAMS.items():
         (programs / name).write_text(f"#!/bin/sh\n{text}\n")
         (programs / name).chmod(0o755)
     script = mon_folders.SCRIPT.replace(mon_folders.PLACE, str(data))
-    script = script.replace("/dev/termination-log", str(word))
+    script = script.replace("/dev/termination-log", str(message_file))
     environment = {"PATH": f"{programs}:{os.environ['PATH']}", "TMPDIR": str(data.parent)}
     subprocess.run(["sh", "-c", script], env=environment, check=True)
-    return ended(word.read_text() if word.exists() else "")
+    return ended(message_file.read_text() if message_file.exists() else "")
 
 
 def ended(message: str) -> dict:
+    """Return a pod whose search container has ended with this message."""
     state = {"terminated": {"exitCode": 0, "message": message}}
     return {"status": {"initContainerStatuses": [{"name": mon_folders.STEP, "state": state}]}}
 
@@ -100,6 +105,7 @@ def test_a_look_that_did_not_end_tells_nothing(message: str) -> None:
 
 
 def secret(fsid: str, key: str) -> dict:
+    """Return the cluster's own Secret, with this fsid and mon key."""
     coded = {
         name: base64.b64encode(text.encode())
         for name, text in {"fsid": fsid, "mon-secret": key}.items()
@@ -123,5 +129,5 @@ FOUND = (Folder(mon="a", fsid=OTHER, key=digest("k")), Folder(mon="b", fsid="", 
 )
 def test_what_an_interrupted_creation_left_is_our_own(own: dict | None, names: list[str]) -> None:
     others = mon_folders.from_other_clusters(FOUND, own, "/data")
-    assert [one["id"] for one in others] == names
+    assert [mon["id"] for mon in others] == names
     assert others[-1] == {"id": "b", "fsid": "", "path": "/data/mon-b"}

@@ -1,4 +1,8 @@
-"""Test how nodes become hosts, and the Jobs that give access to their disks."""
+"""Test how nodes become hosts, and the Jobs that give access to their disks.
+
+`node.member` is a node as an inventory host. A look is a scan of a node's disks, or a search for
+mon data. `settings.told` is the operator's settings in the form that is added to the CephCluster.
+"""
 
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import inventory, jobs, nodes, versions
@@ -13,6 +17,7 @@ CLUSTER = {
 
 
 def raw(name, *, ready="True", **labels):
+    """Return a Node object with the hostname label `name`."""
     return {
         "metadata": {
             "name": f"node-of-{name}",
@@ -44,8 +49,8 @@ def test_a_node_is_known_by_its_host_name():
 
 
 def test_a_node_that_is_not_ready_is_unknown_and_not_empty():
-    found = nodes.read([raw("node-1"), raw("node-2", ready="False")])
-    (failure,) = nodes.not_ready_failures(found)
+    all_nodes = nodes.read([raw("node-1"), raw("node-2", ready="False")])
+    (failure,) = nodes.not_ready_failures(all_nodes)
     assert failure.host == "node-2"
     assert failure.unreachable
     assert failure.message == "the node is not ready: kubelet is dead"
@@ -85,14 +90,16 @@ def test_only_hosts_with_a_pod_are_reached_through_it():
         hosts={name: {"osd_record": "r"}, other: {}},
         extra={"ceph_admin_host": "node-1", "lock_hosts": ["node-1"]},
     )
-    found = inventory.step_inventory(variables, CLUSTER, {name: "pod-1"})
-    hosts = found["all"]["hosts"]
+    step_inventory = inventory.step_inventory(variables, CLUSTER, {name: "pod-1"})
+    hosts = step_inventory["all"]["hosts"]
     assert hosts["node-1"]["ansible_connection"] == "kubernetes.core.kubectl"
     assert hosts["node-1"]["ansible_kubectl_pod"] == "pod-1"
     assert hosts["node-1"]["osd_record"] == "r"
     assert hosts["node-2"]["ansible_connection"] == "local"
     assert hosts["the-operator"]["ansible_connection"] == "local"
-    assert found["all"]["children"] == {"ceph_targets": {"hosts": {"node-1": {}, "node-2": {}}}}
+    assert step_inventory["all"]["children"] == {
+        "ceph_targets": {"hosts": {"node-1": {}, "node-2": {}}}
+    }
     extra = inventory.extra_variables(variables, ["node-1"])
     assert extra["ceph_admin_host"] == "the-operator"
     assert extra["lock_hosts"] == []
@@ -114,7 +121,8 @@ def test_each_job_has_rooks_key_of_its_own_in_the_manifest():
         for purpose in (jobs.PREPARE, jobs.CLEANUP)
     )
     tolerated = [
-        [one["key"] for one in template["spec"]["tolerations"]] for template in (prepare, cleanup)
+        [toleration["key"] for toleration in template["spec"]["tolerations"]]
+        for template in (prepare, cleanup)
     ]
     assert tolerated == [["all", "osd", "prepareosd"], ["all", "mon", "osd", "cleanup"]]
     assert prepare["metadata"]["labels"].items() >= {"a": "1", "b": "2"}.items()
@@ -125,7 +133,7 @@ def test_each_job_has_rooks_key_of_its_own_in_the_manifest():
     )
     assert prepare["spec"]["priorityClassName"] == "high"
     assert cleanup["spec"]["priorityClassName"] == "low"
-    limits = [one["spec"]["containers"][0]["resources"] for one in (prepare, cleanup)]
+    limits = [template["spec"]["containers"][0]["resources"] for template in (prepare, cleanup)]
     assert limits == [{}, {"limits": {"cpu": "1"}}]
 
 
@@ -142,8 +150,8 @@ def test_nodes_may_be_known_by_another_label():
 def test_the_hosts_network_that_is_enforced_is_that_of_all_jobs():
     settings = OperatorSettings(on_host_network=True)
     cluster = {**settings.applied(CLUSTER), "operator": settings.told}
-    for made in (jobs.job(cluster, "node-1"), versions.detection_job(cluster)):
-        assert made["spec"]["template"]["spec"]["hostNetwork"] is True
+    for job in (jobs.job(cluster, "node-1"), versions.detection_job(cluster)):
+        assert job["spec"]["template"]["spec"]["hostNetwork"] is True
 
 
 def test_the_pod_that_prepares_has_rooks_variables_for_osds():

@@ -10,6 +10,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
 ONE, TWO = HostName("node-1"), HostName("node-2")
+# A failure of one node, and a failure of the whole playbook.
 TOLD = Failure(host=ONE, task="Look at the host", message="lvs failed")
 WHOLE = Failure(host=HostName("localhost"), task="", message="no such playbook")
 
@@ -25,18 +26,21 @@ WHOLE = Failure(host=HostName("localhost"), task="", message="no such playbook")
 )
 def test_a_node_without_a_report_has_a_failure(failures, seen, wanted):
     outcome = Outcome(ok=False, run="", playbook="facts.yml", failures=failures, reports=seen)
-    found = reports.missing_report_failures([ONE, TWO], outcome)
-    assert {failure.host: failure.message for failure in found} == wanted
+    node_failures = reports.missing_report_failures([ONE, TWO], outcome)
+    assert {failure.host: failure.message for failure in node_failures} == wanted
 
 
 def test_a_node_whose_disks_were_not_seen_is_left_alone_and_not_taken_for_empty():
-    seen = {ONE: {"host": {"daemons": ["mon.a"]}, "cluster": {"fsid": "x"}}, TWO: {"host": {}}}
-    outcome = Outcome(ok=True, run="", playbook="facts.yml", reports=seen)
+    node_reports = {
+        ONE: {"host": {"daemons": ["mon.a"]}, "cluster": {"fsid": "x"}},
+        TWO: {"host": {}},
+    }
+    outcome = Outcome(ok=True, run="", playbook="facts.yml", reports=node_reports)
 
-    found = reports.mark_failed_scans(outcome, (TOLD,))
+    marked = reports.mark_failed_scans(outcome, (TOLD,))
 
-    assert (found.ok, found.failures) == (False, (TOLD,))
-    assert found.reports == {
+    assert (marked.ok, marked.failures) == (False, (TOLD,))
+    assert marked.reports == {
         ONE: {
             "host": {
                 "daemons": ["mon.a"],

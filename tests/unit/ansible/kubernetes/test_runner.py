@@ -1,4 +1,8 @@
-"""Test which settings are passed to the programs that collect a cluster's facts."""
+"""Test which settings are passed to the programs that collect a cluster's facts.
+
+A look is a fact gathering, which the runner's `_looker` does. `beside` runs a playbook that needs
+no disks, and `overlay` is its inventory.
+"""
 
 from types import SimpleNamespace
 
@@ -19,26 +23,34 @@ CLUSTER = {
 def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
     monkeypatch, tmp_path, version, kept
 ):
-    told = []
-    found = cluster_runner(tmp_path, lambda: CLUSTER)
+    """Both get the CephCluster without `readAffinity` on Ceph 20.2.0, and with it on 20.2.1."""
+    captured = []
+    real_runner = cluster_runner(tmp_path, lambda: CLUSTER)
     api = SimpleNamespace(secret=lambda _name: None, config_map=lambda _name: None)
     monkeypatch.setattr(ClusterRunner, "_api", api)
     image = Image(version=version)
-    monkeypatch.setattr(found, "_images", SimpleNamespace(detected=lambda: image))
-    monkeypatch.setattr(found, "_disks", SimpleNamespace(notes=dict))
-    monkeypatch.setattr(found, "_nodes", tuple)
+    monkeypatch.setattr(real_runner, "_images", SimpleNamespace(detected=lambda: image))
+    monkeypatch.setattr(real_runner, "_disks", SimpleNamespace(notes=dict))
+    monkeypatch.setattr(real_runner, "_nodes", tuple)
     look = {"hosts": {}, "cluster": None}
-    looker = SimpleNamespace(look=lambda asked, _canceled: told.append(asked["cluster"]) or look)
-    monkeypatch.setattr(found, "_looker", looker)
-    runner = SimpleNamespace(run=lambda order, _callbacks: told.append(order.overlay))
-    monkeypatch.setattr(found, "_runner", runner)
+    looker = SimpleNamespace(
+        look=lambda asked, _canceled: captured.append(asked["cluster"]) or look
+    )
+    monkeypatch.setattr(real_runner, "_looker", looker)
+    runner = SimpleNamespace(run=lambda order, _callbacks: captured.append(order.overlay))
+    monkeypatch.setattr(real_runner, "_runner", runner)
 
-    found.gather_without_disks(lambda: False)
-    found.beside(Variables(playbook="objects.yml", targets=(), hosts={}, extra={}), lambda: False)
+    real_runner.gather_without_disks(lambda: False)
+    real_runner.beside(
+        Variables(playbook="objects.yml", targets=(), hosts={}, extra={}), lambda: False
+    )
 
-    seen, overlay = told
-    given = overlay["all"]["vars"]["daemon_cluster"]
-    assert [("readAffinity" in one["spec"]["csi"]) for one in (seen, given)] == [kept, kept]
+    cluster_for_facts, overlay = captured
+    cluster_for_playbook = overlay["all"]["vars"]["daemon_cluster"]
+    assert [
+        ("readAffinity" in cluster["spec"]["csi"])
+        for cluster in (cluster_for_facts, cluster_for_playbook)
+    ] == [kept, kept]
     assert str(inventory.OPERATOR) in overlay["all"]["hosts"]
 
 

@@ -1,4 +1,10 @@
-"""Test which images may be used, based on their output of `ceph --version`."""
+"""Test which images may be used, based on their output of `ceph --version`.
+
+A `Detector` runs that command in a Job, and caches the output in a ConfigMap. It takes functions
+for the API, the CephCluster and a cancel, and optionally one (`begun`) that announces a detection.
+`trouble()` returns why the image is refused, or "". `detected()` returns the cached result, and
+`presumed()` falls back on the image's tag.
+"""
 
 from unittest import mock
 
@@ -27,8 +33,8 @@ OWNED = {"name": "p", "ownerReferences": [{"uid": "job"}]}
     ],
 )
 def test_rooks_rules_say_which_image_may_be_used(told, allowed, words):
-    found = versions.image_error(told, IMAGE, allow_unsupported=allowed)
-    assert words in found if words else found == ""
+    error = versions.image_error(told, IMAGE, allow_unsupported=allowed)
+    assert words in error if words else error == ""
 
 
 def test_the_job_is_rooks_and_runs_where_a_mon_could():
@@ -59,6 +65,7 @@ class Told:
 
 
 def image(**data):
+    """Return what is known about the image if the ConfigMap has this data."""
     cluster = {"spec": {"cephVersion": {"image": IMAGE}}}
     return versions.Detector(lambda: Told(**data), lambda: cluster, lambda: False).detected()
 
@@ -74,24 +81,24 @@ def test_only_a_preview_trusts_the_tag(name, expected):
 
 
 def test_what_an_image_holds_is_remembered():
-    told = "ceph version 20.2.4 (0123) tentacle (stable)"
-    assert image(image=IMAGE, stdout=told, programs="ceph-crash") == versions.Image(
+    output = "ceph version 20.2.4 (0123) tentacle (stable)"
+    assert image(image=IMAGE, stdout=output, programs="ceph-crash") == versions.Image(
         version="20.2.4", programs=("ceph-crash",)
     )
-    assert image(image=IMAGE, stdout=told) == versions.Image(version="20.2.4", programs=None)
-    assert image(image="another", stdout=told, programs="") == versions.Image()
+    assert image(image=IMAGE, stdout=output) == versions.Image(version="20.2.4", programs=None)
+    assert image(image="another", stdout=output, programs="") == versions.Image()
     assert image() == versions.Image()
 
 
 def test_an_image_tells_which_programs_it_has():
-    told = "ceph version 20.2.4 (0123) tentacle (stable)\nprogram ceph-crash\nprogram\n"
-    assert versions.parse_programs(told) == ("ceph-crash",)
-    assert versions.parse_version(told) == "20.2.4"
+    output = "ceph version 20.2.4 (0123) tentacle (stable)\nprogram ceph-crash\nprogram\n"
+    assert versions.parse_programs(output) == ("ceph-crash",)
+    assert versions.parse_version(output) == "20.2.4"
 
 
 def test_only_cephs_own_line_is_stored():
-    told = "a warning\nceph version 20.2.4 (0123) tentacle (stable)\nprogram ceph-crash\n"
-    assert versions._version_line(told) == "ceph version 20.2.4 (0123) tentacle (stable)"
+    output = "a warning\nceph version 20.2.4 (0123) tentacle (stable)\nprogram ceph-crash\n"
+    assert versions._version_line(output) == "ceph version 20.2.4 (0123) tentacle (stable)"
 
 
 class Asking(Told):
@@ -118,20 +125,21 @@ class Asking(Told):
 
 
 def asked(**data):
+    """Check the image with this cached data, and return the calls. "told" is the announcement."""
     meta = {"namespace": "rook-ceph", "name": "c", "uid": "u"}
     cluster = {"metadata": meta, "spec": {"cephVersion": {"image": IMAGE}}}
-    said = []
-    api = Asking(said, **data)
-    begun = lambda: said.append("told")  # noqa: E731
+    calls = []
+    api = Asking(calls, **data)
+    begun = lambda: calls.append("told")  # noqa: E731
     assert versions.Detector(lambda: api, lambda: cluster, lambda: False, begun).trouble() == ""
-    return said
+    return calls
 
 
 def test_begun_is_called_only_before_an_image_is_asked():
     assert asked()[0] == "told"
     assert "create rook-ceph-detect-version" in asked()
-    told = "ceph version 20.2.4 (0123) tentacle (stable)"
-    assert asked(image=IMAGE, stdout=told, programs="") == []
+    output = "ceph version 20.2.4 (0123) tentacle (stable)"
+    assert asked(image=IMAGE, stdout=output, programs="") == []
 
 
 @pytest.mark.parametrize(
@@ -188,6 +196,7 @@ def test_a_retry_is_not_announced_but_another_image_is():
 
 
 def detector_with(pods, refusal=""):
+    """Return a detector that sees these pods. `refusal` is why the Job cannot create one."""
     api = mock.Mock(**{"config_map.return_value": None, "pods.return_value": pods})
     api.create_job.return_value, api.pod_refusal.return_value = JOB, refusal
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}

@@ -1,3 +1,8 @@
+"""The launcher caches Ansible's packed modules, in one folder for each version of the sources.
+
+It also caches the parsed `meta/runtime.yml`, the table of routes.
+"""
+
 import os
 
 from orchestrator.ansible.launching import launcher
@@ -6,6 +11,7 @@ MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.modules.ceph_lock-Z
 
 
 def packed(folder, *names):
+    """Create a folder with these files, which stand for packed modules, and return it."""
     folder.mkdir()
     for name in names:
         (folder / name).write_text("packed")
@@ -16,8 +22,8 @@ def test_only_complete_modules_of_known_sources_reach_the_next_run(tmp_path):
     others = (f"{MODULE}.lock", f"{MODULE}-part", "ansible.legacy.theirs-ZIP_DEFLATED")
     launcher.save_modules(packed(tmp_path / "first", MODULE, *others), tmp_path / "cache/a")
     launcher.restore_modules(tmp_path / "cache/a", tmp_path / "second")
-    found = {path.name: path.read_text() for path in (tmp_path / "second").iterdir()}
-    assert found == {MODULE: "packed"}
+    restored = {path.name: path.read_text() for path in (tmp_path / "second").iterdir()}
+    assert restored == {MODULE: "packed"}
 
 
 def test_modules_of_the_oldest_sources_are_deleted(tmp_path):

@@ -1,3 +1,5 @@
+"""Ansible is patched only in tested releases. The collection's `in_process` has the same list."""
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import in_process
 

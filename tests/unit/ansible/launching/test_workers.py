@@ -1,3 +1,9 @@
+"""Test how many of Ansible's workers run at the same time.
+
+In a fact gathering (a look), a worker stops counting against `forks` after `slow_after` seconds.
+`load` is the load per processor.
+"""
+
 import math
 from dataclasses import dataclass
 
@@ -8,6 +14,8 @@ from orchestrator.ansible.launching import workers
 
 @dataclass(eq=False)
 class Worker:
+    """A fake worker process that lives until the shared clock `time[0]` reaches `ends`."""
+
     time: list[float]
     ends: float
     sentinel: int = 0
@@ -24,14 +32,14 @@ def starts(durations, load=0.5, **limits):
     def sleep(_running):
         time[0] += 1
 
-    places = workers.WorkerSlots(clock=lambda: time[0], sleep=sleep, load=lambda: load, **limits)
-    listed, found = [None] * limits["forks"], []
+    slots = workers.WorkerSlots(clock=lambda: time[0], sleep=sleep, load=lambda: load, **limits)
+    listed, start_times = [None] * limits["forks"], []
     for seconds in durations:
-        places.wait_for_one(listed)
-        free = next(at for at, one in enumerate(listed) if not (one and one.is_alive()))
+        slots.wait_for_one(listed)
+        free = next(at for at, worker in enumerate(listed) if not (worker and worker.is_alive()))
         listed[free] = Worker(time, time[0] + seconds)
-        found.append(time[0])
-    return found
+        start_times.append(time[0])
+    return start_times
 
 
 def test_a_step_never_has_more_workers_than_forks():

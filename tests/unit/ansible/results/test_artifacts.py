@@ -16,10 +16,10 @@ EVENT = {"event": "runner_on_ok", "counter": 3, "uuid": "u", "stdout": "ok: [sto
 
 
 def test_only_the_user_can_read_the_files_of_a_run(tmp_path):
-    one = Artifacts(tmp_path / "runs" / "1-facts")
-    one.begin(["ansible-playbook", "facts.yml"])
-    one.keep(EVENT)
-    one.end("successful", 0)
+    run_files = Artifacts(tmp_path / "runs" / "1-facts")
+    run_files.begin(["ansible-playbook", "facts.yml"])
+    run_files.keep(EVENT)
+    run_files.end("successful", 0)
 
     folder = tmp_path / "runs" / "1-facts"
     assert json.loads((folder / "job_events" / "3-u.json").read_text()) == EVENT
@@ -29,24 +29,24 @@ def test_only_the_user_can_read_the_files_of_a_run(tmp_path):
     ]
     texts = [(folder / name).read_text() for name in ("stdout", "status", "rc")]
     assert texts == ["ok: [store-1]\n", "successful", "0"]
-    assert one.output() == "ok: [store-1]"
-    assert one.problem == ""
+    assert run_files.output() == "ok: [store-1]"
+    assert run_files.problem == ""
     modes = {stat.S_IMODE(path.stat().st_mode) for path in folder.rglob("*") if path.is_file()}
     assert modes == {0o600}
     assert stat.S_IMODE((tmp_path / "runs").stat().st_mode) == 0o700
 
 
 def test_a_folder_that_somebody_removed_ends_no_run(tmp_path):
-    one = Artifacts(tmp_path / "1-facts")
-    one.begin(["true"])
+    run_files = Artifacts(tmp_path / "1-facts")
+    run_files.begin(["true"])
     (tmp_path / "1-facts" / "command").unlink()
     (tmp_path / "1-facts" / "job_events").rmdir()
     (tmp_path / "1-facts").rmdir()
-    one.keep(EVENT)
-    one.end("successful", 0)
+    run_files.keep(EVENT)
+    run_files.end("successful", 0)
 
-    assert one.output() == "ok: [store-1]"
-    assert one.problem == f"cannot write {tmp_path}/1-facts/stdout: No such file or directory"
+    assert run_files.output() == "ok: [store-1]"
+    assert run_files.problem == f"cannot write {tmp_path}/1-facts/stdout: No such file or directory"
 
 
 @pytest.fixture
@@ -58,6 +58,7 @@ def runs(tmp_path):
 
 
 def left(runs):
+    """Return the numbers of the runs whose folders still exist."""
     return sorted(path.name.partition("-")[0] for path in runs.iterdir())
 
 
@@ -68,6 +69,7 @@ def test_the_last_runs_stay(runs):
 
 
 def test_a_run_at_work_stays_however_many_came_after_it(runs, tmp_path):
+    """`noted` registers a run as active, and `rotate` spares the folders of active runs."""
     processes = Processes(tmp_path / "processes")
     with processes.noted("03-facts"):
         artifacts.rotate(runs, processes.at_work())

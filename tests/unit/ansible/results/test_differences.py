@@ -8,8 +8,12 @@ FILE = {"before_header": "/etc/x", "after_header": "/etc/x", "before": "a\n", "a
 
 
 def told(diff, **result):
+    """Return (subject, before, after) for each difference in a task's result with this diff."""
     data = {"host": "store-a", "task": "Write it", "res": {"changed": True, "diff": diff, **result}}
-    return [(one.subject, one.before, one.after) for one in task_differences(data)]
+    return [
+        (difference.subject, difference.before, difference.after)
+        for difference in task_differences(data)
+    ]
 
 
 @pytest.mark.parametrize(

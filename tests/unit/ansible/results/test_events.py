@@ -1,4 +1,8 @@
-"""The events of ansible-runner are combined into one result."""
+"""The events of ansible-runner are combined into one result.
+
+The result's `reports` has the facts by host, and `changed` counts the changes. `feed` returns the
+progress to show for an event, or None. In Ansible's statistics, `dark` has the unreachable hosts.
+"""
 
 import dataclasses
 import sys
@@ -19,17 +23,20 @@ def event(kind, host="store-a", task="Make the mon", res=None, **data):
 
 
 def facts(res=REPORT, host="store-a"):
+    """Return the event in which a host reports its facts."""
     return event("runner_on_ok", host, "Look at the host", res, task_action=FACTS)
 
 
 def stats(**data):
+    """Return the event with the statistics at the end of a playbook."""
     return {"event": "playbook_on_stats", "event_data": data}
 
 
 def folded(*events, rc=0, canceled=False, output=""):
+    """Feed these events to a collector, and return the run's result."""
     fold = EventCollector(run="1", playbook="mon.yml")
-    for one in events:
-        fold.feed(one)
+    for raw_event in events:
+        fold.feed(raw_event)
     return fold.outcome(rc=rc, canceled=canceled, seconds=1.5, output=output)
 
 
@@ -46,12 +53,12 @@ def test_the_failures_of_single_objects_outlive_the_task_that_reports_them(hidde
 
 
 def test_reports_and_changes_are_kept():
-    found = folded(event("runner_on_ok", res={"changed": True}), facts(), stats())
+    outcome = folded(event("runner_on_ok", res={"changed": True}), facts(), stats())
 
-    assert found.ok
-    assert found.changed == 1
-    assert found.reports == {"store-a": {"host": REPORT["host"], "cluster": None}}
-    assert (found.run, found.playbook, found.seconds) == ("1", "mon.yml", 1.5)
+    assert outcome.ok
+    assert outcome.changed == 1
+    assert outcome.reports == {"store-a": {"host": REPORT["host"], "cluster": None}}
+    assert (outcome.run, outcome.playbook, outcome.seconds) == ("1", "mon.yml", 1.5)
 
 
 def test_a_change_with_a_hidden_result_is_counted():
@@ -75,33 +82,35 @@ def test_an_action_plugin_of_that_name_is_known_without_its_collection():
 def test_changes_of_keys_are_only_counted(check, expected):
     fold = EventCollector(run="1", playbook="mgr.yml", check=check)
     shown = event("runner_on_ok", "store-b", res={"changed": True})
-    for one in (shown, event("runner_on_ok", "store-b", res=CENSORED), event("runner_on_ok")):
-        fold.feed(one)
+    for raw_event in (shown, event("runner_on_ok", "store-b", res=CENSORED), event("runner_on_ok")):
+        fold.feed(raw_event)
     fold.feed(stats(changed={"store-b": 3}))
 
-    assert [(one.host, one.subject, one.after) for one in fold.differences] == expected
+    assert [
+        (difference.host, difference.subject, difference.after) for difference in fold.differences
+    ] == expected
 
 
 def test_a_failure_has_cephs_own_words():
-    found = folded(
+    outcome = folded(
         event("runner_on_failed", res={"msg": "mon.a: no quorum in 60 s", "rc": 1}),
         stats(failures={"store-a": 1}),
         rc=2,
     )
 
-    assert not found.ok
-    assert [str(failure) for failure in found.failures] == ["store-a: mon.a: no quorum in 60 s"]
+    assert not outcome.ok
+    assert [str(failure) for failure in outcome.failures] == ["store-a: mon.a: no quorum in 60 s"]
 
 
 def test_the_rescues_message_takes_the_place_of_a_censored_failure():
-    found = folded(
+    outcome = folded(
         event("runner_on_failed", task="Make the key", res=CENSORED),
         event("runner_on_failed", task="Say why", res={"msg": "EACCES: access denied"}),
         stats(failures={"store-a": 1}),
         rc=2,
     )
 
-    assert [(one.task, one.message) for one in found.failures] == [
+    assert [(failure.task, failure.message) for failure in outcome.failures] == [
         ("Say why", "EACCES: access denied")
     ]
 
@@ -115,42 +124,44 @@ def test_a_host_that_is_lost_during_a_task_with_secrets_is_named_as_lost():
 
 
 def test_a_later_censored_failure_does_not_hide_what_is_known():
-    found = folded(
+    outcome = folded(
         event("runner_on_failed", res={"msg": "real"}),
         event("runner_on_failed", res=CENSORED),
         stats(failures={"store-a": 1}),
         rc=2,
     )
 
-    assert found.failures[0].message == "real"
+    assert outcome.failures[0].message == "real"
 
 
 def test_a_rescued_failure_does_not_count():
-    found = folded(event("runner_on_failed", res={"msg": "once"}), facts(), stats(failures={}))
+    outcome = folded(event("runner_on_failed", res={"msg": "once"}), facts(), stats(failures={}))
 
-    assert found.ok
-    assert found.failures == ()
+    assert outcome.ok
+    assert outcome.failures == ()
 
 
 def test_ignored_failures_do_not_count():
-    found = folded(
+    outcome = folded(
         event("runner_on_failed", res={"msg": "never mind"}, ignore_errors=True), facts(), stats()
     )
 
-    assert found.ok
+    assert outcome.ok
 
 
 def test_an_unreachable_host_is_marked_as_such():
-    found = folded(
+    outcome = folded(
         event("runner_on_unreachable", "store-b", "", {"msg": "ssh: timed out"}),
         facts(),
         stats(dark={"store-b": 1}),
         rc=4,
     )
 
-    assert not found.ok
-    assert [(one.host, one.message) for one in found.unreachable] == [("store-b", "ssh: timed out")]
-    assert list(found.reports) == ["store-a"]
+    assert not outcome.ok
+    assert [(failure.host, failure.message) for failure in outcome.unreachable] == [
+        ("store-b", "ssh: timed out")
+    ]
+    assert list(outcome.reports) == ["store-a"]
 
 
 @pytest.mark.parametrize(
@@ -164,20 +175,20 @@ def test_an_unreachable_host_is_marked_as_such():
     ids=["lost", "cut stdout", "cut JSON", "null"],
 )
 def test_a_lost_result_is_no_answer_and_no_empty_host(res):
-    found = folded(facts(res), stats())
+    outcome = folded(facts(res), stats())
 
-    assert not found.ok
-    assert found.reports == {}
-    assert [one.message for one in found.failures] == [
+    assert not outcome.ok
+    assert outcome.reports == {}
+    assert [failure.message for failure in outcome.failures] == [
         "no answer from store-a: the result of its facts was lost on the way"
     ]
 
 
 def test_a_lost_result_also_removes_the_older_one():
-    found = folded(facts(), facts({}), stats())
+    outcome = folded(facts(), facts({}), stats())
 
-    assert not found.ok
-    assert found.reports == {}
+    assert not outcome.ok
+    assert outcome.reports == {}
 
 
 def test_an_empty_list_of_devices_is_an_answer():
@@ -192,7 +203,7 @@ def test_ten_thousand_events_leave_nothing_behind():
         fold.feed(event("runner_on_ok", f"store-{number % 20}", res=big))
         fold.feed({"event": "verbose", "event_data": {}, "stdout": "y" * 1000})
 
-    kept = [getattr(fold, one.name) for one in dataclasses.fields(fold)]
+    kept = [getattr(fold, field.name) for field in dataclasses.fields(fold)]
     assert fold.changed == 10_000
     assert sum(sys.getsizeof(value) for value in kept) < 2000
     assert not [value for value in kept if isinstance(value, dict | list) and len(value) > 0]
@@ -201,32 +212,32 @@ def test_ten_thousand_events_leave_nothing_behind():
 def test_a_playbook_that_did_not_start_gives_ansibles_error():
     output = "\n".join(["", *(f"line {number}" for number in range(20)), "ERROR! no such file"])
 
-    found = folded(rc=4, output=output)
+    outcome = folded(rc=4, output=output)
 
-    assert not found.ok
-    assert found.failures[0].host == "localhost"
-    assert found.failures[0].message.startswith("line 9\n")
-    assert found.failures[0].message.endswith("ERROR! no such file")
+    assert not outcome.ok
+    assert outcome.failures[0].host == "localhost"
+    assert outcome.failures[0].message.startswith("line 9\n")
+    assert outcome.failures[0].message.endswith("ERROR! no such file")
 
 
 def test_an_end_without_output_is_a_failure():
-    found = folded(rc=1)
+    outcome = folded(rc=1)
 
-    assert found.failures[0].message == "ansible-playbook ended without a message"
+    assert outcome.failures[0].message == "ansible-playbook ended without a message"
 
 
 def test_a_failed_run_always_has_a_failure_to_show():
     rescued = event("runner_on_failed", res={"msg": "once"})
 
-    found = folded(rescued, facts(), stats(), rc=1, output="ERROR! the playbook broke later")
+    outcome = folded(rescued, facts(), stats(), rc=1, output="ERROR! the playbook broke later")
 
-    assert [one.message for one in found.failures] == ["ERROR! the playbook broke later"]
+    assert [failure.message for failure in outcome.failures] == ["ERROR! the playbook broke later"]
 
 
 def test_a_canceled_run_is_no_success():
-    found = folded(facts(), rc=0, canceled=True)
+    outcome = folded(facts(), rc=0, canceled=True)
 
-    assert (found.ok, found.canceled, found.failures) == (False, True, ())
+    assert (outcome.ok, outcome.canceled, outcome.failures) == (False, True, ())
 
 
 @pytest.mark.parametrize(
@@ -251,16 +262,16 @@ def test_a_canceled_run_is_no_success():
     ],
 )
 def test_progress_has_what_a_view_needs(one, expected):
-    found = EventCollector(run="1", playbook="mon.yml").feed(one)
+    progress = EventCollector(run="1", playbook="mon.yml").feed(one)
 
-    assert (found.run, found.playbook) == ("1", "mon.yml")
+    assert (progress.run, progress.playbook) == ("1", "mon.yml")
     assert (
-        found.kind,
-        found.task,
-        found.host,
-        found.changed,
-        found.message,
-        found.seconds,
+        progress.kind,
+        progress.task,
+        progress.host,
+        progress.changed,
+        progress.message,
+        progress.seconds,
     ) == expected
 
 
@@ -280,11 +291,11 @@ def test_nothing_else_is_shown(one):
 
 
 def test_a_wrong_argument_is_shown():
-    one = event(
+    failed_event = event(
         "runner_on_failed", task="Validating arguments against arg spec main", res={"msg": "x"}
     )
 
-    assert EventCollector(run="1", playbook="mon.yml").feed(one).message == "x"
+    assert EventCollector(run="1", playbook="mon.yml").feed(failed_event).message == "x"
 
 
 @pytest.mark.parametrize(
@@ -349,11 +360,11 @@ def test_a_missing_sudo_is_named():
 
 
 def test_a_killed_module_is_told_in_plain_words_and_without_its_output():
-    said = failure_message(
+    message = failure_message(
         {"msg": "Module result deserialization failed: No start of", "module_stdout": "s3cret"}
     )
-    assert "it crashed, or was killed; remedy:" in said
-    assert "s3cret" not in said
+    assert "it crashed, or was killed; remedy:" in message
+    assert "s3cret" not in message
 
 
 def test_an_unreachable_host_counts_even_if_its_event_was_lost():

@@ -1,6 +1,9 @@
 """Test how the answers of hosts are parsed into facts.
 
 An invalid answer counts as unknown, never as empty.
+
+A `Member` is a host of the inventory. The view is the cluster's state as a mon reports it, and
+`unanswered` names its missing or invalid sections. `facts.OURS` is the cluster's fsid.
 """
 
 import pytest
@@ -37,6 +40,7 @@ MEMBERS = (
 
 
 def outcome(reports=None, *failures):
+    """Return the result of the facts playbook, with these reports by host and these failures."""
     return Outcome(
         ok=not failures, run="1", playbook="facts.yml", failures=failures, reports=reports or {}
     )
@@ -47,9 +51,9 @@ def report(host=RAW, cluster=None):
 
 
 def test_an_answer_gets_what_the_inventory_says():
-    found = answers.build_facts(MEMBERS, outcome({"store-a": report()}))
+    parsed = answers.build_facts(MEMBERS, outcome({"store-a": report()}))
 
-    host = found.hosts["store-a"]
+    host = parsed.hosts["store-a"]
     assert (host.reachable, host.groups, host.address) == (True, ("mons",), "192.0.2.1")
     assert host.allow_loop_devices
     assert host.addresses == ("192.0.2.1/24",)
@@ -59,17 +63,17 @@ def test_an_answer_gets_what_the_inventory_says():
 def test_a_host_without_an_answer_is_there_and_unknown():
     failure = Failure(host="store-b", task="", message="timed out", unreachable=True)
 
-    found = answers.build_facts(MEMBERS, outcome({"store-a": report()}, failure))
+    parsed = answers.build_facts(MEMBERS, outcome({"store-a": report()}, failure))
 
-    assert list(found.hosts) == ["store-a", "store-b"]
-    assert not found.hosts["store-b"].reachable
-    assert found.hosts["store-b"].error == "timed out"
+    assert list(parsed.hosts) == ["store-a", "store-b"]
+    assert not parsed.hosts["store-b"].reachable
+    assert parsed.hosts["store-b"].error == "timed out"
 
 
 def test_a_host_without_any_answer_is_not_empty():
-    found = answers.build_facts(MEMBERS, outcome())
+    parsed = answers.build_facts(MEMBERS, outcome())
 
-    assert [(host.reachable, host.error) for host in found.hosts.values()] == [
+    assert [(host.reachable, host.error) for host in parsed.hosts.values()] == [
         (False, "unreachable"),
         (False, "unreachable"),
     ]
@@ -98,43 +102,43 @@ def test_an_invalid_answer_names_the_wrong_field():
     ],
 )
 def test_a_machine_with_another_name_is_not_touched(name, hostname, same):
-    found = answers.build_facts(
+    parsed = answers.build_facts(
         [Member(name=name)], outcome({name: report({**RAW, "hostname": hostname})})
     )
 
-    assert found.hosts[name].reachable is same
+    assert parsed.hosts[name].reachable is same
 
 
 def test_the_refusal_names_both_names():
-    found = answers.build_facts(
+    parsed = answers.build_facts(
         MEMBERS, outcome({"store-a": report({**RAW, "hostname": "store-z"})})
     )
 
-    assert found.hosts["store-a"].error == (
+    assert parsed.hosts["store-a"].error == (
         "the machine calls itself store-z and the inventory calls it store-a; "
         "if they are the same, give it one name in both places"
     )
-    assert found.hosts["store-a"].groups == ("mons",)
-    assert found.hosts["store-a"].refusal == "HostnameMismatch"
+    assert parsed.hosts["store-a"].groups == ("mons",)
+    assert parsed.hosts["store-a"].refusal == "HostnameMismatch"
 
 
 def test_the_full_name_proves_a_host_too():
     raw = {**RAW, "hostname": "ip-10-0-0-7", "fqdn": "store-a.example.net"}
 
-    found = answers.build_facts(MEMBERS, outcome({"store-a": report(raw)}))
+    parsed = answers.build_facts(MEMBERS, outcome({"store-a": report(raw)}))
 
-    assert found.hosts["store-a"].reachable
+    assert parsed.hosts["store-a"].reachable
 
 
 def test_cephs_view_comes_from_the_host_that_has_it():
     reports = {"store-a": report(), "store-b": report({**RAW, "hostname": "store-b"}, VIEW)}
 
-    found = answers.build_facts(MEMBERS, outcome(reports))
+    parsed = answers.build_facts(MEMBERS, outcome(reports))
 
-    assert found.cluster.quorum_names == ("a",)
-    assert found.cluster.osds == (Osd(id=0, uuid=facts.uuid(0), up=True, in_=True),)
-    assert found.cluster.mgr == Mgr(available=True, active="a", standbys=("b",))
-    assert found.cluster.unanswered == ()
+    assert parsed.cluster.quorum_names == ("a",)
+    assert parsed.cluster.osds == (Osd(id=0, uuid=facts.uuid(0), up=True, in_=True),)
+    assert parsed.cluster.mgr == Mgr(available=True, active="a", standbys=("b",))
+    assert parsed.cluster.unanswered == ()
 
 
 @pytest.mark.parametrize(
@@ -150,13 +154,13 @@ def test_cephs_view_comes_from_the_host_that_has_it():
     ],
 )
 def test_an_invalid_section_does_not_hide_the_others(change, unanswered, errors):
-    found = answers.parse_cluster({**VIEW, **change})
+    cluster = answers.parse_cluster({**VIEW, **change})
 
-    assert found.fsid == facts.OURS
-    assert found.quorum_names == ("a",)
-    assert found.unanswered == unanswered
+    assert cluster.fsid == facts.OURS
+    assert cluster.quorum_names == ("a",)
+    assert cluster.unanswered == unanswered
     if errors is not None:
-        assert found.errors == errors
+        assert cluster.errors == errors
 
 
 @pytest.mark.parametrize(
@@ -211,6 +215,7 @@ def test_a_host_lost_during_a_run_is_unknown_from_then_on():
 
 
 def mon_host(state, cluster=None):
+    """Return the report of a host whose mon is in this state."""
     return report({**RAW, "daemons": [{"type": "mon", "id": "a", "mon_state": state}]}, cluster)
 
 

@@ -1,3 +1,8 @@
+"""A host that hung in a fact gathering (a look) is late for 600 seconds, or until it answers.
+
+Late hosts are listed in `facts_late_hosts`, and get a shorter timeout.
+"""
+
 from orchestrator.ansible.results.late_hosts import LateHosts
 from orchestrator.model.outcome import TOO_LATE, Cause, Failure, Outcome
 
@@ -8,6 +13,7 @@ OFF = Failure(host="b", task="", message="Connection timed out", unreachable=Tru
 
 
 def look(*failures, reports=()):
+    """Return a fact gathering's result with these failures. The hosts in `reports` answered."""
     answers = {host: {} for host in reports}
     return Outcome(ok=False, run="", playbook="facts.yml", failures=failures, reports=answers)
 

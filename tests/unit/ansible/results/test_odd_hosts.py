@@ -1,4 +1,7 @@
-"""Whatever one host answers, it alone is unknown, and the others are read."""
+"""Whatever one host answers, it alone is unknown, and the others are read.
+
+`REPORT` is a valid answer about a host, and `SEEN` is a valid answer about the cluster.
+"""
 
 import pytest
 
@@ -25,6 +28,7 @@ UNKNOWN = {
 
 
 def look(kind, result):
+    """Return the facts when the host "odd" gives this kind of result, and store-a a valid one."""
     fold = EventCollector(run="1", playbook="facts.yml")
     answers = {"odd": (kind, result), "store-a": ("ok", {"host": REPORT, "cluster": SEEN})}
     for host, (event, answer) in answers.items():
@@ -44,4 +48,5 @@ def test_the_host_is_unknown_with_a_short_reason(case):
 
 @pytest.mark.parametrize("cluster", ["text", [1], 7, {"fsid": 1}, {**SEEN, "mons": [{}]}])
 def test_its_odd_word_on_the_cluster_hides_no_other(cluster):
+    """One host's invalid answer about the cluster does not hide another host's valid one."""
     assert look("ok", {**ODD, "cluster": cluster}).cluster.fsid == SEEN["fsid"]

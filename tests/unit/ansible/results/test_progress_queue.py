@@ -12,13 +12,13 @@ def progress(number):
 
 
 def test_all_progress_is_reported_in_order_before_the_end():
-    told = []
+    reported = []
 
-    with progress_queue.report_in_background(lambda one: told.append(one.task)) as tell:
+    with progress_queue.report_in_background(lambda one: reported.append(one.task)) as tell:
         for number in range(1000):
             tell(progress(number))
 
-    assert told == [str(number) for number in range(1000)]
+    assert reported == [str(number) for number in range(1000)]
 
 
 def test_a_slow_listener_holds_nothing_up(monkeypatch):
@@ -37,15 +37,15 @@ def test_a_slow_listener_holds_nothing_up(monkeypatch):
 def test_the_queue_is_bounded(monkeypatch):
     monkeypatch.setattr(progress_queue, "MOST_WAITING", 10)
     monkeypatch.setattr(progress_queue, "FLUSH_SECONDS", 0.1)
-    gate, told = threading.Event(), []
+    gate, reported = threading.Event(), []
 
     def listen(one):
         gate.wait(60)
-        told.append(one)
+        reported.append(one)
 
     with progress_queue.report_in_background(listen) as tell:
         for number in range(10_000):
             tell(progress(number))
     gate.set()
 
-    assert len(told) <= 11
+    assert len(reported) <= 11
