@@ -7,16 +7,19 @@ import pytest
 from orchestrator.ansible import config_file
 from orchestrator.ansible.config_file import ConfigError
 
+# Each setting is its environment variable, then its (section, option) pairs in ansible.cfg.
 RETRIES = ("ANSIBLE_SSH_RETRIES", ("connection", "retries"), ("ssh_connection", "retries"))
 ASKS = ("ANSIBLE_ASK_PASS", ("defaults", "ask_pass"))
 
 
 @pytest.fixture(autouse=True)
 def nobody(tmp_path, monkeypatch):
+    """Point HOME at a folder of the test, so that the real user's ~/.ansible.cfg is not read."""
     monkeypatch.setenv("HOME", str(tmp_path / "home"))
 
 
 def read(folder, text, environment=None):
+    """Write `text` as ansible.cfg into the folder, and return the configuration found there."""
     (folder / "ansible.cfg").write_text(text)
     return config_file.find(environment or {}, folder)
 
@@ -92,9 +95,9 @@ def test_a_user_without_a_home_has_no_file_there(monkeypatch):
 
 @pytest.mark.parametrize(("text", "asks"), [("True", True), ("yes", True), ("no", False)])
 def test_a_variable_wins_over_the_file(tmp_path, text, asks):
-    found = read(tmp_path, f"[defaults]\nask_pass = {text}\n")
+    config = read(tmp_path, f"[defaults]\nask_pass = {text}\n")
 
-    assert found.wants(*ASKS) == asks
+    assert config.wants(*ASKS) == asks
     assert not read(tmp_path, "[defaults]\nask_pass = yes\n", {ASKS[0]: "False"}).wants(*ASKS)
 
 

@@ -1,4 +1,9 @@
-"""Test where the lock for a step is stored, and when it is taken and released."""
+"""Test where the lock for a step is stored, and when it is taken and released.
+
+`HOSTS` is the facts of a healthy cluster on store-a to store-c, and of an empty store-d.
+`facts.empty` gives hosts without a cluster, and `facts.changed` adds or replaces hosts. `last`
+marks the last playbook of a plan, and `kept` means that we already hold the lock.
+"""
 
 from orchestrator.ansible import locking
 from orchestrator.ansible.arguments.variables import Variables
@@ -11,6 +16,7 @@ US = Owner(name="root@here", id="ours", seconds=60.0)
 
 
 def run(playbook, *targets, **extra):
+    """Return the variables of a playbook run. store-a runs Ceph's commands."""
     return Variables(
         playbook=playbook,
         targets=targets,
@@ -20,15 +26,18 @@ def run(playbook, *targets, **extra):
 
 
 def lock_of(playbook, *targets, seen=HOSTS, last=False):
-    done = locking.add_lock_variables(run(playbook, *targets), seen, US, last=last)
-    own = {name: value for name, value in done.extra.items() if name.startswith("lock_")}
-    return own, list(done.hosts)
+    """Return the `lock_*` variables and all hosts of a playbook run, given the facts `seen`."""
+    locked = locking.add_lock_variables(run(playbook, *targets), seen, US, last=last)
+    lock_variables = {
+        name: value for name, value in locked.extra.items() if name.startswith("lock_")
+    }
+    return lock_variables, list(locked.hosts)
 
 
 def test_with_a_quorum_the_lock_is_the_clusters_and_one_host_asks_for_it():
-    own, hosts = lock_of("osd.yml", "store-b", "store-c")
+    lock_variables, hosts = lock_of("osd.yml", "store-b", "store-c")
 
-    assert own == {
+    assert lock_variables == {
         "lock_hosts": ["store-a"],
         "lock_renewal_hosts": ["store-a"],
         "lock_release_hosts": [],
@@ -41,34 +50,39 @@ def test_with_a_quorum_the_lock_is_the_clusters_and_one_host_asks_for_it():
 
 
 def test_before_there_is_a_quorum_the_lock_is_on_each_host_that_is_worked_on():
-    own, _ = lock_of("mon.yml", "store-a", "store-b", seen=facts.empty("store-a", "store-b"))
+    lock_variables, _ = lock_of(
+        "mon.yml", "store-a", "store-b", seen=facts.empty("store-a", "store-b")
+    )
 
-    assert own["lock_hosts"] == ["store-a", "store-b"]
-    assert own["lock_in_cluster"] is False
+    assert lock_variables["lock_hosts"] == ["store-a", "store-b"]
+    assert lock_variables["lock_in_cluster"] is False
 
 
 def test_a_creation_is_locked_on_the_hosts_of_its_mons():
     names = ("store-a", "store-b", "store-c")
-    found = run("site.yml", *names, mon_targets=["store-a", "store-b"])
+    creation = run("site.yml", *names, mon_targets=["store-a", "store-b"])
 
-    assert locking.hosts_to_lock(found, facts.empty(*names)) == ("store-a", "store-b")
+    assert locking.hosts_to_lock(creation, facts.empty(*names)) == ("store-a", "store-b")
 
 
 def test_mons_are_locked_on_their_hosts_too_as_the_quorum_may_go_meanwhile():
-    own, _ = lock_of("mon.yml", "store-b")
+    lock_variables, _ = lock_of("mon.yml", "store-b")
 
-    assert (own["lock_hosts"], own["lock_in_cluster"]) == (["store-a", "store-b"], True)
+    assert (lock_variables["lock_hosts"], lock_variables["lock_in_cluster"]) == (
+        ["store-a", "store-b"],
+        True,
+    )
 
 
 def test_the_last_run_releases_the_lock_wherever_it_is_ours():
-    held = facts.changed(
+    with_locks = facts.changed(
         HOSTS,
         facts.host("store-c", lock=Lock(owner="root@here", id="ours", seconds_left=9.0)),
         facts.host("store-d", lock=Lock(owner="root@there", id="theirs", seconds_left=9.0)),
     )
-    own, hosts = lock_of("osd.yml", "store-b", seen=held, last=True)
+    lock_variables, hosts = lock_of("osd.yml", "store-b", seen=with_locks, last=True)
 
-    assert own["lock_release_hosts"] == ["store-a", "store-c"]
+    assert lock_variables["lock_release_hosts"] == ["store-a", "store-c"]
     assert hosts == ["store-b", "store-a", "store-c"]
 
 
@@ -81,13 +95,13 @@ def test_a_lock_that_is_kept_is_not_taken_again_and_yet_renewed_in_a_long_run():
 
 
 def test_a_run_can_release_the_lock_on_all_its_hosts():
-    found = locking.add_lock_variables(run("mon.yml", "store-b"), HOSTS, US, last=False)
+    locked = locking.add_lock_variables(run("mon.yml", "store-b"), HOSTS, US, last=False)
 
-    done = locking.unlock_variables(found)
+    unlock = locking.unlock_variables(locked)
 
-    assert done.playbook == "unlock.yml"
-    assert done.extra["lock_release_hosts"] == ["store-a", "store-b"]
-    assert (done.extra["lock_hosts"], done.extra["lock_renewal_hosts"]) == ([], [])
+    assert unlock.playbook == "unlock.yml"
+    assert unlock.extra["lock_release_hosts"] == ["store-a", "store-b"]
+    assert (unlock.extra["lock_hosts"], unlock.extra["lock_renewal_hosts"]) == ([], [])
 
 
 def test_the_end_releases_the_lock_wherever_it_was_taken():
@@ -95,10 +109,10 @@ def test_the_end_releases_the_lock_wherever_it_was_taken():
     first = locking.add_lock_variables(run("mon.yml", "store-b"), before, US, last=False)
     then = locking.add_lock_variables(run("osd.yml", "store-c"), HOSTS, US, last=False)
 
-    done = locking.unlock_variables(
+    unlock = locking.unlock_variables(
         locking.merge_locked_hosts(then, locking.merge_locked_hosts(first, None))
     )
 
-    assert set(done.extra["lock_release_hosts"]) == {"store-a", "store-b"}
-    assert done.extra["lock_in_cluster"] is True
-    assert {"store-a", "store-b"} <= set(done.hosts)
+    assert set(unlock.extra["lock_release_hosts"]) == {"store-a", "store-b"}
+    assert unlock.extra["lock_in_cluster"] is True
+    assert {"store-a", "store-b"} <= set(unlock.hosts)

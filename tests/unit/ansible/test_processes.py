@@ -17,13 +17,19 @@ SLEEP = [sys.executable, "-c", "import time; print('up', flush=True); time.sleep
 
 @pytest.fixture
 def notes(tmp_path):
+    """Return the register of Ansible runs. `noted` registers a run for a `with` body.
+
+    Each run has a folder. Its file `main` holds the /proc/PID/stat line of the run's main process,
+    and `parent.json` identifies the orchestrator.
+    """
     return Processes(tmp_path / "processes")
 
 
 def begun(run, *, session=False, note=True):
-    """Start a process that belongs to the run, and return it.
+    """Start a process that has the run's token in its environment, and return it.
 
-    With `session`, the process gets its own session, like Ansible's workers.
+    With `session`, the process gets its own session, like Ansible's workers. With `note`, it
+    records itself as the run's main process.
     """
     command = run.command(SLEEP) if note else SLEEP
     environment = {**os.environ, TOKEN: run.token}
@@ -35,6 +41,7 @@ def begun(run, *, session=False, note=True):
 
 
 def parent(run, **values):
+    """Overwrite fields in the run's record of the orchestrator that started it."""
     path = run.folder / "parent.json"
     path.write_text(json.dumps({**json.loads(path.read_text()), **values}))
 
@@ -50,6 +57,7 @@ def orphaned(notes):
 
 
 def ended(child):
+    """Wait for the child, and return whether SIGKILL ended it."""
     try:
         return child.wait(timeout=10) == -9
     finally:
@@ -58,9 +66,9 @@ def ended(child):
 
 def test_a_process_writes_down_its_pid_and_becomes_the_command(notes):
     with notes.noted("one") as run:
-        done = subprocess.run(run.command(["echo", "a b", "$c"]), capture_output=True, check=True)
+        echo = subprocess.run(run.command(["echo", "a b", "$c"]), capture_output=True, check=True)
 
-        assert done.stdout == b"a b $c\n"
+        assert echo.stdout == b"a b $c\n"
         assert run._main_process().started > 0
     assert not run.folder.exists()
 
@@ -102,9 +110,10 @@ def test_a_pid_that_is_another_process_by_now_is_left_alone(notes):
     run = orphaned(notes)
     other = subprocess.Popen(SLEEP, stdout=subprocess.PIPE)
     assert other.stdout.readline() == b"up\n"
-    found = processes.find_process(other.pid)
-    text = f"{other.pid} (sh) S 1 " + " ".join(["0"] * 17) + f" {found.started - 1} 0"
-    (run.folder / "main").write_text(text)
+    process = processes.find_process(other.pid)
+    # The same pid with an earlier start time, which is field 22 of /proc/PID/stat.
+    stat_line = f"{other.pid} (sh) S 1 " + " ".join(["0"] * 17) + f" {process.started - 1} 0"
+    (run.folder / "main").write_text(stat_line)
 
     assert notes.end_leftovers() == 0
     assert other.poll() is None
@@ -134,6 +143,7 @@ def test_a_pid_of_an_earlier_boot_is_another_process(notes):
 
 
 def failing(notes, children):
+    """Start a process in a registered run, append it to `children`, and raise."""
     with notes.noted("one") as run:
         children.append(begun(run))
         raise ValueError("bug")
@@ -156,6 +166,7 @@ def test_a_process_that_ended_and_was_not_waited_for_is_gone():
 
 @pytest.mark.parametrize("text", ["", "12", "12 (a b) c) S 1 2", "x"])
 def test_half_a_note_names_no_process(text, notes):
+    """A file `main` that is cut off or malformed identifies no process."""
     run = notes._register_run("one")
     (run.folder / "main").write_text(text)
 
@@ -169,6 +180,7 @@ def test_no_notes_are_no_leftovers(notes):
 
 
 def test_a_run_that_is_just_being_noted_is_no_leftover(notes, monkeypatch):
+    """A cleanup right after the run's folder was created must not remove the run."""
     make = processes.make_private_directory
     monkeypatch.setattr(
         processes, "make_private_directory", lambda path: (make(path), notes.end_leftovers())

@@ -1,4 +1,8 @@
-"""Test the parts of the runner that need no Ansible: locking and inventory reading."""
+"""Test the parts of the runner that need no Ansible: locking and inventory reading.
+
+The tests replace `Runner.run` with a function `ran`, whose `order` describes one playbook run.
+lock.yml renews the lock. `Outcome.holder` is set if somebody else has the lock.
+"""
 
 import json
 import threading
@@ -33,8 +37,8 @@ def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, hold
             renewals.release()
             return Outcome(ok=holder is None, run="2", playbook="lock.yml", holder=holder)
         assert all(renewals.acquire(timeout=10) for _ in range(3))
-        cut = callbacks.canceled()
-        return Outcome(ok=not cut, run="1", playbook=order.playbook, canceled=cut)
+        is_canceled = callbacks.canceled()
+        return Outcome(ok=not is_canceled, run="1", playbook=order.playbook, canceled=is_canceled)
 
     monkeypatch.setattr(run.Runner, "run", ran)
     extra = {"lock_renewal_hosts": ["a"], "lock_seconds": 0.03}
@@ -47,13 +51,13 @@ def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, hold
 
 
 def test_a_finished_step_does_not_fail_if_its_lock_is_taken_over(tmp_path, monkeypatch):
-    met = threading.Event()
+    renewal_tried = threading.Event()
 
     def ran(_self, order, _callbacks):
         if order.playbook == "lock.yml":
-            met.set()
+            renewal_tried.set()
             return Outcome(ok=False, run="2", playbook="lock.yml", holder=THEIRS)
-        assert met.wait(10)
+        assert renewal_tried.wait(10)
         return Outcome(ok=True, run="1", playbook=order.playbook)
 
     monkeypatch.setattr(run.Runner, "run", ran)
@@ -71,29 +75,30 @@ VIEW = {"fsid": "f"}
 
 @pytest.mark.parametrize("step", [False, True], ids=["look", "step"])
 def test_where_the_leaders_host_is_not_there_another_mon_is_asked(tmp_path, monkeypatch, step):
-    orders = []
+    """If no host has reported Ceph's state, a second playbook asks a peon (`facts_speaks`)."""
+    playbook_runs = []
 
     def ran(_self, order, _callbacks=None):
-        orders.append((order.playbook, order.limit, dict(order.extra)))
-        told = {**PEON, "cluster": VIEW} if order.extra.get("facts_speaks") else PEON
-        return Outcome(ok=True, run="1", playbook=order.playbook, reports={"store-b": told})
+        playbook_runs.append((order.playbook, order.limit, dict(order.extra)))
+        report = {**PEON, "cluster": VIEW} if order.extra.get("facts_speaks") else PEON
+        return Outcome(ok=True, run="1", playbook=order.playbook, reports={"store-b": report})
 
     monkeypatch.setattr(run.Runner, "run", ran)
     extra = {"facts_restarting_osds": [4], "ceph_fsid": "f"}
     variables = Variables(playbook="osd.yml", targets=(), hosts={"store-b": {}}, extra=extra)
-    asked = FactsQuery(osds_to_stop=(4,), stops_at_once=2)
-    one = runner(tmp_path / "inventory")
+    query = FactsQuery(osds_to_stop=(4,), stops_at_once=2)
+    ansible = runner(tmp_path / "inventory")
 
-    outcome = one.apply(variables) if step else one.observe(asked)
+    outcome = ansible.apply(variables) if step else ansible.observe(query)
 
     assert outcome.reports["store-b"]["cluster"] == VIEW
-    assert [playbook for playbook, _, _ in orders] == [
+    assert [playbook for playbook, _, _ in playbook_runs] == [
         "osd.yml" if step else "facts.yml",
         "facts.yml",
     ]
-    assert orders[1][1] == ["store-b"]
-    assert orders[1][2]["facts_restarting_osds"] == [4]
-    assert "ceph_fsid" not in orders[1][2]
+    assert playbook_runs[1][1] == ["store-b"]
+    assert playbook_runs[1][2]["facts_restarting_osds"] == [4]
+    assert "ceph_fsid" not in playbook_runs[1][2]
 
 
 def listing_tool(folder, monkeypatch, script):
@@ -141,6 +146,6 @@ def test_members_are_read_from_ansibles_own_listing(tmp_path, monkeypatch):
     listing = {"_meta": {"hostvars": {"ceph-1": {"ansible_host": "192.0.2.1"}}}}
     listing_tool(tmp_path, monkeypatch, f"echo 'a warning' >&2\necho '{json.dumps(listing)}'\n")
 
-    (found,) = runner(tmp_path / "hosts.yml").members()
+    (member,) = runner(tmp_path / "hosts.yml").members()
 
-    assert (found.name, found.address) == ("ceph-1", "192.0.2.1")
+    assert (member.name, member.address) == ("ceph-1", "192.0.2.1")

@@ -17,9 +17,9 @@ def test_both_outputs_are_returned_and_the_environment_is_extended():
         "import os, sys; print(os.environ['WHO'], file=sys.stderr); print(bool(os.environ['PATH']))"
     )
 
-    said = commands.run(python(text), environment={"WHO": "bench"}, timeout=60)
+    printed = commands.run(python(text), environment={"WHO": "bench"}, timeout=60)
 
-    assert sorted(said.splitlines()) == ["True", "bench"]
+    assert sorted(printed.splitlines()) == ["True", "bench"]
 
 
 def test_a_failure_shows_the_command_and_the_end_of_its_output():

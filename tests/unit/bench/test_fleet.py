@@ -27,10 +27,15 @@ with fleet.adopting_orphans():
 
 
 def test_a_process_that_outlives_its_parent_and_still_runs_is_counted():
-    said = subprocess.check_output([sys.executable, "-c", MEASURE], cwd=ROOT, text=True)
-    assert float(said) >= 0.3
+    printed = subprocess.check_output([sys.executable, "-c", MEASURE], cwd=ROOT, text=True)
+    assert float(printed) >= 0.3
 
 
 def test_the_first_plan_counts_for_new_connections_and_the_median_of_the_others_for_a_look():
-    found = fleet.for_each_host([3.0, 2.0, 9.0, 1.0], [11.0, 6.0, 5.0, 30.0], 16)
-    assert found == {"host_connect_cpu_seconds": 0.5, "host_cpu_seconds": 0.25}
+    """The lists are CPU seconds of four plans, first with few hosts and then with 16 more.
+
+    Connecting costs (11 - 3) / 16 per host. Gathering facts costs (6 - 2) / 16, from the medians of
+    the later plans.
+    """
+    per_host = fleet.for_each_host([3.0, 2.0, 9.0, 1.0], [11.0, 6.0, 5.0, 30.0], 16)
+    assert per_host == {"host_connect_cpu_seconds": 0.5, "host_cpu_seconds": 0.25}

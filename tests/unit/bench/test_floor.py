@@ -1,4 +1,7 @@
-"""Test how the benchmark connects to hosts, and that it compares only equal clusters."""
+"""Test how the benchmark connects to hosts, and that it compares only equal clusters.
+
+The floor is the time that plain commands over SSH need to build the cluster.
+"""
 
 import json
 
@@ -17,6 +20,7 @@ STATUS = {
 
 @pytest.fixture
 def hosts(monkeypatch, tmp_path):
+    """Return the hosts of a fake lab of three, after checking that a stopped lab is refused."""
     lab = Lab.at(tmp_path)
     lab.ssh.mkdir()
     for index in (1, 2, 3):

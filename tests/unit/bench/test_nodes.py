@@ -23,4 +23,5 @@ def test_the_moment_of_an_osds_boot_is_read_of_cephs_log():
 
 
 def test_passes_of_all_clusters_are_counted():
+    """`parsed` returns the number of reconcile passes and their total seconds."""
     assert nodes.parsed(PAGE) == (4.0, 4.75)

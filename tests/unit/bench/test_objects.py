@@ -11,6 +11,11 @@ from orchestrator.model.manifest import parse_manifest
 
 
 def test_each_ratio_has_its_own_floor(monkeypatch):
+    """A floor is the time that a ratio divides by.
+
+    Here a run takes 3 s plus 1 s for each new object, Ansible's ping 2 s, and the plain commands
+    for a pool 8 s.
+    """
     monkeypatch.setattr(objects._Site, "run", lambda _site, *more: 3.0 + len(more))
     monkeypatch.setattr(objects.orchestrator, "ping_seconds", lambda _lab: 2.0)
 
@@ -28,12 +33,12 @@ def test_each_ratio_has_its_own_floor(monkeypatch):
 
 
 def test_the_manifest_has_the_cluster_and_every_object_so_far(tmp_path, monkeypatch):
-    read: list[str] = []
+    names_per_run: list[str] = []
 
     def run(command: str, manifest: Path, lab: None, state: str) -> float:
         assert (command, lab, state) == ("run", None, str(tmp_path))
-        found = parse_manifest(manifest.read_text(), source="bench", kinds=CHILDREN)
-        read.append(" ".join(child.key.name for child in found.children))
+        parsed = parse_manifest(manifest.read_text(), source="bench", kinds=CHILDREN)
+        names_per_run.append(" ".join(child.key.name for child in parsed.children))
         return 1.5
 
     monkeypatch.setattr(objects.orchestrator, "seconds", run)
@@ -43,7 +48,7 @@ def test_the_manifest_has_the_cluster_and_every_object_so_far(tmp_path, monkeypa
         site.run(*(make("one") for make in (objects.pool, objects.client, objects.object_user)))
         == 1.5
     )
-    assert read == ["bench", "bench one one one"]
+    assert names_per_run == ["bench", "bench one one one"]
 
 
 def test_the_demo_gets_a_thousand_users_and_a_hundred_exports():

@@ -15,13 +15,14 @@ def calls(monkeypatch: pytest.MonkeyPatch, hosts: int) -> Counter[str]:
     spec, facts = fleet.manifest().spec, fleet.facts()
     with cProfile.Profile() as profile:
         plan_for(spec, facts)
-    found: Counter[str] = Counter()
+    call_counts: Counter[str] = Counter()
     for entry in profile.getstats():
-        found[getattr(entry.code, "co_name", "built-in")] += entry.callcount
-    return found
+        call_counts[getattr(entry.code, "co_name", "built-in")] += entry.callcount
+    return call_counts
 
 
 def test_each_disk_is_judged_once(monkeypatch):
+    # Each host has ten OSDs and one empty disk.
     assert calls(monkeypatch, 20)["verdict"] == 20 * 11
 
 

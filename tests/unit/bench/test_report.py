@@ -1,4 +1,8 @@
-"""Test the ratios in the benchmark report, and their check against records and goals."""
+"""Test the ratios in the benchmark report, and their check against records and goals.
+
+A `Round` holds the seconds of one round of measurements. Its `floor` is the time of plain commands,
+by which the ratios divide. `OTHERS` stands for the numbers of all other benchmarks.
+"""
 
 from bench import records, report
 from bench.report import Round
@@ -62,6 +66,7 @@ def test_ratios_are_of_medians():
 
 
 def test_the_start_of_an_image_is_not_counted_against_the_making_in_kubernetes():
+    """The ratio is 25 s for the creation minus 3 s for the image, divided by the floor of 11 s."""
     assert report.summary(ROUNDS, OTHERS)["k8s_create_ratio"] == 2.0
 
 

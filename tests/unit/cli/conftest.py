@@ -11,24 +11,28 @@ from tests.fakes.commands import MANIFEST, Runner
 
 @pytest.fixture
 def fake(monkeypatch):
-    found = type("FakeRunner", (Runner,), {"machines": room(3, 1)})
-    monkeypatch.setattr(on_hosts, "Runner", found)
-    return found
+    """Replace the Ansible runner with one for three simulated hosts, each with one disk.
+
+    Return its class. The attribute `machines` holds the hosts, store-1 to store-3.
+    """
+    runner_class = type("FakeRunner", (Runner,), {"machines": room(3, 1)})
+    monkeypatch.setattr(on_hosts, "Runner", runner_class)
+    return runner_class
 
 
 @pytest.fixture
 def orchestrator(tmp_path, monkeypatch, fake):
-    """Return a function that runs the `orchestrator` command.
+    """Return a function that runs the `orchestrator` command with its own state folder.
 
-    The command has a manifest, an inventory and its own state folder.
+    Among the arguments, "F" and "I" stand for the paths of the manifest and the inventory.
     """
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
     (tmp_path / "cluster.yaml").write_text(MANIFEST)
     (tmp_path / "hosts.yml").write_text("")
-    places = {"F": str(tmp_path / "cluster.yaml"), "I": str(tmp_path / "hosts.yml")}
+    paths = {"F": str(tmp_path / "cluster.yaml"), "I": str(tmp_path / "hosts.yml")}
 
     def call(*words):
-        return CliRunner().invoke(cli.cli, [places.get(word, word) for word in words])
+        return CliRunner().invoke(cli.cli, [paths.get(word, word) for word in words])
 
     return call
 

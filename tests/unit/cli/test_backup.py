@@ -1,4 +1,10 @@
-"""`orchestrator backup` with the real age, and mons that answer from a table."""
+"""`orchestrator backup` with the real age, and mons that answer from a table.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
+"""
 
 import copy
 from pathlib import Path
@@ -27,6 +33,7 @@ ANSWERS = {
 
 @pytest.fixture
 def public(tmp_path, monkeypatch):
+    """Write a new private key to the file `key` in the working folder. Return its public key."""
     monkeypatch.chdir(tmp_path)
     private, public = age.new_key()
     Path("key").write_bytes(private)
@@ -123,10 +130,11 @@ def test_without_mons_nothing_is_called_saved(orchestrator, public):
 
 
 def test_a_backup_is_due_for_the_changes_that_verify_names():
+    """A change alters the backup's digest exactly if `backup verify` would list it."""
     answers = copy.deepcopy(ANSWERS)
     client = SimpleNamespace(command=answers.get, read_bytes=lambda prefix, **_: prefix.encode())
     secret = {"kind": "Secret", "metadata": {"name": "key"}, "data": {}}
-    for part, key, counts in (
+    for part, key, makes_backup_due in (
         *((answers["config-key dump"], key, False) for key in VOLATILE_KEYS),
         (answers["fs dump"]["filesystems"][0]["mdsmap"], "epoch", False),
         (answers["fs dump"]["filesystems"][0]["mdsmap"], "max_mds", True),
@@ -137,8 +145,13 @@ def test_a_backup_is_due_for_the_changes_that_verify_names():
         old, before = backup_archive.collect(client, [secret])
         part[key] = "other"
         new, after = backup_archive.collect(client, [secret])
-        named = contents.differences(*(contents.read(backup_archive.pack(f)) for f in (old, new)))
-        assert (before["digest"] != after["digest"], bool(named)) == (counts, counts), key
+        differences = contents.differences(
+            *(contents.read(backup_archive.pack(f)) for f in (old, new))
+        )
+        assert (before["digest"] != after["digest"], bool(differences)) == (
+            makes_backup_due,
+            makes_backup_due,
+        ), key
 
 
 def test_wrong_settings_for_automatic_backups_are_explained(public):

@@ -1,4 +1,10 @@
-"""Other objects in the CephCluster's file are read, checked and named in the plan."""
+"""Other objects in the CephCluster's file are read, checked and named in the plan.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
+"""
 
 import json
 import sys
@@ -46,8 +52,8 @@ def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert (result.exit_code, result.stderr) == (10, "")
-    *_, last = result.stdout.split("\nstep ")
-    assert " ".join(last.split()) == (
+    *_, last_step = result.stdout.split("\nstep ")
+    assert " ".join(last_step.split()) == (
         "2: pools and services create pool replicapool 3 replicas, no two in the same host"
     )
 
@@ -57,8 +63,8 @@ def test_a_run_makes_it_and_then_nothing_is_to_be_done(orchestrator, beside):
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
 
     result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
-    found = json.loads(result.stdout)
-    assert (result.exit_code, found["steps"], found["blocked"]) == (0, [], [])
+    plan = json.loads(result.stdout)
+    assert (result.exit_code, plan["steps"], plan["blocked"]) == (0, [], [])
 
 
 def test_a_filesystem_is_made_grows_shrinks_and_goes_with_its_cluster(orchestrator, beside):
@@ -146,6 +152,7 @@ def test_without_a_terminal_one_copy_is_told_everywhere_and_applied(orchestrator
 def test_at_a_terminal_one_copy_needs_a_yes(
     orchestrator, filled, monkeypatch, *, typed, options, ending
 ):
+    """`ending` is the exit code and the pool's size afterwards."""
     monkeypatch.setattr(confirmation, "has_terminal", lambda _target: True)
     monkeypatch.setattr(confirmation, "_read_answer", lambda: typed)
     done = orchestrator(*RUN, *options)

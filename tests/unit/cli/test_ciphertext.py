@@ -15,12 +15,14 @@ CLUSTER = (ROOT / "examples" / "cluster.yaml").read_text()
 
 
 def document(kind, **spec):
+    """Return the YAML of a Rook resource, as bytes."""
     head = {"apiVersion": "ceph.rook.io/v1", "kind": kind}
     head["metadata"] = {"name": "a", "namespace": "rook-ceph"}
     return yaml.safe_dump({**head, "spec": spec}).encode()
 
 
 def validated(folder, content, *words):
+    """Run `validate` on a valid cluster.yaml and a more.yaml that holds `content`."""
     (folder / "cluster.yaml").write_text(CLUSTER)
     (folder / "more.yaml").write_bytes(content)
     return CliRunner().invoke(validate, ["-f", str(folder), *words])
@@ -59,6 +61,7 @@ def test_a_file_with_a_password(tmp_path):
 
 
 def listing(**variables):
+    """Return what `ansible-inventory --list` gives for a host `a` with these variables."""
     return {"_meta": {"hostvars": {"a": variables}}}
 
 

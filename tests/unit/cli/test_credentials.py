@@ -1,4 +1,9 @@
-"""Test `orchestrator credentials`: each output format, and the errors it reports."""
+"""Test `orchestrator credentials`: each output format, and the errors it reports.
+
+Fixtures of conftest.py: `built` runs the command on a built cluster. "F" and "I" stand for the
+paths of the manifest and the inventory. `fake.machines` simulates the hosts, and its `caps` holds
+the Ceph users that exist. Exit code 2 means wrong input, and 3 blocked.
+"""
 
 import json
 import shlex
@@ -53,20 +58,20 @@ def test_the_text_is_a_configuration_with_the_key(shown, fake):
 
 
 def test_a_pool_is_reached_as_the_user_who_may_use_it(shown, fake):
-    found = json.loads(shown("cephbp/images", "-o", "json").stdout)
+    credentials_json = json.loads(shown("cephbp/images", "-o", "json").stdout)
     (fsid,) = fake.machines.fsids
 
-    assert found.pop("mon_host").startswith("[v2:10.0.0.1:3300,")
+    assert credentials_json.pop("mon_host").startswith("[v2:10.0.0.1:3300,")
     key = "key-of-client.glance"
-    assert found == {"user": "glance", "key": key, "fsid": fsid, "pool": "images"}
+    assert credentials_json == {"user": "glance", "key": key, "fsid": fsid, "pool": "images"}
 
 
 def test_a_shell_reads_the_lines_for_the_environment(shown):
     lines = shown("CephBlockPool/images", "-o", "env").stdout.splitlines()
-    found = dict(shlex.split(line)[0].split("=", 1) for line in lines)
+    variables = dict(shlex.split(line)[0].split("=", 1) for line in lines)
 
-    assert [found[f"CEPH_{name}"] for name in ("USER", "POOL")] == ["glance", "images"]
-    assert found["CEPH_ARGS"].startswith(
+    assert [variables[f"CEPH_{name}"] for name in ("USER", "POOL")] == ["glance", "images"]
+    assert variables["CEPH_ARGS"].startswith(
         "--conf=/dev/null --id=glance --key=key-of-client.glance --fsid="
     )
 

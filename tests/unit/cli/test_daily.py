@@ -19,6 +19,7 @@ from tests.fakes import facts
 
 @pytest.fixture
 def folder(tmp_path, monkeypatch):
+    """Work in a folder that has the default `manifests` and `inventory.yml`, and one more file."""
     monkeypatch.chdir(tmp_path)
     (tmp_path / "manifests").mkdir()
     (tmp_path / "inventory.yml").touch()
@@ -37,9 +38,13 @@ def folder(tmp_path, monkeypatch):
     ],
 )
 def test_the_folder_gives_both_options_or_none(line, follow, files):
-    given = logs.logs.make_context("logs", line.split()).params
-    assert given["follow"] is follow
-    assert list(map(str, (*given["manifest"], *given["inventories"]))) == files.split()
+    """The working folder supplies the defaults for `-f` and `-i` only if neither is given.
+
+    In `logs`, `-f` without a file means follow.
+    """
+    params = logs.logs.make_context("logs", line.split()).params
+    assert params["follow"] is follow
+    assert list(map(str, (*params["manifest"], *params["inventories"]))) == files.split()
 
 
 @pytest.mark.usefixtures("folder")
@@ -49,9 +54,12 @@ def test_init_overwrites_nothing():
 
 
 def test_a_clock_that_is_ahead_is_named():
-    ahead = "import sys, time\nwhile sys.stdin.readline(): print(time.time() + 600, flush=True)"
-    ranges = {"a": (0.0, 0.0), "b": checks.offset([sys.executable, "-c", ahead])}
-    assert "ahead of a" in next(checks.skew(ranges))
+    fast_clock = (
+        "import sys, time\nwhile sys.stdin.readline(): print(time.time() + 600, flush=True)"
+    )
+    # An offset is the lower and upper bound of how many seconds a host's clock is ahead.
+    clock_offsets = {"a": (0.0, 0.0), "b": checks.offset([sys.executable, "-c", fast_clock])}
+    assert "ahead of a" in next(checks.skew(clock_offsets))
     assert list(checks.skew({"a": (0.0, 0.0), "slow line": (-1.0, 3.0)})) == []
 
 
@@ -83,6 +91,7 @@ def test_secrets_in_logs_are_cut(line):
     ],
 )
 def test_health_and_wear(report):
+    """A report without `smart_status` gives nothing. NVMe, SCSI and ATA reports read alike."""
     assert smart.read(report) is None
     assert smart.read({"smart_status": {"passed": True}, **report}) == smart.Smart(
         passed=True, wear=0, defects=3
@@ -97,6 +106,8 @@ def test_the_slot_of_an_enclosure_is_lit(tmp_path, monkeypatch):
 
 
 def test_certificates_are_judged():
+    """Each Secret's name is a part of the problem expected for it. The name "" has no problem."""
+    # `pem.secret(days)` is a certificate and its key, with so many of 90 days left.
     good, old = pem.secret(9), pem.secret(-1)
     secrets = {
         "": {"cert": f"{good['tls.key']}{good['tls.crt']}{old['tls.crt']}".replace("\n", "\r\n")},
@@ -106,7 +117,9 @@ def test_certificates_are_judged():
         "no key": {"tls.crt": good["tls.crt"]},
         "no certificate": {"cert": "/etc/ssl/gateway.pem"},
     }
-    problems = {words: one["problem"] for words, one in certificates(secrets).items()}
+    problems = {
+        words: certificate["problem"] for words, certificate in certificates(secrets).items()
+    }
     assert problems[""] == ""
     assert [words for words in secrets if words not in problems[words]] == []
 

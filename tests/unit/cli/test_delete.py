@@ -2,6 +2,12 @@
 
 It shows its plan and asks for confirmation. It removes the stored state only after the
 cluster is gone.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran. Its `cut_after` makes a playbook fail after so many operations. `home` returns the state
+folder. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
 """
 
 import json
@@ -14,6 +20,7 @@ from orchestrator.reconcile import planner
 from orchestrator.stores import files
 from tests.fakes.commands import KEY, MANIFEST, home
 
+# The lines of the spec that allow a deletion to destroy the data.
 WORDS = "  cleanupPolicy: {confirmation: yes-really-destroy-data}\n"
 
 
@@ -27,7 +34,8 @@ def somebody(monkeypatch):
 
 
 def daemons(fake):
-    return [unit for one in fake.machines.machines.values() for unit in one.units.values()]
+    """Return the units of all simulated hosts."""
+    return [unit for machine in fake.machines.machines.values() for unit in machine.units.values()]
 
 
 def test_without_a_terminal_and_without_yes_the_plan_is_shown_and_nothing_done(built, fake):
@@ -56,19 +64,21 @@ def test_an_obstacle_that_ends_by_itself_does_not_skip_the_question(
     built, fake, tmp_path, monkeypatch
 ):
     (tmp_path / "cluster.yaml").write_text(MANIFEST + WORDS)
-    looks = len(fake.machines.runs)
+    runs_before = len(fake.machines.runs)
     unknown = Plan(blocked=(Reason(code="VolumesUnknown", message="no quorum", transient=True),))
     plan = planner.plan
 
     def blocked_at_the_first_look(*arguments, **options):
-        return unknown if len(fake.machines.runs) <= looks + 1 else plan(*arguments, **options)
+        return (
+            unknown if len(fake.machines.runs) <= runs_before + 1 else plan(*arguments, **options)
+        )
 
     monkeypatch.setattr(planner, "plan", blocked_at_the_first_look)
 
     result = built("delete", "-f", "F", "-i", "I")
 
     assert result.exit_code == 3
-    assert fake.machines.runs[looks:] == ["facts.yml"]
+    assert fake.machines.runs[runs_before:] == ["facts.yml"]
 
 
 def test_yes_takes_the_cluster_away_and_forgets_it(built, fake, somebody, tmp_path):
@@ -142,13 +152,13 @@ def test_a_run_takes_back_an_interrupted_deletion(built, fake, tmp_path):
 
 def test_after_an_interrupted_deletion_the_generation_goes_on(built, fake, tmp_path):
     path = home(tmp_path).of(KEY) / "generation.json"
-    known = {**json.loads(path.read_text()), "generation": 4}
-    path.write_text(json.dumps(known))
+    generation = {**json.loads(path.read_text()), "generation": 4}
+    path.write_text(json.dumps(generation))
     fake.machines.cut_after = 3
     assert built("delete", "-f", "F", "-i", "I", "--yes").exit_code == 1
 
     assert built("run", "-f", "F", "-i", "I").exit_code == 0
-    assert json.loads(path.read_text()) == known
+    assert json.loads(path.read_text()) == generation
     assert files.StatusFile(home(tmp_path)).get(KEY)["observedGeneration"] == 4
 
 

@@ -1,4 +1,10 @@
-"""`orchestrator devices` lists every disk and says whether it is used."""
+"""`orchestrator devices` lists every disk and says whether it is used.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran.
+"""
 
 import json
 
@@ -29,13 +35,13 @@ def test_devices_as_a_document_with_the_hosts_that_did_not_answer(built, fake, f
 
     result = built("devices", "-f", "F", "-i", "I", "-o", form)
 
-    found = load(result.stdout)
+    document = load(result.stdout)
     assert result.exit_code == 0
-    assert [(one["host"], one["state"]) for one in found["devices"]] == [
+    assert [(device["host"], device["state"]) for device in document["devices"]] == [
         ("store-1", "osd.0"),
         ("store-2", "osd.1"),
     ]
-    assert [(one["host"], one["code"]) for one in found["hosts"]] == [
+    assert [(host["host"], host["code"]) for host in document["hosts"]] == [
         ("store-3", "HostUnreachable")
     ]
 

@@ -15,10 +15,11 @@ SURROUNDINGS = {"NODE_NAME": "node-1", "POD_NAMESPACE": "rook-ceph"}
 
 @pytest.fixture
 def begun(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list:
+    """Return a list that collects each `os.execve` as (program, arguments, environment)."""
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))  # the program keeps its folder
-    found: list = []
-    monkeypatch.setattr(os, "execve", lambda *given: found.append(given))
-    return found
+    exec_calls: list = []
+    monkeypatch.setattr(os, "execve", lambda *given: exec_calls.append(given))
+    return exec_calls
 
 
 def run(*words: str, **environment: str):

@@ -1,4 +1,9 @@
-"""`dismiss` removes notes and unreadable requests, and nothing else."""
+"""`dismiss` removes notes and unreadable requests, and nothing else.
+
+`intents` is what the mons store of requests and notes, by key; None means that it could not be
+read. In `STORED`, store-a has a valid request, store-b one with an unknown goal, and `lost/a/b` is
+the note behind the code NewAndEmpty.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
@@ -14,6 +19,7 @@ STORED = {
 
 
 def removed(name, **state):
+    """Return the keys that `dismiss NAME` would remove. `state` replaces fields of Ceph's state."""
     facts = in_ceph(cluster(), **state)
     return dismissal.store_keys(facts, facts.cluster, name)
 

@@ -17,20 +17,24 @@ HOSTS = ("store-a", "store-b", "store-c")
 
 @pytest.fixture
 def said(monkeypatch):
-    """Return a function that gives the lines of some topics. store-b gets `answer` of a probe."""
+    """Return a function that takes facts and topics, and gives the checks of these topics as text.
+
+    Its `answer` is what store-b prints when it probes the mons: the addresses it cannot reach.
+    """
 
     def lines(seen, *topics, answer=""):
         monkeypatch.setattr(checks, "_clocks", lambda *_: ())
         monkeypatch.setattr(checks.shells, "outputs", lambda *_: ({"store-b": answer}, {}))
-        found = checks.of_plan(plan_for(facts.spec(), seen), seen, None)
-        return [f"{one.verdict} {one.text}" for one in found if one.topic in topics]
+        all_checks = checks.of_plan(plan_for(facts.spec(), seen), seen, None)
+        return [f"{check.verdict} {check.text}" for check in all_checks if check.topic in topics]
 
     return lines
 
 
 def with_first(**values):
-    seen = facts.empty(*HOSTS)
-    return facts.changed(seen, replace(seen.hosts["store-a"], **values))
+    """Return the facts of three hosts without a cluster, with these fields of store-a replaced."""
+    empty_hosts = facts.empty(*HOSTS)
+    return facts.changed(empty_hosts, replace(empty_hosts.hosts["store-a"], **values))
 
 
 @pytest.mark.parametrize("name", ["{{ 7*7 }}", "a[1:3]", "a:22", "-a", "a\nb"])
@@ -46,8 +50,8 @@ def test_a_closed_port_fails_and_names_the_variable(said):
 
 
 def test_a_port_that_the_run_opens_is_not_tried(said):
-    seen = with_first(closed_ports=("23-65535/tcp",), firewall_managed=True)
-    assert said(seen, "plan", "ports", "networks") == [
+    host_facts = with_first(closed_ports=("23-65535/tcp",), firewall_managed=True)
+    assert said(host_facts, "plan", "ports", "networks") == [
         "ok all hosts reach 192.0.2.2, 192.0.2.3",
         "ok those of the mons are free, and the run opens the firewall of store-a",
     ]
@@ -67,20 +71,21 @@ def test_the_first_application_gets_a_key_that_old_clients_can_use(tmp_path, cap
     ).items():
         (tmp_path / path).write_text(text)
 
-    found = reading.manifest(Sources((tmp_path / "manifests",)), "", warn=True)
+    manifest = reading.manifest(Sources((tmp_path / "manifests",)), "", warn=True)
 
     assert capsys.readouterr().err == ""
-    assert found.cluster.spec.security.cephx.allowed_ciphers == ("aes", "aes256k")
-    assert tuple(found.cluster.spec.health_check.mute_health_warning) == csi_users.WARNINGS
-    assert found.children[-1].spec.security.cephx.key_type == "aes"
+    assert manifest.cluster.spec.security.cephx.allowed_ciphers == ("aes", "aes256k")
+    assert tuple(manifest.cluster.spec.health_check.mute_health_warning) == csi_users.WARNINGS
+    assert manifest.children[-1].spec.security.cephx.key_type == "aes"
 
 
 def test_a_second_network_is_named_but_no_bridge_or_second_family(said):
     def wired(number, name):
-        names = {f"192.0.2.{number}/24": "eth0", f"198.51.100.{number}/24": "bond0"}
-        names |= {f"2001:db8::{number}/64": "eth0", "172.17.0.1/16": "docker0"}
+        """Return a host with two shared IPv4 networks, an IPv6 network and a container bridge."""
+        interfaces = {f"192.0.2.{number}/24": "eth0", f"198.51.100.{number}/24": "bond0"}
+        interfaces |= {f"2001:db8::{number}/64": "eth0", "172.17.0.1/16": "docker0"}
         return facts.host(
-            name, addresses=tuple(names), interfaces=names, reached_at=f"192.0.2.{number}"
+            name, addresses=tuple(interfaces), interfaces=interfaces, reached_at=f"192.0.2.{number}"
         )
 
     hosts = [wired(number, name) for number, name in enumerate(HOSTS, 1)]

@@ -1,4 +1,11 @@
-"""Test what all commands share: usage errors, error messages, signals and exit codes."""
+"""Test what all commands share: usage errors, error messages, signals and exit codes.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran. `fake.broken` names the part that fails, and `fake.interrupt` the playbook before which
+SIGINT arrives. `home` returns the state folder.
+"""
 
 import json
 import signal

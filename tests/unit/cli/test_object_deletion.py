@@ -1,4 +1,10 @@
-"""`orchestrator delete KIND/NAME` deletes empty objects that the orchestrator created."""
+"""`orchestrator delete KIND/NAME` deletes empty objects that the orchestrator created.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `fake` replaces the Ansible runner; `fake.machines` simulates the hosts,
+and its `runs` lists the playbooks that ran. Its `inside` says why a pool is not empty. Exit code 2
+means wrong input, 3 blocked, and 10 changes pending.
+"""
 
 import pytest
 

@@ -11,11 +11,14 @@ from orchestrator.controller import operator as composition
 
 @pytest.fixture
 def served(monkeypatch):
-    seen = []
-    monkeypatch.setattr(composition, "serve", lambda settings, _runner: seen.append(settings))
+    """Return a list that collects the settings with which the operator would have started."""
+    served_settings = []
+    monkeypatch.setattr(
+        composition, "serve", lambda settings, _runner: served_settings.append(settings)
+    )
     for name in ("POD_NAMESPACE", "ROOK_CURRENT_NAMESPACE_ONLY", "ROOK_LOG_LEVEL"):
         monkeypatch.delenv(name, raising=False)
-    return seen
+    return served_settings
 
 
 def invoke(*words, **environment):
@@ -66,6 +69,7 @@ def test_missing_packages_are_named(monkeypatch):
     real = builtins.__import__
 
     def lacking(name, *rest):
+        # `rest[2]` is the `fromlist` of `__import__`.
         if name == "orchestrator.controller" and rest[2] == ("operator",):
             raise ModuleNotFoundError("no kubernetes", name="kubernetes")
         return real(name, *rest)

@@ -1,4 +1,10 @@
-"""Passwords are asked for once. Without a terminal the command ends and names a remedy."""
+"""Passwords are asked for once. Without a terminal the command ends and names a remedy.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `fake` replaces the Ansible runner; `fake.machines` simulates the hosts,
+and its `runs` lists the playbooks that ran. Exit code 2 means wrong input, 3 blocked, and 10
+changes pending.
+"""
 
 import pytest
 
@@ -14,30 +20,30 @@ def typed(monkeypatch):
 
     Return the list of the prompts that were shown.
     """
-    asked = []
+    prompts = []
 
     def answer(prompt):
-        asked.append(prompt)
+        prompts.append(prompt)
         return "" if "defaults to" in prompt else prompt.split()[0]
 
     monkeypatch.setattr(passwords, "_is_interactive", lambda: True)
     monkeypatch.setattr(passwords, "_prompt_password", answer)
-    return asked
+    return prompts
 
 
 @pytest.fixture
 def given(fake, monkeypatch, tmp_path):
     """Return a list that collects the passwords that are passed to the runner."""
     monkeypatch.chdir(tmp_path)
-    found = []
-    begin = fake.__init__
+    passed = []
+    real_init = fake.__init__
 
     def noted(self, *, passwords, **others):
-        found.append(passwords)
-        begin(self, **others)
+        passed.append(passwords)
+        real_init(self, **others)
 
     monkeypatch.setattr(fake, "__init__", noted)
-    return found
+    return passed
 
 
 @pytest.mark.parametrize("command", ["plan", "run", "devices", "status", "delete"])

@@ -1,4 +1,10 @@
-"""`orchestrator plan` shows everything that a run would do, and changes nothing."""
+"""`orchestrator plan` shows everything that a run would do, and changes nothing.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran. `home` returns the state folder.
+"""
 
 import json
 from dataclasses import replace
@@ -49,6 +55,7 @@ def test_a_plan_that_is_blocked_exits_with_3(orchestrator, fake):
 def test_strict_tells_a_lasting_blocker_from_pending_changes(
     orchestrator, monkeypatch, has_steps, transient, codes
 ):
+    """`codes` are the exit codes without and with `--strict`. `transient=None` means no blocker."""
     real = planner.plan
     blocker = Reason(code="CertificateRefused", message="expired", transient=bool(transient))
 
@@ -67,6 +74,6 @@ def test_strict_tells_a_lasting_blocker_from_pending_changes(
 def test_a_plan_is_a_document(orchestrator, form):
     result = orchestrator("plan", "-f", "F", "-i", "I", "-o", form)
 
-    found = (json.loads if form == "json" else yaml.safe_load)(result.stdout)
+    document = (json.loads if form == "json" else yaml.safe_load)(result.stdout)
     assert result.exit_code == 10
-    assert [step["playbook"] for step in found["steps"]] == ["site"]
+    assert [step["playbook"] for step in document["steps"]] == ["site"]

@@ -1,4 +1,9 @@
-"""`orchestrator report` writes one page about the last run."""
+"""`orchestrator report` writes one page about the last run.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. With
+`fake.broken = "ansible"`, gathering facts fails. `home` returns the state folder.
+"""
 
 from orchestrator.stores import files
 from tests.fakes.commands import KEY, home

@@ -1,4 +1,10 @@
-"""Test `orchestrator osd` and `orchestrator host`: confirmation, waiting, exit codes."""
+"""Test `orchestrator osd` and `orchestrator host`: confirmation, waiting, exit codes.
+
+The imported helpers return facts. `cluster()` has three hosts with one OSD each. `asked(goal)` adds
+a stored request for osd.2, and `out`, `destroyed` and `purged` are the later stages of that OSD.
+`in_ceph` replaces fields of Ceph's state, and `with_host` fields of store-c. Exit code 2 means
+wrong input, 3 blocked, and 10 changes pending.
+"""
 
 import json
 from dataclasses import replace
@@ -22,9 +28,11 @@ REMOVED = purged(asked("remove"))
 
 
 class Script:
-    """A fake cluster and clock.
+    """A fake cluster and clock, whose methods replace those of `Workstation` and `time`.
 
-    Each run sees the next state in the list. The last state is repeated.
+    Each run sees the next facts in `states`. The last ones are repeated. `stored` collects the
+    actions that requests carried out, and `in_status` those that were stored at the last refresh of
+    the status. A `failure` makes requests fail. With `busy`, another run has the lock.
     """
 
     def __init__(self):
@@ -43,7 +51,9 @@ class Script:
             failure = Failure(host="store-a", task="Store", message=self.failure, causes=causes)
             return Outcome(ok=False, run="1", playbook="retirement.yml", failures=(failure,))
         if not check:
-            self.stored += [one["action"] for one in step.roles["retirement"]["retirement_orders"]]
+            self.stored += [
+                order["action"] for order in step.roles["retirement"]["retirement_orders"]
+            ]
         return Outcome(ok=True, run="1", playbook="retirement.yml")
 
     def run(self, workstation, **_limits):
@@ -68,16 +78,18 @@ class Script:
 
 @pytest.fixture
 def script(monkeypatch):
-    found = Script()
+    fake_cluster = Script()
     for name in ("plan", "request", "run", "refresh"):
-        method = getattr(found, name)
+        method = getattr(fake_cluster, name)
         monkeypatch.setattr(on_hosts.Workstation, name, lambda *a, call=method, **k: call(*a, **k))
-    monkeypatch.setattr(decommissioning, "time", found)
-    return found
+    monkeypatch.setattr(decommissioning, "time", fake_cluster)
+    return fake_cluster
 
 
 @pytest.fixture
 def ask(orchestrator, script):
+    """Return a function that runs a command line, given the facts that later runs will see."""
+
     def call(command, *later_states):
         script.states += later_states
         return orchestrator(*command.split(), "-f", "F", "-i", "I")
@@ -157,6 +169,7 @@ def test_wait_ends_at_once_if_time_cannot_help(ask, script, state, text):
 
 @pytest.mark.parametrize(("state", "seconds"), [(MOVING, 10), (destroyed(asked("remove")), 6)])
 def test_only_moving_data_is_awaited_until_the_timeout(ask, script, monkeypatch, state, seconds):
+    """Without steps or moving data, the wait ends after `STALLED_SECONDS`."""
     monkeypatch.setattr(requests, "STALLED_SECONDS", 5)
     assert (ask("osd remove 2 -y --wait --timeout 10", state).exit_code, script.now) == (3, seconds)
 

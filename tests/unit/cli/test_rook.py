@@ -13,6 +13,11 @@ DUMP = {"osds": [{"osd": 0, "up": 1}, {"osd": 1, "up": 0}, {"osd": 2, "up": 0}]}
 
 @pytest.fixture
 def purge(tmp_path, monkeypatch):
+    """Return a function that runs `rook ceph osd remove` with an admin key.
+
+    It returns the result and the command lines that were passed on to `orchestrator`. There are
+    four clusters, and two of them share the key K3.
+    """
     for namespace, key in (("one", "K1"), ("two", "K2"), ("copy-1", "K3"), ("copy-2", "K3")):
         (tmp_path / namespace).mkdir()
         (tmp_path / namespace / "client.admin.keyring").write_text(f"[client.admin]\nkey = {key}\n")

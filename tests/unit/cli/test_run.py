@@ -1,4 +1,11 @@
-"""Test the exit codes of `orchestrator run`, and which output goes to which stream."""
+"""Test the exit codes of `orchestrator run`, and which output goes to which stream.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran. Its `cut_after` makes a playbook fail after so many operations. `fake.interrupt` names the
+playbook before which SIGINT arrives. `home` returns the state folder.
+"""
 
 import json
 import os
@@ -24,11 +31,11 @@ def test_a_run_that_converges_exits_with_0_and_prints_plain_lines(two_runs, fake
 
     assert result.exit_code == 0
     lines = result.stdout.splitlines()
-    ticks = [line for line in lines if line.startswith("[")]
-    total = len(ticks)
+    progress_lines = [line for line in lines if line.startswith("[")]
+    total = len(progress_lines)
     assert lines[0].startswith("new cluster: create mon.a on store-1, create mon.b on store-2, ")
-    assert ticks[0].startswith(f"[ 1/{total}] mon.a on store-1: in quorum, ")
-    assert ticks[-1].startswith(f"[{total}/{total}] ")
+    assert progress_lines[0].startswith(f"[ 1/{total}] mon.a on store-1: in quorum, ")
+    assert progress_lines[-1].startswith(f"[{total}/{total}] ")
     assert "] osd.2 on store-3 (/dev/" in result.stdout
     assert result.stderr == "rook-ceph/test: converged, HEALTH_OK\n"
 
@@ -73,6 +80,7 @@ def test_a_run_that_fails_exits_with_1_and_says_where_to_read_on(orchestrator, f
 
 def test_a_failed_run_says_what_it_blocks(built, fake, tmp_path):
     (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}  skipUpgradeChecks: true\n")
+    # An outdated config hash (`record`) makes each OSD restart, and `deadly` makes it crash then.
     for _, unit in fake.machines.units("osd"):
         unit.record = "0000.net"
     fake.machines.deadly = True

@@ -1,4 +1,8 @@
-"""`-f` reads what `kubectl apply -f` reads."""
+"""`-f` reads what `kubectl apply -f` reads.
+
+Fixtures of conftest.py: `orchestrator` runs the command, and `built` does so after a run has built
+the cluster. "I" stands for the path of the inventory.
+"""
 
 import json
 import signal
@@ -30,12 +34,14 @@ def write(name, text):
 
 
 def planned(result):
+    """Check that the plan has changes (exit code 10), and return the pools that it names."""
     assert result.exit_code == 10, result.output
     return [name for name in ("images", "vms", "deep") if f"pool {name}" in result.stdout]
 
 
 @pytest.fixture(autouse=True)
 def folder(tmp_path, monkeypatch):
+    """Work in a folder whose `ceph` has a cluster, three pools, and files without manifests."""
     monkeypatch.chdir(tmp_path)
     write("ceph/cluster.yaml", MANIFEST)
     write("ceph/images.yml", pool("images"))
@@ -78,6 +84,7 @@ def test_a_later_file_replaces_an_object_but_a_copy_in_a_folder_is_refused(built
 
 
 def commands(group, words=()):
+    """Yield a test case (words, command) for each command that takes a manifest."""
     for name, command in group.commands.items():
         if isinstance(command, click.Group):
             yield from commands(command, (*words, name))
@@ -88,7 +95,9 @@ def commands(group, words=()):
 @pytest.mark.parametrize(("words", "command"), list(commands(cli.cli)))
 def test_every_command_names_the_file_and_line_of_a_mistake(orchestrator, words, command):
     write("other/inner/bad.yaml", pool("bad", "many"))
-    needs_argument = any(isinstance(one, click.Argument) and one.required for one in command.params)
+    needs_argument = any(
+        isinstance(param, click.Argument) and param.required for param in command.params
+    )
     special = {"credentials": ["CephClient/app"], "verify": ["I", "--identity", "I"]}
     special |= {"restart": ["osd.1"], "reboot": ["--all"], "monitoring": ["targets"]}
     argument = special.get(words[-1], ["1"] if needs_argument else [])
@@ -148,7 +157,7 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
 
     def run(workstation, **_limits):
         runs.append(
-            " ".join(one.key.name for one in workstation.world.children(workstation.cluster))
+            " ".join(child.key.name for child in workstation.world.children(workstation.cluster))
         )
         edits.pop(0)()
         return loop.Result(plan=on_hosts.Plan())
@@ -168,6 +177,6 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
 
 
 def test_a_folder_that_only_r_would_read_is_named(built):
-    told = "the files in ceph/more are not read; remedy: add -R"
-    assert told in built("plan", "-f", "ceph", "-i", "I").stderr
-    assert told not in built("plan", "-Rf", "ceph", "-i", "I").stderr
+    warning = "the files in ceph/more are not read; remedy: add -R"
+    assert warning in built("plan", "-f", "ceph", "-i", "I").stderr
+    assert warning not in built("plan", "-Rf", "ceph", "-i", "I").stderr

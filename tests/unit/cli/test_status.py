@@ -1,4 +1,10 @@
-"""`orchestrator status` shows the last stored status, or collects a new status."""
+"""`orchestrator status` shows the last stored status, or collects a new status.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
+replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
+that ran. `home` returns the state folder.
+"""
 
 import json
 
@@ -11,15 +17,15 @@ from tests.fakes.commands import KEY, home
 
 def test_the_status_of_a_killed_run_says_that_no_run_is_at_work(orchestrator, tmp_path):
     message = "Configuring Ceph OSDs"
-    dead = {"phase": "Progressing", "state": "Creating", "message": message}
-    files.StatusFile(home(tmp_path)).put(KEY, dead)
+    stale_status = {"phase": "Progressing", "state": "Creating", "message": message}
+    files.StatusFile(home(tmp_path)).put(KEY, stale_status)
 
-    told = orchestrator("status", "-f", "F", "-o", "json")
+    result = orchestrator("status", "-f", "F", "-o", "json")
 
-    assert json.loads(told.stdout)["status"]["state"] == "Error"
+    assert json.loads(result.stdout)["status"]["state"] == "Error"
     with files.FileLock(home(tmp_path)).hold(KEY):
-        told = orchestrator("status", "-f", "F", "-o", "json")
-    assert json.loads(told.stdout)["status"] == dead
+        result = orchestrator("status", "-f", "F", "-o", "json")
+    assert json.loads(result.stdout)["status"] == stale_status
 
 
 def test_the_status_is_the_last_known_one_of_the_only_cluster(built, fake):
@@ -27,11 +33,11 @@ def test_the_status_is_the_last_known_one_of_the_only_cluster(built, fake):
 
     result = built("status", "-o", "json")
 
-    found = json.loads(result.stdout)
+    document = json.loads(result.stdout)
     assert (result.exit_code, fake.machines.runs) == (0, [])
-    assert (found["apiVersion"], found["kind"]) == ("ceph.rook.io/v1", "CephCluster")
-    assert found["metadata"] == {"name": "test", "namespace": "rook-ceph"}
-    assert found["status"]["phase"] == "Ready"
+    assert (document["apiVersion"], document["kind"]) == ("ceph.rook.io/v1", "CephCluster")
+    assert document["metadata"] == {"name": "test", "namespace": "rook-ceph"}
+    assert document["status"]["phase"] == "Ready"
 
 
 def test_the_status_is_a_table_for_people(built):
@@ -87,11 +93,11 @@ def test_which_cluster_is_asked_when_there_are_several(built, tmp_path):
 
 
 def test_the_status_lists_the_devices_too(built):
-    found = yaml.safe_load(built("status", "-f", "F", "-o", "yaml").stdout)
+    document = yaml.safe_load(built("status", "-f", "F", "-o", "yaml").stdout)
 
-    storage = found["status"]["storage"]
+    storage = document["status"]["storage"]
     assert storage["deviceCounts"] == {"osd": 3, "selected": 0, "skipped": 0}
-    assert [one["state"] for one in storage["devices"]] == ["osd.0", "osd.1", "osd.2"]
+    assert [device["state"] for device in storage["devices"]] == ["osd.0", "osd.1", "osd.2"]
 
 
 def test_a_deleted_cluster_is_not_said_to_wait(orchestrator, tmp_path):

@@ -1,4 +1,9 @@
-"""Test the sources from which a manifest is read, and the accepted encodings."""
+"""Test the sources from which a manifest is read, and the accepted encodings.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. Exit code
+10 means that changes are pending.
+"""
 
 import os
 import threading
@@ -15,8 +20,8 @@ def piped(orchestrator, tmp_path):
     """Return a function that runs a command with a manifest on its standard input."""
 
     def call(*words, text=MANIFEST):
-        places = {"I": str(tmp_path / "hosts.yml")}
-        return CliRunner().invoke(cli.cli, [places.get(one, one) for one in words], input=text)
+        paths = {"I": str(tmp_path / "hosts.yml")}
+        return CliRunner().invoke(cli.cli, [paths.get(word, word) for word in words], input=text)
 
     return call
 
@@ -56,6 +61,7 @@ def test_a_problem_in_it_names_standard_input(piped):
 
 
 def test_a_pipe_by_name_is_read_once_for_a_command_that_asks_twice(built, tmp_path):
+    """A named pipe can be read only once, although `status -i` needs the manifest twice."""
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
     writer = threading.Thread(target=pipe.write_text, args=(MANIFEST,), daemon=True)

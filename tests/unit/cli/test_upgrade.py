@@ -1,4 +1,9 @@
-"""Test `orchestrator upgrade`. A pause is stored in the mons without taking the lock."""
+"""Test `orchestrator upgrade`. A pause is stored in the mons without taking the lock.
+
+Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `home`
+returns the state folder. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
+"""
 
 import json
 
@@ -18,17 +23,19 @@ spec: {store: missing}
 
 @pytest.fixture
 def runs(built, fake, monkeypatch):
-    seen = []
+    """Return a list that collects the extra vars of each applied playbook. None really runs."""
+    extra_vars = []
 
     def apply(_self, variables):
-        seen.append(variables.extra)
+        extra_vars.append(variables.extra)
         return Outcome(ok=True, run="1", playbook=variables.playbook, changed=1)
 
     monkeypatch.setattr(fake, "apply", apply)
-    return seen
+    return extra_vars
 
 
 def annotated(value):
+    """Return the manifest with this value of the annotation `pause-upgrade`."""
     annotations = f"annotations: {{ceph-orchestrator/pause-upgrade: {value}}}"
     return MANIFEST.replace("name: test", f"name: test, {annotations}")
 
@@ -37,7 +44,7 @@ def test_a_pause_is_stored_while_another_run_works(built, runs, tmp_path):
     with files.FileLock(home(tmp_path)).hold(KEY):
         assert built("upgrade", "pause", "--before", "osd", *HOSTS).exit_code == 0
     assert built("upgrade", "resume", *HOSTS).exit_code == 0
-    stored = [(one["upgrade_paused"], one["upgrade_pause_before"]) for one in runs]
+    stored = [(extra["upgrade_paused"], extra["upgrade_pause_before"]) for extra in runs]
     assert stored == [(True, "osd"), (False, "")]
     assert runs[1]["ceph_targets"] == "all", "the host is known by now, so no look is needed"
 

@@ -1,4 +1,8 @@
-"""`validate`, and the schema for editors."""
+"""`validate`, and the schema for editors.
+
+The fixture `orchestrator` runs the command. "F" and "I" stand for the paths of the manifest and the
+inventory.
+"""
 
 import json
 from pathlib import Path
@@ -47,7 +51,12 @@ def test_the_schema_takes_the_examples_and_marks_mistakes(orchestrator):
     schema = jsonschema.Draft7Validator(json.loads(orchestrator("validate", "--schema").stdout))
 
     def marked(text):
-        return [x.json_path for one in yaml.safe_load_all(text) for x in schema.iter_errors(one)]
+        """Return the JSON paths at which the YAML text violates the schema."""
+        return [
+            error.json_path
+            for document in yaml.safe_load_all(text)
+            for error in schema.iter_errors(document)
+        ]
 
     assert [place for path in EXAMPLES.glob("*.yaml") for place in marked(path.read_text())] == []
     assert marked(MANIFEST.replace("count: 3", "count: many")) == ["$.spec.mon.count"]

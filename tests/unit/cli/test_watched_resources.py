@@ -1,3 +1,5 @@
+"""`run --watch` passes new resources to a run in progress, through `world.children`."""
+
 from types import SimpleNamespace
 from unittest.mock import Mock
 

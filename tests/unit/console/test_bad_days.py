@@ -1,4 +1,9 @@
-"""From the facts of a bad day to what `orchestrator status` prints at 80 columns."""
+"""From the facts of a bad day to what `orchestrator status` prints at 80 columns.
+
+The imported helpers return facts. `facts.silent` is an unreachable host, and `facts.changed` adds
+or replaces hosts. `retirement.in_ceph` replaces fields of Ceph's state. `retirement.asked` stores a
+request for osd.2, and `retirement.noted` adds values to that request.
+"""
 
 import io
 from dataclasses import replace
@@ -23,14 +28,19 @@ HEALTHY = retirement.in_ceph(facts.healthy(), status={"health": {"status": "HEAL
 
 
 def look(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
+    """Return the status that is stored after the facts `seen` were gathered.
+
+    `before` is the earlier status, and `gateways` the number of RGWs that the manifest wants.
+    """
     now = datetime.now(UTC) - timedelta(hours=hours_ago)
     condition = status.end_of_pass_condition(Plan(blocked=blocked), None)
-    wanted = overview.wanted_by_cluster(CLUSTER.spec, seen, ()) | {DaemonType.RGW: gateways}
-    built = status.build_status(CLUSTER, seen, condition, dict(before), now)
-    return overview.after_gathering_facts(built, seen, wanted, timestamp(now))
+    wanted_counts = overview.wanted_by_cluster(CLUSTER.spec, seen, ()) | {DaemonType.RGW: gateways}
+    new_status = status.build_status(CLUSTER, seen, condition, dict(before), now)
+    return overview.after_gathering_facts(new_status, seen, wanted_counts, timestamp(now))
 
 
 def shown(stored):
+    """Return the lines that `orchestrator status` prints for a status, with single spaces."""
     out = io.StringIO()
     Console(file=out, width=80).print(status_table(CLUSTER.key, stored))
     return [" ".join(line.split()) for line in out.getvalue().splitlines()]
@@ -45,6 +55,7 @@ def test_without_a_quorum_old_numbers_have_their_age_and_the_reason_stands_once(
     assert lines[2].endswith("Progressing unknown")
     assert "mon was 3 of 3 in quorum (3h00m ago)" in lines
     assert "unreachable store-b, store-c" in lines
+    # The 60 words of the reason fill six lines, if it is printed once.
     assert sum("because" in line for line in lines) == 6
     assert not any("Ready" in line for line in lines)
 
@@ -62,22 +73,22 @@ def test_a_maintenance_is_told_from_a_failure():
 
 def test_a_gateway_that_runs_and_does_not_serve_does_not_count():
     gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, not_serving="no answer")
-    seen = facts.changed(HEALTHY, facts.host("store-d", daemons=(gateway,)))
+    with_gateway = facts.changed(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
-    assert "rgw 0 of 2 serving; down: rgw.s3.a" in shown(look(seen, gateways=2))
+    assert "rgw 0 of 2 serving; down: rgw.s3.a" in shown(look(with_gateway, gateways=2))
 
 
 def test_a_removal_is_listed_until_it_is_done():
-    asked = retirement.asked(OsdGoal.REMOVE)
+    with_removal = retirement.asked(OsdGoal.REMOVE)
 
-    assert any(line.startswith("request remove osd.") for line in shown(look(asked)))
-    assert look(retirement.noted(asked, done=True))["overview"]["requests"] == []
+    assert any(line.startswith("request remove osd.") for line in shown(look(with_removal)))
+    assert look(retirement.noted(with_removal, done=True))["overview"]["requests"] == []
 
 
 def test_an_open_operation_is_shown_once_with_its_commands():
-    asked = retirement.asked(OsdGoal.REMOVE)
+    with_removal = retirement.asked(OsdGoal.REMOVE)
 
-    text = "\n".join(shown(operations.into_status(look(asked), CLUSTER.spec, asked)))
+    text = "\n".join(shown(operations.into_status(look(with_removal), CLUSTER.spec, with_removal)))
 
     assert text.count("remove osd.2") == 1
     assert (
@@ -87,9 +98,11 @@ def test_an_open_operation_is_shown_once_with_its_commands():
 
 
 def test_the_operators_health_check_counts_again():
-    two = replace(HEALTHY.cluster, quorum_names=("a", "b"))
+    two_in_quorum = replace(HEALTHY.cluster, quorum_names=("a", "b"))
 
-    checked = status.after_health_check(two, look(HEALTHY, hours_ago=3), datetime.now(UTC))
+    checked = status.after_health_check(
+        two_in_quorum, look(HEALTHY, hours_ago=3), datetime.now(UTC)
+    )
 
     assert "mon 2 of 3 in quorum; down: mon.c" in shown(checked)
 
@@ -99,18 +112,25 @@ def test_the_health_check_forgets_a_mon_that_is_back_and_the_place_of_a_moved_mg
         "mon": {"outOfQuorum": [{"name": "b", "since": "2026-01-01T00:00:00Z"}]},
         "mgr": {"active": "a", "host": "drained", "services": {"prometheus": "http://old/"}},
     }
-    two = replace(HEALTHY.cluster, quorum_names=("a", "b"))
+    two_in_quorum = replace(HEALTHY.cluster, quorum_names=("a", "b"))
 
-    checked = status.after_health_check(two, {**look(HEALTHY), **stale}, datetime.now(UTC))
+    checked = status.after_health_check(
+        two_in_quorum, {**look(HEALTHY), **stale}, datetime.now(UTC)
+    )
 
     assert "mon 2 of 3 in quorum; down: mon.c" in shown(checked)
-    assert (checked["mgr"]["active"], checked["mgr"].get("host")) == (two.mgr.active, None)
+    assert (checked["mgr"]["active"], checked["mgr"].get("host")) == (
+        two_in_quorum.mgr.active,
+        None,
+    )
 
 
 def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
-    seen = facts.changed(HEALTHY, facts.silent("store-d"))
+    with_silent_host = facts.changed(HEALTHY, facts.silent("store-d"))
 
-    assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in shown(look(seen, gateways=1))
+    assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in shown(
+        look(with_silent_host, gateways=1)
+    )
 
 
 def test_daemons_beyond_the_list_of_those_that_are_down_are_not_called_unseen():

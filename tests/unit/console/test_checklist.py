@@ -1,4 +1,8 @@
-"""A line of the plan is ticked off only when it is true."""
+"""A line of the plan is ticked off only when it is true.
+
+`facts.changed` adds hosts to facts, and `retirement.in_ceph` replaces fields of Ceph's state.
+`Restarts.waiting` lists the OSDs that still have to restart.
+"""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -36,47 +40,48 @@ def step(*changes):
 
 
 def run(*changes, ok=True):
-    """Return the list after a playbook of four seconds, and before the look at its result."""
+    """Return the checklist after a playbook of four seconds, before new facts are gathered."""
     clock, ran = SimpleNamespace(now=0), step(*changes)
-    lines = Checklist(lambda: clock.now)
-    lines.begin(Plan(steps=(ran,)), ran)
+    checklist = Checklist(lambda: clock.now)
+    checklist.begin(Plan(steps=(ran,)), ran)
     clock.now = 4
     outcome = Outcome(ok=ok, run="1", playbook="")
-    assert not list(lines.after_round(Result(plan=Plan(), step=ran, outcome=outcome)))
-    return lines
+    assert not list(checklist.after_round(Result(plan=Plan(), step=ran, outcome=outcome)))
+    return checklist
 
 
 def look(lines, seen=HEALTHY, **plan):
+    """Give the checklist new facts and the next plan. Return the lines that it ticks off."""
     return list(lines.after_round(Result(plan=Plan(**plan), facts=seen)))
 
 
 def test_a_mon_is_done_when_it_is_in_quorum():
-    lines = run(MON)
+    checklist = run(MON)
 
-    assert look(lines, retirement.in_ceph(HEALTHY, quorum_names=("b", "c"))) == []
-    assert look(lines, replace(HEALTHY, cluster=None)) == []
-    assert look(lines) == ["[1/1] mon.a on store-a: in quorum, 4 s"]
-    assert look(lines) == []
+    assert look(checklist, retirement.in_ceph(HEALTHY, quorum_names=("b", "c"))) == []
+    assert look(checklist, replace(HEALTHY, cluster=None)) == []
+    assert look(checklist) == ["[1/1] mon.a on store-a: in quorum, 4 s"]
+    assert look(checklist) == []
 
 
 def test_a_repair_says_what_was_wrong():
-    lines = run(replace(POOL, action=Action.REPAIR, reason="a schedule is gone"))
-    assert look(lines) == ["[1/1] pool images: repaired (a schedule is gone)"]
+    checklist = run(replace(POOL, action=Action.REPAIR, reason="a schedule is gone"))
+    assert look(checklist) == ["[1/1] pool images: repaired (a schedule is gone)"]
 
 
 def test_a_new_mon_does_not_wait_for_the_end_of_its_playbook():
-    lines = run(MON, change(Action.CREATE, DaemonType.MON, "b"))
+    checklist = run(MON, change(Action.CREATE, DaemonType.MON, "b"))
     mons = [{"name": "a", "in_quorum": True}, {"name": "b", "in_quorum": False}]
     task = {"task_action": "ceph_orchestrator.ceph.ceph_ready_info", "res": {"mons": mons}}
     progress = EventCollector(run="1", playbook="").feed(
         {"event": "runner_on_ok", "event_data": task}
     )
 
-    assert list(lines.after_task(progress)) == ["[1/2] mon.a on store-a: in quorum, 4 s"]
+    assert list(checklist.after_task(progress)) == ["[1/2] mon.a on store-a: in quorum, 4 s"]
 
 
 def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
-    lines = run(
+    checklist = run(
         change(Action.CREATE, DaemonType.RGW, "a"), change(Action.RESTART, DaemonType.RGW, "b")
     )
     task = {"task_action": "ceph_systemd_daemon", "res": {"serving": ["rgw.a", "rgw.b"]}}
@@ -84,7 +89,7 @@ def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
         {"event": "runner_on_ok", "event_data": task}
     )
 
-    assert list(lines.after_task(progress)) == ["[1/2] rgw.a: serves, 4 s"]
+    assert list(checklist.after_task(progress)) == ["[1/2] rgw.a: serves, 4 s"]
 
 
 def test_a_gateway_is_done_when_it_answers():
@@ -92,10 +97,12 @@ def test_a_gateway_is_done_when_it_answers():
         gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=1, not_serving=why)
         return facts.changed(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
-    lines = run(change(Action.UPDATE, DaemonType.RGW, "s3.a", differs=(Delta("port", "81", "80"),)))
+    checklist = run(
+        change(Action.UPDATE, DaemonType.RGW, "s3.a", differs=(Delta("port", "81", "80"),))
+    )
 
-    assert look(lines, with_gateway("no answer")) == []
-    assert look(lines, with_gateway("")) == [
+    assert look(checklist, with_gateway("no answer")) == []
+    assert look(checklist, with_gateway("")) == [
         "[1/1] rgw.s3.a: updated (port 81, was 80), serves, 4 s"
     ]
 
@@ -103,10 +110,10 @@ def test_a_gateway_is_done_when_it_answers():
 def test_an_mds_that_runs_is_not_done_while_the_mons_do_not_list_it():
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=1)
     host = facts.host("store-d", daemons=(mds,))
-    lines, seen = run(change(Action.CREATE, mds.type, mds.id)), facts.changed(HEALTHY, host)
+    checklist, seen = run(change(Action.CREATE, mds.type, mds.id)), facts.changed(HEALTHY, host)
 
-    assert look(lines, seen, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)) == []
-    assert look(lines, seen) == ["[1/1] mds.files-a: serves, 4 s"]
+    assert look(checklist, seen, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)) == []
+    assert look(checklist, seen) == ["[1/1] mds.files-a: serves, 4 s"]
 
 
 def test_what_the_next_plan_still_has_is_not_done():
@@ -122,31 +129,34 @@ def test_what_the_next_plan_still_has_is_not_done():
     ],
 )
 def test_after_a_failure_only_what_was_compared_again_is_done(code, subject, expected):
+    """A change of a failed step is done only if the next plan has checked it and accepts it."""
     reason = Reason(code=code, message="", subject=subject)
 
     assert look(run(POOL, OTHER, ok=False), blocked=(reason,)) == expected
 
 
 def test_an_osd_that_is_up_does_not_prove_a_restart_that_failed():
-    lines = run(change(Action.RESTART, DaemonType.OSD, 0), ok=False)
+    checklist = run(change(Action.RESTART, DaemonType.OSD, 0), ok=False)
 
-    assert look(lines, blocked=(Reason(code="NotOkToStop", message=""),)) == []
+    assert look(checklist, blocked=(Reason(code="NotOkToStop", message=""),)) == []
 
 
 def test_an_osd_that_still_awaits_its_restart_is_not_done():
-    lines = run(change(Action.RESTART, DaemonType.OSD, 0))
+    checklist = run(change(Action.RESTART, DaemonType.OSD, 0))
 
-    assert look(lines, restarts=Restarts(waiting=(0,))) == []
-    assert look(lines) == ["[1/1] osd.0: restarted, up, 4 s"]
+    assert look(checklist, restarts=Restarts(waiting=(0,))) == []
+    assert look(checklist) == ["[1/1] osd.0: restarted, up, 4 s"]
 
 
 def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
     clock = SimpleNamespace(now=0)
-    lines, estimates = Checklist(lambda: clock.now), []
+    checklist, estimates = Checklist(lambda: clock.now), []
     for osd in (0, 1):
         batch = step(change(Action.RESTART, DaemonType.OSD, osd))
-        lines.begin(Plan(steps=(batch,), restarts=Restarts(waiting=tuple(range(osd, 10)))), batch)
-        estimates.append((lines.total, lines.time_left))
+        checklist.begin(
+            Plan(steps=(batch,), restarts=Restarts(waiting=tuple(range(osd, 10)))), batch
+        )
+        estimates.append((checklist.total, checklist.time_left))
         clock.now += 20
 
     assert estimates == [(10, ""), (10, "about 3 min left for the osd daemons")]
@@ -154,20 +164,20 @@ def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
 
 def test_a_host_is_named_once():
     back = change(Action.RELEASE, Noun.HOST, "store-a", host="store-a")
-    lines = run(replace(back, reason="it is back from maintenance"))
-    assert look(lines) == ["[1/1] host store-a: released (it is back from maintenance)"]
+    checklist = run(replace(back, reason="it is back from maintenance"))
+    assert look(checklist) == ["[1/1] host store-a: released (it is back from maintenance)"]
 
 
 def test_no_time_is_left_after_the_last_restart():
-    lines = run(POOL)
-    lines.time_left = "about 26 s left for the osd daemons"
-    look(lines)
-    assert not lines.time_left
+    checklist = run(POOL)
+    checklist.time_left = "about 26 s left for the osd daemons"
+    look(checklist)
+    assert not checklist.time_left
 
 
 def test_a_setting_is_ticked_off_with_its_value():
-    lines = run(replace(POOL, action=Action.SET, reason="off instead of on"))
-    assert look(lines) == ["[1/1] pool images: set (off instead of on)"]
+    checklist = run(replace(POOL, action=Action.SET, reason="off instead of on"))
+    assert look(checklist) == ["[1/1] pool images: set (off instead of on)"]
 
 
 @pytest.mark.parametrize(
@@ -183,15 +193,17 @@ def test_an_osd_is_done_although_its_step_failed_on_another_host(code, host, exp
     ran = OsdStep(
         phase=Phase.OSDS, changes=(update,), hosts=(), fsid=None, mons=(), admin_host="store-a"
     )
-    lines = Checklist(lambda: 0)
-    lines.begin(Plan(steps=(ran,), restarts=Restarts(waiting=(0,))), ran)
+    checklist = Checklist(lambda: 0)
+    checklist.begin(Plan(steps=(ran,), restarts=Restarts(waiting=(0,))), ran)
 
     blocked = (Reason(code=code, message="", host=host),)
-    assert look(lines, restarts=Restarts(), blocked=blocked) == expected
+    assert look(checklist, restarts=Restarts(), blocked=blocked) == expected
 
 
 @pytest.mark.parametrize(("kind", "ticks"), [("CephBlockPool", 1), ("CephObjectStore", 0)])
 def test_a_gateway_that_failed_does_not_hold_up_the_line_of_a_block_pool(kind, ticks):
-    lines = run(replace(POOL, object=ObjectKey(kind=kind, namespace="ceph", name="x")), ok=False)
+    checklist = run(
+        replace(POOL, object=ObjectKey(kind=kind, namespace="ceph", name="x")), ok=False
+    )
 
-    assert len(look(lines, blocked=(Reason(code="NotServing", message=""),))) == ticks
+    assert len(look(checklist, blocked=(Reason(code="NotServing", message=""),))) == ticks

@@ -1,4 +1,8 @@
-"""Test the output of the device list, for people and for scripts."""
+"""Test the output of the device list, for people and for scripts.
+
+`FOUND` says for each disk of store-a whether `useAllDevices` selects it. In a `Listing`, `aside`
+has the hosts that were left out, and `unmatched` the manifest's entries that match nothing.
+"""
 
 import io
 
@@ -27,6 +31,7 @@ LISTING = Listing(
 
 
 def shown():
+    """Return the lines of the table that are not empty, with single spaces."""
     out = io.StringIO()
     Console(file=out, width=200).print(devices_table(LISTING))
     return [" ".join(line.split()) for line in out.getvalue().splitlines() if line.strip()]
@@ -52,9 +57,9 @@ def test_devices_are_rows_and_other_reasons_are_lines():
 
 
 def test_the_document_has_plain_values():
-    found = devices_document(LISTING)
+    document = devices_document(LISTING)
 
-    assert found["devices"][0] == {
+    assert document["devices"][0] == {
         "host": "store-a",
         "device": "/dev/disk/by-id/wwn-sdb",
         "path": "/dev/sdb",
@@ -64,14 +69,14 @@ def test_the_document_has_plain_values():
         "code": "ExistingOsd",
         "reason": f"osd.3, uuid {facts.uuid(3)}",
     }
-    assert found["hosts"] == [
+    assert document["hosts"] == [
         {
             "host": "store-b",
             "code": "HostUnreachable",
             "message": "nothing is done: timed out",
         }
     ]
-    assert found["unmatched"] == [
+    assert document["unmatched"] == [
         {"host": None, "code": "NodeNotFound", "message": "storage.nodes names store-x"},
         {"host": "store-a", "code": "DeviceNotFound", "message": "no device is named [bold]sdx"},
     ]

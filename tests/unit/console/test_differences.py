@@ -49,7 +49,8 @@ def test_a_step_that_writes_nothing_says_so():
 
 
 def test_programs_get_the_same():
-    (found,) = dry_run_documents([(CONFIG, outcome(CHANGED))])
+    """The machine-readable document has the same differences as the text."""
+    (document,) = dry_run_documents([(CONFIG, outcome(CHANGED))])
 
-    assert found["playbook"] == "config"
-    assert found["differences"][0]["after"] == "osd debug_ms = 2\n"
+    assert document["playbook"] == "config"
+    assert document["differences"][0]["after"] == "osd debug_ms = 2\n"

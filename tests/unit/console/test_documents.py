@@ -80,9 +80,9 @@ def test_a_result_tells_what_failed():
 
 
 def test_a_result_without_a_run_is_fine_when_the_plan_is_empty():
-    found = documents.result_document(Result(plan=Plan()))
+    document = documents.result_document(Result(plan=Plan()))
 
-    assert (found["ok"], found["run"], found["failures"]) == (True, None, [])
+    assert (document["ok"], document["run"], document["failures"]) == (True, None, [])
 
 
 def test_an_event_is_one_line_with_its_kind_first():

@@ -1,4 +1,8 @@
-"""Foreign text can neither steer the terminal nor forge a line, in any view."""
+"""Foreign text can neither steer the terminal nor forge a line, in any view.
+
+`awkward` has sample strings: `STEERING` with control characters, `LINE_BREAKS` with line breaks,
+and `PRINTABLE` with odd but harmless text. A view is a function that prints such a string.
+"""
 
 import io
 import json
@@ -24,6 +28,7 @@ CONTROLS = (*awkward.STEERING, *awkward.LINE_BREAKS)
 
 
 def plan_with(text):
+    """Return a plan that has the text in its subjects, hosts, reasons and messages."""
     change = Change(action=Action.CREATE, subject=Subject(Noun.USER, text), reason=text, host=text)
     reason = Reason(code="Odd", message=text, host=text)
     return Plan(later=(change,), blocked=(reason,), notices=(reason,))
@@ -55,6 +60,7 @@ VIEWS = (show_plan, show_plain, show_live, show_status, output.echo_line)
 
 
 def printed(view, text):
+    """Return what the view writes to stdout for the text."""
     with redirect_stdout(io.StringIO()) as stream:
         view(text)
     return stream.getvalue()

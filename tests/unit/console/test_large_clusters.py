@@ -24,6 +24,7 @@ def host_of(osd):
 
 
 def osd_changes(action, reason):
+    """Return one change for each OSD. `{osd}` in the reason becomes the OSD's id."""
     return tuple(
         Change(
             action=action,
@@ -42,6 +43,7 @@ def osd_step(changes):
 
 
 def lines_of(plan, **options):
+    """Return the printed lines of a plan, with single spaces."""
     return [" ".join(line.split()) for line in plans.plan_text(KEY, plan, **options).splitlines()]
 
 
@@ -112,6 +114,7 @@ def test_a_run_reports_each_tenth_with_the_time_that_is_left():
     gathered = replace(facts.healthy(), cluster=facts.view(osds=osds))
 
     def plan_from(first):
+        """Return the plan when the OSDs with ids below `first` have restarted."""
         batch, later = RESTARTS[first : first + BATCH], RESTARTS[first + BATCH :]
         restarts = Restarts(waiting=tuple(range(first, OSDS)))
         return Plan(steps=(osd_step(batch),) if batch else (), later=later, restarts=restarts)
@@ -126,6 +129,7 @@ def test_a_run_reports_each_tenth_with_the_time_that_is_left():
             view.on_result(Result(plan=after, step=plan.first, outcome=outcome, facts=gathered))
             view.on_wait(Reason(code="RestartWaits", message="PGs recover", transient=True))
 
+    # One line for the step, one for the wait, and one for each tenth.
     assert len(printed) == 12
     assert printed[1:3] == [
         "waiting: RestartWaits: PGs recover",

@@ -18,6 +18,7 @@ FOUR = [f"prepare osd {n} on store-{n}" for n in range(4)]
 
 
 def step(count):
+    """Return a step that prepares `count` OSDs, each on its own host."""
     changes = tuple(
         Change(action=Action.PREPARE, subject=f"osd {n}", host=f"store-{n}", reason="r")
         for n in range(count)
@@ -28,6 +29,7 @@ def step(count):
 
 
 def event(kind, **values):
+    """Return a progress event of osd.yml: a task begins, or a host starts or ends it."""
     return Progress(run="1", playbook="osd.yml", kind=kind, **{"task": "Make OSDs", **values})
 
 
@@ -44,9 +46,9 @@ def event(kind, **values):
     ],
 )
 def test_a_step_is_one_line(changes, steps, expected):
-    one = step(changes)
+    osd_step = step(changes)
 
-    assert progress.step_line(Plan(steps=(one,) * steps), one) == expected
+    assert progress.step_line(Plan(steps=(osd_step,) * steps), osd_step) == expected
 
 
 @pytest.mark.parametrize(
@@ -66,29 +68,30 @@ def test_a_step_is_one_line(changes, steps, expected):
     ],
 )
 def test_a_verbose_log_gets_the_tasks(one, lines):
-    said = []
-    view = progress.Plain(said.append, verbose=True)
+    printed = []
+    view = progress.Plain(printed.append, verbose=True)
 
     with view.showing():
         view.on_progress(one)
 
-    assert said == lines
+    assert printed == lines
 
 
 def test_programs_get_one_json_object_a_line():
-    said = []
-    view = progress.Json(said.append)
+    printed = []
+    view = progress.Json(printed.append)
 
     with view.showing():
         view.on_step(Plan(), step(1))
         view.on_progress(event("ok", host="store-1"))
 
-    assert [json.loads(line)["event"] for line in said] == ["change", "progress"]
-    assert json.loads(said[0])["subject"] == "osd 0"
-    assert json.loads(said[1])["host"] == "store-1"
+    assert [json.loads(line)["event"] for line in printed] == ["change", "progress"]
+    assert json.loads(printed[0])["subject"] == "osd 0"
+    assert json.loads(printed[1])["host"] == "store-1"
 
 
 def terminal():
+    """Return the view for a terminal, and the buffer that it writes to."""
     out = io.StringIO()
     return Terminal(console=Console(file=out, force_terminal=True, width=100)), out
 
@@ -106,14 +109,14 @@ def test_a_failure_is_told_once_for_each_step():
 
 
 def test_the_list_of_failures_at_the_end_of_a_playbook_is_not_told():
-    said = []
-    view = progress.Plain(said.append, verbose=True)
+    printed = []
+    view = progress.Plain(printed.append, verbose=True)
 
     view.on_progress(event("failed", host="a", message="no pool p"))
     view.on_progress(event("failed", host="a", message="no pool p2"))
     view.on_progress(event("failed", host="a", message="both", task=progress.SUMMARY_TASK))
 
-    assert said == ["osd.yml: a: failed: no pool p", "osd.yml: a: failed: no pool p2"]
+    assert printed == ["osd.yml: a: failed: no pool p", "osd.yml: a: failed: no pool p2"]
     playbook = Path(__file__).parents[3] / "playbooks" / "objects.yml"
     assert f"name: {progress.SUMMARY_TASK}\n" in playbook.read_text()
 

@@ -35,6 +35,7 @@ STATUS = {
 
 
 def shown(status):
+    """Return the lines of the status table that are not empty, each as a list of words."""
     out = io.StringIO()
     Console(file=out, width=160).print(status_table(ClusterKey("rook-ceph", "test"), status))
     return [line.split() for line in out.getvalue().splitlines() if line.strip()]
@@ -50,7 +51,9 @@ def test_the_table_tells_where_the_active_mgr_serves():
     assert ["active", "mgr", "b", "on", "store-b"] in shown({**STATUS, "mgr": mgr})
     lines = shown({**STATUS, "mgr": {**mgr, "available": False}})
     assert ["mgr", "metrics", "http://192.0.2.2:9283/"] in lines
-    assert "active mgr b on store-b, and no mgr is active now" in [" ".join(one) for one in lines]
+    assert "active mgr b on store-b, and no mgr is active now" in [
+        " ".join(words) for words in lines
+    ]
 
 
 def test_missing_mons_and_mgrs_stand_beside_their_counts():
@@ -101,6 +104,7 @@ def test_an_unreadable_time_is_left_out():
 
 @pytest.mark.parametrize("is_safe", [True, False])
 def test_good_news_neither_warns_nor_speaks_of_a_creation(is_safe):
+    """ "Cluster created successfully" is never shown. `Redundant` is shown only if it is false."""
     redundant = {"type": "Redundant", "status": str(is_safe), "message": "can lose data"}
     words = str(shown({**STATUS, "conditions": [*STATUS["conditions"], redundant]}))
     assert ("created" in words, "lose" in words) == (False, not is_safe)

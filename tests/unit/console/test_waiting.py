@@ -1,4 +1,7 @@
-"""If collecting facts takes long, the output names the slow hosts."""
+"""If collecting facts takes long, the output names the slow hosts.
+
+`Waiting` takes a function that prints, and one that starts a timer. The tests fire the timers.
+"""
 
 from orchestrator.ansible.results.events import Progress
 from orchestrator.console.waiting import SLOW_HOST_SECONDS, Waiting
@@ -9,24 +12,24 @@ def progress(kind, host=""):
 
 
 def test_hosts_that_do_not_answer_are_named_after_a_while():
-    said, timers = [], []
-    one = Waiting(said.append, lambda seconds, call: timers.append((seconds, call)))
-    one.on_progress(progress("task"))
+    printed, timers = [], []
+    waiting = Waiting(printed.append, lambda seconds, call: timers.append((seconds, call)))
+    waiting.on_progress(progress("task"))
     for host in ("store-1", "store-2", "store-3"):
-        one.on_progress(progress("start", host))
-    one.on_progress(progress("ok", "store-2"))
+        waiting.on_progress(progress("start", host))
+    waiting.on_progress(progress("ok", "store-2"))
 
     ((seconds, call),) = timers
-    assert (seconds, said) == (SLOW_HOST_SECONDS, [])
+    assert (seconds, printed) == (SLOW_HOST_SECONDS, [])
     call()
-    assert said == ["waiting for an answer from store-1, store-3"]
+    assert printed == ["waiting for an answer from store-1, store-3"]
 
 
 def test_nothing_is_said_once_all_have_answered():
-    said, timers = [], []
-    one = Waiting(said.append, lambda _seconds, call: timers.append(call))
-    one.on_progress(progress("start", "store-1"))
-    one.on_progress(progress("unreachable", "store-1"))
+    printed, timers = [], []
+    waiting = Waiting(printed.append, lambda _seconds, call: timers.append(call))
+    waiting.on_progress(progress("start", "store-1"))
+    waiting.on_progress(progress("unreachable", "store-1"))
     timers[0]()
 
-    assert said == []
+    assert printed == []

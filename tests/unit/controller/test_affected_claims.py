@@ -1,3 +1,5 @@
+"""Test which ObjectBucketClaims are reconciled after an object changes. None means all."""
+
 import pytest
 
 from orchestrator.controller.resources import affected_claims
@@ -24,4 +26,5 @@ def test_a_change_concerns_one_claim_or_none_or_all(kind, namespace, expected):
 
 
 def test_the_kinds_apart_from_claims_are_in_the_table():
+    """Each kind whose changes concern no claim is a kind of resource that the operator knows."""
     assert {kind.name for kind in CHILDREN} > affected_claims.UNRELATED_KINDS

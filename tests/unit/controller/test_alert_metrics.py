@@ -26,6 +26,7 @@ ON = {destination.FOLDER: ".", destination.RECIPIENTS: RECIPIENT}
     ],
 )
 def test_a_backup_is_reported_only_if_backups_are_on(environment, answer, value):
+    """`answer` is the result of taking the backup. `value` is the metric, or None if absent."""
     metrics = Metrics()
     Backups(
         environment=environment, ask=Mock(side_effect=[answer]), tell=Mock(), metrics=metrics

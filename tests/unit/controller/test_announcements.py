@@ -8,22 +8,26 @@ from orchestrator.controller.announcements import announce_plan
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.stores.kubernetes.events import REPEAT_INTERVAL, Events
 
+# The CephCluster that the Events are about. `tell` is the function that writes an Event.
 RAW = {"metadata": {"namespace": "ns", "name": "c1", "uid": "1"}}
 
 
 def events(**fields):
+    """Return (type, reason, message) of each Event for a plan with these fields."""
     tell = Mock()
     announce_plan(tell, RAW, Plan(**fields))
     return [call.args[1:4] for call in tell.call_args_list]
 
 
 def test_a_code_needs_no_list_to_become_a_warning():
+    """Any code becomes a Warning. It does not have to be registered anywhere."""
     reasons = (Reason(code="AnyCode", host="node-1", message="sdb is not used"),)
     expected = [("Warning", "AnyCode", "node-1: sdb is not used")]
     assert events(notices=reasons) == events(blocked=reasons) == expected
 
 
 def test_what_passes_by_itself_is_told_only_when_the_pass_waits_for_it():
+    """A transient blocker becomes an Event only if the plan has no step to run."""
     reasons = (Reason(code="OsdStarting", message="osd.1", transient=True),)
     assert events(blocked=reasons) == [("Normal", "OsdStarting", "osd.1")]
     assert events(blocked=reasons, steps=(Mock(),)) == []
@@ -31,9 +35,9 @@ def test_what_passes_by_itself_is_told_only_when_the_pass_waits_for_it():
 
 def test_many_notes_share_few_events_and_none_is_lost():
     texts = [f"claim-{number} is unused" for number in range(100)]
-    told = events(notices=tuple(Reason(code="ClaimUnused", message=text) for text in texts))
-    assert len(told) == 2
-    assert " ".join(text for _, _, text in told).split("; ") == texts
+    written = events(notices=tuple(Reason(code="ClaimUnused", message=text) for text in texts))
+    assert len(written) == 2
+    assert " ".join(text for _, _, text in written).split("; ") == texts
 
 
 def test_a_lasting_note_is_one_event_that_is_written_when_it_changes_or_ages():
@@ -53,4 +57,5 @@ def test_a_lasting_note_is_one_event_that_is_written_when_it_changes_or_ages():
 def test_a_deleted_claim_is_a_condition_too():
     plan = Plan(notices=(Reason(code="ClaimDeleted", message="save it"),))
     condition = status.end_of_pass_condition(plan, None)
+    # `lacking` is the text that says what is still wrong.
     assert (condition.cause, condition.lacking) == ("VolumesAtRisk", "save it")

@@ -1,4 +1,10 @@
-"""The budgets follow the cluster by themselves, and a quiet cluster costs no look."""
+"""The budgets follow the cluster by themselves, and a quiet cluster costs no look.
+
+The budgets are PodDisruptionBudgets, and a look is one gathering of facts. `room(*down)` returns
+the facts of osd.0 to osd.2 on store-a to store-c, with the given OSDs down. The PGs are `CLEAN`,
+`WEAK` (degraded) or `MOVING` (backfilling). `with_budgets(..., **MADE)` adds budgets that exist;
+`record` identifies what was last written.
+"""
 
 from types import SimpleNamespace
 
@@ -17,6 +23,13 @@ from tests.unit.planning.osds.test_drains import CLEAN, MADE, MOVING, WEAK, room
 
 
 class Scene:
+    """A budget loop with fakes of the API server, Ceph and the runner.
+
+    `looks` counts the gatherings of facts. `written` has, for each write of the budgets, the host
+    that drains ("" for none), and "step" for each step that began. `deleted` overrides top-level
+    fields of the CephCluster.
+    """
+
     def __init__(self):
         self.spec = {"disruptionManagement": {"managePodBudgets": True}, "mon": {"count": "many"}}
         self.labels, self.record, self.failures = {}, "", ()
@@ -36,10 +49,11 @@ class Scene:
             child_runner=SimpleNamespace(inner=self, facts=self.facts, apply=self.apply),
         )
         self.loop = BudgetLoop(
-            managed=managed, tell=lambda *told: self.events.append(told), clock=lambda: self.now
+            managed=managed, tell=lambda *event: self.events.append(event), clock=lambda: self.now
         )
 
     def show(self, facts):
+        """Make these the facts of the cluster from now on."""
         self.seen = facts
 
     def get(self, kind, _namespace, _name):
@@ -47,6 +61,7 @@ class Scene:
         return {"CephCluster": cluster, "Secret": {"metadata": {}}}.get(kind.name)
 
     def pulse(self):
+        """Return the short summary that the loop asks the mons for."""
         up = sum(osd.up for osd in self.seen.cluster.osds)
         return {"osds": {"num_up_osds": up}, "hosts": {}, **self.seen.cluster.status}
 
@@ -56,18 +71,19 @@ class Scene:
 
     def apply(self, variables):
         if not self.failures:
-            given = variables.hosts["store-a"]
-            self.record = given["budgets_record"]
-            self.written.append(given["budgets_draining"])
+            host_vars = variables.hosts["store-a"]
+            self.record = host_vars["budgets_record"]
+            self.written.append(host_vars["budgets_draining"])
         return Outcome(ok=not self.failures, run="", playbook="", failures=self.failures)
 
 
 @pytest.fixture
 def scene():
-    made = Scene()
-    made.loop.follow()
-    assert made.written == [""], "an error in another field does not hold the budgets up"
-    return made
+    """Return the scene after the loop has looked once and written the first budgets."""
+    new_scene = Scene()
+    new_scene.loop.follow()
+    assert new_scene.written == [""], "an error in another field does not hold the budgets up"
+    return new_scene
 
 
 def test_only_a_change_that_matters_costs_a_look(scene):
@@ -84,6 +100,7 @@ def test_only_a_change_that_matters_costs_a_look(scene):
 
 
 def test_a_wake_and_the_time_of_a_drain_bring_a_look(scene):
+    """Facts are gathered after a wake, and again after a minute while a host drains."""
     scene.show(room(1, pgs=WEAK))
     scene.loop.follow()
     scene.loop.wake()
@@ -139,9 +156,9 @@ def test_the_noout_of_a_drained_node_comes_back(scene, flags, reasons):
     scene.show(room(0, pgs=WEAK, cordoned=["store-a"], osd_flags=flags))
     scene.loop.follow()
     notes = {"draining": "store-a", "noout": "true"}
-    seen = with_budgets(scene.seen, **MADE, record=scene.record, notes=notes)
+    drained_facts = with_budgets(scene.seen, **MADE, record=scene.record, notes=notes)
     spec = fake.spec(disruptionManagement={"managePodBudgets": True})
-    steps = budgets.plan(spec, seen).steps
+    steps = budgets.plan(spec, drained_facts).steps
     assert [change.reason for step in steps for change in step.changes] == reasons
 
 

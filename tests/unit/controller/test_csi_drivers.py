@@ -1,3 +1,5 @@
+"""Test how the operator watches the CSI drivers, creates them, and reports on them."""
+
 from datetime import UTC, datetime
 from unittest.mock import Mock
 
@@ -13,6 +15,11 @@ OWN = [{"metadata": {"name": "own.rbd.csi.ceph.com"}}]
 
 
 def watch(*clusters, creates=False, listed=OWN, lacking=""):
+    """Return a DriverWatch on a fake API server that serves both CRDs of ceph-csi-operator.
+
+    `listed` are the existing Drivers. Objects of the kind `lacking` do not exist, and all others
+    are ready. With `creates`, the watch creates missing Drivers.
+    """
     connection = Mock(
         served=Mock(return_value=BOTH),
         list=lambda *_: listed,
@@ -34,19 +41,20 @@ def watch(*clusters, creates=False, listed=OWN, lacking=""):
     ],
 )
 def test_each_installation_is_told_once(answers, calls):
-    drivers = watch()
-    drivers.drivers.connection.served.side_effect = answers
-    drivers.run(Mock(is_set=Mock(side_effect=[False] * len(answers) + [True])))
-    assert drivers.on_installed.call_count == calls
+    """`answers` are the served CRDs at each check. `on_installed` is called when both appear."""
+    driver_watch = watch()
+    driver_watch.drivers.connection.served.side_effect = answers
+    driver_watch.run(Mock(is_set=Mock(side_effect=[False] * len(answers) + [True])))
+    assert driver_watch.on_installed.call_count == calls
 
 
 @pytest.mark.parametrize(
     ("creates", "made"), [(False, []), (True, ["storage.cephfs.csi.ceph.com"])]
 )
 def test_only_missing_drivers_are_made_and_only_on_request(creates, made):
-    drivers = watch(creates=creates)
-    drivers.look()
-    calls = drivers.drivers.connection.create.call_args_list
+    driver_watch = watch(creates=creates)
+    driver_watch.look()
+    calls = driver_watch.drivers.connection.create.call_args_list
     assert [call.args[1]["metadata"]["name"] for call in calls] == made
 
 

@@ -17,6 +17,8 @@ VARIABLES = Variables(playbook="osd.yml", targets=(), hosts={}, extra={})
 
 @dataclass
 class Inner:
+    """A fake of the runner behind the guard. `asked` lists the methods that were called."""
+
     asked: list[str] = field(default_factory=list)
 
     def members(self):
@@ -62,13 +64,13 @@ def guarded(inner, cancellation, *, confirm_lease=lambda: None, on_outcome=lambd
 
 
 def test_runs_are_passed_on_and_reported(inner, cancellation):
-    seen = []
-    ansible = guarded(inner, cancellation, on_outcome=seen.append)
+    outcomes = []
+    ansible = guarded(inner, cancellation, on_outcome=outcomes.append)
 
     assert ansible.observe().run == "1"
     assert ansible.apply(VARIABLES).run == "2"
 
-    assert [one.playbook for one in seen] == ["facts.yml", "osd.yml"]
+    assert [outcome.playbook for outcome in outcomes] == ["facts.yml", "osd.yml"]
 
 
 def test_a_cancelled_pass_starts_no_playbook(inner, cancellation):
@@ -82,6 +84,7 @@ def test_a_cancelled_pass_starts_no_playbook(inner, cancellation):
 
 
 def test_without_the_lease_only_looks_are_allowed(inner, cancellation):
+    """Without the Lease, facts may be gathered, but nothing may be applied."""
     ansible = guarded(inner, cancellation, confirm_lease=no_lease)
 
     ansible.observe()

@@ -10,6 +10,7 @@ from tests.fakes.clusters import cluster
 
 
 def checks(**daemons):
+    """Return the `healthCheck` of a CephCluster with these entries in `daemonHealth`."""
     return cluster(healthCheck={"daemonHealth": daemons}).spec.health_check
 
 
@@ -18,9 +19,11 @@ def test_rooks_defaults():
 
 
 def test_the_spec_is_used():
-    wanted = checks(status={"interval": "2m"}, mon={"interval": "30s"}, osd={"interval": "1h"})
+    health_check = checks(
+        status={"interval": "2m"}, mon={"interval": "30s"}, osd={"interval": "1h"}
+    )
 
-    assert intervals(wanted, {}) == Intervals(status=120.0, mon=30.0, osd=3600.0)
+    assert intervals(health_check, {}) == Intervals(status=120.0, mon=30.0, osd=3600.0)
 
 
 def test_the_environment_wins():
@@ -28,9 +31,9 @@ def test_the_environment_wins():
         "ROOK_CEPH_STATUS_CHECK_INTERVAL": "10s",
         "ROOK_MON_HEALTHCHECK_INTERVAL": "5s",
     }
-    wanted = checks(status={"interval": "2m"}, mon={"interval": "30s"})
+    health_check = checks(status={"interval": "2m"}, mon={"interval": "30s"})
 
-    assert intervals(wanted, environment) == Intervals(status=10.0, mon=5.0, osd=60.0)
+    assert intervals(health_check, environment) == Intervals(status=10.0, mon=5.0, osd=60.0)
 
 
 @pytest.mark.parametrize("text", ["", "soon", "0s", "-5s"])
@@ -45,8 +48,8 @@ def test_no_interval_is_shorter_than_a_second():
 
 
 def test_a_check_that_is_disabled_is_off_whatever_the_environment_says():
-    wanted = checks(status={"disabled": True}, mon={"disabled": True}, osd={"disabled": True})
+    health_check = checks(status={"disabled": True}, mon={"disabled": True}, osd={"disabled": True})
 
-    assert intervals(wanted, {"ROOK_MON_HEALTHCHECK_INTERVAL": "5s"}) == Intervals(
+    assert intervals(health_check, {"ROOK_MON_HEALTHCHECK_INTERVAL": "5s"}) == Intervals(
         status=None, mon=None, osd=None
     )

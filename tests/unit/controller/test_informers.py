@@ -33,10 +33,12 @@ def item(name, uid, version, generation=1):
 
 
 def a_list(version, *items, null=False):
+    """Return the answer to a list request. With `null`, its `items` is null."""
     return {"items": None if null else list(items), "metadata": {"resourceVersion": version}}
 
 
 def event(kind, found):
+    """Return a watch event of this type about the object `found`."""
     return {"type": kind, "object": found}
 
 
@@ -58,8 +60,8 @@ class Answer:
 
     def stream(self, **_arguments):
         yield self.data
-        for one in self.events:
-            yield json.dumps(one).encode() + b"\n"
+        for watch_event in self.events:
+            yield json.dumps(watch_event).encode() + b"\n"
         if self.open:
             self.ended.wait(SECONDS)
 
@@ -109,27 +111,30 @@ def _no_pauses(monkeypatch):
 
 
 def told_by(script):
-    """Run an informer until the server's script ends. Returns the changes and the requests."""
+    """Run an informer until the server's script ends. Return the changes, requests and errors.
+
+    A change is (type, name, uid). A request is ("list" or "watch", resourceVersion).
+    """
     server = Server(script)
     news: queue.SimpleQueue[tuple[str, str, str]] = queue.SimpleQueue()
     failures: list[Exception] = []
-    one = Informer(
+    informer = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
         lambda what, raw: news.put((str(what), raw["metadata"]["name"], raw["metadata"]["uid"])),
         lambda _kind, error: failures.append(error),
     )
-    one.start()
+    informer.start()
     assert server.done.wait(SECONDS)
-    one.stop()
-    seen = []
+    informer.stop()
+    changes = []
     while not news.empty():
-        seen.append(news.get())
-    return seen, server.asked, failures
+        changes.append(news.get())
+    return changes, server.asked, failures
 
 
 def test_missed_deletions_are_reported_and_a_new_uid_is_a_new_cluster():
-    seen, asked, _ = told_by(
+    changes, asked, _ = told_by(
         [
             a_list("95", item("c1", "u1", "90"), item("c2", "u2", "50")),
             Answer(events=(GONE,)),
@@ -137,20 +142,22 @@ def test_missed_deletions_are_reported_and_a_new_uid_is_a_new_cluster():
         ]
     )
 
-    assert seen[:2] == [("added", "c1", "u1"), ("added", "c2", "u2")]
-    assert sorted(seen[2:4]) == [("deleted", "c1", "u1"), ("deleted", "c2", "u2")]
-    assert seen[4:] == [("added", "c1", "u9")]
+    assert changes[:2] == [("added", "c1", "u1"), ("added", "c2", "u2")]
+    assert sorted(changes[2:4]) == [("deleted", "c1", "u1"), ("deleted", "c2", "u2")]
+    assert changes[4:] == [("added", "c1", "u9")]
     assert asked == [("list", None), ("watch", "95"), ("list", None), ("watch", "300")]
 
 
 def test_a_server_that_refuses_each_version_is_asked_for_lists_ever_more_slowly(monkeypatch):
-    failures = []
-    monkeypatch.setattr(informers, "_backoff_seconds", lambda count: failures.append(count) or 0.0)
+    failure_counts = []
+    monkeypatch.setattr(
+        informers, "_backoff_seconds", lambda count: failure_counts.append(count) or 0.0
+    )
     refused = [a_list("95"), Answer(events=(GONE,))] * 3
     _, asked, _ = told_by([*refused, a_list("95")])
 
     assert [kind for kind, _ in asked] == ["list", "watch"] * 4
-    assert failures == [0, 1, 2]
+    assert failure_counts == [0, 1, 2]
 
 
 def test_the_pause_grows_to_a_limit(monkeypatch):
@@ -172,7 +179,7 @@ def test_a_watch_goes_on_from_the_last_event_and_not_from_the_last_object_listed
 
 def test_after_a_failed_list_no_object_counts_as_deleted(monkeypatch):
     monkeypatch.setattr(threading.Event, "wait", _impatient(threading.Event.wait))
-    seen, asked, failures = told_by(
+    changes, asked, failures = told_by(
         [
             a_list("95", item("c1", "u1", "90")),
             Answer(events=(GONE,)),
@@ -182,7 +189,7 @@ def test_after_a_failed_list_no_object_counts_as_deleted(monkeypatch):
         ]
     )
 
-    assert seen == [("added", "c1", "u1")]
+    assert changes == [("added", "c1", "u1")]
     assert [kind for kind, _ in asked] == ["list", "watch", "list", "list", "list", "watch"]
     assert len(failures) == 2
 
@@ -194,7 +201,7 @@ def _impatient(wait):
 
 @pytest.mark.parametrize("null", [True, False])
 def test_a_list_that_is_null_is_an_empty_one(null):
-    seen, asked, failures = told_by(
+    changes, asked, failures = told_by(
         [
             a_list("95", item("c1", "u1", "90")),
             Answer(events=(GONE,)),
@@ -202,13 +209,13 @@ def test_a_list_that_is_null_is_an_empty_one(null):
         ]
     )
 
-    assert seen == [("added", "c1", "u1"), ("deleted", "c1", "u1")]
+    assert changes == [("added", "c1", "u1"), ("deleted", "c1", "u1")]
     assert asked[-1] == ("watch", "300")
     assert failures == []
 
 
 def test_each_change_is_reported_once():
-    seen, _, _ = told_by(
+    changes, _, _ = told_by(
         [
             a_list("95"),
             Answer(
@@ -223,7 +230,7 @@ def test_each_change_is_reported_once():
         ]
     )
 
-    assert seen == [("added", "c1", "u1"), ("changed", "c1", "u1"), ("deleted", "c1", "u1")]
+    assert changes == [("added", "c1", "u1"), ("changed", "c1", "u1"), ("deleted", "c1", "u1")]
 
 
 def test_watches_that_fail_again_and_again_end_in_a_new_list():
@@ -233,11 +240,11 @@ def test_watches_that_fail_again_and_again_end_in_a_new_list():
     server sends no 410 in that case.
     """
     refused = [ApiException(status=504, reason="Too large resource version")] * 3
-    seen, asked, failures = told_by(
+    changes, asked, failures = told_by(
         [a_list("900", item("c1", "u1", "890")), *refused, a_list("12", item("c1", "u1", "3"))]
     )
 
-    assert seen == [("added", "c1", "u1")]
+    assert changes == [("added", "c1", "u1")]
     assert asked[-2:] == [("list", None), ("watch", "12")]
     assert len(failures) == 3
 
@@ -259,7 +266,7 @@ def test_the_periodic_list_repairs_what_was_missed():
         ]
     )
     news = []
-    one = Informer(
+    informer = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
         lambda what, raw: news.append((str(what), raw["metadata"]["uid"])),
@@ -268,23 +275,23 @@ def test_the_periodic_list_repairs_what_was_missed():
     server.script[1].events = ()
     server.script[1].open = True
     threading.Timer(1.2, server.script[1].shutdown).start()
-    one.start()
+    informer.start()
     assert server.done.wait(SECONDS)
-    one.stop()
+    informer.stop()
 
     assert news == [("added", "u1"), ("deleted", "u1")]
 
 
 def test_a_stop_ends_a_watch_that_waits():
     server = Server([a_list("95")])
-    one = Informer(
+    informer = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
         lambda *_: None,
     )
-    one.start()
+    informer.start()
     assert server.done.wait(SECONDS)
-    one.stop()
+    informer.stop()
 
     assert server.last is not None
     assert server.last.ended.is_set()
@@ -292,34 +299,36 @@ def test_a_stop_ends_a_watch_that_waits():
 
 def test_it_is_synced_after_the_first_list():
     server = Server([a_list("95")])
-    one = Informer(
+    informer = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
         lambda *_: None,
     )
-    assert not one.synced.is_set()
-    one.start()
+    assert not informer.synced.is_set()
+    informer.start()
 
-    assert one.synced.wait(SECONDS)
-    one.stop()
+    assert informer.synced.wait(SECONDS)
+    informer.stop()
 
 
 def test_objects_at_the_start_are_reported_only_if_announced():
+    """Without `reports_initial_list`, the objects of the first list are not reported as added."""
     later = (event("ADDED", item("c2", "u2", "96")), event("DELETED", item("c1", "u1", "97")))
     server = Server([a_list("95", item("c1", "u1", "90")), Answer(events=later)])
     news = []
-    one = Informer(
+    informer = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view),
         lambda what, raw: news.append((str(what), raw["metadata"]["uid"])),
     )
-    one.start()
+    informer.start()
     assert server.done.wait(SECONDS)
-    one.stop()
+    informer.stop()
 
     assert news == [("added", "u2"), ("deleted", "u1")]
 
 
+# The errors that mean that an optional kind is not available.
 LACKING = [
     NotServedError("the API server serves no ServiceMonitor"),
     ApiException(status=404, reason="Not Found"),
@@ -334,25 +343,25 @@ def of_monitors(script, *, optional=True, resync_seconds=1):
     """
     server, news, failures = Server(script), [], []
     subject = Subject(kind=SERVICE_MONITOR, view=owned_view, optional=optional)
-    one = Informer(
+    informer = Informer(
         server,
         subject,
         lambda what, raw: news.append((str(what), raw["metadata"]["name"])),
         lambda _kind, error: failures.append(error),
         resync_seconds=resync_seconds,
     )
-    return one, server, news, failures
+    return informer, server, news, failures
 
 
 @pytest.mark.parametrize("error", LACKING)
 def test_an_optional_kind_may_be_missing_and_appear_later(error):
     later = event("DELETED", item("m1", "u1", "97"))
     script = [error, error, a_list("95", item("m1", "u1", "90")), Answer(events=(later,))]
-    one, server, news, failures = of_monitors(script)
-    one.start()
-    assert one.synced.wait(SECONDS)
+    informer, server, news, failures = of_monitors(script)
+    informer.start()
+    assert informer.synced.wait(SECONDS)
     assert server.done.wait(SECONDS)
-    one.stop()
+    informer.stop()
 
     assert news == [("added", "m1"), ("deleted", "m1")]
     assert failures == []
@@ -374,20 +383,22 @@ def test_a_kind_that_comes_back_is_noticed_long_before_the_next_resync(monkeypat
 def test_a_kind_that_may_not_be_watched_is_listed_again_and_again():
     refused = ApiException(status=403, reason="Forbidden")
     script = [a_list("95", item("m1", "u1", "90")), refused, a_list("99")]
-    one, server, news, failures = of_monitors(script)
-    one.start()
+    informer, server, news, failures = of_monitors(script)
+    informer.start()
     assert server.done.wait(SECONDS)
-    one.stop()
+    informer.stop()
 
     assert (news, failures) == ([("deleted", "m1")], [])
 
 
 def test_a_stop_does_not_wait_until_a_kind_is_looked_for_again():
-    one, server, _news, _failures = of_monitors([LACKING[0], LACKING[0]], resync_seconds=SECONDS)
-    one.start()
+    informer, server, _news, _failures = of_monitors(
+        [LACKING[0], LACKING[0]], resync_seconds=SECONDS
+    )
+    informer.start()
     assert eventually(lambda: len(server.asked) == 2)
     began = time.monotonic()
-    one.stop()
+    informer.stop()
 
     assert time.monotonic() - began < SECONDS / 2
 
@@ -395,10 +406,10 @@ def test_a_stop_does_not_wait_until_a_kind_is_looked_for_again():
 def test_a_required_kind_never_counts_as_missing(monkeypatch):
     monkeypatch.setattr(threading.Event, "wait", _impatient(threading.Event.wait))
     script = [LACKING[2], a_list("95", item("m1", "u1", "90"))]
-    one, server, _news, failures = of_monitors(script, optional=False)
-    one.start()
+    informer, server, _news, failures = of_monitors(script, optional=False)
+    informer.start()
     assert server.done.wait(SECONDS)
-    one.stop()
+    informer.stop()
 
     assert failures == [LACKING[2]]
 
@@ -406,18 +417,18 @@ def test_a_required_kind_never_counts_as_missing(monkeypatch):
 def test_a_change_whose_handling_failed_is_reported_again():
     again = event("MODIFIED", item("c1", "u1", "96"))
     server = Server([a_list("95", item("c1", "u1", "90")), Answer(events=(again, again))])
-    told = []
+    reported = []
 
     def full(what, raw):
-        told.append(str(what))
-        if len(told) == 1:
+        reported.append(str(what))
+        if len(reported) == 1:
             raise OSError("no space left on device")
 
-    one = Informer(
+    informer = Informer(
         server, Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True), full
     )
-    one.start()
+    informer.start()
     assert server.done.wait(SECONDS)
-    one.stop()
+    informer.stop()
 
-    assert told == ["added", "added"]
+    assert reported == ["added", "added"]

@@ -1,4 +1,7 @@
-"""Test what /healthz answers while an operator waits for the Lease or has lost it."""
+"""Test what /healthz answers while an operator waits for the Lease or has lost it.
+
+`trouble()` returns the error for /healthz, or "" if the operator is healthy.
+"""
 
 import threading
 from types import SimpleNamespace
@@ -13,6 +16,7 @@ from tests.waiting import eventually
 
 
 def leadership(confirm):
+    """Return a Leadership whose fake Lease calls `confirm` to acquire or renew itself."""
     lease = SimpleNamespace(
         held=False, confirm=confirm, release=lambda: None, times=Times(retry=0), identity="me"
     )
@@ -20,12 +24,14 @@ def leadership(confirm):
 
 
 def serving(one):
+    """Run the Leadership `one` in a new thread, and return the thread."""
     thread = threading.Thread(target=one.serve, daemon=True)
     thread.start()
     return thread
 
 
 def ended(one, thread):
+    """Tell the Leadership `one` to end, and return whether its thread did so in time."""
     one.signals.ending = True
     one.signals.woken.set()
     thread.join(20)
@@ -33,14 +39,14 @@ def ended(one, thread):
 
 
 def test_an_operator_that_waits_for_the_lease_is_healthy():
-    one = leadership(lambda: False)
-    assert one.trouble() == ""
-    thread = serving(one)
-    assert eventually(lambda: one._renewing)
-    assert one.trouble() == ""
-    assert ended(one, thread)
+    operator = leadership(lambda: False)
+    assert operator.trouble() == ""
+    thread = serving(operator)
+    assert eventually(lambda: operator._renewing)
+    assert operator.trouble() == ""
+    assert ended(operator, thread)
 
-    assert one.trouble() == ""
+    assert operator.trouble() == ""
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
@@ -48,8 +54,8 @@ def test_the_probe_fails_if_the_lease_is_not_renewed_any_more():
     def broken():
         raise RuntimeError
 
-    one = leadership(broken)
-    thread = serving(one)
+    operator = leadership(broken)
+    thread = serving(operator)
 
-    assert "neither asked for nor renewed" in eventually(one.trouble)
-    assert ended(one, thread)
+    assert "neither asked for nor renewed" in eventually(operator.trouble)
+    assert ended(operator, thread)

@@ -1,4 +1,7 @@
-"""Test the Lease when the API server doesn't answer, or the answer is not a Lease."""
+"""Test the Lease when the API server doesn't answer, or the answer is not a Lease.
+
+`confirm()` tries to acquire or renew the Lease, and returns whether it is held.
+"""
 
 from types import SimpleNamespace
 
@@ -15,6 +18,8 @@ def lease():
 
 
 def raising(error):
+    """Return a function that raises the error."""
+
     def tried(*_arguments):
         raise error
 
@@ -50,15 +55,16 @@ def test_after_a_failed_release_it_is_not_held_any_more(lease, error):
 
 @pytest.mark.parametrize(("deadline", "seconds"), [(20, 10), (4, 5.0)])
 def test_it_is_asked_for_twice_before_a_deadline(monkeypatch, deadline, seconds):
-    asked = []
+    """A request times out after half of the deadline, but not in less than five seconds."""
+    requests = []
 
     def read(_self, name, namespace, **more):
-        asked.append((name, namespace, more))
+        requests.append((name, namespace, more))
         raise ApiException(status=503)
 
     monkeypatch.setattr(client.CoordinationV1Api, "read_namespaced_lease", read)
     times = Times(duration=30, deadline=deadline, retry=3)
-    one = Lease(SimpleNamespace(api=None), "ns", "me", times=times)
+    timed_lease = Lease(SimpleNamespace(api=None), "ns", "me", times=times)
 
-    assert one.confirm() is False
-    assert asked == [("ceph-orchestrator", "ns", {"_request_timeout": seconds})]
+    assert timed_lease.confirm() is False
+    assert requests == [("ceph-orchestrator", "ns", {"_request_timeout": seconds})]

@@ -11,6 +11,7 @@ from orchestrator.controller.process import logs
 
 @pytest.fixture(autouse=True)
 def _put_back():
+    """Restore the configuration of logging after each test."""
     root = logging.getLogger()
     handlers, level = list(root.handlers), root.level
     yield
@@ -20,6 +21,7 @@ def _put_back():
 
 
 def lines(capsys):
+    """Return the log lines written so far, parsed."""
     return [json.loads(line) for line in capsys.readouterr().err.splitlines()]
 
 
@@ -43,7 +45,7 @@ def test_logs_of_libraries_are_json_too(capsys):
     logs.set_up("INFO")
     logging.getLogger("some.library").warning("careful: %s", "x")
 
-    assert [one["event"] for one in lines(capsys)] == ["careful: x"]
+    assert [line["event"] for line in lines(capsys)] == ["careful: x"]
 
 
 def test_a_traceback_shows_no_variables(capsys):

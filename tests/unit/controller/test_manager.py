@@ -1,4 +1,8 @@
-"""Test which objects the manager watches, and which changes start a reconcile pass."""
+"""Test which objects the manager watches, and which changes start a reconcile pass.
+
+A lane is a cluster's thread in `resource_threads`. It reconciles the cluster's other resources
+(`CHILDREN`), such as pools. An informer's `subject` says what it watches.
+"""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -44,27 +48,32 @@ def inputs(**more):
 
 @pytest.fixture
 def manager():
-    made = Manager(inputs())
-    made.queue.clock = Clock()
-    made.managed_clusters[KEY] = SimpleNamespace(
+    """Return a manager with a fake clock and one cluster, `KEY`, whose uid is "1"."""
+    new_manager = Manager(inputs())
+    new_manager.queue.clock = Clock()
+    new_manager.managed_clusters[KEY] = SimpleNamespace(
         key=KEY, uid="1", source=SimpleNamespace(latest={})
     )
-    return made
+    return new_manager
 
 
 def owned(owner="c1"):
+    """Return an object that belongs to the CephCluster `owner`."""
     reference = {"kind": "CephCluster", "name": owner}
     return {"metadata": {"namespace": "ns", "name": "x", "ownerReferences": [reference]}}
 
 
 def due(manager, seconds):
+    """Advance the clock, and return the cluster whose pass is due then, or None."""
     manager.queue.clock.now += seconds
     return manager.queue.get(0)
 
 
 def test_all_that_a_cluster_is_made_of_is_watched():
     manager = Manager(inputs())
-    watched = {one.subject.kind.name: one.subject for one in reversed(manager.informers)}
+    watched = {
+        informer.subject.kind.name: informer.subject for informer in reversed(manager.informers)
+    }
     children = [kind.name for kind in CHILDREN]
 
     assert set(watched) == {
@@ -83,7 +92,7 @@ def test_all_that_a_cluster_is_made_of_is_watched():
         "ServiceMonitor",
         "StorageClass",
     }
-    optional = {name for name, one in watched.items() if one.optional}
+    optional = {name for name, subject in watched.items() if subject.optional}
     assert optional == {
         "ObjectBucket",
         "PersistentVolumeClaim",
@@ -92,8 +101,8 @@ def test_all_that_a_cluster_is_made_of_is_watched():
         "StorageClass",
         *children,
     }
-    whole = {name for name, one in watched.items() if not one.metadata_only}
-    assert whole == {"CephCluster", "Node"}
+    watched_in_full = {name for name, subject in watched.items() if not subject.metadata_only}
+    assert watched_in_full == {"CephCluster", "Node"}
 
 
 @pytest.mark.parametrize(
@@ -105,11 +114,14 @@ def test_all_that_a_cluster_is_made_of_is_watched():
     ],
 )
 def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
+    """`clusters` and `disks` are the namespaces watched for each. "" means all namespaces."""
     informers = Manager(inputs(**given)).informers
-    of_disks = [one.subject for one in informers if one.subject.labels == "app=rook-discover"]
-    others = {one.subject.namespace for one in informers} - {"", disks}
+    of_disks = [
+        informer.subject for informer in informers if informer.subject.labels == "app=rook-discover"
+    ]
+    others = {informer.subject.namespace for informer in informers} - {"", disks}
 
-    assert [one.namespace for one in of_disks] == [disks]
+    assert [subject.namespace for subject in of_disks] == [disks]
     assert others == {clusters} - {""}
 
 
@@ -132,10 +144,10 @@ def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_dele
 @pytest.mark.parametrize(("current", "expected"), [(DaemonType.OSD, []), (DaemonType.MDS, [1])])
 def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, current, expected):
     upgrade, woken = Upgrade(sources=(), target="20.2.4", parts=(), current=current), []
-    found = next_pass.from_result(Result(plan=Plan(upgrade=upgrade)))
-    manager.inputs = replace(manager.inputs, make_pass=lambda _managed, _token: found)
+    pass_result = next_pass.from_result(Result(plan=Plan(upgrade=upgrade)))
+    manager.inputs = replace(manager.inputs, make_pass=lambda _managed, _token: pass_result)
     manager.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
-    assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is found
+    assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is pass_result
     assert woken == expected
 
 
@@ -190,27 +202,34 @@ def test_changed_disks_start_a_pass(manager):
 
 
 def test_claims_are_watched_in_all_namespaces_also_by_an_operator_of_one():
-    subjects = [one.subject for one in Manager(inputs(namespace="storage")).informers]
-    assert {one.namespace for one in subjects if one.kind.name == CLAIM.name} == {"", "storage"}
+    subjects = [informer.subject for informer in Manager(inputs(namespace="storage")).informers]
+    assert {subject.namespace for subject in subjects if subject.kind.name == CLAIM.name} == {
+        "",
+        "storage",
+    }
 
 
 @pytest.mark.parametrize(("own", "expected"), [("", ["lost"]), ("ns", []), ("other", ["other"])])
 def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expected):
+    """Deleted claims are released in each namespace to check that has no cluster.
+
+    That is `own` if the operator manages only this namespace, and else the awaited ones.
+    """
     released, woken = [], []
     given = inputs(namespace=own, awaited_namespaces=lambda _kind: frozenset({"ns", "lost"}))
-    made = Manager(replace(given, release_orphans=released.append))
-    made.managed_clusters[KEY] = SimpleNamespace()
-    made.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(KEY))
+    manager = Manager(replace(given, release_orphans=released.append))
+    manager.managed_clusters[KEY] = SimpleNamespace()
+    manager.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(KEY))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
-    made._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
+    manager._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
     assert (woken, released) == ([KEY], expected)
 
 
 def test_a_namespace_that_fails_keeps_no_other_from_releasing_its_claims():
     asked = []
     given = inputs(awaited_namespaces=lambda _kind: frozenset("abc"))
-    made = Manager(replace(given, release_orphans=lambda name: asked.append(name) or 1 / 0))
+    manager = Manager(replace(given, release_orphans=lambda name: asked.append(name) or 1 / 0))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
     with pytest.raises(ZeroDivisionError):
-        made._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
+        manager._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
     assert sorted(asked) == ["a", "b", "c"]

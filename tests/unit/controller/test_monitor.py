@@ -1,4 +1,7 @@
-"""Test what health checks query and write, and when they start a reconcile pass."""
+"""Test what health checks query and write, and when they start a reconcile pass.
+
+`monitor.check()` runs the checks that are due, and returns the seconds until the next one.
+"""
 
 from dataclasses import dataclass, field
 from types import SimpleNamespace
@@ -22,6 +25,8 @@ KEY = ClusterKey("rook-ceph", "test")
 
 @dataclass
 class Statuses:
+    """A fake store of one cluster's status. `written` counts the writes."""
+
     status: dict = field(default_factory=lambda: {"phase": "Progressing", "message": "Mons"})
     written: int = 0
 
@@ -35,6 +40,8 @@ class Statuses:
 
 @dataclass
 class Ceph:
+    """A fake Ceph that answers with `view` or raises `error`. `asked` counts the queries."""
+
     view: dict | None = None
     error: Exception | None = None
     asked: int = 0
@@ -47,6 +54,7 @@ class Ceph:
 
 
 def a_view(quorum=("a", "b", "c"), down=(), health="HEALTH_OK"):
+    """Return Ceph's answer for three mons and three OSDs. `down` has the ids of OSDs."""
     return {
         "fsid": "4775d533-ceb4-44b1-bd6d-0ebf5e7f5f33",
         "quorum_names": list(quorum),
@@ -71,6 +79,7 @@ def statuses():
 
 @pytest.fixture
 def woken():
+    """Return the list of the clusters for which the monitor has requested a pass."""
     return []
 
 
@@ -138,7 +147,7 @@ def test_it_never_writes_phase_or_message(monitor, statuses):
 
     assert statuses.status["phase"] == "Progressing"
     assert statuses.status["message"] == "Mons"
-    assert [one["type"] for one in statuses.status["conditions"]] == ["Healthy"]
+    assert [condition["type"] for condition in statuses.status["conditions"]] == ["Healthy"]
 
 
 @pytest.mark.parametrize("error", [StoreError("no Secret"), OSError("timed out"), ValueError("x")])
@@ -150,11 +159,11 @@ def test_a_missing_answer_is_reported_as_in_rook_and_the_rest_is_kept(
     clock.now += 60
     monitor.check()
 
-    found = statuses.status["ceph"]
-    assert found["health"] == "HEALTH_ERR"
-    assert found["previousHealth"] == "HEALTH_OK"
-    assert found["details"] == {"error": {"severity": "Urgent", "message": str(error)}}
-    assert found["fsid"] == "4775d533-ceb4-44b1-bd6d-0ebf5e7f5f33"
+    ceph_status = statuses.status["ceph"]
+    assert ceph_status["health"] == "HEALTH_ERR"
+    assert ceph_status["previousHealth"] == "HEALTH_OK"
+    assert ceph_status["details"] == {"error": {"severity": "Urgent", "message": str(error)}}
+    assert ceph_status["fsid"] == "4775d533-ceb4-44b1-bd6d-0ebf5e7f5f33"
 
     ceph.error = None
     clock.now += 60
@@ -198,6 +207,7 @@ def test_an_osd_wakes_a_pass_when_it_goes_down_and_when_it_comes_back(monitor, c
 
 
 def test_data_that_gets_whole_wakes_a_pass(monitor, ceph, woken, clock):
+    """A pass is requested when PGs become degraded, and again when they are clean."""
     for state in ("active+clean", "active+undersized+degraded", "active+clean"):
         pgmap = {"num_pgs": 1, "pgs_by_state": [{"state_name": state, "count": 1}]}
         ceph.view = {**a_view(), "status": {**a_view()["status"], "pgmap": pgmap}}
@@ -208,8 +218,8 @@ def test_data_that_gets_whole_wakes_a_pass(monitor, ceph, woken, clock):
 
 
 def test_an_osd_that_ceph_can_do_without_wakes_a_pass(monitor, ceph, woken, clock):
-    for spare in ([], [1], [1]):
-        ceph.view = {**a_view(down=(1,)), "safe_to_destroy": spare}
+    for safe_to_destroy in ([], [1], [1]):
+        ceph.view = {**a_view(down=(1,)), "safe_to_destroy": safe_to_destroy}
         monitor.check()
         clock.now += 60
 

@@ -1,4 +1,8 @@
-"""Test when the next reconcile pass is scheduled."""
+"""Test when the next reconcile pass is scheduled.
+
+In a `PassResult`, `again` is the seconds until the next pass. With `backoff`, the delay grows with
+each failure instead. `text` is the problem to report.
+"""
 
 from dataclasses import replace
 
@@ -16,50 +20,51 @@ def outcome(**more):
 
 
 def judged(result):
-    found = next_pass.from_result(result)
-    assert found.result is result
-    return replace(found, result=None)
+    """Return the PassResult for a result, without its copy of that result."""
+    pass_result = next_pass.from_result(result)
+    assert pass_result.result is result
+    return replace(pass_result, result=None)
 
 
 def test_a_converged_cluster_is_looked_at_again_at_the_resync():
-    found = judged(Result(plan=Plan(), outcome=outcome()))
+    pass_result = judged(Result(plan=Plan(), outcome=outcome()))
 
-    assert found == PassResult(ending=Ending.CONVERGED, again=600.0)
+    assert pass_result == PassResult(ending=Ending.CONVERGED, again=600.0)
 
 
 @pytest.mark.parametrize(("planned", "again"), [(0.1, 5.0), (60.0, 60.0), (3600.0, 600.0)])
 def test_the_plan_can_ask_for_an_earlier_pass(planned, again):
-    found = judged(Result(plan=Plan(again=planned), outcome=outcome()))
+    pass_result = judged(Result(plan=Plan(again=planned), outcome=outcome()))
 
-    assert found == PassResult(ending=Ending.CONVERGED, again=again)
+    assert pass_result == PassResult(ending=Ending.CONVERGED, again=again)
 
 
 def test_a_failed_run_backs_off_and_says_why():
     failure = Failure(host="n1", task="prepare", message="broken")
 
-    found = judged(Result(plan=Plan(), outcome=outcome(ok=False, failures=(failure,))))
+    pass_result = judged(Result(plan=Plan(), outcome=outcome(ok=False, failures=(failure,))))
 
-    assert found == PassResult(ending=Ending.FAILED, backoff=True, text="n1: broken")
+    assert pass_result == PassResult(ending=Ending.FAILED, backoff=True, text="n1: broken")
 
 
 def test_a_cancelled_run_is_no_failure():
-    found = judged(Result(plan=Plan(), outcome=outcome(ok=False, canceled=True)))
+    pass_result = judged(Result(plan=Plan(), outcome=outcome(ok=False, canceled=True)))
 
-    assert found == PassResult(ending=Ending.CANCELED)
+    assert pass_result == PassResult(ending=Ending.CANCELED)
 
 
 def test_a_transient_block_is_checked_soon_and_not_reported():
     reason = Reason(code="NoQuorum", message="electing", transient=True)
 
-    found = judged(Result(plan=Plan(blocked=(reason,))))
+    pass_result = judged(Result(plan=Plan(blocked=(reason,))))
 
-    assert found == PassResult(ending=Ending.BLOCKED, again=5.0)
+    assert pass_result == PassResult(ending=Ending.BLOCKED, again=5.0)
 
 
 def test_a_lasting_block_is_reported_and_checked_less_often():
     passing = Reason(code="NoQuorum", message="electing", transient=True)
     lasting = Reason(code="NoDevices", message="no disk")
 
-    found = judged(Result(plan=Plan(blocked=(passing, lasting))))
+    pass_result = judged(Result(plan=Plan(blocked=(passing, lasting))))
 
-    assert found == PassResult(ending=Ending.BLOCKED, again=60.0, text="electing; no disk")
+    assert pass_result == PassResult(ending=Ending.BLOCKED, again=60.0, text="electing; no disk")

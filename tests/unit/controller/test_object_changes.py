@@ -1,4 +1,7 @@
-"""Test which edits of a Kubernetes object the operator treats as a change."""
+"""Test which edits of a Kubernetes object the operator treats as a change.
+
+A view, such as `cluster_view`, picks the fields of an object whose changes count.
+"""
 
 import pytest
 
@@ -26,6 +29,11 @@ def cluster(generation=1, **more):
 
 @pytest.fixture
 def seen():
+    """Return a change detector for CephClusters.
+
+    Its method `seen` records a version of an object, and `gone` a deletion. Both return the type of
+    the change.
+    """
     return SeenObjects(cluster_view)
 
 

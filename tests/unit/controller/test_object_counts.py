@@ -28,25 +28,28 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
     )
     manifest = parse_manifest(text, source="test", kinds=CHILDREN)
     wanted = Objects(cluster=manifest.cluster, children=manifest.children)
-    stored, results = [{"overview": {}}], []
+    status_history, results = [{"overview": {}}], []
     managed = SimpleNamespace(
         key=KEY,
         world=SimpleNamespace(
-            now=lambda: datetime(2030, 1, len(stored), tzinfo=UTC),
+            now=lambda: datetime(2030, 1, len(status_history), tzinfo=UTC),
             start_obstacles=lambda _question: {},
         ),
-        statuses=SimpleNamespace(change=lambda _key, change: stored.append(change(stored[-1]))),
+        statuses=SimpleNamespace(
+            change=lambda _key, change: status_history.append(change(status_history[-1]))
+        ),
     )
     reporter = Reporter(
         writer=None, managed=managed, view=SimpleNamespace(on_result=results.append)
     )
 
+    # The same plan is reported twice. Each report appends a status, at a later time.
     plan = make_plan(managed, wanted, (), facts.healthy(), USUAL_QUERY)
     for _ in range(2):
         reporter.show(wanted, facts.healthy(), plan)
 
-    rows = stored[1]["overview"]["daemons"]
+    rows = status_history[1]["overview"]["daemons"]
     counts = {row["type"]: (row["running"], row["wanted"]) for row in rows if "wanted" in row}
     assert counts == {"rgw": (0, 2), "rbd-mirror": (0, 3), "nfs": (0, 1)}
-    assert stored[2] == stored[1]
+    assert status_history[2] == status_history[1]
     assert not results[0].plan.converged

@@ -1,4 +1,8 @@
-"""Test which Events are written when pools and other objects are reconciled."""
+"""Test which Events are written when pools and other objects are reconciled.
+
+`child` returns a parsed resource. `bound_by_rook` returns the objects of a bound bucket claim by
+kind, and `store_of` a store that reads them. `tell` writes an Event.
+"""
 
 from types import SimpleNamespace
 
@@ -62,13 +66,13 @@ STAYS = (
     ],
 )
 def test_each_new_state_has_its_event(state, expected):
-    told, changed = [], [True, False]
-    store = SimpleNamespace(put=lambda _found, _state: changed.pop(0))
-    writer = ObjectWriter(objects=store, tell=lambda _raw, *event: told.append(event))
-    found = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("images"))
-    writer.write_status(found, state)
-    writer.write_status(found, state)  # the status is the same as before
-    assert told == expected
+    events, put_answers = [], [True, False]
+    store = SimpleNamespace(put=lambda _found, _state: put_answers.pop(0))
+    writer = ObjectWriter(objects=store, tell=lambda _raw, *event: events.append(event))
+    pool = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("images"))
+    writer.write_status(pool, state)
+    writer.write_status(pool, state)  # the status is the same as before
+    assert events == expected
 
 
 @pytest.mark.parametrize(
@@ -82,15 +86,18 @@ def test_each_new_state_has_its_event(state, expected):
     ],
 )
 def test_only_errors_of_the_whole_cluster_stop_all_objects(checks, expected):
+    """`expected` says whether objects are still reconciled although Ceph reports HEALTH_ERR."""
     details = {code: {"severity": severity} for code, severity in checks.items()}
     status = {"ceph": {"health": "HEALTH_ERR", "details": details}}
     assert ceph_health.is_ceph_usable(status) is expected
 
 
 def test_a_claim_that_an_external_cluster_keeps_is_not_released_in_silence():
-    given, told = bound_by_rook(), []
-    given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
-    writer = ObjectWriter(objects=store_of(given), tell=lambda _raw, *event: told.append(event))
+    objects_by_kind, events = bound_by_rook(), []
+    objects_by_kind["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
+    writer = ObjectWriter(
+        objects=store_of(objects_by_kind), tell=lambda _raw, *event: events.append(event)
+    )
     external_objects.reconcile_without_ceph(writer, cluster(), writer.objects.found(cluster()))
-    assert [event[:2] for event in told] == [("Warning", "LeftInCeph")]
-    assert given["ObjectBucketClaim"]["metadata"]["finalizers"] == []
+    assert [event[:2] for event in events] == [("Warning", "LeftInCeph")]
+    assert objects_by_kind["ObjectBucketClaim"]["metadata"]["finalizers"] == []

@@ -13,6 +13,7 @@ TAINTED = {"type": "PodScheduled", "status": "False", "message": "0/3 nodes: unt
 
 
 def checks_of(pods, active="a"):
+    """Return PodChecks for these pods, and the status that it writes to. `active` is a mgr."""
     status = {"conditions": [READY]}
     managed = Mock(key=ClusterKey(namespace="rook-ceph", name="ceph"))
     managed.source.latest = {"metadata": {"name": "ceph", "uid": "u", "generation": 1}, "spec": {}}
@@ -24,6 +25,7 @@ def checks_of(pods, active="a"):
 
 
 def waiting(reason):
+    """Return the status of a pod whose container waits for this reason."""
     return {"containerStatuses": [{"state": {"waiting": {"reason": reason}}}]}
 
 
@@ -50,6 +52,7 @@ def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, exp
 
 
 def mgrs(**roles):
+    """Return a pod for each named mgr, with the given value of the label `mgr_role`."""
     return [
         {"metadata": {"name": mgr, "uid": mgr, "labels": {"mgr": mgr, "mgr_role": role}}}
         for mgr, role in roles.items()

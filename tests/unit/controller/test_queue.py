@@ -1,4 +1,10 @@
-"""The work queue holds each cluster once, loses none, and waits after a failure."""
+"""The work queue holds each cluster once, loses none, and waits after a failure.
+
+`add` requests a pass at once. `nudge` and `wake` request one after a delay, but only `wake`
+shortens the pause after a failure. `get(0)` returns a due key without waiting, and that key is at
+work until `done`. There `again` is the seconds until the next pass, and `hold` marks them as the
+pause after a failure.
+"""
 
 import threading
 from collections import Counter
@@ -188,42 +194,42 @@ def test_only_due_clusters_count_for_the_depth(queue, clock):
 
 def test_closing_ends_all_waits():
     queue = WorkQueue()
-    found = []
-    waiting = threading.Thread(target=lambda: found.append(queue.get()))
+    taken = []
+    waiting = threading.Thread(target=lambda: taken.append(queue.get()))
     waiting.start()
 
     queue.close()
     waiting.join(10)
 
-    assert found == [None]
+    assert taken == [None]
 
 
 def test_get_waits_for_a_key_that_is_added_later():
     queue = WorkQueue()
-    found = []
-    waiting = threading.Thread(target=lambda: found.append(queue.get()))
+    taken = []
+    waiting = threading.Thread(target=lambda: taken.append(queue.get()))
     waiting.start()
 
     queue.add(A)
     waiting.join(10)
 
-    assert found == [A]
+    assert taken == [A]
 
 
 def test_each_key_comes_to_one_of_many_takers():
     queue = WorkQueue()
     keys = [ClusterKey("ns", str(number)) for number in range(200)]
     at_work: Counter[ClusterKey] = Counter()
-    seen: list[ClusterKey] = []
+    taken: list[ClusterKey] = []
 
     def take():
         while (key := queue.get()) is not None:
             at_work[key] += 1
             assert at_work[key] == 1
-            seen.append(key)
+            taken.append(key)
             at_work[key] -= 1
             queue.done(key)
-            if len(seen) >= len(keys):
+            if len(taken) >= len(keys):
                 queue.close()
 
     takers = [threading.Thread(target=take) for _ in range(8)]
@@ -234,7 +240,7 @@ def test_each_key_comes_to_one_of_many_takers():
     for taker in takers:
         taker.join(30)
 
-    assert sorted(seen) == sorted(keys)
+    assert sorted(taken) == sorted(keys)
 
 
 class Life(RuleBasedStateMachine):

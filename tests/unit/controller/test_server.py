@@ -13,14 +13,15 @@ KEY = ClusterKey("ns", "c")
 
 
 def pages(**more):
+    """Return the endpoints. `alive` and `ready` return what is wrong, or "" if nothing is."""
     values = {"metrics": lambda: b"x 1\n", "alive": lambda: "", "ready": lambda: ""}
     return Pages(**{**values, **more})
 
 
 def get(port, path, host="127.0.0.1"):
     try:
-        with urllib.request.urlopen(f"http://{host}:{port}{path}", timeout=10) as found:
-            return found.status, found.read().decode()
+        with urllib.request.urlopen(f"http://{host}:{port}{path}", timeout=10) as response:
+            return response.status, response.read().decode()
     except urllib.error.HTTPError as error:
         with error:
             return error.code, error.read().decode()
@@ -48,6 +49,7 @@ def test_without_an_address_it_listens_on_all(host):
 
 
 def test_metrics_are_those_of_ceph_where_ceph_has_them():
+    """As in the metric of Ceph, 1 means HEALTH_WARN. An unknown health changes nothing."""
     metrics = Metrics()
     metrics.set_health(KEY, "HEALTH_WARN")
     metrics.set_health(KEY, "of no known kind")

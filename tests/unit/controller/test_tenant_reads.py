@@ -1,4 +1,8 @@
-"""A list of the tenants' resources goes on between passes, and is never used when it is old."""
+"""A list of the tenants' resources goes on between passes, and is never used when it is old.
+
+`take(call, seconds)` waits that long for the list (None: without a limit). `is_behind` says that
+the last `take` failed, or used a request that an earlier pass had started.
+"""
 
 import threading
 from itertools import count
@@ -12,7 +16,10 @@ from tests.waiting import eventually
 
 
 def late_reads():
-    """Return reads whose first list has just been allowed to end, and the function that lists."""
+    """Return a TenantReads whose first request timed out twice and may now end, and its function.
+
+    The function returns 1 for the first request, 2 for the second, and so on.
+    """
     reads, answered, numbers = TenantReads(), threading.Event(), count(1)
 
     def listing():

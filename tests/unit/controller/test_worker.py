@@ -47,24 +47,25 @@ def at_work(make_pass, *keys):
 
 
 def endings(worker, key):
+    """Return from the metrics how often the cluster's passes ended with each result."""
     samples = next(iter(worker.metrics.passes.collect())).samples
     return {
-        one.labels["result"]: one.value
-        for one in samples
-        if one.name.endswith("_total") and one.labels["name"] == key.name
+        sample.labels["result"]: sample.value
+        for sample in samples
+        if sample.name.endswith("_total") and sample.labels["name"] == key.name
     }
 
 
 def test_a_pass_that_hangs_holds_up_no_other():
-    go_on, other = threading.Event(), threading.Event()
+    go_on, b_passed = threading.Event(), threading.Event()
 
     def make(managed, token):
-        (other.set if managed.key == B else lambda: go_on.wait(SECONDS))()
+        (b_passed.set if managed.key == B else lambda: go_on.wait(SECONDS))()
         return PassResult(ending=Ending.CONVERGED)
 
     worker = at_work(make, A, B)
 
-    assert other.wait(SECONDS)
+    assert b_passed.wait(SECONDS)
     go_on.set()
     assert worker.stop()
     assert endings(worker, A) == {"converged": 1.0}
@@ -96,14 +97,14 @@ def test_whatever_a_pass_raises_the_worker_goes_on(error, ending):
 
 
 def test_a_failed_pass_is_tried_again_and_a_cancelled_one_is_not():
-    seen = []
+    passed_keys = []
     done = threading.Event()
 
     def make(managed, token):
-        seen.append(managed.key)
+        passed_keys.append(managed.key)
         if managed.key == B:
             raise CanceledError("edited")
-        if len([key for key in seen if key == A]) < 3:
+        if len([key for key in passed_keys if key == A]) < 3:
             return PassResult(ending=Ending.FAILED, backoff=True)
         done.set()
         return PassResult(ending=Ending.CONVERGED)
@@ -112,7 +113,7 @@ def test_a_failed_pass_is_tried_again_and_a_cancelled_one_is_not():
 
     assert done.wait(SECONDS)
     assert worker.stop()
-    assert (seen.count(A), seen.count(B)) == (3, 1)
+    assert (passed_keys.count(A), passed_keys.count(B)) == (3, 1)
 
 
 def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
@@ -139,7 +140,7 @@ def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
     go_on.set()
     assert first.stop()
     both = {"blocked": 1.0, "converged": 1.0}
-    eventually(lambda: endings(second, A), SECONDS, good=lambda found: found == both)
+    eventually(lambda: endings(second, A), SECONDS, good=lambda counts: counts == both)
     assert second.stop()
 
     assert passes == ["old", "new"]
@@ -176,6 +177,7 @@ def test_a_cluster_deleted_during_a_pass_leaves_no_metric():
 
 
 def test_a_stop_that_comes_too_early_for_a_pass_says_so():
+    """`stop` returns False if a pass is still running when its timeout ends."""
     go_on = threading.Event()
     began = threading.Event()
 

@@ -1,4 +1,10 @@
-"""Test the plan for a bucket claim in Kubernetes, including a claim that Rook bound."""
+"""Test the plan for a bucket claim in Kubernetes, including a claim that Rook bound.
+
+`given` holds the objects of the fake API server, by kind. `bound_by_rook()` returns those of the
+claim shop/photos, which is bound to the bucket old1. `made` holds the records that the mons keep of
+what the orchestrator has created; None means that they could not be read. `child` returns a
+CephObjectStore, `lines` the changes of a plan as text, and `codes` the codes of reasons.
+"""
 
 import json
 from dataclasses import replace
@@ -33,20 +39,25 @@ RECORD = "ObjectBucketClaim/shop/photos"
 
 
 def facts(made=(), port=80):
-    seen = with_daemons(room(*POOLS), gateway_pods("objects", http=port))
-    hosts = {name: replace(host, pods=True) for name, host in seen.hosts.items()}
-    records = None if made is None else {key: json.dumps(one) for key, one in dict(made).items()}
-    view = replace(seen.cluster, made=records)
-    return replace(seen, hosts=hosts, cluster=view, namespace="rook-ceph")
+    """Return the facts of a cluster in Kubernetes whose gateways serve on `port`."""
+    with_gateway = with_daemons(room(*POOLS), gateway_pods("objects", http=port))
+    hosts = {name: replace(host, pods=True) for name, host in with_gateway.hosts.items()}
+    records = (
+        None if made is None else {key: json.dumps(record) for key, record in dict(made).items()}
+    )
+    view = replace(with_gateway.cluster, made=records)
+    return replace(with_gateway, hosts=hosts, cluster=view, namespace="rook-ceph")
 
 
 def found(given, **environment):
+    """Return the claims that the operator reads, given these objects and environment variables."""
     settings = operator_settings.read(environment)
     store = objects.Objects(connection=Server(given), now=None, profiles=None, settings=settings)
     return store.found(cluster())
 
 
 def planned(given, made=(), store=SMALLEST, served_port=80):
+    """Return the plan for the one claim. `store` is the spec of its CephObjectStore."""
     (claim,) = found(given)
     assert claim.problems == ""
     wanted = Objects(cluster=cluster(), children=(child("objects", store), claim.child))
@@ -54,15 +65,18 @@ def planned(given, made=(), store=SMALLEST, served_port=80):
 
 
 def removed(given, made=()):
+    """Return the plan for deleting the one claim."""
     (claim,) = found(given)
     return removal.plan(claim.child, facts(made))
 
 
 def fresh(**spec):
+    """Return a StorageClass and a claim that is not bound yet."""
     return {"StorageClass": storage_class(), "ObjectBucketClaim": new_claim(**spec)}
 
 
 def binding(plan):
+    """Return the bucket, user and endpoint that the plan gives to the claim."""
     (entry,) = plan.roles["buckets"]["buckets_wanted"]
     return entry["binding"]
 
@@ -118,7 +132,7 @@ def test_a_key_needs_the_operators_consent():
 )
 def test_settings_name_the_provisioner(provisioner, environment, expected):
     given = fresh() | {"StorageClass": storage_class(provisioner=provisioner)}
-    assert [not one.problems for one in found(given, **environment)] == expected
+    assert [not claim.problems for claim in found(given, **environment)] == expected
 
 
 @pytest.mark.parametrize("kind", ["Secret", "ConfigMap"])
@@ -167,6 +181,7 @@ def test_a_claim_from_a_backup_gets_its_old_user():
     ],
 )
 def test_a_claim_that_is_applied_again_gets_its_generated_bucket(left, spec, deleted, is_back):
+    """`left` is what remains of the earlier claim. `is_back` says whether its bucket is used."""
     bucket, given, made = "photos-0c9f3c1e-5d4b-4a57-9d0e-3f6f1b6f2a11", fresh(**spec), {}
     if left == "record":
         record = {"store": "objects", "bucket": bucket, "user": "old", "storage_class": "bucket"}
@@ -200,6 +215,7 @@ def test_a_retained_bucket_is_offered_only_to_its_namespace(namespace, expected)
 
 
 def test_a_guest_cannot_set_the_lifecycle_of_the_owners_bucket():
+    """A guest is a claim whose StorageClass names an existing bucket."""
     given = fresh(additionalConfig={"bucketLifecycle": '{"Rules": [{"Status": "Enabled"}]}'})
     given["StorageClass"]["parameters"]["bucketName"] = "theirs"
     (claim,) = found(given, ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS="bucketLifecycle")
@@ -208,6 +224,7 @@ def test_a_guest_cannot_set_the_lifecycle_of_the_owners_bucket():
 
 
 def test_the_object_bucket_has_the_last_word_about_the_data():
+    """The ObjectBucket's reclaimPolicy wins over the record in the mons."""
     given = bound_by_rook()
     given["ObjectBucket"]["spec"]["reclaimPolicy"] = "Retain"
     record = {"store": "objects", "bucket": "old1", "user": USER, "uid": UID, "retain": False}
@@ -227,5 +244,6 @@ def test_a_released_claim_is_done():
 
 
 def test_unknown_records_are_not_taken_for_none():
+    """If the mons' records cannot be read, the plan is blocked."""
     assert codes(planned(fresh(), None).blocked) == ["BucketClaimsUnknown"]
     assert codes(removed(fresh(), None).blocked) == ["BucketClaimsUnknown"]

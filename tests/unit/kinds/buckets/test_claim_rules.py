@@ -1,4 +1,8 @@
-"""Test which bucket claims a manifest may contain, and the errors for invalid claims."""
+"""Test which bucket claims a manifest may contain, and the errors for invalid claims.
+
+`new_claim` returns the claim shop/photos, and `storage_class` its StorageClass. A manifest's
+`children` are its resources other than the CephCluster.
+"""
 
 import json
 
@@ -15,22 +19,23 @@ CLUSTER = (ROOT / "examples" / "cluster.yaml").read_text()
 
 
 def read(*documents):
+    """Parse a manifest that has the example cluster, followed by these documents."""
     text = f"{CLUSTER}\n---\n{yaml.safe_dump_all(documents)}"
     return parse_manifest(text, source="all.yaml", kinds=CHILDREN)
 
 
 def test_a_claim_without_a_namespace_finds_its_cluster_through_its_class():
     claim = new_claim(additionalConfig=None) | {"metadata": {"name": "photos"}}
-    found = read(claim, storage_class())
-    assert [str(one.key) for one in found.children] == ["ObjectBucketClaim default/photos"]
-    assert found.warnings == read().warnings
+    manifest = read(claim, storage_class())
+    assert [str(child.key) for child in manifest.children] == ["ObjectBucketClaim default/photos"]
+    assert manifest.warnings == read().warnings
 
 
 def test_a_claim_for_another_cluster_is_named_in_a_warning():
     elsewhere = {"objectStoreName": "objects", "objectStoreNamespace": "other"}
-    found = read(new_claim(), storage_class(parameters=elsewhere))
-    assert found.children == ()
-    assert "leads to the namespace other, which has no CephCluster" in str(found.warnings[-1])
+    manifest = read(new_claim(), storage_class(parameters=elsewhere))
+    assert manifest.children == ()
+    assert "leads to the namespace other, which has no CephCluster" in str(manifest.warnings[-1])
 
 
 @pytest.mark.parametrize(
