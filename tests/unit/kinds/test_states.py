@@ -1,4 +1,9 @@
-"""Test the status of an object after a reconcile pass."""
+"""Test the status of an object after a reconcile pass.
+
+`room(*pools)` returns the facts of a healthy cluster with these pools. A `Cause` is the failure of
+one item in a run: its subject, a code and a message. `State.held` has the conditions about a
+deletion, each as (type, is blocked, reason, message).
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -20,19 +25,24 @@ NOON, LATER = (datetime(2026, 1, 1, hour, tzinfo=UTC) for hour in (12, 13))
 
 
 def child(name):
+    """Return a CephBlockPool with this name and three replicas."""
     spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}})
     return Child(key=ObjectKey("CephBlockPool", "rook-ceph", name), spec=spec)
 
 
 def failed(*causes, message="the text of the whole run"):
+    """Return the failures of a run in which one task failed for these causes."""
     return (Failure(host=HostName("n1"), task="Keep the pools", message=message, causes=causes),)
 
 
 def judged(name, found, failures=()):
+    """Return the state of pool `name` after a run that ended with the facts `found`."""
     wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
-    left = all_resources.by_object(all_resources.plan_each_kind(wanted, found), wanted)
-    told = states.without_private_messages(failures, left.values())
-    return states.compute_after_run(BLOCK_POOL, child(name), left[child(name).key], found, told)
+    remaining_plans = all_resources.by_object(all_resources.plan_each_kind(wanted, found), wanted)
+    public_failures = states.without_private_messages(failures, remaining_plans.values())
+    return states.compute_after_run(
+        BLOCK_POOL, child(name), remaining_plans[child(name).key], found, public_failures
+    )
 
 
 def test_an_object_is_ready_although_another_one_failed():
@@ -50,11 +60,13 @@ def test_an_object_is_ready_although_another_one_failed():
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
     profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
     kind = replace(BLOCK_POOL, profile=lambda _child: profile)
-    seen = room(Pool(id=1, name="images", rule="by-osd"))
+    cluster_facts = room(Pool(id=1, name="images", rule="by-osd"))
     rules = (CrushRule(name="by-osd", failure_domain="osd"),)
-    seen = replace(seen, cluster=replace(seen.cluster, crush_rules=rules))
-    found = states.compute_after_run(kind, child("images"), ObjectPlan(), seen, ())
-    assert found.fields["info"] == {
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, crush_rules=rules)
+    )
+    state = states.compute_after_run(kind, child("images"), ObjectPlan(), cluster_facts, ())
+    assert state.fields["info"] == {
         "type": "Replicated",
         "failureDomain": "osd",  # as in Ceph, although the manifest says host
         "clusterID": "team-a",
@@ -69,6 +81,7 @@ def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
 
 
 def test_nobody_reads_the_error_of_another_object_and_no_error_is_lost():
+    """An error is hidden if another resource owns the failed pool, and shown if none does."""
     others = failed(Cause("pool images", "Failed", "no"))
     assert "failed at another resource" in judged("other", room(), others).message
     nobodys = failed(Cause("pool .mgr", "Failed", "no"))
@@ -102,37 +115,40 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
         ).held
 
     cause, text = Cause("pool images", "NotEmpty", "any words"), "pool images: any words"
-    found = states.state_after_removal(BLOCK_POOL, child("images"), room(pool), failed(cause))
-    assert found
-    assert found.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
+    state = states.state_after_removal(BLOCK_POOL, child("images"), room(pool), failed(cause))
+    assert state
+    assert state.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
 
-    held = states.build_status(found, {}, 1, NOON)
-    freed = states.build_status(replace(found, held=()), held, 1, LATER)
-    over = {one["type"]: (one["status"], one["reason"]) for one in freed["conditions"]}
-    assert over["PoolDeletionIsBlocked"] == ("False", "PoolEmpty")
+    blocked_status = states.build_status(state, {}, 1, NOON)
+    unblocked_status = states.build_status(replace(state, held=()), blocked_status, 1, LATER)
+    conditions = {
+        condition["type"]: (condition["status"], condition["reason"])
+        for condition in unblocked_status["conditions"]
+    }
+    assert conditions["PoolDeletionIsBlocked"] == ("False", "PoolEmpty")
 
 
 def test_a_forced_deletion_deletes_the_images_too():
-    found = room(Pool(id=7, name="images", rule="images", owner="CephBlockPool=images"))
-    pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
+    cluster_facts = room(Pool(id=7, name="images", rule="images", owner="CephBlockPool=images"))
+    nodes = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     forced = replace(child("images"), annotations={"rook.io/force-deletion": "true"})
-    for one, emptied in ((forced, ["images"]), (child("images"), [])):
-        plan = BLOCK_POOL.remove(one, replace(found, hosts=pods))
+    for resource, emptied in ((forced, ["images"]), (child("images"), [])):
+        plan = BLOCK_POOL.remove(resource, replace(cluster_facts, hosts=nodes))
         assert plan.roles["pools"].get("pools_emptied", []) == emptied
 
 
 def test_a_pool_of_ceph_itself_stays_when_its_object_goes():
-    own = child("builtin-mgr")
-    own = replace(own, spec=own.spec.model_copy(update={"name": ".mgr"}))
+    mgr_resource = child("builtin-mgr")
+    mgr_resource = replace(mgr_resource, spec=mgr_resource.spec.model_copy(update={"name": ".mgr"}))
     mgr = Pool(id=1, name=".mgr", rule="replicated_rule")
-    assert states.state_after_removal(BLOCK_POOL, own, room(mgr), ()) is None
+    assert states.state_after_removal(BLOCK_POOL, mgr_resource, room(mgr), ()) is None
 
 
 def test_dependents_are_named_by_kind():
-    found = states.blocked_by_dependents_state(
+    state = states.blocked_by_dependents_state(
         BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ("a", "b")}
     )
-    assert found.message == (
+    assert state.message == (
         'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
         "CephBlockPoolRadosNamespaces: [a b]"
     )

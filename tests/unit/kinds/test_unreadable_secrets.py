@@ -1,4 +1,9 @@
-"""A Secret that cannot be used holds up what uses it, by name, and is never taken for absent."""
+"""A Secret that cannot be used holds up what uses it, by name, and is never taken for absent.
+
+`sites`, `mirroring` and `test_dashboard` are other test modules. Their `seen` and `known` build
+facts, as `pods` does for Kubernetes. Their `objects` builds the resources of a manifest, and
+`planned` a plan. `ALL` stands for every Secret.
+"""
 
 import base64
 from dataclasses import replace
@@ -27,6 +32,7 @@ POOLS = {name: {"replicated": {"size": 3}} for name in ("metadataPool", "dataPoo
 
 
 def with_unreadable(seen, name, cause=FAILS):
+    """Return the facts `seen`, in which every host reports the Secret `name` as unreadable."""
     hosts = (replace(host, unreadable_secrets={name: cause}) for host in seen.hosts.values())
     return facts.changed(seen, *hosts)
 
@@ -37,10 +43,12 @@ def resource(kind, name, **spec):
 
 
 def store(**gateway):
+    """Return the manifest of the object store s3 with these gateway settings."""
     return resource("CephObjectStore", "s3", **POOLS, gateway={"port": 80, **gateway})
 
 
 def wish(*documents, annotations=(), **spec):
+    """Return the desired state: a CephCluster with `spec`, and the resources in `documents`."""
     own = replace(cluster(), spec=facts.spec(**spec), annotations=dict(annotations))
     return Objects(cluster=own, children=sites.objects(list(documents)).children)
 
@@ -50,6 +58,7 @@ KEYS = ({"accessKeyRef": OPTIONAL, "secretKeyRef": OPTIONAL},)
 USER = resource("CephObjectStoreUser", "u", store="s3", keys=KEYS)
 KAFKA = {"kafka": {"uri": "kafka://k:9093", "useSSL": True, "passwordSecretRef": OPTIONAL}}
 TOPIC = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph", "endpoint": KAFKA}
+# For each use: the Secret's name, the desired state, and the subject of the change that waits.
 USES = {
     "option": ("mine", wish(cephConfigFromSecret={"global": {"a": OPTIONAL}}), "config global/a"),
     "password": (dashboard.PASSWORD.name, wish(dashboard={"enabled": True}), "dashboard user"),
@@ -79,8 +88,8 @@ OTHER = sites.objects([resource("CephBlockPool", "other", replicated={"size": 3}
 def test_only_what_uses_the_secret_waits(use, whole):
     name, objects, subject = USES[use]
     objects = replace(objects, children=(*objects.children, *OTHER))
-    seen = with_unreadable(sites.seen(), ALL if whole else name)
-    plan = planner.plan(objects, seen, planner.Memory())
+    cluster_facts = with_unreadable(sites.seen(), ALL if whole else name)
+    plan = planner.plan(objects, cluster_facts, planner.Memory())
 
     reasons = [reason for reason in plan.blocked if reason.code.startswith("Secret")]
     assert {reason.code for reason in reasons} == {"SecretUnreadable"}
@@ -100,8 +109,9 @@ def test_a_secret_that_nothing_uses_is_only_named():
 
 
 def test_no_password_is_invented_for_a_certificate_s_sake():
-    seen = with_unreadable(test_dashboard.seen(Dashboard()), dashboard.PASSWORD.name)
-    context = facts.context(seen, dashboard=test_dashboard.SSL)
+    """With an unreadable password Secret, no dashboard setup is planned, even if SSL is on."""
+    cluster_facts = with_unreadable(test_dashboard.seen(Dashboard()), dashboard.PASSWORD.name)
+    context = facts.context(cluster_facts, dashboard=test_dashboard.SSL)
     assert dashboard.plan_setup(context) == (None, ())
     assert not list(dashboard.still_starting_reasons(context))
 
@@ -110,10 +120,10 @@ def test_the_peer_of_a_mirror_daemon_stays():
     spec = {"count": 1, "peers": {"secretNames": ("west",)}}
     daemon = mirroring.child("CephRBDMirror", mirroring.RbdMirrorSpec, "mirror", spec)
     record = {"peers": [{"secret": "west", "digest": "d", "kept": True}]}
-    seen = with_unreadable(mirroring.known(record), "west")
-    plan = mirroring.planned(seen, mirroring.pool(mirroring.ON), daemon)
+    cluster_facts = with_unreadable(mirroring.known(record), "west")
+    plan = mirroring.planned(cluster_facts, mirroring.pool(mirroring.ON), daemon)
     assert not [change for change in plan.changes if "peer" in change.subject]
-    reasons = mirroring.peers.daemon_reasons(daemon, mirroring.objects(daemon), seen)
+    reasons = mirroring.peers.daemon_reasons(daemon, mirroring.objects(daemon), cluster_facts)
     assert [reason.code for reason in reasons] == ["SecretUnreadable"]
 
 
@@ -138,12 +148,14 @@ def test_ciphertext_is_no_value(text):
 
 
 def test_the_secret_of_a_tenant_is_judged_by_the_same_rule():
+    """Ciphertext is also refused in a Secret that is read from an application's namespace."""
+
     class Around:
         platform = Platform.KUBERNETES
 
         def get(self, *_place):
             return {"data": {"k": base64.b64encode(b"ENC[AES256_GCM,data:aA==]").decode()}}
 
-    seen = given_secrets.read({"metadata": {"namespace": "app"}}, OPTIONAL, Around())
-    reason = given_secrets.unusable_reason("mine", seen, "user u", pods())
+    secret = given_secrets.read({"metadata": {"namespace": "app"}}, OPTIONAL, Around())
+    reason = given_secrets.unusable_reason("mine", secret, "user u", pods())
     assert (reason.code, "still encrypted with SOPS" in reason.message) == ("SecretEncrypted", True)

@@ -1,4 +1,10 @@
-"""Test what plan and status make of the realms and zones that Ceph really has."""
+"""Test what plan and status make of the realms and zones that Ceph really has.
+
+`DOCUMENTS` has the manifests of the first site: realm world, zone group europe, zone paris and its
+store. Of the imported helpers, `objects` parses manifests, `seen` builds facts, `planned` returns
+the plan, and `subjects` lists the realms, zone groups and zones that a plan changes. `recorded`
+returns what the first run stores about them.
+"""
 
 from dataclasses import replace
 
@@ -30,10 +36,12 @@ BEHIND = (
 
 
 def world(**changes):
+    """Return the realm as Ceph reports it, with these fields of the zone paris replaced."""
     return replace(WORLD, zones={"paris": replace(PARIS, **changes)})
 
 
 def facts(realm):
+    """Return the facts after the first run, with `realm` as Ceph's report of the realm."""
     return seen(*ZONE_POOLS, made=recorded(DOCUMENTS), realms={"world": realm} if realm else {})
 
 

@@ -1,4 +1,8 @@
-"""Test the lab's disks: their files, their loop devices, and what a host sees of them."""
+"""Test the lab's disks: their files, their loop devices, and what a host sees of them.
+
+The disks of a host are named by letters. `disks.ensure(lab, host, count, size)` creates their
+files. `disks.show` writes the folders that replace /sys/block and /sys/class/block in a host.
+"""
 
 from lab import disks
 from lab.settings import Lab

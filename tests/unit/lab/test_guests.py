@@ -1,4 +1,7 @@
-"""Test the podman and kernel arguments for lab hosts that run their own kernel."""
+"""Test the podman and kernel arguments for lab hosts that run their own kernel.
+
+Such a host is called a guest. It runs User Mode Linux, whose disks are ubda, ubdb and so on.
+"""
 
 from types import SimpleNamespace
 
@@ -11,13 +14,14 @@ from lab.settings import Lab, Options
 
 @pytest.fixture
 def lab(tmp_path, monkeypatch):
+    """Return a lab of guests, in which ceph-1 has the disks a and b."""
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
-    found = Lab.at(tmp_path / "lab")
-    found.remember(Options(own_kernel=True))
-    found.disks.mkdir()
+    guest_lab = Lab.at(tmp_path / "lab")
+    guest_lab.remember(Options(own_kernel=True))
+    guest_lab.disks.mkdir()
     for letter in "ab":
-        (found.disks / f"ceph-1-{letter}.img").touch()
-    return found
+        (guest_lab.disks / f"ceph-1-{letter}.img").touch()
+    return guest_lab
 
 
 def test_the_disks_of_the_lab_come_after_the_guest_s_own(lab):
@@ -25,16 +29,17 @@ def test_the_disks_of_the_lab_come_after_the_guest_s_own(lab):
 
 
 def test_a_guest_is_a_host_with_another_first_process(lab):
-    words = " ".join(hosts.create_command(lab, "ceph-1", "image:1", "10.224.0.11"))
+    command = " ".join(hosts.create_command(lab, "ceph-1", "image:1", "10.224.0.11"))
 
-    assert f"--name {lab.id}-ceph-1 " in words
-    assert f"--volume {guests.folder()}:/guest:ro" in words
-    assert words.endswith(
+    assert f"--name {lab.id}-ceph-1 " in command
+    assert f"--volume {guests.folder()}:/guest:ro" in command
+    assert command.endswith(
         "image:1 /usr/local/lib/lab/guest.sh ubdb=/disks/ceph-1-a.img ubdc=/disks/ceph-1-b.img"
     )
 
 
 def test_a_guest_that_does_not_answer_is_not_up_yet(lab, monkeypatch):
+    """Without an answer over ssh, the result is that of `false` in the guest's container."""
     monkeypatch.setattr(guests.keys, "answers", lambda _address: False)
     monkeypatch.setattr(
         guests.podman, "attempt", lambda *words: SimpleNamespace(returncode=1, words=words)
@@ -45,13 +50,15 @@ def test_a_guest_that_does_not_answer_is_not_up_yet(lab, monkeypatch):
 
 @pytest.mark.usefixtures("lab")
 def test_a_new_disk_for_one_release_keeps_those_of_the_others(monkeypatch):
+    """Building the system disk for one Debian suite does not delete those of other suites."""
     monkeypatch.setattr(guests.images, "ensure_recipe", lambda recipe: recipe.image)
     monkeypatch.setattr(guests.podman, "run", lambda *_words, **_options: "")
     for suite in ("trixie", "bookworm"):
         guests.ensure(guests.images.recipe(suite))
 
     assert [
-        guests.folder(guests.images.recipe(one)).exists() for one in ("forky", "trixie", "bookworm")
+        guests.folder(guests.images.recipe(suite)).exists()
+        for suite in ("forky", "trixie", "bookworm")
     ] == [True] * 3
 
 

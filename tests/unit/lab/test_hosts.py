@@ -1,4 +1,8 @@
-"""Test how the lab creates hosts."""
+"""Test how the lab creates hosts.
+
+`hosts._trouble` waits for a host to boot, and returns "" or the reason for the failure. Its check
+exits with 0 (ready), 1 (still booting), 2 (a unit failed) or 255 (the container has ended).
+"""
 
 from types import SimpleNamespace
 
@@ -24,11 +28,11 @@ def test_a_host_is_made_with_fixed_identity_and_no_sight_of_others(lab):
 
 
 def test_states_are_named_by_host_in_order(lab, monkeypatch):
-    found = [
+    containers = [
         {"Names": [f"{lab.id}-ceph-10"], "State": "exited"},
         {"Names": [f"{lab.id}-ceph-9"], "State": "running"},
     ]
-    monkeypatch.setattr(hosts.podman, "listed", lambda *_words: found)
+    monkeypatch.setattr(hosts.podman, "listed", lambda *_words: containers)
 
     assert list(hosts.states(lab).items()) == [("ceph-9", "running"), ("ceph-10", "exited")]
 
@@ -40,6 +44,7 @@ def test_running_hosts_are_left_alone(lab, monkeypatch):
 
 
 def answer(monkeypatch, code, text=""):
+    """Make every podman command end with this exit code and output."""
     done = SimpleNamespace(returncode=code, stdout=text, stderr="")
     monkeypatch.setattr(hosts.podman, "attempt", lambda *_words: done)
 

@@ -1,4 +1,7 @@
-"""Test the Ansible inventory that the lab writes."""
+"""Test the Ansible inventory that the lab writes.
+
+The second argument of `inventory.text` has one letter for each disk of a host.
+"""
 
 import yaml
 

@@ -1,4 +1,7 @@
-"""Test which requests the lab's `up` command refuses, and its error messages."""
+"""Test which requests the lab's `up` command refuses, and its error messages.
+
+`labs.wanted_hosts` takes the existing hosts and the requested count, which may be None.
+"""
 
 import pytest
 
@@ -58,6 +61,7 @@ def test_a_folder_too_deep_for_the_sockets_of_ssh_is_refused(monkeypatch):
     monkeypatch.setattr(labs.os, "geteuid", lambda: 0)
     monkeypatch.setattr(labs, "down", lambda _lab: None)
     deep = Lab.at("/" + "d" * 72)
+    # The path of a Unix socket has at most 107 characters, so this is one too many.
     assert len(f"{deep.control_sockets}/0123456789.0123456789abcdef") == 108
     with pytest.raises(LabError, match="too long for the sockets of ssh"):
         labs.up(deep, 1, Options())

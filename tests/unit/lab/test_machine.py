@@ -38,6 +38,7 @@ def test_a_limit_that_stays_too_low_is_named(tmp_path, monkeypatch):
 
 
 def test_containers_get_more_than_the_part_of_one_process(tmp_path):
+    """With cgroup v1, all containers together get the CPU shares of ten processes."""
     group = tmp_path / "cpu" / "libpod_parent"
     group.mkdir(parents=True)
     (group / "cpu.shares").write_text("1024\n")
@@ -46,5 +47,6 @@ def test_containers_get_more_than_the_part_of_one_process(tmp_path):
 
 
 def test_where_groups_are_of_the_second_version_nothing_is_done(tmp_path):
+    """With cgroup v2 the folder `cpu` does not exist, and it is not created."""
     machine.favour_containers(tmp_path / "cpu" / "libpod_parent")
     assert list(tmp_path.iterdir()) == []

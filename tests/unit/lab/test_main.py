@@ -11,6 +11,7 @@ from lab.settings import Lab, Options
 
 @pytest.fixture
 def invoke(monkeypatch, tmp_path):
+    """Return a function that runs the lab's command line in an empty folder."""
     monkeypatch.chdir(tmp_path)
     return lambda *words: CliRunner().invoke(main.cli, words, catch_exceptions=False)
 
@@ -24,38 +25,38 @@ def invoke(monkeypatch, tmp_path):
     ],
 )
 def test_the_folder_may_be_named_on_either_side(invoke, monkeypatch, words, folder):
-    seen = []
-    monkeypatch.setattr(main.labs, "down", seen.append)
+    removed_labs = []
+    monkeypatch.setattr(main.labs, "down", removed_labs.append)
 
     invoke(*words)
 
-    assert seen == [Lab.at(Path(folder))]
+    assert removed_labs == [Lab.at(Path(folder))]
 
 
 def test_up_keeps_the_options_of_the_lab_unless_others_are_asked_for(invoke, monkeypatch):
-    asked = []
-    monkeypatch.setattr(main.labs, "up", lambda *words, **_more: asked.append(words) or [])
+    up_calls = []
+    monkeypatch.setattr(main.labs, "up", lambda *words, **_more: up_calls.append(words) or [])
     Lab.at(".lab").remember(Options(ceph=16, disks=3))
 
     invoke("up", "--disk-size", "8G")
     invoke("up", "--ceph", "18", "--hosts", "5")
 
-    assert [(count, options) for _, count, options in asked] == [
+    assert [(count, options) for _, count, options in up_calls] == [
         (None, Options(ceph=16, disks=3, disk_size="8G")),
         (5, Options(ceph=18, disks=3)),
     ]
 
 
 def test_words_after_the_host_belong_to_the_remote_command(invoke, monkeypatch):
-    ran = []
+    commands = []
     Lab.at(".lab").host_dir("ceph-1").mkdir(parents=True)
     monkeypatch.setattr(main.labs, "subnet", lambda _lab: None)
     monkeypatch.setattr(main.network, "address", lambda *_words: "10.0.0.1")
-    monkeypatch.setattr(main.os, "execvp", lambda _program, words: ran.append(words))
+    monkeypatch.setattr(main.os, "execvp", lambda _program, words: commands.append(words))
 
     invoke("ssh", "ceph-1", "ls", "--all", "-l")
 
-    assert ran[0][-4:] == ["root@10.0.0.1", "ls", "--all", "-l"]
+    assert commands[0][-4:] == ["root@10.0.0.1", "ls", "--all", "-l"]
 
 
 def test_hosts_are_printed_one_a_line(invoke):

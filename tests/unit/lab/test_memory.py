@@ -15,6 +15,7 @@ GONE, KEPT = "11111111-2222-4333-8444-555555555555", "99999999-2222-4333-8444-55
 
 @pytest.fixture
 def state(tmp_path):
+    """Return a state folder with three clusters: `gone`, `kept` and `damaged`."""
     for name, text in (
         ("gone", json.dumps({"fsid": GONE, "established": True})),
         ("kept", json.dumps({"fsid": KEPT})),
@@ -28,6 +29,7 @@ def state(tmp_path):
 
 
 def forget(state, monkeypatch, conf):
+    """Forget the cluster of a host whose ceph.conf is `conf`. Return the remaining clusters."""
     monkeypatch.setattr(
         memory.podman, "attempt", lambda *_words: SimpleNamespace(returncode=0, stdout=conf)
     )
@@ -36,6 +38,7 @@ def forget(state, monkeypatch, conf):
 
 
 def test_the_cluster_of_the_hosts_is_forgotten(state, monkeypatch):
+    # This imitates the tar archive that `podman cp` prints.
     conf = f"ceph.conf\0\0[global]\n  fsid = {GONE}\nmon_host = x\n\0\0"
 
     assert forget(state, monkeypatch, conf) == ["damaged", "kept"]

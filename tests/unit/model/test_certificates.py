@@ -1,4 +1,9 @@
-"""A new certificate is shown, and waits for a confirmation if it lacks a name that is served."""
+"""A new certificate is shown, and waits for a confirmation if it lacks a name that is served.
+
+The imported test modules build desired states (`wish`) and facts (`seen`, `pods`, `converged`).
+Each `of_*` function returns the plan for a server that serves a certificate for `S3`, while its
+Secret `web` now has one for `WIKI`. Its argument has the annotations that may confirm the loss.
+"""
 
 from dataclasses import replace
 from functools import cache
@@ -27,20 +32,23 @@ _one_key = cache(rsa.generate_private_key)
 
 @pytest.fixture(autouse=True)
 def _quick_keys(monkeypatch):
+    """Reuse one RSA key, because generating keys is slow."""
     monkeypatch.setattr(rsa, "generate_private_key", _one_key)
 
 
 @cache
 def given(*names, subject="CN=ceph"):
+    """Return the data of a TLS Secret whose certificate has these alternative names."""
     return pem.secret(30, *names, subject=subject)
 
 
 def with_secret(seen, *names, **more):
-    known = Secrets({"web": given(*names)}).facts()
-    judged = {"web": certificates.read(given(*names)["tls.crt"])}
-    assert list(judged["web"].names) == known["certificates"]["web"]["names"]
+    """Return the facts `seen`, with a certificate for `names` in the Secret `web`."""
+    secret_facts = Secrets({"web": given(*names)}).facts()
+    parsed = {"web": certificates.read(given(*names)["tls.crt"])}
+    assert list(parsed["web"].names) == secret_facts["certificates"]["web"]["names"]
     hosts = (
-        replace(host, secrets=known["secrets"], certificates=judged, **more)
+        replace(host, secrets=secret_facts["secrets"], certificates=parsed, **more)
         for host in seen.hosts.values()
     )
     return facts.changed(seen, *hosts)
@@ -63,24 +71,24 @@ def with_secret(seen, *names, **more):
     ],
 )
 def test_which_names_are_lost(old, new, lost):
-    served, seen = (
+    served, cluster_facts = (
         certificates.read(given(*old)["tls.crt"]).names,
         with_secret(facts.healthy(), *new),
     )
-    reasons = list(certificates.lost_names("web", "it", served, (), seen))
+    reasons = list(certificates.lost_names("web", "it", served, (), cluster_facts))
     assert [reason.message.rpartition("lose-names: ")[2] for reason in reasons] == (
         [f'"{lost}"`'] if lost else []
     )
     confirmed = confirmations.names_to_lose({confirmations.LOSE_NAMES: f"other, {lost}"})
-    assert not list(certificates.lost_names("web", "it", served, confirmed, seen))
+    assert not list(certificates.lost_names("web", "it", served, confirmed, cluster_facts))
 
 
 def of_dashboard(annotations):
     state = replace(test_dashboard.DONE, served=given(S3)["tls.crt"])
     asked = {**test_dashboard.SSL, "sslCertificateRef": "web"}
-    seen = with_secret(test_dashboard.seen(state), WIKI)
+    cluster_facts = with_secret(test_dashboard.seen(state), WIKI)
     return planner.plan(
-        wishes.wish(annotations=annotations, dashboard=asked), seen, planner.Memory()
+        wishes.wish(annotations=annotations, dashboard=asked), cluster_facts, planner.Memory()
     )
 
 
@@ -88,12 +96,14 @@ def of_gateways(annotations):
     objects = wishes.wish(wishes.store(**HTTPS))
     objects = replace(objects, children=(replace(objects.children[0], annotations=annotations),))
     old = {"environment.GIVEN_SECRETS": "old"}
-    seen = wishes.sites.seen()
-    host = seen.hosts["store-a"]
+    cluster_facts = wishes.sites.seen()
+    host = cluster_facts.hosts["store-a"]
     gateway = facts.daemon(DaemonType.RGW, "s3.a", record="old", described=old)
-    seen = facts.changed(seen, replace(host, daemons=(*host.daemons, gateway)))
-    seen = with_secret(seen, WIKI, served_certificates={"rgw.s3.a": given(S3)["tls.crt"]})
-    return planner.plan(objects, seen, planner.Memory())
+    cluster_facts = facts.changed(cluster_facts, replace(host, daemons=(*host.daemons, gateway)))
+    cluster_facts = with_secret(
+        cluster_facts, WIKI, served_certificates={"rgw.s3.a": given(S3)["tls.crt"]}
+    )
+    return planner.plan(objects, cluster_facts, planner.Memory())
 
 
 def of_proxies(annotations):
@@ -106,25 +116,26 @@ def of_proxies(annotations):
     )
     objects = replace(objects, children=(store,))
     served = {"haproxy.rgw.s3": given(S3)["tls.crt"]}
-    seen = with_secret(addons.converged(addons.wish()), WIKI, served_certificates=served)
-    return addons.plan(objects, seen)
+    cluster_facts = with_secret(addons.converged(addons.wish()), WIKI, served_certificates=served)
+    return addons.plan(objects, cluster_facts)
 
 
 SECURE = pods.with_gateway(**HTTPS)
 
 
 def in_pods(name, intents, annotations=()):
-    seen = with_secret(
+    """Plan a gateway pod whose Secret is for `name`. `intents` are the records in the mons."""
+    cluster_facts = with_secret(
         pods.pods(*pods.POOLS, daemons=[pods.served(SECURE)], config=pods.OPTIONS), name
     )
-    seen = replace(seen, cluster=replace(seen.cluster, intents=intents))
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=intents))
     store = replace(pods.child(SECURE), annotations=dict(annotations))
-    return pods.planning.plan(replace(wishes.wish(), children=(store,)), seen)
+    return pods.planning.plan(replace(wishes.wish(), children=(store,)), cluster_facts)
 
 
 def of_pods(annotations):
-    (noted,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
-    return in_pods(WIKI, noted, annotations)
+    (records,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
+    return in_pods(WIKI, records, annotations)
 
 
 @pytest.mark.parametrize("plan_with", [of_dashboard, of_gateways, of_proxies, of_pods])
@@ -142,25 +153,29 @@ def test_every_server_shows_its_certificate_and_waits_for_the_lost_name(plan_wit
 
 
 def test_the_note_of_an_earlier_release_gets_its_names_without_a_restart():
-    (noted,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
-    earlier = {key: {"digest": note["digest"]} for key, note in noted.items()}
+    """Earlier releases stored only a certificate's digest. Its names are added to the record."""
+    (records,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
+    earlier = {key: {"digest": note["digest"]} for key, note in records.items()}
     plan = in_pods(S3, earlier)
-    assert (plan.hosts, plan.roles) == ({}, {"intents": {"intents_stored": [noted]}})
-    assert in_pods(S3, noted).changes == ()
+    assert (plan.hosts, plan.roles) == ({}, {"intents": {"intents_stored": [records]}})
+    assert in_pods(S3, records).changes == ()
 
 
 def test_the_certificate_that_ceph_made_may_go():
+    """The dashboard's self-signed certificate has no name whose loss needs a confirmation."""
     own = given(subject="O=IT,CN=ceph-dashboard")["tls.crt"]
     assert certificates.names_of_dashboard(test_dashboard.seen(Dashboard(served=own))) == ()
 
 
 def test_the_end_of_an_unreadable_secret_is_that_of_what_is_served():
-    seen = test_dashboard.seen(Dashboard(served=given(S3)["tls.crt"]))
-    ends = certificates.expiries(wishes.with_unreadable(seen, "web"), "web")
-    assert ends == certificates.expiries(with_secret(seen, S3), "web") != {}
+    """If the Secret is unreadable, the expiry time comes from the certificate that is served."""
+    cluster_facts = test_dashboard.seen(Dashboard(served=given(S3)["tls.crt"]))
+    expiries = certificates.expiries(wishes.with_unreadable(cluster_facts, "web"), "web")
+    assert expiries == certificates.expiries(with_secret(cluster_facts, S3), "web") != {}
 
 
 def test_no_key_leaves_the_host():
+    """`first_in` returns the first certificate of a PEM file, and never the private key."""
     chain, key = given(S3).values()
     assert [first_in(text) for text in (key + chain, chain + key, key)] == [chain, chain, ""]
     assert first_in(chain[:100] + key + chain) == ""

@@ -1,3 +1,8 @@
+"""Test `derived`, which caches a function's result for as long as its argument exists.
+
+`known.pools` is such a function: it indexes the pools. `facts.view` builds the state of a cluster.
+"""
+
 import weakref
 from dataclasses import replace
 

@@ -1,4 +1,8 @@
-"""Test how Rook's operator settings are read."""
+"""Test how Rook's operator settings are read.
+
+`told` has the non-default settings that are passed to the code that builds Kubernetes objects.
+`applied(raw)` returns a CephCluster object as the settings change it.
+"""
 
 import pytest
 
@@ -7,15 +11,15 @@ from orchestrator.model.operator_settings import OperatorSettings
 
 
 def test_without_settings_all_defaults_apply():
-    found = operator_settings.read({})
-    assert found == OperatorSettings()
-    assert found.command_seconds == 15
-    assert found.told == {}
+    settings = operator_settings.read({})
+    assert settings == OperatorSettings()
+    assert settings.command_seconds == 15
+    assert settings.told == {}
     assert list(operator_settings.invalid_value_warnings({})) == []
 
 
 def test_settings_reach_the_code_that_builds_objects():
-    found = operator_settings.read(
+    settings = operator_settings.read(
         {
             "ROOK_CEPH_ALLOW_LOOP_DEVICES": "true",
             "ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS": "40",
@@ -24,8 +28,8 @@ def test_settings_reach_the_code_that_builds_objects():
             "ROOK_CUSTOM_HOSTNAME_LABEL": "example.com/machine",
         }
     )
-    assert (found.allow_loop_devices, found.command_seconds) == (True, 40)
-    assert found.told == {
+    assert (settings.allow_loop_devices, settings.command_seconds) == (True, 40)
+    assert settings.told == {
         "hostnameLabel": "example.com/machine",
         "revisionHistoryLimit": 3,
         "hostNetwork": True,
@@ -48,15 +52,15 @@ def test_zero_revisions_are_a_valid_setting():
 )
 def test_invalid_values_are_replaced_by_the_default_and_reported(name, text):
     assert operator_settings.read({name: text}) == OperatorSettings()
-    (doubt,) = operator_settings.invalid_value_warnings({name: text})
-    assert doubt.startswith(f"{name} is '{text}'")
+    (warning,) = operator_settings.invalid_value_warnings({name: text})
+    assert warning.startswith(f"{name} is '{text}'")
 
 
 @pytest.mark.parametrize("network", [None, {}, {"hostNetwork": True}, {"provider": "multus"}])
 def test_the_hosts_network_can_be_enforced_for_every_manifest(network):
     raw = {"metadata": {"name": "c"}, "spec": {"network": network, "mon": {"count": 3}}}
-    found = OperatorSettings(on_host_network=True).applied(raw)
-    assert found["spec"] == {"network": {"provider": "host"}, "mon": {"count": 3}}
+    enforced = OperatorSettings(on_host_network=True).applied(raw)
+    assert enforced["spec"] == {"network": {"provider": "host"}, "mon": {"count": 3}}
     assert raw["spec"]["network"] == network
     assert OperatorSettings().applied(raw) == raw
 
@@ -65,8 +69,8 @@ def test_the_hosts_network_can_be_enforced_for_every_manifest(network):
 def test_the_hosts_network_is_enforced_even_if_sections_have_their_own_setting(own):
     exporter = {"port": 9000, "hostNetwork": own}
     spec = {"mgr": {"count": 2, "hostNetwork": own}, "monitoring": {"exporter": exporter}}
-    found = OperatorSettings(on_host_network=True).applied({"spec": spec})
-    assert found["spec"] == {
+    enforced = OperatorSettings(on_host_network=True).applied({"spec": spec})
+    assert enforced["spec"] == {
         "mgr": {"count": 2},
         "monitoring": {"exporter": {"port": 9000}},
         "network": {"provider": "host"},
@@ -76,5 +80,5 @@ def test_the_hosts_network_is_enforced_even_if_sections_have_their_own_setting(o
 
 def test_the_hosts_network_is_enforced_even_if_sections_are_null():
     spec = {"mgr": None, "monitoring": {"exporter": None}, "network": None}
-    found = OperatorSettings(on_host_network=True).applied({"spec": spec})
-    assert found["spec"] == {**spec, "network": {"provider": "host"}}
+    enforced = OperatorSettings(on_host_network=True).applied({"spec": spec})
+    assert enforced["spec"] == {**spec, "network": {"provider": "host"}}

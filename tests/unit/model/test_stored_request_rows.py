@@ -1,4 +1,9 @@
-"""Each row of the table opens what the releases have stored. Never edit a sample; add one."""
+"""Each row of the table opens what the releases have stored. Never edit a sample; add one.
+
+The table is the class `StoredRequests`. Each row is an attribute that parses one key (`Key`) or all
+keys with a prefix (`Prefix`) of the JSON documents in the mons' store. In the facts, `intents` has
+these documents, or is None if they could not be read.
+"""
 
 from dataclasses import replace
 
@@ -53,6 +58,7 @@ PEER = {"secret": "west", "digest": "sha256:a", "kept": True, "site": "f", "uuid
 MIRRORING = {"id": 7, "taken": True, "unfinished": False, "mode": "image", "remote_namespace": ""}
 MIRRORING |= {"schedules": [HOURLY], "retention": [], "directories": [], "peers": [PEER]}
 
+# Each sample: the name of the row, the key, the stored document, and the value parsed from it.
 SAMPLES = [
     (
         "osds",
@@ -156,6 +162,7 @@ KEEP_THEIR_DOCUMENT = {"cephx_keys", "upgrade_times", "certificates"}
 
 
 def parsed(name, key, document):
+    """Return what the row `name` parses from a store that has only this key and document."""
     value, row = getattr(StoredRequests({key: document}), name), ROWS[name]
     return value.get(key.removeprefix(row.prefix)) if isinstance(row, Prefix) else value
 

@@ -1,4 +1,7 @@
-"""Each lab cluster gets its own addresses for pods and Services."""
+"""Each lab cluster gets its own addresses for pods and Services.
+
+`addresses.inner` maps the network of a lab's nodes to the network of its pods and Services.
+"""
 
 from ipaddress import IPv4Network
 

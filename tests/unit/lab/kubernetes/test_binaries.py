@@ -10,6 +10,7 @@ from lab.proc import LabError
 
 @pytest.fixture(autouse=True)
 def cache(monkeypatch, tmp_path):
+    """Use an empty cache folder and the default release of Kubernetes."""
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     monkeypatch.delenv("LAB_KUBERNETES", raising=False)
 
@@ -33,10 +34,10 @@ def test_an_existing_folder_is_not_downloaded_again(monkeypatch):
 
 
 def test_micromamba_reads_no_settings_of_the_user():
-    words = binaries.install_command("micromamba", Path("/prefix"))
-    assert words[1:6] == ["create", "--yes", "--quiet", "--no-rc", "--prefix"]
-    assert words[-6:-3] == ["--channel", "conda-forge", "--override-channels"]
-    assert words[-1] == "kubernetes-client=1.34.3"
+    command = binaries.install_command("micromamba", Path("/prefix"))
+    assert command[1:6] == ["create", "--yes", "--quiet", "--no-rc", "--prefix"]
+    assert command[-6:-3] == ["--channel", "conda-forge", "--override-channels"]
+    assert command[-1] == "kubernetes-client=1.34.3"
 
 
 def programs(*names):
@@ -51,6 +52,7 @@ def programs(*names):
 
 @pytest.fixture
 def without_micromamba(monkeypatch):
+    """Hide micromamba, so that the release archive is used, and fake the build of `pause`."""
     monkeypatch.setattr(binaries.shutil, "which", lambda _name: None)
     monkeypatch.setattr(binaries, "_compile_pause", lambda out: (out / "pause").touch(mode=0o755))
 
@@ -68,8 +70,8 @@ def test_an_incomplete_download_is_not_kept(monkeypatch):
 def test_only_the_two_oldest_releases_stay_beside_a_new_one(monkeypatch):
     parent = binaries.folder().parent
     old = ("1.20.3-0123456789ab", "1.21.0-0123456789ab")
-    for left in ("0123456789ab", "1.34.3-0123456789ab", *old, "fetch-killed"):
-        (parent / left / "out").mkdir(parents=True)
+    for folder_name in ("0123456789ab", "1.34.3-0123456789ab", *old, "fetch-killed"):
+        (parent / folder_name / "out").mkdir(parents=True)
     monkeypatch.setattr(binaries.release, "unpack", programs(*binaries.FETCHED))
     assert binaries.ensure() == binaries.folder()
     assert {path.name for path in binaries.folder().iterdir()} == set(binaries.NAMES)

@@ -19,6 +19,7 @@ VARIABLES = SCENARIO["provisioner"]["inventory"]["group_vars"]["all"]
 
 
 def test_a_node_has_the_pod_of_its_job_for_as_long_as_it_is_wanted():
+    """The pod is named like the node's OSD prepare Job, but is always restarted."""
     pod = by_hand.pod(CLUSTER, "node-1")
 
     assert pod["metadata"]["name"] == "rook-ceph-osd-prepare-node-1"
@@ -51,11 +52,12 @@ def test_only_the_collection_with_the_connection_is_unpacked(tmp_path, monkeypat
 
     by_hand.unpack_collection(files)
 
-    found = [path.relative_to(files.collections) for path in files.collections.rglob("*.json")]
-    assert list(map(str, found)) == ["ansible_collections/kubernetes/core/MANIFEST.json"]
+    unpacked = [path.relative_to(files.collections) for path in files.collections.rglob("*.json")]
+    assert list(map(str, unpacked)) == ["ansible_collections/kubernetes/core/MANIFEST.json"]
 
 
 def test_without_an_image_there_is_no_package_to_take_it_from(tmp_path, monkeypatch):
+    """The wheel with the collections is missing until `load-operator` has built the image."""
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     with pytest.raises(LabError, match="load-operator"):
         operator_image.collections_wheel()

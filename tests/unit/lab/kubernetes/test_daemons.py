@@ -72,6 +72,7 @@ def test_a_program_runs_while_one_of_its_threads_does(daemon):
 
 
 def test_a_process_that_got_the_same_number_later_is_left_alone(daemon, tmp_path):
+    """The pid file has a pid and a start time. Here the pid is ours, but the time is not."""
     tmp_path.joinpath("sleeper.pid").write_text(f"{os.getpid()} 1\n")
     assert daemon.pid() is None
     daemon.stop()  # would end this test otherwise
@@ -79,11 +80,13 @@ def test_a_process_that_got_the_same_number_later_is_left_alone(daemon, tmp_path
 
 
 def test_its_last_words_are_part_of_the_complaint(daemon):
+    """The error about a program that has ended includes the end of its log."""
     daemon.start(("sh", "-c", "echo no such flag >&2"))
     eventually(lambda: daemon.pid() is None)
     assert "no such flag" in str(daemon.complaint("ended"))
 
 
 def test_one_that_is_bound_still_has_its_own_process(daemon):
+    """A `bound` program ends with the thread that started it. Its pid is found as usual."""
     daemon.start(SLEEP, bound=True)
     assert daemon.pid() is not None

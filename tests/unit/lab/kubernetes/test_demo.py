@@ -6,6 +6,7 @@ from lab.kubernetes import demo
 
 
 def cluster(generation=2, **status):
+    """Return a CephCluster object with this generation and these status fields."""
     return {"metadata": {"generation": generation}, "status": status}
 
 
@@ -31,12 +32,12 @@ def test_it_is_not_over_before(change):
 
 
 def test_progress_names_phase_message_health_and_checks():
-    found = cluster(
+    progressing = cluster(
         phase="Progressing",
         message="Configuring Ceph OSDs",
         ceph={"health": "HEALTH_WARN", "details": {"OSD_DOWN": {}, "MON_DOWN": {}}},
     )
-    assert demo.progress(found) == (
+    assert demo.progress(progressing) == (
         "Progressing · Configuring Ceph OSDs · HEALTH_WARN · MON_DOWN, OSD_DOWN"
     )
 

@@ -29,13 +29,14 @@ def test_the_pod_network_gives_addresses_of_the_nodes_own_subnet():
 
 
 def test_nodes_that_are_there_stay_whatever_is_asked_for():
+    """`nodes.wanted` takes the existing nodes and the requested count, and removes no node."""
     assert nodes.wanted([], 2) == ["node-1", "node-2"]
     assert nodes.wanted(["node-1", "node-2", "node-3"], 2) == ["node-1", "node-2", "node-3"]
 
 
 def test_a_node_has_control_groups_and_state_of_its_own(lab):
-    words = " ".join(nodes.create_command(lab, "node-1", "IMAGE", NET))
-    assert "--cgroupns private" in words
-    assert f"{lab.dir}/state/node-1/containerd:/var/lib/containerd" in words
-    assert "--ip 10.228.54.11" in words
-    assert words.endswith("--pull never IMAGE /usr/local/lib/lab-kubernetes/node-entry.sh")
+    command = " ".join(nodes.create_command(lab, "node-1", "IMAGE", NET))
+    assert "--cgroupns private" in command
+    assert f"{lab.dir}/state/node-1/containerd:/var/lib/containerd" in command
+    assert "--ip 10.228.54.11" in command
+    assert command.endswith("--pull never IMAGE /usr/local/lib/lab-kubernetes/node-entry.sh")

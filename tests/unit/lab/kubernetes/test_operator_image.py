@@ -14,16 +14,16 @@ def test_the_version_is_read_from_the_wheel():
 
 
 def test_wheels_are_downloaded_for_the_python_of_the_image():
-    words = operator_image.download_command(Path("w.whl"), "3.14", Path("out"))
-    assert words[words.index("--python-version") + 1] == "3.14"
-    assert "w.whl[kubernetes]" in words
+    command = operator_image.download_command(Path("w.whl"), "3.14", Path("out"))
+    assert command[command.index("--python-version") + 1] == "3.14"
+    assert "w.whl[kubernetes]" in command
 
 
 def test_nothing_is_pulled_while_the_image_is_built():
-    words = operator_image.build_command(Path("context"), "IMAGE", {"BASE_IMAGE": "BASE"})
-    assert "--pull-never" in words
-    assert "--build-arg=BASE_IMAGE=BASE" in words
-    assert words[-3:] == ["--tag", "IMAGE", "context"]
+    command = operator_image.build_command(Path("context"), "IMAGE", {"BASE_IMAGE": "BASE"})
+    assert "--pull-never" in command
+    assert "--build-arg=BASE_IMAGE=BASE" in command
+    assert command[-3:] == ["--tag", "IMAGE", "context"]
 
 
 def test_ceph_has_the_name_that_the_example_has():
@@ -41,6 +41,7 @@ def test_the_image_needs_no_mounts_which_older_builders_lack():
 )
 def test_wheels_and_image_are_for_the_same_platform(platform, wheels):
     make = ("make", "--dry-run", "--directory", str(operator_image.ROOT), "image")
-    said = subprocess.check_output([*make, f"IMAGE_PLATFORM={platform}"], text=True)
-    assert f"2014}}_{wheels} " in said
-    assert f" --platform={platform} dist/image" in said
+    commands = subprocess.check_output([*make, f"IMAGE_PLATFORM={platform}"], text=True)
+    # The Makefile passes `--platform=manylinux{_2_28,_2_17,2014}_ARCH` for the wheels.
+    assert f"2014}}_{wheels} " in commands
+    assert f" --platform={platform} dist/image" in commands

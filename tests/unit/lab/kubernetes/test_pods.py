@@ -1,4 +1,7 @@
-"""Test the container images for the lab's pods."""
+"""Test the container images for the lab's pods.
+
+`pods.load` loads an image into those of the given nodes that lack it, and returns these nodes.
+"""
 
 import io
 import tarfile
@@ -44,6 +47,7 @@ def test_an_image_goes_to_the_nodes_that_lack_it(lab):
     lab, calls = lab
     assert pods.load(lab, ["node-1"], "one") == ["node-1"]
     assert pods.load(lab, ["node-1", "node-2"], "one") == ["node-2"]
+    # The container of a node is called LAB-node-N, so the split at "-n" leaves "ode-N".
     assert [words[1].rpartition("-n")[2] for words in calls if words[0] == "exec"] == [
         "ode-1",
         "ode-2",

@@ -38,6 +38,7 @@ def site(monkeypatch, tmp_path):
 
 
 def tar(files):
+    """Return a gzipped tar archive of `files`, which maps names to contents."""
     out = io.BytesIO()
     with tarfile.open(fileobj=out, mode="w:gz") as archive:
         for name, content in files.items():

@@ -20,9 +20,9 @@ def test_the_id_of_a_rados_namespace(given: tuple[str, str, str], expected: str)
 
 def test_the_id_of_a_subvolume_group() -> None:
     # Rook 1.20.6 gave this id to the CephFilesystemSubVolumeGroup of a real cluster.
-    found = client_profiles.for_subvolume_group("rook-ceph", "myfs", "group-a")
-    assert found.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
-    assert (found.section, found.fields) == ("cephFs", {"subVolumeGroup": "group-a"})
+    profile = client_profiles.for_subvolume_group("rook-ceph", "myfs", "group-a")
+    assert profile.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
+    assert (profile.section, profile.fields) == ("cephFs", {"subVolumeGroup": "group-a"})
 
 
 def test_a_chosen_id_wins() -> None:
@@ -35,5 +35,6 @@ def test_a_chosen_id_wins() -> None:
 
 
 def test_the_part_of_a_pool_without_a_name_has_no_namespace() -> None:
-    found = client_profiles.for_rados_namespace("rook-ceph", "fast", "<implicit>")
-    assert (found.section, found.fields) == ("rbd", {"radosNamespace": ""})
+    """Rook's name `<implicit>` means the default RADOS namespace, whose name is empty."""
+    profile = client_profiles.for_rados_namespace("rook-ceph", "fast", "<implicit>")
+    assert (profile.section, profile.fields) == ("rbd", {"radosNamespace": ""})

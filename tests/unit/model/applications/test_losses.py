@@ -1,4 +1,9 @@
-"""What Ceph has lost is called new and empty, before and after the run that makes it again."""
+"""What Ceph has lost is called new and empty, before and after the run that makes it again.
+
+`WANTED` has the CephBlockPool `images`, and `STEP` creates its lost pool again. `pools.stored`
+returns the facts of a cluster with the given pools. Its `intents` are the records in the mons'
+store, or None if they could not be read. `propose_with` returns the plan of one planner.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -28,17 +33,20 @@ AFTER = (
 
 
 def after_the_run():
+    """Return the facts after `STEP`: the pool exists, and the mons have a record of the loss."""
     records = variables.for_step(STEP, pools.stored(), "").extra["objects_lost"]["records"]
     stamp = {"written": "2026-01-01T11:00:00Z"}
     return pools.stored(pools.IMAGES, intents={name: records[name] | stamp for name in records})
 
 
 def cluster_status(facts, plan=NOTHING_TO_DO, previous=None):
+    """Return the status of the CephCluster after a pass that ended with these facts and plan."""
     condition = status.end_of_pass_condition(plan, None)
     return status.build_status(WANTED.cluster, facts, condition, previous or {}, NOON)
 
 
 def told(any_status):
+    """Return the message of the condition NewAndEmpty, or None if the status lacks it."""
     return condition_times.find_condition(any_status, "NewAndEmpty").get("message")
 
 

@@ -28,6 +28,7 @@ class Outer(Section):
 
 
 def field(name, opened=()):
+    """Return the schema of a field of `Outer`. The objects in `opened` keep unknown fields."""
     return structural.schema(Outer, opened)["properties"][name]
 
 

@@ -1,4 +1,7 @@
-"""An adopted daemon belongs to the resource whose manifest lists it, whatever its name is."""
+"""An adopted daemon belongs to the resource whose manifest lists it, whatever its name is.
+
+`roster.rows` lists the daemons of a cluster, and `named` selects the rows that a name stands for.
+"""
 
 from dataclasses import replace
 
@@ -38,6 +41,7 @@ RESOURCES = {
         f"{{metadataPool: {POOL}, dataPools: [{POOL}], metadataServer: {{activeCount: 1}}}}",
     ),
 }
+# Each value: daemon type, pattern of the adopted ids, cephadm's service, id of the added daemon.
 OTHER_TOOLS = {
     "RGWs of cephadm": (DaemonType.RGW, "s3.{host}.abcdef", "rgw.s3", "ours.a"),
     "RGWs of ceph-ansible": (DaemonType.RGW, "{host}.rgw0", "", "ours.a"),

@@ -35,6 +35,7 @@ def test_a_group_with_another_name_counts_if_there_is_none_with_our_name(kind, g
 
 @pytest.mark.parametrize("name", ["non_ssd", "clients_and_disks", "beside_mon"])
 def test_a_group_that_a_variable_chooses_counts_whatever_its_words_say(name):
+    """Such a group gets an alias for one daemon type, and the alias selects only that type."""
     groups = (name, inventory_groups.alias(DaemonType.OSD, name))
 
     assert inventory_groups.allowed_groups(DaemonType.OSD, groups) == groups[1:]

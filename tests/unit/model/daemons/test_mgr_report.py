@@ -1,4 +1,8 @@
-"""The status has the URLs of the active mgr, so that other tools can find it."""
+"""The status has the URLs of the active mgr, so that other tools can find it.
+
+In `facts.healthy()`, mgr a runs on store-a and mgr b on store-b. `facts.silent` returns an
+unreachable host. `unanswered` lists the queries that Ceph did not answer.
+"""
 
 import pytest
 
@@ -10,19 +14,21 @@ URLS = {"a": "http://192.0.2.1:9283/", "b": "http://192.0.2.2:9283/"}
 
 
 def mgr(active, *standbys):
+    """Return the mgr map with this active mgr ("" for none) and these standbys."""
     services = {"prometheus": URLS[active]} if active else {}
     return Mgr(available=bool(active), active=active, standbys=standbys, services=services)
 
 
 def reported(found, previous, **view):
-    seen = facts.changed(facts.healthy(), cluster=facts.view(mgr=found, **view))
-    return mgr_report.report(seen, previous)
+    """Return the mgr section of the status, given the mgr map `found` and the previous section."""
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(mgr=found, **view))
+    return mgr_report.report(cluster_facts, previous)
 
 
 def test_a_mgr_that_ceph_still_lists_is_named_if_its_host_is_off():
-    seen = facts.changed(facts.healthy(), facts.silent("store-b"))
+    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-b"))
 
-    assert mgr_report.report(seen, {})["unreachable"] == ["b"]
+    assert mgr_report.report(cluster_facts, {})["unreachable"] == ["b"]
 
 
 def test_the_urls_follow_the_active_mgr_and_stay_while_there_is_none():
@@ -64,5 +70,5 @@ def test_a_missing_answer_of_ceph_changes_nothing(view):
 
 
 def test_the_host_is_that_of_the_active_mgr():
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="inactive")
-    assert "host" not in mgr_report.report(seen, {})
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="inactive")
+    assert "host" not in mgr_report.report(cluster_facts, {})

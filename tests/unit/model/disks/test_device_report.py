@@ -1,4 +1,8 @@
-"""The device list in the status has a maximum length. Important devices come first."""
+"""The device list in the status has a maximum length. Important devices come first.
+
+`decisions(storage, *disks)` says for each disk of one host whether it is selected for an OSD. The
+storage spec `ALL` selects all devices. The list has at most 32 devices of a host, and 500 in all.
+"""
 
 from dataclasses import replace
 
@@ -10,13 +14,13 @@ BY_FILTER = {"useAllNodes": True, "deviceFilter": "^sd"}
 
 
 def test_a_short_list_is_complete_and_in_order():
-    found = decisions(
+    disk_decisions = decisions(
         ALL, facts.disk("sdb"), facts.osd_disk("sdc", 1), facts.disk("sr0", type="rom")
     )
 
-    report = device_report.status_fields(found)
+    report = device_report.status_fields(disk_decisions)
 
-    assert [one["path"] for one in report["devices"]] == ["/dev/sdb", "/dev/sdc", "/dev/sr0"]
+    assert [device["path"] for device in report["devices"]] == ["/dev/sdb", "/dev/sdc", "/dev/sr0"]
     assert report["deviceCounts"] == {"osd": 1, "selected": 1, "skipped": 1}
     assert "devicesOmitted" not in report
 
@@ -29,7 +33,7 @@ def test_a_long_list_keeps_the_important_devices():
 
     report = device_report.status_fields(decisions(BY_FILTER, *loops, *osds, *used, *blank))
 
-    codes = [one["code"] for one in report["devices"]]
+    codes = [device["code"] for device in report["devices"]]
     assert len(codes) == device_report.MOST_OF_A_HOST
     assert (codes.count("Selected"), codes.count("Filesystem")) == (8, 8)
     assert codes.count("ExistingOsd") == 16
@@ -40,9 +44,9 @@ def test_a_long_list_keeps_the_important_devices():
 def test_the_list_is_also_shortened_for_many_hosts():
     one_host = decisions(ALL, *(facts.disk(f"sd{number}") for number in range(10)))
     hosts = [f"store-{number}" for number in range(100)]
-    found = [replace(one, host=host) for host in hosts for one in one_host]
+    disk_decisions = [replace(decision, host=host) for host in hosts for decision in one_host]
 
-    report = device_report.status_fields(found)
+    report = device_report.status_fields(disk_decisions)
 
     assert len(report["devices"]) == device_report.MOST
     assert report["devicesOmitted"] == 1000 - device_report.MOST
@@ -54,11 +58,18 @@ def test_an_osd_on_volumes_has_one_line_and_is_counted_once():
     volume = facts.disk("dm-1", type="lvm", parent="sdb", children=("dm-2",))
     opened = facts.disk("dm-2", type="crypt", parent="dm-1", osd=label)
     other = facts.disk("dm-3", type="lvm", parent="sda", filesystem="ext4")
-    found = decisions(ALL, whole, volume, opened, other)
+    disk_decisions = decisions(ALL, whole, volume, opened, other)
 
-    assert [one.standing for one in found] == ["osd.1", "osd.1", "osd.1", "skipped"]
-    assert [one.disk.name for one in device_report.drop_redundant_volumes(found)] == ["sdb", "dm-3"]
-    assert device_report.status_fields(found)["deviceCounts"] == {
+    assert [decision.standing for decision in disk_decisions] == [
+        "osd.1",
+        "osd.1",
+        "osd.1",
+        "skipped",
+    ]
+    assert [
+        decision.disk.name for decision in device_report.drop_redundant_volumes(disk_decisions)
+    ] == ["sdb", "dm-3"]
+    assert device_report.status_fields(disk_decisions)["deviceCounts"] == {
         "osd": 1,
         "selected": 0,
         "skipped": 1,

@@ -1,6 +1,9 @@
 """Test the objects in a manifest other than the CephCluster.
 
 The tests cover which cluster an object belongs to, and when a mistake causes a refusal.
+
+`HEAD` has the three lines of the CephCluster default/my-cluster before its spec. `refusals(text)`
+returns the error messages for a file f.yaml with this text.
 """
 
 import pytest
@@ -13,12 +16,16 @@ KINDS = [pools.BLOCK_POOL]
 
 
 def pool(metadata, spec="{replicated: {size: 3}}", version="ceph.rook.io/v1"):
+    """Return the YAML document of a CephBlockPool."""
     return f"---\napiVersion: {version}\nkind: CephBlockPool\nmetadata: {metadata}\nspec: {spec}\n"
 
 
 def read(*objects, **choice):
-    found = parse("".join((CLUSTER, *objects)), kinds=KINDS, **choice)
-    return [str(one.key) for one in found.children], [str(one) for one in found.warnings]
+    """Parse `CLUSTER` and these documents. Return the keys of its resources, and the warnings."""
+    parsed = parse("".join((CLUSTER, *objects)), kinds=KINDS, **choice)
+    return [str(child.key) for child in parsed.children], [
+        str(warning) for warning in parsed.warnings
+    ]
 
 
 def test_objects_in_the_clusters_namespace_belong_to_it_in_their_order():
@@ -74,6 +81,6 @@ def test_another_version_of_our_api_group_is_a_mistake():
     ],
 )
 def test_a_mistake_refuses_the_manifest(metadata, spec, problem):
-    (found,) = refusals(CLUSTER + pool(metadata, spec), kinds=KINDS)
+    (refusal,) = refusals(CLUSTER + pool(metadata, spec), kinds=KINDS)
 
-    assert found.startswith(problem)
+    assert refusal.startswith(problem)

@@ -1,4 +1,9 @@
-"""Test which document of a manifest is the cluster, and errors in the other documents."""
+"""Test which document of a manifest is the cluster, and errors in the other documents.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse`, `refusals` and `warnings`
+read a text as the file f.yaml and return the parsed manifest, the error messages and the warnings.
+`HEAD` is `SPEC` without the line `spec:`.
+"""
 
 import textwrap
 
@@ -26,9 +31,9 @@ METADATA = [
 def test_wrong_metadata_is_refused(metadata, problem):
     text = f"apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {metadata}\nspec: {{}}\n"
 
-    (found,) = refusals(text)
-    assert found.startswith(f"f.yaml:3: {problem}")
-    assert "; remedy: " in found
+    (refusal,) = refusals(text)
+    assert refusal.startswith(f"f.yaml:3: {problem}")
+    assert "; remedy: " in refusal
 
 
 DOCUMENTS = [
@@ -73,10 +78,10 @@ DOCUMENTS = [
 
 @pytest.mark.parametrize(("text", "problem"), DOCUMENTS)
 def test_a_text_without_exactly_one_cluster_is_refused(text, problem):
-    (found,) = refusals(text)
+    (refusal,) = refusals(text)
 
-    assert found.startswith(problem)
-    assert "; remedy: " in found
+    assert refusal.startswith(problem)
+    assert "; remedy: " in refusal
 
 
 TWO = f"{HEAD}spec: {{mon: {{count: 5}}}}\n---\n{HEAD.replace('my-', 'your-')}spec: {{mon: 1}}\n"
@@ -88,9 +93,9 @@ def test_one_of_several_clusters_is_selected_by_name_and_mistakes_in_others_do_n
 
 
 def test_a_name_that_no_cluster_has_is_refused():
-    (found,) = refusals(TWO, name="their-cluster")
+    (refusal,) = refusals(TWO, name="their-cluster")
 
-    assert found.startswith(
+    assert refusal.startswith(
         "f.yaml: holds no CephCluster named their-cluster; remedy: choose one of:"
     )
 
@@ -113,5 +118,5 @@ def test_a_list_as_kubectl_writes_it_is_opened():
     ).replace("  api", "- api", 1)
 
     assert parse(text).cluster.spec.mon.count == 5
-    (found,) = refusals(text.replace("count: 5", "count: 12"))
-    assert found.startswith("f.yaml:8: spec.mon.count: 12: must be at most 9")
+    (refusal,) = refusals(text.replace("count: 5", "count: 12"))
+    assert refusal.startswith("f.yaml:8: spec.mon.count: 12: must be at most 9")

@@ -39,9 +39,9 @@ def test_nodes_below_config_are_refused_with_their_path_and_not_replaced():
     "text", [f"{BAD}---\n{GOOD}", f"{GOOD}---\n{BAD}"], ids=["after", "before"]
 )
 def test_a_valid_cluster_is_read_beside_an_invalid_one(text):
-    found = parse_manifest(text, source="f.yaml", name="good")
+    parsed = parse_manifest(text, source="f.yaml", name="good")
 
-    assert found.cluster.key.name == "good"
-    assert found.cluster.spec.storage.use_all_nodes
+    assert parsed.cluster.key.name == "good"
+    assert parsed.cluster.spec.storage.use_all_nodes
     with pytest.raises(SpecError):
         parse_manifest(text, source="f.yaml", name="bad")

@@ -1,4 +1,8 @@
-"""Test the values that are parsed from a valid manifest."""
+"""Test the values that are parsed from a valid manifest.
+
+`SPEC` is the CephCluster my-cluster up to the line `spec:`, and `NODES` is the line with
+`dataDirHostPath`. `whole(spec)` returns a CephCluster object with this spec.
+"""
 
 import cProfile
 import textwrap
@@ -11,6 +15,7 @@ from tests.fakes.manifests import NODES, SPEC, parse, whole
 
 
 def spec_of(text):
+    """Return the parsed spec of a CephCluster whose `spec:` section is this text."""
     return parse(SPEC + textwrap.indent(textwrap.dedent(text), "  ")).cluster.spec
 
 
@@ -35,7 +40,7 @@ def test_a_small_manifest_is_read_completely():
     )
 
     assert (spec.mon.count, spec.mon.allow_multiple_per_node) == (5, True)
-    assert [(one.name, one.enabled) for one in spec.mgr.modules] == [("rook", False)]
+    assert [(module.name, module.enabled) for module in spec.mgr.modules] == [("rook", False)]
     assert spec.ceph_config == {"global": {"mon_data_avail_warn": "5"}}
     assert spec.network.address_ranges.public == ("192.0.2.0/24",)
     assert spec.storage.use_all_devices is False
@@ -102,10 +107,12 @@ def test_an_object_from_kubernetes_follows_the_same_rules_without_lines():
 def test_reading_takes_the_same_work_for_each_host():
     few, many = (_calls_to_read(manifest_of(hosts)) for hosts in (20, 200))
 
+    # Ten times as many hosts may take about ten times as many calls.
     assert many < 11 * few
 
 
 def manifest_of(hosts: int) -> str:
+    """Return a manifest that lists this many hosts, each with ten devices."""
     devices = ", ".join(f"{{name: sd{letter}}}" for letter in "bcdefghijk")
     nodes = "".join(
         f"    - name: host-{host}\n      devices: [{devices}]\n" for host in range(hosts)

@@ -10,6 +10,7 @@ from orchestrator.model.manifest import SpecError, parse_files
 
 
 def document(kind, spec, name="a", namespace="ceph"):
+    """Return the YAML of a Rook resource. `spec` is the inside of a flow mapping."""
     return (
         f"apiVersion: ceph.rook.io/v1\nkind: {kind}\n"
         f"metadata: {{name: {name}, namespace: {namespace}}}\nspec: {{{spec}}}\n"
@@ -17,19 +18,23 @@ def document(kind, spec, name="a", namespace="ceph"):
 
 
 def cluster(more=""):
+    """Return the YAML of a valid CephCluster, with the spec fields in `more` added."""
     return document("CephCluster", f"storage: {{useAllNodes: true, useAllDevices: true}}, {more}")
 
 
 def store(gateway=""):
+    """Return the YAML of a CephObjectStore, with these gateway fields added."""
     return document("CephObjectStore", f"gateway: {{port: 80, {gateway}}}")
 
 
 def read(**files):
+    """Parse several files together. The argument `a=TEXT` is the file a.yaml."""
     named = {f"{name}.yaml": text for name, text in files.items()}
     return parse_files(named, source="all", kinds=CHILDREN)
 
 
 def refusal(**files):
+    """Return the message of the only error for which these files are refused."""
     with pytest.raises(SpecError) as caught:
         read(**files)
     (problem,) = caught.value.problems
@@ -37,6 +42,7 @@ def refusal(**files):
 
 
 def warning(**files):
+    """Return the message of the only warning about these files."""
     (problem,) = read(**files).warnings
     return str(problem)
 
@@ -55,6 +61,7 @@ TOPIC = document(
     [
         (POOL, "must be given together with its CephCluster; remedy: add the file"),
         ("resources: [a.yaml]", "remedy: give the output of `kustomize build`"),
+        # "CephCluster" in fullwidth letters.
         ("kind: " + "".join(chr(ord(sign) + 0xFEE0) for sign in "CephCluster"), "did you mean"),
         ("cephBlockPools: []", "remedy: give the output of `helm template`"),
         (
@@ -123,8 +130,8 @@ def test_an_object_in_two_files_names_both():
 
 def test_a_user_may_be_in_another_namespace_and_must_name_that_of_its_cluster():
     right, wrong = (
-        document("CephObjectStoreUser", f"store: a, clusterNamespace: {one}", namespace="app")
-        for one in ("ceph", "rook")
+        document("CephObjectStoreUser", f"store: a, clusterNamespace: {namespace}", namespace="app")
+        for namespace in ("ceph", "rook")
     )
 
     assert warning(a=cluster(), b=right, c=wrong).startswith(
@@ -146,14 +153,16 @@ def test_json_objects_in_a_row_with_free_text(between):
     name = "Zoë\u00a0O\u2019Neil \U0001f469\u200d\U0001f4bb \\ud83d\\udc69"
     user = yaml.safe_load(document("CephObjectStoreUser", "store: a"))
     user["spec"]["displayName"] = name
-    text = between.join(json.dumps(one, indent="\t") for one in (yaml.safe_load(cluster()), user))
+    text = between.join(
+        json.dumps(resource, indent="\t") for resource in (yaml.safe_load(cluster()), user)
+    )
 
     assert read(a=text).children[0].spec.display_name == name
 
 
 def test_json_objects_keep_their_lines():
     objects = (cluster(), POOL.replace("3", "x"))
-    text = "\n\n".join(json.dumps(yaml.safe_load(one)) for one in objects)
+    text = "\n\n".join(json.dumps(yaml.safe_load(resource)) for resource in objects)
 
     assert refusal(a=text).startswith("a.yaml:3: spec.replicated.size")
 

@@ -1,3 +1,9 @@
+"""Test which fields are reported because they have no effect.
+
+`support.ACTED_ON` has the paths of the fields that have an effect. `support.SATISFIED` has those
+with a value that holds anyway.
+"""
+
 import pytest
 
 from orchestrator.model.manifest import support
@@ -8,6 +14,7 @@ from orchestrator.model.spec import CephClusterSpec
 
 
 def unsupported(raw):
+    """Return the paths of the fields in this spec that have no effect on hosts."""
     spec = CephClusterSpec.model_validate(raw)
     return [path_text(path) for path in support.unsupported_fields(spec)]
 

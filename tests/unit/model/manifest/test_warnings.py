@@ -1,4 +1,9 @@
-"""Test which manifests are accepted with a warning."""
+"""Test which manifests are accepted with a warning.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `warnings` read a text
+as the file f.yaml and return the parsed manifest and the warnings. `STORAGE` is `SPEC` plus the
+line `storage:`.
+"""
 
 import pytest
 
@@ -133,7 +138,7 @@ WARNED = [
 
 @pytest.mark.parametrize(("spec", "warning"), WARNED)
 def test_settings_that_work_but_perhaps_not_as_intended_cause_warnings(spec, warning):
-    assert any(found.startswith(f"f.yaml:5: {warning}") for found in warnings(SPEC + spec))
+    assert any(message.startswith(f"f.yaml:5: {warning}") for message in warnings(SPEC + spec))
 
 
 @pytest.mark.parametrize(

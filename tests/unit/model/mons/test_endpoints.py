@@ -1,4 +1,7 @@
-"""Test the parsing of mon addresses in all their forms."""
+"""Test the parsing of mon addresses in all their forms.
+
+`Ports()` has the default ports 3300 (v2) and 6789 (v1). Port 0 means that the protocol is not used.
+"""
 
 import pytest
 

@@ -1,6 +1,8 @@
 """Test how the time that a mon is out of quorum is measured.
 
 The tests run with and without a stored earlier measurement.
+
+The cluster has the mons a, b and c. The "note" is the measurement that is stored in the status.
 """
 
 from datetime import UTC, datetime, timedelta
@@ -18,18 +20,21 @@ def ago(seconds):
 
 
 def text(seconds):
+    """Return the timestamp of `seconds` before `NOW`, as the status writes it."""
     return ago(seconds).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def noted(since, looked, name="c"):
+    """Return a note: the mon left the quorum `since` seconds ago, last checked `looked` ago."""
     return {"outOfQuorum": [{"name": name, "since": text(since)}], "lastChecked": text(looked)}
 
 
 def seconds(age, notes=None, quorum=("a", "b")):
+    """Return the seconds that each absent mon is out, if the quorum is `age` seconds old."""
     status = {} if age is None else {"quorum_age": age}
     view = facts.view(quorum_names=quorum, status=status)
-    found = mon_outages.measure_outages(view, notes or {}, NOW)
-    return {name: one.seconds for name, one in found.items()}
+    outages = mon_outages.measure_outages(view, notes or {}, NOW)
+    return {name: outage.seconds for name, outage in outages.items()}
 
 
 @pytest.mark.parametrize(
@@ -83,14 +88,14 @@ def test_without_a_quorum_nothing_is_measured():
 
 
 def test_a_note_can_be_read_back():
-    found = mon_outages.measure_outages(
+    outages = mon_outages.measure_outages(
         facts.view(quorum_names=("a",), status={"quorum_age": 90}), {}, NOW
     )
 
-    note = mon_outages.build_mon_status(found, NOW)
+    note = mon_outages.build_mon_status(outages, NOW)
 
-    assert [one["name"] for one in note["outOfQuorum"]] == ["b", "c"]
+    assert [entry["name"] for entry in note["outOfQuorum"]] == ["b", "c"]
     later = facts.view(quorum_names=("a",), status={"quorum_age": 5})
     again = mon_outages.measure_outages(later, note, NOW + timedelta(seconds=10))
-    assert {name: one.seconds for name, one in again.items()} == {"b": 100.0, "c": 100.0}
+    assert {name: outage.seconds for name, outage in again.items()} == {"b": 100.0, "c": 100.0}
     assert mon_outages.build_mon_status({}, NOW) == {}

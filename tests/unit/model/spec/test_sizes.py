@@ -21,10 +21,10 @@ GB = 10**9
     ],
 )
 def test_a_size_or_range_matches_the_right_numbers_of_bytes(text, inside, outside):
-    found = sizes.parse(text)
+    size_range = sizes.parse(text)
 
-    assert all(found.holds(size) for size in inside)
-    assert not any(found.holds(size) for size in outside)
+    assert all(size_range.holds(size) for size in inside)
+    assert not any(size_range.holds(size) for size in outside)
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,8 @@
-"""Test which options in the mons' configuration database are set or left alone."""
+"""Test which options in the mons' configuration database are set or left alone.
+
+`Owned` lists the options that the orchestrator has set. A "gentle move" rebalances data at a set
+pace. Its record `move/current` lists the options that it has changed for that time.
+"""
 
 import pytest
 
@@ -10,12 +14,14 @@ NETWORKS = {"addressRanges": {"public": ["192.0.2.0/24", "198.51.100.0/24"]}}
 
 
 def settings(found):
+    """Return (section, name, value) for each of the settings `found`."""
     return [(setting.section, setting.name, setting.value) for setting in found]
 
 
 def planned(ceph_config, *present, **view):
-    seen = facts.changed(facts.healthy(), cluster=facts.view(config=present, **view))
-    return list(config.steps(facts.context(seen, cephConfig=ceph_config)))
+    """Return the steps for this `cephConfig`, if the mons have the settings `present`."""
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(config=present, **view))
+    return list(config.steps(facts.context(cluster_facts, cephConfig=ceph_config)))
 
 
 def test_the_manifest_sets_networks_and_ceph_config_and_ceph_config_wins():
@@ -67,7 +73,7 @@ def test_all_differences_are_set_in_one_step_that_shows_both_values():
         ("mgr", "mgr/balancer/mode", "upmap"),
         ("mon", "mon_data_avail_warn", "5"),
     ]
-    assert [(one.action, one.subject, one.reason) for one in step.changes] == [
+    assert [(change.action, change.subject, change.reason) for change in step.changes] == [
         ("set", "config mgr/mgr/balancer/mode", "upmap instead of nothing"),
         ("set", "config mon/mon_data_avail_warn", "5 instead of 30"),
     ]
@@ -85,8 +91,8 @@ def test_a_secret_is_compared_by_its_digest_and_never_shown():
 
 @pytest.mark.parametrize("cluster", [None, facts.view(unanswered=("config",))])
 def test_options_are_not_set_while_ceph_does_not_tell_them(cluster):
-    seen = facts.changed(facts.healthy(), cluster=cluster)
-    context = facts.context(seen, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
+    cluster_facts = facts.changed(facts.healthy(), cluster=cluster)
+    context = facts.context(cluster_facts, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
 
     assert list(config.steps(context)) == []
 
@@ -112,5 +118,5 @@ def test_the_balancer_stays_off_while_a_gentle_move_has_borrowed_it():
     ],
 )
 def test_the_backups_of_a_mon_go_into_its_data_folder(options, expected):
-    found = settings(config.settings_from_spec(facts.spec(cephConfig={"global": options})))
-    assert [setting for setting in found if setting[1] == "mon_backup_path"] == expected
+    options_to_set = settings(config.settings_from_spec(facts.spec(cephConfig={"global": options})))
+    assert [setting for setting in options_to_set if setting[1] == "mon_backup_path"] == expected

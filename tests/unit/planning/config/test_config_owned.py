@@ -1,6 +1,11 @@
 """An option that the orchestrator set is unset when it is removed from the manifest.
 
 Options that others have set stay.
+
+`Owned` is the record of what the orchestrator has set, and of the values that it `replaced`. A step
+sets its `settings` and unsets its `removed` options. Its `released` options keep their value, but
+are no longer managed. An `OwnedSecret` has the digests of the value that was set (`given`) and of
+the value that Ceph made of it (`stored`).
 """
 
 import pytest
@@ -21,55 +26,70 @@ def setting(section, name, value, mask=""):
 
 
 def seen(*present, owned=None, secrets=None, **view):
-    found = facts.changed(
+    """Return the facts of a healthy cluster whose mons have the settings `present`."""
+    cluster_facts = facts.changed(
         facts.healthy(), cluster=facts.view(config=present, owned=owned or Owned(), **view)
     )
-    host = found.hosts["store-a"]
+    host = cluster_facts.hosts["store-a"]
     with_secrets = facts.host(
         "store-a", daemons=host.daemons, conf=host.conf, secrets=secrets or {}
     )
-    return facts.changed(found, with_secrets, cluster=found.cluster)
+    return facts.changed(cluster_facts, with_secrets, cluster=cluster_facts.cluster)
 
 
 def lines(found, **spec):
+    """Return "ACTION SUBJECT: REASON" for each option change, given the facts `found`."""
     steps = config.steps(facts.context(found, **spec))
-    return [f"{one.action} {one.subject}: {one.reason}" for step in steps for one in step.changes]
+    return [
+        f"{change.action} {change.subject}: {change.reason}"
+        for step in steps
+        for change in step.changes
+    ]
 
 
 def ours(**names):
+    """Return the record that says that the orchestrator has set these options of `osd`."""
     return Owned(settings={"osd": names})
 
 
 def test_an_option_of_ours_that_left_the_manifest_is_unset():
-    found = seen(setting("osd", "osd_max_backfills", "3"), owned=ours(osd_max_backfills="3"))
+    cluster_facts = seen(
+        setting("osd", "osd_max_backfills", "3"), owned=ours(osd_max_backfills="3")
+    )
 
-    (step,) = config.steps(facts.context(found))
+    (step,) = config.steps(facts.context(cluster_facts))
 
-    assert [(one.section, one.name) for one in step.removed] == [("osd", "osd_max_backfills")]
-    assert lines(found) == [
+    assert [(option.section, option.name) for option in step.removed] == [
+        ("osd", "osd_max_backfills")
+    ]
+    assert lines(cluster_facts) == [
         "unset config osd/osd_max_backfills: it is 3, and the manifest no longer sets it"
     ]
 
 
 def test_an_option_that_had_another_value_before_gets_it_back():
     owned = Owned(settings={"osd": {"x": "7000"}}, replaced={"osd": {"x": "8443"}})
-    found = seen(setting("osd", "x", "7000"), owned=owned)
+    cluster_facts = seen(setting("osd", "x", "7000"), owned=owned)
 
-    (step,) = config.steps(facts.context(found))
+    (step,) = config.steps(facts.context(cluster_facts))
 
     assert step.removed == ()
-    assert [(one.name, one.value, one.owned) for one in step.settings] == [("x", "8443", False)]
-    assert lines(found) == [
+    assert [(option.name, option.value, option.owned) for option in step.settings] == [
+        ("x", "8443", False)
+    ]
+    assert lines(cluster_facts) == [
         "set config osd/x: 8443 again instead of 7000: the manifest no longer sets it"
     ]
 
 
 def test_our_option_is_recognised_in_cephs_own_form():
-    found = seen(
+    cluster_facts = seen(
         setting("osd", "osd_memory_target", "4294967296"), owned=ours(osd_memory_target="4Gi")
     )
 
-    assert [line.split(":")[0] for line in lines(found)] == ["unset config osd/osd_memory_target"]
+    assert [line.split(":")[0] for line in lines(cluster_facts)] == [
+        "unset config osd/osd_memory_target"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -81,13 +101,15 @@ def test_our_option_is_recognised_in_cephs_own_form():
     ],
 )
 def test_a_value_that_somebody_has_changed_stays_and_is_no_longer_ours(present, words):
-    found = seen(*present, owned=ours(x="3"))
+    cluster_facts = seen(*present, owned=ours(x="3"))
 
-    (step,) = config.steps(facts.context(found))
+    (step,) = config.steps(facts.context(cluster_facts))
 
     assert step.removed == ()
-    assert [(one.section, one.name) for one in step.released] == [("osd", "x")]
-    assert lines(found) == [f"release config osd/x: {words}; the orchestrator no longer manages it"]
+    assert [(option.section, option.name) for option in step.released] == [("osd", "x")]
+    assert lines(cluster_facts) == [
+        f"release config osd/x: {words}; the orchestrator no longer manages it"
+    ]
 
 
 def test_options_of_others_stay():
@@ -95,13 +117,15 @@ def test_options_of_others_stay():
 
 
 def test_a_mask_and_another_order_of_its_parts_are_the_same_option():
-    found = seen(
+    cluster_facts = seen(
         setting("osd", "osd_max_backfills", "2", mask="rack:r1/class:ssd"),
         owned=Owned(settings={"osd/rack:r1/class:ssd": {"osd_max_backfills": "2"}}),
     )
 
-    assert lines(found, cephConfig={"osd/class:ssd/rack:r1": {"osd max-backfills": "2"}}) == []
-    assert lines(found) == [
+    assert (
+        lines(cluster_facts, cephConfig={"osd/class:ssd/rack:r1": {"osd max-backfills": "2"}}) == []
+    )
+    assert lines(cluster_facts) == [
         (
             "unset config osd/rack:r1/class:ssd/osd_max_backfills: it is 2, "
             "and the manifest no longer sets it"
@@ -110,12 +134,12 @@ def test_a_mask_and_another_order_of_its_parts_are_the_same_option():
 
 
 def test_the_plan_names_a_secret_option_and_hides_its_value():
-    found = seen(secrets=SECRETS)
+    cluster_facts = seen(secrets=SECRETS)
 
-    (step,) = config.steps(facts.context(found, cephConfigFromSecret=FROM_SECRET))
+    (step,) = config.steps(facts.context(cluster_facts, cephConfigFromSecret=FROM_SECRET))
 
-    (one,) = step.settings
-    assert one.secret == SecretKey(name="dns", key="password")
+    (option,) = step.settings
+    assert option.secret == SecretKey(name="dns", key="password")
     assert "hunter2" not in repr(step)
     assert step.changes[0].reason == "(secret) instead of nothing"
 
@@ -133,17 +157,17 @@ def test_the_plan_names_a_secret_option_and_hides_its_value():
 def test_secrets_are_compared_by_digests(value, given, stored, same):
     kept = OwnedSecret(given=digest(given), stored=digest(stored)) if given else None
     owned = Owned(secrets={"client": {"rgw_dns": kept}}) if kept else Owned()
-    found = seen(setting("client", "rgw_dns", digest(value)), owned=owned, secrets=SECRETS)
+    cluster_facts = seen(setting("client", "rgw_dns", digest(value)), owned=owned, secrets=SECRETS)
 
-    assert (lines(found, cephConfigFromSecret=FROM_SECRET) == []) is same
+    assert (lines(cluster_facts, cephConfigFromSecret=FROM_SECRET) == []) is same
 
 
 def test_a_missing_secret_is_named_and_the_old_value_stays():
     owned = Owned(secrets={"client": {"rgw_dns": OwnedSecret(given="sha256:1", stored="sha256:1")}})
-    found = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
+    cluster_facts = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
-    assert lines(found, cephConfigFromSecret=FROM_SECRET) == []
-    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfigFromSecret=FROM_SECRET), found)
+    assert lines(cluster_facts, cephConfigFromSecret=FROM_SECRET) == []
+    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfigFromSecret=FROM_SECRET), cluster_facts)
     (reason,) = plan.blocked
     assert reason.code == "SecretMissing"
     assert "rgw_dns from the key password of dns" in reason.message
@@ -152,35 +176,40 @@ def test_a_missing_secret_is_named_and_the_old_value_stays():
 def test_a_missing_optional_secret_is_ignored():
     source = {"client": {"rgw_dns": {"name": "dns", "key": "password", "optional": True}}}
     owned = Owned(secrets={"client": {"rgw_dns": OwnedSecret(given="sha256:1", stored="sha256:1")}})
-    found = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
+    cluster_facts = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
-    assert list(config.blocking_reasons(facts.context(found, cephConfigFromSecret=source))) == []
-    assert [line.split(":")[0] for line in lines(found, cephConfigFromSecret=source)] == [
+    assert (
+        list(config.blocking_reasons(facts.context(cluster_facts, cephConfigFromSecret=source)))
+        == []
+    )
+    assert [line.split(":")[0] for line in lines(cluster_facts, cephConfigFromSecret=source)] == [
         "unset config client/rgw_dns"
     ]
 
 
 def test_ceph_config_wins_over_a_secret_as_in_rook():
-    found = seen(secrets=SECRETS)
+    cluster_facts = seen(secrets=SECRETS)
     spec = {"cephConfig": {"client": {"rgw_dns": "x"}}, "cephConfigFromSecret": FROM_SECRET}
 
-    (step,) = config.steps(facts.context(found, **spec))
+    (step,) = config.steps(facts.context(cluster_facts, **spec))
 
-    assert [(one.value, one.secret) for one in step.settings] == [("x", None)]
+    assert [(option.value, option.secret) for option in step.settings] == [("x", None)]
 
 
 def test_a_new_cluster_gets_its_secrets_in_a_step_after_its_mons():
-    found = facts.changed(
+    cluster_facts = facts.changed(
         facts.empty("store-a"), facts.host("store-a", secrets=SECRETS), cluster=None
     )
     plain = {"client": {"rgw_keystone_admin_password": "x", "rgw_cache_enabled": "true"}}
-    context = facts.context(found, cephConfig=plain, cephConfigFromSecret=FROM_SECRET)
+    context = facts.context(cluster_facts, cephConfig=plain, cephConfigFromSecret=FROM_SECRET)
 
     (step,) = config.steps(context)
 
-    assert [one.name for one in step.settings] == ["rgw_dns", "rgw_keystone_admin_password"]
-    first = [one.name for one in config.for_new_cluster(context.spec) if one.owned]
-    assert first == ["rgw_cache_enabled"]
+    assert [option.name for option in step.settings] == ["rgw_dns", "rgw_keystone_admin_password"]
+    initial_options = [
+        option.name for option in config.for_new_cluster(context.spec) if option.owned
+    ]
+    assert initial_options == ["rgw_cache_enabled"]
 
 
 def test_only_the_running_module_with_changed_options_is_restarted():
@@ -190,9 +219,9 @@ def test_only_the_running_module_with_changed_options_is_restarted():
     (step,) = config.steps(facts.context(seen(mgr_modules=modules), **spec))
 
     assert step.restarts == ("prometheus",)
-    assert [one.subject for one in step.changes] == [
+    assert [change.subject for change in step.changes] == [
         "config mgr/mgr/prometheus/server_port",
         "mgr module prometheus",
     ]
-    (calm,) = config.steps(facts.context(seen(mgr=Mgr(), mgr_modules=modules), **spec))
-    assert calm.restarts == ()
+    (step_without_mgr,) = config.steps(facts.context(seen(mgr=Mgr(), mgr_modules=modules), **spec))
+    assert step_without_mgr.restarts == ()

@@ -11,14 +11,16 @@ OVERRIDE = {"osd_mclock_override_recovery_settings": "true"}
 
 
 def running(*versions, **view):
-    osds = {f"ceph version {one} (0123abcd) some (stable)": 3 for one in versions}
+    """Return the facts of a healthy cluster whose OSDs run these Ceph versions."""
+    osds = {f"ceph version {version} (0123abcd) some (stable)": 3 for version in versions}
     return facts.changed(facts.healthy(), cluster=facts.view(versions={"osd": osds}, **view))
 
 
 def names(seen, options):
+    """Return the OSD options that are set, given the facts `seen` and `options` as cephConfig."""
     steps = config.steps(facts.context(seen, cephConfig=options))
-    settings = (one for step in steps for one in step.settings)
-    return [one.name for one in settings if one.section.startswith("osd")]
+    settings = (setting for step in steps for setting in step.settings)
+    return [setting.name for setting in settings if setting.section.startswith("osd")]
 
 
 def test_a_limit_that_mclock_controls_is_left_out_with_a_notice():
@@ -30,8 +32,8 @@ def test_a_limit_that_mclock_controls_is_left_out_with_a_notice():
         'remove it; also set osd_mclock_override_recovery_settings: "true", or remove it from '
         "cephConfig"
     )
-    found = [(one.code, one.message) for one in config.notices(context)]
-    assert found == [("OptionTakenBack", text)]
+    notices = [(notice.code, notice.message) for notice in config.notices(context)]
+    assert notices == [("OptionTakenBack", text)]
 
 
 @pytest.mark.parametrize("version", ["17.2.8", "18.2.7", "19.2.3", "20.2.4"])

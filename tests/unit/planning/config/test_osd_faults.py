@@ -18,21 +18,23 @@ WORDS = (SUBJECT, REASON)
 
 
 def seen(version, mons="", config=(), disks=("sdx",)):
-    found = facts.healthy()
+    """Return facts with Ceph `version` installed and blank `disks`. The mons may run another."""
+    cluster_facts = facts.healthy()
     hosts = {
         name: replace(
             host,
             ceph_version=version,
             devices=(*host.devices, *(facts.disk(disk) for disk in disks)),
         )
-        for name, host in found.hosts.items()
+        for name, host in cluster_facts.hosts.items()
     }
     versions = {"mon": {f"ceph version {mons or version} (0123abcd) x (stable)": 3}}
-    cluster = replace(found.cluster, versions=versions, config=config)
-    return replace(found, hosts=hosts, cluster=cluster)
+    cluster = replace(cluster_facts.cluster, versions=versions, config=config)
+    return replace(cluster_facts, hosts=hosts, cluster=cluster)
 
 
 def changes(found, **spec):
+    """Return (subject, reason) for each planned change of an option, given the facts `found`."""
     steps = plan_for(facts.spec(**spec), found).steps
     return [
         (change.subject, change.reason)
@@ -57,20 +59,20 @@ def test_nothing_is_set_if_no_osd_is_created_or_the_mons_do_not_know_the_option(
 
 def test_a_value_that_somebody_has_set_is_kept():
     name = "bluestore_elastic_shared_blobs"
-    said = Setting(section="global", name=name, value="true")
-    assert changes(seen("19.2.3", config=(said,))) == []
+    admin_setting = Setting(section="global", name=name, value="true")
+    assert changes(seen("19.2.3", config=(admin_setting,))) == []
     assert changes(seen("19.2.3"), cephConfig={"osd": {name: "true"}}) == [
         (SUBJECT, "true instead of nothing")
     ]
 
 
 def test_a_new_cluster_starts_with_the_option():
-    found = facts.empty("store-a", "store-b", "store-c")
+    cluster_facts = facts.empty("store-a", "store-b", "store-c")
     disk = facts.disk("sdb")
     hosts = {
         name: replace(host, ceph_version="19.2.3", devices=(disk,))
-        for name, host in found.hosts.items()
+        for name, host in cluster_facts.hosts.items()
     }
-    (creation,) = plan_for(facts.spec(), replace(found, hosts=hosts)).steps
+    (creation,) = plan_for(facts.spec(), replace(cluster_facts, hosts=hosts)).steps
     settings = creation.parts[0].settings
-    assert [one.value for one in settings if one.name.endswith("_blobs")] == ["false"]
+    assert [setting.value for setting in settings if setting.name.endswith("_blobs")] == ["false"]

@@ -1,4 +1,7 @@
-"""Test when the upgrade of all OSDs is complete."""
+"""Test when the upgrade of all OSDs is complete.
+
+`release_to_require` returns the new value of `require_osd_release`, or "" to leave it as it is.
+"""
 
 from dataclasses import replace
 
@@ -15,6 +18,7 @@ NEWER = "ceph version 20.2.5 (4567abcd) tentacle (stable)"
 
 
 def view(osds=(TENTACLE,), mons=(TENTACLE,), required="squid", **values):
+    """Return Ceph's state with these versions of OSDs and mons, and this required release."""
     versions = {"osd": dict.fromkeys(osds, 1), "mon": dict.fromkeys(mons, 1)}
     return facts.view(versions=versions, required_osd_release=required, **values)
 
@@ -62,5 +66,5 @@ def test_the_change_is_listed_once_and_nothing_follows():
         "set oldest release of OSDs: tentacle instead of squid: all OSDs run it, and OSDs of older "
         "releases can no longer start"
     )
-    so = facts.changed(facts.healthy(), cluster=view(required="tentacle"))
-    assert plan_for(spec, so).converged
+    facts_afterwards = facts.changed(facts.healthy(), cluster=view(required="tentacle"))
+    assert plan_for(spec, facts_afterwards).converged

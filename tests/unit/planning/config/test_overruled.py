@@ -13,31 +13,34 @@ DONE = Setting(section="osd", name="osd_max_scrubs", value="3")
 
 def files(sections, *names, config=()):
     """Return a healthy cluster where the named hosts have `sections` in their ceph.conf."""
-    seen = facts.changed(facts.healthy(), cluster=facts.view(config=config))
-    hosts = [seen.hosts[f"store-{name}"] for name in names]
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(config=config))
+    hosts = [cluster_facts.hosts[f"store-{name}"] for name in names]
     return facts.changed(
-        seen, *(replace(host, conf=replace(host.conf, sections=sections)) for host in hosts)
+        cluster_facts,
+        *(replace(host, conf=replace(host.conf, sections=sections)) for host in hosts),
     )
 
 
 def noted(found, wanted):
+    """Return (code, message) of each blocker, given the facts `found` and cephConfig `wanted`."""
     context = facts.context(found, cephConfig=wanted)
-    return [(one.code, one.message) for one in config.blocking_reasons(context)]
+    return [(reason.code, reason.message) for reason in config.blocking_reasons(context)]
 
 
 def test_the_plan_is_blocked_as_long_as_the_line_is_in_the_file():
-    found = files({"osd": {"osd_max_scrubs": "1"}}, "a", "b", config=(DONE,))
+    cluster_facts = files({"osd": {"osd_max_scrubs": "1"}}, "a", "b", config=(DONE,))
     text = (
         "ceph.conf on store-a, store-b sets osd_max_scrubs = 1 in [osd], which wins over the "
         "manifest's 3; remove it there, and start the daemons again"
     )
 
-    assert noted(found, SCRUBS) == [("OverruledByFile", text)]
-    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfig=SCRUBS), found)
-    assert ("OverruledByFile", text) in [(one.code, one.message) for one in plan.blocked]
+    assert noted(cluster_facts, SCRUBS) == [("OverruledByFile", text)]
+    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfig=SCRUBS), cluster_facts)
+    assert ("OverruledByFile", text) in [(reason.code, reason.message) for reason in plan.blocked]
 
 
 def reasons(found, wanted):
+    """Return the reason of each change, given the facts `found` and cephConfig `wanted`."""
     steps = config.steps(facts.context(found, cephConfig=wanted))
     return [change.reason for step in steps for change in step.changes]
 
@@ -77,9 +80,9 @@ def test_the_sections_of_a_client_are_compared_too():
 def test_secrets_are_not_shown():
     digest = f"sha256:{'0' * 64}"
     wanted = {"client.rgw.x": {"rgw_keystone_admin_password": "marker"}}
-    found = files({"client": {"rgw_keystone_admin_password": digest}}, "a")
+    cluster_facts = files({"client": {"rgw_keystone_admin_password": digest}}, "a")
 
-    ((_, text),) = noted(found, wanted)
+    ((_, text),) = noted(cluster_facts, wanted)
 
     assert "marker" not in text
     assert "sets rgw_keystone_admin_password = (secret) in [client]" in text

@@ -1,4 +1,9 @@
-"""`crush_location` in ceph.conf never changes a CRUSH location that somebody chose."""
+"""`crush_location` in ceph.conf never changes a CRUSH location that somebody chose.
+
+The "line" is that option. A mapping such as `{0: "ceph-1"}` gives the CRUSH host bucket of each
+OSD. `crush.host` builds a host with such OSDs, and `crush.room` the facts of a cluster with such
+hosts. A step's `first_place` is where OSDs with an initial weight are added before they start.
+"""
 
 from dataclasses import replace
 
@@ -18,12 +23,14 @@ SHORT = "root=default host=ceph-1"
 
 
 def wanted(osds, *, conf=None, config=(), name=FULL, **said):
+    """Return the desired `crush_location` of a host, or "" if ceph.conf stays as it is."""
     host = crush.host(name, osds, conf=conf, **said)
-    found = crush.room(host, places={name: osds}, config=config)
-    return crush_line.desired_location(facts.spec(), Buckets(facts=found), host)
+    cluster_facts = crush.room(host, places={name: osds}, config=config)
+    return crush_line.desired_location(facts.spec(), Buckets(facts=cluster_facts), host)
 
 
 def line(text):
+    """Return the sections of a ceph.conf with this `crush_location` in [osd]."""
     return {"osd": {"crush_location": text}}
 
 
@@ -97,26 +104,33 @@ def test_a_pod_is_always_told_its_place():
 
 def test_no_line_is_written_while_ceph_does_not_answer():
     host = crush.host(FULL, {0: "hall-7"})
-    found = crush.room(host, places={FULL: {0: "hall-7"}}, unanswered=("config",))
+    cluster_facts = crush.room(host, places={FULL: {0: "hall-7"}}, unanswered=("config",))
 
-    assert crush_line.desired_location(facts.spec(), Buckets(facts=found), host) == ""
+    assert crush_line.desired_location(facts.spec(), Buckets(facts=cluster_facts), host) == ""
 
 
 def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
     host = crush.host("ceph-1", {0: "ceph-1"})
     blank = replace(host, devices=(*host.devices, facts.disk("sdx")))
-    found = crush.room(blank, places={"ceph-1": {0: "ceph-1"}})
+    cluster_facts = crush.room(blank, places={"ceph-1": {0: "ceph-1"}})
 
     for weight, place in (("0", SHORT), ("", "")):
         storage = {**ALL, "config": {"initialWeight": weight}}
-        (step,) = osds.plan_osds(facts.context(found, storage=storage)).steps
-        assert [(one.crush_location, one.first_place) for one in step.hosts] == [("", place)]
+        (step,) = osds.plan_osds(facts.context(cluster_facts, storage=storage)).steps
+        assert [(osd_host.crush_location, osd_host.first_place) for osd_host in step.hosts] == [
+            ("", place)
+        ]
 
 
 def leaving(places, **conf):
+    """Return the notices about OSDs that move at their start. `conf` has ceph.conf's sections."""
     host = crush.host("ceph-1", places, conf=conf)
-    found = crush.room(host, places={"ceph-1": places}, df={"total_used_raw_bytes": 6 * 1024**3})
-    return [(one.code, one.message) for one in crush_line.notices(Buckets(facts=found))]
+    cluster_facts = crush.room(
+        host, places={"ceph-1": places}, df={"total_used_raw_bytes": 6 * 1024**3}
+    )
+    return [
+        (notice.code, notice.message) for notice in crush_line.notices(Buckets(facts=cluster_facts))
+    ]
 
 
 def test_osds_that_will_move_at_their_start_are_named():
@@ -136,13 +150,15 @@ def test_the_data_of_a_disk_moves_with_it_to_another_host():
     here, there = crush.host("store-b", {1: "store-b"}), crush.host("store-a", {0: "store-a"})
     carried = replace(here, devices=(*here.devices, facts.osd_disk("sdx", 2)))
     places = {"store-a": {0: "store-a", 2: "store-a"}, "store-b": {1: "store-b"}}
-    found = crush.room(there, carried, places=places, df={"total_used_raw_bytes": 3 * 1024**3})
-    down = tuple(replace(one, up=one.id != 2) for one in found.cluster.osds)
-    seen = replace(found, cluster=replace(found.cluster, osds=down))
+    cluster_facts = crush.room(
+        there, carried, places=places, df={"total_used_raw_bytes": 3 * 1024**3}
+    )
+    down = tuple(replace(osd, up=osd.id != 2) for osd in cluster_facts.cluster.osds)
+    facts_with_osd_down = replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=down))
 
-    (step,) = osds.plan_osds(facts.context(seen)).steps
+    (step,) = osds.plan_osds(facts.context(facts_with_osd_down)).steps
 
-    (reason,) = (one.reason for one in step.changes if one.subject == "osd.2")
+    (reason,) = (change.reason for change in step.changes if change.subject == "osd.2")
     assert reason == (
         "its disk is here and no unit starts it; in the CRUSH map it goes from host store-a to "
         "store-b"
@@ -160,13 +176,13 @@ def test_osds_that_keep_their_place_are_not_mentioned():
 
 def test_a_taken_over_host_with_a_full_name_keeps_its_place():
     host = crush.host(FULL, {0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test"))
-    found = crush.room(host, places={FULL: {0: "ceph-1"}})
+    cluster_facts = crush.room(host, places={FULL: {0: "ceph-1"}})
 
-    (step,) = osds.plan_osds(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
 
     (change,) = step.changes
     assert change.reason == (
         "its crush_location is root=default host=ceph-1-example-test, and should be "
         "root=default host=ceph-1"
     )
-    assert [one.crush_location for one in step.hosts] == [SHORT]
+    assert [osd_host.crush_location for osd_host in step.hosts] == [SHORT]

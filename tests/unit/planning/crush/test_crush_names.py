@@ -1,4 +1,9 @@
-"""Test how hosts are matched to CRUSH buckets, whatever their inventory names are."""
+"""Test how hosts are matched to CRUSH buckets, whatever their inventory names are.
+
+`places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`. `crush.host` builds
+a host with such OSDs, and `crush.room` the facts of a cluster with such hosts. `Buckets.of` returns
+the bucket that a host has or will get, and `Buckets.places` those that hold its OSDs.
+"""
 
 from dataclasses import replace
 
@@ -7,17 +12,18 @@ from tests.fakes import crush, facts
 
 
 def known(places, *, running=True, more=(), **view):
+    """Return the bucket of each host that is in the CRUSH map. `more` has additional hosts."""
     hosts = [crush.host(name, osds, running=running) for name, osds in places.items()]
-    found = crush.room(*hosts, *more, places=places, up=running, **view)
-    return dict(Buckets(facts=found).known)
+    cluster_facts = crush.room(*hosts, *more, places=places, up=running, **view)
+    return dict(Buckets(facts=cluster_facts).known)
 
 
 def test_a_host_with_a_full_name_is_found_by_the_short_name_of_its_bucket():
     places = {"ceph-1.example.test": {0: "ceph-1"}, "ceph-2.example.test": {1: "ceph-2"}}
 
     for running in (True, False):
-        found = known(places, running=running)
-        assert found == {"ceph-1.example.test": "ceph-1", "ceph-2.example.test": "ceph-2"}
+        bucket_by_host = known(places, running=running)
+        assert bucket_by_host == {"ceph-1.example.test": "ceph-1", "ceph-2.example.test": "ceph-2"}
 
 
 def test_buckets_with_whole_names_stay_with_their_hosts():
@@ -36,10 +42,10 @@ def test_a_bucket_with_an_unrelated_name_is_found_by_its_osds():
 
 def test_a_host_without_osds_has_the_bucket_that_only_fits_its_name():
     empty = {"store-x": {"root": "default"}}
-    one = facts.host("Store-X.example.test")
+    host = facts.host("Store-X.example.test")
 
-    assert known({}, more=(one,), crush_hosts=empty) == {"Store-X.example.test": "store-x"}
-    assert known({}, more=(one, facts.host("store-x.dc2")), crush_hosts=empty) == {}
+    assert known({}, more=(host,), crush_hosts=empty) == {"Store-X.example.test": "store-x"}
+    assert known({}, more=(host, facts.host("store-x.dc2")), crush_hosts=empty) == {}
 
 
 def test_a_disk_from_another_host_does_not_bring_its_bucket():
@@ -64,21 +70,22 @@ def test_a_new_host_gets_a_name_of_the_same_kind_as_the_others():
 
 
 def test_new_hosts_with_the_same_short_name_get_their_whole_names():
-    host, new = crush.host("b.dc1", {0: "b"}), [facts.host(f"a.dc{one}") for one in (1, 2)]
-    found = Buckets(facts=crush.room(host, *new, places={"b.dc1": {0: "b"}}))
+    host, new = crush.host("b.dc1", {0: "b"}), [facts.host(f"a.dc{number}") for number in (1, 2)]
+    buckets = Buckets(facts=crush.room(host, *new, places={"b.dc1": {0: "b"}}))
 
-    assert [found.of(one) for one in new] == ["a-dc1", "a-dc2"]
-    assert found.shared == {}
+    assert [buckets.of(new_host) for new_host in new] == ["a-dc1", "a-dc2"]
+    assert buckets.shared == {}
 
 
 def test_a_node_keeps_its_own_bucket_beside_those_of_osds_on_claims():
     node = crush.host("node-1.example.test", {0: "set1-data-0"}, pods=True)
-    found = Buckets(facts=crush.room(node, places={"node-1": {0: "set1-data-0"}}))
+    buckets = Buckets(facts=crush.room(node, places={"node-1": {0: "set1-data-0"}}))
 
-    assert (found.of(node), found.shared) == ("node-1-example-test", {})
+    assert (buckets.of(node), buckets.shared) == ("node-1-example-test", {})
 
 
 def shared(*hosts, places=None):
+    """Return a message for each host whose next OSD would land in another host's bucket."""
     return Buckets(facts=crush.room(*hosts, places=places or {})).shared
 
 

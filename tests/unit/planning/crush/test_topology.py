@@ -12,22 +12,24 @@ ZONE, RACK = "topology.kubernetes.io/zone", "topology.rook.io/rack"
 
 
 def host(name, **labels):
+    """Return the host store-NAME with these topology labels (`zone`, `rack`)."""
     keys = {"zone": ZONE, "rack": RACK}
     return facts.host(f"store-{name}", labels={keys[key]: value for key, value in labels.items()})
 
 
 def room(*given, **there):
+    """Return `Buckets` for these hosts. `a={"rack": "r9"}` puts store-a into the CRUSH map."""
     known = {f"store-{name}": {"root": "default", **place} for name, place in there.items()}
-    seen = facts.changed(facts.empty(), *given, cluster=facts.view(crush_hosts=known))
-    return Buckets(facts=seen)
+    cluster_facts = facts.changed(facts.empty(), *given, cluster=facts.view(crush_hosts=known))
+    return Buckets(facts=cluster_facts)
 
 
 def test_a_new_host_is_placed_by_its_labels_in_rooks_order_and_names():
-    given = host("a", zone="eu.1", rack="r1")
+    labelled_host = host("a", zone="eu.1", rack="r1")
 
-    found = topology.location(facts.spec(), room(given), given)
+    location = topology.location(facts.spec(), room(labelled_host), labelled_host)
 
-    assert found == "root=default host=store-a rack=r1 zone=eu-1"
+    assert location == "root=default host=store-a rack=r1 zone=eu-1"
 
 
 def test_every_level_of_rook_is_known_widest_first():
@@ -40,11 +42,14 @@ def test_every_level_of_rook_is_known_widest_first():
 
 
 def test_a_known_host_keeps_its_place_and_the_command_to_move_it_is_named():
-    given = host("a", zone="x", rack="r1")
-    seen = room(given, a={"rack": "r9"})
+    labelled_host = host("a", zone="x", rack="r1")
+    buckets = room(labelled_host, a={"rack": "r9"})
 
-    assert topology.location(facts.spec(), seen, given) == "root=default host=store-a rack=r9"
-    (notice,) = topology.notices(facts.spec(), seen)
+    assert (
+        topology.location(facts.spec(), buckets, labelled_host)
+        == "root=default host=store-a rack=r9"
+    )
+    (notice,) = topology.notices(facts.spec(), buckets)
     assert (notice.code, notice.host) == ("TopologyDiffers", "store-a")
     assert notice.message == (
         "its labels say zone=x rack=r1, but its OSDs are elsewhere in the CRUSH map; they stay "
@@ -55,20 +60,21 @@ def test_a_known_host_keeps_its_place_and_the_command_to_move_it_is_named():
 
 
 def test_a_host_that_agrees_with_its_labels_or_has_none_needs_no_notice():
-    given = (host("a", rack="r1"), host("b"))
-    seen = room(*given, a={"rack": "r1"}, b={"rack": "r7"})
+    hosts = (host("a", rack="r1"), host("b"))
+    buckets = room(*hosts, a={"rack": "r1"}, b={"rack": "r7"})
 
-    assert list(topology.notices(facts.spec(), seen)) == []
+    assert list(topology.notices(facts.spec(), buckets)) == []
 
 
 def conflicts(*given, **there):
+    """Return a message for each host whose labels conflict. The arguments are those of `room`."""
     return topology.conflicts(facts.spec(), room(*given, **there))
 
 
 def test_racks_of_the_same_name_in_two_zones_are_refused_on_the_later_host():
-    given = (host("a", zone="x", rack="r1"), host("b", zone="y", rack="r1"), host("c", zone="y"))
+    hosts = (host("a", zone="x", rack="r1"), host("b", zone="y", rack="r1"), host("c", zone="y"))
 
-    assert conflicts(*given) == {"store-b": "its labels put rack r1 into zone y, and others into x"}
+    assert conflicts(*hosts) == {"store-b": "its labels put rack r1 into zone y, and others into x"}
 
 
 def test_a_name_cannot_belong_to_two_levels():
@@ -85,29 +91,29 @@ def test_a_name_cannot_belong_to_two_levels():
 
 
 def test_the_map_wins_over_labels_and_a_host_in_it_is_never_refused():
-    given = (host("a", zone="x", rack="r1"), host("b", zone="x"))
+    hosts = (host("a", zone="x", rack="r1"), host("b", zone="x"))
 
-    assert conflicts(*given, b={"rack": "r1", "zone": "y"}) == {
+    assert conflicts(*hosts, b={"rack": "r1", "zone": "y"}) == {
         "store-a": "its labels put rack r1 into zone x, and others into y"
     }
 
 
 def test_a_host_in_conflict_gets_no_osd():
-    given = replace(host("d", rack="default"), devices=(facts.disk("sdc"),))
-    seen = facts.changed(facts.healthy(), given)
+    labelled_host = replace(host("d", rack="default"), devices=(facts.disk("sdc"),))
+    cluster_facts = facts.changed(facts.healthy(), labelled_host)
     storage = {"useAllNodes": True, "useAllDevices": True}
 
-    survey = facts.context(seen, storage=storage).disk_inventory
+    survey = facts.context(cluster_facts, storage=storage).disk_inventory
 
     why = "its labels call a rack default, and that is the name of a root already"
-    assert survey.exclusion(given) == why
+    assert survey.exclusion(labelled_host) == why
     assert survey.decisions["store-d"][0].code == "HostNotSelected"
 
 
 def test_the_message_names_the_two_levels_that_share_a_name():
-    given = host("a", zone="x", rack="x")
-    labels = {**given.labels, "topology.kubernetes.io/region": "r"}
-    assert conflicts(replace(given, labels=labels)) == {
+    labelled_host = host("a", zone="x", rack="x")
+    labels = {**labelled_host.labels, "topology.kubernetes.io/region": "r"}
+    assert conflicts(replace(labelled_host, labels=labels)) == {
         "store-a": "its labels call a zone x, and that is the name of a rack already"
     }
     assert conflicts(host("a", zone="x"), host("b", zone="x", rack="x")) == {

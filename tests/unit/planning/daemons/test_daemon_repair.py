@@ -1,4 +1,9 @@
-"""Test the reasons for repairing an existing daemon. Only the first fault is named."""
+"""Test the reasons for repairing an existing daemon. Only the first fault is named.
+
+A daemon's `record` is the hash of its configuration, and "r" is the desired one here. A `Directive`
+is what an operation asks of a daemon: with `rest`, it is suspended. In a repair, `restarts` means
+that the daemon may restart, and `conf_only` that only ceph.conf is outdated.
+"""
 
 from dataclasses import replace
 
@@ -22,6 +27,7 @@ CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
 
 
 def need(daemon, conf=CONF, others=(), directive=USUAL):
+    """Return the repair that `daemon` needs, or None. `others` are daemons on the same host."""
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
     return needed_repair(host, daemon, directive, record="r", fsid=facts.OURS, mons=facts.MONS)
 
@@ -62,15 +68,15 @@ def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
     ],
 )
 def test_the_fault_is_named(values, action, reason, restarts):
-    found = need(facts.mon("a", **{"record": "r", **values}))
+    repair = need(facts.mon("a", **{"record": "r", **values}))
 
-    assert (found.change.action, found.change.subject, found.change.reason) == (
+    assert (repair.change.action, repair.change.subject, repair.change.reason) == (
         action,
         "mon.a",
         reason,
     )
-    assert found.restarts is restarts
-    assert not found.conf_only
+    assert repair.restarts is restarts
+    assert not repair.conf_only
 
 
 @pytest.mark.parametrize(
@@ -97,11 +103,11 @@ def test_the_fault_is_named(values, action, reason, restarts):
     ],
 )
 def test_an_outdated_ceph_conf_is_named_by_its_path(conf, reason):
-    found = need(facts.mon("a", record="r"), conf)
+    repair = need(facts.mon("a", record="r"), conf)
 
-    assert (found.change.subject, found.change.reason) == ("/etc/ceph/ceph.conf", reason)
-    assert found.conf_only
-    assert not found.restarts
+    assert (repair.change.subject, repair.change.reason) == ("/etc/ceph/ceph.conf", reason)
+    assert repair.conf_only
+    assert not repair.restarts
 
 
 def test_only_the_first_kind_of_daemon_repairs_ceph_conf():
@@ -112,27 +118,31 @@ def test_only_the_first_kind_of_daemon_repairs_ceph_conf():
 
 
 def test_the_file_that_mons_of_a_host_share_has_one_line():
-    seen = facts.healthy()
-    here, left = seen.hosts["store-a"], seen.hosts["store-b"]
-    own = {"addresses": (*here.addresses, *left.addresses), "conf": Conf()}
-    both = replace(here, daemons=(*here.daemons, facts.mon("b")), **own)
-    others = tuple(one for one in left.daemons if one.type is not DaemonType.MON)
-    found = facts.changed(seen, both, replace(left, addresses=("192.0.2.9/24",), daemons=others))
+    """The plan lists the repair of ceph.conf once, although two mons on the host use it."""
+    healthy = facts.healthy()
+    host_a, host_b = healthy.hosts["store-a"], healthy.hosts["store-b"]
+    own = {"addresses": (*host_a.addresses, *host_b.addresses), "conf": Conf()}
+    host_with_two_mons = replace(host_a, daemons=(*host_a.daemons, facts.mon("b")), **own)
+    others = tuple(daemon for daemon in host_b.daemons if daemon.type is not DaemonType.MON)
+    cluster_facts = facts.changed(
+        healthy, host_with_two_mons, replace(host_b, addresses=("192.0.2.9/24",), daemons=others)
+    )
     wanted = facts.spec(mon={"count": 3, "allowMultiplePerNode": True}, mgr={"count": 2})
 
-    (step,) = plan_for(wanted, found).steps
+    (step,) = plan_for(wanted, cluster_facts).steps
 
-    assert [(one.subject, one.host) for one in step.changes] == [(FILE, "store-a")]
-    assert [one.id for one in step.targets] == ["a", "b"]  # each has options of its own in it
+    assert [(change.subject, change.host) for change in step.changes] == [(FILE, "store-a")]
+    assert [target.id for target in step.targets] == ["a", "b"]  # each has options of its own in it
 
 
 def test_the_file_that_mgrs_of_a_host_share_has_one_line():
+    """The plan lists the repair of ceph.conf once, although two mgrs on the host use it."""
     host = facts.host("store-d", daemons=(facts.mgr("c"), facts.mgr("d")))
     wanted = facts.spec(mgr={"count": 4, "allowMultiplePerNode": True})
 
     plan = plan_for(wanted, facts.changed(facts.healthy(), host))
 
-    assert [one.host for one in plan.changes if one.subject == FILE] == ["store-d"]
+    assert [change.host for change in plan.changes if change.subject == FILE] == ["store-d"]
 
 
 def test_one_line_has_all_reasons_and_other_lines_stay_as_they_are():
@@ -234,6 +244,7 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
 
 
 def test_pods_lose_secrets_and_not_files():
+    """In Kubernetes, the messages name the missing Secret instead of a file."""
     mon = facts.mon("a", record="r")
     node = facts.host("store-a", conf=Conf(), daemons=(mon,), pods=True)
     repair = needed_repair(node, mon, Directive(), record="r", fsid=facts.OURS, mons=facts.MONS)

@@ -1,4 +1,10 @@
-"""Test what the plan says and does when the claim of a mon or an OSD is deleted or gone."""
+"""Test what the plan says and does when the claim of a mon or an OSD is deleted or gone.
+
+A claim is a PVC. `USED` is the claim of osd.3, `NAME` its name, and `OSD` and `UUID` describe that
+OSD. `storage()` is the spec of its device set. `cluster(*claims)` returns the facts of three nodes,
+without osd.3 if `known` is false. `running()` returns them with osd.3 deployed on store-b. All
+claims are listed under store-a. A `running_seconds` of -1 means that no pod runs.
+"""
 
 from dataclasses import replace
 
@@ -26,32 +32,43 @@ NO_DEPLOYMENT = {"claim": "", "active": "missing"}
 
 
 def with_osd(*claims, **node):
-    seen = running()
+    """Return the plan if osd.3 is down and these claims exist. `node` has fields of store-b."""
+    cluster_facts = running()
     view = replace(
-        seen.cluster, osds=(*facts.view().osds, Osd(id=3, uuid=UUID, up=False, in_=True))
+        cluster_facts.cluster, osds=(*facts.view().osds, Osd(id=3, uuid=UUID, up=False, in_=True))
     )
-    seen = facts.changed(seen, replace(seen.hosts["store-a"], claims=claims), cluster=view)
-    seen = facts.changed(seen, replace(seen.hosts["store-b"], **node))
-    return plan_for(facts.spec(storage=storage()), seen)
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], claims=claims), cluster=view
+    )
+    cluster_facts = facts.changed(cluster_facts, replace(cluster_facts.hosts["store-b"], **node))
+    return plan_for(facts.spec(storage=storage()), cluster_facts)
 
 
 def with_mon(*claims, **fields):
-    seen = cluster(*claims, known=False, quorum_names=("a", "b"))
-    host, fields = seen.hosts["store-c"], {"claim": OF_MON.name, "running_seconds": -1, **fields}
+    """Return facts with these claims, in which mon.c is out of quorum and has these fields."""
+    cluster_facts = cluster(*claims, known=False, quorum_names=("a", "b"))
+    host, fields = (
+        cluster_facts.hosts["store-c"],
+        {"claim": OF_MON.name, "running_seconds": -1, **fields},
+    )
     daemons = (
         replace(daemon, **fields) if daemon.type is DaemonType.MON else daemon
         for daemon in host.daemons
     )
-    return facts.changed(seen, replace(host, daemons=tuple(daemons)))
+    return facts.changed(cluster_facts, replace(host, daemons=tuple(daemons)))
 
 
 def told(reasons, code):
+    """Return the messages of the reasons with this code, joined into one text."""
     return " ".join(reason.message for reason in reasons if reason.code == code)
 
 
 def mon_changes(plan):
-    own = {"mon.c", f"claim {OF_MON.name}"}
-    return [f"{change.action} {change.subject}" for change in plan.changes if change.subject in own]
+    """Return "ACTION SUBJECT" for each planned change of mon.c or its claim."""
+    subjects = {"mon.c", f"claim {OF_MON.name}"}
+    return [
+        f"{change.action} {change.subject}" for change in plan.changes if change.subject in subjects
+    ]
 
 
 def test_a_deleted_claim_of_a_database_is_a_warning_too():
@@ -120,6 +137,9 @@ def test_a_mons_claim_without_a_volume_is_named_and_follows_its_template(name, e
 
 
 def test_a_deleted_claim_holds_up_the_rotation_of_keys():
-    seen = with_mon(replace(OF_MON, volume="pv", deleting=True), running_seconds=60)
-    obstacles = {user.name: user.obstacle for user in members.in_rotation_order(seen, seen.cluster)}
+    cluster_facts = with_mon(replace(OF_MON, volume="pv", deleting=True), running_seconds=60)
+    obstacles = {
+        user.name: user.obstacle
+        for user in members.in_rotation_order(cluster_facts, cluster_facts.cluster)
+    }
     assert obstacles["mon.c"] == "its PVC was deleted"

@@ -13,14 +13,16 @@ COMPRESSED = {"network": {"connections": {"compression": {"enabled": True}}}}
 
 
 def planned(version, found=None, **spec):
+    """Return the plan that enables compression, for the facts `found` with this Ceph version."""
     found = found or facts.healthy()
-    hosts = {name: replace(one, ceph_version=version) for name, one in found.hosts.items()}
+    hosts = {name: replace(host, ceph_version=version) for name, host in found.hosts.items()}
     versions = {"mon": {f"ceph version {version} (0123abcd) x (stable)": 3}}
     cluster = found.cluster and replace(found.cluster, versions=versions)
     return plan_for(facts.spec(**COMPRESSED, **spec), replace(found, hosts=hosts, cluster=cluster))
 
 
 def options(plan):
+    """Return the Ceph options that the plan sets, also in the parts of combined steps."""
     parts = (part for step in plan.steps for part in getattr(step, "parts", (step,)))
     steps = (part for part in parts if hasattr(part, "settings"))
     return {setting.name: setting.value for step in steps for setting in step.settings}
@@ -42,12 +44,16 @@ def test_compression_is_only_set_for_releases_that_have_it(version, value, found
 
 
 def test_the_notice_names_the_field():
-    (notice,) = (one for one in planned("16.2.15").notices if one.code == "CompressionNotKnown")
+    (notice,) = (
+        notice for notice in planned("16.2.15").notices if notice.code == "CompressionNotKnown"
+    )
     assert notice.message.startswith("spec.network.connections.compression.enabled: ")
-    assert not [one for one in planned("17.2.0").notices if one.code == "CompressionNotKnown"]
+    assert not [
+        notice for notice in planned("17.2.0").notices if notice.code == "CompressionNotKnown"
+    ]
 
 
 def test_an_option_named_in_ceph_config_is_set_in_any_case():
     plan = planned("16.2.15", cephConfig={"global": {NAME: "force"}})
-    (step,) = (one for one in plan.steps if isinstance(one, ConfigStep))
+    (step,) = (step for step in plan.steps if isinstance(step, ConfigStep))
     assert NAME in {setting.name for setting in step.settings}

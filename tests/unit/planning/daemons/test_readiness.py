@@ -1,6 +1,9 @@
 """Test running daemons that have not reported to the mons yet.
 
 The run waits for these daemons, but other work continues.
+
+`room(hosts, disks)` returns simulated machines, and `world` the fake stores and clock that a
+reconcile needs. `left_alone` means that a daemon has the label `do-not-reconcile`.
 """
 
 from dataclasses import replace
@@ -18,6 +21,7 @@ def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
     machines = room(3, 0)
     the_world = world(cluster(mgr={"count": 2}), machines)
     machines.unlisted_mgrs = {"b"}
+    # Reconcile several times, so that the cluster is created and only the wait remains.
     for _ in range(3):
         result = reconcile(the_world.specs.cluster.key, the_world)  # type: ignore[attr-defined]
     assert [(reason.code, reason.transient) for reason in result.plan.blocked] == [
@@ -67,7 +71,9 @@ def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
     _, the_world, key = with_an_osd_that_boots()
     facts = reconcile(key, the_world).facts
     hosts = {
-        name: replace(host, daemons=tuple(replace(own, left_alone=True) for own in host.daemons))
+        name: replace(
+            host, daemons=tuple(replace(daemon, left_alone=True) for daemon in host.daemons)
+        )
         for name, host in facts.hosts.items()
     }
     plan = plan_for(cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))

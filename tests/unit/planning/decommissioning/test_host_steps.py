@@ -1,4 +1,11 @@
-"""Test what the plan does with a host that is in maintenance or drained."""
+"""Test what the plan does with a host that is in maintenance or drained.
+
+`cluster()` returns the facts of three hosts. The host under test is store-c, with mon.c and osd.2.
+`in_ceph`, `with_host` and `with_osd` replace fields of Ceph's state, of store-c and of osd.2.
+`asked` stores a request for osd.2 under `KEY` in `intents`, and `purged` removes that OSD.
+`changes` lists the planned changes as "ACTION SUBJECT", and `reasons` has the messages of blockers
+and notices by code. `facts.silent` is an unreachable host. A parameter `found` has facts.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -25,15 +32,18 @@ from tests.fakes.retirement import (
 
 
 def four_hosts():
+    """Return the facts of `cluster()` with the spare host store-d."""
     spare = facts.host("store-d", binaries=(*facts.PROGRAMS, "ceph-mds"))
     return facts.changed(with_host(cluster(), boot_id="first"), spare)
 
 
 def after(command, found):
+    """Return the facts as they are after this host command was given for store-c."""
     return command(found, "store-c").predict_facts(found)
 
 
 def switched_off(found):
+    """Return the facts with store-c unreachable, osd.2 down, and mon.c long out of quorum."""
     outage = Outage(since=datetime(2026, 1, 1, tzinfo=UTC), seconds=9999)
     found = in_ceph(with_osd(found, up=False), quorum_names=("a", "b"))
     return facts.changed(found, facts.silent("store-c"), outages={"c": outage})
@@ -41,22 +51,24 @@ def switched_off(found):
 
 def test_the_mon_of_a_host_in_maintenance_is_not_replaced():
     assert "create mon.d" in changes(switched_off(four_hosts()))
-    found = switched_off(after(host_requests.maintenance, four_hosts()))
-    assert (changes(found), plan(found).blocked) == ([], ())
+    cluster_facts = switched_off(after(host_requests.maintenance, four_hosts()))
+    assert (changes(cluster_facts), plan(cluster_facts).blocked) == ([], ())
 
 
 def test_maintenance_ends_after_a_reboot_once_the_daemons_are_back():
-    found = after(host_requests.maintenance, four_hosts())
-    stopped = facts.with_daemon(with_osd(found, up=False), "store-c", DaemonType.OSD, active="")
-    assert changes(found) == changes(stopped) == []
+    cluster_facts = after(host_requests.maintenance, four_hosts())
+    stopped = facts.with_daemon(
+        with_osd(cluster_facts, up=False), "store-c", DaemonType.OSD, active=""
+    )
+    assert changes(cluster_facts) == changes(stopped) == []
     assert changes(with_host(stopped, boot_id="second")) == ["start osd.2"]
-    assert changes(with_host(found, boot_id="second")) == ["release host store-c"]
+    assert changes(with_host(cluster_facts, boot_id="second")) == ["release host store-c"]
 
 
 def test_the_last_mgr_may_not_stop():
-    found = host_requests.maintenance(cluster(), "store-a").predict_facts(cluster())
+    cluster_facts = host_requests.maintenance(cluster(), "store-a").predict_facts(cluster())
     with pytest.raises(RefusedError, match="last mgr"):
-        host_requests.maintenance(found, "store-b")
+        host_requests.maintenance(cluster_facts, "store-b")
 
 
 @pytest.mark.parametrize("found", [four_hosts(), replace(switched_off(four_hosts()), outages={})])
@@ -68,16 +80,21 @@ def test_a_drain_moves_the_mon_and_empties_the_osds(found):
 
 
 def test_a_repeated_drain_does_not_announce_a_mon_that_has_left():
-    found = after(host_requests.drain, four_hosts())
-    assert "mon.c" in str(host_requests.drain(found, "store-c").lines)
-    found = in_ceph(found, mons=found.cluster.mons[:2])
-    assert "mon.c" not in str(host_requests.drain(found, "store-c").lines)
+    cluster_facts = after(host_requests.drain, four_hosts())
+    assert "mon.c" in str(host_requests.drain(cluster_facts, "store-c").lines)
+    cluster_facts = in_ceph(cluster_facts, mons=cluster_facts.cluster.mons[:2])
+    assert "mon.c" not in str(host_requests.drain(cluster_facts, "store-c").lines)
 
 
 def test_a_lost_host_does_not_take_its_group_away():
-    found = with_host(switched_off(four_hosts()), groups=("osds",))
-    found = facts.changed(found, facts.host("store-d", devices=(facts.disk("sdx"),)))
-    assert not any(one.wanted for one in plan(after(host_requests.drain, found)).devices)
+    """If the only host of the group `osds` is lost and drained, other hosts still get no OSDs."""
+    cluster_facts = with_host(switched_off(four_hosts()), groups=("osds",))
+    cluster_facts = facts.changed(
+        cluster_facts, facts.host("store-d", devices=(facts.disk("sdx"),))
+    )
+    assert not any(
+        decision.wanted for decision in plan(after(host_requests.drain, cluster_facts)).devices
+    )
 
 
 @pytest.mark.parametrize(
@@ -90,15 +107,19 @@ def test_a_lost_host_does_not_take_its_group_away():
     ],
 )
 def test_an_active_mds_leaves_last_and_only_with_a_standby(standby_host, listed, removed):
-    found = in_ceph(
+    cluster_facts = in_ceph(
         with_host(four_hosts(), daemons=(facts.mon("c"), facts.daemon(DaemonType.MDS, "f-a"))),
         filesystems=(Filesystem(name="f", ranks=1, active=("f-a",)),),
         status={"fsmap": {"up:standby": listed}},
     )
-    if host := found.hosts.get(standby_host):
+    if host := cluster_facts.hosts.get(standby_host):
         standby = facts.daemon(DaemonType.MDS, "f-b")
-        found = facts.changed(found, replace(host, daemons=(*host.daemons, standby)))
-    assert [one for one in changes(after(host_requests.drain, found)) if "mds" in one] == removed
+        cluster_facts = facts.changed(
+            cluster_facts, replace(host, daemons=(*host.daemons, standby))
+        )
+    assert [
+        change for change in changes(after(host_requests.drain, cluster_facts)) if "mds" in change
+    ] == removed
 
 
 def test_a_return_takes_back_only_what_the_drain_has_asked_for():
@@ -107,31 +128,36 @@ def test_a_return_takes_back_only_what_the_drain_has_asked_for():
         (asked("replace", four_hosts()), "keep"),
         (asked("remove", four_hosts()), "remove"),
     ):
-        found = after(host_requests.return_to_service, after(host_requests.drain, before))
-        assert found.cluster.intents[KEY]["goal"] == goal
+        cluster_facts = after(host_requests.return_to_service, after(host_requests.drain, before))
+        assert cluster_facts.cluster.intents[KEY]["goal"] == goal
 
 
 def test_a_later_zap_wipes_the_disks_of_a_drained_host():
-    found = purged(after(host_requests.drain, four_hosts()))
-    found = host_requests.drain(found, "store-c", zap=True).predict_facts(found)
-    assert "destroy devices of osd.2" in changes(found)
+    cluster_facts = purged(after(host_requests.drain, four_hosts()))
+    cluster_facts = host_requests.drain(cluster_facts, "store-c", zap=True).predict_facts(
+        cluster_facts
+    )
+    assert "destroy devices of osd.2" in changes(cluster_facts)
 
 
 def test_a_disk_that_died_in_the_reboot_does_not_keep_noout():
-    found = with_osd(after(host_requests.maintenance, four_hosts()), up=False)
-    assert changes(with_host(found, boot_id="second", devices=())) == ["release host store-c"]
+    cluster_facts = with_osd(after(host_requests.maintenance, four_hosts()), up=False)
+    assert changes(with_host(cluster_facts, boot_id="second", devices=())) == [
+        "release host store-c"
+    ]
 
 
 def test_other_osds_do_not_restart_while_a_host_may_stop():
-    found = facts.with_daemon(four_hosts(), "store-a", DaemonType.OSD, record="old.options")
-    found = in_ceph(found, ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),))
-    assert changes(found) == ["update osd.0"]
-    assert changes(after(host_requests.maintenance, found)) == []
+    cluster_facts = facts.with_daemon(four_hosts(), "store-a", DaemonType.OSD, record="old.options")
+    cluster_facts = in_ceph(cluster_facts, ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),))
+    assert changes(cluster_facts) == ["update osd.0"]
+    assert changes(after(host_requests.maintenance, cluster_facts)) == []
 
 
 def with_daemon(kind, **values):
-    found = in_ceph(four_hosts(), ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),))
-    return facts.with_daemon(found, "store-a", kind, **values)
+    """Return the facts of four hosts, with these fields of a daemon on store-a replaced."""
+    cluster_facts = in_ceph(four_hosts(), ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),))
+    return facts.with_daemon(cluster_facts, "store-a", kind, **values)
 
 
 UNKNOWN = [
@@ -152,41 +178,44 @@ UNKNOWN = [
     ],
 )
 def test_unknown_requests_hold_what_a_request_could_forbid(unknown, found, held):
-    assert any(one.startswith(held) for one in changes(found))
+    """While stored requests cannot be read, the change `held` waits: one might forbid it."""
+    assert any(change.startswith(held) for change in changes(found))
     assert changes(in_ceph(found, **unknown)) == []
     assert plan(in_ceph(found, **unknown)).blocked[0].code == "RequestUnreadable"
 
 
 def test_a_stopped_daemon_is_started_although_a_request_is_not_understood():
-    found = with_daemon(DaemonType.OSD, active="inactive")
-    assert changes(in_ceph(found, **UNKNOWN[1])) == ["start osd.0"]
+    cluster_facts = with_daemon(DaemonType.OSD, active="inactive")
+    assert changes(in_ceph(cluster_facts, **UNKNOWN[1])) == ["start osd.0"]
 
 
 @pytest.mark.parametrize(("not_serving", "leaves"), [("", True), ("it hangs", False)])
 def test_an_mds_that_does_not_serve_is_no_standby(not_serving, leaves):
-    found = in_ceph(
+    cluster_facts = in_ceph(
         with_host(four_hosts(), daemons=(facts.mon("c"), facts.daemon(DaemonType.MDS, "f-a"))),
         filesystems=(Filesystem(name="f", ranks=1, active=("f-a",)),),
         status={"fsmap": {"up:standby": 1}},
     )
-    host = found.hosts["store-a"]
+    host = cluster_facts.hosts["store-a"]
     standby = replace(facts.daemon(DaemonType.MDS, "f-b"), not_serving=not_serving)
-    found = facts.changed(found, replace(host, daemons=(*host.daemons, standby)))
-    assert ("remove mds.f-a" in changes(after(host_requests.drain, found))) is leaves
+    cluster_facts = facts.changed(cluster_facts, replace(host, daemons=(*host.daemons, standby)))
+    assert ("remove mds.f-a" in changes(after(host_requests.drain, cluster_facts))) is leaves
 
 
 def test_a_drained_host_that_is_dead_is_not_said_to_be_missing_from_the_inventory():
-    seen = host_requests.drain(cluster(), "store-c", force=True).predict_facts(cluster())
-    seen = facts.changed(seen, facts.silent("store-c"))
-    storage = {"nodes": [{"name": name} for name in seen.hosts]}
-    planned = plan_for(facts.spec(storage=storage), seen)
-    said = " ".join(one.message for one in (*planned.blocked, *planned.notices))
-    assert "store-c, which is drained" in said
-    assert "inventory" not in said
+    cluster_facts = host_requests.drain(cluster(), "store-c", force=True).predict_facts(cluster())
+    cluster_facts = facts.changed(cluster_facts, facts.silent("store-c"))
+    storage = {"nodes": [{"name": name} for name in cluster_facts.hosts]}
+    planned = plan_for(facts.spec(storage=storage), cluster_facts)
+    messages = " ".join(reason.message for reason in (*planned.blocked, *planned.notices))
+    assert "store-c, which is drained" in messages
+    assert "inventory" not in messages
 
 
 def test_a_drain_that_has_ended_says_nothing_while_another_host_is_off():
-    seen = host_requests.drain(cluster(), "store-c", force=True).predict_facts(cluster())
-    ended = {"host/store-c": {**seen.cluster.intents["host/store-c"], "done": True}}
-    hosts = {"store-a": seen.hosts["store-a"], "store-b": facts.silent("store-b")}
-    assert "HostDraining" not in reasons(in_ceph(replace(seen, hosts=hosts), intents=ended))
+    cluster_facts = host_requests.drain(cluster(), "store-c", force=True).predict_facts(cluster())
+    ended = {"host/store-c": {**cluster_facts.cluster.intents["host/store-c"], "done": True}}
+    hosts = {"store-a": cluster_facts.hosts["store-a"], "store-b": facts.silent("store-b")}
+    assert "HostDraining" not in reasons(
+        in_ceph(replace(cluster_facts, hosts=hosts), intents=ended)
+    )

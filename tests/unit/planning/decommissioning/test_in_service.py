@@ -1,4 +1,9 @@
-"""Test which daemons start while Ceph cannot say which hosts and OSDs are out of service."""
+"""Test which daemons start while Ceph cannot say which hosts and OSDs are out of service.
+
+`cluster()` returns the facts of three hosts, and `in_ceph` replaces fields of Ceph's state.
+`intents=None` means that the stored requests could not be read. `changes` lists the planned changes
+as "ACTION SUBJECT".
+"""
 
 from dataclasses import replace
 
@@ -10,6 +15,7 @@ from tests.fakes.retirement import changes, cluster, in_ceph, plan
 
 
 def stopped(kind):
+    """Return the facts with the daemon of this type on store-c stopped."""
     return facts.with_daemon(cluster(), "store-c", kind, active="inactive")
 
 

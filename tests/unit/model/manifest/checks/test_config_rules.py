@@ -1,4 +1,8 @@
-"""Options that Ceph would refuse are refused when the manifest is read, not in a run."""
+"""Options that Ceph would refuse are refused when the manifest is read, not in a run.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
+as the file f.yaml and return the parsed manifest and the error messages.
+"""
 
 import pytest
 
@@ -44,8 +48,8 @@ def test_sections_that_ceph_has_are_accepted(section: str) -> None:
 )
 def test_an_unknown_section_is_refused_with_a_suggestion(section: str, remedy: str) -> None:
     path = f'["{section}"]' if {".", "/"} & set(section) else f".{section}"
-    (found,) = refusals(f'{SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
-    assert found == (
+    (problem,) = refusals(f'{SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
+    assert problem == (
         f"f.yaml:5: spec.cephConfig{path}: is no section of Ceph's options; remedy: {remedy}"
     )
 

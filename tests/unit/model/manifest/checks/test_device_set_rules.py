@@ -18,6 +18,7 @@ def refused(**spec):
 
 
 def template(name="data", annotations=None, **spec):
+    """Return a valid claim template for a block volume, with these spec fields replaced."""
     return {"metadata": {"name": name, "annotations": annotations or {}}, "spec": {**BLOCK, **spec}}
 
 
@@ -43,8 +44,8 @@ def template(name="data", annotations=None, **spec):
     ],
 )
 def test_the_wrong_field_of_a_set_is_named(given, fields):
-    one = {"name": "set1", "count": 1, "volumeClaimTemplates": [template()], **given}
-    paths = refused(storage={"storageClassDeviceSets": [one]})
+    device_set = {"name": "set1", "count": 1, "volumeClaimTemplates": [template()], **given}
+    paths = refused(storage={"storageClassDeviceSets": [device_set]})
     assert [path.rpartition(".")[2] for path in paths] == fields
 
 

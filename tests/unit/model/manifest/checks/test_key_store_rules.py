@@ -1,4 +1,7 @@
-"""Settings are refused if an encrypted OSD could not fetch its key with them."""
+"""Settings are refused if an encrypted OSD could not fetch its key with them.
+
+`refused(**spec)` returns the paths of the refused fields. `template()` is a valid claim template.
+"""
 
 import pytest
 
@@ -22,13 +25,15 @@ IBM = {"KMS_PROVIDER": "ibmkeyprotect", "IBM_KP_SERVICE_INSTANCE_ID": "3f2b8c1e"
 
 
 def security(details, secret="login"):  # noqa: S107 - a name
+    """Return `spec.security` with these connection details and this name of the token Secret."""
     return {"kms": {"connectionDetails": details, "tokenSecretName": secret}}
 
 
 def warned(**spec):
+    """Return the field name and the remedy of each warning about an unused setting."""
     return [
-        (one.path[-1], one.remedy)
-        for one in key_store_rules.warn_unused_settings(facts.spec(**spec))
+        (finding.path[-1], finding.remedy)
+        for finding in key_store_rules.warn_unused_settings(facts.spec(**spec))
     ]
 
 
@@ -67,7 +72,7 @@ def warned(**spec):
     ],
 )
 def test_the_wrong_field_is_named(given, fields):
-    assert [one.rpartition(".")[2] for one in refused(storage=STORAGE, security=given)] == fields
+    assert [path.rpartition(".")[2] for path in refused(storage=STORAGE, security=given)] == fields
 
 
 @pytest.mark.parametrize(

@@ -1,3 +1,9 @@
+"""Test the size limits of fields.
+
+`limits.cut(object, most_values)` returns the object without its oversized fields, and an error for
+each of them. `manifests.whole(spec)` returns a CephCluster object with this spec.
+"""
+
 import pytest
 
 from orchestrator.model.manifest import SpecError, parse_object

@@ -8,7 +8,9 @@ def test_modules_with_their_own_field_are_not_needed_in_the_list():
     names = ["dashboard", "alerts", "prometheus"]
     spec = facts.spec(mgr={"modules": [{"name": name, "enabled": True} for name in names]})
 
-    assert [(found.path, found.message) for found in mgr_rules.warn_reserved_modules(spec)] == [
+    assert [
+        (finding.path, finding.message) for finding in mgr_rules.warn_reserved_modules(spec)
+    ] == [
         (("mgr", "modules", 0, "name"), "is turned on and off by spec.dashboard"),
         (("mgr", "modules", 2, "name"), "is turned on and off by spec.monitoring"),
     ]
@@ -24,9 +26,9 @@ def test_modules_with_their_own_field_are_not_needed_in_the_list():
     ],
 )
 def test_a_port_that_a_mgr_cannot_use_is_named(dashboard, warned):
-    found = list(mgr_rules.warn_privileged_port(facts.spec(dashboard=dashboard)))
+    findings = list(mgr_rules.warn_privileged_port(facts.spec(dashboard=dashboard)))
 
-    assert bool(found) is warned
+    assert bool(findings) is warned
 
 
 @pytest.mark.parametrize(

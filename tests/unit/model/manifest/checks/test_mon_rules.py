@@ -1,4 +1,8 @@
-"""Test the validation of the mon count, mon timeouts and address ranges."""
+"""Test the validation of the mon count, mon timeouts and address ranges.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse`, `refusals` and `warnings`
+read a text as the file f.yaml and return the parsed manifest, the error messages and the warnings.
+"""
 
 import pytest
 
@@ -21,10 +25,10 @@ REST = "  storage: {useAllNodes: true}\n"
     ],
 )
 def test_without_a_count_there_are_three_mons_and_odd_counts_are_accepted(text, count):
-    found = parse(SPEC + text + REST)
+    parsed = parse(SPEC + text + REST)
 
-    assert found.cluster.spec.mon.count == count
-    assert found.warnings == ()
+    assert parsed.cluster.spec.mon.count == count
+    assert parsed.warnings == ()
 
 
 @pytest.mark.parametrize("count", [2, 4, 8])
@@ -32,7 +36,7 @@ def test_an_even_count_is_accepted_with_a_warning(count):
     text = f"{SPEC}  mon: {{count: {count}}}\n{REST}"
 
     assert parse(text).cluster.spec.mon.count == count
-    assert any(f"spec.mon.count: {count}: is even" in one for one in warnings(text))
+    assert any(f"spec.mon.count: {count}: is even" in warning for warning in warnings(text))
 
 
 @pytest.mark.parametrize("value", ["abc", "10", "-5m"])
@@ -40,10 +44,10 @@ def test_an_even_count_is_accepted_with_a_warning(count):
 def test_an_invalid_timeout_is_replaced_by_the_default_with_a_warning(name, value):
     text = f'{SPEC}  healthCheck: {{daemonHealth: {{{name}: {{timeout: "{value}"}}}}}}\n{REST}'
 
-    found = [one for one in warnings(text) if "is no duration" in one]
+    duration_warnings = [warning for warning in warnings(text) if "is no duration" in warning]
 
-    assert len(found) == 1
-    assert f'spec.healthCheck.daemonHealth.{name}.timeout: "{value}"' in found[0]
+    assert len(duration_warnings) == 1
+    assert f'spec.healthCheck.daemonHealth.{name}.timeout: "{value}"' in duration_warnings[0]
 
 
 @pytest.mark.parametrize("value", ["0", "0s", "10m", "1h30m", ""])
@@ -71,9 +75,9 @@ def test_a_valid_timeout_is_accepted_without_a_warning(value):
     ],
 )
 def test_ranges_without_the_wanted_family_are_refused(network, problem):
-    (found,) = refusals(f"{SPEC}  network: {{{network}}}\n{REST}")
+    (refusal,) = refusals(f"{SPEC}  network: {{{network}}}\n{REST}")
 
-    assert problem in found
+    assert problem in refusal
 
 
 @pytest.mark.parametrize(

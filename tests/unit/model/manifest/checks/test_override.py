@@ -1,4 +1,8 @@
-"""Options in Rook's override ConfigMap apply in Kubernetes, and cause a warning on hosts."""
+"""Options in Rook's override ConfigMap apply in Kubernetes, and cause a warning on hosts.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `warnings` read a text
+as the file f.yaml and return the parsed manifest and the warnings.
+"""
 
 import pytest
 
@@ -24,6 +28,7 @@ NAME = "rook-config-override"
 
 
 def told(name=NAME, namespace="default", cluster=CLUSTER):
+    """Return the warnings for a file with the ConfigMap of this name, followed by `cluster`."""
     return warnings(CONFIG_MAP % (name, namespace) + cluster)
 
 

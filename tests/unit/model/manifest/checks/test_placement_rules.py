@@ -1,4 +1,8 @@
-"""A placement that Kubernetes would refuse is refused when the manifest is read."""
+"""A placement that Kubernetes would refuse is refused when the manifest is read.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
+as the file f.yaml and return the parsed manifest and the error messages.
+"""
 
 import pytest
 
@@ -64,10 +68,10 @@ TOLERATION = "{tolerations: [{%s}]}"
     ],
 )
 def test_placements_that_kubernetes_would_refuse_are_refused(placement, expected):
-    (found,) = refusals(f"{SPEC}  placement:\n    mon: {placement}\n")
+    (refusal,) = refusals(f"{SPEC}  placement:\n    mon: {placement}\n")
 
-    assert found.startswith("f.yaml:6: spec.placement.mon.")
-    assert expected in found
+    assert refusal.startswith("f.yaml:6: spec.placement.mon.")
+    assert expected in refusal
 
 
 def test_placements_that_kubernetes_accepts_are_accepted():

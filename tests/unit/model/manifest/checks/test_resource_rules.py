@@ -1,4 +1,8 @@
-"""Limits with which a daemon cannot work are refused, with a suggestion."""
+"""Limits with which a daemon cannot work are refused, with a suggestion.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
+as the file f.yaml and return the parsed manifest and the error messages.
+"""
 
 import pytest
 
@@ -9,6 +13,7 @@ USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
 def limited(kind, limits, requests="{}"):
+    """Return a manifest with these limits and requests for one kind of daemon."""
     return f"{SPEC}  resources: {{{kind}: {{limits: {limits}, requests: {requests}}}}}\n{USED}"
 
 

@@ -1,4 +1,10 @@
-"""Each problem in an invalid spec is reported with its line, its value and a remedy."""
+"""Each problem in an invalid spec is reported with its line, its value and a remedy.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse`, `refusals` and `warnings`
+read a text as the file f.yaml and return the parsed manifest, the error messages and the warnings.
+`STORAGE` is `SPEC` plus the line `storage:`. `NODES` is the line with `dataDirHostPath`, which
+Kubernetes requires if nodes are listed.
+"""
 
 import pytest
 
@@ -312,13 +318,14 @@ def test_ratios_may_be_equal():
 def test_mistakes_in_fields_without_an_effect_on_hosts_are_only_refused_in_kubernetes(
     spec, problem
 ):
-    (found,) = refusals(SPEC + spec, platform=Platform.KUBERNETES)
+    (refusal,) = refusals(SPEC + spec, platform=Platform.KUBERNETES)
 
-    assert problem in found
+    assert problem in refusal
     assert parse(SPEC + spec).cluster.key.name == "my-cluster"
 
 
 def test_on_hosts_such_a_mistake_causes_a_warning():
+    """A mistake in a field that has no effect on hosts is only a warning there."""
     sets = "[{name: a, count: 1, tuneSlowDeviceClass: true, volumeClaimTemplates: []}]"
     text = f"{SPEC}  storage: {{useAllNodes: true, storageClassDeviceSets: {sets}}}\n"
 
@@ -333,19 +340,21 @@ def test_on_hosts_such_a_mistake_causes_a_warning():
 
 
 def test_a_connection_to_an_external_cluster_never_becomes_a_new_cluster():
-    (found,) = refusals(SPEC + "  external: {enable: 'yes'}\n")
+    """`external.enable` has no effect on hosts, but a mistake in it is refused all the same."""
+    (refusal,) = refusals(SPEC + "  external: {enable: 'yes'}\n")
 
-    assert found.startswith('f.yaml:5: spec.external.enable: "yes": must be true or false')
+    assert refusal.startswith('f.yaml:5: spec.external.enable: "yes": must be true or false')
 
 
 @pytest.mark.parametrize("platform", Platform)
 @pytest.mark.parametrize(("spec", "problem"), REFUSED)
 def test_a_wrong_spec_is_refused(spec, problem, platform):
-    (found,) = refusals(SPEC + spec, platform=platform)
+    (refusal,) = refusals(SPEC + spec, platform=platform)
+    # The spec begins on line 5. In the cases about nodes, the mistake is on its last line.
     line = 5 + (spec.count("\n") - 1) * (problem.startswith("spec.storage.nodes"))
 
-    assert found.startswith(f"f.yaml:{line}: {problem}")
-    assert "; remedy: " in found
+    assert refusal.startswith(f"f.yaml:{line}: {problem}")
+    assert "; remedy: " in refusal
 
 
 def test_nodes_that_are_indented_too_much_are_refused_and_not_replaced():
@@ -389,6 +398,6 @@ def test_a_secret_is_not_shown_in_the_remedy():
 @pytest.mark.parametrize("platform", list(Platform))
 def test_a_wrong_key_type_is_refused_everywhere(platform):
     spec = "  security: {cephx: {daemon: {keyType: aes256}}}\n"
-    (found,) = refusals(SPEC + spec, platform=platform)
+    (refusal,) = refusals(SPEC + spec, platform=platform)
 
-    assert "must be one of 'aes' or 'aes256k'; remedy: did you mean aes256k?" in found
+    assert "must be one of 'aes' or 'aes256k'; remedy: did you mean aes256k?" in refusal

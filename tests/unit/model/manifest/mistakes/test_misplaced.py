@@ -1,6 +1,9 @@
 """If a field is in the wrong place, the message names the right place.
 
 The manifest is refused if the mistake puts disks at risk.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `refusals` and `warnings` read a
+text as the file f.yaml and return the error messages and the warnings.
 """
 
 import pytest
@@ -29,15 +32,15 @@ STORAGE = "belongs under spec.storage: correct the indentation"
 )
 @pytest.mark.parametrize(("indent", "path"), [("  ", "spec."), ("", "")])
 def test_a_selection_of_disks_outside_of_storage_is_refused(name, value, indent, path):
-    found = refusals(f"{SPEC}{EVERY_DISK}{indent}{name}: {value}\n")
+    problems = refusals(f"{SPEC}{EVERY_DISK}{indent}{name}: {value}\n")
 
-    assert found == [f"f.yaml:6: {path}{name}: {value}: {UNKNOWN}; remedy: {name} {STORAGE}"]
+    assert problems == [f"f.yaml:6: {path}{name}: {value}: {UNKNOWN}; remedy: {name} {STORAGE}"]
 
 
 def test_a_misspelt_selection_of_disks_is_refused_too():
-    (found,) = refusals(f"{SPEC}{EVERY_DISK}  devicefilter: ^sdb$\n")
+    (problem,) = refusals(f"{SPEC}{EVERY_DISK}  devicefilter: ^sdb$\n")
 
-    assert found.startswith(f'f.yaml:6: spec.devicefilter: "^sdb$": {UNKNOWN}; remedy: ')
+    assert problem.startswith(f'f.yaml:6: spec.devicefilter: "^sdb$": {UNKNOWN}; remedy: ')
 
 
 def test_storage_beside_spec_is_refused():
@@ -70,10 +73,10 @@ def test_storage_beside_spec_is_refused():
     ],
 )
 def test_a_selection_of_hosts_for_osds_is_never_ignored(slip, path, remedy):
-    (found,) = refusals(SPEC + EVERY_DISK + slip % AFFINITY)
+    (problem,) = refusals(SPEC + EVERY_DISK + slip % AFFINITY)
 
-    assert found.startswith(f"f.yaml:6: {path}: ")
-    assert found.endswith(f"{UNKNOWN}; remedy: {remedy}")
+    assert problem.startswith(f"f.yaml:6: {path}: ")
+    assert problem.endswith(f"{UNKNOWN}; remedy: {remedy}")
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,8 @@
-"""If a manifest has no CephCluster, the error names the object that was probably meant."""
+"""If a manifest has no CephCluster, the error names the object that was probably meant.
+
+`refusals(text)` returns the error messages for a file f.yaml with this text. `HEAD` has the
+apiVersion, kind and metadata of a CephCluster.
+"""
 
 import pytest
 

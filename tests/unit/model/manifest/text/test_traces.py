@@ -1,6 +1,9 @@
 """Errors name the invisible characters that come from web pages and word processors.
 
 Most editors hide these characters.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
+as the file f.yaml and return the parsed manifest and the error messages.
 """
 
 import pytest
@@ -48,9 +51,11 @@ def test_such_a_character_in_a_value_is_reported_because_no_disk_would_match(val
 
 
 def test_a_field_after_a_no_break_space_is_not_called_unknown():
-    (found,) = refusals(f"{SPEC}{USED}  \u00a0mon: {{count: 5}}\n")
+    (refusal,) = refusals(f"{SPEC}{USED}  \u00a0mon: {{count: 5}}\n")
 
-    assert found == (f'f.yaml:6: spec["\\u00a0mon"]: "\\u00a0mon": holds a no-break space; {PLAIN}')
+    assert refusal == (
+        f'f.yaml:6: spec["\\u00a0mon"]: "\\u00a0mon": holds a no-break space; {PLAIN}'
+    )
 
 
 def test_comments_and_options_may_have_any_text():

@@ -7,12 +7,14 @@ from orchestrator.model.manifest.text import nodes, scalars, tree
 
 
 def values(text):
+    """Return the documents of a valid YAML text as Python values."""
     reading = tree.read(text, "f.yaml")
     assert reading.problems == ()
     return [nodes.to_python(document) for document in reading.documents]
 
 
 def problems(text):
+    """Return the error messages for a file f.yaml with this text."""
     return [str(problem) for problem in tree.read(text, "f.yaml").problems]
 
 
@@ -58,6 +60,7 @@ def test_the_place_of_a_field_is_that_of_its_key():
 
 
 NESTED = "[" * 65 + "]" * 65
+# The "billion laughs" document: each line has ten aliases of the line before it.
 LAUGHS = "a: &a [x,x,x,x,x,x,x,x,x,x]\n" + "".join(
     f"{new}: &{new} [{','.join(['*' + old] * 10)}]\n"
     for old, new in zip("abcdefgh", "bcdefghi", strict=True)
@@ -89,10 +92,10 @@ LAUGHS = "a: &a [x,x,x,x,x,x,x,x,x,x]\n" + "".join(
     ],
 )
 def test_invalid_yaml_is_reported_with_its_line(text, problem):
-    (found,) = problems(text)
+    (message,) = problems(text)
 
-    assert found.startswith(problem)
-    assert "; remedy: " in found
+    assert message.startswith(problem)
+    assert "; remedy: " in message
 
 
 def test_all_repeated_keys_are_named():

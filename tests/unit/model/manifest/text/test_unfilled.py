@@ -1,6 +1,10 @@
 """A placeholder that no tool has replaced is reported as a placeholder.
 
 No other error is reported for that value.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
+as the file f.yaml and return the parsed manifest and the error messages. `HEAD` is `SPEC` without
+the line `spec:`. `NODES` is the line with `dataDirHostPath`.
 """
 
 import pytest
@@ -53,9 +57,11 @@ def test_a_placeholder_for_a_number_is_not_called_a_wrong_type(form):
 
 
 def test_a_placeholder_in_a_filter_is_refused_because_no_disk_would_match():
-    (found,) = refusals(f"{SPEC}  storage:\n    useAllNodes: true\n    deviceFilter: ${{DISKS}}\n")
+    (refusal,) = refusals(
+        f"{SPEC}  storage:\n    useAllNodes: true\n    deviceFilter: ${{DISKS}}\n"
+    )
 
-    assert found.startswith("f.yaml:7: spec.storage.deviceFilter: ")
+    assert refusal.startswith("f.yaml:7: spec.storage.deviceFilter: ")
 
 
 def test_variables_that_ceph_and_other_programs_replace_are_accepted():
@@ -67,9 +73,9 @@ def test_variables_that_ceph_and_other_programs_replace_are_accepted():
 
 
 def test_a_placeholder_in_an_option_is_refused_without_showing_the_value():
-    (found,) = refusals(f"{SPEC}{USED}  cephConfig: {{global: {{x: 'secret ${{NET}}'}}}}\n")
+    (refusal,) = refusals(f"{SPEC}{USED}  cephConfig: {{global: {{x: 'secret ${{NET}}'}}}}\n")
 
-    assert found == (
+    assert refusal == (
         "f.yaml:6: spec.cephConfig.global.x: contains ${NET}, which no tool has replaced; "
         f"{REMEDY}"
     )
@@ -88,9 +94,9 @@ def test_an_unrendered_chart_is_called_a_template(text, line):
 
 
 def test_a_template_in_quotes_is_called_a_template():
-    (found,) = refusals(f"{SPEC}{USED}  dataDirHostPath: '{{{{ data_dir }}}}'\n")
+    (refusal,) = refusals(f"{SPEC}{USED}  dataDirHostPath: '{{{{ data_dir }}}}'\n")
 
-    assert found == f'f.yaml:6: spec.dataDirHostPath: "{{{{ data_dir }}}}": {RENDER}'
+    assert refusal == f'f.yaml:6: spec.dataDirHostPath: "{{{{ data_dir }}}}": {RENDER}'
 
 
 def test_a_placeholder_that_breaks_the_braces_around_it_is_named():

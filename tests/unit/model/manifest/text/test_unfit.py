@@ -1,4 +1,8 @@
-"""Text that no target can hold is refused by name, and text that worked stays allowed."""
+"""Text that no target can hold is refused by name, and text that worked stays allowed.
+
+`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
+as the file f.yaml and return the parsed manifest and the error messages.
+"""
 
 import pytest
 
@@ -13,6 +17,7 @@ USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
 def errors(kind, spec, **metadata):
+    """Return the error messages for a resource of this kind, without the resource's name."""
     raw = {"apiVersion": KINDS[kind].api_version, "kind": kind, "spec": spec}
     raw["metadata"] = {"name": "x", "namespace": "rook-ceph", **metadata}
     problems = children.parse_one(children.from_api_object(raw, KINDS[kind]), cluster())[1]
@@ -55,6 +60,7 @@ def test_the_value_of_an_option_is_not_shown_because_it_may_be_a_password():
 
 
 def test_a_key_is_one_line_also_where_the_value_is_a_document():
+    """The value of a Ceph option may have several lines, but its name may not."""
     assert refusals(SPEC + USED + '  cephConfig: {global: {"a\\n": "1"}}\n') == [
         (
             'f.yaml:6: spec.cephConfig.global["a\\n"]: holds a line break at position 2; '
@@ -75,6 +81,7 @@ def test_a_reference_has_the_limit_of_kubernetes(field, longest, noun):
 
 
 def test_documents_block_scalars_and_text_for_others_stay_allowed():
+    """Caps, option values, annotations and unknown fields may have several lines."""
     caps = {"mon": "profile rbd", "osd": "profile rbd pool=a,\n\tprofile rbd pool=b\n"}
     notes = {"example.com/note": "\x1b[1m\0", "ceph-orchestrator/keyring-hosts": "a\nb\n"}
     options = "  cephConfig:\n    global:\n      motd: |\n        a\n        b\n"
