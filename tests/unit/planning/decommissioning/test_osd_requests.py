@@ -1,4 +1,10 @@
-"""Test which commands for OSDs are refused."""
+"""Test which commands for OSDs are refused.
+
+`cluster()` gives the facts of three hosts with one OSD each. `with_osd` changes osd.2, `with_host`
+its host store-c, and `in_ceph` Ceph's state. `asked(goal)` gives the facts after a request for
+osd.2 was stored. `out` marks osd.2 out. `changes` lists the planned changes as texts. `destroyed`
+and `purged` give the facts after `ceph osd destroy`, and after osd.2 left the OSD map.
+"""
 
 import pytest
 
@@ -34,6 +40,7 @@ def test_for_a_dead_disk_force_is_the_normal_way():
 
 
 def test_a_repeated_command_changes_nothing():
+    """In `half_made`, a new OSD with another uuid has already taken the id 2."""
     for found in (out(asked("remove")), purged(asked("remove"))):
         assert asked("remove", found) == found
     half_made = with_osd(destroyed(asked("replace")), uuid=facts.uuid(9))
@@ -41,7 +48,7 @@ def test_a_repeated_command_changes_nothing():
 
 
 def test_a_destroyed_osd_cannot_be_kept_but_its_id_can_be_given_up():
-    found = destroyed(asked("replace"))
+    cluster_facts = destroyed(asked("replace"))
     with pytest.raises(RefusedError, match="destroyed already"):
-        osd_requests.cancel(found, [2])
-    assert changes(asked("remove", found)) == ["release id of osd.2"]
+        osd_requests.cancel(cluster_facts, [2])
+    assert changes(asked("remove", cluster_facts)) == ["release id of osd.2"]

@@ -1,4 +1,11 @@
-"""The order of reboots, and how a later call goes on."""
+"""The order of reboots, and how a later call goes on.
+
+`cluster()` has the hosts store-a to store-c, and the active mgr on store-a. `in_ceph`, `with_host`
+and `with_osd` change Ceph's state, store-c and osd.2. `intents` are the requests stored in the
+mons. `BEGUN` is the request of a reboot that has begun: it has the boot id and ticks from before,
+and the daemons that must return. `predict_facts` gives the facts after a request was stored.
+`facts.silent` is an unreachable host.
+"""
 
 from contextlib import nullcontext
 from dataclasses import replace
@@ -15,27 +22,32 @@ BEGUN = {"boot": "old 1", "daemons": ["mon.c", "osd.2"]}
 
 
 def test_a_rack_goes_together_but_no_two_mons_and_the_active_mgr_last():
-    found = facts.changed(cluster(), facts.host("store-d"))
-    racks = {name: {"rack": rack} for name, rack in zip(found.hosts, "1222", strict=True)}
-    found = in_ceph(found, crush_hosts=racks, failure_domains=("rack",))
-    assert reboots.reboot_groups(found, found.hosts) == [
+    """store-a is in rack 1, and the others are in rack 2. Only store-d has no mon."""
+    cluster_facts = facts.changed(cluster(), facts.host("store-d"))
+    racks = {name: {"rack": rack} for name, rack in zip(cluster_facts.hosts, "1222", strict=True)}
+    cluster_facts = in_ceph(cluster_facts, crush_hosts=racks, failure_domains=("rack",))
+    assert reboots.reboot_groups(cluster_facts, cluster_facts.hosts) == [
         ("store-b", "store-d"),
         ("store-c",),
         ("store-a",),
     ]
     assert (
-        len(reboots.reboot_groups(in_ceph(found, failure_domains=("host", "rack")), found.hosts))
+        len(
+            reboots.reboot_groups(
+                in_ceph(cluster_facts, failure_domains=("host", "rack")), cluster_facts.hosts
+            )
+        )
         == 4
     )
 
 
 def test_a_later_call_begins_with_the_host_that_is_down():
-    found = in_ceph(cluster(), intents={"reboot/store-b": {}, "reboot/store-c": BEGUN})
-    found = facts.changed(found, facts.silent("store-c"))
-    left = reboots.choose_hosts(found, (), only_asking=True)
-    assert reboots.reboot_groups(found, left) == [("store-c",), ("store-b",)]
+    cluster_facts = in_ceph(cluster(), intents={"reboot/store-b": {}, "reboot/store-c": BEGUN})
+    cluster_facts = facts.changed(cluster_facts, facts.silent("store-c"))
+    left = reboots.choose_hosts(cluster_facts, (), only_asking=True)
+    assert reboots.reboot_groups(cluster_facts, left) == [("store-c",), ("store-b",)]
     with pytest.raises(RefusedError, match="has not ended for store-b, store-c"):
-        reboots.choose_hosts(found, ["store-a"], only_asking=False)
+        reboots.choose_hosts(cluster_facts, ["store-a"], only_asking=False)
 
 
 @pytest.mark.parametrize(
@@ -58,15 +70,18 @@ def test_a_reboot_does_not_upgrade():
 
 @pytest.mark.parametrize("for_reboot", [True, False])
 def test_a_reboot_goes_on_with_its_own_maintenance_and_ends_no_other(for_reboot):
-    found = in_ceph(cluster(), intents={"reboot/store-c": {}})
-    found = host_requests.maintenance(found, "store-c", for_reboot=for_reboot).predict_facts(found)
-    assert len(list(reboots.return_to_service(found, ["store-c"]))) == for_reboot
+    cluster_facts = in_ceph(cluster(), intents={"reboot/store-c": {}})
+    cluster_facts = host_requests.maintenance(
+        cluster_facts, "store-c", for_reboot=for_reboot
+    ).predict_facts(cluster_facts)
+    assert len(list(reboots.return_to_service(cluster_facts, ["store-c"]))) == for_reboot
     with nullcontext() if for_reboot else pytest.raises(RefusedError, match="in maintenance"):
-        assert reboots.choose_hosts(found, (), only_asking=False) == ["store-c"]
+        assert reboots.choose_hosts(cluster_facts, (), only_asking=False) == ["store-c"]
 
 
 @pytest.mark.parametrize(("marks", "ends"), [({"marks": True}, 0), ({}, 1)])
 def test_a_maintenance_that_a_colleague_took_over_stays_unless_release_0_2_began_it(marks, ends):
-    found = in_ceph(cluster(), intents={"reboot/store-c": {"boot": "1", **marks}})
-    found = host_requests.maintenance(found, "store-c").predict_facts(found)
-    assert len(list(reboots.return_to_service(found, ["store-c"]))) == ends
+    """Release 0.2 of this tool did not mark a reboot's maintenance, and stored no `marks`."""
+    cluster_facts = in_ceph(cluster(), intents={"reboot/store-c": {"boot": "1", **marks}})
+    cluster_facts = host_requests.maintenance(cluster_facts, "store-c").predict_facts(cluster_facts)
+    assert len(list(reboots.return_to_service(cluster_facts, ["store-c"]))) == ends

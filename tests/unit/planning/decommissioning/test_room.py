@@ -1,4 +1,9 @@
-"""Test that the room for a drain is looked for where CRUSH can put the data."""
+"""Test that the room for a drain is looked for where CRUSH can put the data.
+
+`too_few_domains_message(ceph, {0})` says why a pool would lack failure domains without osd.0, or is
+empty. In `cluster`, upper-case hosts are in another CRUSH root. Hosts a to c are in one zone, and d
+to f in another.
+"""
 
 from dataclasses import replace
 
@@ -28,7 +33,7 @@ HYBRID = CrushRule(
 
 
 def cluster(*groups, rules=(PLAIN,), size=3):
-    """Each group is a host letter for each OSD, and their class."""
+    """Return Ceph's state. The group ("aab", "ssd") is two SSD OSDs on host a and one on b."""
     disks = dict(enumerate((host, kind) for hosts, kind in groups for host in hosts))
     return facts.view(
         osds=[
@@ -58,6 +63,7 @@ def cluster(*groups, rules=(PLAIN,), size=3):
     ],
 )
 def test_domains_that_the_rule_cannot_reach_do_not_count(ceph, found):
+    """`found` is the number of failure domains that the message reports without osd.0."""
     assert f"its rule finds {found} among" in room.too_few_domains_message(ceph, {0})
 
 

@@ -1,4 +1,12 @@
-"""Test that `osd replace` begins only if a new OSD can follow."""
+"""Test that `osd replace` begins only if a new OSD can follow.
+
+`cluster()` gives the facts of three hosts with one OSD each. `with_osd` changes osd.2, `with_host`
+its host store-c, and `in_ceph` Ceph's state. `asked(goal)` gives the facts after a request for
+osd.2 was stored. `changes` lists the planned changes as texts. `destroyed` gives the facts after
+`ceph osd destroy`, and `predict_facts` those after a request was stored. `OWN` is a logical volume
+that an admin made, and `GENERATED` one that ceph-volume made. `LABEL` is the label of osd.2's
+database.
+"""
 
 from dataclasses import replace
 
@@ -43,10 +51,13 @@ def with_database(path, *, kind="lvm", dead=False):
 
 
 def notes(found, node="store-c", **config):
+    """Return the notes that validating the replacement of osd.2 adds; `config` is for sdb."""
     nodes = [{"name": node, "devices": [{"name": "sdb", "config": config}]}]
     proposal = osd_requests.decommission(found, [2], OsdGoal.REPLACE)
-    checked = succession.validate_replacement(facts.spec(storage={"nodes": nodes}), found, proposal)
-    return "".join(checked.lines[len(proposal.lines) :])
+    validated = succession.validate_replacement(
+        facts.spec(storage={"nodes": nodes}), found, proposal
+    )
+    return "".join(validated.lines[len(proposal.lines) :])
 
 
 @pytest.mark.parametrize("dead", [False, True])
@@ -70,20 +81,22 @@ def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
     ],
 )
 def test_what_no_new_disk_would_mend_is_refused(given, why):
+    """The command is refused if no new OSD could be created even after the disk is swapped."""
     with pytest.raises(RefusedError, match=why):
         notes(with_database(GENERATED), **given)
 
 
 def test_a_link_that_the_wipe_deletes_is_not_relied_on():
+    """The link lvm-pv-uuid-* disappears with the LVM signature, so another name is needed."""
     link, lasting = "/dev/disk/by-id/lvm-pv-uuid-a", "/dev/disk/by-partuuid/b"
     host = with_database(GENERATED).hosts["store-c"]
     data, fast, *others = host.devices
     fast = replace(fast, by_id=link, links=(link, lasting))
     osd = replace(host.osds_lvm[0], db_devices=(fast.path,))
-    found = with_host(cluster(), devices=(data, fast, *others), osds_lvm=(osd,))
+    cluster_facts = with_host(cluster(), devices=(data, fast, *others), osds_lvm=(osd,))
     with pytest.raises(RefusedError, match=f"Name {lasting} as metadataDevice"):
-        notes(found, metadataDevice=link)
-    (adopted,) = storage.build_storage(found, found.cluster)["nodes"][2]["devices"]
+        notes(cluster_facts, metadataDevice=link)
+    (adopted,) = storage.build_storage(cluster_facts, cluster_facts.cluster)["nodes"][2]["devices"]
     assert adopted["config"]["metadataDevice"] == lasting
     assert list(retired_disks.identities([fast])) == ["/dev/sdc"]
 
@@ -98,47 +111,52 @@ def test_what_can_end_well_gets_a_note():
     [("crypto_LUKS", "is encrypted and closed"), ("xfs", "holds something else now")],
 )
 def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(content, told):
-    found = with_database("/dev/sdc1", kind="part")
-    data, fast, database, _ = found.hosts["store-c"].devices
-    found = with_host(found, devices=(data, fast, replace(database, osd=None, filesystem=content)))
-    assert f"/dev/db {told}" in notes(found, metadataDevice="/dev/sdc1")
-    found = destroyed(osd_requests.decommission(found, [2], OsdGoal.REPLACE).predict_facts(found))
-    steps = plan_for(facts.spec(**SPEC), found).steps
+    cluster_facts = with_database("/dev/sdc1", kind="part")
+    data, fast, database, _ = cluster_facts.hosts["store-c"].devices
+    cluster_facts = with_host(
+        cluster_facts, devices=(data, fast, replace(database, osd=None, filesystem=content))
+    )
+    assert f"/dev/db {told}" in notes(cluster_facts, metadataDevice="/dev/sdc1")
+    cluster_facts = destroyed(
+        osd_requests.decommission(cluster_facts, [2], OsdGoal.REPLACE).predict_facts(cluster_facts)
+    )
+    steps = plan_for(facts.spec(**SPEC), cluster_facts).steps
     reasons = {change.subject: change.reason for step in steps for change in step.changes}
     assert f"/dev/db {told}" in reasons["database of osd.2"]
 
 
 def test_a_disk_is_replaced_during_the_maintenance_of_its_host():
-    found = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
-    assert notes(found) == ""
+    cluster_facts = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
+    assert notes(cluster_facts) == ""
 
 
 def test_the_new_osd_keeps_running_although_its_folder_shows_the_old_uuid():
     disk = facts.osd_disk("sdb", 2)
     disk = replace(disk, osd=replace(disk.osd, uuid=facts.uuid(9)))
-    found = with_host(with_osd(asked("replace"), uuid=facts.uuid(9)), devices=(disk,))
-    assert changes(found) == ["release request for osd.2"]
+    cluster_facts = with_host(with_osd(asked("replace"), uuid=facts.uuid(9)), devices=(disk,))
+    assert changes(cluster_facts) == ["release request for osd.2"]
 
 
 @pytest.mark.parametrize("has_new_disk", [False, True])
 def test_a_replacement_is_not_done_while_its_new_disk_lacks_the_metadata_device(has_new_disk):
     proposal = osd_requests.decommission(cluster(), [2], OsdGoal.REPLACE)
-    found = destroyed(proposal.predict_facts(cluster()))
-    found = with_host(found, devices=(facts.disk("sdb"),) if has_new_disk else ())
+    cluster_facts = destroyed(proposal.predict_facts(cluster()))
+    cluster_facts = with_host(cluster_facts, devices=(facts.disk("sdb"),) if has_new_disk else ())
     storage = {**SPEC["storage"], "config": {"metadataDevice": "sdz"}}
-    plan = plan_for(facts.spec(storage=storage), found)
+    plan = plan_for(facts.spec(storage=storage), cluster_facts)
     assert ("MetadataDeviceMissing" in {reason.code for reason in plan.blocked}) is has_new_disk
-    assert proposal.is_carried_out(plan, found) is not has_new_disk
+    assert proposal.is_carried_out(plan, cluster_facts) is not has_new_disk
 
 
 def test_a_cancelled_drain_is_not_done_while_its_gentle_move_lasts():
+    """A gentle move is a throttled backfill. `due` means that it still has work to do."""
     proposal, plan = osd_requests.cancel(asked("drain"), [2]), Plan()
     assert proposal.is_carried_out(plan, cluster())
     assert not proposal.is_carried_out(plan, in_ceph(cluster(), move=Move(due=True)))
 
 
 def test_a_release_that_would_give_the_new_osd_another_id_is_refused():
-    found = with_host(cluster(), ceph_version="19.2.0")
+    cluster_facts = with_host(cluster(), ceph_version="19.2.0")
     with pytest.raises(RefusedError, match=r"19\.2\.0 gives a new OSD without LVM another id"):
-        notes(found)
-    assert notes(found, encryptedDevice="true") == ""
+        notes(cluster_facts)
+    assert notes(cluster_facts, encryptedDevice="true") == ""

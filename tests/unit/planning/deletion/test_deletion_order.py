@@ -1,6 +1,12 @@
 """A cluster is deleted in a safe order, and nothing that belongs to others is removed.
 
 The cluster's data is deleted only if the user confirms it.
+
+`WORDS` is the part of the spec that confirms the deletion of data. An `AbsentStep` removes daemons;
+its `unmapped` are mons to take out of the monmap, and its `users` Ceph users to delete. A
+`CleanupStep` removes the configuration, and also the data if `destroy` is set. `Conf.ours` says how
+much of ceph.conf we wrote. A daemon's `record` is the hash of the configuration that we last
+applied. `facts.silent` is an unreachable host. A plan is `converged` if nothing is left to do.
 """
 
 from dataclasses import replace
@@ -27,19 +33,21 @@ WORDS = {"cleanupPolicy": CONFIRMED}
 
 def healthy():
     """Return a healthy cluster as its hosts report it. The mgrs report no fsid."""
-    seen = facts.healthy()
-    for name in seen.hosts:
-        seen = facts.with_daemon(seen, name, DaemonType.MGR, fsid=NO_FSID)
-    return seen
+    cluster_facts = facts.healthy()
+    for name in cluster_facts.hosts:
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MGR, fsid=NO_FSID)
+    return cluster_facts
 
 
 def plan(seen, **spec):
+    """Return the plan that deletes the cluster with the facts `seen`."""
     return plan_for(facts.spec(**spec), seen, deleting=True)
 
 
 def lines(found):
+    """Return the changes of the plan `found` as texts, in one list for each step."""
     return [
-        [f"{one.action} {one.subject} on {one.host}" for one in step.changes]
+        [f"{change.action} {change.subject} on {change.host}" for change in step.changes]
         for step in found.steps
     ]
 
@@ -60,10 +68,10 @@ def bare(seen):
 
 
 def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
-    found = plan(healthy())
+    planned = plan(healthy())
 
-    assert [type(step) for step in found.steps] == [AbsentStep, AbsentStep, CleanupStep]
-    assert lines(found) == [
+    assert [type(step) for step in planned.steps] == [AbsentStep, AbsentStep, CleanupStep]
+    assert lines(planned) == [
         [
             "remove mgr.a on store-a",
             "remove mgr.b on store-b",
@@ -74,20 +82,22 @@ def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
         ["remove mon.a on store-a", "remove mon.b on store-b", "remove mon.c on store-c"],
         [f"remove /etc/ceph/ceph.conf on store-{letter}" for letter in "abc"],
     ]
-    assert {one.reason for one in found.changes} == {"the cluster is deleted"}
-    assert not found.blocked
+    assert {change.reason for change in planned.changes} == {"the cluster is deleted"}
+    assert not planned.blocked
 
 
 def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
-    seen = stopped(facts.healthy())
+    cluster_facts = stopped(facts.healthy())
     hosts = [
         replace(host, conf=replace(host.conf, ours=ours))
-        for host, ours in zip(seen.hosts.values(), ("all", "lines", "nothing"), strict=True)
+        for host, ours in zip(
+            cluster_facts.hosts.values(), ("all", "lines", "nothing"), strict=True
+        )
     ]
 
-    (step,) = plan(facts.changed(seen, *hosts)).steps
+    (step,) = plan(facts.changed(cluster_facts, *hosts)).steps
 
-    assert [(one.subject, one.reason) for one in step.changes] == [
+    assert [(change.subject, change.reason) for change in step.changes] == [
         ("/etc/ceph/ceph.conf", "the cluster is deleted"),
         (
             "lines of /etc/ceph/ceph.conf",
@@ -97,14 +107,15 @@ def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
 
 
 def test_the_plan_names_what_others_had_before_of_a_service():
-    seen = stopped(facts.healthy())
+    """A unit that existed before we set up the service stays, and the plan says so."""
+    cluster_facts = stopped(facts.healthy())
     crash = Service(name="crash", record="r", stays=("ceph-crash.service",))
     rotation = Service(name="logrotate", record="r")
-    host = replace(seen.hosts["store-a"], services=(crash, rotation))
+    host = replace(cluster_facts.hosts["store-a"], services=(crash, rotation))
 
-    (step,) = plan(facts.changed(seen, host)).steps
+    (step,) = plan(facts.changed(cluster_facts, host)).steps
 
-    assert [(one.subject, one.reason) for one in step.changes[:2]] == [
+    assert [(change.subject, change.reason) for change in step.changes[:2]] == [
         (
             "service crash",
             "the cluster is deleted; ceph-crash.service was there before and stays",
@@ -114,13 +125,13 @@ def test_the_plan_names_what_others_had_before_of_a_service():
 
 
 def test_daemons_of_others_that_lose_their_cluster_are_named():
-    told = {
+    status = {
         "fsmap": {"by_rank": [{"name": "store-a", "status": "up:active"}]},
         "servicemap": {"services": {"rgw": {"daemons": {}}, "mgr": {}}},
     }
-    seen = facts.changed(facts.healthy(), cluster=facts.view(status=told))
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(status=status))
 
-    assert [(one.code, one.message) for one in plan(seen).notices] == [
+    assert [(reason.code, reason.message) for reason in plan(cluster_facts).notices] == [
         (
             "OthersStay",
             "mds.store-a, rgw: set up by others; they are not stopped, and lose their cluster",
@@ -129,35 +140,37 @@ def test_daemons_of_others_that_lose_their_cluster_are_named():
 
 
 def test_without_confirmation_no_data_is_deleted_and_ceph_is_told_nothing():
-    found = plan(healthy())
+    planned = plan(healthy())
 
-    absent = [step for step in found.steps if isinstance(step, AbsentStep)]
-    assert {one.data for step in absent for one in step.daemons} == {DataPolicy.KEEP}
+    absent = [step for step in planned.steps if isinstance(step, AbsentStep)]
+    assert {daemon.data for step in absent for daemon in step.daemons} == {DataPolicy.KEEP}
     assert [(step.unmapped, step.users) for step in absent] == [((), ()), ((), ())]
-    last = found.steps[-1]
+    last = planned.steps[-1]
     assert last.destroy is None
-    assert {(one.daemons, one.devices, one.osds) for one in last.hosts} == {((), (), ())}
+    assert {(host.daemons, host.devices, host.osds) for host in last.hosts} == {((), (), ())}
 
 
 def test_with_confirmation_disks_data_and_keys_are_deleted_last():
-    seen = healthy()
-    host = replace(seen.hosts["store-a"], admin_keyring=True)
+    cluster_facts = healthy()
+    host = replace(cluster_facts.hosts["store-a"], admin_keyring=True)
     disks = {"method": "complete", "dataSource": "random", "iteration": 3}
 
-    found = plan(facts.changed(seen, host), cleanupPolicy={**CONFIRMED, "sanitizeDisks": disks})
+    planned = plan(
+        facts.changed(cluster_facts, host), cleanupPolicy={**CONFIRMED, "sanitizeDisks": disks}
+    )
 
-    last = found.steps[-1]
+    last = planned.steps[-1]
     assert last.destroy == Sanitizing(method="complete", data_source="random", iteration=3)
     assert last.hosts[0].devices == ("/dev/disk/by-id/wwn-sdb",)
     assert [f"{kind}.{name}" for kind, name in last.hosts[0].daemons] == ["mon.a", "osd.0", "mgr.a"]
-    assert lines(found)[-1][:5] == [
+    assert lines(planned)[-1][:5] == [
         "destroy osd.0 on /dev/disk/by-id/wwn-sdb on store-a",
         "destroy data of mon.a on store-a",
         "destroy data of osd.0 on store-a",
         "destroy data of mgr.a on store-a",
         "destroy keys of the cluster on store-a",
     ]
-    assert found.steps[-1].changes[0].reason == (
+    assert planned.steps[-1].changes[0].reason == (
         "confirmed by cleanupPolicy, all of it is overwritten with random 3 times"
     )
 
@@ -177,9 +190,10 @@ def test_an_interrupted_deletion_continues():
     ids=str,
 )
 def test_a_daemon_is_removed_only_when_all_its_parts_are(left):
-    seen = facts.with_daemon(bare(healthy()), "store-a", DaemonType.MON, **left)
+    """A daemon is still planned for removal while its unit or its config hash is left."""
+    cluster_facts = facts.with_daemon(bare(healthy()), "store-a", DaemonType.MON, **left)
 
-    assert lines(plan(seen)) == [["remove mon.a on store-a"]]
+    assert lines(plan(cluster_facts)) == [["remove mon.a on store-a"]]
 
 
 def test_nothing_is_left_to_do_if_only_data_is_left():
@@ -187,21 +201,23 @@ def test_nothing_is_left_to_do_if_only_data_is_left():
 
 
 def test_the_confirmation_may_come_later():
-    found = plan(bare(healthy()), **WORDS)
+    planned = plan(bare(healthy()), **WORDS)
 
-    assert [type(step) for step in found.steps] == [CleanupStep]
-    assert {host.host for host in found.steps[0].hosts} == {"store-a", "store-b", "store-c"}
+    assert [type(step) for step in planned.steps] == [CleanupStep]
+    assert {host.host for host in planned.steps[0].hosts} == {"store-a", "store-b", "store-c"}
 
 
 def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
-    found = plan(facts.changed(healthy(), facts.silent("store-c")))
+    planned = plan(facts.changed(healthy(), facts.silent("store-c")))
 
-    assert [(one.code, one.host) for one in found.blocked] == [("HostUnreachable", "store-c")]
-    assert found.blocked[0].message == (
+    assert [(reason.code, reason.host) for reason in planned.blocked] == [
+        ("HostUnreachable", "store-c")
+    ]
+    assert planned.blocked[0].message == (
         "it may still have parts of the cluster: connection timed out; the deletion ends only "
         "when it is reachable, or leaves the inventory"
     )
-    assert {one.host for one in found.changes} == {"store-a", "store-b"}
+    assert {change.host for change in planned.changes} == {"store-a", "store-b"}
     assert not plan(facts.changed(bare(healthy()), facts.silent("store-c"))).converged
 
 
@@ -211,17 +227,18 @@ def lost(**more):
 
 
 def test_a_lost_node_only_delays_a_deletion_that_clears_its_disks():
-    seen = facts.changed(bare(healthy()), lost())
-    assert plan(seen).converged
-    assert [one.host for one in plan(seen, **WORDS).blocked] == ["store-c"]
+    """A node that is not ready blocks the deletion only if data is to be destroyed."""
+    cluster_facts = facts.changed(bare(healthy()), lost())
+    assert plan(cluster_facts).converged
+    assert [reason.host for reason in plan(cluster_facts, **WORDS).blocked] == ["store-c"]
     going = plan(facts.changed(healthy(), lost()))
     assert going.blocked == ()
-    assert {one.host for one in going.changes} == {"store-a", "store-b"}
+    assert {change.host for change in going.changes} == {"store-a", "store-b"}
 
 
 def test_a_node_where_a_step_failed_delays_every_deletion():
-    seen = facts.changed(bare(healthy()), lost(refusal="HostFailed"))
-    assert [one.code for one in plan(seen).blocked] == ["HostFailed"]
+    cluster_facts = facts.changed(bare(healthy()), lost(refusal="HostFailed"))
+    assert [reason.code for reason in plan(cluster_facts).blocked] == ["HostFailed"]
 
 
 def other(seen, name="store-b"):
@@ -248,21 +265,24 @@ def test_what_belongs_to_another_cluster_is_not_in_the_plan(spec):
 
 
 def test_a_mgr_belongs_to_the_cluster_in_its_hosts_ceph_conf():
-    seen = healthy()
-    host = replace(seen.hosts["store-b"], conf=Conf(present=True, fsid=facts.OTHER))
+    cluster_facts = healthy()
+    host = replace(cluster_facts.hosts["store-b"], conf=Conf(present=True, fsid=facts.OTHER))
 
-    found = plan(facts.changed(seen, facts.host("store-d"), host), **WORDS)
+    planned = plan(facts.changed(cluster_facts, facts.host("store-d"), host), **WORDS)
 
-    assert "mgr.b" not in " ".join(one.subject for one in found.changes)
-    assert "remove /etc/ceph/ceph.conf on store-b" not in lines(found)[-1]
-    assert "destroy data of mon.b on store-b" in lines(found)[-1]
+    assert "mgr.b" not in " ".join(change.subject for change in planned.changes)
+    assert "remove /etc/ceph/ceph.conf on store-b" not in lines(planned)[-1]
+    assert "destroy data of mon.b on store-b" in lines(planned)[-1]
 
 
 def test_without_a_ceph_conf_a_mgr_beside_another_cluster_is_left_alone():
-    seen = bare(healthy())
-    subjects = [one.subject for one in plan(seen, **WORDS).changes]
+    cluster_facts = bare(healthy())
+    subjects = [change.subject for change in plan(cluster_facts, **WORDS).changes]
     stored = StoredIdentity(fsid=facts.OURS, established=True)
-    beside = [one.subject for one in plan(replace(other(seen), identity=stored), **WORDS).changes]
+    beside = [
+        change.subject
+        for change in plan(replace(other(cluster_facts), identity=stored), **WORDS).changes
+    ]
 
     assert "data of mgr.b" in subjects
     assert "data of mgr.b" not in beside
@@ -270,107 +290,116 @@ def test_without_a_ceph_conf_a_mgr_beside_another_cluster_is_left_alone():
 
 
 def test_services_are_removed_with_the_configuration():
-    seen = healthy()
+    cluster_facts = healthy()
     service = Service(name="crash", record="r")
-    host = replace(seen.hosts["store-c"], services=(service, Service(name="logrotate")))
+    host = replace(cluster_facts.hosts["store-c"], services=(service, Service(name="logrotate")))
 
-    found = plan(facts.changed(seen, host)).steps[-1]
+    cleanup = plan(facts.changed(cluster_facts, host)).steps[-1]
 
-    assert [one.services for one in found.hosts] == [(), (), ("crash",)]
-    assert "service crash" in [one.subject for one in found.changes]
-    assert not plan(facts.changed(bare(seen), replace(host, daemons=(), conf=Conf()))).converged
+    assert [host.services for host in cleanup.hosts] == [(), (), ("crash",)]
+    assert "service crash" in [change.subject for change in cleanup.changes]
+    assert not plan(
+        facts.changed(bare(cluster_facts), replace(host, daemons=(), conf=Conf()))
+    ).converged
 
 
 def aside(kind, name, fsid=facts.OURS):
+    """Return the data folder of a removed daemon, which was renamed and kept."""
     return PutAside(type=kind, id=name, fsid=fsid)
 
 
 def test_a_host_that_only_has_data_of_removed_daemons_is_cleared_too():
     stores = (aside(DaemonType.MON, "d"), aside(DaemonType.OSD, "7"))
-    seen = facts.changed(bare(healthy()), facts.host("store-d", put_aside=stores))
+    cluster_facts = facts.changed(bare(healthy()), facts.host("store-d", put_aside=stores))
 
-    assert lines(plan(seen, **WORDS))[-1][-2:] == [
+    assert lines(plan(cluster_facts, **WORDS))[-1][-2:] == [
         "destroy data of mon.d that was put aside on store-d",
         "destroy data of osd.7 that was put aside on store-d",
     ]
-    assert plan(seen).converged
+    assert plan(cluster_facts).converged
 
 
 @pytest.mark.parametrize("fsid", [facts.OTHER, NO_FSID], ids=["another", "unknown"])
 def test_data_of_removed_daemons_of_another_or_no_cluster_stays(fsid):
     host = facts.host("store-d", put_aside=(aside(DaemonType.MON, "d", fsid),))
 
-    found = plan(facts.changed(healthy(), host), **WORDS)
+    planned = plan(facts.changed(healthy(), host), **WORDS)
 
-    assert "store-d" not in {one.host for one in found.changes}
+    assert "store-d" not in {change.host for change in planned.changes}
 
 
 def test_crash_dumps_are_only_deleted_with_the_data_of_their_host():
-    seen = healthy()
-    crashed = replace(seen.hosts["store-b"], crash_dumps=2)
+    cluster_facts = healthy()
+    crashed = replace(cluster_facts.hosts["store-b"], crash_dumps=2)
     client = facts.host("store-d", crash_dumps=5)
     foreign = replace(crashed, conf=Conf(present=True, fsid=facts.OTHER))
 
-    found = plan(facts.changed(seen, crashed, client), **WORDS)
+    planned = plan(facts.changed(cluster_facts, crashed, client), **WORDS)
 
-    dumps = [one for one in found.changes if "dump" in one.subject]
-    assert [(one.action, one.subject, one.host) for one in dumps] == [
+    dumps = [change for change in planned.changes if "dump" in change.subject]
+    assert [(change.action, change.subject, change.host) for change in dumps] == [
         ("destroy", "2 dump(s) of crashes", "store-b")
     ]
-    assert "dump" not in str(plan(facts.changed(seen, crashed)).changes)
-    assert "dump" not in str(plan(facts.changed(seen, foreign), **WORDS).changes)
+    assert "dump" not in str(plan(facts.changed(cluster_facts, crashed)).changes)
+    assert "dump" not in str(plan(facts.changed(cluster_facts, foreign), **WORDS).changes)
 
 
 def test_osds_in_logical_volumes_are_deleted_by_their_uuid():
-    seen = healthy()
-    host = seen.hosts["store-a"]
+    cluster_facts = healthy()
+    host = cluster_facts.hosts["store-a"]
     label = facts.osd_disk("dm-0", 0, facts.OURS)
     ours = LvmOsd(id=OsdId(0), uuid=facts.uuid(0), fsid=facts.OURS, path="/dev/vg/lv")
 
-    found = plan(
-        facts.changed(seen, replace(host, devices=(label,), osds_lvm=(ours,))), **WORDS
+    cleanup = plan(
+        facts.changed(cluster_facts, replace(host, devices=(label,), osds_lvm=(ours,))), **WORDS
     ).steps[-1]
 
-    assert (found.hosts[0].devices, found.hosts[0].osds) == ((), (facts.uuid(0),))
-    assert found.changes[0].subject == "osd.0 on /dev/vg/lv"
+    assert (cleanup.hosts[0].devices, cleanup.hosts[0].osds) == ((), (facts.uuid(0),))
+    assert cleanup.changes[0].subject == "osd.0 on /dev/vg/lv"
 
 
 def test_unreadable_logical_volumes_only_delay_the_deletion_of_data():
-    seen = healthy()
-    seen = facts.changed(seen, replace(seen.hosts["store-a"], volumes_error="it gave no answer"))
-    (reason,) = plan(seen, **WORDS).blocked
+    cluster_facts = healthy()
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], volumes_error="it gave no answer")
+    )
+    (reason,) = plan(cluster_facts, **WORDS).blocked
     assert (reason.code, reason.host) == ("VolumesNotListed", "store-a")
     assert reason.message.endswith("on its logical volumes: it gave no answer")
-    assert plan(seen).blocked == ()
+    assert plan(cluster_facts).blocked == ()
 
 
 def test_if_hosts_have_two_clusters_and_nothing_decides_both_are_named_and_refused():
-    seen = replace(other(healthy()), cluster=None, identity=None)
+    cluster_facts = replace(other(healthy()), cluster=None, identity=None)
 
-    found = plan(seen, **WORDS)
+    planned = plan(cluster_facts, **WORDS)
 
-    assert found.steps == ()
-    assert [one.code for one in found.blocked] == ["FsidMismatch"]
-    assert facts.OURS in found.blocked[0].message
-    assert facts.OTHER in found.blocked[0].message
+    assert planned.steps == ()
+    assert [reason.code for reason in planned.blocked] == ["FsidMismatch"]
+    assert facts.OURS in planned.blocked[0].message
+    assert facts.OTHER in planned.blocked[0].message
 
 
 def test_a_stored_identity_decides_between_two_clusters():
-    seen = replace(other(healthy()), cluster=None)
+    cluster_facts = replace(other(healthy()), cluster=None)
 
-    assert {one.host for one in plan(seen).changes} == {"store-a", "store-b", "store-c"}
+    assert {change.host for change in plan(cluster_facts).changes} == {
+        "store-a",
+        "store-b",
+        "store-c",
+    }
     stored = StoredIdentity(fsid=facts.OTHER, established=True)
-    theirs = plan(replace(seen, identity=stored))
+    theirs = plan(replace(cluster_facts, identity=stored))
     assert lines(theirs) == [["remove osd.7 on store-b"], ["remove mon.x on store-b"]]
 
 
 def test_a_stored_identity_that_the_mons_contradict_is_refused():
     stored = StoredIdentity(fsid=facts.OTHER, established=True)
 
-    found = plan(replace(healthy(), identity=stored))
+    planned = plan(replace(healthy(), identity=stored))
 
-    assert [one.code for one in found.blocked] == ["FsidMismatch"]
-    assert found.steps == ()
+    assert [reason.code for reason in planned.blocked] == ["FsidMismatch"]
+    assert planned.steps == ()
 
 
 def test_hosts_without_anything_need_nothing():
@@ -382,11 +411,11 @@ POOLS = {"df": {"pools": {"rbd": 7, "cephfs": 12}}}
 
 
 def test_a_confirmed_deletion_waits_while_pools_have_data():
-    found = plan(facts.changed(healthy(), cluster=facts.view(**POOLS)), **WORDS)
+    planned = plan(facts.changed(healthy(), cluster=facts.view(**POOLS)), **WORDS)
 
-    assert found.steps == ()
-    assert [one.code for one in found.blocked] == ["VolumesExist"]
-    assert found.blocked[0].message == (
+    assert planned.steps == ()
+    assert [reason.code for reason in planned.blocked] == ["VolumesExist"]
+    assert planned.blocked[0].message == (
         "pools of the cluster hold data that would be destroyed: cephfs (12 objects), rbd "
         "(7 objects); remove them, or set spec.cleanupPolicy.allowUninstallWithVolumes"
     )
@@ -401,26 +430,28 @@ UNTOLD = {
 
 @pytest.mark.parametrize(("cluster", "why"), UNTOLD.values(), ids=UNTOLD)
 def test_pools_are_not_taken_for_empty_if_ceph_does_not_answer(cluster, why):
-    seen = replace(healthy(), cluster=cluster)
+    cluster_facts = replace(healthy(), cluster=cluster)
 
-    found = plan(seen, **WORDS)
+    planned = plan(cluster_facts, **WORDS)
 
-    assert found.steps == ()
-    assert [(one.code, one.transient) for one in found.blocked] == [("VolumesUnknown", True)]
-    assert found.blocked[0].message == (
+    assert planned.steps == ()
+    assert [(reason.code, reason.transient) for reason in planned.blocked] == [
+        ("VolumesUnknown", True)
+    ]
+    assert planned.blocked[0].message == (
         f"it is unknown whether pools of the cluster hold data ({why}), and it would be "
         "destroyed: bring the mons back, or set spec.cleanupPolicy.allowUninstallWithVolumes"
     )
     allowed = {"cleanupPolicy": {**CONFIRMED, "allowUninstallWithVolumes": True}}
-    assert len(plan(seen, **allowed).steps) == 3
-    assert len(plan(seen).steps) == 3
+    assert len(plan(cluster_facts, **allowed).steps) == 3
+    assert len(plan(cluster_facts).steps) == 3
 
 
 def test_pools_are_not_asked_about_again_once_the_osds_have_stopped():
-    seen = stopped(healthy())
-    mon = facts.with_daemon(seen, "store-a", DaemonType.MON, enabled=True)
+    cluster_facts = stopped(healthy())
+    mon = facts.with_daemon(cluster_facts, "store-a", DaemonType.MON, enabled=True)
 
-    assert [type(step) for step in plan(seen, **WORDS).steps] == [CleanupStep]
+    assert [type(step) for step in plan(cluster_facts, **WORDS).steps] == [CleanupStep]
     assert [type(step) for step in plan(mon, **WORDS).steps] == [AbsentStep, CleanupStep]
 
 
@@ -430,10 +461,10 @@ def without_quorum(taken=(), *, silent=()):
     The mons on the hosts in `taken` were removed. The hosts in `silent` do not answer.
     """
     idle = {"active": "inactive", "enabled": False, "record": ""}
-    seen = replace(healthy(), cluster=None)
+    cluster_facts = replace(healthy(), cluster=None)
     for name in taken:
-        seen = facts.with_daemon(seen, name, DaemonType.MON, **idle)
-    return facts.changed(seen, *(facts.silent(name) for name in silent))
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, **idle)
+    return facts.changed(cluster_facts, *(facts.silent(name) for name in silent))
 
 
 @pytest.mark.parametrize(
@@ -447,19 +478,22 @@ def without_quorum(taken=(), *, silent=()):
     ids=["taken", "may come back", "cannot come back", "nobody"],
 )
 def test_the_deletion_waits_for_pools_while_a_quorum_may_come_back(seen, told):
-    codes = [one.code for one in plan(seen, **WORDS).blocked]
+    """`told` is whether the plan is blocked because the content of the pools is unknown."""
+    codes = [reason.code for reason in plan(seen, **WORDS).blocked]
 
     assert ("VolumesUnknown" in codes) is told
 
 
 def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
-    seen = without_quorum(silent=("store-b", "store-c"))
-    host = seen.hosts["store-a"]
-    osds = tuple(one for one in host.daemons if one.type is DaemonType.OSD)
-    seen = facts.changed(seen, replace(host, daemons=osds))
-    alone = replace(seen, hosts={"store-a": seen.hosts["store-a"]})
+    cluster_facts = without_quorum(silent=("store-b", "store-c"))
+    host = cluster_facts.hosts["store-a"]
+    osds = tuple(daemon for daemon in host.daemons if daemon.type is DaemonType.OSD)
+    cluster_facts = facts.changed(cluster_facts, replace(host, daemons=osds))
+    alone = replace(cluster_facts, hosts={"store-a": cluster_facts.hosts["store-a"]})
 
-    assert [one.code for one in plan(seen, **WORDS).blocked][:1] == ["VolumesUnknown"]
+    assert [reason.code for reason in plan(cluster_facts, **WORDS).blocked][:1] == [
+        "VolumesUnknown"
+    ]
     assert [type(step) for step in plan(alone, **WORDS).steps] == [AbsentStep, CleanupStep]
 
 
@@ -467,29 +501,34 @@ def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
     "policy", [{}, {**CONFIRMED, "allowUninstallWithVolumes": True}], ids=["kept", "allowed"]
 )
 def test_pools_delay_no_deletion_that_keeps_them_or_may_destroy_them(policy):
-    seen = facts.changed(healthy(), cluster=facts.view(**POOLS))
+    cluster_facts = facts.changed(healthy(), cluster=facts.view(**POOLS))
 
-    assert len(plan(seen, cleanupPolicy=policy).steps) == 3
+    assert len(plan(cluster_facts, cleanupPolicy=policy).steps) == 3
 
 
 def test_the_confirmation_alone_deletes_nothing():
-    found = plan_for(facts.spec(**WORDS), healthy())
+    """The manifest has the confirmation, but the cluster is not being deleted."""
+    planned = plan_for(facts.spec(**WORDS), healthy())
 
-    assert [one.code for one in found.blocked] == ["CleanupConfirmed"]
+    assert [reason.code for reason in planned.blocked] == ["CleanupConfirmed"]
 
 
 def test_a_confirmed_wipe_without_an_identity_names_what_stays():
-    seen = bare(healthy())
-    seen = facts.changed(seen, *(replace(host, daemons=()) for host in seen.hosts.values()))
+    cluster_facts = bare(healthy())
+    cluster_facts = facts.changed(
+        cluster_facts, *(replace(host, daemons=()) for host in cluster_facts.hosts.values())
+    )
 
-    refused = plan(seen, **WORDS)
+    refused = plan(cluster_facts, **WORDS)
 
     assert refused.steps == ()
     (reason,) = refused.blocked
     assert reason.code == "WipeImpossible"
     assert f"Data of cluster {facts.OURS} is still in /dev/" in reason.message
-    assert plan(seen).converged
+    assert plan(cluster_facts).converged
 
-    named = replace(seen.hosts["store-a"], conf=Conf(fsid=facts.OURS))
-    wiped = plan(facts.changed(seen, named), **WORDS).changes
-    assert {change.host for change in wiped if change.subject.startswith("osd.")} == set(seen.hosts)
+    named = replace(cluster_facts.hosts["store-a"], conf=Conf(fsid=facts.OURS))
+    wiped = plan(facts.changed(cluster_facts, named), **WORDS).changes
+    assert {change.host for change in wiped if change.subject.startswith("osd.")} == set(
+        cluster_facts.hosts
+    )

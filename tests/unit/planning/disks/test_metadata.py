@@ -1,4 +1,10 @@
-"""Test the metadata device: all its names, and the settings that are refused for it."""
+"""Test the metadata device: all its names, and the settings that are refused for it.
+
+`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
+decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped although
+the manifest seems to select it, and `mistaken` that the manifest asks for something impossible.
+`codes` maps disk names to their codes, and `selected` joins the names of the selected disks.
+"""
 
 from dataclasses import replace
 
@@ -16,6 +22,7 @@ TWO = {"metadataDevice": LINK, "osdsPerDevice": "2"}
 
 
 def node(config, *devices):
+    """Return a storage section with one node, store-a, that has this config and these devices."""
     return {"nodes": [{"name": "store-a", "config": config, "devices": list(devices)}]}
 
 
@@ -28,21 +35,24 @@ def node(config, *devices):
 def test_the_metadata_device_never_holds_data(name, choice):
     storage = {"useAllNodes": True, **choice, "config": {**TWO, "metadataDevice": name}}
 
-    found = {one.disk.name: one for one in decisions(storage, *DISKS)}
+    decision_by_disk = {decision.disk.name: decision for decision in decisions(storage, *DISKS)}
 
-    assert found["nvme0n1"].code == "MetadataDevice"
+    assert decision_by_disk["nvme0n1"].code == "MetadataDevice"
     for data in ("sdb", "sdc"):
-        wanted = found[data].wanted
+        wanted = decision_by_disk[data].wanted
         assert (wanted.mode, wanted.osds_per_device, wanted.metadata_device) == ("lvm", 2, LINK)
 
 
 def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
     storage = node({"metadataDevice": LINK}, {"name": "sdb"}, {"name": "nvme0n1"})
 
-    found = {one.disk.name: one for one in decisions(storage, *DISKS)}
+    decision_by_disk = {decision.disk.name: decision for decision in decisions(storage, *DISKS)}
 
-    assert found["sdb"].code == "Selected"
-    assert (found["nvme0n1"].code, found["nvme0n1"].missed) == ("MetadataDevice", True)
+    assert decision_by_disk["sdb"].code == "Selected"
+    assert (decision_by_disk["nvme0n1"].code, decision_by_disk["nvme0n1"].missed) == (
+        "MetadataDevice",
+        True,
+    )
 
 
 def test_the_metadata_device_of_one_disk_never_holds_data_of_another():
@@ -53,15 +63,19 @@ def test_the_metadata_device_of_one_disk_never_holds_data_of_another():
 
 def test_two_ways_to_divide_one_metadata_device_are_refused():
     other = {"name": "sdc", "config": {"osdsPerDevice": "3", "metadataDevice": "nvme0n1"}}
-    big = [replace(one, size=100 * GIB) for one in DISKS]
+    big = [replace(device, size=100 * GIB) for device in DISKS]
 
-    found = [one for one in decisions(node(TWO, {"name": "sdb"}, other), *big) if one.mistaken]
+    refused = [
+        decision
+        for decision in decisions(node(TWO, {"name": "sdb"}, other), *big)
+        if decision.mistaken
+    ]
 
-    assert [(one.disk.name, one.code) for one in found] == [
+    assert [(decision.disk.name, decision.code) for decision in refused] == [
         ("sdb", "MetadataConflict"),
         ("sdc", "MetadataConflict"),
     ]
-    assert found[0].reason == (
+    assert refused[0].reason == (
         f"devices that share the metadata device {LINK} ask for osdsPerDevice 2 and 3; "
         "give them one value"
     )
@@ -71,36 +85,37 @@ def test_two_sizes_of_databases_on_one_metadata_device_are_refused():
     other = {"name": "sdc", "config": {"databaseSizeMB": "2048"}}
     config = {"metadataDevice": LINK, "databaseSizeMB": "1024"}
 
-    found = decisions(node(config, {"name": "sdb"}, other), *DISKS)
+    disk_decisions = decisions(node(config, {"name": "sdb"}, other), *DISKS)
 
-    assert "databaseSizeMB 1024 and 2048" in found[0].reason
+    assert "databaseSizeMB 1024 and 2048" in disk_decisions[0].reason
 
 
 PART = disk("nvme0n1p2", type="part", parent="nvme0n1", partition_table="gpt")
 
 
 def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
-    found = decisions(node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART)
+    disk_decisions = decisions(node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART)
 
-    assert (found[0].code, found[0].mistaken) == ("MetadataPartition", True)
+    assert (disk_decisions[0].code, disk_decisions[0].mistaken) == ("MetadataPartition", True)
 
 
 def test_a_partition_can_be_the_metadata_device_of_one_disk():
     own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1p2"}}
 
-    found = decisions(node({}, own), *DISKS, PART)
+    disk_decisions = decisions(node({}, own), *DISKS, PART)
 
-    assert found[0].wanted.metadata_device == PART.by_id
+    assert disk_decisions[0].wanted.metadata_device == PART.by_id
 
 
 def test_if_the_metadata_device_is_missing_nothing_is_prepared_on_the_host():
     entries = [{"name": "sdb"}, {"name": "sdc", "config": {"metadataDevice": "nvme9n9"}}]
 
-    found = decisions(node({}, *entries), *DISKS)
+    disk_decisions = decisions(node({}, *entries), *DISKS)
 
-    assert [one.code for one in found[:2]] == ["MetadataDeviceMissing"] * 2
+    assert [one.code for one in disk_decisions[:2]] == ["MetadataDeviceMissing"] * 2
     assert (
-        found[0].reason == "metadataDevice nvme9n9 is not on this host, so nothing is prepared here"
+        disk_decisions[0].reason
+        == "metadataDevice nvme9n9 is not on this host, so nothing is prepared here"
     )
 
 
@@ -129,10 +144,10 @@ def test_a_metadata_device_with_content_is_refused_by_its_name_in_the_manifest(
 ):
     storage = {**ALL, "config": {"metadataDevice": name}}
 
-    found = decisions(storage, disk("sdb"), replace(NVME, **values))
+    disk_decisions = decisions(storage, disk("sdb"), replace(NVME, **values))
 
-    assert (found[0].code, found[0].mistaken) == ("MetadataDeviceUnusable", True)
-    assert found[0].reason == f"metadataDevice {name} {reason}"
+    assert (disk_decisions[0].code, disk_decisions[0].mistaken) == ("MetadataDeviceUnusable", True)
+    assert disk_decisions[0].reason == f"metadataDevice {name} {reason}"
 
 
 @pytest.mark.parametrize(
@@ -165,11 +180,11 @@ def test_volumes_with_databases_of_another_cluster_are_refused(fsid, code):
 def test_a_wal_device_needs_lvm_and_never_holds_data():
     storage = {**ALL, "config": {"walDevice": "nvme0n1", "walSizeMB": "512"}}
 
-    found = {one.disk.name: one for one in decisions(storage, *DISKS)}
+    decision_by_disk = {decision.disk.name: decision for decision in decisions(storage, *DISKS)}
 
-    wanted = found["sdb"].wanted
+    wanted = decision_by_disk["sdb"].wanted
     assert (wanted.mode, wanted.wal_device, wanted.wal_size_mb) == ("lvm", LINK, 512)
-    assert found["nvme0n1"].code == "MetadataDevice"
+    assert decision_by_disk["nvme0n1"].code == "MetadataDevice"
 
 
 @pytest.mark.parametrize(
@@ -183,7 +198,11 @@ def test_a_wal_device_needs_lvm_and_never_holds_data():
 def test_a_wal_device_that_cannot_be_used(config, code, words):
     disks = (disk("sdb"), disk("sdc", filesystem="ext4"), NVME)
 
-    (found,) = (one for one in decisions(node(config, {"name": "sdb"}), *disks) if one.mistaken)
+    (decision,) = (
+        decision
+        for decision in decisions(node(config, {"name": "sdb"}), *disks)
+        if decision.mistaken
+    )
 
-    assert found.code == code
-    assert words in found.reason
+    assert decision.code == code
+    assert words in decision.reason

@@ -1,4 +1,10 @@
-"""Filters choose the disks for databases and logs, and new OSDs are spread over them."""
+"""Filters choose the disks for databases and logs, and new OSDs are spread over them.
+
+`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
+decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped although
+the manifest seems to select it, and `mistaken` that the manifest asks for something impossible.
+`codes` maps disk names to their codes.
+"""
 
 from dataclasses import replace
 
@@ -16,25 +22,29 @@ FIRST, SECOND = (disk(f"nvme{number}n1", size=400 * GIB) for number in range(2))
 
 
 def storage(**config):
+    """Return a storage section that puts data on HDDs and databases on flash disks."""
     return {**ALL, "config": {"rotational": "1", "metadataRotational": "0", **config}}
 
 
 def places(wanted, *disks, field="metadata_device", **host):
-    found = (one.wanted for one in decisions(wanted, *disks, **host) if one.wanted)
-    return "".join(getattr(one, field)[-3] for one in found)
+    """Return a digit for each new OSD: "0" if its database (or `field`) is on FIRST, else "1"."""
+    selected_devices = (
+        decision.wanted for decision in decisions(wanted, *disks, **host) if decision.wanted
+    )
+    return "".join(getattr(device, field)[-3] for device in selected_devices)
 
 
 def in_use(device, *sizes, fsid=facts.OURS):
-    """Return the disk with a database of each size, its volumes, and the OSDs that they serve."""
+    """Return (the disk and its database volumes, their OSDs). `sizes` are in GiB."""
     volumes = [
         disk(f"dm-{n}", type="lvm", size=size * GIB, path=f"/dev/mapper/ceph--db--{n}")
         for n, size in enumerate(sizes)
     ]
     osds = tuple(
-        LvmOsd(id=n, uuid=facts.uuid(n), fsid=fsid, db=one.path, db_devices=(device.path,))
-        for n, one in enumerate(volumes)
+        LvmOsd(id=n, uuid=facts.uuid(n), fsid=fsid, db=volume.path, db_devices=(device.path,))
+        for n, volume in enumerate(volumes)
     )
-    children = tuple(one.name for one in volumes)
+    children = tuple(volume.name for volume in volumes)
     return [replace(device, filesystem="LVM2_member", children=children), *volumes], osds
 
 
@@ -45,24 +55,37 @@ def test_databases_are_spread_by_the_sizes_of_the_disks():
 
 
 def test_the_verdicts_show_the_spread():
-    found = {one.disk.name: one.reason for one in decisions(storage(), *HDDS, FIRST, SECOND)}
-    assert found["nvme0n1"] == "is chosen for the databases of sda, sdc"
-    assert found["sdb"].endswith(f"its database is on {SECOND.stable_path}")
+    reason_by_disk = {
+        decision.disk.name: decision.reason
+        for decision in decisions(storage(), *HDDS, FIRST, SECOND)
+    }
+    assert reason_by_disk["nvme0n1"] == "is chosen for the databases of sda, sdc"
+    assert reason_by_disk["sdb"].endswith(f"its database is on {SECOND.stable_path}")
 
 
 def test_the_plan_shows_the_spread():
-    seen = facts.changed(facts.healthy(), facts.host("store-d", devices=(*HDDS, FIRST, SECOND)))
-    steps = plan_for(facts.spec(storage=storage()), seen).steps
+    cluster_facts = facts.changed(
+        facts.healthy(), facts.host("store-d", devices=(*HDDS, FIRST, SECOND))
+    )
+    steps = plan_for(facts.spec(storage=storage()), cluster_facts).steps
     text = " ".join(change.reason for step in steps for change in step.changes)
-    assert [text.count(f"its database is on {one.stable_path}") for one in (FIRST, SECOND)] == [
+    assert [
+        text.count(f"its database is on {device.stable_path}") for device in (FIRST, SECOND)
+    ] == [
         2,
         2,
     ]
 
 
 def test_logs_get_their_disks_before_databases():
-    wanted, disks = storage(walSize=":100Gi"), (*HDDS, FIRST, replace(SECOND, size=50 * GIB))
-    assert (places(wanted, *disks), places(wanted, *disks, field="wal_device")) == ("0000", "1111")
+    storage_section, disks = (
+        storage(walSize=":100Gi"),
+        (*HDDS, FIRST, replace(SECOND, size=50 * GIB)),
+    )
+    assert (
+        places(storage_section, *disks),
+        places(storage_section, *disks, field="wal_device"),
+    ) == ("0000", "1111")
 
 
 def test_disks_beyond_the_limit_for_data_can_hold_databases():
@@ -97,14 +120,15 @@ def test_an_interrupted_run_goes_on_with_the_same_shares():
 
 @pytest.mark.parametrize(("size", "made"), [("0", ""), (str(50 * 1024), "0")])
 def test_a_full_disk_gets_no_more(size, made):
+    """FIRST has 60 GiB left: too little for another 170 GiB, but enough for one of 50 GiB."""
     disks, osds = in_use(FIRST, 170, 170)
-    wanted, given = storage(databaseSizeMB=size), (*HDDS[:2], *disks)
-    assert places(wanted, *given, osds_lvm=osds) == made
-    assert codes(wanted, *given, osds_lvm=osds)["sdb"] == "MetadataDeviceFull"
+    storage_section, given = storage(databaseSizeMB=size), (*HDDS[:2], *disks)
+    assert places(storage_section, *given, osds_lvm=osds) == made
+    assert codes(storage_section, *given, osds_lvm=osds)["sdb"] == "MetadataDeviceFull"
 
 
 def test_a_second_path_to_a_disk_is_no_second_disk():
-    paths = [replace(one, wwn="0x5") for one in (FIRST, SECOND)]
+    paths = [replace(device, wwn="0x5") for device in (FIRST, SECOND)]
     assert places(storage(), *HDDS, *paths) == "0000"
 
 
@@ -112,14 +136,18 @@ def test_a_second_path_to_a_disk_is_no_second_disk():
 def test_a_disk_that_two_hosts_reach_gets_no_databases(config):
     devices = (HDDS[0], replace(FIRST, wwn="0x5"))
     hosts = (facts.host(name, devices=devices) for name in ("store-a", "store-b"))
-    seen = facts.changed(facts.empty(), *hosts)
-    survey = DiskInventory(spec=facts.spec(storage=storage(**config)), facts=seen, fsid=None)
-    assert {(one.code, one.wanted) for one in survey.devices} == {("SharedDisk", None)}
+    cluster_facts = facts.changed(facts.empty(), *hosts)
+    survey = DiskInventory(
+        spec=facts.spec(storage=storage(**config)), facts=cluster_facts, fsid=None
+    )
+    assert {(decision.code, decision.wanted) for decision in survey.devices} == {
+        ("SharedDisk", None)
+    }
 
 
 def test_whole_disks_leaves_a_blank_partition_alone():
-    wanted = {**ALL, "config": {"wholeDisks": "true"}}
-    assert codes(wanted, disk("sda3", type="part"), HDDS[1]) == {
+    storage_section = {**ALL, "config": {"wholeDisks": "true"}}
+    assert codes(storage_section, disk("sda3", type="part"), HDDS[1]) == {
         "sda3": "NotMatched",
         "sdb": "Selected",
     }

@@ -1,4 +1,9 @@
-"""An OSD is known by its uuid and fsid, even on renamed, moved, cloned and shared disks."""
+"""An OSD is known by its uuid and fsid, even on renamed, moved, cloned and shared disks.
+
+`facts.healthy()` has osd.0 to osd.2 on store-a to store-c. Each OSD is on sdb. `facts.silent` is an
+unreachable host. A plan is `converged` if nothing is left to do. A step's `ignored` has the uuids
+of the OSDs that must not start on that host.
+"""
 
 from dataclasses import replace
 
@@ -12,20 +17,22 @@ SPEC = facts.spec(mgr={"count": 2})
 
 
 def part(found, **spec):
+    """Return the OSD planner's part of the plan for the facts `found`."""
     return osds.plan_osds(facts.context(found, **spec))
 
 
 def lines(planned):
+    """Return each planned change as "ACTION SUBJECT on HOST"."""
     return [
-        f"{one.action} {one.subject} on {one.host}"
+        f"{change.action} {change.subject} on {change.host}"
         for step in planned.steps
-        for one in step.changes
+        for change in step.changes
     ]
 
 
 def test_after_the_kernel_has_renamed_disks_there_is_nothing_to_do():
-    found = facts.healthy()
-    host = found.hosts["store-a"]
+    cluster_facts = facts.healthy()
+    host = cluster_facts.hosts["store-a"]
     second = facts.osd_disk("sdc", 3)
     known = (*facts.view().osds, Osd(id=3, uuid=facts.uuid(3), up=True))
     before = replace(
@@ -36,13 +43,13 @@ def test_after_the_kernel_has_renamed_disks_there_is_nothing_to_do():
     swapped = replace(
         before,
         devices=tuple(
-            replace(one, name=name, path=f"/dev/{name}")
-            for one, name in zip(before.devices, ("sdc", "sdb"), strict=True)
+            replace(device, name=name, path=f"/dev/{name}")
+            for device, name in zip(before.devices, ("sdc", "sdb"), strict=True)
         ),
     )
 
     for state in (before, swapped):
-        plan = plan_for(SPEC, facts.changed(found, state, cluster=facts.view(osds=known)))
+        plan = plan_for(SPEC, facts.changed(cluster_facts, state, cluster=facts.view(osds=known)))
         assert plan.converged
         assert plan.notices == ()
 
@@ -52,15 +59,17 @@ def moved_disk(*, running=False, up=False, reported="store-a"):
 
     The systemd unit of osd.0 is still on store-a.
     """
-    found = facts.healthy()
-    old, new = found.hosts["store-a"], found.hosts["store-b"]
+    cluster_facts = facts.healthy()
+    old, new = cluster_facts.hosts["store-a"], cluster_facts.hosts["store-b"]
     state = "active" if running else "failed"
-    daemons = tuple(replace(one, active=state) if one.type == "osd" else one for one in old.daemons)
+    daemons = tuple(
+        replace(daemon, active=state) if daemon.type == "osd" else daemon for daemon in old.daemons
+    )
     view = facts.view(
         osds=(replace(facts.view().osds[0], up=up, host=reported), *facts.view().osds[1:])
     )
     return facts.changed(
-        found,
+        cluster_facts,
         replace(old, devices=(), daemons=daemons),
         replace(new, devices=(*new.devices, *old.devices)),
         cluster=view,
@@ -71,7 +80,7 @@ def test_an_osd_starts_on_the_new_host_of_its_disk_and_the_old_unit_is_mentioned
     planned = part(moved_disk())
 
     assert lines(planned) == ["activate osd.0 on store-b"]
-    assert [(one.code, one.host) for one in planned.notices] == [
+    assert [(reason.code, reason.host) for reason in planned.notices] == [
         ("OsdMoved", "store-a"),
         ("NoDevices", "store-a"),
     ]
@@ -85,38 +94,41 @@ def test_a_moved_osd_is_not_started_while_it_still_runs_on_the_old_host():
     planned = part(moved_disk(running=True, up=True))
 
     assert lines(planned) == []
-    assert [(one.code, one.host) for one in planned.blocked] == [
+    assert [(reason.code, reason.host) for reason in planned.blocked] == [
         ("OsdMoved", "store-a"),
         ("OsdStillUp", "store-b"),
     ]
 
 
 def test_a_moved_osd_waits_until_ceph_no_longer_sees_it_elsewhere():
-    found = moved_disk(up=True, reported="store-a")
-    found = facts.changed(found, facts.silent("store-a"))
+    cluster_facts = moved_disk(up=True, reported="store-a")
+    cluster_facts = facts.changed(cluster_facts, facts.silent("store-a"))
 
-    planned = part(found)
+    planned = part(cluster_facts)
 
     assert lines(planned) == []
-    assert [(one.code, one.host, one.transient) for one in planned.blocked] == [
+    assert [(reason.code, reason.host, reason.transient) for reason in planned.blocked] == [
         ("OsdStillUp", "store-b", True)
     ]
 
 
 def cloned():
-    found = facts.healthy()
-    host = found.hosts["store-b"]
-    clone = replace(found.hosts["store-a"].devices[0], name="sdx", by_id="/dev/disk/by-id/wwn-sdx")
-    return facts.changed(found, replace(host, devices=(*host.devices, clone)))
+    """Return the facts in which store-b has a copy of the disk of osd.0 from store-a."""
+    cluster_facts = facts.healthy()
+    host = cluster_facts.hosts["store-b"]
+    clone = replace(
+        cluster_facts.hosts["store-a"].devices[0], name="sdx", by_id="/dev/disk/by-id/wwn-sdx"
+    )
+    return facts.changed(cluster_facts, replace(host, devices=(*host.devices, clone)))
 
 
 def test_an_osd_that_two_hosts_show_starts_on_neither():
-    found = facts.with_daemon(cloned(), "store-a", "osd", active="failed")
+    cluster_facts = facts.with_daemon(cloned(), "store-a", "osd", active="failed")
 
-    planned = part(found)
+    planned = part(cluster_facts)
 
     assert lines(planned) == []
-    assert [(one.code, one.host) for one in planned.blocked] == [("DuplicateOsd", None)]
+    assert [(reason.code, reason.host) for reason in planned.blocked] == [("DuplicateOsd", None)]
     assert planned.blocked[0].message == (
         f"osd.0, uuid {facts.uuid(0)}, is on /dev/disk/by-id/wwn-sdb on store-a and "
         "/dev/disk/by-id/wwn-sdx on store-b: a cloned disk, or one that both reach. "
@@ -125,25 +137,27 @@ def test_an_osd_that_two_hosts_show_starts_on_neither():
 
 
 def test_the_step_of_a_host_is_told_which_osds_must_not_run():
-    found = cloned()
-    host = found.hosts["store-b"]
+    cluster_facts = cloned()
+    host = cluster_facts.hosts["store-b"]
     orphan = facts.osd_disk("sdo", 9)
     disks = (*host.devices, orphan, facts.disk("sdn"))
-    found = facts.changed(found, replace(host, devices=disks))
+    cluster_facts = facts.changed(cluster_facts, replace(host, devices=disks))
 
-    (step,) = part(found).steps
+    (step,) = part(cluster_facts).steps
 
-    assert [(one.host, one.ignored) for one in step.hosts] == [
+    assert [(host.host, host.ignored) for host in step.hosts] == [
         ("store-b", (facts.uuid(0), facts.uuid(9)))
     ]
 
 
 def test_a_blocked_osd_is_not_started_by_a_step_for_other_work():
-    found = moved_disk(running=True, up=True)
-    host = found.hosts["store-b"]
-    found = facts.changed(found, replace(host, devices=(*host.devices, facts.disk("sdn"))))
+    cluster_facts = moved_disk(running=True, up=True)
+    host = cluster_facts.hosts["store-b"]
+    cluster_facts = facts.changed(
+        cluster_facts, replace(host, devices=(*host.devices, facts.disk("sdn")))
+    )
 
-    (step,) = part(found).steps
+    (step,) = part(cluster_facts).steps
 
     assert step.hosts[0].ignored == (facts.uuid(0),)
 
@@ -153,21 +167,23 @@ def test_several_paths_to_one_disk_are_one_place():
     paths = [facts.disk(name, osd=label, wwn="0x5") for name in ("sda", "sdb")]
     whole = facts.disk("dm-0", osd=label, parent="sda", type="mpath")
     host = facts.host("store-a", devices=(*paths, whole))
-    found = facts.changed(facts.empty(), host)
+    cluster_facts = facts.changed(facts.empty(), host)
 
-    assert len(osd_places.locate_osds(found, facts.OURS)[facts.uuid(1)]) == 1
+    assert len(osd_places.locate_osds(cluster_facts, facts.OURS)[facts.uuid(1)]) == 1
 
 
 def test_two_disks_of_one_host_with_one_label_are_a_clone():
     label = facts.osd_disk("sda", 1).osd
     disks = [facts.disk(name, osd=label) for name in ("sda", "sdb")]
-    found = facts.changed(facts.empty(), facts.host("store-a", devices=tuple(disks)))
+    cluster_facts = facts.changed(facts.empty(), facts.host("store-a", devices=tuple(disks)))
 
-    assert osd_places.duplicate_uuids(osd_places.locate_osds(found, facts.OURS)) == {facts.uuid(1)}
+    assert osd_places.duplicate_uuids(osd_places.locate_osds(cluster_facts, facts.OURS)) == {
+        facts.uuid(1)
+    }
 
 
 def test_labels_of_another_cluster_are_ignored():
     disks = (facts.osd_disk("sda", 1, facts.OTHER), facts.osd_disk("sdb", 1, facts.OTHER))
-    found = facts.changed(facts.empty(), facts.host("store-a", devices=disks))
+    cluster_facts = facts.changed(facts.empty(), facts.host("store-a", devices=disks))
 
-    assert osd_places.locate_osds(found, facts.OURS) == {}
+    assert osd_places.locate_osds(cluster_facts, facts.OURS) == {}

@@ -1,4 +1,12 @@
-"""A device of the wrong type or with data is refused, even if the manifest names it."""
+"""A device of the wrong type or with data is refused, even if the manifest names it.
+
+`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
+decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped although
+the manifest seems to select it, and `mistaken` that the manifest asks for something impossible.
+`verdict` returns the decision for a single disk, `codes` maps disk names to their codes, and
+`selected` joins the names of the selected disks. `asked_by` is the manifest's field that asks for
+the disk, and `standing` its state as the user sees it.
+"""
 
 from dataclasses import replace
 
@@ -72,10 +80,10 @@ FOREIGN = OsdLabel(id=4, uuid=facts.uuid(4), fsid=facts.OTHER)
 def test_a_device_with_content_or_of_a_wrong_kind_is_refused_even_if_it_is_named(
     storage, values, code, reason
 ):
-    found = verdict(disk("sdb", **values), storage)
+    decision = verdict(disk("sdb", **values), storage)
 
-    assert (found.state, found.code, found.reason) == ("skipped", code, reason)
-    assert found.wanted is None
+    assert (decision.state, decision.code, decision.reason) == ("skipped", code, reason)
+    assert decision.wanted is None
 
 
 @pytest.mark.parametrize("name", ["zram0", "ram1", "nbd3", "rbd0", "zd16"])
@@ -109,13 +117,14 @@ def test_only_the_real_disk_is_used_and_every_other_device_has_a_reason():
 def test_an_impossible_name_is_only_a_mistake_of_its_own_entry():
     storage = {"useAllNodes": True, "devices": [{"name": "sr0"}, {"name": "sdd"}]}
 
-    found = decisions(storage, *ODD_DEVICES)
+    disk_decisions = decisions(storage, *ODD_DEVICES)
 
-    assert [one.disk.name for one in found if one.mistaken] == ["sr0"]
+    assert [decision.disk.name for decision in disk_decisions if decision.mistaken] == ["sr0"]
     assert selected(storage, *ODD_DEVICES) == "sdd"
 
 
 def c01(**sdg):
+    """Return an OSD disk with two false Atari partitions, and a disk with a real partition."""
     parent = replace(osd_disk("sdg", 1), children=("sdg2", "sdg3"), **sdg)
     scheme = {"type": "part", "udev_partition_scheme": "atari"}
     return (
@@ -129,7 +138,7 @@ def c01(**sdg):
 
 @pytest.mark.parametrize("filesystem", ["ceph_bluestore", ""], ids=["a", "b"])
 def test_false_partitions_on_an_osd_are_never_candidates(filesystem):
-    disks = [replace(one, udev_partition_scheme="") for one in c01(filesystem=filesystem)]
+    disks = [replace(device, udev_partition_scheme="") for device in c01(filesystem=filesystem)]
 
     for devices in (disks, c01(filesystem=filesystem)):
         assert codes(ALL, *devices) == {
@@ -144,9 +153,11 @@ def test_false_partitions_on_an_osd_are_never_candidates(filesystem):
 def test_the_partition_of_an_osd_names_its_disk_by_a_permanent_path():
     parent, part, *_ = c01()
 
-    (found,) = [one for one in decisions(ALL, parent, part) if one.code == "PartOfOsd"]
+    (decision,) = [
+        decision for decision in decisions(ALL, parent, part) if decision.code == "PartOfOsd"
+    ]
 
-    assert found.reason == "/dev/disk/by-id/wwn-sdg is an OSD; its partitions are misread data"
+    assert decision.reason == "/dev/disk/by-id/wwn-sdg is an OSD; its partitions are misread data"
 
 
 def test_atari_partitions_are_false_even_if_the_label_cannot_be_read():
@@ -194,10 +205,12 @@ def test_a_blank_partition_is_refused_if_its_whole_disk_is_in_use(storage, value
     used = disk("sdb1", type="part", parent="sdb", filesystem="xfs")
     blank = disk("sdb2", type="part", parent="sdb")
 
-    found = {one.disk.name: one for one in decisions(storage, whole, used, blank)}["sdb2"]
+    decision = {
+        decision.disk.name: decision for decision in decisions(storage, whole, used, blank)
+    }["sdb2"]
 
-    assert (found.code, found.wanted) == (code, None)
-    assert found.reason == f"/dev/disk/by-id/wwn-sdb, the disk around it, {reason}"
+    assert (decision.code, decision.wanted) == (code, None)
+    assert decision.reason == f"/dev/disk/by-id/wwn-sdb, the disk around it, {reason}"
 
 
 def test_the_paths_below_a_multipath_device_are_refused():
@@ -266,13 +279,14 @@ def test_logical_volumes_need_their_path(storage, expected):
 def test_partitions_and_volumes_refuse_what_only_whole_disks_can_do(kind, config, expected):
     storage = {**BY_PATH, "config": config}
 
-    found = verdict(disk("sdb", type=kind), storage)
+    decision = verdict(disk("sdb", type=kind), storage)
 
-    assert found.code == expected
-    assert found.mistaken is expected.endswith("NotPossible")
+    assert decision.code == expected
+    assert decision.mistaken is expected.endswith("NotPossible")
 
 
 def lvm_osd(number, fsid, path, device):
+    """Return an OSD on the logical volume `path`, which is on the disk `device`."""
     return LvmOsd(id=number, uuid=facts.uuid(number), fsid=fsid, path=path, devices=(device,))
 
 
@@ -317,12 +331,12 @@ def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed
         (replace(volume, children=("dm-2",)), opened) if sealed else (replace(volume, osd=label),)
     )
 
-    found = decisions(ALL, whole, *below, osds_lvm=(osd,))
+    disk_decisions = decisions(ALL, whole, *below, osds_lvm=(osd,))
 
-    assert {(one.code, one.reason, one.missed) for one in found} == {
+    assert {(decision.code, decision.reason, decision.missed) for decision in disk_decisions} == {
         (code, reason, code != "OsdDatabase")
     }
-    assert device_report.drop_redundant_volumes(found)[0].disk.name == "nvme0n1"
+    assert device_report.drop_redundant_volumes(disk_decisions)[0].disk.name == "nvme0n1"
 
 
 def test_a_disk_shows_the_osds_on_its_volumes():
@@ -331,10 +345,10 @@ def test_a_disk_shows_the_osds_on_its_volumes():
         replace(osd_disk(f"dm-{number}", number), type="lvm", parent="sdb") for number in (0, 1)
     ]
 
-    found = decisions(ALL, whole, *volumes)
+    disk_decisions = decisions(ALL, whole, *volumes)
 
-    assert [one.standing for one in found] == ["osd.0, osd.1", "osd.0", "osd.1"]
-    assert all(one.asked_by == "useAllDevices" for one in found)
+    assert [decision.standing for decision in disk_decisions] == ["osd.0, osd.1", "osd.0", "osd.1"]
+    assert all(decision.asked_by == "useAllDevices" for decision in disk_decisions)
 
 
 def test_an_interrupted_preparation_may_be_repeated_if_nothing_else_is_on_the_disk():

@@ -1,4 +1,9 @@
-"""Test the rules that compare several devices of a host, and the per-device settings."""
+"""Test the rules that compare several devices of a host, and the per-device settings.
+
+`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
+decision, `wanted` has the settings of the new OSD. `verdict` returns the decision for a single
+disk, `codes` maps disk names to their codes, and `selected` joins the names of the selected disks.
+"""
 
 from dataclasses import replace
 
@@ -52,17 +57,17 @@ def test_the_most_specific_setting_wins(cluster, node, device, expected):
 
     named = {"name": "store-a", "devices": [{"name": "sdb", **config(device)}], **config(node)}
 
-    found = verdict(disk("sdb"), {"nodes": [named], **config(cluster)})
+    decision = verdict(disk("sdb"), {"nodes": [named], **config(cluster)})
 
-    assert found.wanted.device_class == expected
+    assert decision.wanted.device_class == expected
 
 
 def test_a_logical_volume_is_prepared_as_one():
     storage = {"useAllNodes": True, "devices": [{"name": "/dev/vg/lv"}]}
 
-    found = verdict(disk("dm-3", type="lvm", links=("/dev/vg/lv",)), storage)
+    decision = verdict(disk("dm-3", type="lvm", links=("/dev/vg/lv",)), storage)
 
-    assert found.wanted.mode is Mode.LVM
+    assert decision.wanted.mode is Mode.LVM
 
 
 DRIVES = (
@@ -100,13 +105,13 @@ def test_cephadms_selectors_exclude_devices(config, expected):
 
 
 def test_a_device_that_the_selectors_exclude_has_a_reason():
-    found = {
-        one.disk.name: one.reason
-        for one in decisions({**ALL, "config": {"size": "4T", "model": "ST"}}, *DRIVES)
+    reason_by_disk = {
+        decision.disk.name: decision.reason
+        for decision in decisions({**ALL, "config": {"size": "4T", "model": "ST"}}, *DRIVES)
     }
 
-    assert found["sda"] == "its size of 480.1 GB is not within 4T"
-    assert found["sdc"] == "its model HUS726040AL does not contain ST"
+    assert reason_by_disk["sda"] == "its size of 480.1 GB is not within 4T"
+    assert reason_by_disk["sdc"] == "its model HUS726040AL does not contain ST"
 
 
 def test_the_selectors_of_a_node_win_over_those_of_the_cluster():
@@ -141,10 +146,10 @@ def test_osds_that_do_not_fit_the_selectors_are_not_counted():
 def test_two_paths_to_one_disk_are_used_once():
     twice = [disk(name, wwn="0x5000c500a1b2c3d4") for name in ("sdb", "sdc")]
 
-    found = decisions(ALL, *twice, disk("sdd", wwn="0x5000c500a1b2c3d5"))
+    disk_decisions = decisions(ALL, *twice, disk("sdd", wwn="0x5000c500a1b2c3d5"))
 
-    assert [one.code for one in found] == ["Selected", "AnotherPath", "Selected"]
-    assert found[1].reason == "leads to the same disk as sdb; set up multipath for it"
+    assert [decision.code for decision in disk_decisions] == ["Selected", "AnotherPath", "Selected"]
+    assert disk_decisions[1].reason == "leads to the same disk as sdb; set up multipath for it"
 
 
 def test_a_second_path_to_an_osd_is_not_used():

@@ -1,4 +1,10 @@
-"""Test which devices of a host each field of the manifest selects, as in Rook."""
+"""Test which devices of a host each field of the manifest selects, as in Rook.
+
+`selected` joins the names of the disks that a storage section selects, and `selector_of` returns
+its rules for one host, or None. `decisions` and `verdict` decide about several disks or one:
+`wanted` has the settings of the new OSD, and `asked_by` the field that asks for the disk.
+`C05_DISKS` are blank devices with names that resemble each other.
+"""
 
 import pytest
 
@@ -56,8 +62,10 @@ def test_the_more_exact_setting_wins(setting, expected, asked_by):
     storage = {"useAllNodes": True, **setting}
 
     assert selected(storage, *disks) == expected
-    chosen = [one for one in decisions(storage, *disks) if one.code == "Selected"]
-    assert [one.reason for one in chosen] == ([f"matched by {asked_by}"] if asked_by else [])
+    chosen = [decision for decision in decisions(storage, *disks) if decision.code == "Selected"]
+    assert [decision.reason for decision in chosen] == (
+        [f"matched by {asked_by}"] if asked_by else []
+    )
 
 
 NODES_AND_DEFAULTS = {
@@ -74,11 +82,11 @@ NODES_AND_DEFAULTS = {
 
 @pytest.mark.parametrize("name", ["store-a", "store-b", "store-c"])
 def test_with_all_nodes_the_settings_of_single_nodes_are_ignored(name):
-    found = selector_of({**NODES_AND_DEFAULTS, "useAllNodes": True}, facts.host(name))
+    selector = selector_of({**NODES_AND_DEFAULTS, "useAllNodes": True}, facts.host(name))
 
-    assert found.entries == {}
-    assert found.device_filter == "^sd[b-d]$"
-    assert found.use_all_devices is False
+    assert selector.entries == {}
+    assert selector.device_filter == "^sd[b-d]$"
+    assert selector.use_all_devices is False
 
 
 @pytest.mark.parametrize(
@@ -97,10 +105,10 @@ def test_a_node_inherits_settings_that_it_does_not_have(name, device_filter, per
         "nodes": nodes,
     }
 
-    found = selector_of(storage, facts.host(name))
+    selector = selector_of(storage, facts.host(name))
 
-    assert found.device_filter == device_filter
-    assert found.settings.osds_per_device == per_device
+    assert selector.device_filter == device_filter
+    assert selector.settings.osds_per_device == per_device
 
 
 @pytest.mark.parametrize(
@@ -145,10 +153,10 @@ def test_the_first_of_two_entries_for_one_device_counts():
         {"name": "sdb", "config": {"deviceClass": "hdd"}},
     ]
 
-    found = verdict(disk("sdb"), {"useAllNodes": True, "devices": entries})
+    decision = verdict(disk("sdb"), {"useAllNodes": True, "devices": entries})
 
-    assert found.wanted.device_class == "ssd"
-    assert found.asked_by == "devices entry /dev/disk/by-id/wwn-sdb"
+    assert decision.wanted.device_class == "ssd"
+    assert decision.asked_by == "devices entry /dev/disk/by-id/wwn-sdb"
 
 
 def test_a_link_finds_its_disk_after_the_kernel_has_renamed_it():
@@ -157,8 +165,10 @@ def test_a_link_finds_its_disk_after_the_kernel_has_renamed_it():
     storage = {"useAllNodes": True, "devices": entries}
 
     for name, other in (("sdd", "sde"), ("sde", "sdd")):
-        found = decisions(storage, disk(name, **link), disk(other))
-        assert [one.wanted.path for one in found if one.wanted] == ["/dev/disk/by-id/scsi-edf0"]
+        disk_decisions = decisions(storage, disk(name, **link), disk(other))
+        assert [decision.wanted.path for decision in disk_decisions if decision.wanted] == [
+            "/dev/disk/by-id/scsi-edf0"
+        ]
 
 
 def test_entries_that_fit_no_device_are_listed():

@@ -1,6 +1,10 @@
 """Test a disk that two hosts can reach.
 
 Both hosts see it as empty, so neither host uses it unless the manifest names it.
+
+`LUN` and `SAME` are that disk under its two kernel names. In a decision, `wanted` has the settings
+of the new OSD, and `missed` means that the disk is skipped although the manifest seems to select
+it.
 """
 
 from dataclasses import replace
@@ -19,26 +23,33 @@ SAME = replace(LUN, name="sdx", path="/dev/sdx")
 
 
 def survey(storage, **devices):
-    hosts = [facts.host(name.replace("_", "-"), devices=found) for name, found in devices.items()]
-    found = Facts(hosts=MappingProxyType({one.name: one for one in hosts}))
-    return DiskInventory(spec=facts.spec(storage=storage), facts=found, fsid=facts.OURS)
+    """Return the decisions about disks. The keyword `store_a` gives the disks of store-a."""
+    hosts = [facts.host(name.replace("_", "-"), devices=disks) for name, disks in devices.items()]
+    cluster_facts = Facts(hosts=MappingProxyType({host.name: host for host in hosts}))
+    return DiskInventory(spec=facts.spec(storage=storage), facts=cluster_facts, fsid=facts.OURS)
 
 
 def codes(storage, **devices):
-    return [(one.host, one.disk.name, one.code) for one in survey(storage, **devices).devices]
+    """Return (host, disk name, decision code) for each disk."""
+    return [
+        (decision.host, decision.disk.name, decision.code)
+        for decision in survey(storage, **devices).devices
+    ]
 
 
 def test_a_disk_that_two_hosts_would_use_is_used_by_neither():
     own = disk("sdc", wwn="0x5001", serial="S1")
-    found = survey(ALL, store_a=(LUN, own), store_b=(SAME,)).devices
+    disk_decisions = survey(ALL, store_a=(LUN, own), store_b=(SAME,)).devices
 
-    assert [(one.disk.name, one.code, one.wanted is None) for one in found] == [
+    assert [
+        (decision.disk.name, decision.code, decision.wanted is None) for decision in disk_decisions
+    ] == [
         ("sdb", "SharedDisk", True),
         ("sdc", "Selected", False),
         ("sdx", "SharedDisk", True),
     ]
-    assert found[0].missed
-    assert found[0].reason == (
+    assert disk_decisions[0].missed
+    assert disk_decisions[0].reason == (
         "store-b would use the same disk, as its WWN shows; name it only for the host that should "
         "use it"
     )
@@ -88,9 +99,9 @@ def test_disks_with_any_difference_are_two_disks(other):
     ],
 )
 def test_a_wwn_that_several_disks_may_share_proves_nothing(wwn):
-    one, other = replace(LUN, wwn=wwn), replace(SAME, wwn=wwn)
+    first, other = replace(LUN, wwn=wwn), replace(SAME, wwn=wwn)
 
-    assert {code for *_, code in codes(ALL, store_a=(one,), store_b=(other,))} == {"Selected"}
+    assert {code for *_, code in codes(ALL, store_a=(first,), store_b=(other,))} == {"Selected"}
 
 
 def test_an_existing_osd_is_only_judged_by_its_label():

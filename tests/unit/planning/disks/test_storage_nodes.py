@@ -1,4 +1,8 @@
-"""Test which host an entry of `storage.nodes` means."""
+"""Test which host an entry of `storage.nodes` means.
+
+In the result, `selectors` has the rules for the disks of each matched host. `refused` has messages
+about ambiguous entries, and `unknown` about entries that match no host.
+"""
 
 import pytest
 
@@ -7,6 +11,7 @@ from tests.fakes import facts
 
 
 def assigned(names, *hosts):
+    """Match the `names` in storage.nodes with the inventory's `hosts`."""
     spec = facts.spec(storage={"nodes": [{"name": name} for name in names]})
     return storage_nodes.assign(spec, [facts.host(name, addresses=()) for name in hosts])
 
@@ -27,17 +32,17 @@ def assigned(names, *hosts):
     ],
 )
 def test_a_node_is_found_by_its_short_or_full_name_in_any_case(node, name, same):
-    found = assigned([node], name)
+    assignment = assigned([node], name)
 
-    assert list(found.selectors) == ([name] if same else [])
-    assert [one.code for one in found.unknown] == ([] if same else ["NodeNotFound"])
+    assert list(assignment.selectors) == ([name] if same else [])
+    assert [reason.code for reason in assignment.unknown] == ([] if same else ["NodeNotFound"])
 
 
 def test_a_short_name_that_fits_two_hosts_is_refused():
-    found = assigned(["store-a", "store-b"], "store-a.x.net", "store-a.y.net", "store-b.x.net")
+    assignment = assigned(["store-a", "store-b"], "store-a.x.net", "store-a.y.net", "store-b.x.net")
 
-    assert list(found.selectors) == ["store-b.x.net"]
-    (reason,) = found.refused
+    assert list(assignment.selectors) == ["store-b.x.net"]
+    (reason,) = assignment.refused
     assert reason.code == "AmbiguousNode"
     assert reason.message == (
         "storage.nodes names store-a, and the inventory has store-a.x.net, store-a.y.net; write "
@@ -46,17 +51,17 @@ def test_a_short_name_that_fits_two_hosts_is_refused():
 
 
 def test_an_exact_name_is_not_ambiguous():
-    found = assigned(["store-a"], "store-a", "store-a.example.net")
+    assignment = assigned(["store-a"], "store-a", "store-a.example.net")
 
-    assert list(found.selectors) == ["store-a"]
-    assert found.refused == ()
+    assert list(assignment.selectors) == ["store-a"]
+    assert assignment.refused == ()
 
 
 def test_two_names_for_one_host_are_refused():
-    found = assigned(["store-a", "store-a.example.net"], "store-a", "store-b")
+    assignment = assigned(["store-a", "store-a.example.net"], "store-a", "store-b")
 
-    assert found.selectors == {}
-    assert [one.code for one in found.refused] == ["AmbiguousNode"]
+    assert assignment.selectors == {}
+    assert [reason.code for reason in assignment.refused] == ["AmbiguousNode"]
 
 
 def test_an_unknown_name_is_reported_with_the_known_ones():
@@ -71,7 +76,7 @@ def test_an_unknown_name_is_reported_with_the_known_ones():
 def test_all_nodes_share_one_selector():
     hosts = [facts.host("store-a"), facts.host("store-b")]
 
-    found = storage_nodes.assign(facts.spec(), hosts)
+    assignment = storage_nodes.assign(facts.spec(), hosts)
 
-    assert list(found.selectors) == ["store-a", "store-b"]
-    assert found.selectors["store-a"] is found.selectors["store-b"]
+    assert list(assignment.selectors) == ["store-a", "store-b"]
+    assert assignment.selectors["store-a"] is assignment.selectors["store-b"]

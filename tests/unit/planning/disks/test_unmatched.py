@@ -1,6 +1,9 @@
 """Node and device names in the storage section are reported if they match nothing.
 
 The device list cannot show such names.
+
+`facts.healthy()` has osd.0 to osd.2 on store-a to store-c. In `BARE`, store-b has no disks and
+store-c is unreachable.
 """
 
 from dataclasses import replace
@@ -16,8 +19,9 @@ BARE = facts.changed(
 
 
 def found(seen, **storage):
+    """Return (code, host, message) for everything in `storage` that matches nothing."""
     survey, _ = planning.survey(facts.spec(storage=storage), seen)
-    return [(one.code, one.host, one.message) for one in planning.unmatched(survey)]
+    return [(reason.code, reason.host, reason.message) for reason in planning.unmatched(survey)]
 
 
 def test_a_node_name_that_fits_no_host_is_reported_with_the_known_ones():
@@ -37,9 +41,11 @@ def test_a_node_name_that_fits_no_host_is_reported_with_the_known_ones():
 
 def test_a_node_name_that_fits_two_hosts_is_reported():
     twins = [facts.host(f"store-a.{zone}.net", devices=(facts.disk("sdb"),)) for zone in "xy"]
-    seen = facts.changed(facts.empty(), *twins)
+    cluster_facts = facts.changed(facts.empty(), *twins)
 
-    assert [code for code, _, _ in found(seen, nodes=[{"name": "store-a"}])] == ["AmbiguousNode"]
+    assert [code for code, _, _ in found(cluster_facts, nodes=[{"name": "store-a"}])] == [
+        "AmbiguousNode"
+    ]
 
 
 def test_a_missing_device_is_reported_for_hosts_that_answered():

@@ -1,4 +1,8 @@
-"""If a disk or host that the manifest selects is not used, the plan gives a reason."""
+"""If a disk or host that the manifest selects is not used, the plan gives a reason.
+
+`facts.healthy()` has osd.0 to osd.2 on store-a to store-c. Each OSD is on sdb. `facts.silent` is an
+unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -9,23 +13,28 @@ from tests.fakes import facts
 
 
 def part(found, **spec):
+    """Return the OSD planner's part of the plan for the facts `found`."""
     return osds.plan_osds(facts.context(found, **spec))
 
 
 def notices(found, **spec):
-    return [(one.code, one.host, one.message) for one in part(found, **spec).notices]
+    """Return (code, host, message) for each notice of the OSD planner."""
+    return [(reason.code, reason.host, reason.message) for reason in part(found, **spec).notices]
 
 
 def on(name, *disks, kept=True):
+    """Return healthy facts with `disks` added to a host. `kept=False` drops its OSD disk."""
     host = facts.healthy().hosts[name]
     own = host.devices if kept else ()
     return facts.changed(facts.healthy(), replace(host, devices=(*own, *disks)))
 
 
 def test_a_disk_with_content_beside_the_osds_is_named():
-    found = on("store-a", facts.disk("sdc", filesystem="ext4"), facts.disk("sda", type="rom"))
+    cluster_facts = on(
+        "store-a", facts.disk("sdc", filesystem="ext4"), facts.disk("sda", type="rom")
+    )
 
-    assert notices(found) == [
+    assert notices(cluster_facts) == [
         ("DevicesSkipped", "store-a", "not used: /dev/disk/by-id/wwn-sdc: holds ext4")
     ]
 
@@ -39,11 +48,11 @@ def test_a_disk_with_content_beside_the_osds_is_named():
     ],
 )
 def test_a_filter_reports_more_unused_disks_than_use_all_devices(values, why):
-    found = on("store-a", facts.disk("sdc", **values))
+    cluster_facts = on("store-a", facts.disk("sdc", **values))
     by_filter = {"useAllNodes": True, "deviceFilter": "^sd"}
 
-    assert notices(found) == []
-    assert notices(found, storage=by_filter) == [
+    assert notices(cluster_facts) == []
+    assert notices(cluster_facts, storage=by_filter) == [
         ("DevicesSkipped", "store-a", f"not used: /dev/disk/by-id/wwn-sdc: {why}")
     ]
 
@@ -62,15 +71,17 @@ def test_a_device_without_a_link_is_named_by_its_path():
     loop = facts.disk("loop1", type="loop", by_id="", filesystem="ext4")
     whole = "no device of this host is used: "
 
-    (found,) = notices(on("store-a", loop, kept=False))
+    (notice,) = notices(on("store-a", loop, kept=False))
 
-    assert found == ("NoDevices", "store-a", f"{whole}/dev/loop1: holds ext4")
+    assert notice == ("NoDevices", "store-a", f"{whole}/dev/loop1: holds ext4")
 
 
 def test_a_node_that_was_not_scanned_yet_is_not_called_diskless():
-    seen = facts.empty("store-a")
-    nodes = (replace(host, pods=True, devices=()) for host in seen.hosts.values())
-    assert not [note for note in notices(facts.changed(seen, *nodes)) if note[0] == "NoDevices"]
+    cluster_facts = facts.empty("store-a")
+    nodes = (replace(host, pods=True, devices=()) for host in cluster_facts.hosts.values())
+    assert not [
+        note for note in notices(facts.changed(cluster_facts, *nodes)) if note[0] == "NoDevices"
+    ]
 
 
 def test_a_host_without_any_disk_is_named():
@@ -86,17 +97,17 @@ def test_a_host_without_any_disk_is_named():
 def test_a_long_list_is_shortened():
     disks = tuple(facts.disk(f"sd{letter}", filesystem="ext4") for letter in "cdefghijkl")
 
-    (found,) = notices(on("store-a", *disks))
+    (notice,) = notices(on("store-a", *disks))
 
-    assert found[2].endswith("/dev/disk/by-id/wwn-sdj: holds ext4; and 2 more")
+    assert notice[2].endswith("/dev/disk/by-id/wwn-sdj: holds ext4; and 2 more")
 
 
 def test_a_node_name_that_fits_no_host_is_named_with_the_known_ones():
     nodes = [{"name": "ip-10-0-0-7.example"}, {"name": "STORE-A.example.net"}]
 
-    found = notices(facts.healthy(), storage={"nodes": nodes, "useAllDevices": True})
+    reported = notices(facts.healthy(), storage={"nodes": nodes, "useAllDevices": True})
 
-    assert [(code, host) for code, host, _ in found] == [
+    assert [(code, host) for code, host, _ in reported] == [
         ("NodeNotFound", None),
         ("OsdNotInManifest", "store-b"),
         ("OsdNotInManifest", "store-c"),
@@ -108,21 +119,23 @@ def test_an_ambiguous_node_name_is_refused_and_other_hosts_continue():
         facts.host(f"store-a.{zone}.net", addresses=(), devices=(facts.disk("sdb"),))
         for zone in "xy"
     ]
-    found = facts.changed(on("store-b", facts.disk("sdc")), *twins)
-    found = replace(found, hosts={n: h for n, h in found.hosts.items() if n != "store-a"})
+    cluster_facts = facts.changed(on("store-b", facts.disk("sdc")), *twins)
+    cluster_facts = replace(
+        cluster_facts, hosts={n: h for n, h in cluster_facts.hosts.items() if n != "store-a"}
+    )
     nodes = [{"name": "store-a"}, {"name": "store-b"}, {"name": "store-c"}]
 
-    planned = part(found, storage={"nodes": nodes, "useAllDevices": True})
+    planned = part(cluster_facts, storage={"nodes": nodes, "useAllDevices": True})
 
-    assert [one.code for one in planned.blocked] == ["AmbiguousNode"]
-    assert [one.host for step in planned.steps for one in step.changes] == ["store-b"]
+    assert [reason.code for reason in planned.blocked] == ["AmbiguousNode"]
+    assert [change.host for step in planned.steps for change in step.changes] == ["store-b"]
 
 
 def test_disks_of_hosts_that_are_not_in_the_manifest_are_not_mentioned():
     nodes = [{"name": name} for name in ("store-a", "store-c")]
-    found = on("store-b", facts.disk("sdc", filesystem="ext4"), kept=False)
+    cluster_facts = on("store-b", facts.disk("sdc", filesystem="ext4"), kept=False)
 
-    assert notices(found, storage={"nodes": nodes, "useAllDevices": True}) == []
+    assert notices(cluster_facts, storage={"nodes": nodes, "useAllDevices": True}) == []
 
 
 def test_a_name_that_looks_like_a_pattern_is_explained():
@@ -141,9 +154,9 @@ def test_a_name_that_looks_like_a_pattern_is_explained():
 def test_a_plain_name_that_fits_no_device_is_only_not_found():
     entries = [{"name": "sdb"}, {"name": "/dev/disk/by-id/gone"}]
 
-    found = notices(on("store-a"), storage={"useAllNodes": True, "devices": entries})
+    reported = notices(on("store-a"), storage={"useAllNodes": True, "devices": entries})
 
-    assert found[0] == (
+    assert reported[0] == (
         "DeviceNotFound",
         "store-a",
         "no device of this host is named /dev/disk/by-id/gone",
@@ -155,22 +168,31 @@ def test_a_plain_name_that_fits_no_device_is_only_not_found():
     [("a", "", ""), ("ab", "", "c"), ("", "", "abc"), ("", "a", "")],
 )
 def test_a_disk_of_few_hosts_is_not_missed_on_the_others(holders, off, noted):
-    hosts = [on(f"store-{one}", facts.disk("sdc")).hosts[f"store-{one}"] for one in holders]
-    seen = facts.changed(facts.healthy(), *hosts, *(facts.silent(f"store-{one}") for one in off))
+    """The letters are hosts: `holders` have sdc, `off` are unreachable, `noted` get a notice."""
+    hosts = [
+        on(f"store-{letter}", facts.disk("sdc")).hosts[f"store-{letter}"] for letter in holders
+    ]
+    cluster_facts = facts.changed(
+        facts.healthy(), *hosts, *(facts.silent(f"store-{letter}") for letter in off)
+    )
     storage = {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdc"}]}
 
-    found = [host for code, host, _ in notices(seen, storage=storage) if code == "DeviceNotFound"]
+    reported_hosts = [
+        host
+        for code, host, _ in notices(cluster_facts, storage=storage)
+        if code == "DeviceNotFound"
+    ]
 
-    assert found == [f"store-{one}" for one in noted]
+    assert reported_hosts == [f"store-{letter}" for letter in noted]
 
 
 def test_an_impossible_entry_is_an_error_and_the_other_entries_are_prepared():
     entries = [{"name": "sr0"}, {"name": "sdb"}, {"name": "sdc"}]
-    found = on("store-a", facts.disk("sr0", type="rom"), facts.disk("sdc"))
+    cluster_facts = on("store-a", facts.disk("sr0", type="rom"), facts.disk("sdc"))
 
-    planned = part(found, storage={"useAllNodes": True, "devices": entries})
+    planned = part(cluster_facts, storage={"useAllNodes": True, "devices": entries})
 
-    assert [(one.code, one.host, one.message) for one in planned.blocked] == [
+    assert [(reason.code, reason.host, reason.message) for reason in planned.blocked] == [
         ("TypeNotSupported", "store-a", "devices entry sr0: type rom cannot hold an OSD")
     ]
     assert [change.subject for step in planned.steps for change in step.changes] == [
@@ -180,28 +202,34 @@ def test_an_impossible_entry_is_an_error_and_the_other_entries_are_prepared():
 
 def test_a_missing_metadata_device_is_reported_once_and_only_stops_its_host():
     disks = (facts.disk("sdc"), facts.disk("sdd"))
-    found = facts.changed(on("store-a", *disks), on("store-b", facts.disk("sdc")).hosts["store-b"])
+    cluster_facts = facts.changed(
+        on("store-a", *disks), on("store-b", facts.disk("sdc")).hosts["store-b"]
+    )
     node = {"name": "store-a", "config": {"metadataDevice": "nvme0n1"}}
     nodes = [node, {"name": "store-b"}, {"name": "store-c"}]
 
-    planned = part(found, storage={"nodes": nodes, "useAllDevices": True})
+    planned = part(cluster_facts, storage={"nodes": nodes, "useAllDevices": True})
 
-    assert [(one.code, one.host) for one in planned.blocked] == [
+    assert [(reason.code, reason.host) for reason in planned.blocked] == [
         ("MetadataDeviceMissing", "store-a")
     ]
     assert [change.host for step in planned.steps for change in step.changes] == ["store-b"]
 
 
 def test_osds_that_the_manifest_no_longer_names_stay_and_are_reported():
-    found = on("store-a", facts.osd_disk("sdd", 3), facts.osd_disk("sde", 4))
+    cluster_facts = on("store-a", facts.osd_disk("sdd", 3), facts.osd_disk("sde", 4))
     known = (
         *facts.view().osds,
         *(replace(facts.view().osds[0], id=n, uuid=facts.uuid(n)) for n in (3, 4)),
     )
-    found = replace(found, cluster=facts.view(osds=known))
+    cluster_facts = replace(cluster_facts, cluster=facts.view(osds=known))
     storage = {"useAllNodes": True, "deviceFilter": "^sdb$"}
 
-    assert [one for one in notices(found, storage=storage) if one[0] == "OsdNotInManifest"] == [
+    assert [
+        notice
+        for notice in notices(cluster_facts, storage=storage)
+        if notice[0] == "OsdNotInManifest"
+    ] == [
         (
             "OsdNotInManifest",
             "store-a",

@@ -1,6 +1,12 @@
 """Each device gets exactly one decision about its use.
 
 The type and content of the device have priority over the manifest.
+
+`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
+decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped although
+the manifest seems to select it, and `mistaken` that the manifest asks for something impossible.
+`verdict` returns the decision for a single disk. `asked_by` is the manifest's field that asks for
+the disk, and `standing` its state as the user sees it.
 """
 
 from dataclasses import replace
@@ -18,11 +24,11 @@ FOREIGN = OsdLabel(id=4, uuid=facts.uuid(4), fsid=facts.OTHER)
 
 
 def test_an_osd_of_this_cluster_stays_whatever_the_manifest_says():
-    found = verdict(osd_disk("sdb", 3), {"useAllNodes": True, "useAllDevices": False})
+    decision = verdict(osd_disk("sdb", 3), {"useAllNodes": True, "useAllDevices": False})
 
-    assert (found.state, found.code, found.standing) == ("osd", "ExistingOsd", "osd.3")
-    assert found.reason == f"osd.3, uuid {facts.uuid(3)}"
-    assert found.asked_by == ""
+    assert (decision.state, decision.code, decision.standing) == ("osd", "ExistingOsd", "osd.3")
+    assert decision.reason == f"osd.3, uuid {facts.uuid(3)}"
+    assert decision.asked_by == ""
 
 
 @pytest.mark.parametrize(
@@ -57,9 +63,9 @@ UNASKED = "the manifest's storage section does not ask for it"
 def test_a_filter_that_only_fits_a_link_is_explained(pattern, others, reason):
     linked = disk("sdh", links=("/dev/disk/by-path/x", "/dev/rook1"))
 
-    found = decisions({"useAllNodes": True, "deviceFilter": pattern}, linked, *others)
+    disk_decisions = decisions({"useAllNodes": True, "deviceFilter": pattern}, linked, *others)
 
-    assert (found[0].code, found[0].reason) == ("NotSelected", reason)
+    assert (disk_decisions[0].code, disk_decisions[0].reason) == ("NotSelected", reason)
 
 
 @pytest.mark.parametrize(
@@ -79,12 +85,13 @@ def test_a_filter_that_only_fits_a_link_is_explained(pattern, others, reason):
 )
 def test_a_device_is_reported_if_a_user_would_expect_it_to_be_used(storage, device, missed):
     other = disk("sdb1", type="part", parent="sdb", filesystem="xfs")
-    found = decisions(storage, device, *([other] if device.children else []))
+    disk_decisions = decisions(storage, device, *([other] if device.children else []))
 
-    assert found[0].missed is missed
+    assert disk_decisions[0].missed is missed
 
 
 def half_prepared(volume=5 * GIB):
+    """Return a disk of 10 GiB, and its only logical volume, which holds osd.7."""
     label = replace(osd_disk("dm-0", 7), type="lvm", parent="sdb", size=volume)
     return disk("sdb", filesystem="LVM2_member", children=("dm-0",)), label
 
@@ -93,11 +100,11 @@ TWO = {**ALL, "config": {"osdsPerDevice": "2"}}
 
 
 def test_a_device_with_one_of_two_osds_and_enough_space_gets_the_other():
-    found, volume = decisions(TWO, *half_prepared())
+    decision, volume = decisions(TWO, *half_prepared())
 
-    assert (found.state, found.code) == ("selected", "PartlyPrepared")
-    assert found.reason == "holds 1 of 2 OSDs; useAllDevices"
-    assert found.wanted.osds_per_device == 2
+    assert (decision.state, decision.code) == ("selected", "PartlyPrepared")
+    assert decision.reason == "holds 1 of 2 OSDs; useAllDevices"
+    assert decision.wanted.osds_per_device == 2
     assert volume.code == "ExistingOsd"
 
 
@@ -111,9 +118,9 @@ def test_a_device_with_another_volume_is_left_as_it_is():
     whole, label = half_prepared()
     foreign = disk("dm-1", type="lvm", parent="sdb", size=GIB)
 
-    found = decisions(TWO, replace(whole, children=("dm-0", "dm-1")), label, foreign)
+    disk_decisions = decisions(TWO, replace(whole, children=("dm-0", "dm-1")), label, foreign)
 
-    assert found[0].code == "ExistingOsd"
+    assert disk_decisions[0].code == "ExistingOsd"
 
 
 @pytest.mark.parametrize(
@@ -123,16 +130,16 @@ def test_a_device_with_another_volume_is_left_as_it_is():
 def test_a_device_that_could_not_be_selected_now_gets_no_more_osds(state):
     whole, volume = half_prepared()
 
-    found = decisions(TWO, replace(whole, **state), volume)
+    disk_decisions = decisions(TWO, replace(whole, **state), volume)
 
-    assert (found[0].state, found[0].code) == ("osd", "ExistingOsd")
+    assert (disk_decisions[0].state, disk_decisions[0].code) == ("osd", "ExistingOsd")
 
 
 def test_an_osd_on_two_devices_is_reported_as_a_duplicate():
     host = facts.host("store-a", devices=(osd_disk("sdb", 3),))
 
-    (found,) = selection.decide(
+    (decision,) = selection.decide(
         host, selector_of(ALL, host), facts.OURS, cloned=frozenset({facts.uuid(3)})
     )
 
-    assert (found.state, found.code) == ("osd", "DuplicateOsd")
+    assert (decision.state, decision.code) == ("osd", "DuplicateOsd")

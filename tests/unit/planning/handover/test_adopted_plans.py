@@ -1,4 +1,11 @@
-"""Test the first plan for an adopted cluster, its options, and undoing the adoption."""
+"""Test the first plan for an adopted cluster, its options, and undoing the adoption.
+
+`untouched()` gives the facts of a cluster that somebody else built, and `adopted()` those after its
+adoption. Letters such as "abc" name the hosts store-a to store-c: `on_hosts` changes their facts,
+`with_line` adds a line to their ceph.conf, and `running_with` lets their OSDs run with a value from
+that file. An option is "moved" if we took it from ceph.conf into the mons' config database. A
+"release" undoes the adoption. A plan is `converged` if nothing is left to do.
+"""
 
 from dataclasses import replace
 
@@ -16,15 +23,18 @@ MOVED = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
 
 
 def plan(seen, value=""):
+    """Return the plan for a manifest that sets the option `NAME` to `value`, if one is given."""
     options = {"osd": {NAME: value}} if value else {}
     return plan_for(facts.spec(mgr={"count": 2}, cephConfig=options), seen)
 
 
 def stored(value):
+    """Return the facts of an adopted cluster whose mons store `value` for the option `NAME`."""
     return adopted(config=(Setting(section="osd", name=NAME, value=value),))
 
 
 def released(seen):
+    """Return the plan that undoes the adoption."""
     return plan_for(
         facts.spec(mgr={"count": 2}), seen, memory=planner.Memory(mode=planner.Release())
     )
@@ -33,7 +43,7 @@ def released(seen):
 def test_hosts_with_daemons_are_recorded_first_and_only_once():
     client = facts.host("store-d", conf=untouched().hosts["store-a"].conf)
     first = plan(facts.changed(untouched(), client)).first
-    assert [one.host for one in first.hosts] == ["store-a", "store-b", "store-c"]
+    assert [host.host for host in first.hosts] == ["store-a", "store-b", "store-c"]
     assert first.record["caps"] == {
         "client.admin": [{"mon": "allow *", "mds": "allow"}],
         "mgr.": [MGRS[0].caps],
@@ -42,30 +52,32 @@ def test_hosts_with_daemons_are_recorded_first_and_only_once():
 
 
 def test_a_mon_whose_host_was_forgotten_is_not_replaced_at_the_first_contact():
-    found = plan(on_hosts(untouched(), "c", daemons=(), devices=(), addresses=("192.0.2.9/24",)))
-    assert (found.steps, found.blocked[-1].code) == ((), "DaemonsNotFound")
+    planned = plan(on_hosts(untouched(), "c", daemons=(), devices=(), addresses=("192.0.2.9/24",)))
+    assert (planned.steps, planned.blocked[-1].code) == ((), "DaemonsNotFound")
 
 
 @pytest.mark.parametrize("unknown", [{"auth": ()}, {"intents": None}])
 def test_nothing_is_adopted_without_the_answers_for_its_record(unknown):
-    found = plan(untouched(**unknown))
-    assert (found.steps, found.blocked[-1].code) == ((), "CephUnanswered")
+    planned = plan(untouched(**unknown))
+    assert (planned.steps, planned.blocked[-1].code) == ((), "CephUnanswered")
 
 
 def test_a_moved_option_that_leaves_the_manifest_is_named_until_the_restart():
-    seen = on_hosts(running_with(adopted(), "a", NAME, "2"), "a", adoption=MOVED)
-    assert ("OverruledInDaemon", "store-a") in [(one.code, one.host) for one in plan(seen).notices]
+    cluster_facts = on_hosts(running_with(adopted(), "a", NAME, "2"), "a", adoption=MOVED)
+    assert ("OverruledInDaemon", "store-a") in [
+        (reason.code, reason.host) for reason in plan(cluster_facts).notices
+    ]
 
 
 def test_caps_that_change_after_the_adoption_are_repaired():
-    seen = adopted(auth=(replace(ADMIN, caps={"mon": "allow r"}), *MGRS))
-    assert [one.subject for one in plan(seen).changes] == ["user client.admin"]
+    cluster_facts = adopted(auth=(replace(ADMIN, caps={"mon": "allow r"}), *MGRS))
+    assert [change.subject for change in plan(cluster_facts).changes] == ["user client.admin"]
 
 
 def test_a_line_leaves_the_file_after_the_mons_have_its_value():
     setting, moving = plan(with_line(adopted(), "abc", "osd", NAME, "2"), "2").steps
     assert setting.settings == moving.settings
-    assert [one.options for one in moving.hosts] == [{"osd": {NAME: "2"}}] * 3
+    assert [host.options for host in moving.hosts] == [{"osd": {NAME: "2"}}] * 3
 
 
 def test_a_cluster_that_was_not_adopted_keeps_its_lines():
@@ -73,8 +85,8 @@ def test_a_cluster_that_was_not_adopted_keeps_its_lines():
 
 
 def test_a_line_with_another_value_stays_and_blocks():
-    found = plan(with_line(stored("4"), "abc", "osd", NAME, "2"), "4")
-    assert (found.steps, [one.code for one in found.blocked]) == ((), ["OverruledByFile"])
+    planned = plan(with_line(stored("4"), "abc", "osd", NAME, "2"), "4")
+    assert (planned.steps, [reason.code for reason in planned.blocked]) == ((), ["OverruledByFile"])
 
 
 def test_a_line_that_was_removed_by_hand_blocks_until_the_daemon_restarts():
@@ -85,9 +97,9 @@ def test_a_line_that_was_removed_by_hand_blocks_until_the_daemon_restarts():
 
 
 def test_a_daemon_that_remembers_a_moved_line_is_told_the_new_value():
-    found = plan(on_hosts(running_with(stored("4"), "a", NAME, "2"), "a", adoption=MOVED), "4")
-    assert [one.running for one in found.first.hosts] == [{"osd.0": {NAME: "4"}}]
-    assert found.blocked == ()
+    planned = plan(on_hosts(running_with(stored("4"), "a", NAME, "2"), "a", adoption=MOVED), "4")
+    assert [host.running for host in planned.first.hosts] == [{"osd.0": {NAME: "4"}}]
+    assert planned.blocked == ()
 
 
 @pytest.mark.parametrize(("value", "returning"), [("2", {NAME: "2"}), ("4", {})])
@@ -102,7 +114,7 @@ def test_a_release_keeps_the_addresses_of_mons_that_have_changed():
 
 def test_an_interrupted_release_continues_and_a_finished_one_does_nothing():
     half = replace(untouched(), cluster=adopted().cluster)
-    assert [one.subject for one in released(half).changes] == ["records in the cluster"]
+    assert [change.subject for change in released(half).changes] == ["records in the cluster"]
     assert released(untouched()).converged
 
 
@@ -116,5 +128,5 @@ def test_an_interrupted_release_continues_and_a_finished_one_does_nothing():
     ],
 )
 def test_a_release_is_refused_as_a_whole(code, seen):
-    found = released(seen)
-    assert (found.steps, found.blocked[-1].code) == ((), code)
+    planned = released(seen)
+    assert (planned.steps, planned.blocked[-1].code) == ((), code)

@@ -1,4 +1,10 @@
-"""What the plan says about a host that was reinstalled, renamed, or is off for maintenance."""
+"""What the plan says about a host that was reinstalled, renamed, or is off for maintenance.
+
+`cluster()` gives the facts of a healthy cluster on store-a to store-c, and `in_ceph` changes Ceph's
+state in them. `lines` returns the planned OSD changes as texts. `predict_facts` gives the facts
+after a request was stored. A daemon's `record` is the hash of the configuration that we last
+applied. `facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -13,18 +19,19 @@ from tests.fakes.retirement import cluster, in_ceph
 
 
 def with_keys(seen, *entities):
+    """Return the facts in which Ceph has exactly these users."""
     return in_ceph(seen, auth=tuple(AuthEntity(entity=name, caps={}) for name in entities))
 
 
 def test_keys_without_a_daemon_are_named_if_all_hosts_answer():
     gateway = facts.host("store-d", daemons=(facts.daemon(DaemonType.RGW, "s3.b"),))
     keys = ("mgr.a", "mgr.x", "client.rgw.s3.a", "client.rgw.s3.b", "client.rgw.theirs.a")
-    seen = with_keys(facts.changed(facts.healthy(), gateway), *keys)
-    assert [note.message.split("`")[1] for note in leftover_keys.notices(seen)] == [
+    cluster_facts = with_keys(facts.changed(facts.healthy(), gateway), *keys)
+    assert [note.message.split("`")[1] for note in leftover_keys.notices(cluster_facts)] == [
         "ceph auth rm mgr.x",
         "ceph auth rm client.rgw.s3.a",
     ]
-    assert list(leftover_keys.notices(facts.changed(seen, facts.silent("store-c")))) == []
+    assert list(leftover_keys.notices(facts.changed(cluster_facts, facts.silent("store-c")))) == []
 
 
 def test_a_mgr_that_is_off_for_maintenance_needs_no_new_host():
@@ -39,9 +46,9 @@ def test_a_mgr_that_is_off_for_maintenance_needs_no_new_host():
 
 
 def test_a_renamed_host_keeps_its_bucket_and_the_plan_says_so():
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     record = osds.osd_config_hash(facts.spec(), facts.host("old"))
-    first, *others = seen.cluster.osds
-    seen = in_ceph(seen, osds=(replace(first, host="old"), *others))
-    seen = facts.with_daemon(seen, "store-a", DaemonType.OSD, record=record)
-    assert "its host was renamed; the CRUSH bucket keeps the name old" in str(lines(seen))
+    first, *others = cluster_facts.cluster.osds
+    cluster_facts = in_ceph(cluster_facts, osds=(replace(first, host="old"), *others))
+    cluster_facts = facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, record=record)
+    assert "its host was renamed; the CRUSH bucket keeps the name old" in str(lines(cluster_facts))

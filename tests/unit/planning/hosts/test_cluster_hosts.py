@@ -1,4 +1,8 @@
-"""Test inventory hosts that are outside the cluster: workstations, switches, proxies."""
+"""Test inventory hosts that are outside the cluster: workstations, switches, proxies.
+
+`OF_STORES` and `OF_LOCALHOST` are results of `places`: a cluster on the storage hosts, and one on
+localhost. `facts.silent` is an unreachable host. A plan is `converged` if nothing is left to do.
+"""
 
 from dataclasses import replace
 
@@ -15,20 +19,26 @@ SPEC = facts.spec(mon={"count": 1}, storage=ALL)
 
 
 def store(name, **values):
+    """Return a host with one blank disk."""
     return facts.host(name, devices=(facts.disk("sdb", wwn=name),), **values)
 
 
 def workstation(name="localhost", hostname="laptop", **values):
+    """Return the machine that runs the orchestrator. It has a blank disk too."""
     return store(name, hostname=hostname, addresses=("198.51.100.7/24",), **values)
 
 
 def inventory(*hosts, **values):
+    """Return the facts of these hosts."""
     return Facts(hosts=facts.hosts(*hosts), **values)
 
 
 def places(found, spec=SPEC):
+    """Return (first word of the subject, host) for each planned change on a host."""
     plan = plan_for(spec, found)
-    return {(one.subject.split(" ")[0], str(one.host)) for one in plan.changes if one.host}
+    return {
+        (change.subject.split(" ")[0], str(change.host)) for change in plan.changes if change.host
+    }
 
 
 OF_STORES = {("mon.a", "store-a"), ("mgr.a", "store-a"), ("osd", "store-a"), ("osd", "store-b")}
@@ -48,21 +58,23 @@ OF_LOCALHOST = {("mon.a", "localhost"), ("mgr.a", "localhost"), ("osd", "localho
     ],
 )
 def test_localhost_beside_other_hosts_is_not_used_and_blocks_nothing(local):
-    found = inventory(local, store("store-a"), store("store-b"))
+    cluster_facts = inventory(local, store("store-a"), store("store-b"))
 
-    assert places(found) == OF_STORES
-    assert plan_for(SPEC, found).blocked == ()
+    assert places(cluster_facts) == OF_STORES
+    assert plan_for(SPEC, cluster_facts).blocked == ()
 
 
 @pytest.mark.parametrize(
     ("binaries", "expected"), [(("ceph-osd",), ["localhost"]), (("ceph",), [])]
 )
 def test_a_workstation_that_looks_like_a_host_is_mentioned(binaries, expected):
-    found = inventory(workstation(binaries=binaries), store("store-a"))
+    cluster_facts = inventory(workstation(binaries=binaries), store("store-a"))
 
-    notices = [one for one in plan_for(SPEC, found).notices if one.code == "HostExcluded"]
+    notices = [
+        reason for reason in plan_for(SPEC, cluster_facts).notices if reason.code == "HostExcluded"
+    ]
 
-    assert [one.host for one in notices] == expected
+    assert [reason.host for reason in notices] == expected
 
 
 @pytest.mark.parametrize("hostname", ["localhost", "laptop"])
@@ -82,15 +94,15 @@ def test_localhost_is_the_cluster_if_the_groups_only_name_it():
 
 def test_localhost_in_a_group_is_a_normal_host_if_the_machine_has_that_name():
     local = workstation(hostname="localhost", groups=("osds",))
-    found = inventory(local, store("store-a", groups=("osds",)))
+    cluster_facts = inventory(local, store("store-a", groups=("osds",)))
 
-    assert {("osd", "localhost"), ("osd", "store-a")} <= places(found)
+    assert {("osd", "localhost"), ("osd", "store-a")} <= places(cluster_facts)
 
 
 def test_localhost_among_others_is_refused_because_it_is_another_machine_elsewhere():
-    found = inventory(workstation(groups=("osds",)), store("store-a", groups=("osds",)))
+    cluster_facts = inventory(workstation(groups=("osds",)), store("store-a", groups=("osds",)))
 
-    plan = plan_for(SPEC, found)
+    plan = plan_for(SPEC, cluster_facts)
 
     (refused,) = plan.blocked
     assert (refused.code, refused.host) == ("ClusterStateUnknown", "localhost")
@@ -98,17 +110,17 @@ def test_localhost_among_others_is_refused_because_it_is_another_machine_elsewhe
 
 
 def test_localhost_with_daemons_of_the_cluster_stays_in_it():
-    seen = facts.healthy()
-    local = replace(seen.hosts["store-a"], name="localhost", hostname="localhost")
-    rest = {name: host for name, host in seen.hosts.items() if name != "store-a"}
-    found = replace(seen, hosts={"localhost": local, **rest})
+    cluster_facts = facts.healthy()
+    local = replace(cluster_facts.hosts["store-a"], name="localhost", hostname="localhost")
+    rest = {name: host for name, host in cluster_facts.hosts.items() if name != "store-a"}
+    changed_facts = replace(cluster_facts, hosts={"localhost": local, **rest})
 
-    assert cluster_hosts.drop_unrelated_hosts(found).hosts.keys() == {
+    assert cluster_hosts.drop_unrelated_hosts(changed_facts).hosts.keys() == {
         "localhost",
         "store-b",
         "store-c",
     }
-    assert plan_for(facts.spec(mgr={"count": 2}), found).blocked == ()
+    assert plan_for(facts.spec(mgr={"count": 2}), changed_facts).blocked == ()
 
 
 def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
@@ -117,41 +129,48 @@ def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
     plan = plan_for(SPEC, inventory(local, store("store-a")))
 
     assert plan.steps == ()
-    assert [one.code for one in plan.blocked] == ["NoQuorum"]
+    assert [reason.code for reason in plan.blocked] == ["NoQuorum"]
 
 
 def test_a_deletion_looks_at_a_workstation_that_may_have_been_a_host():
-    found = inventory(workstation(hostname="localhost"), store("store-a"))
+    cluster_facts = inventory(workstation(hostname="localhost"), store("store-a"))
 
-    assert cluster_hosts.drop_unrelated_hosts(found, deleting=True).hosts == found.hosts
-    assert list(cluster_hosts.drop_unrelated_hosts(found).hosts) == ["store-a"]
+    assert (
+        cluster_hosts.drop_unrelated_hosts(cluster_facts, deleting=True).hosts
+        == cluster_facts.hosts
+    )
+    assert list(cluster_hosts.drop_unrelated_hosts(cluster_facts).hosts) == ["store-a"]
 
 
 GROUPED = ("mons", "osds")
 
 
 def test_a_silent_host_outside_the_clusters_groups_blocks_nothing():
-    seen = facts.healthy()
-    members = [replace(host, groups=GROUPED) for host in seen.hosts.values()]
-    found = facts.changed(seen, *members, facts.silent("switch-a"))
+    cluster_facts = facts.healthy()
+    members = [replace(host, groups=GROUPED) for host in cluster_facts.hosts.values()]
+    changed_facts = facts.changed(cluster_facts, *members, facts.silent("switch-a"))
 
-    assert plan_for(facts.spec(mgr={"count": 2}), found).converged
+    assert plan_for(facts.spec(mgr={"count": 2}), changed_facts).converged
 
 
 def test_a_silent_host_that_may_have_a_daemon_is_reported():
-    seen = facts.healthy()
-    members = [replace(host, groups=GROUPED) for host in seen.hosts.values()]
-    found = facts.changed(seen, *members, replace(facts.silent("store-b"), groups=()))
+    cluster_facts = facts.healthy()
+    members = [replace(host, groups=GROUPED) for host in cluster_facts.hosts.values()]
+    changed_facts = facts.changed(
+        cluster_facts, *members, replace(facts.silent("store-b"), groups=())
+    )
 
-    blocked = plan_for(facts.spec(mgr={"count": 2}), found).blocked
+    blocked = plan_for(facts.spec(mgr={"count": 2}), changed_facts).blocked
 
-    assert ("HostUnreachable", "store-b") in [(one.code, one.host) for one in blocked]
+    assert ("HostUnreachable", "store-b") in [(reason.code, reason.host) for reason in blocked]
 
 
 def test_without_groups_a_silent_host_prevents_a_new_cluster():
     plan = plan_for(SPEC, inventory(store("store-a"), facts.silent("switch-a")))
 
-    assert [(one.code, one.host) for one in plan.blocked] == [("ClusterStateUnknown", "switch-a")]
+    assert [(reason.code, reason.host) for reason in plan.blocked] == [
+        ("ClusterStateUnknown", "switch-a")
+    ]
     assert plan.blocked[0].message.endswith("put the cluster's hosts into groups mons, mgrs, osds")
 
 
@@ -164,13 +183,17 @@ def test_advice_about_groups_is_left_out_if_the_error_has_a_remedy():
 
 
 def test_the_explanation_says_why_the_workstation_is_left_out():
-    found = inventory(workstation(), store("store-a"))
+    cluster_facts = inventory(workstation(), store("store-a"))
 
-    said = [one for one in explain(SPEC, found, plan_for(SPEC, found)) if one.host != "store-a"]
+    verdicts = [
+        verdict
+        for verdict in explain(SPEC, cluster_facts, plan_for(SPEC, cluster_facts))
+        if verdict.host != "store-a"
+    ]
 
-    assert [(str(one.daemon), str(one.standing)) for one in said] == [
+    assert [(str(verdict.daemon), str(verdict.standing)) for verdict in verdicts] == [
         ("mon", "excluded"),
         ("mgr", "excluded"),
         ("osd", "excluded"),
     ]
-    assert said[0].reason.startswith("it is the machine on which the orchestrator runs; to")
+    assert verdicts[0].reason.startswith("it is the machine on which the orchestrator runs; to")

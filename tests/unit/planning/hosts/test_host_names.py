@@ -1,4 +1,7 @@
-"""Host names in affinities are matched in the same way as names in `storage.nodes`."""
+"""Host names in affinities are matched in the same way as names in `storage.nodes`.
+
+A host with `pods=True` is a Kubernetes node.
+"""
 
 from dataclasses import replace
 
@@ -14,12 +17,14 @@ CONTROL = "node-role.kubernetes.io/control-plane"
 
 
 def affinity(operator, *values, key=HOSTNAME):
+    """Return a placement with a required node affinity of one expression."""
     term = {"matchExpressions": ({"key": key, "operator": operator, "values": values},)}
     required = {"nodeSelectorTerms": (term,)}
     return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
 
 
 def room(*names, **values):
+    """Return the facts of hosts with these names, each with one blank disk."""
     hosts = [
         facts.host(name, addresses=(f"192.0.2.{at}/24",), devices=(facts.disk("sdb", wwn=name),))
         for at, name in enumerate(names, start=1)
@@ -28,6 +33,7 @@ def room(*names, **values):
 
 
 def resolved(names, found, operator="In"):
+    """Return the `names` of a mon affinity after they were matched with the hosts in `found`."""
     spec = host_names.resolve_in_spec(
         facts.spec(placement={"mon": affinity(operator, *names)}), found
     )
@@ -52,12 +58,17 @@ def test_a_name_selects_the_host_that_storage_nodes_would_find(names, hosts, exp
 
 
 def test_a_name_that_excludes_daemons_excludes_every_host_that_it_fits():
-    found = room("store-1.a.com", "store-1.b.com", "store-2")
+    cluster_facts = room("store-1.a.com", "store-1.b.com", "store-2")
 
-    assert resolved(["store-1"], found, "NotIn") == ["store-1", "store-1.a.com", "store-1.b.com"]
+    assert resolved(["store-1"], cluster_facts, "NotIn") == [
+        "store-1",
+        "store-1.a.com",
+        "store-1.b.com",
+    ]
 
 
 def test_labels_of_hosts_must_match_exactly():
+    """Names are not resolved for Kubernetes nodes, or hosts with their own hostname label."""
     assert resolved(["store-1"], room("store-1.example.com", pods=True)) == ["store-1"]
     assert resolved(["x"], room("x.example.com", labels={HOSTNAME: "y"})) == ["x"]
 
@@ -71,21 +82,21 @@ def test_disks_of_a_host_excluded_by_its_short_name_are_left_alone():
 
     plan = plan_for(spec, room("store-1.example.com", "store-2.example.com"))
 
-    disks = {one.host for one in plan.changes if one.subject.startswith("osd on")}
+    disks = {change.host for change in plan.changes if change.subject.startswith("osd on")}
     assert disks == {"store-1.example.com"}
 
 
 def test_a_running_mon_stays_even_if_a_short_name_now_excludes_its_host():
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     full = {
         f"{name}.example.com": replace(host, name=f"{name}.example.com")
-        for name, host in seen.hosts.items()
+        for name, host in cluster_facts.hosts.items()
     }
     spec = facts.spec(mgr={"count": 2}, placement={"all": affinity("NotIn", "store-a")})
 
-    plan = plan_for(spec, replace(seen, hosts=full))
+    plan = plan_for(spec, replace(cluster_facts, hosts=full))
 
-    assert not [one for one in plan.changes if one.subject.startswith(("mon.", "mgr."))]
+    assert not [change for change in plan.changes if change.subject.startswith(("mon.", "mgr."))]
 
 
 LABEL = (
@@ -104,7 +115,7 @@ LABEL = (
 def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
     plan = plan_for(facts.spec(placement={"all": asked}), room("a", "b", "c"))
 
-    assert [(one.code, one.message) for one in plan.blocked] == [
+    assert [(reason.code, reason.message) for reason in plan.blocked] == [
         ("HostExcluded", LABEL.format(label))
     ]
 
@@ -126,4 +137,4 @@ def test_a_missing_label_for_osds_alone_is_only_a_notice():
 
     plan = plan_for(spec, room("a"))
 
-    assert LABEL.format("role=x") in [one.message for one in plan.notices]
+    assert LABEL.format("role=x") in [reason.message for reason in plan.notices]

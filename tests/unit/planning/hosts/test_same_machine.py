@@ -14,23 +14,25 @@ ALL = {"useAllNodes": True, "useAllDevices": True}
 
 
 def machine(number, **values):
+    """Return two hosts for one machine: under its short name, and under its full name."""
     known = {"hostname": f"pm{number}", "fqdn": f"pm{number}.example.com"}
     own = {"addresses": (f"192.0.2.{number}/24",), "devices": (facts.disk("vdb"),), **known}
     return [facts.host(name, **{**own, **values}) for name in known.values()]
 
 
 def inventory(*hosts, **values):
+    """Return the facts of these hosts."""
     return Facts(hosts=facts.hosts(*hosts), **values)
 
 
 @pytest.mark.parametrize("address", ["", "192.0.2.1"])
 def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
-    found = inventory(*machine(1, address=address), *machine(2))
+    cluster_facts = inventory(*machine(1, address=address), *machine(2))
 
-    plan = plan_for(facts.spec(storage=ALL), found)
+    plan = plan_for(facts.spec(storage=ALL), cluster_facts)
 
     assert not plan.steps
-    assert [one.code for one in plan.blocked] == ["SameMachine"] * 2
+    assert [reason.code for reason in plan.blocked] == ["SameMachine"] * 2
     assert plan.blocked[1].message == (
         "pm2 and pm2.example.com are one machine; keep one of them in the inventory"
     )
@@ -46,21 +48,24 @@ def test_machines_with_any_difference_are_two(other):
 
 
 def test_in_an_existing_cluster_the_first_name_stands_for_both():
-    seen = facts.healthy()
-    first = replace(seen.hosts["store-a"], groups=("osds",))
+    cluster_facts = facts.healthy()
+    first = replace(cluster_facts.hosts["store-a"], groups=("osds",))
     again = replace(first, name="store-a.example.com", groups=("mons", "wan"))
     members = [
-        replace(seen.hosts[name], groups=("mons", "osds")) for name in ("store-b", "store-c")
+        replace(cluster_facts.hosts[name], groups=("mons", "osds"))
+        for name in ("store-b", "store-c")
     ]
 
-    plan = plan_for(facts.spec(mgr={"count": 2}), facts.changed(seen, first, again, *members))
+    plan = plan_for(
+        facts.spec(mgr={"count": 2}), facts.changed(cluster_facts, first, again, *members)
+    )
 
     assert (plan.steps, plan.blocked) == ((), ())
-    assert [one.code for one in plan.notices] == ["SameMachine"]
+    assert [reason.code for reason in plan.notices] == ["SameMachine"]
 
 
 def test_its_disk_is_listed_once():
-    survey, aside = planning.survey(facts.spec(storage=ALL), inventory(*machine(1)))
+    survey, skipped_host_reasons = planning.survey(facts.spec(storage=ALL), inventory(*machine(1)))
 
-    assert [one.host for one in survey.devices] == ["pm1"]
-    assert "SameMachine" in [one.code for one in aside]
+    assert [decision.host for decision in survey.devices] == ["pm1"]
+    assert "SameMachine" in [reason.code for reason in skipped_host_reasons]

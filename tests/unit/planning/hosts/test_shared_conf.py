@@ -12,6 +12,11 @@ from tests.fakes.clusters import cluster
 
 
 def marked(*marks, hostname=None):
+    """Return the facts of hosts n0, n1 and so on, one for each mark.
+
+    A mark identifies the host's ceph.conf, so equal marks mean one file. An empty mark means that
+    the file is not shared.
+    """
     hosts = (
         facts.host(f"n{number}", conf_mark=mark, hostname=hostname or f"n{number}")
         for number, mark in enumerate(marks)

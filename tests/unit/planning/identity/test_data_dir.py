@@ -9,14 +9,16 @@ from tests.fakes.plans import plan_for
 
 
 def room(*folders):
-    found = facts.healthy()
-    first = found.hosts["store-a"]
-    return facts.changed(found, replace(first, data_dirs=folders))
+    """Return healthy facts in which the mons' pods keep their data in these folders."""
+    cluster_facts = facts.healthy()
+    first = cluster_facts.hosts["store-a"]
+    return facts.changed(cluster_facts, replace(first, data_dirs=folders))
 
 
 def codes(found, path, *, deleting=False):
+    """Return the codes of the plan's blockers if dataDirHostPath is `path`."""
     spec = facts.spec(mgr={"count": 2}, dataDirHostPath=path)
-    return [one.code for one in plan_for(spec, found, deleting=deleting).blocked]
+    return [reason.code for reason in plan_for(spec, found, deleting=deleting).blocked]
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,10 @@
 """Hosts of another cluster are left out if the identity of this cluster is certain.
 
 Otherwise the whole plan is refused.
+
+`exclude` returns the facts with such hosts marked unreachable, and a reason for each. `BEGUN` is
+the stored identity of a cluster whose mons never had a quorum. `facts.OURS` and `facts.OTHER` are
+fsids. `facts.silent` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -19,25 +23,27 @@ SPEC = facts.spec(mgr={"count": 2})
 
 
 def old_host(name, **mon):
+    """Return a host with the ceph.conf and a mon of another cluster, by default stopped."""
     return facts.host(name, conf=CONF, daemons=(facts.mon("a", **{**OLD_MON, **mon}),))
 
 
 def codes(plan):
+    """Return (code, host) for each blocker of the plan."""
     return [(reason.code, reason.host) for reason in plan.blocked]
 
 
 def test_facts_of_one_cluster_are_not_changed():
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
 
-    assert exclude(seen) == (seen, ())
-    assert exclude(seen)[0] is seen
+    assert exclude(cluster_facts) == (cluster_facts, ())
+    assert exclude(cluster_facts)[0] is cluster_facts
 
 
 def test_an_existing_cluster_continues_without_the_host_of_another_one():
-    seen = facts.changed(facts.healthy(), old_host("store-d"))
-    seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
+    cluster_facts = facts.changed(facts.healthy(), old_host("store-d"))
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
 
-    plan = plan_for(SPEC, seen)
+    plan = plan_for(SPEC, cluster_facts)
 
     assert codes(plan) == [("FsidMismatch", "store-d")]
     assert [change.subject for change in plan.changes] == ["osd.1"]
@@ -52,9 +58,9 @@ def test_an_existing_cluster_continues_without_the_host_of_another_one():
 def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
     begun = replace(facts.empty(*names), identity=BEGUN)
-    seen = facts.changed(begun, old_host("store-a"), facts.host("store-b", conf=CONF))
+    cluster_facts = facts.changed(begun, old_host("store-a"), facts.host("store-b", conf=CONF))
 
-    plan = plan_for(SPEC, seen)
+    plan = plan_for(SPEC, cluster_facts)
 
     assert codes(plan) == [("FsidMismatch", "store-a"), ("FsidMismatch", "store-b")]
     mons = plan.first.parts[0]
@@ -74,9 +80,9 @@ def test_nothing_is_created_on_too_few_good_hosts():
 def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
     begun = replace(facts.empty(*names), identity=BEGUN)
-    seen = facts.changed(begun, old_host("store-a"), facts.silent("store-b"))
+    cluster_facts = facts.changed(begun, old_host("store-a"), facts.silent("store-b"))
 
-    assert codes(plan_for(SPEC, seen)) == [
+    assert codes(plan_for(SPEC, cluster_facts)) == [
         ("FsidMismatch", "store-a"),
         ("ClusterStateUnknown", "store-b"),
     ]
@@ -96,13 +102,13 @@ def test_no_host_is_left_out_while_our_cluster_is_uncertain(seen):
 
 
 def test_two_clusters_without_a_stored_identity_are_both_refused():
-    seen = facts.changed(
+    cluster_facts = facts.changed(
         facts.empty("store-a", "store-b", "store-c"),
         old_host("store-a"),
         facts.host("store-b", conf=replace(CONF, fsid=facts.OURS)),
     )
 
-    assert codes(plan_for(SPEC, seen)) == [("FsidMismatch", None)]
+    assert codes(plan_for(SPEC, cluster_facts)) == [("FsidMismatch", None)]
 
 
 def test_our_mon_on_a_host_with_foreign_data_is_not_forgotten():

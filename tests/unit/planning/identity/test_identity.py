@@ -1,6 +1,11 @@
 """Test how the plan decides whether the cluster exists already or is new.
 
 If that is uncertain, nothing is changed.
+
+The answer is `Fresh` (the mons never had a quorum; an fsid may be chosen already), `Known` (they
+had one) or `Unknown` (with reasons). `STORED` is the orchestrator's own note of the fsid;
+`established` says whether there was a quorum. `facts.OURS` and `facts.OTHER` are fsids.
+`facts.silent` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -18,20 +23,24 @@ NEVER_IN_QUORUM = {"monmap_epoch": 0}
 
 
 def asked(found):
+    """Return which cluster the facts `found` show, if every host may hold a mon."""
     return identify(found, tuple(found.hosts.values()))
 
 
 def holding(name, *daemons, conf=None):
+    """Return a host with these daemons and this ceph.conf."""
     return facts.host(name, daemons=daemons, conf=conf or Conf())
 
 
 def reasons(found):
+    """Assert that the identity is unknown, and return (code, host) for each reason."""
     answer = asked(found)
     assert isinstance(answer, Unknown)
     return [(reason.code, reason.host) for reason in answer.reasons]
 
 
 def message(found):
+    """Return the message of the first reason why the identity is unknown."""
     return asked(found).reasons[0].message
 
 
@@ -62,17 +71,17 @@ def test_the_data_on_hosts_says_which_cluster_it_is(found, expected):
 @pytest.mark.parametrize("error", ["timed out", "error connecting", "no answer", "unreachable"])
 def test_no_cluster_is_created_while_a_host_does_not_answer(error):
     quiet = replace(facts.silent("store-a"), error=error)
-    found = facts.changed(EMPTY, quiet)
+    cluster_facts = facts.changed(EMPTY, quiet)
 
-    assert reasons(found) == [("ClusterStateUnknown", "store-a")]
-    assert message(found).startswith("cluster state unknown: ")
-    assert f"({error})" in message(found)
+    assert reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
+    assert message(cluster_facts).startswith("cluster state unknown: ")
+    assert f"({error})" in message(cluster_facts)
 
 
 def test_a_new_workstation_recognises_a_cluster_by_its_mon_data():
-    found = facts.changed(EMPTY, holding("store-a", facts.mon("a", active="inactive")))
+    cluster_facts = facts.changed(EMPTY, holding("store-a", facts.mon("a", active="inactive")))
 
-    assert asked(found) == Known(fsid=facts.OURS)
+    assert asked(cluster_facts) == Known(fsid=facts.OURS)
 
 
 def test_an_existing_cluster_is_recognised_although_a_host_is_silent():
@@ -80,10 +89,10 @@ def test_an_existing_cluster_is_recognised_although_a_host_is_silent():
 
 
 def test_a_host_with_unreadable_data_is_not_taken_for_empty():
-    found = facts.changed(EMPTY, holding("store-a", facts.mon("a", fsid="")))
+    cluster_facts = facts.changed(EMPTY, holding("store-a", facts.mon("a", fsid="")))
 
-    assert reasons(found) == [("ClusterStateUnknown", "store-a")]
-    assert "/var/lib/ceph/mon/ceph-a" in message(found)
+    assert reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
+    assert "/var/lib/ceph/mon/ceph-a" in message(cluster_facts)
 
 
 @pytest.mark.parametrize(
@@ -95,18 +104,18 @@ def test_a_host_with_unreadable_data_is_not_taken_for_empty():
     ids=["ceph.conf", "a running OSD"],
 )
 def test_traces_of_a_cluster_with_mons_elsewhere_prevent_a_new_one(host):
-    found = facts.changed(EMPTY, host)
+    cluster_facts = facts.changed(EMPTY, host)
 
-    assert reasons(found) == [("MonsLost", None)]
-    assert facts.OURS in message(found)
-    assert "store-b" in message(found)
+    assert reasons(cluster_facts) == [("MonsLost", None)]
+    assert facts.OURS in message(cluster_facts)
+    assert "store-b" in message(cluster_facts)
 
 
 def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
-    found = replace(EMPTY, identity=replace(STORED, established=True))
+    cluster_facts = replace(EMPTY, identity=replace(STORED, established=True))
 
-    assert reasons(found) == [("MonsLost", None)]
-    assert message(found) == (
+    assert reasons(cluster_facts) == [("MonsLost", None)]
+    assert message(cluster_facts) == (
         f"cluster {facts.OURS} had mons in quorum, yet no host holds any of its data now. Restore "
         "a mon, or add its host to the inventory. If it is gone and a new cluster is meant, say "
         "so in the manifest: metadata.annotations "
@@ -116,19 +125,23 @@ def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
 
 @pytest.mark.parametrize("host", [facts.host("store-b"), holding("store-b", facts.mon("b"))])
 def test_the_manifest_can_give_up_a_lost_cluster_but_not_a_running_one(host):
-    found = replace(facts.changed(EMPTY, host), identity=replace(STORED, established=True))
+    cluster_facts = replace(facts.changed(EMPTY, host), identity=replace(STORED, established=True))
     expected = Known(fsid=facts.OURS) if host.daemons else Fresh(fsid=None)
 
-    assert identify(found, tuple(found.hosts.values()), {facts.OURS}) == expected
+    assert identify(cluster_facts, tuple(cluster_facts.hosts.values()), {facts.OURS}) == expected
 
 
 def test_a_lost_secret_does_not_lead_to_a_new_cluster_in_kubernetes():
     nodes = [facts.host(f"store-{letter}", pods=True) for letter in "abc"]
-    found = replace(facts.changed(EMPTY, *nodes), identity=replace(STORED, established=True))
+    cluster_facts = replace(
+        facts.changed(EMPTY, *nodes), identity=replace(STORED, established=True)
+    )
 
-    assert reasons(found) == [("MonsLost", None)]
-    assert "Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon" in message(found)
-    assert f"ceph-orchestrator/new-cluster-despite: {facts.OURS}" in message(found)
+    assert reasons(cluster_facts) == [("MonsLost", None)]
+    assert "Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon" in message(
+        cluster_facts
+    )
+    assert f"ceph-orchestrator/new-cluster-despite: {facts.OURS}" in message(cluster_facts)
 
 
 OSD = facts.daemon(DaemonType.OSD, "3")
@@ -149,28 +162,28 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OURS, path="/dev/vg/lv")
 def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
     store = facts.mon("d", **NEVER_IN_QUORUM)
     mon = holding("store-a", store) if begun == "mon" else facts.host("store-a")
-    found = facts.changed(EMPTY, host, mon)
-    found = replace(found, identity=STORED if begun == "stored" else None)
+    cluster_facts = facts.changed(EMPTY, host, mon)
+    cluster_facts = replace(cluster_facts, identity=STORED if begun == "stored" else None)
 
-    assert reasons(found) == [("MonsLost", None)]
-    assert "it has OSDs (osd.3 on store-b), yet no host holds" in message(found)
+    assert reasons(cluster_facts) == [("MonsLost", None)]
+    assert "it has OSDs (osd.3 on store-b), yet no host holds" in message(cluster_facts)
 
 
 def test_lost_mons_beside_osds_are_not_called_lost_data():
-    found = facts.changed(
+    cluster_facts = facts.changed(
         EMPTY, holding("store-b", OSD), identity=replace(STORED, established=True)
     )
 
-    assert "the data is still on the OSDs" in message(found)
-    assert "new-cluster-despite" not in message(found)
+    assert "the data is still on the OSDs" in message(cluster_facts)
+    assert "new-cluster-despite" not in message(cluster_facts)
 
 
 def test_osds_of_others_do_not_prevent_a_creation():
     theirs = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
     unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OURS))
-    found = facts.changed(EMPTY, theirs, facts.host("store-c", devices=(unfinished,)))
+    cluster_facts = facts.changed(EMPTY, theirs, facts.host("store-c", devices=(unfinished,)))
 
-    assert asked(replace(found, identity=STORED)) == Fresh(fsid=facts.OURS)
+    assert asked(replace(cluster_facts, identity=STORED)) == Fresh(fsid=facts.OURS)
 
 
 @pytest.mark.parametrize(
@@ -188,11 +201,11 @@ def test_osds_of_others_do_not_prevent_a_creation():
     ],
 )
 def test_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(host, place):
-    found = replace(facts.changed(EMPTY, host), identity=STORED)
+    cluster_facts = replace(facts.changed(EMPTY, host), identity=STORED)
 
-    assert reasons(found) == [("FsidMismatch", None)]
+    assert reasons(cluster_facts) == [("FsidMismatch", None)]
     for part in (facts.OURS, facts.OTHER, place, "the stored identity", "nothing was changed"):
-        assert part in message(found)
+        assert part in message(cluster_facts)
 
 
 def test_data_of_our_own_interrupted_creation_is_used_again():
@@ -206,9 +219,9 @@ def test_all_places_of_the_other_cluster_are_named_up_to_a_limit():
         holding(f"store-{letter}", conf=Conf(present=True, fsid=facts.OTHER))
         for letter in "abcdefg"
     ]
-    found = replace(facts.changed(EMPTY, *others), identity=STORED)
+    cluster_facts = replace(facts.changed(EMPTY, *others), identity=STORED)
 
-    assert "store-c:/etc/ceph/ceph.conf and 4 more places" in message(found)
+    assert "store-c:/etc/ceph/ceph.conf and 4 more places" in message(cluster_facts)
 
 
 def test_a_stopped_osd_of_another_cluster_does_not_count():
@@ -218,6 +231,6 @@ def test_a_stopped_osd_of_another_cluster_does_not_count():
 
 
 def test_an_answer_of_the_mons_without_an_fsid_proves_nothing():
-    found = replace(facts.healthy(), cluster=facts.view(fsid=""))
+    cluster_facts = replace(facts.healthy(), cluster=facts.view(fsid=""))
 
-    assert asked(found) == Known(fsid=facts.OURS)
+    assert asked(cluster_facts) == Known(fsid=facts.OURS)

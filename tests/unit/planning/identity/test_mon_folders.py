@@ -1,4 +1,8 @@
-"""No new cluster is created in node folders that hold the mons of another cluster."""
+"""No new cluster is created in node folders that hold the mons of another cluster.
+
+`WORDS` is the annotation that allows a new cluster despite the other one, and `despite` sets it.
+The new mons a, b and c would go to store-a, store-b and store-c.
+"""
 
 from dataclasses import replace
 
@@ -15,20 +19,21 @@ WORDS = f"ceph-orchestrator/new-cluster-despite: {facts.OTHER}"
 
 
 def seen(**mons):
-    """Return the facts of four empty nodes. Some of them hold a mon of another cluster."""
+    """Return the facts of four empty nodes. `b="x"` puts another cluster's mon.x on store-b."""
     hosts = []
     for name in NAMES:
         mon = mons.get(name[-1])
         path = f"/var/lib/rook/mon-{mon}"
-        found = (OtherMon(id=mon, path=path, fsid=facts.OTHER),) if mon else ()
-        hosts.append(facts.host(name, pods=True, other_mons=found))
+        other_mons = (OtherMon(id=mon, path=path, fsid=facts.OTHER),) if mon else ()
+        hosts.append(facts.host(name, pods=True, other_mons=other_mons))
     return facts.changed(facts.empty(), *hosts)
 
 
 def blocked(found, despite=()):
+    """Return (code, message) for each blocker. Assert that there are either steps or blockers."""
     plan = plan_for(SPEC, found, despite=despite)
     assert bool(plan.steps) is not bool(plan.blocked)
-    return [(one.code, one.message) for one in plan.blocked]
+    return [(reason.code, reason.message) for reason in plan.blocked]
 
 
 def test_the_first_mons_are_where_the_plan_puts_them():
@@ -51,6 +56,7 @@ def test_a_store_in_the_place_of_a_new_mon_has_to_go_whatever_the_manifest_allow
 
 
 def test_a_cluster_beside_which_there_is_room_is_accepted_in_words():
+    """If no new mon needs the other mon's folder, the annotation allows the new cluster."""
     ((_, text),) = blocked(seen(b="x"))
     assert text.endswith(f"metadata.annotations {WORDS}")
     assert blocked(seen(b="x"), despite=[facts.OTHER]) == []
@@ -58,10 +64,10 @@ def test_a_cluster_beside_which_there_is_room_is_accepted_in_words():
 
 @pytest.mark.parametrize("name", ["a", "d"])
 def test_a_store_whose_fsid_cannot_be_read_is_in_the_way_too(name):
-    found = seen(a="a")
-    (host,) = (one for one in found.hosts.values() if one.other_mons)
-    unread = tuple(replace(one, fsid="", id=name) for one in host.other_mons)
-    ((_, text),) = blocked(facts.changed(found, replace(host, other_mons=unread)))
+    cluster_facts = seen(a="a")
+    (host,) = (host for host in cluster_facts.hosts.values() if host.other_mons)
+    unread = tuple(replace(mon, fsid="", id=name) for mon in host.other_mons)
+    ((_, text),) = blocked(facts.changed(cluster_facts, replace(host, other_mons=unread)))
     assert "its fsid cannot be read (store-a:" in text
     assert text.endswith("another spec.dataDirHostPath")
 

@@ -1,4 +1,10 @@
-"""Another cluster on the hosts blocks a new cluster until the manifest names the other."""
+"""Another cluster on the hosts blocks a new cluster until the manifest names the other.
+
+`despite` sets the annotation that names it. `facts.OURS` and `facts.OTHER` are fsids. `keeper` is
+the tool that runs the other cluster. `BEGUN` is the stored identity of a cluster whose mons never
+had a quorum; such a mon has `monmap_epoch=0`. In parameters, `found` has fields of the facts of
+store-b.
+"""
 
 from dataclasses import replace
 
@@ -31,6 +37,7 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OTHER, path="/dev/vg/lv")
 
 
 def codes(plan):
+    """Return (code, host) for each blocker of the plan."""
     return [(reason.code, reason.host) for reason in plan.blocked]
 
 
@@ -77,9 +84,9 @@ def test_the_message_says_how_to_allow_the_new_cluster():
     ids=["disk", "cephadm"],
 )
 def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_used(found):
-    seen = facts.changed(EMPTY, facts.host("store-b", **found))
+    cluster_facts = facts.changed(EMPTY, facts.host("store-b", **found))
 
-    plan = plan_for(SPEC, seen, despite={facts.OTHER})
+    plan = plan_for(SPEC, cluster_facts, despite={facts.OTHER})
 
     assert plan.blocked == ()
     assert plan.first.parts[0].new_cluster
@@ -87,9 +94,9 @@ def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_us
 
 
 def test_naming_a_different_cluster_allows_nothing():
-    seen = facts.changed(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
+    cluster_facts = facts.changed(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
 
-    assert codes(plan_for(SPEC, seen, despite={facts.OURS})) == [("OtherCluster", None)]
+    assert codes(plan_for(SPEC, cluster_facts, despite={facts.OURS})) == [("OtherCluster", None)]
 
 
 def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
@@ -119,9 +126,9 @@ def test_a_program_blocks_a_mon_only_if_it_listens_at_the_mons_address(address, 
 def test_a_creation_that_began_beside_old_disks_continues(identity):
     begun = facts.host("store-a", daemons=(facts.mon("a", monmap_epoch=0),))
     old = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
-    seen = facts.changed(EMPTY, begun, old, identity=identity)
+    cluster_facts = facts.changed(EMPTY, begun, old, identity=identity)
 
-    plan = plan_for(SPEC, seen)
+    plan = plan_for(SPEC, cluster_facts)
 
     assert plan.blocked == ()
     assert plan.first.fsid == facts.OURS
@@ -163,11 +170,11 @@ def test_a_host_that_cephadm_took_over_gets_no_second_mon():
 
 
 def test_units_that_start_containers_are_not_mistaken_for_ours():
-    seen = facts.healthy()
-    hosts = [replace(host, other_clusters=(CONTAINERS,)) for host in seen.hosts.values()]
+    cluster_facts = facts.healthy()
+    hosts = [replace(host, other_clusters=(CONTAINERS,)) for host in cluster_facts.hosts.values()]
 
-    stopped = plan_for(SPEC, replace(facts.changed(seen, *hosts), cluster=None))
-    running = plan_for(SPEC, facts.changed(seen, *hosts))
+    stopped = plan_for(SPEC, replace(facts.changed(cluster_facts, *hosts), cluster=None))
+    running = plan_for(SPEC, facts.changed(cluster_facts, *hosts))
 
     expected = [("OtherCluster", f"store-{letter}") for letter in "abc"]
     assert codes(stopped) == expected
@@ -177,11 +184,11 @@ def test_units_that_start_containers_are_not_mistaken_for_ours():
 
 def test_an_existing_cluster_continues_beside_another_one_on_its_hosts():
     host = replace(facts.healthy().hosts["store-c"], other_clusters=(CEPHADM,))
-    seen = facts.with_daemon(
+    cluster_facts = facts.with_daemon(
         facts.changed(facts.healthy(), host), "store-c", DaemonType.OSD, active="failed"
     )
 
-    plan = plan_for(SPEC, seen)
+    plan = plan_for(SPEC, cluster_facts)
 
     assert plan.blocked == ()
     assert [change.subject for change in plan.changes] == ["osd.2"]

@@ -1,4 +1,11 @@
-"""Test which keys are rotated, in which order, and when the rotation waits."""
+"""Test which keys are rotated, in which order, and when the rotation waits.
+
+`intents` are records in the mons' store. `keys/GROUP` and `keys/GROUP/NAME` hold the progress of a
+group of keys or of one member: `DONE` if generation 2 is reached, `BEGUN` if the rotation is
+unfinished. `roles["keys"]` has the variables that a step gives to the role `keys`. `ciphers` are
+the key types that the mons accept. A daemon's `record` is the hash of the configuration that we
+last applied. `facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -18,6 +25,7 @@ BEGUN = {**DONE, "oldKey": "sha256:1"}
 
 
 def caps_of(user):
+    """Return the usual caps of the admin, a mgr or an OSD, and none for other users."""
     if user == "client.admin":
         return dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *")
     return {
@@ -27,9 +35,14 @@ def caps_of(user):
 
 
 def seen(*versions, users=USERS, **view):
+    """Return the facts of a healthy cluster that runs these Ceph versions and has these users."""
     usual = {
-        "auth": tuple(AuthEntity(entity=one, caps=caps_of(one), key_type="aes") for one in users),
-        "versions": {"overall": {f"ceph version {one} (a)": 1 for one in versions or ["20.2.4"]}},
+        "auth": tuple(
+            AuthEntity(entity=user, caps=caps_of(user), key_type="aes") for user in users
+        ),
+        "versions": {
+            "overall": {f"ceph version {version} (a)": 1 for version in versions or ["20.2.4"]}
+        },
         "ciphers": ("aes", "aes256k"),
         "intents": {},
     }
@@ -37,27 +50,31 @@ def seen(*versions, users=USERS, **view):
 
 
 def planned(found, memory=None, **policy):
+    """Return the plan for a manifest that asks for generation 2 of the daemons' keys."""
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
     spec = facts.spec(mgr={"count": 2}, security={"cephx": {"daemon": daemon}})
     return plan_for(spec, found, memory=memory)
 
 
 def subjects(plan):
-    return [one.subject.removeprefix("key of ") for one in plan.changes]
+    """Return the subjects of the planned changes, without "key of "."""
+    return [change.subject.removeprefix("key of ") for change in plan.changes]
 
 
 def says_nothing(plan):
+    """Return whether the plan has no steps, postponed changes, blockers or notices."""
     return not (plan.steps or plan.later or plan.blocked or plan.notices)
 
 
 def done_except(*groups):
-    return {f"keys/{one}": DONE for one in members.GROUPS if one not in groups}
+    """Return the records that say that all groups of keys but these were rotated."""
+    return {f"keys/{group}": DONE for group in members.GROUPS if group not in groups}
 
 
 def test_daemons_restart_one_at_a_time_and_the_active_mgr_last():
-    steps = [one.roles["keys"] for one in planned(seen()).steps]
+    role_variables = [step.roles["keys"] for step in planned(seen()).steps]
 
-    assert [(one["keys_users"], one["keys_restarts"]) for one in steps] == [
+    assert [(step["keys_users"], step["keys_restarts"]) for step in role_variables] == [
         (["client.admin"], []),
         (["mon."], []),
         ([], ["mon.a"]),
@@ -111,7 +128,7 @@ def test_no_rotation_begins_if_somebody_could_miss_it(found, text):
 def test_mons_of_older_releases_keep_their_key():
     plan = planned(seen("18.2.7", ciphers=()))
     assert subjects(plan)[:2] == ["client.admin", "mgr.b"]
-    assert [one.code for one in plan.notices] == ["MonKeyStays"]
+    assert [reason.code for reason in plan.notices] == ["MonKeyStays"]
 
 
 def test_a_key_type_needs_the_consent_of_the_mons_and_a_rotation():
@@ -122,38 +139,39 @@ def test_a_key_type_needs_the_consent_of_the_mons_and_a_rotation():
 
 
 def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
-    found = seen(intents=done_except("mgr", "osd"))
+    cluster_facts = seen(intents=done_except("mgr", "osd"))
     for kind in (DaemonType.MGR, DaemonType.OSD):
-        found = facts.with_daemon(found, "store-b", kind, active="failed")
-    plan = planned(found)
+        cluster_facts = facts.with_daemon(cluster_facts, "store-b", kind, active="failed")
+    plan = planned(cluster_facts)
     assert [f"{change.action} {change.subject}" for change in plan.changes] == [
         "start mgr.b",
         "start osd.1",
         "rotate key of osd.0",
         "rotate key of osd.2",
     ]
-    assert [one.message for one in plan.blocked] == [
+    assert [reason.message for reason in plan.blocked] == [
         f"the rotation of keys waits for {name}: it does not run" for name in ("mgr.b", "osd.1")
     ]
 
 
 def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
-    found = seen(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
-    plan = planned(facts.with_daemon(found, "store-a", DaemonType.OSD, active="failed"))
+    cluster_facts = seen(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
+    plan = planned(facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, active="failed"))
     assert [f"{change.action} {change.subject}" for change in plan.changes] == ["start osd.0"]
     assert "waits for osd.0" in plan.blocked[0].message
-    assert key_generations.is_rotating(found, "osd")
-    assert not key_generations.is_rotating(found, "mds", "rgw")
+    assert key_generations.is_rotating(cluster_facts, "osd")
+    assert not key_generations.is_rotating(cluster_facts, "mds", "rgw")
 
 
 def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked():
-    found = seen(intents={"keys/osd/osd.1": BEGUN})
-    found = facts.with_daemon(found, "store-b", DaemonType.MGR, record="old")
-    first, other = planned(found, keyRotationPolicy="Disabled").steps
+    cluster_facts = seen(intents={"keys/osd/osd.1": BEGUN})
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MGR, record="old")
+    first, other = planned(cluster_facts, keyRotationPolicy="Disabled").steps
     assert (first.roles["keys"]["keys_generation"], other.changes[0].subject) == (2, "mgr.b")
 
 
 def test_a_shared_key_stays_open_for_a_host_that_is_off():
+    """The rotation of the admin key stays unfinished until store-c has the new key too."""
     name, off, hosts = "keys/admin/client.admin", facts.silent("store-c"), ["store-a", "store-b"]
     (step,) = planned(facts.changed(seen(intents={name: BEGUN}), off)).steps
     assert step.roles["keys"]["keys_only_hosts"] == hosts
@@ -181,17 +199,19 @@ def test_after_a_failed_step_no_other_key_is_rotated():
 
 
 def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():
-    found = seen(intents=done_except("osd"))
-    found = facts.changed(found, *(replace(one, pods=True) for one in found.hosts.values()))
-    found = facts.with_daemon(found, "store-a", DaemonType.OSD, running_seconds=9.0)
-    given = planned(found).steps[0].roles["keys"]
-    assert (given["keys_awaited"], given["keys_commit_first"]) == ("osd.0", True)
+    cluster_facts = seen(intents=done_except("osd"))
+    cluster_facts = facts.changed(
+        cluster_facts, *(replace(host, pods=True) for host in cluster_facts.hosts.values())
+    )
+    cluster_facts = facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, running_seconds=9.0)
+    role_variables = planned(cluster_facts).steps[0].roles["keys"]
+    assert (role_variables["keys_awaited"], role_variables["keys_commit_first"]) == ("osd.0", True)
 
 
 def test_the_status_has_the_fields_of_rook():
     users = ("client.csi-rbd-node", "client.csi-rbd-node.3")
-    found = seen(users=users, intents={"keys/crash": DONE, "keys/mds": DONE})
-    status = key_generations.cluster_status(found)["cephx"]
+    cluster_facts = seen(users=users, intents={"keys/crash": DONE, "keys/mds": DONE})
+    status = key_generations.cluster_status(cluster_facts)["cephx"]
     assert (status["crashCollector"], status["osd"]) == (DONE, {"keyGeneration": 1})
     assert status["csi"] == {"keyGeneration": 3, "keyType": "aes", "priorKeyCount": 1}
-    assert key_generations.daemon_status(found, "mds") == {"cephx": {"daemon": DONE}}
+    assert key_generations.daemon_status(cluster_facts, "mds") == {"cephx": {"daemon": DONE}}

@@ -1,4 +1,8 @@
-"""The dashboard is set up last, and nothing waits for it."""
+"""The dashboard is set up last, and nothing waits for it.
+
+`DONE` is a dashboard that is fully set up, with the password "x". The facts hold only a `digest` of
+each secret. A `transient` reason is expected to pass by itself.
+"""
 
 from dataclasses import replace
 
@@ -22,19 +26,25 @@ URL = "https://10.0.0.1:8443/"
 
 
 def seen(state, *, services=None, secrets=None, **view):
+    """Return healthy facts with the dashboard in this `state`, and with these Secrets."""
     mgr = Mgr(available=True, active="a", standbys=("b",), services=services or {})
     cluster = facts.view(**{"mgr": mgr, "mgr_modules": ON, "dashboard": state, **view})
-    found = facts.changed(facts.healthy(), cluster=cluster)
-    host = replace(found.hosts["store-a"], secrets=secrets or {})
-    return facts.changed(found, host)
+    cluster_facts = facts.changed(facts.healthy(), cluster=cluster)
+    host = replace(cluster_facts.hosts["store-a"], secrets=secrets or {})
+    return facts.changed(cluster_facts, host)
 
 
 def lines(found, **spec):
+    """Return the planned changes of the dashboard as texts. `spec` goes into spec.dashboard."""
     context = facts.context(found, dashboard={**SSL, **spec})
-    return [f"{one.action} {one.subject}: {one.reason}" for one in dashboard.plan_setup(context)[1]]
+    return [
+        f"{change.action} {change.subject}: {change.reason}"
+        for change in dashboard.plan_setup(context)[1]
+    ]
 
 
 def given(value):
+    """Return the Secret that gives the dashboard this password."""
     return {"rook-ceph-dashboard-password": {"password": digest(value)}}
 
 
@@ -78,12 +88,12 @@ def test_nothing_is_planned_while_ceph_does_not_answer():
 
 
 def test_the_dashboard_is_set_up_after_the_osds():
-    found = facts.changed(
+    cluster_facts = facts.changed(
         facts.empty("store-a"), facts.host("store-a", devices=(facts.disk("sdb"),))
     )
     spec = facts.spec(mon={"count": 1}, mgr={"count": 1}, dashboard=SSL)
 
-    steps = plan_for(spec, found).steps
+    steps = plan_for(spec, cluster_facts).steps
 
     assert [type(step).__name__ for step in steps] == ["CreationStep", "MgrStep"]
     assert isinstance(steps[0], CreationStep)
@@ -117,18 +127,20 @@ def test_the_dashboard_is_awaited_only_while_it_may_still_start(
     status = {"health": {"checks": checks}}
     context = facts.context(seen(state, services=services, status=status), dashboard=SSL)
 
-    assert [(one.code, one.transient) for one in dashboard.still_starting_reasons(context)] == (
-        [("MgrModuleStarting", True)] if waits else []
-    )
-    assert [one.code for one in dashboard.notices(context)] == (
+    assert [
+        (reason.code, reason.transient) for reason in dashboard.still_starting_reasons(context)
+    ] == ([("MgrModuleStarting", True)] if waits else [])
+    assert [reason.code for reason in dashboard.notices(context)] == (
         ["MgrModuleFailed"] if fails else []
     )
 
 
 def test_the_named_secret_gives_the_certificate():
     pair = {"tls.crt": digest("chain"), "tls.key": digest("key")}
-    found = seen(DONE, secrets={"web": pair, certificates.DASHBOARD: {"cert": digest("old")}})
-    context = facts.context(found, dashboard={**SSL, "sslCertificateRef": "web"})
+    cluster_facts = seen(
+        DONE, secrets={"web": pair, certificates.DASHBOARD: {"cert": digest("old")}}
+    )
+    context = facts.context(cluster_facts, dashboard={**SSL, "sslCertificateRef": "web"})
     setup, (change,) = dashboard.plan_setup(context)
 
     assert change.reason == "that of web; mgrs with another one restart in turns"
@@ -141,6 +153,7 @@ def test_the_named_secret_gives_the_certificate():
 
 
 def test_only_a_named_secret_is_missed():
+    """A missing Secret blocks only if sslCertificateRef names it."""
     context = facts.context(seen(DONE), dashboard={**SSL, "sslCertificateRef": "web"})
     (reason,) = dashboard.certificate_blockers(context)
 

@@ -1,4 +1,9 @@
-"""Test which mgrs are removed when the manifest wants fewer."""
+"""Test which mgrs are removed when the manifest wants fewer.
+
+In `facts.healthy()`, mgr.a on store-a is active and mgr.b on store-b is a standby. `facts.context`
+asks for two mgrs by default. A step's `users` are the Ceph users that it deletes, and `unmapped`
+the mons that it takes out of the monmap. `facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -11,10 +16,11 @@ from tests.fakes import facts
 
 
 def gone(found, **spec):
+    """Return (id, host, what happens to its data) for each mgr that the plan removes."""
     return [
-        (one.id, one.host, one.data)
+        (daemon.id, daemon.host, daemon.data)
         for step in mgr_removal.mgr_steps(facts.context(found, **spec))
-        for one in step.daemons
+        for daemon in step.daemons
     ]
 
 
@@ -25,12 +31,13 @@ def test_no_mgr_is_removed_while_all_are_wanted():
 def test_a_standby_is_removed_with_its_key_and_its_user():
     (step,) = mgr_removal.mgr_steps(facts.context(facts.healthy(), mgr={"count": 1}))
 
-    assert [f"{one.action} {one.subject} on {one.host}: {one.reason}" for one in step.changes] == [
-        "remove mgr.b on store-b: 2 exist, 1 wanted"
-    ]
+    assert [
+        f"{change.action} {change.subject} on {change.host}: {change.reason}"
+        for change in step.changes
+    ] == ["remove mgr.b on store-b: 2 exist, 1 wanted"]
     assert step.users == ("mgr.b",)
     assert step.unmapped == ()
-    assert [(one.id, one.data) for one in step.daemons] == [("b", DataPolicy.DELETE)]
+    assert [(daemon.id, daemon.data) for daemon in step.daemons] == [("b", DataPolicy.DELETE)]
 
 
 @pytest.mark.parametrize(
@@ -83,23 +90,23 @@ def test_no_mgr_is_removed_while_some_may_be_unknown(found):
 
 
 def test_a_mgr_that_must_leave_its_host_is_removed_first_even_if_it_is_active():
-    found = facts.healthy().hosts
-    third = replace(found["store-c"], daemons=(*found["store-c"].daemons, facts.mgr("c")))
-    away = replace(found["store-a"], taints=(Taint(key="db", effect="NoExecute"),))
+    hosts = facts.healthy().hosts
+    third = replace(hosts["store-c"], daemons=(*hosts["store-c"].daemons, facts.mgr("c")))
+    away = replace(hosts["store-a"], taints=(Taint(key="db", effect="NoExecute"),))
 
-    seen = facts.changed(facts.healthy(), third, away)
-    (step,) = mgr_removal.mgr_steps(facts.context(seen))
+    cluster_facts = facts.changed(facts.healthy(), third, away)
+    (step,) = mgr_removal.mgr_steps(facts.context(cluster_facts))
 
-    assert [f"{one.subject}: {one.reason}" for one in step.changes] == [
+    assert [f"{change.subject}: {change.reason}" for change in step.changes] == [
         "mgr.a: nothing tolerates its taint db:NoExecute"
     ]
 
 
 def test_the_key_stays_if_another_mgr_with_the_same_name_does():
-    found = facts.healthy().hosts
-    twin = replace(found["store-c"], daemons=(*found["store-c"].daemons, facts.mgr("b")))
+    hosts = facts.healthy().hosts
+    twin = replace(hosts["store-c"], daemons=(*hosts["store-c"].daemons, facts.mgr("b")))
 
     (step,) = mgr_removal.mgr_steps(facts.context(facts.changed(facts.healthy(), twin)))
 
-    assert [(one.id, one.host) for one in step.daemons] == [("b", "store-c")]
+    assert [(daemon.id, daemon.host) for daemon in step.daemons] == [("b", "store-c")]
     assert step.users == ()

@@ -1,4 +1,10 @@
-"""Test how many mgrs there are, on which hosts, and with which modules."""
+"""Test how many mgrs there are, on which hosts, and with which modules.
+
+In `facts.healthy()`, mgr.a on store-a is active, mgr.b on store-b is a standby, and store-c has no
+mgr. `facts.context` asks for two mgrs by default, and `facts.view` is Ceph's state. A host with
+`pods=True` is a Kubernetes node. A daemon's `record` is the hash of the configuration that we last
+applied. `facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -16,15 +22,19 @@ MODULES = MgrModules(
 
 
 def lines(found, **spec):
+    """Return the planned changes of mgrs as texts, in one list for each step."""
     return [
-        [f"{one.action} {one.subject} on {one.host}: {one.reason}" for one in step.changes]
+        [
+            f"{change.action} {change.subject} on {change.host}: {change.reason}"
+            for change in step.changes
+        ]
         for step in mgrs.steps(facts.context(found, **spec))
     ]
 
 
 def test_a_mgr_is_repaired_on_a_node_whose_disks_could_not_be_read():
     host = facts.healthy().hosts["store-a"]
-    drifted = tuple(replace(one, active="failed") for one in host.daemons)
+    drifted = tuple(replace(daemon, active="failed") for daemon in host.daemons)
     refused = {"reachable": False, "refusal": "HostFailed", "daemons": drifted}
 
     on_hosts = lines(facts.changed(facts.healthy(), replace(host, **refused)))
@@ -35,6 +45,7 @@ def test_a_mgr_is_repaired_on_a_node_whose_disks_could_not_be_read():
 
 
 def notices(found, **spec):
+    """Return (code, host, message) for each notice about mgrs."""
     return [
         (reason.code, reason.host, reason.message)
         for reason in mgrs.notices(facts.context(found, **spec))
@@ -42,9 +53,10 @@ def notices(found, **spec):
 
 
 def modules(known, **spec):
-    seen = facts.changed(facts.healthy(), cluster=facts.view(mgr_modules=known))
-    steps = mgrs.module_and_dashboard_steps(facts.context(seen, **spec), ())
-    return [(one.name, one.enabled) for step in steps for one in step.modules]
+    """Return (name, enabled) for each planned module change if Ceph reports the state `known`."""
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(mgr_modules=known))
+    steps = mgrs.module_and_dashboard_steps(facts.context(cluster_facts, **spec), ())
+    return [(module.name, module.enabled) for step in steps for module in step.modules]
 
 
 def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
@@ -69,21 +81,21 @@ def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
     ],
 )
 def test_new_mgrs_go_to_the_hosts_with_the_fewest_daemons(count, multiple, expected):
-    found = lines(facts.healthy(), mgr={"count": count, "allowMultiplePerNode": multiple})
+    step_lines = lines(facts.healthy(), mgr={"count": count, "allowMultiplePerNode": multiple})
 
-    assert [line for step in found for line in step] == expected
+    assert [line for step in step_lines for line in step] == expected
 
 
 def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_package():
     bare = replace(facts.healthy().hosts["store-c"], binaries=("ceph-mon",))
 
-    found = notices(facts.changed(facts.healthy(), bare), mgr={"count": 3})
+    reported = notices(facts.changed(facts.healthy(), bare), mgr={"count": 3})
 
-    assert [(code, host) for code, host, _ in found] == [
+    assert [(code, host) for code, host, _ in reported] == [
         ("MissingPackage", "store-c"),
         ("MgrPlacement", None),
     ]
-    assert found[1][2] == (
+    assert reported[1][2] == (
         "3 mgrs are wanted and 2 have a place, at most one on a host; "
         "add hosts or lower spec.mgr.count"
     )
@@ -104,34 +116,34 @@ KEYS = (AuthEntity(entity="mgr.a", caps={}), AuthEntity(entity="mgr.b", caps={})
     ids=["Ceph hears it", "not known"],
 )
 def test_a_mgr_on_a_silent_host_is_not_replaced_while_it_may_work(view):
-    seen = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
+    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
 
-    assert lines(seen) == []
+    assert lines(cluster_facts) == []
 
 
 def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
     view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
-    seen = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
+    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
 
     reason = "2 wanted, 1 exists, Ceph does not hear mgr.b any more"
-    assert lines(seen) == [[f"create mgr.c on store-c: {reason}"]]
+    assert lines(cluster_facts) == [[f"create mgr.c on store-c: {reason}"]]
 
 
 def test_kubernetes_itself_moves_the_mgr_of_a_lost_node():
     view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
     nodes = (replace(host, pods=True) for host in facts.healthy().hosts.values())
     lost = replace(facts.silent("store-b"), pods=True)
-    seen = facts.changed(facts.changed(facts.healthy(), *nodes), lost, cluster=view)
+    cluster_facts = facts.changed(facts.changed(facts.healthy(), *nodes), lost, cluster=view)
 
-    assert lines(seen) == []
+    assert lines(cluster_facts) == []
 
 
 def test_the_only_mgr_is_replaced_when_its_host_is_dead():
     view = facts.view(mgr=Mgr(), auth=KEYS[:1])
     free = facts.host("store-b")
-    seen = facts.changed(facts.healthy(), free, facts.silent("store-a"), cluster=view)
+    cluster_facts = facts.changed(facts.healthy(), free, facts.silent("store-a"), cluster=view)
 
-    created = next(line for step in lines(seen, mgr={"count": 1}) for line in step)
+    created = next(line for step in lines(cluster_facts, mgr={"count": 1}) for line in step)
     reason = "1 wanted, 0 exist, Ceph does not hear mgr.a any more"
     assert created == f"create mgr.b on store-b: {reason}"
 
@@ -141,28 +153,30 @@ def test_a_name_with_a_key_in_ceph_is_not_given_to_a_second_mgr():
 
     The host of the old mgr has left the inventory, but it may come back.
     """
-    hosts = {name: one for name, one in facts.healthy().hosts.items() if name != "store-b"}
+    hosts = {name: host for name, host in facts.healthy().hosts.items() if name != "store-b"}
     view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
-    seen = replace(facts.healthy(), hosts=hosts, cluster=view)
+    cluster_facts = replace(facts.healthy(), hosts=hosts, cluster=view)
 
-    assert lines(seen) == [["create mgr.c on store-c: 2 wanted, 1 exists"]]
+    assert lines(cluster_facts) == [["create mgr.c on store-c: 2 wanted, 1 exists"]]
 
 
 def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists_it():
-    hosts = {name: one for name, one in facts.healthy().hosts.items() if name != "store-b"}
+    hosts = {name: host for name, host in facts.healthy().hosts.items() if name != "store-b"}
     listed = Mgr(available=True, active="a", standbys=("b",))
-    seen = replace(facts.healthy(), hosts=hosts, cluster=facts.view(mgr=listed, auth=KEYS[:1]))
+    cluster_facts = replace(
+        facts.healthy(), hosts=hosts, cluster=facts.view(mgr=listed, auth=KEYS[:1])
+    )
 
-    assert lines(seen) == [["create mgr.b on store-c: 2 wanted, 1 exists"]]
+    assert lines(cluster_facts) == [["create mgr.b on store-c: 2 wanted, 1 exists"]]
 
 
 def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     for name in ("store-a", "store-b"):
-        seen = facts.with_daemon(seen, name, DaemonType.MGR, active="inactive")
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MGR, active="inactive")
     view = facts.view(mgr=Mgr(), mgr_modules=replace(MODULES, enabled=()))
 
-    assert lines(replace(seen, cluster=view)) == [
+    assert lines(replace(cluster_facts, cluster=view)) == [
         [
             "start mgr.a on store-a: ceph-mgr@a is inactive",
             "start mgr.b on store-b: ceph-mgr@b is inactive",
@@ -172,11 +186,11 @@ def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
 
 
 def test_running_mgrs_are_restarted_one_after_the_other():
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     for name in ("store-a", "store-b"):
-        seen = facts.with_daemon(seen, name, DaemonType.MGR, record="old")
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MGR, record="old")
 
-    assert lines(seen) == [
+    assert lines(cluster_facts) == [
         ["update mgr.a on store-a: default settings (earlier settings unknown)"],
         ["update mgr.b on store-b: default settings (earlier settings unknown)"],
     ]
@@ -184,16 +198,17 @@ def test_running_mgrs_are_restarted_one_after_the_other():
 
 def test_a_mgr_whose_keyring_was_deleted_is_repaired_on_its_host():
     lost = {"data": False, "keyring": False}
-    seen = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
 
-    assert lines(seen) == [["repair mgr.b on store-b: its keyring is missing"]]
+    assert lines(cluster_facts) == [["repair mgr.b on store-b: its keyring is missing"]]
 
 
 def test_a_leftover_unit_name_is_not_a_mgr():
+    """A stopped unit without data, keyring or config hash does not count as an existing mgr."""
     lost = {"data": False, "keyring": False, "record": "", "active": "inactive"}
-    seen = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
 
-    assert lines(seen) == [["create mgr.b on store-b: 2 wanted, 1 exists"]]
+    assert lines(cluster_facts) == [["create mgr.b on store-b: 2 wanted, 1 exists"]]
 
 
 @pytest.mark.parametrize(
@@ -223,25 +238,27 @@ def test_modules_follow_the_manifest(known, spec, expected):
 
 
 def test_modules_of_a_running_mgr_come_last_and_in_a_step_without_mgrs():
-    seen = replace(facts.healthy(), cluster=facts.view(mgr_modules=replace(MODULES, enabled=())))
-    seen = facts.with_daemon(seen, "store-b", DaemonType.MGR, active="inactive")
+    cluster_facts = replace(
+        facts.healthy(), cluster=facts.view(mgr_modules=replace(MODULES, enabled=()))
+    )
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MGR, active="inactive")
 
-    assert lines(seen) == [["start mgr.b on store-b: ceph-mgr@b is inactive"]]
-    (last,) = mgrs.module_and_dashboard_steps(facts.context(seen), ())
-    assert [one.subject for one in last.changes] == ["mgr module prometheus"]
+    assert lines(cluster_facts) == [["start mgr.b on store-b: ceph-mgr@b is inactive"]]
+    (last,) = mgrs.module_and_dashboard_steps(facts.context(cluster_facts), ())
+    assert [change.subject for change in last.changes] == ["mgr module prometheus"]
     assert last.targets == ()
 
 
 def test_unknown_modules_are_not_touched():
-    seen = replace(facts.healthy(), cluster=facts.view(unanswered=("mgr_modules",)))
+    cluster_facts = replace(facts.healthy(), cluster=facts.view(unanswered=("mgr_modules",)))
 
-    assert lines(seen) == []
+    assert lines(cluster_facts) == []
 
 
 def test_a_new_cluster_gets_its_modules_with_the_mgrs():
-    seen = facts.empty("store-a", "store-b")
+    cluster_facts = facts.empty("store-a", "store-b")
 
-    assert lines(seen) == [
+    assert lines(cluster_facts) == [
         [
             "create mgr.a on store-a: 2 wanted, 0 exist",
             "create mgr.b on store-b: 2 wanted, 0 exist",
@@ -263,27 +280,28 @@ def test_a_module_that_the_mgrs_do_not_have_is_named():
 
 
 def tainted(found, name, text="db:NoExecute"):
+    """Return the facts with the taint "KEY:EFFECT" on the host `name`."""
     key, effect = text.split(":")
     host = replace(found.hosts[name], taints=(Taint(key=key, effect=effect),))
     return facts.changed(found, host)
 
 
 def test_a_mgr_that_must_leave_is_replaced_first():
-    found = tainted(facts.healthy(), "store-b")
+    cluster_facts = tainted(facts.healthy(), "store-b")
 
     expected = "create mgr.c on store-c: 2 wanted, 2 exist, mgr.b leaves store-b"
-    assert lines(found) == [[expected]]
+    assert lines(cluster_facts) == [[expected]]
     assert lines(tainted(facts.healthy(), "store-b", "db:NoSchedule")) == []
 
 
 def test_a_mgr_without_another_host_stays_and_each_host_is_explained():
-    found = tainted(tainted(facts.healthy(), "store-b"), "store-c", "gpu:NoSchedule")
+    cluster_facts = tainted(tainted(facts.healthy(), "store-b"), "store-c", "gpu:NoSchedule")
 
-    assert lines(found) == []
+    assert lines(cluster_facts) == []
     text = "2 mgrs are wanted and 1 has a place, at most one on a host; "
     b = "no new mgr goes to store-b: nothing tolerates its taint db:NoExecute"
     c = "no new mgr goes to store-c: nothing tolerates its taint gpu:NoSchedule"
-    assert notices(found) == [
+    assert notices(cluster_facts) == [
         ("MgrPlacement", None, f"{text}add hosts or lower spec.mgr.count"),
         ("HostExcluded", None, b),
         ("HostExcluded", None, c),
@@ -295,15 +313,16 @@ def test_a_mgr_with_new_limits_is_set_up_again():
 
     steps = list(mgrs.steps(facts.context(facts.healthy(), resources=limits)))
 
-    assert [str(one.changes[0].differs[-1]) for one in steps] == ["cpu_limit 500m"] * 2
+    assert [str(step.changes[0].differs[-1]) for step in steps] == ["cpu_limit 500m"] * 2
     allowed = steps[0].targets[0].resources
     assert (allowed.memory_limit, allowed.cpu_limit) == (1024**3, 500)
 
 
 def grouped(**groups):
+    """Return the facts of four hosts. `mon=(...)` gives the inventory groups of mon-b and mon-c."""
     names = ("fs-a", "mon-b", "mon-c", "osd-d")
-    found = (facts.host(name, groups=groups.get(name[:3], ())) for name in names)
-    return Facts(hosts=facts.hosts(*found))
+    hosts = (facts.host(name, groups=groups.get(name[:3], ())) for name in names)
+    return Facts(hosts=facts.hosts(*hosts))
 
 
 @pytest.mark.parametrize(
@@ -317,19 +336,21 @@ def grouped(**groups):
     ],
 )
 def test_without_their_own_group_new_mgrs_go_to_the_hosts_of_mons(groups, count, expected):
-    found = facts.context(grouped(**groups), mgr={"count": count})
+    context = facts.context(grouped(**groups), mgr={"count": count})
 
-    assert list(mgrs.hosts_by_mgr_id(found).values()) == expected
+    assert list(mgrs.hosts_by_mgr_id(context).values()) == expected
 
 
 def test_a_running_mgr_on_another_host_than_the_mons_stays():
-    seen = facts.healthy()
-    members = [replace(seen.hosts[name], groups=("mons",)) for name in ("store-b", "store-c")]
+    cluster_facts = facts.healthy()
+    members = [
+        replace(cluster_facts.hosts[name], groups=("mons",)) for name in ("store-b", "store-c")
+    ]
 
-    found = facts.changed(seen, *members)
+    changed_facts = facts.changed(cluster_facts, *members)
 
-    assert mgrs.evicted_mgrs(facts.context(found)) == {}
-    assert list(mgrs.steps(facts.context(found))) == []
+    assert mgrs.evicted_mgrs(facts.context(changed_facts)) == {}
+    assert list(mgrs.steps(facts.context(changed_facts))) == []
 
 
 @pytest.mark.parametrize("left", [{}, {"record": "old", "drifted": ("x.conf: changed",)}])
@@ -338,19 +359,21 @@ def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
 
     The host of the stopped mgr failed in this run, so that mgr is not started again now.
     """
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="failed", **left)
-    seen = facts.with_daemon(seen, "store-b", DaemonType.MGR, record="old")
-    failed = replace(seen.hosts["store-a"], reachable=False, refusal="HostFailed")
-    context = facts.context(facts.changed(seen, failed))
+    cluster_facts = facts.with_daemon(
+        facts.healthy(), "store-a", DaemonType.MGR, active="failed", **left
+    )
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MGR, record="old")
+    failed = replace(cluster_facts.hosts["store-a"], reachable=False, refusal="HostFailed")
+    context = facts.context(facts.changed(cluster_facts, failed))
 
     assert list(mgrs.steps(context)) == []
     text = (
         "mgr.a does not run since it was started with its new description; the same restart of "
         "mgr.b waits until it does"
     )
-    assert [(one.code, one.host, one.message) for one in mgrs.delayed_restarts(context)] == [
-        ("MgrNotBack", "store-a", text)
-    ]
+    assert [
+        (reason.code, reason.host, reason.message) for reason in mgrs.delayed_restarts(context)
+    ] == [("MgrNotBack", "store-a", text)]
 
 
 def test_a_deleted_deployment_comes_back_under_its_name():

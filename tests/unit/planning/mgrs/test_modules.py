@@ -15,16 +15,18 @@ RUNNING = MgrModules(enabled=("dashboard", "prometheus"), available=("dashboard"
 
 
 def seen(services, *config, **mgr):
+    """Return healthy facts with the modules' URLs (`services`) and the options in `config`."""
     serving = Mgr(available=True, active="a", services=services, **mgr)
     view = facts.view(mgr=serving, mgr_modules=RUNNING, config=config)
     return facts.changed(facts.healthy(), cluster=view)
 
 
 def planned(found, restarted=(), **spec):
+    """Return (module, reason) for each change. An earlier step restarts those in `restarted`."""
     context = facts.context(found, **spec)
     return [
-        (one.name, modules.change(context, one).reason)
-        for one in modules.modules_to_change(context, restarted)
+        (module.name, modules.change(context, module).reason)
+        for module in modules.modules_to_change(context, restarted)
     ]
 
 
@@ -90,9 +92,9 @@ def planned(found, restarted=(), **spec):
     ],
 )
 def test_fields_of_the_manifest_set_options_of_modules(spec, options):
-    found = module_options.options_from_spec(facts.spec(**spec))
+    options_by_key = module_options.options_from_spec(facts.spec(**spec))
 
-    assert found == {("mgr", f"mgr/{name}"): value for name, value in options.items()}
+    assert options_by_key == {("mgr", f"mgr/{name}"): value for name, value in options.items()}
 
 
 @pytest.mark.parametrize(
@@ -148,9 +150,11 @@ def test_a_module_that_serves_at_another_place_is_restarted(spec, services, expe
 
 
 def test_a_module_that_an_earlier_step_restarts_is_not_restarted_twice():
-    found = seen({"prometheus": "http://10.0.0.1:9283/"})
+    cluster_facts = seen({"prometheus": "http://10.0.0.1:9283/"})
 
-    assert planned(found, {"prometheus"}, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
+    assert (
+        planned(cluster_facts, {"prometheus"}, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -161,16 +165,16 @@ def test_a_module_that_an_earlier_step_restarts_is_not_restarted_twice():
     ],
 )
 def test_a_mgr_with_its_own_port_is_not_restarted_again_and_again(own):
-    found = seen({"prometheus": "http://10.0.0.1:9283/"}, own)
+    cluster_facts = seen({"prometheus": "http://10.0.0.1:9283/"}, own)
 
-    assert planned(found, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
+    assert planned(cluster_facts, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
 
 
 def test_the_field_of_the_dashboard_turns_it_off_and_the_list_of_modules_does_not():
-    found = seen({})
+    cluster_facts = seen({})
     listed = {"mgr": {"count": 2, "modules": [{"name": "dashboard", "enabled": True}]}}
 
-    assert planned(found, **listed) == [
+    assert planned(cluster_facts, **listed) == [
         ("dashboard", "spec.dashboard has it off; all mgrs restart")
     ]
 
@@ -182,16 +186,16 @@ def test_a_module_that_is_turned_on_restarts_the_active_mgr_if_there_is_one():
         (False, "spec.monitoring has it on"),
     ):
         view = facts.view(mgr=Mgr(available=active), mgr_modules=none_on)
-        found = facts.changed(facts.healthy(), cluster=view)
-        assert planned(found) == [("prometheus", expected)]
+        cluster_facts = facts.changed(facts.healthy(), cluster=view)
+        assert planned(cluster_facts) == [("prometheus", expected)]
 
 
 def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
     known = replace(facts.host("store-a"), mgr_modules=("prometheus",))
     context = facts.context(facts.changed(facts.empty("store-a"), known), dashboard=DASHBOARD)
 
-    assert [one.name for one in modules.modules_to_change(context)] == ["prometheus"]
-    assert [(one.code, one.message) for one in modules.notices(context)] == [
+    assert [module.name for module in modules.modules_to_change(context)] == ["prometheus"]
+    assert [(reason.code, reason.message) for reason in modules.notices(context)] == [
         (
             "UnknownMgrModule",
             "the mgr has no module named dashboard; its package may not be installed",
@@ -204,7 +208,7 @@ def test_a_module_that_ceph_always_runs_cannot_be_turned_off():
     view = facts.view(mgr_modules=MgrModules(always_on=("balancer", "status")))
     context = facts.context(facts.changed(facts.healthy(), cluster=view), **spec)
 
-    assert [one.code for one in modules.notices(context)] == ["MgrModuleAlwaysOn"]
+    assert [reason.code for reason in modules.notices(context)] == ["MgrModuleAlwaysOn"]
 
 
 def test_the_place_where_a_module_must_serve_follows_ceph_config_too():
@@ -216,11 +220,11 @@ def test_the_place_where_a_module_must_serve_follows_ceph_config_too():
 
 def test_a_notice_says_that_rooks_module_finds_no_operator():
     view = facts.view(mgr_modules=MgrModules(enabled=("rook",)))
-    found = facts.changed(facts.healthy(), cluster=view)
-    codes = [one.code for one in modules.notices(facts.context(found))]
+    cluster_facts = facts.changed(facts.healthy(), cluster=view)
+    codes = [reason.code for reason in modules.notices(facts.context(cluster_facts))]
     assert codes[0] == "RookModuleOn"
     assert "RookModuleOn" not in {
-        one.code for one in modules.notices(facts.context(facts.healthy()))
+        reason.code for reason in modules.notices(facts.context(facts.healthy()))
     }
 
 

@@ -1,4 +1,8 @@
-"""The replacement of a lost mon is announced before it happens, and it happens on time."""
+"""The replacement of a lost mon is announced before it happens, and it happens on time.
+
+`OFF` is mon.c's host when it is unreachable, and `SPARE` a host that can take a new mon. A "look"
+is the next run, which checks the mons again.
+"""
 
 import math
 from dataclasses import replace
@@ -23,30 +27,45 @@ OFF = replace(facts.silent("store-c"), address="192.0.2.3")
 
 
 def out(seconds, *hosts):
+    """Return facts with these hosts, in which mon.c has been out of quorum for `seconds`."""
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=seconds)
-    seen = facts.changed(facts.healthy(), *hosts, cluster=facts.view(quorum_names=("a", "b")))
-    return replace(seen, outages={"c": outage})
+    cluster_facts = facts.changed(
+        facts.healthy(), *hosts, cluster=facts.view(quorum_names=("a", "b"))
+    )
+    return replace(cluster_facts, outages={"c": outage})
 
 
 def spec(timeout="10m"):
+    """Return a spec that replaces a mon after it was out of quorum for `timeout`."""
     return facts.spec(healthCheck={"daemonHealth": {"mon": {"timeout": timeout}}})
 
 
 def announced(plan):
-    return [one.message for one in plan.notices if one.code == "MonFailoverPending"]
+    """Return the messages that announce the replacement of a mon."""
+    return [reason.message for reason in plan.notices if reason.code == "MonFailoverPending"]
 
 
 def moves(plan):
-    return [(one.action, one.subject, one.host) for one in plan.changes if "mon." in one.subject]
+    """Return (action, subject, host) for each planned change of a mon."""
+    return [
+        (change.action, change.subject, change.host)
+        for change in plan.changes
+        if "mon." in change.subject
+    ]
 
 
 def pause(wanted, seen, usual=math.inf, run_seconds=0):
+    """Return the seconds until the next run for the spec `wanted` and the facts `seen`.
+
+    `usual` is the normal interval between runs, and `run_seconds` how long a run takes.
+    """
     return failover_notices.pause_before_next_run(
         wanted, seen, usual=usual, run_seconds=run_seconds
     )
 
 
 def test_what_is_announced_is_planned_when_the_time_has_passed():
+    """After 189 s, another 412 s bring the outage to 601 s, just beyond the timeout."""
     early, late = (plan_for(spec(), out(age, OFF, SPARE)) for age in (189, 189 + 412))
 
     assert announced(early) == [

@@ -1,4 +1,8 @@
-"""Test why a mon is replaced."""
+"""Test why a mon is replaced.
+
+`HEALTHY` has mon.a to mon.c on store-a to store-c, at 192.0.2.1 to 192.0.2.3. The default timeout
+is 600 s. `facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -15,6 +19,7 @@ NOW = datetime(2030, 1, 2, tzinfo=UTC)
 
 
 def faults(seen, **values):
+    """Return why each mon must be replaced, by its name. `values` are fields of the spec."""
     spec = facts.spec(**values)
     evicted = Places(spec=spec, facts=seen).evicted
     judge = failover_rules.FailoverEvaluator(spec=spec, view=seen, evicted=evicted)
@@ -24,12 +29,13 @@ def faults(seen, **values):
 def out(seconds, name="c"):
     """Return facts where mon.c is out of quorum and its host does not answer."""
     outage = Outage(since=NOW, seconds=seconds)
-    seen = facts.changed(HEALTHY, replace(facts.silent("store-c"), address="192.0.2.3"))
-    rest = tuple(one for one in "abc" if one != name)
-    return replace(seen, cluster=facts.view(quorum_names=rest), outages={name: outage})
+    cluster_facts = facts.changed(HEALTHY, replace(facts.silent("store-c"), address="192.0.2.3"))
+    rest = tuple(letter for letter in "abc" if letter != name)
+    return replace(cluster_facts, cluster=facts.view(quorum_names=rest), outages={name: outage})
 
 
 def test_while_somebody_works_on_a_mon_none_is_replaced():
+    """`left_alone` means that the mon has Rook's label do-not-reconcile."""
     assert list(faults(out(601))) == ["c"]
     held = facts.with_daemon(out(601), "store-a", DaemonType.MON, left_alone=True)
     assert faults(held) == {}
@@ -84,32 +90,35 @@ def test_dual_stack_allows_both_families():
 
 def test_a_loopback_address_is_a_fault():
     members = (MonMember(name="a", rank=0, addrs=facts.addrs("127.0.0.1")), *facts.view().mons[1:])
-    seen = facts.changed(HEALTHY, cluster=facts.view(mons=members))
+    cluster_facts = facts.changed(HEALTHY, cluster=facts.view(mons=members))
 
-    silent = facts.changed(seen, facts.silent("store-d"))
+    silent = facts.changed(cluster_facts, facts.silent("store-d"))
     assert faults(silent) == {"a": "no other host can reach its address 127.0.0.1"}
-    assert faults(seen) == {"a": "no host of the inventory has 127.0.0.1"}
+    assert faults(cluster_facts) == {"a": "no host of the inventory has 127.0.0.1"}
 
 
 def test_an_address_that_its_host_lost_is_only_a_fault_if_the_mon_is_out_of_quorum():
     moved = replace(HEALTHY.hosts["store-c"], addresses=("192.0.2.33/24",))
-    seen = facts.changed(HEALTHY, moved)
+    cluster_facts = facts.changed(HEALTHY, moved)
 
-    assert faults(seen) == {}
-    seen = replace(seen, cluster=facts.view(quorum_names=("a", "b")))
-    assert faults(seen) == {"c": "its host does not have the address 192.0.2.3 any more"}
+    assert faults(cluster_facts) == {}
+    cluster_facts = replace(cluster_facts, cluster=facts.view(quorum_names=("a", "b")))
+    assert faults(cluster_facts) == {"c": "its host does not have the address 192.0.2.3 any more"}
 
 
 def test_the_later_of_two_mons_on_a_host_must_go_unless_two_are_allowed():
     both = replace(HEALTHY.hosts["store-a"], addresses=("192.0.2.1/24", "192.0.2.2/24"))
     other = replace(HEALTHY.hosts["store-b"], addresses=("192.0.2.22/24",), daemons=())
-    seen = facts.changed(HEALTHY, both, other)
+    cluster_facts = facts.changed(HEALTHY, both, other)
 
-    assert faults(seen) == {"b": "mon.b shares its host, and allowMultiplePerNode is false"}
-    assert faults(seen, mon={"allowMultiplePerNode": True}) == {}
+    assert faults(cluster_facts) == {
+        "b": "mon.b shares its host, and allowMultiplePerNode is false"
+    }
+    assert faults(cluster_facts, mon={"allowMultiplePerNode": True}) == {}
 
 
 def check(**values):
+    """Return the part of a spec with these settings for the mons' health check."""
     return {"healthCheck": {"daemonHealth": {"mon": values}}}
 
 
@@ -146,8 +155,10 @@ def test_clock_skew_is_no_reason_to_replace_a_mon():
 
 @pytest.mark.parametrize(("active", "replaced"), [("inactive", set()), ("failed", {"b"})])
 def test_a_stopped_mon_is_started_and_one_that_cannot_start_is_replaced(active, replaced):
-    seen = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, active=active)
+    cluster_facts = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, active=active)
     outage = Outage(since=NOW, seconds=9000)
-    seen = replace(seen, cluster=facts.view(quorum_names=("a", "c")), outages={"b": outage})
+    cluster_facts = replace(
+        cluster_facts, cluster=facts.view(quorum_names=("a", "c")), outages={"b": outage}
+    )
 
-    assert set(faults(seen)) == replaced
+    assert set(faults(cluster_facts)) == replaced

@@ -1,4 +1,8 @@
-"""Test how the host of each monmap member is found."""
+"""Test how the host of each monmap member is found.
+
+`HEALTHY` has mon.a to mon.c on store-a to store-c, at 192.0.2.1 to 192.0.2.3. Port 0 means that the
+mon does not use that protocol. `facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -11,6 +15,7 @@ HEALTHY = facts.healthy()
 
 
 def homes(seen):
+    """Return the host of each monmap member, or None if it is unknown."""
     return {mon.name: mon.host for mon in mon_members.members(seen)}
 
 
@@ -47,8 +52,8 @@ def test_an_address_that_two_hosts_have_identifies_neither():
 
 def test_ports_come_from_the_monmap_or_from_the_newest_store():
     member = MonMember(name="a", rank=0, addrs=("v2:192.0.2.1:3301/0",))
-    seen = facts.changed(HEALTHY, cluster=facts.view(mons=(member,)))
-    assert mon_members.members(seen)[0].ports == Ports(v2=3301, v1=0)
+    cluster_facts = facts.changed(HEALTHY, cluster=facts.view(mons=(member,)))
+    assert mon_members.members(cluster_facts)[0].ports == Ports(v2=3301, v1=0)
 
     entry = MonmapEntry(name="a", addr="192.0.2.1", addrs=("v2:192.0.2.1:3301/0",))
     old = facts.with_daemon(HEALTHY, "store-a", DaemonType.MON, monmap=(entry,), monmap_epoch=9)

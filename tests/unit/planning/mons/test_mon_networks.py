@@ -1,4 +1,9 @@
-"""All mons of a new cluster are in one network, at permanent addresses of their hosts."""
+"""All mons of a new cluster are in one network, at permanent addresses of their hosts.
+
+`LAN`, `VPN` and `SIX` have one address for each of three hosts. In `BOTH`, each host is in the LAN
+and the VPN; in `DUAL`, in the LAN and an IPv6 network. `moving_addresses` may move to another host,
+as secondary IPs do. A plan is `converged` if nothing is left to do.
+"""
 
 from dataclasses import replace
 
@@ -36,8 +41,8 @@ def hosts(seen, address=(), reached=(), **values):
 def mons(found, **spec):
     """Return the addresses of the new mons, or the reasons why no mon is planned."""
     plan = plan_for(facts.spec(**spec), found)
-    made = [one.reason for one in plan.changes if one.subject.startswith("mon.")]
-    return [text.split(", ")[-1] for text in made] or [one.code for one in plan.blocked]
+    made = [change.reason for change in plan.changes if change.subject.startswith("mon.")]
+    return [text.split(", ")[-1] for text in made] or [reason.code for reason in plan.blocked]
 
 
 LAN = ("192.168.1.11", "192.168.1.12", "192.168.1.13")
@@ -45,12 +50,13 @@ VPN = ("10.8.0.11", "10.8.0.12", "10.8.0.13")
 
 
 def with_lan(*more):
+    """Return the addresses of three hosts: each has its LAN address and its entry of `more`."""
     return [(f"{own}/24", *others) for own, others in zip(LAN, more, strict=True)]
 
 
-BOTH = with_lan(*((f"{one}/24",) for one in VPN))
+BOTH = with_lan(*((f"{address}/24",) for address in VPN))
 SIX = ("2001:db8::11", "2001:db8::12", "2001:db8::13")
-DUAL = with_lan(*((f"{one}/64",) for one in SIX))
+DUAL = with_lan(*((f"{address}/64",) for address in SIX))
 
 
 @pytest.mark.parametrize(
@@ -69,8 +75,10 @@ def test_addresses_of_bridges_tunnels_and_services_are_not_used_for_mons(seen):
 
 
 def test_an_extra_address_is_not_used_even_if_ansible_uses_it():
-    seen = with_lan((), (), ("192.168.1.100/24",))
-    moving = hosts(seen, reached=("", "", "192.168.1.100"), moving_addresses=("192.168.1.100/24",))
+    host_addresses = with_lan((), (), ("192.168.1.100/24",))
+    moving = hosts(
+        host_addresses, reached=("", "", "192.168.1.100"), moving_addresses=("192.168.1.100/24",)
+    )
 
     assert mons(moving) == list(LAN)
 
@@ -95,9 +103,9 @@ def test_of_several_networks_the_one_that_ansible_uses_is_chosen(known, expected
 
 
 def test_if_several_networks_are_possible_the_message_names_the_field_that_decides():
-    found = plan_for(facts.spec(), hosts(BOTH))
+    planned = plan_for(facts.spec(), hosts(BOTH))
 
-    (refused,) = found.blocked
+    (refused,) = planned.blocked
     assert (refused.code, refused.host) == ("NoAddress", None)
     assert refused.message == (
         "the hosts have several networks in common (10.8.0.0/24, 192.168.1.0/24), and a mon keeps "
@@ -130,17 +138,17 @@ ROUTED = ("10.1.1.5", "10.1.2.5", "10.1.3.5")
 @pytest.mark.parametrize("length", [24, 32])
 @pytest.mark.parametrize("count", [1, 3])
 def test_hosts_without_a_common_network_use_their_only_addresses(length, count):
-    seen = [(f"{one}/{length}",) for one in ROUTED]
+    host_addresses = [(f"{address}/{length}",) for address in ROUTED]
 
-    assert mons(hosts(seen), mon={"count": count}) == list(ROUTED[:count])
+    assert mons(hosts(host_addresses), mon={"count": count}) == list(ROUTED[:count])
 
 
 def test_hosts_without_a_common_network_use_the_address_by_which_they_are_reached():
-    seen = [(f"{one}/24", f"10.42.{at}.1/24") for at, one in enumerate(ROUTED)]
+    host_addresses = [(f"{address}/24", f"10.42.{at}.1/24") for at, address in enumerate(ROUTED)]
 
-    assert mons(hosts(seen, reached=ROUTED)) == list(ROUTED)
-    refused = plan_for(facts.spec(), hosts(seen)).blocked
-    assert [one.code for one in refused] == ["MonPlacement", *["NoAddress"] * 3]
+    assert mons(hosts(host_addresses, reached=ROUTED)) == list(ROUTED)
+    refused = plan_for(facts.spec(), hosts(host_addresses)).blocked
+    assert [reason.code for reason in refused] == ["MonPlacement", *["NoAddress"] * 3]
     assert refused[1].message == (
         "has several addresses (10.1.1.5, 10.42.0.1) and no network in common with the other "
         f"hosts; {REMEDY}, or set ansible_host to an IP"
@@ -148,9 +156,9 @@ def test_hosts_without_a_common_network_use_the_address_by_which_they_are_reache
 
 
 def test_a_host_outside_the_network_gets_no_mon_if_others_are_enough():
-    seen = [("203.0.113.5/24",), *with_lan((), (), ())]
+    host_addresses = [("203.0.113.5/24",), *with_lan((), (), ())]
 
-    assert mons(hosts(seen)) == list(LAN)
+    assert mons(hosts(host_addresses)) == list(LAN)
 
 
 def test_nodes_of_kubernetes_use_the_address_that_they_name():
@@ -159,14 +167,15 @@ def test_nodes_of_kubernetes_use_the_address_that_they_name():
 
 
 def racks(*letters):
-    """Return the facts of hosts in racks. Each rack has its own network."""
+    """Return the facts of one host for each rack number. Rack N has the network 10.1.N.0/24."""
     places = [(f"10.1.{letter}.{at}/24",) for at, letter in enumerate(letters, start=1)]
-    found = hosts(places)
+    cluster_facts = hosts(places)
     zones = [{"topology.kubernetes.io/zone": str(letter)} for letter in letters]
     labelled = [
-        replace(host, labels=zone) for host, zone in zip(found.hosts.values(), zones, strict=True)
+        replace(host, labels=zone)
+        for host, zone in zip(cluster_facts.hosts.values(), zones, strict=True)
     ]
-    return facts.changed(found, *labelled)
+    return facts.changed(cluster_facts, *labelled)
 
 
 @pytest.mark.parametrize(
@@ -199,26 +208,29 @@ def test_a_new_mon_joins_the_network_of_the_existing_ones():
         replace(host, addresses=(f"10.8.0.{at}/24", *host.addresses))
         for at, host in enumerate(facts.healthy().hosts.values(), start=1)
     ]
-    found = facts.changed(facts.healthy(), grown, *others)
+    cluster_facts = facts.changed(facts.healthy(), grown, *others)
 
-    assert mons(found, mon={"count": 4}, mgr={"count": 2}) == ["192.0.2.4"]
+    assert mons(cluster_facts, mon={"count": 4}, mgr={"count": 2}) == ["192.0.2.4"]
 
 
 def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
-    seen = facts.healthy()
-    found = facts.changed(
-        seen,
-        replace(seen.hosts["store-a"], addresses=("192.0.2.1/32", "192.0.2.9/24")),
+    cluster_facts = facts.healthy()
+    changed_facts = facts.changed(
+        cluster_facts,
+        replace(cluster_facts.hosts["store-a"], addresses=("192.0.2.1/32", "192.0.2.9/24")),
         replace(
-            seen.hosts["store-b"], addresses=("192.0.2.2/24",), moving_addresses=("192.0.2.2/24",)
+            cluster_facts.hosts["store-b"],
+            addresses=("192.0.2.2/24",),
+            moving_addresses=("192.0.2.2/24",),
         ),
-        replace(seen.hosts["store-c"], addresses=("10.0.0.3/24",), address="192.0.2.3"),
+        replace(cluster_facts.hosts["store-c"], addresses=("10.0.0.3/24",), address="192.0.2.3"),
     )
 
-    assert plan_for(facts.spec(mgr={"count": 2}), found).converged
+    assert plan_for(facts.spec(mgr={"count": 2}), changed_facts).converged
 
 
 def begun(found, known):
+    """Return the facts after an interrupted creation left mon.a with the addresses `known`."""
     monmap = tuple(
         MonmapEntry(name=name, addr=addr) for name, addr in zip("abc", known, strict=True)
     )
@@ -234,9 +246,9 @@ def test_an_interrupted_creation_keeps_its_addresses_wherever_it_is_continued_fr
 
 def test_a_creation_whose_mons_cannot_reach_each_other_is_refused_with_a_remedy():
     outside = ("203.0.113.98", "203.0.113.90", "203.0.113.104")
-    found = begun(hosts(with_lan((), (), ()), address=outside), outside)
+    cluster_facts = begun(hosts(with_lan((), (), ()), address=outside), outside)
 
-    (refused,) = plan_for(facts.spec(), found).blocked
+    (refused,) = plan_for(facts.spec(), cluster_facts).blocked
 
     assert (refused.code, refused.host) == ("InterruptedCreation", "store-a")
     assert "remove /var/lib/ceph/mon/ceph-a there" in refused.message

@@ -1,6 +1,11 @@
 """After a mon's addresses change, the other mons can keep it out of quorum.
 
 Test which of these mons restart, and when.
+
+In `rejected_mon`, `age` is the seconds since the monmap changed, and `out` the seconds that mon.b
+has been out of quorum. `unreached` names the mons that its host cannot connect to. mon.a is the
+leader. A step's `restarts` are the mons that it restarts, and `readdressed` those that get new
+ports. A `transient` reason is expected to pass by itself.
 """
 
 from dataclasses import replace
@@ -17,6 +22,7 @@ SINCE = datetime(2030, 1, 2, tzinfo=UTC)
 
 
 def outage(seconds):
+    """Return the record of a mon that has been out of quorum for `seconds`."""
     return Outage(since=SINCE, seconds=seconds)
 
 
@@ -25,20 +31,24 @@ def rejected_mon(*, age=60.0, out=50.0, state="probing", older="ac", **values):
 
     The mons in `older` were started before that change.
     """
-    seen = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=("a", "c")))
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=("a", "c")))
     for letter in "abc":
         long = 90_000.0 if letter in older else 30.0
         known = {"running_seconds": long, "monmap_age": age, "mon_state": "peon"}
-        seen = facts.with_daemon(seen, f"store-{letter}", DaemonType.MON, **known)
-    seen = facts.with_daemon(seen, "store-b", DaemonType.MON, mon_state=state, **values)
-    return replace(seen, outages={"b": outage(out)})
+        cluster_facts = facts.with_daemon(cluster_facts, f"store-{letter}", DaemonType.MON, **known)
+    cluster_facts = facts.with_daemon(
+        cluster_facts, "store-b", DaemonType.MON, mon_state=state, **values
+    )
+    return replace(cluster_facts, outages={"b": outage(out)})
 
 
 def plan(seen, **spec):
+    """Return the plan for the facts `seen`, with these fields in the spec."""
     return plan_for(facts.spec(mgr={"count": 2}, **spec), seen)
 
 
 def restarts(seen):
+    """Return the planned steps that restart mons."""
     return [step for step in plan(seen).steps if isinstance(step, MonStep) and step.restarts]
 
 
@@ -46,8 +56,10 @@ def test_a_mon_that_does_not_lead_restarts_first_and_alone():
     (step,) = restarts(rejected_mon())
 
     assert step.restarts == ("c",)
-    assert (step.admin_host, [one.host for one in step.targets]) == ("store-c", ["store-c"])
-    assert [(one.action, one.subject, one.host, one.reason) for one in step.changes] == [
+    assert (step.admin_host, [target.host for target in step.targets]) == ("store-c", ["store-c"])
+    assert [
+        (change.action, change.subject, change.host, change.reason) for change in step.changes
+    ] == [
         (
             "restart",
             "mon.c",
@@ -78,14 +90,14 @@ def test_no_mon_restarts_if_the_other_is_out_for_another_reason(values):
 
 
 def test_no_mon_restarts_if_the_network_of_the_other_is_cut():
-    found = plan(rejected_mon(unreached=("a", "c")))
+    planned = plan(rejected_mon(unreached=("a", "c")))
 
-    assert found.steps == ()
+    assert planned.steps == ()
     text = (
         "mon.b runs and its host cannot connect to mon.a, mon.c: look at the network between them, "
         "and at firewalls (ports 3300 and 6789)"
     )
-    cut_off, pending = found.notices
+    cut_off, pending = planned.notices
     assert (cut_off.code, cut_off.host, cut_off.message) == ("MonCutOff", "store-b", text)
     assert pending.code == "MonFailoverPending"
 
@@ -99,49 +111,51 @@ def test_a_mon_that_only_some_others_hear_calls_elections_in_vain():
 
 
 def test_a_mon_that_is_still_starting_is_awaited():
-    found = plan(rejected_mon(age=10.0, out=8.0))
+    planned = plan(rejected_mon(age=10.0, out=8.0))
 
-    assert found.steps == ()
-    assert [(one.code, one.transient, one.host) for one in found.blocked] == [
+    assert planned.steps == ()
+    assert [(reason.code, reason.transient, reason.host) for reason in planned.blocked] == [
         ("MonOutOfQuorum", True, "store-b")
     ]
-    assert "mon.c, which has run for longer, is started again" in found.blocked[0].message
+    assert "mon.c, which has run for longer, is started again" in planned.blocked[0].message
 
 
 @pytest.mark.parametrize(("age", "restarted"), [(10.0, []), (60.0, [("c",)])], ids=["soon", "now"])
 def test_an_outdated_ceph_conf_waits_until_the_mon_is_back(age, restarted):
-    seen = rejected_mon(age=age)
-    for host in tuple(seen.hosts.values()):
+    cluster_facts = rejected_mon(age=age)
+    for host in tuple(cluster_facts.hosts.values()):
         behind = replace(host.conf, mon_host="[v2:192.0.2.1:3300]")
-        seen = facts.changed(seen, replace(host, conf=behind))
+        cluster_facts = facts.changed(cluster_facts, replace(host, conf=behind))
 
-    steps = [step for step in plan(seen).steps if isinstance(step, MonStep)]
+    steps = [step for step in plan(cluster_facts).steps if isinstance(step, MonStep)]
 
     assert [step.restarts for step in steps] == restarted
 
 
 @pytest.mark.parametrize("name", ["store-b", "store-c"], ids=["of-the-mon", "of-a-peer"])
 def test_after_a_restart_the_mon_gets_time_to_join(name):
-    seen = facts.with_daemon(rejected_mon(older="a"), name, DaemonType.MON, running_seconds=3.0)
+    cluster_facts = facts.with_daemon(
+        rejected_mon(older="a"), name, DaemonType.MON, running_seconds=3.0
+    )
 
-    assert restarts(seen) == []
-    assert [one.code for one in plan(seen).blocked] == ["MonOutOfQuorum"]
+    assert restarts(cluster_facts) == []
+    assert [reason.code for reason in plan(cluster_facts).blocked] == ["MonOutOfQuorum"]
 
 
 def test_no_mon_restarts_for_one_that_will_be_replaced():
-    seen = rejected_mon()
-    found = plan(seen, healthCheck={"daemonHealth": {"mon": {"timeout": "40s"}}})
+    cluster_facts = rejected_mon()
+    planned = plan(cluster_facts, healthCheck={"daemonHealth": {"mon": {"timeout": "40s"}}})
 
-    assert not [step for step in found.steps if isinstance(step, MonStep) and step.restarts]
+    assert not [step for step in planned.steps if isinstance(step, MonStep) and step.restarts]
 
 
 def test_other_changes_of_addresses_wait_for_a_mon_out_of_quorum():
     network = {"connections": {"requireMsgr2": True}}
 
-    found = plan(rejected_mon(state="synchronizing"), network=network)
+    planned = plan(rejected_mon(state="synchronizing"), network=network)
 
-    assert not any(isinstance(step, MonStep) and step.readdressed for step in found.steps)
-    (reason,) = found.blocked
+    assert not any(isinstance(step, MonStep) and step.readdressed for step in planned.steps)
+    (reason,) = planned.blocked
     assert (reason.code, reason.transient) == ("MonOutOfQuorum", True)
     assert reason.message == (
         "no address of a mon is changed while mon.b is out of quorum: bring it back, or let it be "
@@ -150,18 +164,19 @@ def test_other_changes_of_addresses_wait_for_a_mon_out_of_quorum():
 
 
 def without_quorum(**values):
+    """Return facts in which all mons probe, and were started before the monmap changed."""
     known = {"mon_state": "probing", "monmap_age": 60.0, "running_seconds": 900.0, **values}
-    seen = replace(rejected_mon(), cluster=None, outages={})
+    cluster_facts = replace(rejected_mon(), cluster=None, outages={})
     for letter in "abc":
-        seen = facts.with_daemon(seen, f"store-{letter}", DaemonType.MON, **known)
-    return seen
+        cluster_facts = facts.with_daemon(cluster_facts, f"store-{letter}", DaemonType.MON, **known)
+    return cluster_facts
 
 
 def test_without_a_quorum_all_probing_mons_restart_together_once():
     (step,) = plan(without_quorum()).steps
 
     assert step.restarts == ("a", "b", "c")
-    assert [(one.action, one.subject) for one in step.changes] == [
+    assert [(change.action, change.subject) for change in step.changes] == [
         ("restart", "mon.a"),
         ("restart", "mon.b"),
         ("restart", "mon.c"),
@@ -175,35 +190,37 @@ def test_without_a_quorum_all_probing_mons_restart_together_once():
     ids=["elects", "just-changed", "age-unknown"],
 )
 def test_without_a_quorum_mons_that_may_recover_by_themselves_are_awaited(values):
-    found = plan(without_quorum(**values))
+    planned = plan(without_quorum(**values))
 
-    assert found.steps == ()
-    assert [one.code for one in found.blocked] == ["NoQuorum"]
+    assert planned.steps == ()
+    assert [reason.code for reason in planned.blocked] == ["NoQuorum"]
 
 
 def test_without_a_quorum_a_stopped_mon_is_started_and_no_other_restarts():
-    seen = facts.with_daemon(without_quorum(), "store-b", DaemonType.MON, active="failed")
+    cluster_facts = facts.with_daemon(without_quorum(), "store-b", DaemonType.MON, active="failed")
 
-    steps = [step for step in plan(seen).steps if isinstance(step, MonStep)]
-    assert [(one.action, one.subject) for step in steps for one in step.changes] == [
+    steps = [step for step in plan(cluster_facts).steps if isinstance(step, MonStep)]
+    assert [(change.action, change.subject) for step in steps for change in step.changes] == [
         ("start", "mon.b")
     ]
 
 
 @pytest.mark.parametrize(("out", "expected"), [(89.0, []), (91.0, [("c",)])])
 def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
-    seen = rejected_mon(age=100.0, out=out)
-    hosts = (replace(host, pods=True) for host in seen.hosts.values())
+    cluster_facts = rejected_mon(age=100.0, out=out)
+    hosts = (replace(host, pods=True) for host in cluster_facts.hosts.values())
 
-    found = restarts(facts.changed(seen, *hosts))
+    planned_steps = restarts(facts.changed(cluster_facts, *hosts))
 
-    assert [step.restarts for step in found] == expected
+    assert [step.restarts for step in planned_steps] == expected
 
 
 def test_a_mon_is_not_restarted_on_a_cordoned_node_even_to_let_another_in():
-    seen = rejected_mon()
+    cluster_facts = rejected_mon()
     cordon = Taint(key=UNSCHEDULABLE, effect="NoSchedule")
-    seen = facts.changed(seen, replace(seen.hosts["store-c"], taints=(cordon,)))
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-c"], taints=(cordon,))
+    )
 
-    assert restarts(seen) == []
-    assert "NodeCordoned" in {reason.code for reason in plan(seen).blocked}
+    assert restarts(cluster_facts) == []
+    assert "NodeCordoned" in {reason.code for reason in plan(cluster_facts).blocked}

@@ -1,4 +1,10 @@
-"""Test the hosts of existing and new mons. A member of the monmap is never forgotten."""
+"""Test the hosts of existing and new mons. A member of the monmap is never forgotten.
+
+In the result of `locate`, `placed` mons exist, `missing` ones will be created, `recreated` ones
+lost their data, and `removed` ones will leave the monmap. `FRESH` is the identity of a new cluster,
+and `KNOWN` that of an existing one. A mon with `monmap_epoch=0` was never in quorum. `facts.silent`
+is an unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -16,18 +22,20 @@ EMPTY = facts.empty("store-a", "store-b", "store-c")
 
 
 def places(mons):
+    """Return (name, host, address) for each mon."""
     return [(mon.name, mon.host, mon.address) for mon in mons]
 
 
 def located(found, identity=KNOWN, **mon):
+    """Return the existing and planned mons for the facts `found`. `mon` is spec.mon."""
     return locate(facts.spec(mon=mon), found, identity)
 
 
 def test_the_mons_of_a_new_cluster_are_placed_in_the_order_of_the_inventory():
-    found = located(EMPTY, FRESH, count=3)
+    mon_layout = located(EMPTY, FRESH, count=3)
 
-    assert found.is_new_cluster
-    assert places(found.missing) == [
+    assert mon_layout.is_new_cluster
+    assert places(mon_layout.missing) == [
         ("a", "store-a", "192.0.2.1"),
         ("b", "store-b", "192.0.2.2"),
         ("c", "store-c", "192.0.2.3"),
@@ -41,9 +49,9 @@ def test_mons_are_only_placed_in_the_public_network():
     ]
     spec = facts.spec(network={"addressRanges": {"public": ["198.51.100.0/24"]}})
 
-    found = locate(spec, facts.changed(EMPTY, *hosts), FRESH)
+    mon_layout = locate(spec, facts.changed(EMPTY, *hosts), FRESH)
 
-    assert [mon.address for mon in found.missing] == [f"198.51.100.{n}" for n in (1, 2, 3)]
+    assert [mon.address for mon in mon_layout.missing] == [f"198.51.100.{n}" for n in (1, 2, 3)]
 
 
 @pytest.mark.parametrize(
@@ -53,11 +61,11 @@ def test_mons_are_only_placed_in_the_public_network():
     ],
 )
 def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
-    found = located(EMPTY, FRESH, count=count, allowMultiplePerNode=multiple)
+    mon_layout = located(EMPTY, FRESH, count=count, allowMultiplePerNode=multiple)
 
-    assert [reason.code for reason in found.blocked] == ["MonPlacement"]
-    assert found.blocked[0].message.startswith(message)
-    assert found.wanted == ()
+    assert [reason.code for reason in mon_layout.blocked] == ["MonPlacement"]
+    assert mon_layout.blocked[0].message.startswith(message)
+    assert mon_layout.wanted == ()
 
 
 @pytest.mark.parametrize(
@@ -70,13 +78,13 @@ def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
 def test_a_host_that_cannot_have_a_mon_is_named_with_the_reason(values, count, code, text):
     unfit = replace(EMPTY.hosts["store-b"], **values)
 
-    found = located(facts.changed(EMPTY, unfit), FRESH, count=count)
+    mon_layout = located(facts.changed(EMPTY, unfit), FRESH, count=count)
 
-    assert [(one.code, one.host) for one in found.blocked] == [
+    assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
         ("MonPlacement", None),
         (code, "store-b"),
     ]
-    assert text in found.blocked[1].message
+    assert text in mon_layout.blocked[1].message
 
 
 def test_hosts_are_not_called_too_few_if_a_package_would_do():
@@ -95,46 +103,49 @@ def test_hosts_are_not_called_too_few_if_a_package_would_do():
 def test_an_interrupted_creation_keeps_its_places():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
-    found = located(facts.changed(EMPTY, begun), FRESH, count=3)
+    mon_layout = located(facts.changed(EMPTY, begun), FRESH, count=3)
 
-    assert found.is_new_cluster
-    assert [mon.name for mon in found.placed] == ["b"]
-    assert [mon.name for mon in found.missing] == ["a", "c"]
+    assert mon_layout.is_new_cluster
+    assert [mon.name for mon in mon_layout.placed] == ["b"]
+    assert [mon.name for mon in mon_layout.missing] == ["a", "c"]
 
 
 def test_a_creation_whose_places_changed_is_refused_with_a_remedy():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("a", monmap_epoch=0),))
 
-    found = located(facts.changed(EMPTY, begun), FRESH, count=3)
+    mon_layout = located(facts.changed(EMPTY, begun), FRESH, count=3)
 
-    assert [(one.code, one.host) for one in found.blocked] == [("InterruptedCreation", "store-b")]
-    assert "remove /var/lib/ceph/mon/ceph-a there" in found.blocked[0].message
-    assert found.wanted == ()
+    assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
+        ("InterruptedCreation", "store-b")
+    ]
+    assert "remove /var/lib/ceph/mon/ceph-a there" in mon_layout.blocked[0].message
+    assert mon_layout.wanted == ()
 
 
 def test_members_of_the_monmap_stay_whatever_happens_to_their_hosts():
-    found = located(facts.changed(facts.healthy(), facts.silent("store-c")), count=3)
+    mon_layout = located(facts.changed(facts.healthy(), facts.silent("store-c")), count=3)
 
-    assert places(found.placed) == [
+    assert places(mon_layout.placed) == [
         ("a", "store-a", "192.0.2.1"),
         ("b", "store-b", "192.0.2.2"),
         ("c", None, "192.0.2.3"),
     ]
-    assert found.missing == ()
+    assert mon_layout.missing == ()
 
 
 def test_new_mons_go_to_hosts_without_one_and_get_new_letters():
     grown = facts.changed(facts.healthy(), facts.host("store-d"), facts.host("store-e"))
 
-    found = located(grown, count=5)
+    mon_layout = located(grown, count=5)
 
-    assert places(found.missing) == [
+    assert places(mon_layout.missing) == [
         ("d", "store-d", "192.0.2.4"),
         ("e", "store-e", "192.0.2.5"),
     ]
 
 
 def aside(*names):
+    """Return the data folders of removed mons, which were renamed and kept."""
     return tuple(PutAside(type=DaemonType.MON, id=name, fsid=facts.OURS) for name in names)
 
 
@@ -145,9 +156,11 @@ def test_the_id_of_a_removed_mon_is_not_used_again():
 
 
 def test_several_mons_on_a_host_have_different_ports():
-    found = located(facts.empty("store-a", "store-b"), FRESH, count=5, allowMultiplePerNode=True)
+    mon_layout = located(
+        facts.empty("store-a", "store-b"), FRESH, count=5, allowMultiplePerNode=True
+    )
 
-    assert [(mon.name, mon.host, mon.addrs) for mon in found.missing] == [
+    assert [(mon.name, mon.host, mon.addrs) for mon in mon_layout.missing] == [
         ("a", "store-a", "[v2:192.0.2.1:3300,v1:192.0.2.1:6789]"),
         ("b", "store-b", "[v2:192.0.2.2:3300,v1:192.0.2.2:6789]"),
         ("c", "store-a", "[v2:192.0.2.1:3301,v1:192.0.2.1:6790]"),
@@ -159,21 +172,21 @@ def test_several_mons_on_a_host_have_different_ports():
 def test_mons_that_only_use_the_new_messenger_have_no_old_port():
     spec = facts.spec(network={"connections": {"requireMsgr2": True}})
 
-    found = locate(spec, EMPTY, FRESH)
+    mon_layout = locate(spec, EMPTY, FRESH)
 
-    assert [mon.addrs for mon in found.missing][:1] == ["[v2:192.0.2.1:3300]"]
+    assert [mon.addrs for mon in mon_layout.missing][:1] == ["[v2:192.0.2.1:3300]"]
 
 
 def test_addresses_that_several_hosts_have_are_not_used_for_mons():
     bridge = "10.88.0.1/16"
     hosts = [replace(host, addresses=(bridge, *host.addresses)) for host in EMPTY.hosts.values()]
 
-    found = located(facts.changed(EMPTY, *hosts), FRESH, count=3)
+    mon_layout = located(facts.changed(EMPTY, *hosts), FRESH, count=3)
 
-    assert [mon.address for mon in found.missing] == ["192.0.2.1", "192.0.2.2", "192.0.2.3"]
+    assert [mon.address for mon in mon_layout.missing] == ["192.0.2.1", "192.0.2.2", "192.0.2.3"]
     twin = replace(EMPTY.hosts["store-b"], addresses=("192.0.2.1/24",))
-    found = located(facts.changed(EMPTY, twin), FRESH, count=2)
-    assert [(one.code, one.host) for one in found.blocked[1:]] == [
+    mon_layout = located(facts.changed(EMPTY, twin), FRESH, count=2)
+    assert [(reason.code, reason.host) for reason in mon_layout.blocked[1:]] == [
         ("NoAddress", "store-a"),
         ("NoAddress", "store-b"),
     ]
@@ -181,59 +194,64 @@ def test_addresses_that_several_hosts_have_are_not_used_for_mons():
 
 def test_mons_of_both_families_are_refused_unless_both_are_wanted():
     six = replace(EMPTY.hosts["store-b"], addresses=("2001:db8::2/64",))
-    seen = facts.changed(EMPTY, six)
+    cluster_facts = facts.changed(EMPTY, six)
 
-    assert [one.code for one in located(seen, FRESH).blocked] == ["MixedFamilies"]
-    dual = locate(facts.spec(network={"dualStack": True}), seen, FRESH)
+    assert [reason.code for reason in located(cluster_facts, FRESH).blocked] == ["MixedFamilies"]
+    dual = locate(facts.spec(network={"dualStack": True}), cluster_facts, FRESH)
     assert [mon.address for mon in dual.missing] == ["192.0.2.1", "2001:db8::2", "192.0.2.3"]
-    one = locate(facts.spec(mon={"count": 1}, network={"ipFamily": "IPv6"}), seen, FRESH)
-    assert [mon.addrs for mon in one.missing] == ["[v2:[2001:db8::2]:3300,v1:[2001:db8::2]:6789]"]
+    single = locate(
+        facts.spec(mon={"count": 1}, network={"ipFamily": "IPv6"}), cluster_facts, FRESH
+    )
+    assert [mon.addrs for mon in single.missing] == [
+        "[v2:[2001:db8::2]:3300,v1:[2001:db8::2]:6789]"
+    ]
 
 
 def test_more_mons_than_hosts_are_refused_and_existing_ones_stay():
-    found = located(facts.healthy(), count=5)
+    mon_layout = located(facts.healthy(), count=5)
 
-    assert len(found.placed) == 3
-    assert [one.code for one in found.blocked] == ["MonPlacement"]
+    assert len(mon_layout.placed) == 3
+    assert [reason.code for reason in mon_layout.blocked] == ["MonPlacement"]
 
 
 def test_three_mons_can_become_two_but_not_one():
-    found = located(facts.healthy(), count=1)
+    mon_layout = located(facts.healthy(), count=1)
 
-    assert [mon.name for mon in found.placed] == ["a", "b"]
-    assert [mon.name for mon in found.removed] == ["c"]
-    assert [one.code for one in found.notices] == ["MonSurplus"]
+    assert [mon.name for mon in mon_layout.placed] == ["a", "b"]
+    assert [mon.name for mon in mon_layout.removed] == ["c"]
+    assert [reason.code for reason in mon_layout.notices] == ["MonSurplus"]
 
 
 def test_a_member_whose_host_has_no_data_is_created_again_there():
     wiped = replace(facts.healthy().hosts["store-b"], daemons=())
 
-    found = located(facts.changed(facts.healthy(), wiped), count=3)
+    mon_layout = located(facts.changed(facts.healthy(), wiped), count=3)
 
-    assert places(found.recreated) == [("b", "store-b", "192.0.2.2")]
-    assert [mon.name for mon in found.placed] == ["a", "c"]
+    assert places(mon_layout.recreated) == [("b", "store-b", "192.0.2.2")]
+    assert [mon.name for mon in mon_layout.placed] == ["a", "c"]
 
 
 def test_a_member_without_an_address_is_on_no_host():
     members = (*facts.view().mons, MonMember(name="x", rank=3))
     view = facts.view(mons=members)
 
-    found = located(facts.changed(facts.healthy(), cluster=view), count=3)
+    mon_layout = located(facts.changed(facts.healthy(), cluster=view), count=3)
 
-    assert places(found.placed)[-1] == ("x", None, "")
-    assert found.missing == ()
+    assert places(mon_layout.placed)[-1] == ("x", None, "")
+    assert mon_layout.missing == ()
 
 
 @pytest.mark.parametrize(("odd", "stops"), [("a", False), ("ab", True), ("abc", True)])
 def test_mons_with_unreadable_addresses_are_not_removed_from_ceph_conf(odd, stops):
+    """`odd` names the mons with an unreadable address; `stops` is whether the plan is blocked."""
     members = tuple(
         replace(mon, addrs=("odd",)) if mon.name in odd else mon for mon in facts.view().mons
     )
-    seen = facts.changed(facts.healthy(), cluster=facts.view(mons=members))
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(mons=members))
 
-    plan = plan_for(facts.spec(mgr={"count": 2}), seen)
+    plan = plan_for(facts.spec(mgr={"count": 2}), cluster_facts)
 
-    assert ([one.code for one in plan.blocked] == ["MonmapUnreadable"]) is stops
+    assert ([reason.code for reason in plan.blocked] == ["MonmapUnreadable"]) is stops
     assert (plan.steps == ()) is stops
     if stops:
         named = ", ".join(f"mon.{name}" for name in odd)
@@ -245,11 +263,13 @@ def test_mons_with_unreadable_addresses_are_not_removed_from_ceph_conf(odd, stop
 
 def test_without_a_quorum_the_newest_monmap_names_the_members():
     old = facts.MONMAP[:1]
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, monmap=old, monmap_epoch=1)
+    cluster_facts = facts.with_daemon(
+        facts.healthy(), "store-a", DaemonType.MON, monmap=old, monmap_epoch=1
+    )
 
-    found = located(replace(seen, cluster=None), count=3)
+    mon_layout = located(replace(cluster_facts, cluster=None), count=3)
 
-    assert [mon.name for mon in found.placed] == ["a", "b", "c"]
+    assert [mon.name for mon in mon_layout.placed] == ["a", "b", "c"]
 
 
 def test_names_of_mons_that_others_have_created_are_kept():
@@ -257,13 +277,15 @@ def test_names_of_mons_that_others_have_created_are_kept():
         MonMember(name=f"store-{mon.name}", rank=rank, addrs=(f"v2:{mon.address}:3300/0",))
         for rank, mon in enumerate(facts.MONS)
     )
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     for letter in "abc":
-        seen = facts.with_daemon(seen, f"store-{letter}", DaemonType.MON, id=f"store-{letter}")
+        cluster_facts = facts.with_daemon(
+            cluster_facts, f"store-{letter}", DaemonType.MON, id=f"store-{letter}"
+        )
     named = facts.view(mons=members, quorum_names=tuple(mon.name for mon in members))
-    seen = facts.changed(seen, facts.host("store-d"), cluster=named)
+    cluster_facts = facts.changed(cluster_facts, facts.host("store-d"), cluster=named)
 
-    found = located(seen, count=4)
+    mon_layout = located(cluster_facts, count=4)
 
-    assert [mon.name for mon in found.placed] == ["store-a", "store-b", "store-c"]
-    assert places(found.missing) == [("a", "store-d", "192.0.2.4")]
+    assert [mon.name for mon in mon_layout.placed] == ["store-a", "store-b", "store-c"]
+    assert places(mon_layout.missing) == [("a", "store-d", "192.0.2.4")]

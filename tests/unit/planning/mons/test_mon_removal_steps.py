@@ -1,4 +1,10 @@
-"""A mon is removed from the monmap first. Then it is stopped, and its data is moved aside."""
+"""A mon is removed from the monmap first. Then it is stopped, and its data is moved aside.
+
+`HEALTHY` has mon.a to mon.c on store-a to store-c. An `AbsentStep` removes daemons; its `unmapped`
+are the mons that it takes out of the monmap. `readdressed` are the mons that get new ports, and
+`heard` is a mon's addresses before that change. A mon with `monmap_epoch=0` was never in quorum.
+`facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -14,33 +20,41 @@ SPARE = facts.host("store-d")
 
 
 def plan(seen, count=3, **values):
+    """Return the plan for the facts `seen` and a manifest with `count` mons."""
     return plan_for(facts.spec(mgr={"count": 2}, mon={"count": count}, **values), seen)
 
 
 def mon_steps(found):
+    """Return the steps of the plan `found` that set up mons or remove daemons."""
     kinds = (MonStep, AbsentStep)
     return [step for step in found.steps if isinstance(step, kinds)]
 
 
 def shown(found):
+    """Return "ACTION SUBJECT HOST" for each change of a mon in the plan `found`."""
     changes = (change for step in mon_steps(found) for change in step.changes)
-    return [f"{one.action} {one.subject} {one.host}" for one in changes if "mon." in one.subject]
+    return [
+        f"{change.action} {change.subject} {change.host}"
+        for change in changes
+        if "mon." in change.subject
+    ]
 
 
 def gone():
+    """Return the facts after store-c has left the inventory and store-d has joined it."""
     hosts = {name: host for name, host in HEALTHY.hosts.items() if name != "store-c"}
     return facts.changed(replace(HEALTHY, hosts=hosts), SPARE)
 
 
 def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside():
-    found = plan(HEALTHY, count=2)
-    first = found.steps[0]
+    planned = plan(HEALTHY, count=2)
+    first = planned.steps[0]
 
     assert isinstance(first, AbsentStep)
-    assert shown(found) == ["remove mon.c store-c"]
+    assert shown(planned) == ["remove mon.c store-c"]
     assert first.changes[0].reason == "3 mons exist, 2 wanted"
     assert first.unmapped == ("c",)
-    assert [(one.id, one.host, one.data) for one in first.daemons] == [
+    assert [(daemon.id, daemon.host, daemon.data) for daemon in first.daemons] == [
         ("c", "store-c", DataPolicy.ASIDE)
     ]
     assert first.admin_host == "store-a"
@@ -49,92 +63,96 @@ def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside(
 def test_two_mons_stay_with_a_notice_if_one_is_wanted_and_nothing_waits():
     two = facts.view(mons=facts.view().mons[:2], quorum_names=("a", "b"))
     bare = replace(HEALTHY.hosts["store-c"], daemons=())
-    found = plan(facts.changed(HEALTHY, bare, cluster=two), count=1)
+    planned = plan(facts.changed(HEALTHY, bare, cluster=two), count=1)
 
-    assert shown(found) == []
-    assert "MonSurplus" in [one.code for one in found.notices]
-    assert not found.blocked
+    assert shown(planned) == []
+    assert "MonSurplus" in [reason.code for reason in planned.notices]
+    assert not planned.blocked
 
 
 def test_without_a_quorum_no_mon_is_removed_and_the_reason_is_given():
-    seen = facts.with_daemon(HEALTHY, "store-a", DaemonType.MON, mon_state="probing")
-    seen = facts.changed(seen, facts.silent("store-b"), facts.silent("store-c"), cluster=None)
+    cluster_facts = facts.with_daemon(HEALTHY, "store-a", DaemonType.MON, mon_state="probing")
+    cluster_facts = facts.changed(
+        cluster_facts, facts.silent("store-b"), facts.silent("store-c"), cluster=None
+    )
 
-    found = plan(seen, count=1)
+    planned = plan(cluster_facts, count=1)
 
-    assert found.steps == ()
-    assert "NoQuorum" in [one.code for one in found.blocked]
+    assert planned.steps == ()
+    assert "NoQuorum" in [reason.code for reason in planned.blocked]
 
 
 def test_a_mon_whose_host_left_the_inventory_is_replaced_before_it_is_removed():
-    found = plan(gone())
+    planned = plan(gone())
 
-    assert shown(found) == ["create mon.d store-d", "remove mon.c None"]
-    remove = mon_steps(found)[1]
+    assert shown(planned) == ["create mon.d store-d", "remove mon.c None"]
+    remove = mon_steps(planned)[1]
     assert (remove.unmapped, remove.daemons) == (("c",), ())
-    assert [mon.name for mon in found.steps[0].mons] == ["a", "b", "d"]
+    assert [mon.name for mon in planned.steps[0].mons] == ["a", "b", "d"]
 
 
 def test_a_mon_that_should_move_but_has_no_other_host_stays():
     hosts = [replace(host, groups=("mons",)) for host in list(HEALTHY.hosts.values())[:2]]
-    found = plan(facts.changed(HEALTHY, *hosts))
+    planned = plan(facts.changed(HEALTHY, *hosts))
 
-    assert shown(found) == []
-    assert "MonNotReplaced" in [one.code for one in found.blocked]
+    assert shown(planned) == []
+    assert "MonNotReplaced" in [reason.code for reason in planned.blocked]
 
 
 def test_a_mon_with_a_changed_address_is_replaced_on_the_same_host():
     moved = replace(HEALTHY.hosts["store-c"], addresses=("192.0.2.33/24",))
-    seen = facts.changed(HEALTHY, moved, cluster=facts.view(quorum_names=("a", "b")))
+    cluster_facts = facts.changed(HEALTHY, moved, cluster=facts.view(quorum_names=("a", "b")))
 
-    found = plan(seen)
+    planned = plan(cluster_facts)
 
-    assert shown(found)[:2] == ["create mon.d store-c", "remove mon.c store-c"]
-    assert found.steps[0].mons[-1].address == "192.0.2.33"
+    assert shown(planned)[:2] == ["create mon.d store-c", "remove mon.c store-c"]
+    assert planned.steps[0].mons[-1].address == "192.0.2.33"
 
 
 def test_a_mon_that_was_out_of_quorum_for_too_long_is_replaced_once():
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=601)
     silent = replace(facts.silent("store-c"), address="192.0.2.3")
     view = facts.view(quorum_names=("a", "b"))
-    seen = facts.changed(HEALTHY, silent, SPARE, cluster=view, outages={"c": outage})
+    cluster_facts = facts.changed(HEALTHY, silent, SPARE, cluster=view, outages={"c": outage})
 
-    assert shown(plan(seen)) == ["create mon.d store-d", "remove mon.c None"]
-    early = replace(seen, outages={"c": replace(outage, seconds=599)})
+    assert shown(plan(cluster_facts)) == ["create mon.d store-d", "remove mon.c None"]
+    early = replace(cluster_facts, outages={"c": replace(outage, seconds=599)})
     assert shown(plan(early)) == []
 
 
 def test_a_single_mon_is_never_replaced():
-    one = facts.view(mons=facts.view().mons[:1], quorum_names=())
+    single_mon = facts.view(mons=facts.view().mons[:1], quorum_names=())
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=9000)
     bare = [replace(HEALTHY.hosts[f"store-{name}"], daemons=()) for name in "bc"]
     silent = replace(facts.silent("store-a"), address="192.0.2.1")
-    seen = facts.changed(HEALTHY, *bare, silent, SPARE, cluster=None, outages={"a": outage})
+    cluster_facts = facts.changed(
+        HEALTHY, *bare, silent, SPARE, cluster=None, outages={"a": outage}
+    )
 
-    assert plan(seen, count=1).steps == ()
-    answering = facts.changed(HEALTHY, *bare, SPARE, cluster=one, outages={"a": outage})
+    assert plan(cluster_facts, count=1).steps == ()
+    answering = facts.changed(HEALTHY, *bare, SPARE, cluster=single_mon, outages={"a": outage})
     assert shown(plan(answering, count=1)) == []
 
 
 def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used_again():
     left = facts.host("store-d", daemons=(facts.mon("d", active="inactive"),))
-    found = plan(facts.changed(HEALTHY, left, facts.host("store-e")), count=5)
+    planned = plan(facts.changed(HEALTHY, left, facts.host("store-e")), count=5)
 
-    assert shown(found) == [
+    assert shown(planned) == [
         "create mon.e store-d",
         "create mon.f store-e",
         "remove mon.d store-d",
     ]
-    (removal,) = [step for step in found.steps if isinstance(step, AbsentStep)]
+    (removal,) = [step for step in planned.steps if isinstance(step, AbsentStep)]
     assert removal.unmapped == ("d",)
 
 
 def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stays():
     left = facts.host("store-d", daemons=(facts.mon("b", active="inactive"),))
-    found = plan(facts.changed(HEALTHY, left))
+    planned = plan(facts.changed(HEALTHY, left))
 
-    assert shown(found) == ["remove mon.b store-d"]
-    assert found.steps[0].unmapped == ()
+    assert shown(planned) == ["remove mon.b store-d"]
+    assert planned.steps[0].unmapped == ()
 
 
 def test_data_of_a_member_whose_host_is_unknown_is_left_alone():
@@ -153,36 +171,36 @@ def test_data_of_another_clusters_mon_is_never_moved():
 
 def test_a_mon_that_was_created_but_never_joined_is_used():
     begun = facts.host("store-d", daemons=(facts.mon("d", active="inactive", monmap_epoch=0),))
-    found = plan(facts.changed(HEALTHY, begun, facts.host("store-e")), count=5)
+    planned = plan(facts.changed(HEALTHY, begun, facts.host("store-e")), count=5)
 
-    assert shown(found) == ["create mon.d store-d", "create mon.e store-e"]
+    assert shown(planned) == ["create mon.d store-d", "create mon.e store-e"]
 
 
 def test_a_mon_that_never_joined_keeps_its_host_even_if_another_would_be_first():
     begun = facts.host("store-e", daemons=(facts.mon("e", active="inactive", monmap_epoch=0),))
-    found = plan(facts.changed(HEALTHY, facts.host("store-d"), begun), count=5)
+    planned = plan(facts.changed(HEALTHY, facts.host("store-d"), begun), count=5)
 
-    assert shown(found) == ["create mon.e store-e", "create mon.f store-d"]
+    assert shown(planned) == ["create mon.e store-e", "create mon.f store-d"]
 
 
 def test_a_mon_that_never_joined_is_replaced_if_its_host_may_have_none():
     begun = (facts.mon("d", active="inactive", monmap_epoch=0),)
     unfit = facts.host("store-d", daemons=begun, binaries=("ceph-osd",))
-    found = plan(facts.changed(HEALTHY, unfit, facts.host("store-e")), count=4)
+    planned = plan(facts.changed(HEALTHY, unfit, facts.host("store-e")), count=4)
 
-    assert shown(found) == ["create mon.e store-e", "remove mon.d store-d"]
+    assert shown(planned) == ["create mon.e store-e", "remove mon.d store-d"]
 
 
 def test_the_old_messenger_is_turned_off_and_on_for_one_mon_at_a_time():
     network = {"connections": {"requireMsgr2": True}}
-    found = plan(HEALTHY, network=network)
+    planned = plan(HEALTHY, network=network)
 
-    assert [step.readdressed for step in found.steps if isinstance(step, MonStep)][:3] == [
+    assert [step.readdressed for step in planned.steps if isinstance(step, MonStep)][:3] == [
         ("a",),
         ("b",),
         ("c",),
     ]
-    assert found.steps[0].changes[0].reason == "its addresses become [v2:192.0.2.1:3300]"
+    assert planned.steps[0].changes[0].reason == "its addresses become [v2:192.0.2.1:3300]"
     bare = tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.view().mons)
     back = plan(replace(HEALTHY, cluster=facts.view(mons=bare)))
     assert back.steps[0].changes[0].reason == (
@@ -196,8 +214,8 @@ def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
     Otherwise, in a cluster from before Ceph 14, clients would try msgr2 first and fail.
     """
     old = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
-    seen = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, record="")
-    found = mon_steps(plan(replace(seen, cluster=facts.view(mons=old))))
+    cluster_facts = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, record="")
+    planned_steps = mon_steps(plan(replace(cluster_facts, cluster=facts.view(mons=old))))
 
     def listed(step):
         return {
@@ -207,21 +225,21 @@ def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
 
     both = [f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
     now = [f"[v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
-    assert [step.readdressed for step in found] == [(), ("a",), ("b",), ("c",), ()]
-    assert [listed(step) for step in found] == [
+    assert [step.readdressed for step in planned_steps] == [(), ("a",), ("b",), ("c",), ()]
+    assert [listed(step) for step in planned_steps] == [
         *[dict(zip(both, now, strict=True))] * 4,
         dict.fromkeys(both),
     ]
-    assert [(one.subject, one.host, one.reason) for one in found[-1].changes] == [
-        ("/etc/ceph/ceph.conf", f"store-{name}", "v2 of mon.a, mon.b, mon.c") for name in "abc"
-    ]
+    assert [
+        (change.subject, change.host, change.reason) for change in planned_steps[-1].changes
+    ] == [("/etc/ceph/ceph.conf", f"store-{name}", "v2 of mon.a, mon.b, mon.c") for name in "abc"]
 
 
 def test_messengers_change_only_while_all_mons_are_in_quorum():
     network = {"connections": {"requireMsgr2": True}}
-    seen = replace(
+    cluster_facts = replace(
         facts.changed(HEALTHY, facts.silent("store-c")),
         cluster=facts.view(quorum_names=("a", "b")),
     )
 
-    assert not any(step.readdressed for step in mon_steps(plan(seen, network=network)))
+    assert not any(step.readdressed for step in mon_steps(plan(cluster_facts, network=network)))

@@ -1,6 +1,11 @@
 """If the store of one mon cannot be read, all other work continues.
 
 The other mons still know the cluster.
+
+`DAMAGED`, `FULL` and `STARTING` are the facts of a mon whose store is corrupt, whose disk is full,
+or that does not answer yet. `WITHOUT_C` is Ceph's state with mon.c out of quorum; `cluster=None`
+means no quorum at all. A step's `unmapped` are the mons that it takes out of the monmap. A
+`transient` reason is expected to pass by itself.
 """
 
 from dataclasses import replace
@@ -32,16 +37,18 @@ WITHOUT_C = facts.view(quorum_names=("a", "b"))
 
 def seen(mon, cluster=WITHOUT_C):
     """Return facts where mon.c has the given state and an OSD on another host has failed."""
-    found = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, **mon)
-    found = facts.with_daemon(found, "store-b", DaemonType.OSD, active="failed")
-    return replace(found, cluster=cluster)
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, **mon)
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
+    return replace(cluster_facts, cluster=cluster)
 
 
 def lines(plan):
+    """Return (action, subject, host) for each planned change."""
     return [(str(change.action), change.subject, change.host) for change in plan.changes]
 
 
 def codes(plan):
+    """Return (code, host) for each blocker of the plan."""
     return [(reason.code, reason.host) for reason in plan.blocked]
 
 
@@ -59,17 +66,17 @@ def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
     assert aside.changes[0].reason == (
         "its data is put aside: its store cannot be opened: Corruption: CURRENT file corrupted"
     )
-    assert [(one.id, one.data) for one in aside.daemons] == [("c", DataPolicy.ASIDE)]
+    assert [(reason.id, reason.data) for reason in aside.daemons] == [("c", DataPolicy.ASIDE)]
     assert aside.unmapped == ()
     assert isinstance(made, MonStep)
     assert not made.new_cluster
 
 
 def test_a_full_disk_is_named_and_other_work_continues():
-    found = seen(FULL)
-    emptied = replace(found.hosts["store-c"], conf=Conf(present=True))
+    cluster_facts = seen(FULL)
+    emptied = replace(cluster_facts.hosts["store-c"], conf=Conf(present=True))
 
-    plan = plan_for(SPEC, facts.changed(found, emptied))
+    plan = plan_for(SPEC, facts.changed(cluster_facts, emptied))
 
     assert codes(plan) == [("MonStoreUnusable", "store-c")]
     assert plan.blocked[0].message == (
@@ -112,11 +119,11 @@ def test_a_busy_mon_in_quorum_is_not_reported():
 
 @pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
 def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
-    found = seen(mon, None)
+    cluster_facts = seen(mon, None)
     for name in ("store-a", "store-b"):
-        found = facts.with_daemon(found, name, DaemonType.MON, active="inactive")
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, active="inactive")
 
-    plan = plan_for(SPEC, found)
+    plan = plan_for(SPEC, cluster_facts)
 
     assert lines(plan) == [("start", "mon.a", "store-a"), ("start", "mon.b", "store-b")]
     assert codes(plan) == [("MonStoreUnusable", "store-c")]
@@ -135,7 +142,7 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
 
 @pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
 def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
-    early, later = (plan_for(SPEC, seen(mon, one)) for one in (facts.view(), WITHOUT_C))
+    early, later = (plan_for(SPEC, seen(mon, cluster)) for cluster in (facts.view(), WITHOUT_C))
 
     assert (lines(early), codes(early)) == (lines(later), codes(later))
 
@@ -148,5 +155,6 @@ def test_no_data_is_moved_if_the_others_are_no_majority():
 
 
 def test_without_a_quorum_no_other_work_is_promised():
-    said = {reason.code: reason.message for reason in plan_for(SPEC, seen(FULL, None)).blocked}
-    assert said["MonStoreUnusable"].endswith("MB are free)")
+    """The message does not end with "All other work continues"."""
+    messages = {reason.code: reason.message for reason in plan_for(SPEC, seen(FULL, None)).blocked}
+    assert messages["MonStoreUnusable"].endswith("MB are free)")

@@ -1,4 +1,7 @@
-"""Test in which order the monmap changes, whatever the manifest asks for."""
+"""Test in which order the monmap changes, whatever the manifest asks for.
+
+The field `seats` of an `Add` or a `Remove` is the monmap before that change.
+"""
 
 import pytest
 from hypothesis import given
@@ -10,11 +13,17 @@ from orchestrator.planning.mons.monmap_order import Add, Monmap, Remove, transit
 
 
 def mon(name, host=None):
+    """Return a mon, by default on the host store-NAME."""
     return PlacedMon(name=name, host=HostName(host or f"store-{name}"), address="192.0.2.1")
 
 
 def moves(names, quorum, count, faults="", spare="xyz"):
-    seats = Monmap(
+    """Return the changes of the monmap, and the reasons why others are not made.
+
+    Each letter is a mon: `names` are the members, `faults` those to replace, and `spare` the new
+    mons for which there are hosts. `count` mons are wanted.
+    """
+    monmap = Monmap(
         members=tuple(mon(name) for name in names),
         quorum=frozenset(quorum),
         faults=dict.fromkeys(faults, "its host is gone"),
@@ -25,11 +34,12 @@ def moves(names, quorum, count, faults="", spare="xyz"):
         name = next(left, None)
         return mon(name) if name else None
 
-    return list(transitions(seats, count, place))
+    return list(transitions(monmap, count, place))
 
 
 def words(found):
-    return " ".join(_word(one) for one in found)
+    """Return the changes as text: "+x" adds mon.x, "-c" removes mon.c, a reason gives its code."""
+    return " ".join(_word(move) for move in found)
 
 
 def _word(one):
@@ -84,26 +94,26 @@ def test_members_join_and_leave_one_at_a_time(case, expected):
     [("abc", "abc", "-c MonSurplus"), ("ab", "ab", "MonSurplus"), ("ab", "a", "MonSurplus")],
 )
 def test_two_mons_are_never_reduced_to_one(names, quorum, expected):
-    found = moves(names, quorum, 1)
+    monmap_changes = moves(names, quorum, 1)
 
-    assert words(found) == expected
-    assert "2 mons are never reduced to 1" in found[-1].message
+    assert words(monmap_changes) == expected
+    assert "2 mons are never reduced to 1" in monmap_changes[-1].message
 
 
 def test_a_single_mon_is_never_replaced_and_the_remedy_is_named():
-    (found,) = moves("a", "", 1, faults="a")
+    (reason,) = moves("a", "", 1, faults="a")
 
-    assert found.code == "MonNotReplaced"
-    assert "raise spec.mon.count to 3 first" in found.message
+    assert reason.code == "MonNotReplaced"
+    assert "raise spec.mon.count to 3 first" in reason.message
 
 
 def test_mons_that_share_a_host_are_removed_first():
     members = (mon("a"), mon("b", "store-a"), mon("c"), mon("d"))
-    seats = Monmap(members=members, quorum=frozenset("abcd"), faults={})
+    monmap = Monmap(members=members, quorum=frozenset("abcd"), faults={})
 
-    first = next(transitions(seats, 3, lambda _seats: None))
+    first = next(transitions(monmap, 3, lambda _seats: None))
 
-    assert first == Remove(mon=members[1], reason="4 mons exist, 3 wanted", seats=seats)
+    assert first == Remove(mon=members[1], reason="4 mons exist, 3 wanted", seats=monmap)
 
 
 @given(
@@ -112,21 +122,24 @@ def test_mons_that_share_a_host_are_removed_first():
     data=st.data(),
 )
 def test_no_order_of_changes_loses_the_majority(size, count, data):
+    """There are at most 9 old and 9 new mons, so twice 18 changes are a generous limit."""
     names = "abcdefghi"[:size]
     out = data.draw(st.sets(st.sampled_from(names), max_size=(size - 1) // 2))
     faults = data.draw(st.sets(st.sampled_from(names)))
     spare = "rstuvwxyz"[: data.draw(st.integers(0, 9))]
     quorum = set(names) - out
 
-    found = moves(names, quorum, count, "".join(sorted(faults)), spare)
+    monmap_changes = moves(names, quorum, count, "".join(sorted(faults)), spare)
 
-    assert len(found) <= 2 * 18
-    seats = None
-    for one in found:
-        if isinstance(one, Reason):
+    assert len(monmap_changes) <= 2 * 18
+    monmap = None
+    for move in monmap_changes:
+        if isinstance(move, Reason):
             continue
-        assert one.seats.has_majority()
-        seats = one.seats.with_(one.mon) if isinstance(one, Add) else one.seats.without(one.mon)
-        assert seats.has_majority()
-        assert len(seats.members) >= min(2, size)
-        assert len(seats.members) <= max(size, count) + 1
+        assert move.seats.has_majority()
+        monmap = (
+            move.seats.with_(move.mon) if isinstance(move, Add) else move.seats.without(move.mon)
+        )
+        assert monmap.has_majority()
+        assert len(monmap.members) >= min(2, size)
+        assert len(monmap.members) <= max(size, count) + 1

@@ -1,4 +1,10 @@
-"""Test the order in which mons are created, repaired and added."""
+"""Test the order in which mons are created, repaired and added.
+
+`facts.healthy()` has mon.a to mon.c on store-a to store-c. `Fresh` is the identity of a new
+cluster, and `Known` that of an existing one. `cluster=None` means that there is no quorum. A
+daemon's `record` is the hash of the configuration that we last applied. `facts.silent` is an
+unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -21,6 +27,7 @@ MUTING = mutes.plan_mutes(
 
 
 def steps(found, identity=None, count=3):
+    """Return the steps that the mon planner proposes for the facts `found`."""
     identity = identity or Known(fsid=facts.OURS)
     places = locate(facts.spec(mon={"count": count}), found, identity)
     beginning = mons.InitialSettings(settings=(SETTING,), muting=MUTING)
@@ -28,10 +35,15 @@ def steps(found, identity=None, count=3):
 
 
 def lines(step):
-    return [f"{one.action} {one.subject} on {one.host}: {one.reason}" for one in step.changes]
+    """Return the changes of a step as texts."""
+    return [
+        f"{change.action} {change.subject} on {change.host}: {change.reason}"
+        for change in step.changes
+    ]
 
 
 def targets(step):
+    """Return (id, host) for each mon that the step sets up."""
     return [(target.id, target.host) for target in step.targets]
 
 
@@ -70,23 +82,23 @@ def test_a_healthy_cluster_needs_no_step():
 
 
 def test_stopped_mons_are_started_together():
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
-    seen = facts.with_daemon(seen, "store-b", DaemonType.MON, active="inactive")
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MON, active="inactive")
 
-    (step,) = steps(replace(seen, cluster=None))
+    (step,) = steps(replace(cluster_facts, cluster=None))
 
     assert targets(step) == [("a", "store-a"), ("b", "store-b")]
     assert not step.new_cluster
 
 
 def test_running_mons_are_restarted_one_at_a_time():
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     for name in ("store-a", "store-b", "store-c"):
-        seen = facts.with_daemon(seen, name, DaemonType.MON, record="old")
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, record="old")
 
-    found = steps(seen)
+    planned_steps = steps(cluster_facts)
 
-    assert [targets(step) for step in found] == [
+    assert [targets(step) for step in planned_steps] == [
         [("a", "store-a")],
         [("b", "store-b")],
         [("c", "store-c")],
@@ -94,12 +106,12 @@ def test_running_mons_are_restarted_one_at_a_time():
 
 
 def test_new_mons_come_one_at_a_time_after_repairs_and_before_ceph_conf():
-    seen = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, active="failed")
-    seen = facts.changed(seen, facts.host("store-d"), facts.host("store-e"))
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, active="failed")
+    cluster_facts = facts.changed(cluster_facts, facts.host("store-d"), facts.host("store-e"))
 
-    found = steps(seen, count=5)
+    planned_steps = steps(cluster_facts, count=5)
 
-    assert [line for step in found for line in lines(step)] == [
+    assert [line for step in planned_steps for line in lines(step)] == [
         "start mon.c on store-c: ceph-mon@c is failed",
         "create mon.d on store-d: 3 of 5 mons exist, 192.0.2.4",
         "create mon.e on store-e: 4 of 5 mons exist, 192.0.2.5",
@@ -111,10 +123,12 @@ def test_new_mons_come_one_at_a_time_after_repairs_and_before_ceph_conf():
 
 
 def test_no_mon_is_added_without_quorum():
-    seen = facts.changed(facts.healthy(), facts.host("store-d"), cluster=None)
+    cluster_facts = facts.changed(facts.healthy(), facts.host("store-d"), cluster=None)
 
     assert not any(
-        change.action == "create" for step in steps(seen, count=4) for change in step.changes
+        change.action == "create"
+        for step in steps(cluster_facts, count=4)
+        for change in step.changes
     )
 
 
@@ -127,15 +141,15 @@ def test_the_mon_of_a_silent_host_is_left_alone():
     [(("a", "b", "c"), "store-a"), (("b", "c"), "store-b"), ((), "store-a")],
 )
 def test_commands_run_on_the_host_of_a_mon_in_quorum(quorum, expected):
-    seen = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=quorum))
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=quorum))
 
-    assert mons.admin_host(seen, facts.MONS) == expected
+    assert mons.admin_host(cluster_facts, facts.MONS) == expected
 
 
 def test_commands_run_on_a_host_that_answers():
-    seen = facts.changed(facts.healthy(), facts.silent("store-a"), cluster=None)
+    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-a"), cluster=None)
 
-    assert mons.admin_host(seen, facts.MONS) == "store-b"
+    assert mons.admin_host(cluster_facts, facts.MONS) == "store-b"
 
 
 def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
@@ -143,19 +157,22 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
 
     With five mons, the majority rule alone would allow a second restart.
     """
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
-    seen = facts.with_daemon(seen, "store-b", DaemonType.MON, record="old")
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MON, record="old")
     view = facts.view(quorum_names=("b", "c", "d", "e"))
     more = tuple(MonMember(name=name, rank=rank) for rank, name in enumerate("de", start=3))
-    seen = replace(seen, cluster=replace(view, mons=(*view.mons, *more)))
+    cluster_facts = replace(cluster_facts, cluster=replace(view, mons=(*view.mons, *more)))
     places = Mons(placed=facts.MONS)
 
-    assert not Gate(spec=facts.spec(), view=seen).blocker("mon.b")
-    found = [lines(one) for one in mons.steps(seen, facts.OURS, places, mons.InitialSettings())]
-    assert found == [["start mon.a on store-a: ceph-mon@a is failed"]]
-    assert [one.code for one in mons.postponed_restart_reasons(seen, facts.OURS, places)] == [
-        "MonOutOfQuorum"
+    assert not Gate(spec=facts.spec(), view=cluster_facts).blocker("mon.b")
+    step_lines = [
+        lines(step)
+        for step in mons.steps(cluster_facts, facts.OURS, places, mons.InitialSettings())
     ]
+    assert step_lines == [["start mon.a on store-a: ceph-mon@a is failed"]]
+    assert [
+        reason.code for reason in mons.postponed_restart_reasons(cluster_facts, facts.OURS, places)
+    ] == ["MonOutOfQuorum"]
 
 
 @pytest.mark.parametrize(
@@ -171,13 +188,13 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
 )
 def test_commands_run_on_a_host_whose_files_lead_to_the_cluster(damage):
     hosts = [replace(host, admin_keyring=True) for host in facts.healthy().hosts.values()]
-    seen = facts.changed(facts.healthy(), *hosts)
-    hurt = facts.changed(seen, replace(hosts[0], **damage))
+    cluster_facts = facts.changed(facts.healthy(), *hosts)
+    hurt = facts.changed(cluster_facts, replace(hosts[0], **damage))
     all_hurt = facts.changed(hurt, *(replace(host, **damage) for host in hosts))
 
-    found = [mons.admin_host(one, facts.MONS) for one in (seen, hurt, all_hurt)]
+    admin_hosts = [mons.admin_host(state, facts.MONS) for state in (cluster_facts, hurt, all_hurt)]
 
-    assert found == ["store-a", "store-b", "store-a"]
+    assert admin_hosts == ["store-a", "store-b", "store-a"]
 
 
 def test_the_record_of_a_mon_only_has_its_name_and_address():

@@ -1,4 +1,16 @@
-"""A plan lists its edits, obeys the forecast, and hands them to a gentle move."""
+"""A plan lists its edits, obeys the forecast, and hands them to a gentle move.
+
+An edit is a change that moves data. The forecast is the answer about its consequences: `harms`
+says, by the key of the edits, why they should not be made. A gentle move is a throttled backfill;
+the annotations `GENTLE` ask for it, and "the hold" is the step that sets the throttle. `Move` is
+its progress: `unborn` are new OSDs that have not started or are out, and `due` means that there is
+work to do.
+
+`cluster()` gives the facts of three hosts with one OSD each. `with_osd` changes osd.2, `with_host`
+its host store-c, and `in_ceph` Ceph's state. `asked(goal)` gives the facts after a request for
+osd.2 was stored. `pools.room` and `pools.planned` give the facts and the plan for the block pool
+`images`.
+"""
 
 from dataclasses import replace
 
@@ -24,32 +36,45 @@ PREPARE, OUT = "prepare osd on /dev/disk/by-id/wwn-sdx", "set osd.2 out"
 
 
 def filled():
+    """Return the facts of a cluster whose pool holds 1 GiB."""
     return in_ceph(cluster(), pools=(replace(cluster().cluster.pools[0], stored=1 << 30),))
 
 
 def with_disk(found):
+    """Return the facts with the blank disk sdx added to store-c."""
     return with_host(found, devices=(*found.hosts["store-c"].devices, facts.disk("sdx")))
 
 
 def plan(found, annotations=None, memory=None, **answer):
+    """Plan once to get the edits, then return the plan for the forecast `answer` to them."""
     wanted = Objects(cluster=replace(clusters.cluster(**SPEC), annotations=annotations or {}))
     memory = memory or planner.Memory()
     questions = planner.plan(wanted, found, memory).edits
-    told = facts.view(forecast=Forecast(**answer))
-    return planner.plan(wanted, with_forecast(found, questions, told), memory)
+    answer_of_ceph = facts.view(forecast=Forecast(**answer))
+    return planner.plan(wanted, with_forecast(found, questions, answer_of_ceph), memory)
 
 
 def lines(planned):
-    every = [f"{one.action} {one.subject}" for one in planned.changes]
-    own = {change.subject for x in planned.steps if isinstance(x, MoveStep) for change in x.changes}
-    return [x for x in every if x in {PREPARE, OUT} or x.partition(" ")[2] in own]
+    """Return the planned changes that are PREPARE or OUT, or belong to the gentle move."""
+    every = [f"{change.action} {change.subject}" for change in planned.changes]
+    move_subjects = {
+        change.subject
+        for step in planned.steps
+        if isinstance(step, MoveStep)
+        for change in step.changes
+    }
+    return [
+        line for line in every if line in {PREPARE, OUT} or line.partition(" ")[2] in move_subjects
+    ]
 
 
 def codes(reasons):
-    return {one.code: one.transient for one in reasons}
+    """Return for the code of each reason whether it is expected to pass by itself."""
+    return {reason.code: reason.transient for reason in reasons}
 
 
 def moving(found, wish="", **progress):
+    """Return the facts during a gentle move. `wish` is the user's request, such as "pause"."""
     stored = {MOVE_INTENT: {"share": 0.02, "hours": ""}, MOVE_REQUEST: {"wish": wish}}
     return in_ceph(found, move=Move(**progress), intents=found.cluster.intents | stored)
 
@@ -87,21 +112,26 @@ def test_force_only_warns():
 
 
 def test_a_pool_keeps_its_size_if_the_copies_have_no_room():
-    found, spec = pools.room(pools.IMAGES), {"replicated": {"size": 4}}
-    (edit,) = (edit for change in pools.planned(spec, found).changes for edit in change.moves)
+    cluster_facts, spec = pools.room(pools.IMAGES), {"replicated": {"size": 4}}
+    (edit,) = (
+        edit for change in pools.planned(spec, cluster_facts).changes for edit in change.moves
+    )
     assert edit == {"key": "pool images", "pool": "images", "copies": 4}
-    planned = pools.planned(spec, in_ceph(found, forecast=Forecast(harms={edit["key"]: "few"})))
+    planned = pools.planned(
+        spec, in_ceph(cluster_facts, forecast=Forecast(harms={edit["key"]: "few"}))
+    )
     assert (planned.changes, codes(planned.blocked)) == ((), {"DataHasNoRoom": False})
 
 
 def test_the_time_follows_the_pace_and_the_hours():
+    """3600 bytes at 1 byte/s take one hour. With 6 hours allowed a day, that makes four."""
     figures = {
         "pools": (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),),
         "osds": (OsdFill(id=1, place=("host b",), now=0.2, after=0.3),),
     }
-    found = asked("drain", filled())
-    assert "not known yet" in str([*forecasts.lines(plan(found, **figures).forecast)])
-    planned = plan(replace(found, pace=1), {pace.HOURS: "22:00-04:00"}, **figures)
+    cluster_facts = asked("drain", filled())
+    assert "not known yet" in str([*forecasts.lines(plan(cluster_facts, **figures).forecast)])
+    planned = plan(replace(cluster_facts, pace=1), {pace.HOURS: "22:00-04:00"}, **figures)
     assert documents.plan_document(planned)["data"]["seconds"] == 4 * 3600
 
 
@@ -121,8 +151,8 @@ def test_the_forecast_names_the_flags_that_hold_data_back():
     [((2,), "for osd.2: 75% done"), ((), "PGs return to the OSDs that CRUSH chooses: 75% done")],
 )
 def test_the_progress_says_where_the_pgs_go(osds, begins):
-    found = moving(filled(), osds=osds, moving_pgs=1, bytes_left=1, most_bytes=4)
-    assert plan(found, GENTLE).blocked[0].message.startswith(begins)
+    cluster_facts = moving(filled(), osds=osds, moving_pgs=1, bytes_left=1, most_bytes=4)
+    assert plan(cluster_facts, GENTLE).blocked[0].message.startswith(begins)
 
 
 def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
@@ -132,8 +162,8 @@ def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
 
 def test_the_hold_stays_until_the_disk_has_come():
     option = Setting(section="osd", name="osd_crush_initial_weight", value="0")
-    found = in_ceph(moving(with_disk(filled()), due=True), config=(option,))
-    assert lines(plan(found, GENTLE)) == [PREPARE]
+    cluster_facts = in_ceph(moving(with_disk(filled()), due=True), config=(option,))
+    assert lines(plan(cluster_facts, GENTLE)) == [PREPARE]
 
 
 def test_no_disk_comes_if_the_hold_has_failed():
@@ -142,16 +172,18 @@ def test_no_disk_comes_if_the_hold_has_failed():
 
 
 def test_a_drained_osd_returns_gently():
-    found = with_osd(asked("drain", filled()), in_=False)
-    planned = plan(osd_requests.cancel(found, [2]).predict_facts(found), GENTLE)
+    cluster_facts = with_osd(asked("drain", filled()), in_=False)
+    planned = plan(osd_requests.cancel(cluster_facts, [2]).predict_facts(cluster_facts), GENTLE)
     assert planned.first.roles["move"]["move_replaced"] == [2]
     assert "osd.2 as before" not in {change.subject for change in planned.changes}
 
 
 def test_the_question_has_the_ratios_of_the_plan():
-    found = in_ceph(filled(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95})
+    cluster_facts = in_ceph(
+        filled(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
+    )
     wanted = Objects(cluster=clusters.cluster(storage={"backfillFullRatio": 0.92}))
-    question = consequences.forecast_request(planner.plan(wanted, found, planner.Memory()))
+    question = consequences.forecast_request(planner.plan(wanted, cluster_facts, planner.Memory()))
     assert question["ratios"]["backfillfull_ratio"] == 0.92
 
 
@@ -160,10 +192,10 @@ def test_a_dead_osd_goes_out_at_once():
 
 
 def test_old_clients_block_only_a_gentle_move():
-    found = asked("drain", with_disk(filled()))
-    planned = plan(found, GENTLE, no_upmaps="jewel")
+    cluster_facts = asked("drain", with_disk(filled()))
+    planned = plan(cluster_facts, GENTLE, no_upmaps="jewel")
     assert (lines(planned), codes(planned.blocked)) == ([], {"ClientsTooOld": False})
-    assert lines(plan(found, no_upmaps="jewel")) == [OUT, PREPARE]
+    assert lines(plan(cluster_facts, no_upmaps="jewel")) == [OUT, PREPARE]
 
 
 def test_a_run_waits_while_data_moves_and_ends_while_it_rests():
@@ -174,6 +206,7 @@ def test_a_run_waits_while_data_moves_and_ends_while_it_rests():
 
 
 def test_without_the_annotations_the_rest_is_sent():
+    """If the manifest no longer asks for a throttle, all waiting PGs may move at once."""
     planned = plan(moving(filled(), osds=(2,), waiting_pgs=5, is_time=False))
     assert planned.steps[-1].roles["move"]["move_share"] == 1
     assert "DataHeld" not in codes(planned.notices)

@@ -1,4 +1,9 @@
-"""Test which address a mon gets, and how Ceph's address notation is parsed."""
+"""Test which address a mon gets, and how Ceph's address notation is parsed.
+
+In the parameters, `address` is the host's address in the inventory, `seen` the addresses on its
+interfaces, and `moving` those that may move to another host, such as secondary IPs. A host with
+`pods=True` is a Kubernetes node.
+"""
 
 import pytest
 
@@ -75,7 +80,7 @@ def test_addresses_that_others_cannot_reach_are_not_for_mons(text, reachable, fa
 def test_an_address_that_can_move_to_another_host_is_not_for_mons(seen, moving, expected):
     host = facts.host("store-a", addresses=seen, moving_addresses=moving)
 
-    assert [str(one.ip) for one in addresses.permanent_addresses(host)] == expected
+    assert [str(address.ip) for address in addresses.permanent_addresses(host)] == expected
 
 
 def test_a_node_of_kubernetes_uses_the_address_that_it_names():

@@ -1,4 +1,7 @@
-"""Test which Ceph options `spec.network` sets: Rook's options, and one option for mgrs."""
+"""Test which Ceph options `spec.network` sets: Rook's options, and one option for mgrs.
+
+`facts.MONS` are mons with IPv4 addresses, and `SIX` is a mon with an IPv6 address.
+"""
 
 import pytest
 
@@ -20,9 +23,10 @@ SIX = (PlacedMon(name="a", host=None, address="fd00::1"),)
 
 
 def settings(mons=(), **values):
-    found = network_options.settings(facts.spec(network=values), mons)
-    assert {key for key in found if key[0] != "global"} <= {("mgr", "ms_bind_ipv6")}
-    return {name: value for (section, name), value in found.items() if section == "global"}
+    """Return the global options for the spec.network `values`, and check the other sections."""
+    options_by_key = network_options.settings(facts.spec(network=values), mons)
+    assert {key for key in options_by_key if key[0] != "global"} <= {("mgr", "ms_bind_ipv6")}
+    return {name: value for (section, name), value in options_by_key.items() if section == "global"}
 
 
 @pytest.mark.parametrize(

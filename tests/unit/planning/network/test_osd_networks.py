@@ -1,3 +1,10 @@
+"""Test hosts that lack an address in a network that their OSDs need.
+
+`BACK` is the cluster network, and `APART` the spec.network that asks for it. The hosts have an
+address only in `PUBLIC`, unless a test adds one. A decision's `wanted` is set if the disk gets an
+OSD.
+"""
+
 from dataclasses import replace
 
 import pytest
@@ -18,6 +25,7 @@ STORAGE = {"useAllNodes": True, "useAllDevices": True}
 
 
 def missing(network, *more, **values):
+    """Return which address a host lacks, or "". It has 192.0.2.1 and the addresses `more`."""
     host = facts.host("store-a", addresses=("192.0.2.1/24", *more), **values)
     return osd_networks.missing_address(facts.spec(network=network), facts.empty(), host)
 
@@ -54,17 +62,18 @@ def test_pods_and_hosts_with_their_own_option_are_not_judged():
 
 
 def with_second_address(found, *names):
+    """Return the facts in which these hosts also have an address in `BACK`."""
     hosts = (found.hosts[HostName(name)] for name in names)
     changed = (
-        replace(one, addresses=(*one.addresses, f"198.51.100.{number}/24"))
-        for number, one in enumerate(hosts, 1)
+        replace(host, addresses=(*host.addresses, f"198.51.100.{number}/24"))
+        for number, host in enumerate(hosts, 1)
     )
     return facts.changed(found, *changed)
 
 
 def test_a_range_that_would_stop_existing_osds_is_not_set():
-    seen = with_second_address(facts.healthy(), "store-a", "store-b")
-    plan = plan_for(facts.spec(network=APART), seen)
+    cluster_facts = with_second_address(facts.healthy(), "store-a", "store-b")
+    plan = plan_for(facts.spec(network=APART), cluster_facts)
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.host) == ((), "NoOsdAddress", "store-c")
@@ -73,17 +82,17 @@ def test_a_range_that_would_stop_existing_osds_is_not_set():
 
 def test_a_host_that_loses_its_address_later_does_not_stop_other_work():
     stored = (Setting(section="global", name="cluster_network", value=BACK),)
-    seen = replace(facts.healthy(), cluster=facts.view(config=stored))
-    assert list(osd_networks.blocking_reasons(facts.spec(network=APART), seen)) == []
+    cluster_facts = replace(facts.healthy(), cluster=facts.view(config=stored))
+    assert list(osd_networks.blocking_reasons(facts.spec(network=APART), cluster_facts)) == []
 
 
 def test_only_hosts_with_the_address_get_new_osds():
     hosts = [facts.host(f"store-{name}", devices=(facts.disk("sdb"),)) for name in "abc"]
-    seen = with_second_address(facts.changed(facts.empty(), *hosts), "store-a", "store-b")
-    plan = plan_for(facts.spec(network=APART, storage=STORAGE), seen)
+    cluster_facts = with_second_address(facts.changed(facts.empty(), *hosts), "store-a", "store-b")
+    plan = plan_for(facts.spec(network=APART, storage=STORAGE), cluster_facts)
 
-    assert [one.host for one in plan.devices if one.wanted] == ["store-a", "store-b"]
-    assert [(one.code, one.host, one.message) for one in plan.blocked] == [
+    assert [decision.host for decision in plan.devices if decision.wanted] == ["store-a", "store-b"]
+    assert [(reason.code, reason.host, reason.message) for reason in plan.blocked] == [
         ("NoOsdAddress", "store-c", f"no OSD is made on this host: {LACKS}")
     ]
 

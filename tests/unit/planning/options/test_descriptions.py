@@ -1,4 +1,10 @@
-"""A line of the plan says which settings of a daemon differ."""
+"""A line of the plan says which settings of a daemon differ.
+
+A `record` is the hash of a daemon's settings. `config_hashes.describe` returns that hash as a
+string that also carries the settings as texts. `described` has the texts that the host stored
+earlier. `stale` says why a pod is outdated, and `pod_settings` has the cluster's current and
+previous settings.
+"""
 
 import json
 
@@ -19,6 +25,7 @@ from tests.fakes import facts
 
 
 def reason(record, **seen):
+    """Return why the plan updates an outdated MDS with the facts `seen` to the hash `record`."""
     daemon = facts.daemon(DaemonType.MDS, "a", record="old", **seen)
     host = facts.healthy().hosts["store-a"]
     return needed_repair(host, daemon, Directive(), record=record, fsid=None, mons=()).change.reason
@@ -39,6 +46,7 @@ def reason(record, **seen):
     ],
 )
 def test_each_value_is_named_with_its_earlier_one(old, new, text):
+    """The earlier value of a secret, here "old", must not be stored in clear text."""
     stored = config_hashes.describe(id="a", **old).settings
     assert "old" not in stored.values()
     assert reason(config_hashes.describe(id="a", **new), described=stored) == text
@@ -75,5 +83,6 @@ def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
 
 
 def test_programs_get_the_stored_name_of_a_setting():
+    """A difference keeps the setting's raw name, which only the text for people rewords."""
     name = "environment.GIVEN_SECRETS"
     assert [delta.name for delta in config_hashes.between({name: "2"}, {name: "1"})] == [name]

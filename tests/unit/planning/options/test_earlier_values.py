@@ -1,4 +1,10 @@
-"""A setting that leaves the manifest goes back if we have set it. The modules write the records."""
+"""A setting that leaves the manifest goes back if we have set it. The modules write the records.
+
+`with_changes(record, current, wanted)` returns the record that an Ansible module stores before it
+changes settings: their values from before, and the values that we set. `RAISED` records that we
+raised the full ratio from 0.95 to 0.98. To "release" a setting is to stop managing it. `present` is
+the value that Ceph has now.
+"""
 
 from dataclasses import replace
 
@@ -18,12 +24,14 @@ STAYS = "the manifest no longer sets it, and it stays as it is"
 
 
 def planned(scope, record, **view):
+    """Return the plan for a manifest without the setting, if the mons store this `record`."""
     cluster = facts.view(intents={f"earlier/{scope}": record}, **view)
     spec = facts.spec(mgr={"count": 2}, storage={"useAllNodes": True})
     return plan_for(spec, facts.changed(facts.healthy(), cluster=cluster))
 
 
 def lines(plan):
+    """Return the planned changes as texts."""
     return [f"{change.action} {change.subject}: {change.reason}" for change in plan.changes]
 
 
@@ -60,6 +68,7 @@ def test_the_full_ratio_does_not_go_back_while_that_would_stop_all_writes():
     ],
 )
 def test_a_dropped_mgr_module(name, ours, present, action):
+    """`ours` is the state that we set, and `present` the current one: 1 is on, and 0 is off."""
     known = facts.view().mgr_modules
     enabled = ("prometheus", *[name] * present)
     modules = replace(known, enabled=enabled, available=("prometheus", name))

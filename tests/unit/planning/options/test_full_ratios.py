@@ -1,4 +1,8 @@
-"""The OSD full ratios are set as the manifest says, in the order that Ceph requires."""
+"""The OSD full ratios are set as the manifest says, in the order that Ceph requires.
+
+`facts.view` is Ceph's state, and `NOW` has the ratios that Ceph reports. A plan is `converged` if
+nothing is left to do.
+"""
 
 import pytest
 
@@ -13,10 +17,12 @@ NOW = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 
 
 def spec(**ratios):
+    """Return a spec with these ratios in its storage section."""
     return facts.spec(mgr={"count": 2}, storage={"useAllNodes": True, **ratios})
 
 
 def differing(now=NOW, **ratios):
+    """Return the ratios to set if Ceph has `now` and the manifest has `ratios`."""
     return full_ratios.ratios_to_set(spec(**ratios), facts.view(full_ratios=now))
 
 
@@ -41,16 +47,16 @@ def test_nothing_is_set_while_ceph_does_not_tell_the_ratios():
 
 
 def test_all_ratios_are_set_in_one_step_and_nothing_follows():
-    found = facts.changed(facts.healthy(), cluster=facts.view(full_ratios=NOW))
-    plan = plan_for(spec(nearFullRatio=0.7), found)
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(full_ratios=NOW))
+    plan = plan_for(spec(nearFullRatio=0.7), cluster_facts)
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
     assert dict(step.full_ratios) == {"nearfull": 0.7}
-    assert [f"{one.action} {one.subject}: {one.reason}" for one in step.changes] == [
+    assert [f"{change.action} {change.subject}: {change.reason}" for change in step.changes] == [
         "set nearfull ratio of OSDs: 0.7 instead of 0.85"
     ]
-    so = facts.changed(found, cluster=facts.view(full_ratios={**NOW, "nearfull": 0.7}))
-    assert plan_for(spec(nearFullRatio=0.7), so).converged
+    applied = facts.changed(cluster_facts, cluster=facts.view(full_ratios={**NOW, "nearfull": 0.7}))
+    assert plan_for(spec(nearFullRatio=0.7), applied).converged
 
 
 def test_a_new_cluster_starts_with_the_ratios():
@@ -59,7 +65,7 @@ def test_a_new_cluster_starts_with_the_ratios():
     mons = step.parts[0]
     assert isinstance(mons, MonStep)
     assert dict(mons.full_ratios) == {"full": 0.97}
-    assert "0.97, new cluster" in [one.reason for one in step.changes]
+    assert "0.97, new cluster" in [change.reason for change in step.changes]
 
 
 def test_a_ratio_above_the_next_one_is_refused_and_nothing_is_set():
@@ -73,7 +79,7 @@ def test_a_ratio_above_the_next_one_is_refused_and_nothing_is_set():
         "give both in spec.storage"
     )
     context = facts.context(facts.changed(facts.healthy(), cluster=view), storage=asked)
-    assert [one.code for one in config.blocking_reasons(context)] == ["RatiosOutOfOrder"]
+    assert [reason.code for reason in config.blocking_reasons(context)] == ["RatiosOutOfOrder"]
 
 
 def test_a_wrong_order_that_others_have_set_is_not_repaired():
