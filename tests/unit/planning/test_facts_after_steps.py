@@ -24,6 +24,7 @@ STEP = MgrStep(
 
 
 def lacking(context):
+    """Return the hosts whose ceph.conf does not have the current `mon_host`."""
     return [
         str(host.name)
         for host in context.view.hosts.values()
@@ -33,9 +34,9 @@ def lacking(context):
 
 
 def test_a_step_only_writes_the_ceph_conf_of_its_own_hosts():
-    seen = facts.healthy()
-    stale = [replace(host, conf=STALE) for host in seen.hosts.values()]
-    context = facts.context(facts.changed(seen, *stale))
+    healthy = facts.healthy()
+    stale = [replace(host, conf=STALE) for host in healthy.hosts.values()]
+    context = facts.context(facts.changed(healthy, *stale))
 
     assert lacking(context) == ["store-a", "store-b", "store-c"]
     assert lacking(facts_after_steps.predict_context(context, [STEP])) == ["store-a", "store-c"]
@@ -51,6 +52,6 @@ def test_if_a_mon_is_removed_the_next_kind_of_daemon_maintains_ceph_conf():
 
     plan = plan_for(spec, facts.healthy())
 
-    found = [(one.subject, one.host) for one in plan.changes]
-    assert found[0] == ("mon.c", "store-c")
-    assert ("/etc/ceph/ceph.conf", "store-c") in found
+    changes = [(change.subject, change.host) for change in plan.changes]
+    assert changes[0] == ("mon.c", "store-c")
+    assert ("/etc/ceph/ceph.conf", "store-c") in changes

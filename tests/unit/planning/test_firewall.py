@@ -12,15 +12,16 @@ ALL = ("3300/tcp", "6789/tcp", "6800-7568/tcp")
 
 
 def named(found, **spec):
+    """Return the message of the notice `PortsClosed` for each host that has one."""
     plan = plan_for(facts.spec(**{"mgr": {"count": 2}, **spec}), found)
-    return {one.host: one.message for one in plan.notices if one.code == "PortsClosed"}
+    return {notice.host: notice.message for notice in plan.notices if notice.code == "PortsClosed"}
 
 
 def test_a_host_with_a_mon_and_osds_needs_all_ports():
-    found = facts.healthy()
-    name = next(iter(found.hosts))
-    closed = facts.changed(found, replace(found.hosts[name], closed_ports=ALL))
-    assert named(found) == {}
+    cluster_facts = facts.healthy()
+    name = next(iter(cluster_facts.hosts))
+    closed = facts.changed(cluster_facts, replace(cluster_facts.hosts[name], closed_ports=ALL))
+    assert named(cluster_facts) == {}
     assert list(named(closed)) == [name]
     assert (
         "`firewall-cmd --add-port=3300/tcp --add-port=6789/tcp --add-port=6800-7568/tcp`"
@@ -29,13 +30,16 @@ def test_a_host_with_a_mon_and_osds_needs_all_ports():
 
 
 def test_a_host_without_daemons_needs_no_port():
-    found = facts.changed(facts.healthy(), facts.host("store-x", closed_ports=ALL))
-    assert named(found) == {}
+    cluster_facts = facts.changed(facts.healthy(), facts.host("store-x", closed_ports=ALL))
+    assert named(cluster_facts) == {}
 
 
 def closing(*ports, **values):
-    found = facts.healthy()
-    return facts.changed(found, replace(found.hosts["store-a"], closed_ports=ports, **values))
+    """Return a healthy cluster in which store-a has these ports closed, and these fields."""
+    cluster_facts = facts.healthy()
+    return facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], closed_ports=ports, **values)
+    )
 
 
 @pytest.mark.parametrize(
@@ -62,26 +66,28 @@ def test_an_unmanaged_firewall_causes_no_step():
 
 
 def test_a_managed_firewall_is_opened_for_a_running_mgr_without_a_new_description():
-    found = closing("7569-65535/tcp", firewall_managed=True)
-    (step,) = plan_for(facts.spec(mgr={"count": 2}), found).steps
-    (mgr,) = (one for one in found.hosts["store-a"].daemons if one.name == "mgr.a")
-    assert [one.reason for one in step.changes] == ["open 9283/tcp for mgr.a"]
-    assert host_variables.variables_by_host(step, found) == {
+    """The step opens the port, and the hash of the mgr's settings (`record`) stays the same."""
+    cluster_facts = closing("7569-65535/tcp", firewall_managed=True)
+    (step,) = plan_for(facts.spec(mgr={"count": 2}), cluster_facts).steps
+    (mgr,) = (daemon for daemon in cluster_facts.hosts["store-a"].daemons if daemon.name == "mgr.a")
+    assert [change.reason for change in step.changes] == ["open 9283/tcp for mgr.a"]
+    assert host_variables.variables_by_host(step, cluster_facts) == {
         "store-a": {"mgr_daemons": [{"id": "a", "record": mgr.record}], "mgr_ports": ["9283/tcp"]}
     }
-    assert named(found) == {}
+    assert named(cluster_facts) == {}
 
 
 def test_a_managed_firewall_is_reported_if_no_step_opens_it():
-    told = named(closing("3300/tcp", firewall_managed=True))["store-a"]
-    assert "--add-port=3300/tcp" in told
-    assert "ceph_firewall" not in told
+    message = named(closing("3300/tcp", firewall_managed=True))["store-a"]
+    assert "--add-port=3300/tcp" in message
+    assert "ceph_firewall" not in message
 
 
 def new_cluster(*ports, names=("store-a", "store-b", "store-c"), **values):
-    found = facts.empty(*names)
-    host = replace(found.hosts["store-a"], closed_ports=ports, **values)
-    return plan_for(facts.spec(mon={"count": len(names)}), facts.changed(found, host))
+    """Return the plan for a new cluster in which store-a has these ports closed."""
+    cluster_facts = facts.empty(*names)
+    host = replace(cluster_facts.hosts["store-a"], closed_ports=ports, **values)
+    return plan_for(facts.spec(mon={"count": len(names)}), facts.changed(cluster_facts, host))
 
 
 def test_a_new_cluster_does_not_begin_behind_closed_ports():
@@ -109,4 +115,5 @@ def test_a_new_cluster_does_not_begin_behind_closed_ports():
     ],
 )
 def test_only_what_must_fail_holds_up_a_new_cluster(closed, values, begins):
+    """Closed ports block a new cluster only if its creation could not succeed with them."""
     assert bool(new_cluster(closed, **values).steps) is begins

@@ -1,4 +1,11 @@
-"""No daemon stops while the cluster needs it, whichever operation asks."""
+"""No daemon stops while the cluster needs it, whichever operation asks.
+
+`cluster()` returns the facts of three hosts, each with a mon and an OSD. `in_ceph` replaces fields
+of Ceph's state, `with_host` those of store-c, and `with_osd` those of osd.2. `asked("remove")`
+stores that request for osd.2, and `out` marks it out. `changes` returns the planned changes as
+texts. `facts.silent` returns an unreachable host, and `intents` are the requests stored in the
+mons.
+"""
 
 from dataclasses import replace
 
@@ -32,19 +39,23 @@ CORDON = "node.kubernetes.io/unschedulable"
 
 
 def in_maintenance(found, host="store-c"):
+    """Return the facts after a maintenance of the host was requested."""
     return host_requests.maintenance(found, host).predict_facts(found)
 
 
 def cordoned(found):
+    """Return the facts with store-c cordoned."""
     return with_host(found, taints=(Taint(key=CORDON, effect="NoSchedule"),))
 
 
 def with_mons(found, members, quorum):
+    """Return the facts with this monmap and quorum. Each letter is the name of a mon."""
     mons = tuple(replace(found.cluster.mons[0], name=name) for name in members)
     return in_ceph(found, mons=mons, quorum_names=tuple(quorum))
 
 
 def code(found, name, **given):
+    """Return the code of the gate's reason why the daemon must not stop, or None if it may."""
     objection = Gate(spec=given.pop("spec", facts.spec()), view=found, **given).blocker(name)
     return objection and objection.code
 
@@ -66,9 +77,12 @@ def code(found, name, **given):
     ],
 )
 def test_a_mon_that_the_quorum_needs_is_not_restarted(found, members, quorum, allowed):
-    seen = with_mons(found, members, quorum)
+    cluster_facts = with_mons(found, members, quorum)
     spec = facts.spec(mon={"count": len(members)})
-    assert "".join(x for x in members if not code(seen, f"mon.{x}", spec=spec)) == allowed
+    assert (
+        "".join(mon for mon in members if not code(cluster_facts, f"mon.{mon}", spec=spec))
+        == allowed
+    )
 
 
 @pytest.mark.parametrize("members", ["a", "ab"])
@@ -86,10 +100,12 @@ def test_an_edit_waits_for_a_maintenance_and_the_plan_names_the_host():
 
 
 def test_an_edit_waits_for_a_mon_that_is_lost():
-    seen = in_ceph(facts.changed(OUTDATED, facts.silent("store-c")), quorum_names=("a", "b"))
-    assert "update mon.a" not in changes(seen)
+    cluster_facts = in_ceph(
+        facts.changed(OUTDATED, facts.silent("store-c")), quorum_names=("a", "b")
+    )
+    assert "update mon.a" not in changes(cluster_facts)
     text = "the change of mon.a waits while mon.c is out of quorum: bring it back, or let it be"
-    assert f"{text} replaced" in [reason.message for reason in plan(seen).blocked]
+    assert f"{text} replaced" in [reason.message for reason in plan(cluster_facts).blocked]
 
 
 def test_ports_do_not_change_during_a_maintenance():
@@ -138,15 +154,16 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
 def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     queue = requested_restarts.in_order({name}, found)
     assert requested_restarts.why_blocked(Gate(spec=facts.spec(), view=found), queue)
-    seen = in_ceph(found, intents={**found.cluster.intents, f"restart/{name}": {}})
+    cluster_facts = in_ceph(found, intents={**found.cluster.intents, f"restart/{name}": {}})
     wanted = Objects(cluster=clusters.cluster(**SPEC), children=())
-    planned = planner.plan(wanted, seen, planner.Memory(mode=mode))
+    planned = planner.plan(wanted, cluster_facts, planner.Memory(mode=mode))
     assert not [step for step in planned.steps if step.stops]
-    (said,) = (reason.message for reason in planned.blocked if reason.code == why)
-    assert said.endswith("To give up: orchestrator restart --cancel") == (name in said)
+    (message,) = (reason.message for reason in planned.blocked if reason.code == why)
+    assert message.endswith("To give up: orchestrator restart --cancel") == (name in message)
 
 
 def drained(found):
+    """Return the facts after store-c was cordoned and the pod of osd.2 was evicted."""
     found = with_host(cordoned(found), pods=True)
     found = facts.with_daemon(found, "store-c", DaemonType.OSD, running_seconds=-1.0)
     return with_osd(found, up=False)
@@ -159,6 +176,7 @@ def test_no_osd_restarts_until_a_drain_has_ended():
 
 
 def test_an_osd_that_has_failed_may_get_its_old_settings_during_a_maintenance():
+    """A batch is admitted if it has an OSD that is down, here osd.2."""
     gate = Gate(spec=facts.spec(), view=with_osd(in_maintenance(cluster(), "store-b"), up=False))
     assert gate.blocker_of_all(["osd.0"]).code == "HostInMaintenance"
     assert gate.blocker_of_all(["osd.0", "osd.2"]) is None
@@ -175,8 +193,11 @@ def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
 
 def test_the_mgr_outside_a_maintenance_is_not_removed():
     def removals(found):
+        """Return the daemons that a plan for one mgr removes, and the codes of its obstacles."""
         planned = plan_for(facts.spec(**{**SPEC, "mgr": {"count": 1}}), found)
-        return [x.subject for x in planned.changes if x.ends], [x.code for x in planned.blocked]
+        return [change.subject for change in planned.changes if change.ends], [
+            reason.code for reason in planned.blocked
+        ]
 
     assert removals(cluster()) == (["mgr.b"], [])
     assert removals(in_maintenance(cluster(), "store-a")) == ([], ["HostInMaintenance"])
@@ -184,12 +205,13 @@ def test_the_mgr_outside_a_maintenance_is_not_removed():
 
 @pytest.mark.parametrize(("host", "is_destroyed"), [("store-a", False), ("store-c", True)])
 def test_a_forced_removal_waits_for_the_maintenance_of_another_host(host, is_destroyed):
-    found = out(asked("remove", force=True))
-    assert "destroy osd.2" in changes(found)
-    assert ("destroy osd.2" in changes(in_maintenance(found, host))) is is_destroyed
+    cluster_facts = out(asked("remove", force=True))
+    assert "destroy osd.2" in changes(cluster_facts)
+    assert ("destroy osd.2" in changes(in_maintenance(cluster_facts, host))) is is_destroyed
 
 
 def test_no_restart_upgrades_a_daemon_before_its_turn():
+    """`held` pins a daemon to its version, because a restart would upgrade it too early."""
     assert code(
         replace(cluster(), directives={("store-a", "mgr.a"): Directive(held=True)}), "mgr.a"
     )
@@ -204,6 +226,7 @@ def test_no_restart_upgrades_a_daemon_before_its_turn():
     ],
 )
 def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, asks, is_admitted):
+    """While an OSD is down, another one's key rotation needs ok-to-stop; `asks` requests it."""
     change = Change(action=Action.ROTATE, subject="osd.0", reason="", stops="osd.0")
     step = KeyStep(
         phase=Phase.KEYS,
@@ -214,7 +237,7 @@ def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, 
         roles={},
         hosts={},
     )
-    seen = in_ceph(with_osd(cluster(), up=False), ok_to_stop=answers)
-    planned = admit(Plan(steps=(step,)), inputs_for(seen))
+    cluster_facts = in_ceph(with_osd(cluster(), up=False), ok_to_stop=answers)
+    planned = admit(Plan(steps=(step,)), inputs_for(cluster_facts))
     assert (planned.asks, bool(planned.steps)) == (asks, is_admitted)
     assert [reason.code for reason in planned.blocked] == ["RestartWaits"] * (not is_admitted)

@@ -1,4 +1,17 @@
-"""Each condition of the gate has a plan that is wrong without it."""
+"""Each condition of the gate has a plan that is wrong without it.
+
+The gate delays each step that would stop a daemon which the cluster needs now. A case starts from
+`cluster()`, in which each letter is a host: by default mons on a, b and c, mgrs on a and b, and
+osd.0 to osd.2 on a to c. Then it applies edits, which are functions from facts to facts. `restart`
+and `maintenance` store such requests, and `stored` any request. `outdated` gives a daemon old
+settings, and `old_keys` gives old keys to types of daemons. `pods` moves the cluster to Kubernetes.
+`mons_belong_on` sets the inventory group `mons`. `ceph`, `host` and `daemon` replace fields.
+
+In the names of cases, a count is the check whether an OSD's placement groups (PGs) have enough
+other copies; `may_stop` and `may_not_stop` are its answers. A look is a gathering of facts, and a
+roll is a rolling restart of OSDs. To overtake is to run before a step that waits. A name such as
+"but not ..." continues the case above it.
+"""
 
 import re
 from dataclasses import dataclass, field, replace
@@ -54,6 +67,7 @@ def plan(*edits, seen=None, mode=None, **spec):
 
 
 def of_daemons(changes):
+    """Return the changes of mons, mgrs and OSDs as one text: "remove mon.b, create mon.d"."""
     named = ((change.action, DAEMON.search(change.subject)) for change in changes)
     return ", ".join(f"{action} {name[0]}" for action, name in named if name)
 
@@ -66,7 +80,10 @@ def delays(planned):
 
 @dataclass
 class Case:
-    """`now` has the changes of daemons that are admitted, and `waits` the gate's reasons."""
+    """`now` has the changes of daemons that are admitted, and `waits` the gate's reasons.
+
+    `seen` has the facts before the `edits`, or is None for `cluster()`. `spec` has manifest fields.
+    """
 
     edits: list
     now: str = ""
@@ -76,6 +93,7 @@ class Case:
 
 
 def forced_removal(seen):
+    """Request the removal of osd.2 with force, and mark it out."""
     return out(asked("remove", seen, force=True))
 
 
@@ -91,6 +109,7 @@ def emptied(seen):
 
 
 def claim(*, deleting):
+    """Return an edit that puts mon.a on a PVC, which may be in deletion."""
     volume = VolumeClaim(name="rook-ceph-mon-a", mon="a", volume="pv", deleting=deleting)
     return lambda seen: host("a", claims=(volume,))(daemon("mon.a", claim=volume.name)(seen))
 
@@ -104,12 +123,14 @@ def rejected_mon(seen):
 
 
 def no_quorum(seen):
+    """Remove Ceph's answers from the facts, as when the mons have no quorum."""
     return replace(seen, cluster=None)
 
 
 def new_packages(seen):
+    """Let all hosts have the packages of 20.2.5, while the daemons still run 20.2.4."""
     for placed in seen.hosts.values():
-        daemons = tuple(replace(x, version="20.2.4") for x in placed.daemons)
+        daemons = tuple(replace(running, version="20.2.4") for running in placed.daemons)
         seen = host(placed.name[-1], ceph_version="20.2.5", daemons=daemons)(seen)
     seen = host("abc", package_policy=Policy.UNMANAGED)(seen)
     counts = {"mon": 3, "mgr": 2, "osd": 3, "overall": 8}
@@ -472,6 +493,7 @@ QUESTIONS = {
 
 @pytest.mark.parametrize(("edits", "osds", "asks"), QUESTIONS.values(), ids=QUESTIONS)
 def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, asks):
+    """`osds` has the OSDs to check next, and `asks` says whether the plan requests that check."""
     planned = plan(*edits)
     assert (planned.restarts.waiting, planned.asks) == (osds, asks)
 

@@ -38,6 +38,7 @@ HOSTS = facts.empty("store-a", "store-b")
 
 
 def kinds(steps):
+    """Return the type of each step. Steps that share a run appear as a nested list."""
     return [
         [type(part) for part in step.parts] if isinstance(step, CreationStep) else type(step)
         for step in steps
@@ -91,7 +92,7 @@ def test_a_new_mon_of_an_existing_cluster_has_its_own_run():
 def test_the_changes_keep_their_order():
     (step,) = joined_steps.merge_creation_steps([MONS, MGRS, OSDS], HOSTS)
 
-    assert [one.subject for one in step.changes] == ["mon.a", "mgr.a", "osd"]
+    assert [change.subject for change in step.changes] == ["mon.a", "mgr.a", "osd"]
 
 
 def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():

@@ -13,19 +13,23 @@ OURS = Lock(owner="root@here", id="ours", seconds_left=12.0)
 
 
 def seen(*held, owner="ours"):
+    """Return facts in which store-a, store-b and so on have these locks; None is no lock.
+
+    `owner` is the ID with which this workstation locks.
+    """
     hosts = [facts.host(f"store-{'abc'[number]}", lock=lock) for number, lock in enumerate(held)]
     return replace(facts.changed(facts.empty(), *hosts), owner=owner)
 
 
 def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
-    found = seen(THEIRS, None)
-    wanted = plan_for(facts.spec(mon={"count": 1}), found)
-    assert wanted.steps
+    cluster_facts = seen(THEIRS, None)
+    plan = plan_for(facts.spec(mon={"count": 1}), cluster_facts)
+    assert plan.steps
 
-    held = locks.block_if_locked(replace(wanted, later=wanted.changes), found)
+    locked_plan = locks.block_if_locked(replace(plan, later=plan.changes), cluster_facts)
 
-    assert held.steps == held.later == ()
-    (reason,) = held.blocked
+    assert locked_plan.steps == locked_plan.later == ()
+    (reason,) = locked_plan.blocked
     assert (reason.code, reason.transient) == ("Locked", True)
     assert reason.message == (
         "root@there is working on this cluster; its lock ends in 287 s unless it is renewed"
@@ -34,19 +38,21 @@ def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
 
 def test_unfinished_work_of_somebody_else_is_not_reported_as_faulty():
     begun = facts.host("store-a", lock=THEIRS, conf=facts.Conf(present=True, fsid=facts.OURS))
-    found = replace(facts.changed(facts.empty(), begun), owner="ours")
-    wanted = plan_for(facts.spec(mon={"count": 1}), found)
-    assert [reason.code for reason in wanted.blocked] == ["MonsLost"]
+    cluster_facts = replace(facts.changed(facts.empty(), begun), owner="ours")
+    plan = plan_for(facts.spec(mon={"count": 1}), cluster_facts)
+    assert [reason.code for reason in plan.blocked] == ["MonsLost"]
 
-    assert [reason.code for reason in locks.block_if_locked(wanted, found).blocked] == ["Locked"]
-    over = replace(found, owner=THEIRS.id)
-    assert locks.block_if_locked(wanted, over) == wanted
+    assert [reason.code for reason in locks.block_if_locked(plan, cluster_facts).blocked] == [
+        "Locked"
+    ]
+    as_lock_owner = replace(cluster_facts, owner=THEIRS.id)
+    assert locks.block_if_locked(plan, as_lock_owner) == plan
 
 
 def test_our_own_lock_and_an_expired_one_block_nothing():
-    found = seen(OURS, replace(THEIRS, seconds_left=0.0))
+    cluster_facts = seen(OURS, replace(THEIRS, seconds_left=0.0))
 
-    assert locks.foreign_lock_reasons(found) == ()
+    assert locks.foreign_lock_reasons(cluster_facts) == ()
 
 
 def test_if_there_is_nothing_to_do_there_is_nothing_to_wait_for():
@@ -58,18 +64,18 @@ def test_a_workstation_that_never_ran_owns_no_lock():
 
 
 def test_an_owner_is_named_once_with_the_longest_lock():
-    found = seen(replace(THEIRS, seconds_left=3.0), THEIRS)
+    cluster_facts = seen(replace(THEIRS, seconds_left=3.0), THEIRS)
 
-    assert [reason.message for reason in locks.foreign_lock_reasons(found)] == [
+    assert [reason.message for reason in locks.foreign_lock_reasons(cluster_facts)] == [
         locks.locked_reason(THEIRS).message
     ]
 
 
 def test_the_lock_in_the_cluster_counts_too():
-    found = seen(None)
-    found = replace(found, cluster=facts.view(locks=(THEIRS,)))
+    cluster_facts = seen(None)
+    cluster_facts = replace(cluster_facts, cluster=facts.view(locks=(THEIRS,)))
 
-    assert [reason.code for reason in locks.foreign_lock_reasons(found)] == ["Locked"]
+    assert [reason.code for reason in locks.foreign_lock_reasons(cluster_facts)] == ["Locked"]
 
 
 def test_our_lock_need_not_be_renewed_if_it_lasts_long_enough_on_every_host():

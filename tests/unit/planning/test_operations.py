@@ -1,4 +1,11 @@
-"""`status` and `release` know the same open operations."""
+"""`status` and `release` know the same open operations.
+
+`cluster()` returns the facts of three hosts with one OSD each. `asked(goal)` adds a stored request
+for osd.2, `out` marks that OSD out, and `purged` completes its removal. `in_ceph` replaces fields
+of Ceph's state, and `with_host` those of store-c. `intents` is what is stored in the mons:
+requests, and the progress of key rotations. `operations.unfinished` returns what delays the command
+`release`.
+"""
 
 import pytest
 
@@ -16,6 +23,7 @@ NEW = {"keyGeneration": 2}
 
 
 def listed(found, **spec):
+    """Return the open operations as the status lists them."""
     return operations.into_status({}, facts.spec(**spec), found)["overview"]["operations"]
 
 
@@ -44,10 +52,10 @@ def listed(found, **spec):
     ],
 )
 def test_an_open_operation_names_its_commands_and_holds_a_release(found, kind, resume, cancel):
-    (told,) = listed(found)
-    commands = [told[name].removeprefix("orchestrator ") for name in ("resume", "cancel")]
-    assert [told["kind"], *commands] == [kind, resume, cancel]
-    assert operations.unfinished(facts.spec(), found) == [f"{kind} of {told['subject']}"]
+    (operation,) = listed(found)
+    commands = [operation[name].removeprefix("orchestrator ") for name in ("resume", "cancel")]
+    assert [operation["kind"], *commands] == [kind, resume, cancel]
+    assert operations.unfinished(facts.spec(), found) == [f"{kind} of {operation['subject']}"]
 
 
 def test_what_is_done_is_not_listed():
@@ -57,13 +65,17 @@ def test_what_is_done_is_not_listed():
 
 def test_daemons_of_two_versions_show_an_upgrade():
     overall = {"ceph version 20.2.4 (x)": 3, "ceph version 19.2.3 (y)": 5, "": 1}
-    (told,) = listed(in_ceph(cluster(), versions={"overall": overall}))
-    assert (told["kind"], told["progress"]) == ("upgrade", "daemons: 5 of 19.2.3, 3 of 20.2.4")
+    (operation,) = listed(in_ceph(cluster(), versions={"overall": overall}))
+    assert (operation["kind"], operation["progress"]) == (
+        "upgrade",
+        "daemons: 5 of 19.2.3, 3 of 20.2.4",
+    )
 
 
 def test_a_rotation_shows_between_two_keys():
-    (told,) = listed(in_ceph(cluster(), intents={"keys/mon": NEW}), **ROTATING)
-    assert told["progress"].startswith("4 of ")
+    """A rotation is listed after the mons got their new key, until the OSDs have theirs too."""
+    (operation,) = listed(in_ceph(cluster(), intents={"keys/mon": NEW}), **ROTATING)
+    assert operation["progress"].startswith("4 of ")
     assert listed(in_ceph(cluster(), intents={"keys/mon": NEW, "keys/osd": NEW}), **ROTATING) == []
 
 
@@ -73,9 +85,9 @@ def test_the_last_list_stays_while_the_mons_do_not_answer():
 
 
 def test_a_drain_under_a_paused_move_goes_on_with_the_move():
-    found = asked("drain")
-    stored = {**found.cluster.intents, MOVE_REQUEST: {"wish": "pause"}}
-    drain, _ = listed(in_ceph(found, move=Move(osds=(2,), waiting_pgs=3), intents=stored))
+    cluster_facts = asked("drain")
+    stored = {**cluster_facts.cluster.intents, MOVE_REQUEST: {"wish": "pause"}}
+    drain, _ = listed(in_ceph(cluster_facts, move=Move(osds=(2,), waiting_pgs=3), intents=stored))
     assert (drain["progress"], drain["resume"]) == (
         "its data waits for the backfill",
         "orchestrator move resume",
@@ -88,11 +100,12 @@ def test_a_drain_says_that_it_ends_a_maintenance():
 
 
 def test_a_rotation_that_has_not_begun_is_listed_and_holds_no_release():
-    (told,) = listed(cluster(), **ROTATING)
-    assert (told["kind"], told["progress"][:4]) == ("key rotation", "0 of")
+    (operation,) = listed(cluster(), **ROTATING)
+    assert (operation["kind"], operation["progress"][:4]) == ("key rotation", "0 of")
     assert operations.unfinished(facts.spec(**ROTATING), cluster()) == []
 
 
 def test_nobody_is_told_to_run_beside_the_operator():
+    """The operator resumes operations itself, so its status names no command for that."""
     status = operations.into_status({}, facts.spec(), asked("drain"), by_operator=True)
-    assert [one["resume"] for one in status["overview"]["operations"]] == [""]
+    assert [operation["resume"] for operation in status["overview"]["operations"]] == [""]

@@ -1,4 +1,9 @@
-"""Test the order of the parts of a plan, and what blocks the whole plan."""
+"""Test the order of the parts of a plan, and what blocks the whole plan.
+
+`facts.healthy()` has three mons, two mgrs and three OSDs on store-a to store-c. `facts.empty`
+returns hosts without a cluster, and `facts.silent` an unreachable host. `facts.view` is Ceph's
+state; `cluster=None` means that the mons did not answer. A `transient` obstacle may end by itself.
+"""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -18,7 +23,8 @@ SPEC = facts.spec(mgr={"count": 2})
 
 
 def codes(plan):
-    return [(one.code, one.host) for one in plan.blocked]
+    """Return the code and host of each reason that blocks the plan."""
+    return [(reason.code, reason.host) for reason in plan.blocked]
 
 
 def test_a_healthy_cluster_is_converged():
@@ -30,10 +36,10 @@ def test_a_healthy_cluster_is_converged():
 
 
 def test_a_new_cluster_gets_mons_mgrs_and_osds_in_one_run():
-    found = facts.empty("store-a", "store-b", "store-c")
-    hosts = (replace(host, devices=(facts.disk("sdb"),)) for host in found.hosts.values())
+    cluster_facts = facts.empty("store-a", "store-b", "store-c")
+    hosts = (replace(host, devices=(facts.disk("sdb"),)) for host in cluster_facts.hosts.values())
 
-    plan = plan_for(SPEC, facts.changed(found, *hosts))
+    plan = plan_for(SPEC, facts.changed(cluster_facts, *hosts))
 
     assert [type(step) for step in plan.steps] == [CreationStep]
     assert [type(part) for part in plan.first.parts] == [MonStep, MgrStep, OsdStep]
@@ -44,11 +50,11 @@ def test_a_new_cluster_gets_mons_mgrs_and_osds_in_one_run():
 
 def test_options_come_between_mons_and_mgrs():
     spec = facts.spec(mgr={"count": 2}, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     for kind in DaemonType:
-        seen = facts.with_daemon(seen, "store-a", kind, active="failed")
+        cluster_facts = facts.with_daemon(cluster_facts, "store-a", kind, active="failed")
 
-    plan = plan_for(spec, seen)
+    plan = plan_for(spec, cluster_facts)
 
     assert [type(step) for step in plan.steps] == [MonStep, ConfigStep, MgrStep, OsdStep]
 
@@ -69,31 +75,35 @@ def test_fields_that_this_release_cannot_apply_are_refused(spec, found, code):
 
 
 def test_without_a_quorum_only_stopped_mons_are_started():
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
-    seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
 
-    plan = plan_for(SPEC, replace(seen, cluster=None))
+    plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
 
     assert [type(step) for step in plan.steps] == [MonStep]
     assert codes(plan) == []
-    assert [one.code for one in plan.notices] == ["NoQuorum"]
+    assert [notice.code for notice in plan.notices] == ["NoQuorum"]
 
 
 @pytest.mark.parametrize("active", ["active", "failed"])
 def test_without_a_quorum_no_object_is_taken_for_missing(active):
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active=active)
-    plan = plan_for(SPEC, replace(seen, cluster=None))
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active=active)
+    plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
     pool = Child(
         key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
         spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}}),
     )
-    assert plan_for(SPEC, replace(seen, cluster=None), children=(pool,)).steps == plan.steps
+    assert (
+        plan_for(SPEC, replace(cluster_facts, cluster=None), children=(pool,)).steps == plan.steps
+    )
 
 
 def test_running_mons_without_a_quorum_are_awaited():
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, mon_state="electing")
+    cluster_facts = facts.with_daemon(
+        facts.healthy(), "store-a", DaemonType.MON, mon_state="electing"
+    )
 
-    plan = plan_for(SPEC, replace(seen, cluster=None))
+    plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
 
     assert codes(plan) == [("NoQuorum", None)]
     assert plan.blocked[0].transient
@@ -117,19 +127,21 @@ def test_running_mons_without_a_quorum_are_awaited():
 def test_missing_answers_are_put_down_to_an_election_only_while_the_quorum_changes(
     state, quorum, errors, electing
 ):
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     for host, own in (("store-a", "leader"), ("store-b", "peon"), ("store-c", state)):
-        seen = facts.with_daemon(seen, host, DaemonType.MON, mon_state=own)
-    seen = replace(seen, cluster=facts.view(quorum_names=tuple(quorum), errors=errors))
+        cluster_facts = facts.with_daemon(cluster_facts, host, DaemonType.MON, mon_state=own)
+    cluster_facts = replace(
+        cluster_facts, cluster=facts.view(quorum_names=tuple(quorum), errors=errors)
+    )
 
-    assert planning.electing(seen) is electing
+    assert planning.electing(cluster_facts) is electing
 
 
 def test_a_silent_host_is_reported_and_the_others_continue():
-    seen = facts.changed(facts.healthy(), facts.silent("store-c"))
-    seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
+    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-c"))
+    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
 
-    plan = plan_for(SPEC, seen)
+    plan = plan_for(SPEC, cluster_facts)
 
     assert codes(plan) == [("HostUnreachable", "store-c")]
     assert [change.subject for change in plan.changes] == ["osd.1"]
@@ -143,36 +155,38 @@ def test_a_machine_with_another_name_is_refused_under_its_own_code():
     assert codes(plan) == [("HostnameMismatch", "store-c")]
     assert plan.blocked[0].message == "nothing is done on this host: calls itself x"
     assert plan.steps == ()
-    assert {one.host for one in plan.devices} == {"store-a", "store-b"}
+    assert {device.host for device in plan.devices} == {"store-a", "store-b"}
 
 
 def test_disks_are_judged_even_if_no_plan_can_be_made():
-    found = facts.empty("store-a", "store-b", "store-c")
+    cluster_facts = facts.empty("store-a", "store-b", "store-c")
     disks = facts.changed(
-        found,
-        replace(found.hosts["store-a"], devices=(facts.disk("sdb"),)),
+        cluster_facts,
+        replace(cluster_facts.hosts["store-a"], devices=(facts.disk("sdb"),)),
         facts.silent("store-c"),
     )
 
-    survey, aside = planning.survey(SPEC, disks)
+    survey, host_problems = planning.survey(SPEC, disks)
 
     assert plan_for(SPEC, disks).devices == ()
-    assert [(one.host, one.code) for one in survey.devices] == [("store-a", "Selected")]
-    assert [(one.host, one.code) for one in aside] == [("store-c", "HostUnreachable")]
+    assert [(device.host, device.code) for device in survey.devices] == [("store-a", "Selected")]
+    assert [(reason.host, reason.code) for reason in host_problems] == [
+        ("store-c", "HostUnreachable")
+    ]
 
 
 def test_our_osds_are_known_even_if_the_mons_do_not_answer():
-    silent = facts.changed(facts.healthy(), *(facts.silent(f"store-{one}") for one in "bc"))
+    silent = facts.changed(facts.healthy(), *(facts.silent(f"store-{letter}") for letter in "bc"))
 
     survey, _ = planning.survey(SPEC, replace(silent, cluster=None))
 
-    assert [(one.host, one.standing) for one in survey.devices] == [("store-a", "osd.0")]
+    assert [(device.host, device.standing) for device in survey.devices] == [("store-a", "osd.0")]
 
 
 def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
-    found = facts.changed(facts.empty("store-x", "store-y"), cluster=facts.view())
+    cluster_facts = facts.changed(facts.empty("store-x", "store-y"), cluster=facts.view())
 
-    plan = plan_for(SPEC, found)
+    plan = plan_for(SPEC, cluster_facts)
 
     assert codes(plan) == [("NoMonHost", None)]
     assert plan.steps == ()
@@ -198,9 +212,9 @@ def test_too_few_hosts_for_a_new_cluster_prevent_all_of_it():
 
 
 def test_the_same_facts_give_the_same_plan():
-    found = facts.empty("store-a", "store-b", "store-c")
+    cluster_facts = facts.empty("store-a", "store-b", "store-c")
 
-    assert plan_for(SPEC, found) == plan_for(SPEC, found)
+    assert plan_for(SPEC, cluster_facts) == plan_for(SPEC, cluster_facts)
 
 
 def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
@@ -213,7 +227,9 @@ def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
 
     plan = plan_for(spec, Facts(hosts=facts.hosts(manager, *stores)))
 
-    made = {(one.subject.partition(" ")[0], one.host) for one in plan.changes if one.host}
+    made = {
+        (change.subject.partition(" ")[0], change.host) for change in plan.changes if change.host
+    }
     assert [host for what, host in sorted(made) if what == "osd"] == [
         "store-b",
         "store-c",
@@ -224,18 +240,18 @@ def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
         "store-c",
         "store-d",
     }
-    (unused,) = (one for one in plan.devices if one.host == "mgmt-a")
+    (unused,) = (device for device in plan.devices if device.host == "mgmt-a")
     assert unused.reason == "it is not in the inventory's group ceph_osd"
 
 
 def test_daemons_outside_a_group_with_another_name_stay():
-    seen = facts.healthy()
-    outsider = replace(seen.hosts["store-a"], groups=("manager",))
+    cluster_facts = facts.healthy()
+    outsider = replace(cluster_facts.hosts["store-a"], groups=("manager",))
     members = [
-        replace(seen.hosts[name], groups=("ceph_mon", "ceph_mgr", "ceph_osd"))
+        replace(cluster_facts.hosts[name], groups=("ceph_mon", "ceph_mgr", "ceph_osd"))
         for name in ("store-b", "store-c")
     ]
 
-    plan = plan_for(SPEC, facts.changed(seen, outsider, *members))
+    plan = plan_for(SPEC, facts.changed(cluster_facts, outsider, *members))
 
     assert plan.converged

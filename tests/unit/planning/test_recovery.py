@@ -1,4 +1,13 @@
-"""Which recovery is chosen, and when there is none."""
+"""Which recovery is chosen, and when there is none.
+
+`STATES` has what can happen to a mon: it is intact but without a quorum (`whole`), its host has a
+new address (`moved`), its store is corrupt (`damaged`), its disk is `full`, or its data is `gone`.
+A `silent` host is unreachable.
+
+Among the steps, `ASIDE` stops mons and renames their folders, `REDUCE` makes one mon the only
+member of its monmap, `EXPORT` saves an OSD's maps, and `REBUILD` builds a mon's store from them.
+`backup_epochs` are the epochs of the backup's monmap and OSD map.
+"""
 
 from dataclasses import replace
 
@@ -29,20 +38,30 @@ STATES = {
 
 
 def day(states):
-    found = replace(facts.healthy(), cluster=None)
-    for number, (name, state) in enumerate(zip(list(found.hosts), states.split(), strict=True), 1):
+    """Return facts without a quorum. `states` has one word each for mon.a, mon.b and mon.c."""
+    cluster_facts = replace(facts.healthy(), cluster=None)
+    for number, (name, state) in enumerate(
+        zip(list(cluster_facts.hosts), states.split(), strict=True), 1
+    ):
         if state == "silent":
-            found = facts.changed(found, replace(facts.silent(name), address=f"192.0.2.{number}"))
+            cluster_facts = facts.changed(
+                cluster_facts, replace(facts.silent(name), address=f"192.0.2.{number}")
+            )
             continue
-        found = facts.with_daemon(found, name, DaemonType.MON, **STATES[state])
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, **STATES[state])
         if state == "moved":
             new = f"198.51.100.{number}"
-            host = replace(found.hosts[name], address=new, addresses=(f"{new}/24",))
-            found = facts.changed(found, host)
-    return found
+            host = replace(cluster_facts.hosts[name], address=new, addresses=(f"{new}/24",))
+            cluster_facts = facts.changed(cluster_facts, host)
+    return cluster_facts
 
 
 def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **given):  # noqa: FBT002
+    """Return the recovery plan. `lost` has the names that the admin gives with `--lost`.
+
+    For each host, `versions` has the Paxos version of its mon's store, and `osds` has fields of its
+    OSD. The OSD map epoch is 70 by default. `begun` means that a recovery was started before.
+    """
     scans = {
         name: HostScan(
             begun=begun,
@@ -56,10 +75,12 @@ def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **g
 
 
 def steps(recovery):
+    """Return the hosts and their arguments for each kind of step."""
     return {step.kind: step.hosts for step in recovery.steps}
 
 
 def refusal(recovery):
+    """Check that the recovery has no steps, and return its reasons as one text."""
     assert not recovery.steps
     return " ".join(reason.message for reason in recovery.blocked)
 
@@ -69,14 +90,16 @@ def refusal(recovery):
     ["whole gone damaged", "gone gone whole", "damaged damaged damaged", "moved moved moved"],
 )
 def test_a_plan_names_the_command_and_does_not_wait(states):
-    wanted = plan_for(SPEC, day(states))
-    assert [(one.code, one.transient) for one in wanted.blocked] == [("QuorumLost", False)]
-    assert not wanted.steps
+    planned = plan_for(SPEC, day(states))
+    assert [(reason.code, reason.transient) for reason in planned.blocked] == [
+        ("QuorumLost", False)
+    ]
+    assert not planned.steps
 
 
 @pytest.mark.parametrize("states", ["whole silent silent", "whole full gone", "whole whole gone"])
 def test_a_quorum_that_may_return_is_not_called_lost(states):
-    assert "QuorumLost" not in [one.code for one in plan_for(SPEC, day(states)).blocked]
+    assert "QuorumLost" not in [reason.code for reason in plan_for(SPEC, day(states)).blocked]
 
 
 def test_a_cluster_that_has_lost_nothing_is_refused():
@@ -105,19 +128,20 @@ def test_the_newest_store_gets_the_new_address():
 
 
 def test_a_killed_move_needs_no_word_about_the_mons_that_it_has_put_aside():
-    found = day("moved moved moved")
+    """An interrupted recovery continues without `--lost` for the mons that it has put aside."""
+    cluster_facts = day("moved moved moved")
     for name in "bc":
         aside = (PutAside(type=DaemonType.MON, id=name, fsid=facts.OURS),)
-        host = replace(found.hosts[f"store-{name}"], daemons=(), put_aside=aside)
-        found = facts.changed(found, host)
-    assert StepKind.REDUCE in steps(plan(found))
+        host = replace(cluster_facts.hosts[f"store-{name}"], daemons=(), put_aside=aside)
+        cluster_facts = facts.changed(cluster_facts, host)
+    assert StepKind.REDUCE in steps(plan(cluster_facts))
 
 
 @pytest.mark.parametrize("state", ["silent", "full"])
 def test_a_mon_is_lost_only_when_the_admin_says_so(state):
-    found = day(f"whole {state} gone")
-    assert refusal(plan(found)).endswith(": --lost mon.b")
-    assert StepKind.REDUCE in steps(plan(found, lost=["mon.b"]))
+    cluster_facts = day(f"whole {state} gone")
+    assert refusal(plan(cluster_facts)).endswith(": --lost mon.b")
+    assert StepKind.REDUCE in steps(plan(cluster_facts, lost=["mon.b"]))
 
 
 @pytest.mark.parametrize("name", ["mon.a", "b", "mon.x", "store-a", "osd.0"])
@@ -126,16 +150,17 @@ def test_a_wrong_name_is_refused(name):
 
 
 def test_a_mon_behind_the_osds_is_only_a_backup():
-    found = steps(plan(day("whole gone gone"), osds=({}, {"epoch": 71}, {})))
-    assert found[StepKind.EXPORT] == {"store-b": {"osd": "u1"}}
-    assert found[StepKind.REBUILD]["store-a"]["from_store"]
+    """If an OSD has a newer map than the surviving mon, that mon's store is rebuilt."""
+    hosts_by_step = steps(plan(day("whole gone gone"), osds=({}, {"epoch": 71}, {})))
+    assert hosts_by_step[StepKind.EXPORT] == {"store-b": {"osd": "u1"}}
+    assert hosts_by_step[StepKind.REBUILD]["store-a"]["from_store"]
 
 
 @pytest.mark.parametrize("epochs", [(99, 70), (1, 71)])
 def test_a_store_that_is_older_than_the_backup_does_not_go_on_alone(epochs):
-    found = day("whole gone gone")
-    assert StepKind.REDUCE in steps(plan(found, backup_epochs=(1, 70)))
-    assert "older than the backup" in refusal(plan(found, backup_epochs=epochs))
+    cluster_facts = day("whole gone gone")
+    assert StepKind.REDUCE in steps(plan(cluster_facts, backup_epochs=(1, 70)))
+    assert "older than the backup" in refusal(plan(cluster_facts, backup_epochs=epochs))
 
 
 def test_a_majority_of_old_stores_is_not_called_whole():
@@ -143,48 +168,58 @@ def test_a_majority_of_old_stores_is_not_called_whole():
 
 
 def test_a_rebuild_needs_each_host_and_osd():
-    found, osds = day("gone gone silent"), ({}, {"epoch": 0, "problem": "I/O error"}, {})
-    assert refusal(plan(found, osds=osds)).endswith("--lost store-c --lost osd.1")
-    assert StepKind.REBUILD in steps(plan(found, ["store-c", "osd.1"], osds=osds))
+    cluster_facts, osds = day("gone gone silent"), ({}, {"epoch": 0, "problem": "I/O error"}, {})
+    assert refusal(plan(cluster_facts, osds=osds)).endswith("--lost store-c --lost osd.1")
+    assert StepKind.REBUILD in steps(plan(cluster_facts, ["store-c", "osd.1"], osds=osds))
 
 
 def test_mons_that_the_inventory_lacks_may_be_well():
-    found = day("gone gone gone")
-    found = replace(found, hosts={"store-a": found.hosts["store-a"]})
-    assert refusal(plan(found)).endswith("--lost 192.0.2.2 --lost 192.0.2.3")
-    rebuilt = steps(plan(found, ["192.0.2.2", "192.0.2.3"]))[StepKind.REBUILD]
+    cluster_facts = day("gone gone gone")
+    cluster_facts = replace(cluster_facts, hosts={"store-a": cluster_facts.hosts["store-a"]})
+    assert refusal(plan(cluster_facts)).endswith("--lost 192.0.2.2 --lost 192.0.2.3")
+    rebuilt = steps(plan(cluster_facts, ["192.0.2.2", "192.0.2.3"]))[StepKind.REBUILD]
     assert "osd.1" not in rebuilt["store-a"]["known_osds"]
 
 
 def test_no_osd_stops_that_could_not_be_opened_again():
     locked = {"locked": True, "runs": True}
-    found = steps(plan(day("gone gone gone"), osds=(locked, {}, {})))
-    assert found[StepKind.STOP]["store-a"]["kept_osds"] == [0]
-    assert list(found[StepKind.EXPORT]) == ["store-b"]
+    hosts_by_step = steps(plan(day("gone gone gone"), osds=(locked, {}, {})))
+    assert hosts_by_step[StepKind.STOP]["store-a"]["kept_osds"] == [0]
+    assert list(hosts_by_step[StepKind.EXPORT]) == ["store-b"]
     assert "Bring a backup" in refusal(plan(day("gone gone gone"), osds=(locked,) * 3))
 
 
 def test_no_later_run_restarts_such_an_osd():
-    found = facts.healthy()
+    """An encrypted OSD whose passphrase is lost is not restarted by a normal run either."""
+    cluster_facts = facts.healthy()
     volume = LvmOsd(id=0, uuid=facts.uuid(0), fsid=facts.OURS, encrypted=True)
-    found = facts.changed(found, replace(found.hosts["store-a"], osds_lvm=(volume,)))
-    found = replace(found, cluster=facts.view(auth=(AuthEntity(entity="osd.0", caps={}),)))
-    waiting = osd_restarts.plan_round(facts.context(found), [0], 3, None)
-    assert ([one.code for one in waiting.blocked], waiting.batch.osds) == (["PassphraseLost"], ())
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], osds_lvm=(volume,))
+    )
+    cluster_facts = replace(
+        cluster_facts, cluster=facts.view(auth=(AuthEntity(entity="osd.0", caps={}),))
+    )
+    waiting = osd_restarts.plan_round(facts.context(cluster_facts), [0], 3, None)
+    assert ([reason.code for reason in waiting.blocked], waiting.batch.osds) == (
+        ["PassphraseLost"],
+        (),
+    )
 
 
 def test_a_lost_mon_that_runs_again_goes_before_a_new_one_takes_its_ports():
     alone = facts.view(mons=facts.view().mons[:1], quorum_names=("a",))
     changes = plan_for(SPEC, replace(facts.healthy(), cluster=alone)).changes
-    actions = [str(one.action) for one in changes if str(one.subject).startswith("mon.")]
+    actions = [str(change.action) for change in changes if str(change.subject).startswith("mon.")]
     assert actions == ["remove", "remove", "create", "create"]
 
 
 def test_two_quorums_stop_all_work():
-    found = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MON, mon_state="leader")
+    cluster_facts = facts.with_daemon(
+        facts.healthy(), "store-b", DaemonType.MON, mon_state="leader"
+    )
     alone = {"mon_state": "leader", "monmap_epoch": 1002, "monmap": facts.MONMAP[:1]}
-    wanted = plan_for(SPEC, facts.with_daemon(found, "store-a", DaemonType.MON, **alone))
-    assert ([one.code for one in wanted.blocked], wanted.steps) == (["TwoQuorums"], ())
+    planned = plan_for(SPEC, facts.with_daemon(cluster_facts, "store-a", DaemonType.MON, **alone))
+    assert ([reason.code for reason in planned.blocked], planned.steps) == (["TwoQuorums"], ())
 
 
 def test_the_cluster_is_known_without_a_mon():

@@ -1,4 +1,10 @@
-"""Which stores a cluster in Kubernetes comes back from."""
+"""Which stores a cluster in Kubernetes comes back from.
+
+Each letter is a mon, so "bc" means mon.b and mon.c. `lost` has what the admin names with `--lost`.
+In a store, `epoch` is that of the monmap, `osd_epoch` that of the newest OSD map, and `commits` the
+last Paxos version. `answers` means that its mon is in a quorum. `backup_epochs` are the epochs of
+the backup's monmap and OSD map.
+"""
 
 import pytest
 
@@ -10,12 +16,16 @@ HOMES = {mon: f"node-{mon}" for mon in "abc"}
 
 
 def store(mon, members="abc", **fields):
+    """Return the store of a mon on its own node, with `members` in its monmap."""
     usual = {"node": f"node-{mon}", "fsid": "ours", "epoch": 3, "commits": 100, "osd_epoch": 20}
     return MonStore(mon=mon, members=dict.fromkeys(members, ("10.0.0.1", 6789)), **usual | fields)
 
 
 def nodes(epoch=20, answering="abc", **fields):
-    """Return what the namespace knows, and an OSD on each node that answers."""
+    """Return what the namespace knows, and an OSD on each node that answers.
+
+    `epoch` is that of the OSDs' newest map, and `fields` are further fields of the OSDs.
+    """
     scans = {
         f"node-{mon}": HostScan(osds=(ScannedOsd(id=number, uuid=mon, epoch=epoch, **fields),))
         for number, mon in enumerate(answering)
@@ -41,16 +51,19 @@ A, B, C = map(store, "abc")
     ],
 )
 def test_the_newest_stores_are_kept(stores, lost, expected):
+    """`expected` has the kept mons, the other mons, and whether a new monmap is forced."""
     recovery = plan(NodeFacts(stores=stores, fsid="ours"), RecoveryInputs(lost=[*lost]))
     kept = "".join(store.mon for store in recovery.kept)
     assert (kept, "".join(recovery.others), recovery.forced) == expected
 
 
 def test_a_store_that_is_seen_to_be_gone_needs_no_word():
+    """`--lost` is not needed for a mon whose node answers and has no store."""
     assert plan(NodeFacts(stores=[A], **nodes()), RecoveryInputs()).forced
 
 
 def test_a_node_stands_for_its_mon():
+    """`--lost` accepts the name of the mon's node."""
     assert plan(
         NodeFacts(stores=[A], **nodes(answering="ab")), RecoveryInputs(lost=["node-c"])
     ).forced
@@ -70,6 +83,7 @@ def test_a_node_stands_for_its_mon():
     ],
 )
 def test_without_a_current_store_the_osds_give_one(seen, expected):
+    """`expected` has the rebuilt mon, the source node, and whether it starts from an old store."""
     rebuild = plan(seen, RecoveryInputs())
     assert (rebuild.mon, rebuild.source_node, rebuild.outdated) == expected
 

@@ -1,4 +1,8 @@
-"""Requested restarts come one at a time, and wait for the daemon's peers."""
+"""Requested restarts come one at a time, and wait for the daemon's peers.
+
+`plan.changes` happen now, and `plan.later` follow. A `held` daemon is pinned to its version during
+an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
+"""
 
 from dataclasses import replace
 
@@ -12,6 +16,7 @@ HEALTHY = facts.healthy()
 
 
 def plan(seen, *names):
+    """Return the plan of `orchestrator restart`, with a stored request for each named daemon."""
     cluster = replace(seen.cluster, intents={f"restart/{name}": {} for name in names})
     return plan_for(
         facts.spec(mgr={"count": 2}),
@@ -27,13 +32,16 @@ def test_the_active_mgr_follows_its_standby():
 
 
 def test_only_the_mon_that_is_out_of_quorum_may_restart():
-    seen = replace(HEALTHY, cluster=facts.view(quorum_names=("a", "b")))
-    assert plan(seen, "mon.a").steps == ()
-    assert plan(seen, "mon.a", "mon.c").changes[0].subject == "mon.c"
+    cluster_facts = replace(HEALTHY, cluster=facts.view(quorum_names=("a", "b")))
+    assert plan(cluster_facts, "mon.a").steps == ()
+    assert plan(cluster_facts, "mon.a", "mon.c").changes[0].subject == "mon.c"
 
 
 def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
     held = replace(HEALTHY, directives={("store-a", "osd.0"): Directive(held=True)})
-    for seen in (held, facts.with_daemon(HEALTHY, "store-a", DaemonType.OSD, left_alone=True)):
-        planned = plan(seen, "osd.0")
+    for cluster_facts in (
+        held,
+        facts.with_daemon(HEALTHY, "store-a", DaemonType.OSD, left_alone=True),
+    ):
+        planned = plan(cluster_facts, "osd.0")
         assert (planned.steps, planned.blocked[0].code) == ((), "RestartWaits")

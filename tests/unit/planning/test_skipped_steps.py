@@ -1,4 +1,8 @@
-"""Test which steps continue after a step has failed."""
+"""Test which steps continue after a step has failed.
+
+`tried` is the step that failed, and `left` has the steps that stay in the plan. `drop_failed_steps`
+gets a map from the key of each failed change to its error message.
+"""
 
 import pytest
 
@@ -9,6 +13,7 @@ from tests.fakes import facts
 
 
 def step(kind, *subjects, **more):
+    """Return a step of the class `kind`, with one change for each subject."""
     changes = tuple(Change(action=Action.SET, subject=name, reason="as asked") for name in subjects)
     base = {"changes": changes, "fsid": facts.OURS, "mons": facts.MONS, "admin_host": "store-a"}
     return kind(phase=Phase.SETTINGS, **base, **more)
@@ -32,12 +37,14 @@ MGR_GOES = step(AbsentStep, "mgr.c")
     ids=["others go on", "a new change is tried", "the majority waits for each mon", "mons go on"],
 )
 def test_other_steps_continue_unless_they_rely_on_the_failed_one(steps, tried, left):
-    found = skipped_steps.drop_failed_steps(
+    plan = skipped_steps.drop_failed_steps(
         Plan(steps=steps), dict.fromkeys(skipped_steps.change_keys(tried), "no")
     )
 
-    assert found.steps == left
-    assert [one.code for one in found.blocked] == ([] if tried not in steps else ["StepFailed"])
+    assert plan.steps == left
+    assert [reason.code for reason in plan.blocked] == (
+        [] if tried not in steps else ["StepFailed"]
+    )
 
 
 def test_a_step_that_was_given_up_is_reported_with_its_cause():

@@ -1,4 +1,11 @@
-"""Test when running OSDs may be stopped."""
+"""Test when running OSDs may be stopped.
+
+Consent is a yes from `ceph osd ok-to-stop`. A `RestartPolicy` says whether Ceph is `asked`, after
+how many seconds of refusals one OSD restarts anyway (`patience`), and how many restart together
+(`most`). `next_batch` takes the waiting OSDs, Ceph's answers, the policy, and the seconds of
+refusals so far. Its `Batch` has the `osds` that restart now; `asks` means that Ceph must be asked
+first.
+"""
 
 import pytest
 
@@ -9,6 +16,7 @@ from tests.fakes import facts
 
 
 def pgmap(total, **states):
+    """Return the `pgmap` of `ceph status`, with a count of placement groups for each state."""
     listed = [{"state_name": name, "count": count} for name, count in states.items()]
     return {"num_pgs": total, "pgs_by_state": listed}
 
@@ -46,9 +54,9 @@ def test_some_states_of_placement_groups_count_as_clean(found, expected):
 
 
 def test_a_pattern_in_the_manifest_replaces_the_default():
-    found = pgmap(2, **{"active+clean": 1, "active+undersized": 1})
+    undersized = pgmap(2, **{"active+clean": 1, "active+undersized": 1})
 
-    assert ok_to_stop.are_pgs_healthy(found, "^active")
+    assert ok_to_stop.are_pgs_healthy(undersized, "^active")
     assert not ok_to_stop.are_pgs_healthy(pgmap(1, **{"active+clean": 1}), "^active$")
 
 
@@ -98,10 +106,12 @@ ASK = RestartPolicy(most=20)
 
 
 def no(osd):
+    """Return Ceph's answer that the OSD may not stop."""
     return StopAnswer(osd=osd, ok=False, reason=WHY)
 
 
 def yes(osd, *others):
+    """Return Ceph's answer that the OSD may stop, together with the `others`."""
     return StopAnswer(osd=osd, ok=True, osds=(osd, *others))
 
 
@@ -111,9 +121,9 @@ def test_ceph_is_asked_before_any_osd_stops():
 
 
 def test_an_osd_that_may_not_stop_does_not_delay_others():
-    found = ok_to_stop.next_batch((27, 26, 28), (no(27), yes(26)), ASK)
+    batch = ok_to_stop.next_batch((27, 26, 28), (no(27), yes(26)), ASK)
 
-    assert found == Batch(osds=(26,), consented=True, refused={27: WHY})
+    assert batch == Batch(osds=(26,), consented=True, refused={27: WHY})
 
 
 def test_osds_that_were_refused_are_asked_about_last():
@@ -126,10 +136,10 @@ def test_osds_that_were_refused_earlier_do_not_jump_the_queue():
 
 
 def test_if_no_osd_may_stop_none_is_stopped():
-    found = ok_to_stop.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
+    batch = ok_to_stop.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
 
-    assert (found.osds, found.asks) == ((), False)
-    assert found.refused == dict.fromkeys((26, 27, 28), WHY)
+    assert (batch.osds, batch.asks) == ((), False)
+    assert batch.refused == dict.fromkeys((26, 27, 28), WHY)
 
 
 def test_a_restart_without_consent_takes_one_osd_and_says_so():
@@ -189,4 +199,5 @@ def test_without_checks_osds_restart_one_at_a_time_without_a_question():
     ],
 )
 def test_the_manifest_decides_whether_ceph_is_asked(settings, osds, expected):
+    """`osds` is the number of OSDs in the cluster, or None if it is unknown."""
     assert ok_to_stop.restart_policy(facts.spec(**settings), osds) == expected

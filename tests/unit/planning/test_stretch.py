@@ -1,4 +1,7 @@
-"""Test how mons are spread over zones, and when stretch mode is turned on."""
+"""Test how mons are spread over zones, and when stretch mode is turned on.
+
+Zone x is the arbiter, and y and z are the data sites.
+"""
 
 from dataclasses import replace
 
@@ -21,18 +24,22 @@ TAINT = {"key": "control-plane", "operator": "Exists"}
 
 
 def stretched(count=5, **more):
+    """Return the spec of a stretch cluster with `count` mons."""
     return clusters.cluster(mon={"count": count, "stretchCluster": {"zones": SITES}}, **more).spec
 
 
 def labelled(zones, start=None):
-    """Return the facts of hosts store-a, store-b and so on, one for each letter of `zones`."""
+    """Return the facts of hosts store-a, store-b and so on, one for each letter of `zones`.
+
+    The letter is the host's zone label. `start` has existing facts to build on.
+    """
     known = start.hosts if start else {}
     names = (f"store-{letter}" for letter in "abcdefgh")
-    found = (
+    hosts = (
         replace(known.get(name) or facts.host(name), labels={LABEL: zone})
         for name, zone in zip(names, zones, strict=False)
     )
-    return facts.changed(start or Facts(hosts={}), *found)
+    return facts.changed(start or Facts(hosts={}), *hosts)
 
 
 def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
@@ -55,18 +62,20 @@ def test_a_site_with_too_few_hosts_is_named():
 
 
 def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
-    found = labelled("yzx")
+    cluster_facts = labelled("yzx")
     taints = (Taint(key="control-plane", effect="NoSchedule"),)
-    found = facts.changed(found, replace(found.hosts["store-c"], taints=taints))
-    assert plan_for(stretched(3), found).mons == ()
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-c"], taints=taints)
+    )
+    assert plan_for(stretched(3), cluster_facts).mons == ()
     tolerant = stretched(3, placement={"arbiter": {"tolerations": [TAINT]}})
-    assert plan_for(tolerant, found).mons[0].host == "store-c"
+    assert plan_for(tolerant, cluster_facts).mons[0].host == "store-c"
 
 
 def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
     spec = clusters.cluster(mon={"zones": [{"name": name} for name in "xyz"]}).spec
     moves = mon_places.of_existing_cluster(spec, labelled("xxyxz", facts.healthy())).moves
-    assert [(isinstance(one, Add), one.mon.host) for one in moves] == [
+    assert [(isinstance(move, Add), move.mon.host) for move in moves] == [
         (True, "store-e"),
         (False, "store-b"),
     ]
@@ -74,26 +83,31 @@ def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
 
 
 def test_other_daemons_take_turns_between_the_sites_and_avoid_the_arbiter():
-    found = labelled("xyyzz")
-    rules = Rules(spec=stretched(), facts=found, kind=DaemonType.MGR)
+    cluster_facts = labelled("xyyzz")
+    rules = Rules(spec=stretched(), facts=cluster_facts, kind=DaemonType.MGR)
     chosen = host_choice.choose(
-        5, list(found.hosts.values()), load=lambda _: 0, per_host=1, rules=rules
+        5, list(cluster_facts.hosts.values()), load=lambda _: 0, per_host=1, rules=rules
     )
     assert "".join(host.labels[LABEL] for host in chosen) == "yzyzx"
 
 
 def ready(osd_zones="yyzz", **view):
+    """Return facts with a mon in each zone, and an OSD for each letter of `osd_zones`.
+
+    With the defaults, stretch mode can be turned on. `view` sets fields of Ceph's state.
+    """
     osds = [Osd(id=n, uuid="", up=True, in_=True, host=f"h{n}") for n in range(len(osd_zones))]
     above = {osd.host: {"zone": zone} for osd, zone in zip(osds, osd_zones, strict=True)}
     view = facts.view(osds=osds, crush_hosts=above, **{"pools": (), **view})
-    seen = replace(labelled("yxz", facts.healthy()), cluster=view)
+    cluster_facts = replace(labelled("yxz", facts.healthy()), cluster=view)
     for mon, zone in zip(facts.MONS, "yxz", strict=True):
         record = mons.mon_config_hash(replace(mon, zone=zone, location=f"zone={zone}"))
-        seen = facts.with_daemon(seen, mon.host, DaemonType.MON, record=record)
-    return seen
+        cluster_facts = facts.with_daemon(cluster_facts, mon.host, DaemonType.MON, record=record)
+    return cluster_facts
 
 
 def planned(found):
+    """Return the plan for a stretch cluster with three mons."""
     return plan_for(stretched(3, mgr={"count": 2}), found)
 
 
@@ -131,6 +145,7 @@ def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
 
 
 def weighing(version, last, **view):
+    """Return the plan for four OSDs of CRUSH weight 10, except that osd.3 weighs `last`."""
     versions = {"mon": {f"ceph version {version} (0) name (stable)": 3}}
     return planned(ready(crush_weights={0: 10, 1: 10, 2: 10, 3: last}, versions=versions, **view))
 

@@ -1,4 +1,8 @@
-"""The first plan for an existing cluster says what is written on each host. Nothing restarts."""
+"""The first plan for an existing cluster says what is written on each host. Nothing restarts.
+
+A daemon with an empty `record` (the hash of its applied settings) was not set up by the
+orchestrator. `ours="all"` means that the orchestrator wrote the whole ceph.conf.
+"""
 
 from dataclasses import replace
 
@@ -11,15 +15,19 @@ from tests.fakes.plans import plan_for
 
 def somebodys(name="store-a", **conf):
     """Return a healthy cluster where somebody else has set up the named host."""
-    seen = facts.healthy()
-    host = seen.hosts[name]
-    daemons = tuple(replace(one, record="") for one in host.daemons)
-    return facts.changed(seen, replace(host, daemons=daemons, conf=replace(host.conf, **conf)))
+    cluster_facts = facts.healthy()
+    host = cluster_facts.hosts[name]
+    daemons = tuple(replace(daemon, record="") for daemon in host.daemons)
+    return facts.changed(
+        cluster_facts, replace(host, daemons=daemons, conf=replace(host.conf, **conf))
+    )
 
 
 def noted(found):
+    """Return the code, host and message of each notice about a takeover."""
     return [
-        (one.code, one.host, one.message) for one in takeover.notices(facts.context(found), found)
+        (notice.code, notice.host, notice.message)
+        for notice in takeover.notices(facts.context(found), found)
     ]
 
 
@@ -37,11 +45,11 @@ def test_each_host_says_what_is_written_and_that_nothing_restarts():
 
 
 def test_a_host_without_a_mon_gets_no_keys():
-    found = somebodys()
-    host = found.hosts["store-a"]
-    osd = tuple(one for one in host.daemons if one.type == "osd")
+    cluster_facts = somebodys()
+    host = cluster_facts.hosts["store-a"]
+    osd = tuple(daemon for daemon in host.daemons if daemon.type == "osd")
 
-    ((_, _, text),) = noted(facts.changed(found, replace(host, daemons=osd)))
+    ((_, _, text),) = noted(facts.changed(cluster_facts, replace(host, daemons=osd)))
 
     assert "takes over osd.0 without" in text
     assert "keyring" not in text
@@ -53,6 +61,7 @@ def test_our_own_hosts_and_interrupted_creations_are_not_taken_over():
 
 
 def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
+    """With `kept=False`, the orchestrator does not manage daemons of that type."""
     about = replace(DaemonType.MGR.about, kept=False)
     monkeypatch.setitem(daemon_types.DESCRIPTIONS, DaemonType.MGR, about)
 
@@ -64,6 +73,6 @@ def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
 def test_the_plan_shows_it_as_a_notice():
     plan = plan_for(facts.spec(mgr={"count": 2}), somebodys(mon_host="192.0.2.1"))
 
-    (note,) = (one for one in plan.notices if one.code == "TakenOver")
+    (note,) = (notice for notice in plan.notices if notice.code == "TakenOver")
     assert note.host == "store-a"
     assert "mon_host, public_addrv of mon.a in /etc/ceph/ceph.conf" in note.message

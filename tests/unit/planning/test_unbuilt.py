@@ -13,8 +13,9 @@ CLAIM = {"metadata": {"name": "data"}, "spec": BLOCK}
 
 
 def in_pods():
-    found = facts.healthy()
-    return facts.changed(found, *(replace(host, pods=True) for host in found.hosts.values()))
+    """Return the facts of a healthy cluster in Kubernetes."""
+    healthy = facts.healthy()
+    return facts.changed(healthy, *(replace(host, pods=True) for host in healthy.hosts.values()))
 
 
 ASKED = [
@@ -52,4 +53,4 @@ def test_supported_fields_are_not_refused():
 def test_a_deletion_is_not_refused():
     spec = facts.spec(storage={"volumeClaimTemplates": [CLAIM]})
     plan = plan_for(spec, in_pods(), deleting=True)
-    assert "NotBuiltYet" not in [one.code for one in plan.blocked]
+    assert "NotBuiltYet" not in [reason.code for reason in plan.blocked]

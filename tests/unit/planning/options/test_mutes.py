@@ -11,6 +11,11 @@ from tests.fakes import facts
 
 
 def planned(policies, *present, owned=(), sticky=True):
+    """Plan the mutes. `policies` is from the manifest, and Ceph mutes the `present` codes now.
+
+    `owned` has the codes that the orchestrator has muted. The result has the codes to mute (`on`)
+    and to unmute (`off`).
+    """
     spec = facts.spec(
         healthCheck={"muteHealthWarning": {code: {"policy": p} for code, p in policies.items()}}
     )
@@ -53,10 +58,10 @@ def planned(policies, *present, owned=(), sticky=True):
     ],
 )
 def test_mutes_follow_the_manifest(policies, present, owned, on, off):
-    found = planned(policies, *present, owned=owned)
+    planned_mutes = planned(policies, *present, owned=owned)
 
-    assert (found.on, found.off) == (on, off)
-    assert len(found.changes) == len(on) + len(off)
+    assert (planned_mutes.on, planned_mutes.off) == (on, off)
+    assert len(planned_mutes.changes) == len(on) + len(off)
 
 
 def test_a_mute_that_ends_by_itself_is_replaced_by_a_sticky_one():

@@ -97,5 +97,6 @@ def test_the_name_of_an_option_says_that_it_is_a_secret(name):
     ],
 )
 def test_planner_and_module_agree(current, wanted, equal):
+    """`option_values` belongs to the planner, and `config_value` to the Ansible module."""
     assert option_values.are_equivalent(current, wanted) is equal
     assert config_value.are_equivalent(current, wanted) is equal

@@ -1,4 +1,7 @@
-"""The resources of daemons are merged as in Rook, with the defaults of Kubernetes."""
+"""The resources of daemons are merged as in Rook, with the defaults of Kubernetes.
+
+Memory is in bytes and CPU in millicores; 0 means that the value is not set.
+"""
 
 import pytest
 
@@ -12,6 +15,7 @@ GIB = 1024**3
 
 
 def spec(**given):
+    """Return a CephCluster spec with these entries in `resources`."""
     return facts.spec(resources=given)
 
 
@@ -25,9 +29,13 @@ def spec(**given):
     ],
 )
 def test_the_memory_request_equals_the_limit_unless_it_is_given(given, expected):
-    found = resources.for_daemon_type(spec(mon=given), DaemonType.MON)
+    mon_resources = resources.for_daemon_type(spec(mon=given), DaemonType.MON)
 
-    assert (found.memory_limit, found.memory_request, found.cpu_limit) == expected
+    assert (
+        mon_resources.memory_limit,
+        mon_resources.memory_request,
+        mon_resources.cpu_limit,
+    ) == expected
 
 
 def test_without_resources_nothing_is_limited():
@@ -49,15 +57,19 @@ def test_a_nodes_own_resources_win_and_the_common_ones_complete_them():
     node = Node.model_validate({"name": "a", "resources": {"limits": {"memory": "8Gi"}}})
     given = spec(osd={"limits": {"memory": "4Gi", "cpu": 2}, "requests": {"memory": "3Gi"}})
 
-    found = resources.for_osd(given, node, "")
+    osd_resources = resources.for_osd(given, node, "")
 
-    assert found == DaemonResources(memory_limit=8 * GIB, memory_request=3 * GIB, cpu_limit=2000)
+    assert osd_resources == DaemonResources(
+        memory_limit=8 * GIB, memory_request=3 * GIB, cpu_limit=2000
+    )
 
 
 def test_an_osd_learns_its_memory_from_the_same_variables_as_in_rook():
-    found = resources.environment(DaemonResources(memory_limit=4 * GIB, memory_request=3 * GIB))
+    environment = resources.environment(
+        DaemonResources(memory_limit=4 * GIB, memory_request=3 * GIB)
+    )
 
-    assert found == {"POD_MEMORY_LIMIT": "4294967296", "POD_MEMORY_REQUEST": "3221225472"}
+    assert environment == {"POD_MEMORY_LIMIT": "4294967296", "POD_MEMORY_REQUEST": "3221225472"}
 
 
 def test_a_limit_below_rooks_minimum_is_reported():

@@ -1,4 +1,11 @@
-"""Dead disks do not stop the restarts of a large cluster, but settings that break OSDs do."""
+"""Dead disks do not stop the restarts of a large cluster, but settings that break OSDs do.
+
+New settings are tried on a few OSDs first. A success is an OSD that is up with them, and a loss is
+one that is down. Up to 10 losses are tolerated, if there are 4 successes for each.
+
+`record` is the hash of an OSD's applied settings, and "old.net" is an outdated one. `TRIED`
+describes an OSD whose unit was changed at `CHANGED_AT`, and that never came up afterwards.
+"""
 
 from dataclasses import replace
 
@@ -14,7 +21,10 @@ TRIED = {"record": "old.net", "drifted": ("x.conf: changed",), "changed_at": CHA
 
 
 def plan_with(successes, losses, down_since=None, **of_the_lost):
-    """Plan while osd.0 awaits its restart, and store-c has more OSDs that are up or down."""
+    """Plan while osd.0 awaits its restart, and store-c has more OSDs that are up or down.
+
+    `successes` of them are up and `losses` are down. `of_the_lost` sets fields of the latter.
+    """
     gathered = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, record="old.net")
     for name in ("store-b", "store-c"):
         gathered = facts.with_daemon(gathered, name, DaemonType.OSD, record="old.net")
@@ -32,6 +42,7 @@ def plan_with(successes, losses, down_since=None, **of_the_lost):
 
 
 def outcome(plan):
+    """Return the IDs of the OSDs that restart, and the plan's codes about lost OSDs."""
     restarts = [osd for step in plan.steps for host in step.hosts for osd in host.restarts]
     codes = {reason.code for reason in (*plan.blocked, *plan.notices)}
     return restarts, codes & {"OsdNotBack", "OsdLossTolerated"}
@@ -72,4 +83,5 @@ def test_the_tolerated_osds_are_named():
     ],
 )
 def test_only_an_osd_that_ran_before_can_fail_the_trial(down_since, expected):
+    """An OSD that was down long before its settings changed does not count as a loss."""
     assert outcome(plan_with(0, 1, down_since, **TRIED)) == expected

@@ -1,4 +1,9 @@
-"""Test where the key of an encrypted OSD on a PVC is stored, and when it is rotated."""
+"""Test where the key of an encrypted OSD on a PVC is stored, and when it is rotated.
+
+The imported values describe the PVC `NAME`: `BLANK` has no OSD yet, `USED` holds osd.3 (`OSD`), and
+`DONE` is its finished prepare Job. `cluster(*claims)` returns facts with these PVCs; with
+`known=False`, Ceph does not list osd.3. `storage()` returns a `spec.storage` with one device set.
+"""
 
 from dataclasses import replace
 
@@ -26,25 +31,39 @@ ENCRYPTED = replace(USED, osd=replace(OSD, key_store=IN_VAULT))
 
 
 def planned(found, security, *, encrypted=True):
+    """Return the OSD part of the plan for these facts and this `spec.security`.
+
+    Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
+    `restarts.waiting` has the IDs of the OSDs that must restart.
+    """
     wanted = {"storage": storage(encrypted=encrypted), "security": security}
     return osds.plan_osds(facts.context(found, **wanted))
 
 
 def orders(steps):
-    return [x for step in steps for x in step.roles["volume_claims"]["volume_claims_orders"]]
+    """Return the tasks that these steps give to the Ansible role `volume_claims`."""
+    return [
+        order for step in steps for order in step.roles["volume_claims"]["volume_claims_orders"]
+    ]
 
 
 def running(rotation=None):
-    (made,) = planned(cluster(ENCRYPTED), VAULT).steps[0].hosts[0].claimed
-    found = cluster(replace(ENCRYPTED, rotation=rotation))
-    daemon = facts.daemon(DaemonType.OSD, "3", osd_uuid=UUID, record=made["record"], claim=NAME)
-    host = found.hosts["store-b"]
-    return facts.changed(found, replace(host, daemons=(*host.daemons, daemon)))
+    """Return facts in which osd.3 runs with its key in Vault. `rotation` is its CronJob."""
+    (claimed_osd,) = planned(cluster(ENCRYPTED), VAULT).steps[0].hosts[0].claimed
+    cluster_facts = cluster(replace(ENCRYPTED, rotation=rotation))
+    daemon = facts.daemon(
+        DaemonType.OSD, "3", osd_uuid=UUID, record=claimed_osd["record"], claim=NAME
+    )
+    host = cluster_facts.hosts["store-b"]
+    return facts.changed(cluster_facts, replace(host, daemons=(*host.daemons, daemon)))
 
 
 def messages(part):
+    """Return the notices about settings that an OSD does not follow, and about key rotation."""
     return [
-        one.message for one in part.notices if one.code in {"ClaimDiffers", "DiskKeyNotRotated"}
+        notice.message
+        for notice in part.notices
+        if notice.code in {"ClaimDiffers", "DiskKeyNotRotated"}
     ]
 
 
@@ -79,11 +98,13 @@ def test_a_new_address_of_the_store_needs_a_restart():
 
 def test_a_cron_job_is_written_once_and_removed_when_rotation_is_off():
     (order,) = orders(planned(running(), ROTATED).claims)
-    found = running(Rotation(name="cron", record=order["record"]))
+    cluster_facts = running(Rotation(name="cron", record=order["record"]))
 
     assert (order["action"], order["schedule"], order["id"]) == ("rotate", "@weekly", 3)
-    assert planned(found, ROTATED).claims == ()
-    assert orders(planned(found, VAULT).claims) == [{"action": "remove_rotation", "name": "cron"}]
+    assert planned(cluster_facts, ROTATED).claims == ()
+    assert orders(planned(cluster_facts, VAULT).claims) == [
+        {"action": "remove_rotation", "name": "cron"}
+    ]
 
 
 def test_the_deletion_of_the_cluster_ends_the_rotation():

@@ -1,6 +1,9 @@
 """Test the plan for device sets: PVCs, Jobs, Deployments and restarts.
 
 The tests also cover what the plan must never do.
+
+A claim is a PVC. `BLANK` has no OSD yet, `USED` holds osd.3, and `DONE` is the finished Job that
+prepared that OSD. `record` is the hash of the settings that were applied.
 """
 
 from dataclasses import replace
@@ -31,9 +34,10 @@ DONE = PrepareJob(
 
 
 def storage(size="10Gi", **more):
+    """Return a `spec.storage` with one device set, `set1`. `more` sets fields of the set."""
     spec = {"volumeMode": "Block", "resources": {"requests": {"storage": size}}}
-    one = {"name": "set1", "count": 1, "volumeClaimTemplates": [{"spec": spec}], **more}
-    return {"storageClassDeviceSets": [one]}
+    device_set = {"name": "set1", "count": 1, "volumeClaimTemplates": [{"spec": spec}], **more}
+    return {"storageClassDeviceSets": [device_set]}
 
 
 def cluster(*claims, known=True, **view):
@@ -41,35 +45,50 @@ def cluster(*claims, known=True, **view):
 
     If `known` is true, Ceph also lists osd.3.
     """
-    found = facts.healthy()
-    hosts = [replace(one, pods=True, labels={ZONE: "z1"}) for one in found.hosts.values()]
-    view.setdefault("crush_hosts", {one.name: {"root": "default", "zone": "z1"} for one in hosts})
+    cluster_facts = facts.healthy()
+    hosts = [replace(node, pods=True, labels={ZONE: "z1"}) for node in cluster_facts.hosts.values()]
+    view.setdefault("crush_hosts", {node.name: {"root": "default", "zone": "z1"} for node in hosts})
     hosts[0] = replace(hosts[0], claims=claims)
     more = (Osd(id=3, uuid=UUID, up=True, in_=True),) if known else ()
-    return facts.changed(found, *hosts, cluster=facts.view(osds=facts.view().osds + more, **view))
+    return facts.changed(
+        cluster_facts, *hosts, cluster=facts.view(osds=facts.view().osds + more, **view)
+    )
 
 
 def planned(found, wanted):
+    """Return the OSD part of the plan for these facts and the `spec.storage` in `wanted`.
+
+    Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
+    `restarts.waiting` has the IDs of the OSDs that must restart.
+    """
     return osds.plan_osds(facts.context(found, storage=wanted))
 
 
 def lines(found, wanted):
+    """Return "ACTION SUBJECT" for each planned change, those of PVCs and Jobs first."""
     part = planned(found, wanted)
-    return [f"{x.action} {x.subject}" for step in (*part.claims, *part.steps) for x in step.changes]
+    return [
+        f"{change.action} {change.subject}"
+        for step in (*part.claims, *part.steps)
+        for change in step.changes
+    ]
 
 
 def notices(part):
-    return [one.code for one in part.notices if one.code.startswith("Claim")]
+    """Return the codes of the notices about PVCs."""
+    return [notice.code for notice in part.notices if notice.code.startswith("Claim")]
 
 
 def running(claim=USED, **view):
     """Return the facts after the Deployment of osd.3 was created for `storage()`."""
-    (made,) = planned(cluster(USED), storage()).steps[0].hosts[0].claimed
-    osd = replace(OSD, settings=made["claim"]["settings"])
-    found = cluster(replace(claim, osd=osd), **view)
-    daemon = facts.daemon(DaemonType.OSD, "3", osd_uuid=UUID, record=made["record"], claim=NAME)
-    host = found.hosts["store-b"]
-    return facts.changed(found, replace(host, daemons=(*host.daemons, daemon)))
+    (claimed_osd,) = planned(cluster(USED), storage()).steps[0].hosts[0].claimed
+    osd = replace(OSD, settings=claimed_osd["claim"]["settings"])
+    cluster_facts = cluster(replace(claim, osd=osd), **view)
+    daemon = facts.daemon(
+        DaemonType.OSD, "3", osd_uuid=UUID, record=claimed_osd["record"], claim=NAME
+    )
+    host = cluster_facts.hosts["store-b"]
+    return facts.changed(cluster_facts, replace(host, daemons=(*host.daemons, daemon)))
 
 
 def test_missing_osds_get_the_indexes_after_the_highest():
@@ -80,16 +99,24 @@ def test_missing_osds_get_the_indexes_after_the_highest():
 
 
 def test_unknown_claims_are_not_missing_claims():
-    found = cluster()
-    found = facts.changed(found, replace(found.hosts["store-a"], claims=None))
-    assert lines(found, storage()) == []
+    """`claims=None` means that the PVCs could not be listed, so none is created."""
+    cluster_facts = cluster()
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], claims=None)
+    )
+    assert lines(cluster_facts, storage()) == []
 
 
 def test_a_finished_job_gives_a_note_and_a_deployment_on_its_node():
-    found = cluster(replace(BLANK, job=DONE))
+    """The new OSD is recorded on its PVC, and is activated on the node where the Job ran."""
+    cluster_facts = cluster(replace(BLANK, job=DONE))
 
-    assert lines(found, storage()) == [f"update claim {NAME}", "remove Job job", "activate osd.3"]
-    (host,) = planned(found, storage()).steps[0].hosts
+    assert lines(cluster_facts, storage()) == [
+        f"update claim {NAME}",
+        "remove Job job",
+        "activate osd.3",
+    ]
+    (host,) = planned(cluster_facts, storage()).steps[0].hosts
     assert host.host == "store-b"
     assert host.claimed[0]["claim"]["location"] == "root=default host=store-b zone=z1"
 
@@ -140,9 +167,9 @@ def test_an_osd_restarts_when_its_volume_has_grown_and_not_before():
 
 
 def test_the_claim_of_a_purged_osd_stays_unused():
-    found = cluster(USED, known=False)
-    assert lines(found, storage()) == []
-    assert notices(planned(found, storage())) == ["ClaimUnused"]
+    cluster_facts = cluster(USED, known=False)
+    assert lines(cluster_facts, storage()) == []
+    assert notices(planned(cluster_facts, storage())) == ["ClaimUnused"]
 
 
 @pytest.mark.parametrize(
@@ -154,15 +181,17 @@ def test_the_claim_of_a_purged_osd_stays_unused():
 )
 def test_claims_of_others_and_encrypted_osds_are_not_touched(claim, code):
     assert lines(cluster(claim), storage()) == []
-    assert [one.code for one in planned(cluster(claim), storage()).blocked] == [code]
+    assert [reason.code for reason in planned(cluster(claim), storage()).blocked] == [code]
 
 
 def test_a_node_that_sees_the_volume_does_not_take_the_osd_as_its_own():
-    found = running()
-    host = found.hosts["store-c"]
-    found = facts.changed(found, replace(host, devices=(*host.devices, facts.osd_disk("sdc", 3))))
+    cluster_facts = running()
+    host = cluster_facts.hosts["store-c"]
+    cluster_facts = facts.changed(
+        cluster_facts, replace(host, devices=(*host.devices, facts.osd_disk("sdc", 3)))
+    )
 
-    part = planned(found, {**storage(), "useAllNodes": True, "useAllDevices": True})
+    part = planned(cluster_facts, {**storage(), "useAllNodes": True, "useAllDevices": True})
     assert (part.steps, part.blocked) == ((), ())
 
 
@@ -173,21 +202,27 @@ def test_a_deletion_takes_only_our_claims_and_only_if_confirmed(policy, deleted)
     others = replace(BLANK, name="blank", index=1), replace(USED, name="old", fsid=facts.OTHER)
     plan = plan_for(facts.spec(cleanupPolicy=policy), cluster(USED, *others), deleting=True)
 
-    steps = [one for one in plan.steps if isinstance(one, PvcStep)]
-    orders = [x for one in steps for x in one.roles["volume_claims"]["volume_claims_orders"]]
+    steps = [step for step in plan.steps if isinstance(step, PvcStep)]
+    orders = [
+        order for step in steps for order in step.roles["volume_claims"]["volume_claims_orders"]
+    ]
     assert orders == [{"action": "delete", "name": name} for name in deleted]
 
 
 def test_a_deletion_clears_no_disk_behind_a_claim():
-    seen = cluster(USED)
-    node = seen.hosts["store-b"]
-    seen = facts.changed(seen, replace(node, devices=(*node.devices, facts.osd_disk("sdc", 3))))
+    cluster_facts = cluster(USED)
+    node = cluster_facts.hosts["store-b"]
+    cluster_facts = facts.changed(
+        cluster_facts, replace(node, devices=(*node.devices, facts.osd_disk("sdc", 3)))
+    )
     spec = facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
 
-    changes = plan_for(spec, seen, deleting=True).changes
+    changes = plan_for(spec, cluster_facts, deleting=True).changes
 
-    cleared = [f"{one.subject} {one.reason}" for one in changes if one.host == "store-b"]
-    assert [any(disk in one for one in cleared) for disk in ("sdb", "sdc")] == [True, False]
+    cleared = [
+        f"{change.subject} {change.reason}" for change in changes if change.host == "store-b"
+    ]
+    assert [any(disk in line for line in cleared) for disk in ("sdb", "sdc")] == [True, False]
 
 
 @pytest.mark.parametrize(("goal", "zap"), [(OsdGoal.REPLACE, False), (OsdGoal.REMOVE, True)])
@@ -204,11 +239,11 @@ def test_the_removal_of_an_osd_names_its_claim_and_no_disk():
 
 
 def test_new_mons_prefer_nodes_with_a_free_volume():
-    nodes = [facts.host(f"node-{one}", pods=True, mon_services=True) for one in "abc"]
-    found = facts.changed(facts.empty(), *nodes, replace(nodes[2], free_volumes=("local",)))
+    nodes = [facts.host(f"node-{letter}", pods=True, mon_services=True) for letter in "abc"]
+    cluster_facts = facts.changed(facts.empty(), *nodes, replace(nodes[2], free_volumes=("local",)))
     mon = {"count": 1, "volumeClaimTemplate": {"spec": {"storageClassName": "local"}}}
 
-    change = plan_for(facts.spec(mon=mon), found).changes[0]
+    change = plan_for(facts.spec(mon=mon), cluster_facts).changes[0]
     assert (change.subject, change.host) == ("mon.a", "node-c")
     assert change.reason.endswith("on a PVC for a volume from the storage class local")
 

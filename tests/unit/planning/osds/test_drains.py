@@ -1,4 +1,9 @@
-"""Only the OSDs of one failure domain may be evicted, and none while data is at risk."""
+"""Only the OSDs of one failure domain may be evicted, and none while data is at risk.
+
+`CLEAN`, `WEAK` and `MOVING` are states of the placement groups (PGs): healthy, lacking copies, and
+backfilling with all copies. `facts.silent` returns an unreachable host. `intents` are the requests
+that are stored in the mons. The service `budgets` stands for the PodDisruptionBudgets.
+"""
 
 from dataclasses import replace
 
@@ -18,83 +23,97 @@ RACKS = {"store-a": {"rack": "r1"}, "store-b": {"rack": "r1"}, "store-c": {"rack
 
 
 def room(*down, pgs=CLEAN, cordoned=(), out=(), **cluster):
-    """Return the facts of three hosts with one OSD each: osd.0 to osd.2."""
+    """Return the facts of three hosts with one OSD each: osd.0 on store-a to osd.2 on store-c.
+
+    `down` and `out` are IDs of OSDs, `cordoned` has host names, and `cluster` sets Ceph's state.
+    """
     osds = tuple(
         Osd(id=OsdId(number), uuid=facts.uuid(number), up=number not in down, host=f"store-{name}")
         for number, name in enumerate("abc")
     )
     osds = tuple(replace(osd, in_=osd.id not in out) for osd in osds)
     view = facts.view(osds=osds, status={"pgmap": pgs}, **cluster)
-    found = facts.changed(facts.healthy(), cluster=view)
-    hosts = (replace(found.hosts[name], taints=CORDON) for name in cordoned)
-    return facts.changed(found, *hosts)
+    cluster_facts = facts.changed(facts.healthy(), cluster=view)
+    hosts = (replace(cluster_facts.hosts[name], taints=CORDON) for name in cordoned)
+    return facts.changed(cluster_facts, *hosts)
 
 
 def wanted(found, notes=None, **asked):
+    """Return the eviction rules for these facts. `asked` goes into `disruptionManagement`.
+
+    In the result, `draining` is the failure domain that is being drained, and `level` is its type.
+    `domains` are those whose OSDs must keep running. `most` is the `maxUnavailable` of all OSDs
+    together. `noout` says whether the drained domain gets that flag, and `released` has the domains
+    that lose it.
+    """
     spec = {"disruptionManagement": {"managePodBudgets": True, **asked}}
     return drains.eviction_rules(facts.spec(**spec), found, notes or {})
 
 
 def noted(domain, seconds=0, noout="true"):
+    """Return what an earlier pass saved about a drain of `domain` that has lasted `seconds`."""
     return {"draining": domain, "seconds": str(seconds), "noout": noout}
 
 
 def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
     places = {"ceph-1.example.test": {0: "ceph-1"}, "ceph-2.example.test": {1: "ceph-2"}}
     lost = facts.silent("ceph-1.example.test")
-    found = crush.room(
+    cluster_facts = crush.room(
         lost, crush.host("ceph-2.example.test", {1: "ceph-2"}), places=places, up=False
     )
-    osds = (found.cluster.osds[0], replace(found.cluster.osds[1], up=True))
-    seen = replace(
-        found,
+    osds = (cluster_facts.cluster.osds[0], replace(cluster_facts.cluster.osds[1], up=True))
+    degraded_facts = replace(
+        cluster_facts,
         cluster=replace(
-            found.cluster, osds=osds, status={"pgmap": WEAK}, failure_domains=("host",)
+            cluster_facts.cluster, osds=osds, status={"pgmap": WEAK}, failure_domains=("host",)
         ),
     )
 
-    assert (wanted(seen).draining, wanted(seen).domains) == ("ceph-1", ("ceph-2",))
+    assert (wanted(degraded_facts).draining, wanted(degraded_facts).domains) == (
+        "ceph-1",
+        ("ceph-2",),
+    )
 
 
 @pytest.mark.parametrize(("level", "draining"), [("host", "store-c"), ("osd", "")])
 def test_no_osd_of_another_node_may_be_evicted_during_a_maintenance(level, draining):
     request = {"host": "store-c", "goal": "maintenance", "osds": [2]}
-    found = wanted(room(intents={"host/store-c": request}, failure_domains=(level,)))
+    rules = wanted(room(intents={"host/store-c": request}, failure_domains=(level,)))
 
-    assert (found.draining, found.most, found.noout) == (draining, 0, False)
-    assert found.domains == (("store-a", "store-b") if draining else ())
+    assert (rules.draining, rules.most, rules.noout) == (draining, 0, False)
+    assert rules.domains == (("store-a", "store-b") if draining else ())
 
 
 def test_while_all_is_well_one_osd_may_be_evicted():
-    found = wanted(room())
+    rules = wanted(room())
 
-    assert (found.draining, found.most, found.domains, found.noout) == ("", 1, (), False)
-    assert found.reason == "1 OSD(s) may be evicted at a time"
+    assert (rules.draining, rules.most, rules.domains, rules.noout) == ("", 1, (), False)
+    assert rules.reason == "1 OSD(s) may be evicted at a time"
 
 
 @pytest.mark.parametrize(("pgs", "most"), [(MOVING, 1), (WEAK, 0)])
 def test_no_osd_may_be_evicted_while_copies_are_missing(pgs, most):
-    found = wanted(room(pgs=pgs))
+    rules = wanted(room(pgs=pgs))
 
-    assert (found.draining, found.most) == ("", most)
+    assert (rules.draining, rules.most) == ("", most)
 
 
 def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
-    found = wanted(room(0, pgs=WEAK, cordoned=["store-a"]))
+    rules = wanted(room(0, pgs=WEAK, cordoned=["store-a"]))
 
-    assert (found.draining, found.noout, found.most) == ("store-a", True, 0)
-    assert found.domains == ("store-b", "store-c")
+    assert (rules.draining, rules.noout, rules.most) == ("store-a", True, 0)
+    assert rules.domains == ("store-b", "store-c")
     assert (
-        found.reason
+        rules.reason
         == "OSDs of host store-a are down or in maintenance: those elsewhere have to stay"
     )
 
 
 def test_a_failed_osd_blocks_the_others_but_its_data_may_move():
-    found = wanted(room(1, pgs=WEAK))
+    rules = wanted(room(1, pgs=WEAK))
 
-    assert (found.draining, found.noout) == ("store-b", False)
-    assert found.domains == ("store-a", "store-c")
+    assert (rules.draining, rules.noout) == ("store-b", False)
+    assert rules.domains == ("store-a", "store-c")
 
 
 def test_a_drain_has_priority_over_a_failure_and_over_a_second_drain():
@@ -112,9 +131,10 @@ def test_a_drain_has_priority_over_a_failure_and_over_a_second_drain():
     ],
 )
 def test_ceph_is_not_believed_right_after_an_eviction(notes, draining, most):
-    found = wanted(room(0, cordoned=["store-a"], out=[0]), notes)
+    """Clean PGs end a drain only after 60 seconds, because Ceph needs time to notice it."""
+    rules = wanted(room(0, cordoned=["store-a"], out=[0]), notes)
 
-    assert (found.draining, found.most) == (draining, most)
+    assert (rules.draining, rules.most) == (draining, most)
 
 
 def test_a_lost_node_blocks_other_evictions_until_its_data_is_copied():
@@ -128,15 +148,15 @@ def test_a_lost_node_blocks_other_evictions_until_its_data_is_copied():
 
 
 def test_an_osd_without_a_deployment_cannot_be_evicted():
-    found = room(1)
-    bare = replace(found.hosts["store-b"], daemons=())
-    assert wanted(facts.changed(found, bare)).most == 1
+    cluster_facts = room(1)
+    bare = replace(cluster_facts.hosts["store-b"], daemons=())
+    assert wanted(facts.changed(cluster_facts, bare)).most == 1
 
 
 def test_a_permanently_stopped_osd_blocks_nothing_once_its_data_is_copied():
-    found = wanted(room(1, out=[1]))
+    rules = wanted(room(1, out=[1]))
 
-    assert (found.draining, found.most) == ("", 2)
+    assert (rules.draining, rules.most) == ("", 2)
 
 
 def test_after_a_drain_the_others_wait_until_the_data_is_whole():
@@ -157,17 +177,17 @@ def test_data_stays_in_its_place_as_long_as_the_manifest_says():
 
 
 def test_a_whole_rack_may_be_drained_if_every_pool_can_lose_it():
-    found = wanted(room(0, pgs=WEAK, failure_domains=("rack",), crush_hosts=RACKS))
+    rules = wanted(room(0, pgs=WEAK, failure_domains=("rack",), crush_hosts=RACKS))
 
-    assert (found.level, found.draining, found.domains) == ("rack", "r1", ("r2",))
+    assert (rules.level, rules.draining, rules.domains) == ("rack", "r1", ("r2",))
     narrow = room(0, pgs=WEAK, failure_domains=("host", "rack"), crush_hosts=RACKS)
     assert wanted(narrow).draining == "store-a"
 
 
 def test_if_a_pool_keeps_copies_on_one_host_one_osd_is_evicted_at_a_time():
-    found = wanted(room(0, pgs=WEAK, cordoned=["store-a"], failure_domains=("host", "osd")))
+    rules = wanted(room(0, pgs=WEAK, cordoned=["store-a"], failure_domains=("host", "osd")))
 
-    assert (found.level, found.draining, found.most) == ("osd", "", 1)
+    assert (rules.level, rules.draining, rules.most) == ("osd", "", 1)
 
 
 @pytest.mark.parametrize(("pgs", "most"), [(CLEAN, 1), (WEAK, 0)])
@@ -176,11 +196,12 @@ def test_the_next_osd_of_a_site_stays_until_the_last_one_has_its_copies(pgs, mos
 
 
 def stretched(*down, out=()):
+    """Return the eviction rules of a cluster with two zones, while store-a is cordoned."""
     sites = {"store-a": {"zone": "x"}, "store-b": {"zone": "x"}, "store-c": {"zone": "y"}}
     view = {"failure_domains": ("host", "zone"), "crush_hosts": sites}
-    seen = room(*down, pgs=WEAK, cordoned=["store-a"], **view)
-    osds = tuple(replace(osd, in_=osd.id not in out) for osd in seen.cluster.osds)
-    return wanted(replace(seen, cluster=replace(seen.cluster, osds=osds)))
+    cluster_facts = room(*down, pgs=WEAK, cordoned=["store-a"], **view)
+    osds = tuple(replace(osd, in_=osd.id not in out) for osd in cluster_facts.cluster.osds)
+    return wanted(replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds)))
 
 
 def test_a_drain_in_a_stretch_cluster_protects_the_other_host_of_the_site():
@@ -196,9 +217,9 @@ def test_a_drain_pauses_when_an_osd_fails_elsewhere():
 
 
 def test_the_manifests_pattern_decides_which_states_are_healthy():
-    found = wanted(room(1, pgs=MOVING, out=[1]), pgHealthyRegex="active")
+    rules = wanted(room(1, pgs=MOVING, out=[1]), pgHealthyRegex="active")
 
-    assert (found.draining, found.most) == ("", 2)
+    assert (rules.draining, rules.most) == ("", 2)
 
 
 @pytest.mark.parametrize("section", ["osds", "status", "failure_domains"])
@@ -207,17 +228,19 @@ def test_nothing_is_planned_while_the_state_is_unknown(section):
 
 
 def lines(found, **asked):
+    """Return a pair for each planned change of the budgets: its text, and the wanted service."""
     spec = facts.spec(**({"disruptionManagement": asked} if asked else {}))
     return [
-        (f"{one.action} {one.subject}: {one.reason}", step.services[0].services[0])
+        (f"{change.action} {change.subject}: {change.reason}", step.services[0].services[0])
         for step in budgets.plan(spec, found).steps
-        for one in step.changes
+        for change in step.changes
     ]
 
 
 def with_budgets(found, **service):
-    told = Service(name="budgets", installed=True, keyring=True, **service)
-    return facts.changed(found, replace(found.hosts["store-a"], services=(told,)))
+    """Return the facts with the service `budgets` on store-a. `service` sets its fields."""
+    budget_service = Service(name="budgets", installed=True, keyring=True, **service)
+    return facts.changed(found, replace(found.hosts["store-a"], services=(budget_service,)))
 
 
 MADE = {"active": "active", "enabled": True}
@@ -245,6 +268,7 @@ def test_unwanted_budgets_are_removed():
 
 
 def test_noout_goes_with_the_budgets():
+    """When the budgets are removed, the drained host loses its `noout` flag too."""
     drained = with_budgets(room(), **MADE, record="r", notes=noted("store-a"))
     assert lines(drained)[0][1].settings == {"released": ["store-a"]}
 

@@ -1,4 +1,8 @@
-"""An OSD whose device has grown restarts, if Ceph allows it."""
+"""An OSD whose device has grown restarts, if Ceph allows it.
+
+In the role's variables, `osd_restarts` has the OSDs that may restart, and `osd_renewed` those that
+must restart although their configuration is unchanged.
+"""
 
 from dataclasses import replace
 
@@ -10,28 +14,31 @@ from tests.fakes.plans import plan_for
 
 
 def planned(*, stoppable=True, **fields):
-    found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **fields)
+    """Return the plan and its facts. `fields` describe osd.0; `stoppable` is Ceph's answer."""
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **fields)
     why = "" if stoppable else "3 PGs"
     answer = StopAnswer(osd=OsdId(0), ok=stoppable, osds=(OsdId(0),), reason=why)
-    found = replace(found, cluster=replace(found.cluster, ok_to_stop=(answer,)))
-    return plan_for(facts.spec(mgr={"count": 2}), found), found
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, ok_to_stop=(answer,))
+    )
+    return plan_for(facts.spec(mgr={"count": 2}), cluster_facts), cluster_facts
 
 
 def test_the_role_is_told_to_restart_it():
-    plan, found = planned(grown=True)
+    plan, cluster_facts = planned(grown=True)
     (step,) = plan.steps
-    given = host_variables.variables_by_host(step, found)[HostName("store-a")]
-    assert [(one.action, one.subject) for one in step.changes] == [("restart", "osd.0")]
-    assert (given["osd_renewed"], given["osd_restarts"]) == ([0], [0])
+    role_variables = host_variables.variables_by_host(step, cluster_facts)[HostName("store-a")]
+    assert [(change.action, change.subject) for change in step.changes] == [("restart", "osd.0")]
+    assert (role_variables["osd_renewed"], role_variables["osd_restarts"]) == ([0], [0])
 
 
 def test_it_waits_for_ceph():
     plan, _ = planned(grown=True, stoppable=False)
-    assert (plan.steps, [one.code for one in plan.blocked]) == ((), ["NotOkToStop"])
+    assert (plan.steps, [reason.code for reason in plan.blocked]) == ((), ["NotOkToStop"])
 
 
 def test_a_failure_is_named_and_restarts_nothing():
     plan, _ = planned(growth_error="lvextend: rc 5")
-    (notice,) = (one for one in plan.notices if one.code == "OsdNotGrown")
+    (notice,) = (notice for notice in plan.notices if notice.code == "OsdNotGrown")
     assert plan.steps == ()
     assert "lvextend: rc 5" in notice.message

@@ -1,4 +1,7 @@
-"""Test what happens to an OSD's unit on the old host after its disk was moved."""
+"""Test what happens to an OSD's unit on the old host after its disk was moved.
+
+`LEFT` is the expected removal of the unit that was left behind on store-a.
+"""
 
 from dataclasses import replace
 
@@ -11,27 +14,32 @@ from tests.fakes import facts
 def carried(*, old="failed", new="", up=False, error="", osds=None):
     """Return the facts after the disk of osd.0 was moved from store-a to store-b.
 
-    `old` is the state of the OSD's unit on store-a. `new` is its state on store-b.
+    `old` is the state of the OSD's unit on store-a. `new` is its state on store-b, or "" if there
+    is no unit. `error` is that of another disk on store-a, and `osds` replaces Ceph's list of OSDs.
     """
-    found = facts.healthy()
-    here, there = found.hosts["store-a"], found.hosts["store-b"]
-    daemons = tuple(replace(one, active=old) if one.type == "osd" else one for one in here.daemons)
-    moved = (facts.osd(0, there, active=new),) if new else ()
+    cluster_facts = facts.healthy()
+    old_host, new_host = cluster_facts.hosts["store-a"], cluster_facts.hosts["store-b"]
+    daemons = tuple(
+        replace(daemon, active=old) if daemon.type == "osd" else daemon
+        for daemon in old_host.daemons
+    )
+    moved = (facts.osd(0, new_host, active=new),) if new else ()
     known = (Osd(id=0, uuid=facts.uuid(0), up=up, host="store-a"), *facts.view().osds[1:])
     return facts.changed(
-        found,
-        replace(here, devices=(facts.disk("sdq", error=error),), daemons=daemons),
+        cluster_facts,
+        replace(old_host, devices=(facts.disk("sdq", error=error),), daemons=daemons),
         replace(
-            there,
-            devices=(*there.devices, *here.devices),
-            daemons=(*there.daemons, *moved),
+            new_host,
+            devices=(*new_host.devices, *old_host.devices),
+            daemons=(*new_host.daemons, *moved),
         ),
         cluster=facts.view(osds=known if osds is None else osds),
     )
 
 
 def gone(found):
-    return [one for step in osd_moves.steps(facts.context(found)) for one in step.daemons]
+    """Return the daemons that the plan removes."""
+    return [daemon for step in osd_moves.steps(facts.context(found)) for daemon in step.daemons]
 
 
 LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=DataPolicy.ASIDE)
@@ -64,11 +72,11 @@ def test_a_unit_stays_if_too_little_is_known():
     assert gone(carried(old="active", osds=())) == []
     stranger = Osd(id=0, uuid=facts.uuid(9), up=False)
     assert gone(carried(old="active", osds=(stranger,))) == []
-    found = carried(old="active")
-    assert gone(replace(found, cluster=facts.view(unanswered=("osds",)))) == []
+    cluster_facts = carried(old="active")
+    assert gone(replace(cluster_facts, cluster=facts.view(unanswered=("osds",)))) == []
 
 
 def test_no_unit_is_removed_if_the_disk_is_on_no_other_host():
     assert gone(facts.healthy()) == []
-    found = facts.with_daemon(facts.healthy(), "store-a", "osd", active="failed")
-    assert gone(found) == []
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", "osd", active="failed")
+    assert gone(cluster_facts) == []

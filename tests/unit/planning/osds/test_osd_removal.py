@@ -1,4 +1,8 @@
-"""Test the removal of the Deployments of OSDs that the cluster no longer needs."""
+"""Test the removal of the Deployments of OSDs that the cluster no longer needs.
+
+A spare OSD is down, out and safe to destroy. Its Deployment is removed once it is an hour old.
+`left_alone` means that the Deployment has Rook's label `do-not-reconcile`.
+"""
 
 from dataclasses import replace
 
@@ -19,34 +23,39 @@ GONE = RemovedDaemon(type="osd", id="0", host="store-a")
 def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
     """Return a healthy cluster where osd.0 is in the given state.
 
-    The Deployment of osd.0 is `made` seconds old.
+    The Deployment of osd.0 is `made` seconds old. `safe` has the OSDs that are safe to destroy, or
+    is None if Ceph did not say.
     """
-    found = facts.healthy()
-    here = found.hosts["store-a"]
+    cluster_facts = facts.healthy()
+    here = cluster_facts.hosts["store-a"]
     given = {"active": "inactive", "made_seconds": made, **daemon}
-    daemons = tuple(replace(one, **given) if one.type == "osd" else one for one in here.daemons)
+    daemons = tuple(
+        replace(member, **given) if member.type == "osd" else member for member in here.daemons
+    )
     others = facts.view().osds[1:]
     view = facts.view(osds=(osd, *others), safe_to_destroy=safe)
-    hosts = [replace(one, pods=pods) for one in found.hosts.values()]
-    found = facts.changed(found, *hosts, replace(here, daemons=daemons, pods=pods))
-    return replace(found, cluster=view)
+    hosts = [replace(host, pods=pods) for host in cluster_facts.hosts.values()]
+    cluster_facts = facts.changed(cluster_facts, *hosts, replace(here, daemons=daemons, pods=pods))
+    return replace(cluster_facts, cluster=view)
 
 
 def without(found):
     """Return the facts after the Deployment of the OSD on store-a was removed."""
     here = found.hosts["store-a"]
-    daemons = tuple(one for one in here.daemons if one.type != "osd")
+    daemons = tuple(daemon for daemon in here.daemons if daemon.type != "osd")
     return facts.changed(found, replace(here, daemons=daemons))
 
 
 def gone(found, **spec):
+    """Return the daemons that the plan removes."""
     context = facts.context(found, **{**WANTED, **spec})
-    return [one for step in osd_removal.steps(context) for one in step.daemons]
+    return [daemon for step in osd_removal.steps(context) for daemon in step.daemons]
 
 
 def started(found, **spec):
+    """Return the names of the OSDs that the plan starts or repairs."""
     context = facts.context(found, **{**WANTED, **spec})
-    return [one.subject for step in osds.plan_osds(context).steps for one in step.changes]
+    return [change.subject for step in osds.plan_osds(context).steps for change in step.changes]
 
 
 def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_removed():
@@ -83,11 +92,13 @@ def test_without_the_field_no_deployment_is_removed():
 
 
 def test_the_deployment_on_a_lost_node_is_removed_too():
-    found = spare()
-    (daemon,) = (one for one in found.hosts["store-a"].daemons if one.type == "osd")
-    lost = replace(found.hosts["store-a"], reachable=False, error="not ready", daemons=())
-    other = replace(found.hosts["store-b"], stranded=(daemon,))
-    context = facts.context(facts.changed(found, lost, other), **WANTED)
+    cluster_facts = spare()
+    (daemon,) = (
+        candidate for candidate in cluster_facts.hosts["store-a"].daemons if candidate.type == "osd"
+    )
+    lost = replace(cluster_facts.hosts["store-a"], reachable=False, error="not ready", daemons=())
+    other = replace(cluster_facts.hosts["store-b"], stranded=(daemon,))
+    context = facts.context(facts.changed(cluster_facts, lost, other), **WANTED)
 
     (step,) = osd_removal.steps(context)
     assert step.daemons == (RemovedDaemon(type="osd", id="0", host="store-b"),)
@@ -96,19 +107,21 @@ def test_the_deployment_on_a_lost_node_is_removed_too():
 
 
 def test_the_osd_is_not_started_again_while_ceph_does_not_need_it():
-    found = without(spare())
-    assert started(found) == []
-    assert started(found, removeOSDsIfOutAndSafeToRemove=False) == ["osd.0"]
+    cluster_facts = without(spare())
+    assert started(cluster_facts) == []
+    assert started(cluster_facts, removeOSDsIfOutAndSafeToRemove=False) == ["osd.0"]
     assert started(without(spare(osd=replace(SPARE, in_=True)))) == ["osd.0"]
     assert started(without(spare(safe=()))) == ["osd.0"]
 
 
 def test_a_new_disk_on_its_host_does_not_start_the_osd():
-    found = without(spare())
-    here = found.hosts["store-a"]
-    found = facts.changed(found, replace(here, devices=(*here.devices, facts.disk("sdc"))))
+    cluster_facts = without(spare())
+    here = cluster_facts.hosts["store-a"]
+    cluster_facts = facts.changed(
+        cluster_facts, replace(here, devices=(*here.devices, facts.disk("sdc")))
+    )
     every = {"storage": {"useAllNodes": True, "useAllDevices": True}}
-    (step,) = osds.plan_osds(facts.context(found, **WANTED, **every)).steps
+    (step,) = osds.plan_osds(facts.context(cluster_facts, **WANTED, **every)).steps
 
     (work,) = step.hosts
     assert work.ignored == (facts.uuid(0),)
@@ -138,7 +151,7 @@ def test_the_notice_says_how_to_purge_the_osd_or_bring_it_back():
 def test_the_whole_plan_removes_the_osd_and_is_then_empty():
     spec = facts.spec(mgr={"count": 2}, **WANTED)
     plan = plan_for(spec, spare())
-    assert [one.subject for one in plan.changes] == ["osd.0"]
+    assert [change.subject for change in plan.changes] == ["osd.0"]
     after = plan_for(spec, without(spare()))
     assert after.converged
-    assert [one.code for one in after.notices] == ["SpareOsd"]
+    assert [notice.code for notice in after.notices] == ["SpareOsd"]

@@ -1,4 +1,15 @@
-"""Test which OSDs restart together, when, and whether Ceph must agree."""
+"""Test which OSDs restart together, when, and whether Ceph must agree.
+
+An OSD's description is its settings, and `record` is their hash; "old.net" is an outdated one.
+Consent is a yes from `ceph osd ok-to-stop`, and `stoppable(0, 2)` is that answer for osd.0 together
+with osd.2. `facts.silent` returns an unreachable host. For the OSD plan, `lines` returns the texts
+of each step's changes, and `blocked` the code and host of each obstacle.
+
+In a plan, `asks` means that Ceph must still be asked. `restarts` (in a step: `next`) is the
+progress: `waiting` must still restart, `begun` needed a restart at first, and `at_once` is the
+largest batch. For each host of a step, `devices` get new OSDs, `osds` are set up or started,
+`restarts` restart, and `ignored` has the UUIDs of the OSDs that the step leaves alone.
+"""
 
 from dataclasses import replace
 
@@ -12,10 +23,10 @@ from tests.fakes.osds import SDC, blocked, lines, stoppable, with_disks
 
 def outdated(*names, **view):
     """Return facts where the OSDs of the named hosts run with outdated settings."""
-    found = facts.healthy()
+    cluster_facts = facts.healthy()
     for name in names:
-        found = facts.with_daemon(found, name, DaemonType.OSD, record="old.net")
-    return replace(found, cluster=facts.view(**view))
+        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.OSD, record="old.net")
+    return replace(cluster_facts, cluster=facts.view(**view))
 
 
 def test_ceph_is_asked_before_any_osd_restarts():
@@ -24,14 +35,14 @@ def test_ceph_is_asked_before_any_osd_restarts():
     assert part.asks
     assert part.steps == ()
     assert part.restarts == Restarts(waiting=(0, 1), begun=(0, 1), at_once=20)
-    assert [(one.code, one.transient) for one in part.blocked] == [("NotOkToStop", True)]
+    assert [(reason.code, reason.transient) for reason in part.blocked] == [("NotOkToStop", True)]
 
 
 @pytest.mark.parametrize("spec", [{}, {"continueUpgradeAfterChecksEvenIfNotHealthy": True}])
 def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
     timeout = StopAnswer(osd=0, ok=False, reason="no answer", answered=False)
-    seen = outdated("store-a", ok_to_stop=(timeout,))
-    late = replace(seen, restarts=Restarts(refused_seconds=3600))
+    cluster_facts = outdated("store-a", ok_to_stop=(timeout,))
+    late = replace(cluster_facts, restarts=Restarts(refused_seconds=3600))
 
     part = osds.plan_osds(facts.context(late, **spec))
 
@@ -55,27 +66,27 @@ FOUR = tuple(Osd(id=number, uuid=facts.uuid(number), up=True, in_=True) for numb
 
 
 def test_one_osd_tries_a_new_description_before_others_restart_with_it():
-    found = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0, 2),))
+    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0, 2),))
 
-    (step,) = osds.plan_osds(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
 
-    assert [(one.host, one.restarts) for one in step.hosts] == [("store-a", (0,))]
+    assert [(host_work.host, host_work.restarts) for host_work in step.hosts] == [("store-a", (0,))]
     assert step.next == Restarts(waiting=(1, 2), begun=(0, 1, 2), at_once=20)
 
 
 def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
     view = {"ok_to_stop": (stoppable(0, 2),), "osds": FOUR}
-    found = with_one_that_tried(outdated("store-a", "store-b", "store-c", **view))
+    cluster_facts = with_one_that_tried(outdated("store-a", "store-b", "store-c", **view))
 
-    (step,) = osds.plan_osds(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
 
-    assert [(one.host, one.restarts) for one in step.hosts] == [
+    assert [(host_work.host, host_work.restarts) for host_work in step.hosts] == [
         ("store-a", (0,)),
         ("store-c", (2,)),
     ]
     assert step.need_consent
     assert step.next == Restarts(waiting=(1,), begun=(0, 1, 2), at_once=20)
-    assert [f"{one.action} {one.subject}: {one.reason}" for one in step.changes] == [
+    assert [f"{change.action} {change.subject}: {change.reason}" for change in step.changes] == [
         "update osd.0: crush_location root=default host=store-a (earlier settings unknown)",
         "update osd.2: crush_location root=default host=store-c (earlier settings unknown)",
     ]
@@ -88,19 +99,23 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
 )
 def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
     view = {"ok_to_stop": (stoppable(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
-    found = with_one_that_tried(outdated("store-a", "store-b", **view), active="failed", **left)
+    cluster_facts = with_one_that_tried(
+        outdated("store-a", "store-b", **view), active="failed", **left
+    )
     if failed:
-        lost = replace(found.hosts["store-c"], reachable=False, refusal="HostFailed", devices=())
-        found = facts.changed(found, lost)
+        lost = replace(
+            cluster_facts.hosts["store-c"], reachable=False, refusal="HostFailed", devices=()
+        )
+        cluster_facts = facts.changed(cluster_facts, lost)
 
-    part = osds.plan_osds(facts.context(found, **spec))
+    part = osds.plan_osds(facts.context(cluster_facts, **spec))
 
     assert [host.restarts for step in part.steps for host in step.hosts if host.restarts] == []
     text = (
         "osd.3 was started with its new description and is not up; 2 running OSDs are not "
         "restarted until it is"
     )
-    assert [(one.code, one.host, one.message) for one in part.blocked] == [
+    assert [(reason.code, reason.host, reason.message) for reason in part.blocked] == [
         (
             "OsdNotBack",
             "store-c",
@@ -112,37 +127,38 @@ def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
 def test_an_osd_that_was_down_before_the_change_blocks_nothing():
     view = {"ok_to_stop": (stoppable(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
     down = {"active": "failed", "record": "old.net"}
-    found = with_one_that_tried(outdated("store-a", "store-b", **view), **down)
+    cluster_facts = with_one_that_tried(outdated("store-a", "store-b", **view), **down)
 
-    part = osds.plan_osds(facts.context(found))
+    part = osds.plan_osds(facts.context(cluster_facts))
 
     assert [host.restarts for step in part.steps for host in step.hosts] == [(0,)]
 
 
 def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    found = outdated("store-a", "store-b", ok_to_stop=(refused, stoppable(1)))
-    begun = replace(found, restarts=Restarts(begun=(0, 1, 2)))
+    cluster_facts = outdated("store-a", "store-b", ok_to_stop=(refused, stoppable(1)))
+    begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
     part = osds.plan_osds(facts.context(begun))
 
     assert [host.restarts for step in part.steps for host in step.hosts] == [(1,)]
     assert part.blocked == ()
-    (notice,) = (one for one in part.notices if one.code == "RestartsFollow")
+    (notice,) = (candidate for candidate in part.notices if candidate.code == "RestartsFollow")
     assert notice.message == ("OSDs restarted so far: 1 of 3; osd.0: pg 11.3 would become inactive")
 
 
 def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    found = outdated("store-a", ok_to_stop=(refused,))
-    found = with_disks(found, "store-a", facts.disk("sdc"))
-    begun = replace(found, restarts=Restarts(begun=(0, 1, 2)))
+    cluster_facts = outdated("store-a", ok_to_stop=(refused,))
+    cluster_facts = with_disks(cluster_facts, "store-a", facts.disk("sdc"))
+    begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
     part = osds.plan_osds(facts.context(begun))
 
-    assert [(len(one.devices), one.osds, one.ignored) for one in part.steps[0].hosts] == [
-        (1, (), (facts.uuid(0),))
-    ]
+    assert [
+        (len(host_work.devices), host_work.osds, host_work.ignored)
+        for host_work in part.steps[0].hosts
+    ] == [(1, (), (facts.uuid(0),))]
     assert len(part.steps) == 1
     (reason,) = part.blocked
     assert (reason.code, reason.transient) == ("NotOkToStop", True)
@@ -155,19 +171,19 @@ def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
 
 def test_after_the_waiting_time_no_consent_is_needed():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    found = outdated("store-a", "store-b", ok_to_stop=(refused,))
-    long_enough = replace(found, restarts=Restarts(refused=True, refused_seconds=600))
+    cluster_facts = outdated("store-a", "store-b", ok_to_stop=(refused,))
+    long_enough = replace(cluster_facts, restarts=Restarts(refused=True, refused_seconds=600))
     context = facts.context(long_enough, continueUpgradeAfterChecksEvenIfNotHealthy=True)
 
     (step,) = osds.plan_osds(context).steps
 
-    assert (step.need_consent, [one.restarts for one in step.hosts]) == (False, [(0,)])
+    assert (step.need_consent, [host_work.restarts for host_work in step.hosts]) == (False, [(0,)])
 
 
 def test_a_restart_without_consent_waits_first_and_says_how_long():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    found = outdated("store-a", ok_to_stop=(refused,))
-    waited = replace(found, restarts=Restarts(refused=True, refused_seconds=130))
+    cluster_facts = outdated("store-a", ok_to_stop=(refused,))
+    waited = replace(cluster_facts, restarts=Restarts(refused=True, refused_seconds=130))
     spec = {
         "continueUpgradeAfterChecksEvenIfNotHealthy": True,
         "waitTimeoutForHealthyOSDInMinutes": 5,
@@ -188,26 +204,29 @@ def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
     part = osds.plan_osds(facts.context(outdated("store-a", "store-b"), skipUpgradeChecks=True))
 
     (step,) = part.steps
-    assert (step.need_consent, [one.restarts for one in step.hosts]) == (False, [(0,)])
+    assert (step.need_consent, [host_work.restarts for host_work in step.hosts]) == (False, [(0,)])
     assert (part.asks, step.next.waiting) == (False, ())
 
 
 def test_a_step_for_new_osds_does_not_touch_waiting_ones():
-    found = outdated("store-a", ok_to_stop=(stoppable(0),))
-    found = with_disks(found, "store-a", facts.disk("sdc"))
+    cluster_facts = outdated("store-a", ok_to_stop=(stoppable(0),))
+    cluster_facts = with_disks(cluster_facts, "store-a", facts.disk("sdc"))
 
-    quiet, restarts = osds.plan_osds(facts.context(found)).steps
+    creation_step, restarts = osds.plan_osds(facts.context(cluster_facts)).steps
 
-    assert [(len(one.devices), one.osds, one.ignored) for one in quiet.hosts] == [
-        (1, (), (facts.uuid(0),))
-    ]
-    assert [(len(one.devices), one.osds, one.ignored) for one in restarts.hosts] == [(0, (0,), ())]
+    assert [
+        (len(host_work.devices), host_work.osds, host_work.ignored)
+        for host_work in creation_step.hosts
+    ] == [(1, (), (facts.uuid(0),))]
+    assert [
+        (len(host_work.devices), host_work.osds, host_work.ignored) for host_work in restarts.hosts
+    ] == [(0, (0,), ())]
 
 
 def test_a_restart_does_not_touch_waiting_osds_of_the_same_host():
     host = outdated("store-a").hosts["store-a"]
     other = facts.osd(7, host, record="old.net")
-    found = facts.changed(
+    cluster_facts = facts.changed(
         facts.healthy(),
         replace(
             host,
@@ -220,16 +239,18 @@ def test_a_restart_does_not_touch_waiting_osds_of_the_same_host():
         ),
     )
 
-    (step,) = osds.plan_osds(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
 
-    assert [(one.restarts, one.ignored) for one in step.hosts] == [((0,), (facts.uuid(7),))]
+    assert [(host_work.restarts, host_work.ignored) for host_work in step.hosts] == [
+        ((0,), (facts.uuid(7),))
+    ]
 
 
 def test_changes_without_a_restart_do_not_wait():
     drifted = {"drifted": ("/etc/x: missing",)}
     for values in (drifted, {"record": ""}, {"record": "old"}, {"enabled": False}):
-        found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **values)
-        part = osds.plan_osds(facts.context(found))
+        cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **values)
+        part = osds.plan_osds(facts.context(cluster_facts))
 
         assert [(host.osds, host.restarts) for host in part.steps[0].hosts] == [((0,), ())]
         assert not part.asks
@@ -246,23 +267,25 @@ DIRTY = {"pgmap": {"num_pgs": 2, "pgs_by_state": [{"state_name": "active+clean",
 
 
 def test_restarts_wait_for_clean_placement_groups_if_wanted_and_new_osds_do_not():
-    found = outdated("store-a", status=DIRTY, ok_to_stop=(stoppable(0),))
-    found = with_disks(found, "store-b", facts.disk("sdc"))
+    cluster_facts = outdated("store-a", status=DIRTY, ok_to_stop=(stoppable(0),))
+    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
     wanted = {"upgradeOSDRequiresHealthyPGs": True}
 
-    assert lines(found, **wanted) == [
+    assert lines(cluster_facts, **wanted) == [
         [f"prepare osd on {SDC} on store-b: 10.0 GiB disk, matched by useAllDevices"]
     ]
-    assert blocked(found, **wanted) == [("PgsNotClean", None)]
-    assert blocked(found) == []
-    assert len(lines(found)) == 2
-    assert len(lines(found, **wanted, skipUpgradeChecks=True)) == 2
+    assert blocked(cluster_facts, **wanted) == [("PgsNotClean", None)]
+    assert blocked(cluster_facts) == []
+    assert len(lines(cluster_facts)) == 2
+    assert len(lines(cluster_facts, **wanted, skipUpgradeChecks=True)) == 2
 
 
 def test_the_wait_for_clean_placement_groups_names_osds_and_states():
-    found = outdated("store-a", "store-b", status={})
+    cluster_facts = outdated("store-a", "store-b", status={})
 
-    (reason,) = osds.plan_osds(facts.context(found, upgradeOSDRequiresHealthyPGs=True)).blocked
+    (reason,) = osds.plan_osds(
+        facts.context(cluster_facts, upgradeOSDRequiresHealthyPGs=True)
+    ).blocked
 
     assert reason.transient
     assert reason.message == (
@@ -272,17 +295,17 @@ def test_the_wait_for_clean_placement_groups_names_osds_and_states():
 
 
 def test_stopped_osds_start_whatever_the_placement_groups_are():
-    found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
-    found = replace(found, cluster=facts.view(status=DIRTY))
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = replace(cluster_facts, cluster=facts.view(status=DIRTY))
 
-    assert lines(found) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
-    assert blocked(found) == []
+    assert lines(cluster_facts) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
+    assert blocked(cluster_facts) == []
 
 
 def test_the_plan_has_a_line_for_each_osd_that_waits():
-    seen = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0),))
+    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0),))
 
-    later = osds.plan_osds(facts.context(seen)).later
+    later = osds.plan_osds(facts.context(cluster_facts)).later
 
     assert [change.subject for change in later] == ["osd.1", "osd.2"]
 
@@ -292,9 +315,11 @@ def test_an_osd_on_a_dead_host_is_not_counted_and_must_come_back_first():
         replace(osd, host=f"store-{name}", up=name != "c")
         for osd, name in zip(FOUR, "abc", strict=False)
     )
-    no = StopAnswer(osd=0, ok=False, reason="PGs would stop")
-    seen = facts.changed(outdated("store-a", osds=known, ok_to_stop=(no,)), facts.silent("store-c"))
-    part = osds.plan_osds(facts.context(replace(seen, restarts=Restarts(begun=(0, 2)))))
-    assert [one.message for one in part.blocked if one.code == "NotOkToStop"] == [
+    refusal = StopAnswer(osd=0, ok=False, reason="PGs would stop")
+    cluster_facts = facts.changed(
+        outdated("store-a", osds=known, ok_to_stop=(refusal,)), facts.silent("store-c")
+    )
+    part = osds.plan_osds(facts.context(replace(cluster_facts, restarts=Restarts(begun=(0, 2)))))
+    assert [reason.message for reason in part.blocked if reason.code == "NotOkToStop"] == [
         "OSDs restarted so far: 0 of 1; osd.0: PGs would stop; first bring back osd.2"
     ]

@@ -15,6 +15,7 @@ GROWS = "as storage.allowOsdCrushWeightUpdate allows"
 
 
 def osds(*classes, **values):
+    """Return osd.0, osd.1 and so on, one for each device class. `values` apply to all."""
     return tuple(
         Osd(
             **{
@@ -32,21 +33,25 @@ def osds(*classes, **values):
 
 
 def found(*classes, **values):
+    """Return the facts of a healthy cluster whose OSDs have these device classes."""
     return facts.changed(facts.healthy(), cluster=facts.view(osds=osds(*classes, **values)))
 
 
 def spec(**storage):
+    """Return a spec that uses all nodes and devices, with these fields in `storage`."""
     return facts.spec(
         mgr={"count": 2}, storage={"useAllNodes": True, "useAllDevices": True, **storage}
     )
 
 
 def planned(*classes, **storage):
+    """Return the plan for OSDs with these device classes, and these fields in `storage`."""
     return plan_for(spec(**storage), found(*classes))
 
 
 def told(plan):
-    return [one.message for one in plan.notices if one.code == "DeviceClassDiffers"]
+    """Return the notices about device classes that differ from the manifest."""
+    return [notice.message for notice in plan.notices if notice.code == "DeviceClassDiffers"]
 
 
 def test_another_class_is_set_if_the_manifest_allows_it():
@@ -54,7 +59,10 @@ def test_another_class_is_set_if_the_manifest_allows_it():
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
     assert dict(step.device_classes) == {0: "ssd", 2: "ssd"}
-    assert [f"{one.action} {one.subject} on {one.host}: {one.reason}" for one in step.changes] == [
+    assert [
+        f"{change.action} {change.subject} on {change.host}: {change.reason}"
+        for change in step.changes
+    ] == [
         f"set device class of osd.0 on store-a: ssd instead of hdd, {ALLOWED}",
         f"set device class of osd.2 on store-c: ssd and it has none, {ALLOWED}",
     ]
@@ -99,42 +107,44 @@ def test_the_class_of_a_device_wins_over_that_of_its_node():
 
 
 def test_the_class_of_an_osd_outside_the_crush_map_is_not_changed():
-    one = found("", "", "", host="")
+    cluster_facts = found("", "", "", host="")
     wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
-    assert plan_for(wanted, one).converged
+    assert plan_for(wanted, cluster_facts).converged
 
 
 def test_an_id_that_now_belongs_to_another_osd_proves_nothing():
+    """No class is set if the OSD in Ceph has another UUID than the one on the disk."""
     other = found("hdd", "hdd", "hdd", uuid="22222222-0000-4000-8000-000000000000")
     wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
-    assert not any(isinstance(one, ConfigStep) for one in plan_for(wanted, other).steps)
+    assert not any(isinstance(step, ConfigStep) for step in plan_for(wanted, other).steps)
 
 
 def test_the_osd_on_a_volume_gets_the_class_of_its_disk():
-    seen = found("hdd", "hdd", "hdd")
+    cluster_facts = found("hdd", "hdd", "hdd")
     disk = facts.disk("sdb", filesystem="LVM2_member", children=("dm-0",))
     volume = replace(facts.osd_disk("dm-0", 0), type="lvm", parent="sdb")
-    host = replace(seen.hosts[HostName("store-a")], devices=(disk, volume))
+    host = replace(cluster_facts.hosts[HostName("store-a")], devices=(disk, volume))
     devices = [{"name": "sdb", "config": {"deviceClass": "ssd"}}]
     nodes = [{"name": "store-a", "devices": devices}]
     wanted = spec(useAllNodes=False, nodes=nodes, allowDeviceClassUpdate=True)
-    (step,) = plan_for(wanted, facts.changed(seen, host)).steps
+    (step,) = plan_for(wanted, facts.changed(cluster_facts, host)).steps
     assert isinstance(step, ConfigStep)
     assert dict(step.device_classes) == {0: "ssd"}
 
 
 def grown(*, allowed):
+    """Return the plan after the size of osd.0 has grown to twice its CRUSH weight."""
     osd = GrownOsd(id=OsdId(0), weight=0.909, size=1.8189)
-    one = found("hdd", "hdd", "hdd")
-    seen = replace(one, cluster=replace(one.cluster, grown_osds=(osd,)))
-    return plan_for(spec(allowOsdCrushWeightUpdate=allowed), seen)
+    cluster_facts = found("hdd", "hdd", "hdd")
+    grown_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, grown_osds=(osd,)))
+    return plan_for(spec(allowOsdCrushWeightUpdate=allowed), grown_facts)
 
 
 def test_the_weight_of_an_osd_that_has_grown_follows_its_size_if_allowed():
     (step,) = grown(allowed=True).steps
     assert isinstance(step, ConfigStep)
     assert dict(step.weights) == {0: 1.8189}
-    assert [f"{one.action} {one.subject}: {one.reason}" for one in step.changes] == [
+    assert [f"{change.action} {change.subject}: {change.reason}" for change in step.changes] == [
         f"set CRUSH weight of osd.0: 1.8189 instead of 0.909, by its size, {GROWS}"
     ]
 

@@ -1,4 +1,10 @@
-"""Test which OSDs are prepared and started, and which are left alone."""
+"""Test which OSDs are prepared and started, and which are left alone.
+
+`facts.healthy()` has osd.0 to osd.2 on store-a to store-c, and `facts.silent` returns an
+unreachable host. For the OSD plan, `lines` returns the texts of each step's changes, and `notices`
+the code and host of each notice. `ALL` is a `spec.storage` that uses all nodes and devices.
+`record` is the hash of an OSD's settings.
+"""
 
 from dataclasses import replace
 
@@ -19,11 +25,11 @@ def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
 
 
 def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
-    found = with_disks(facts.healthy(), "store-a", facts.disk("sdc", model="ST480"))
-    found = with_disks(found, "store-b", facts.disk("sdc", by_id=""))
+    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc", model="ST480"))
+    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc", by_id=""))
 
     storage = {**ALL, "config": {"deviceClass": "ssd"}}
-    (step,) = osds.plan_osds(facts.context(found, storage=storage)).steps
+    (step,) = osds.plan_osds(facts.context(cluster_facts, storage=storage)).steps
 
     assert [change.reason for change in step.changes] == [
         "10.0 GiB ST480, matched by useAllDevices",
@@ -33,23 +39,23 @@ def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
         OsdHost(
             host="store-a",
             crush_location="root=default host=store-a",
-            record=osds.osd_config_hash(facts.spec(), found.hosts["store-a"]),
+            record=osds.osd_config_hash(facts.spec(), cluster_facts.hosts["store-a"]),
             devices=(WantedDevice(path="/dev/disk/by-id/wwn-sdc", device_class="ssd"),),
         ),
         OsdHost(
             host="store-b",
             crush_location="root=default host=store-b",
-            record=osds.osd_config_hash(facts.spec(), found.hosts["store-b"]),
+            record=osds.osd_config_hash(facts.spec(), cluster_facts.hosts["store-b"]),
             devices=(WantedDevice(path="/dev/sdc", size=10 * GIB, device_class="ssd"),),
         ),
     )
 
 
 def test_stopped_osds_start_in_one_step_with_new_disks():
-    found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
-    found = with_disks(found, "store-b", facts.disk("sdc"))
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
 
-    assert lines(found) == [
+    assert lines(cluster_facts) == [
         [
             "start osd.0 on store-a: ceph-osd@0 is failed",
             f"prepare osd on {SDC} on store-b: 10.0 GiB disk, matched by useAllDevices",
@@ -58,9 +64,9 @@ def test_stopped_osds_start_in_one_step_with_new_disks():
 
 
 def test_large_disks_are_shown_in_tebibytes_with_the_number_of_osds():
-    found = with_disks(facts.healthy(), "store-a", facts.disk("sdc", size=4 * 10**12))
+    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc", size=4 * 10**12))
 
-    assert lines(found, storage={**ALL, "config": {"osdsPerDevice": "2"}}) == [
+    assert lines(cluster_facts, storage={**ALL, "config": {"osdsPerDevice": "2"}}) == [
         [f"prepare 2 osds on {SDC} on store-a: 3.6 TiB disk, matched by useAllDevices"]
     ]
 
@@ -69,14 +75,16 @@ def test_an_interrupted_preparation_is_removed_even_if_the_disk_is_not_selected(
     host = facts.healthy().hosts["store-a"]
     left = Unfinished(device="/dev/sdq", by_id="/dev/disk/by-id/wwn-sdq", fsid=facts.OURS)
     foreign = Unfinished(by_id="/dev/sdr", fsid=facts.OTHER)
-    found = facts.changed(facts.healthy(), replace(host, unfinished=(left, foreign)))
+    cluster_facts = facts.changed(facts.healthy(), replace(host, unfinished=(left, foreign)))
 
-    (step,) = osds.plan_osds(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
 
     assert [change.subject for change in step.changes] == [
         "unfinished osd on /dev/disk/by-id/wwn-sdq"
     ]
-    assert [(one.host, one.devices, one.osds) for one in step.hosts] == [("store-a", (), ())]
+    assert [(host_work.host, host_work.devices, host_work.osds) for host_work in step.hosts] == [
+        ("store-a", (), ())
+    ]
 
 
 def test_an_interrupted_preparation_on_a_selected_disk_is_one_change():
@@ -128,38 +136,38 @@ def test_an_outdated_ceph_conf_is_named_once_for_all_osds_of_a_host():
 
 
 def test_an_osd_that_ceph_does_not_know_is_left_alone_and_named():
-    found = with_disks(facts.healthy(), "store-a", facts.osd_disk("sdx", 7))
+    cluster_facts = with_disks(facts.healthy(), "store-a", facts.osd_disk("sdx", 7))
 
-    assert lines(found) == []
-    assert notices(found) == [("OrphanOsd", "store-a")]
+    assert lines(cluster_facts) == []
+    assert notices(cluster_facts) == [("OrphanOsd", "store-a")]
 
 
 def test_an_osd_with_another_uuid_than_in_ceph_is_left_alone():
     view = facts.view(osds=(Osd(id=0, uuid=facts.uuid(99), up=True), *facts.view().osds[1:]))
-    found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
-    found = replace(found, cluster=view)
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = replace(cluster_facts, cluster=view)
 
-    assert lines(found) == []
-    assert notices(found) == [("OrphanOsd", "store-a")]
+    assert lines(cluster_facts) == []
+    assert notices(cluster_facts) == [("OrphanOsd", "store-a")]
 
 
 def test_while_ceph_does_not_list_osds_they_are_neither_orphans_nor_forgotten():
-    found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
-    found = replace(found, cluster=facts.view(osds=(), unanswered=("osds",)))
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = replace(cluster_facts, cluster=facts.view(osds=(), unanswered=("osds",)))
 
-    assert lines(found) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
-    assert notices(found) == []
+    assert lines(cluster_facts) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
+    assert notices(cluster_facts) == []
 
 
 def test_a_stopped_osd_without_its_disk_is_named_and_not_started():
     host = facts.healthy().hosts["store-a"]
     stopped = replace(facts.osd(0, host), active="failed")
-    found = facts.changed(
+    cluster_facts = facts.changed(
         facts.healthy(), replace(host, devices=(), daemons=(facts.mon("a"), stopped))
     )
 
-    assert lines(found) == []
-    assert ("OsdDiskMissing", "store-a") in notices(found)
+    assert lines(cluster_facts) == []
+    assert ("OsdDiskMissing", "store-a") in notices(cluster_facts)
 
 
 def test_if_volumes_cannot_be_listed_no_disk_is_called_missing():
@@ -168,27 +176,29 @@ def test_if_volumes_cannot_be_listed_no_disk_is_called_missing():
     unlisted = replace(
         host, devices=(), daemons=(facts.mon("a"), stopped), volumes_error="it gave no answer"
     )
-    found = notices(facts.changed(facts.healthy(), unlisted))
+    reported = notices(facts.changed(facts.healthy(), unlisted))
 
-    assert ("VolumesNotListed", "store-a") in found
-    assert ("OsdDiskMissing", "store-a") not in found
+    assert ("VolumesNotListed", "store-a") in reported
+    assert ("OsdDiskMissing", "store-a") not in reported
 
 
 def test_an_osd_that_the_manifest_no_longer_names_keeps_running():
     storage = {"useAllNodes": False, "nodes": [{"name": "store-b", "useAllDevices": True}]}
-    found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
 
-    assert lines(found, storage=storage) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
-    assert ("OsdNotInManifest", "store-a") in notices(found, storage=storage)
+    assert lines(cluster_facts, storage=storage) == [
+        ["start osd.0 on store-a: ceph-osd@0 is failed"]
+    ]
+    assert ("OsdNotInManifest", "store-a") in notices(cluster_facts, storage=storage)
 
 
 def test_a_silent_host_or_one_without_the_programs_gets_no_work():
     bare = replace(facts.healthy().hosts["store-b"], binaries=("ceph-mon",), devices=())
-    found = facts.changed(facts.healthy(), bare, facts.silent("store-c"))
-    found = with_disks(found, "store-b", facts.disk("sdc"))
+    cluster_facts = facts.changed(facts.healthy(), bare, facts.silent("store-c"))
+    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
 
-    assert lines(found) == []
-    assert notices(found) == [("MissingPackage", "store-b")]
+    assert lines(cluster_facts) == []
+    assert notices(cluster_facts) == [("MissingPackage", "store-b")]
 
 
 def test_the_crush_host_has_no_dots_and_the_manifest_sets_the_root():
@@ -216,54 +226,62 @@ WHY = "placement of osd: nodeAffinity asks for disk Exists (it has none)"
 
 
 def messages(found, **spec):
+    """Return the code, host and message of each notice of the OSD plan."""
     planned = osds.plan_osds(facts.context(found, **spec))
-    return [(one.code, one.host, one.message) for one in planned.notices]
+    return [(notice.code, notice.host, notice.message) for notice in planned.notices]
 
 
 def test_a_host_excluded_by_the_placement_gets_no_osd_and_keeps_existing_ones():
-    found = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
-    found = with_disks(found, "store-b", facts.disk("sdc"))
-    labelled = replace(found.hosts["store-b"], labels={"disk": "hdd"})
-    found = facts.changed(found, labelled)
+    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
+    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
+    labelled = replace(cluster_facts.hosts["store-b"], labels={"disk": "hdd"})
+    cluster_facts = facts.changed(cluster_facts, labelled)
 
-    assert lines(found, placement=AWAY, storage=ALL) == [
+    assert lines(cluster_facts, placement=AWAY, storage=ALL) == [
         [f"prepare osd on {SDC} on store-b: 10.0 GiB disk, matched by useAllDevices"]
     ]
     kept = f"this host keeps osd.0, but gets no new OSD: {WHY}"
-    assert ("OsdNotInManifest", "store-a", kept) in messages(found, placement=AWAY, storage=ALL)
+    assert ("OsdNotInManifest", "store-a", kept) in messages(
+        cluster_facts, placement=AWAY, storage=ALL
+    )
 
 
 def test_a_stopped_osd_is_started_even_if_its_host_would_get_no_new_one():
-    found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
 
-    assert lines(found, placement=AWAY) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
+    assert lines(cluster_facts, placement=AWAY) == [
+        ["start osd.0 on store-a: ceph-osd@0 is failed"]
+    ]
 
 
 def test_a_named_host_that_the_placement_excludes_is_reported():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
 
     text = f"no OSD is made on store-a: {WHY}"
-    found = messages(facts.healthy(), placement=AWAY, storage=named, dataDirHostPath="/a")
-    assert ("HostExcluded", None, text) in found
+    reported = messages(facts.healthy(), placement=AWAY, storage=named, dataDirHostPath="/a")
+    assert ("HostExcluded", None, text) in reported
 
 
 def test_if_all_hosts_are_excluded_that_is_reported():
     text = f"no OSD is made on store-a, store-b, store-c: {WHY}"
-    found = messages(facts.healthy(), placement=AWAY, storage=ALL)
+    reported = messages(facts.healthy(), placement=AWAY, storage=ALL)
 
-    assert ("HostExcluded", None, text) in found
+    assert ("HostExcluded", None, text) in reported
 
 
 def test_a_cordoned_host_gets_no_osd_unless_the_manifest_allows_it():
     cordoned = Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule")
-    found = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
-    found = facts.changed(found, replace(found.hosts["store-a"], taints=(cordoned,)))
+    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], taints=(cordoned,))
+    )
 
-    assert lines(found, storage=ALL) == []
-    assert len(lines(found, storage={**ALL, "scheduleAlways": True})) == 1
+    assert lines(cluster_facts, storage=ALL) == []
+    assert len(lines(cluster_facts, storage={**ALL, "scheduleAlways": True})) == 1
 
 
 def test_an_osd_reads_its_networks_only_when_it_starts():
+    """The hash of the settings has a second part, after a dot, for options that need a restart."""
     host = facts.healthy().hosts["store-a"]
     ranges = {"public": ["192.0.2.0/24"], "cluster": ["10.0.0.0/24", "10.0.1.0/24"]}
     spec = facts.spec(network={"addressRanges": ranges})
@@ -281,8 +299,11 @@ def test_an_osd_reads_its_networks_only_when_it_starts():
 
 
 def limited(**resources):
+    """Return spec fields with these limits. The keyword `osd_ssd` stands for `osd-ssd`."""
     return {
-        "resources": {name.replace("_", "-"): {"limits": one} for name, one in resources.items()}
+        "resources": {
+            name.replace("_", "-"): {"limits": limits} for name, limits in resources.items()
+        }
     }
 
 
@@ -303,15 +324,17 @@ def test_a_memory_limit_needs_a_restart_and_ceph_is_asked_first():
 
 
 def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it():
-    found = facts.healthy()
-    seen = replace(
-        found.cluster,
+    """In `classes`, the key "" stands for all classes without resources of their own."""
+    cluster_facts = facts.healthy()
+    ceph_state = replace(
+        cluster_facts.cluster,
         osds=tuple(
-            replace(one, device_class="ssd" if one.id == 1 else "hdd") for one in found.cluster.osds
+            replace(osd, device_class="ssd" if osd.id == 1 else "hdd")
+            for osd in cluster_facts.cluster.osds
         ),
     )
-    found = facts.changed(found, cluster=seen)
-    (step,) = osds.plan_osds(facts.context(found, **limited(osd_ssd={"cpu": 2}))).steps
+    cluster_facts = facts.changed(cluster_facts, cluster=ceph_state)
+    (step,) = osds.plan_osds(facts.context(cluster_facts, **limited(osd_ssd={"cpu": 2}))).steps
 
     assert [change.subject for change in step.changes] == ["osd.1"]
     (host,) = step.hosts
@@ -320,8 +343,8 @@ def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it()
 
 
 def test_classes_do_not_matter_if_nothing_is_limited():
-    found = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
-    (step,) = osds.plan_osds(facts.context(found, storage=ALL)).steps
+    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
+    (step,) = osds.plan_osds(facts.context(cluster_facts, storage=ALL)).steps
 
     assert step.hosts[0].classes == {}
 
@@ -331,17 +354,19 @@ def test_the_resources_of_a_node_apply_to_its_osds():
     spec = {"storage": {"nodes": (node,)}, "dataDirHostPath": "/a"}
     (step,) = osds.plan_osds(facts.context(facts.healthy(), **spec)).steps
 
-    assert [(one.subject, one.host) for one in step.changes] == [("osd.0", "store-a")]
+    assert [(change.subject, change.host) for change in step.changes] == [("osd.0", "store-a")]
 
 
 def test_a_carried_disk_that_lvm_ignores_is_named():
-    found, system = facts.healthy(), System(ignored_groups={"ceph-x": (facts.uuid(7),)})
-    host = replace(found.hosts["store-a"], system=system)
+    """A disk came from another host, so this host's LVM devices file does not list it."""
+    cluster_facts, system = facts.healthy(), System(ignored_groups={"ceph-x": (facts.uuid(7),)})
+    host = replace(cluster_facts.hosts["store-a"], system=system)
 
     def told(*, up):
-        view = facts.view(osds=(*found.cluster.osds, Osd(id=7, uuid=facts.uuid(7), up=up)))
-        plan = osds.plan_osds(facts.context(facts.changed(found, host, cluster=view)))
-        return [one.message for one in plan.notices if one.code == "VolumesIgnored"]
+        """Return the notices about ignored volumes, while osd.7 is up or down."""
+        view = facts.view(osds=(*cluster_facts.cluster.osds, Osd(id=7, uuid=facts.uuid(7), up=up)))
+        plan = osds.plan_osds(facts.context(facts.changed(cluster_facts, host, cluster=view)))
+        return [notice.message for notice in plan.notices if notice.code == "VolumesIgnored"]
 
     assert told(up=True) == []
     assert told(up=False) == [

@@ -1,4 +1,8 @@
-"""Encrypted OSDs have a note until a backup has their passphrases."""
+"""Encrypted OSDs have a note until a backup has their passphrases.
+
+The note is the notice `BackupMissing`. `intents` is what the orchestrator has stored in the mons,
+or None if that is unknown. Its entry `backup/last` has the UUIDs of the OSDs in the last backup.
+"""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -24,11 +28,15 @@ from tests.fakes.plans import plan_for
     ],
 )
 def test_the_note_names_the_osds_that_no_backup_can_open(encrypted, intents, noted):
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     volume = LvmOsd(id=1, uuid=facts.uuid(1), fsid=facts.OURS, encrypted=encrypted)
-    host = replace(seen.hosts["store-b"], osds_lvm=(volume,))
-    seen = facts.changed(seen, host, cluster=replace(seen.cluster, intents=intents))
-    notes = {one.code: one.message for one in plan_for(facts.spec(), seen).notices}
+    host = replace(cluster_facts.hosts["store-b"], osds_lvm=(volume,))
+    cluster_facts = facts.changed(
+        cluster_facts, host, cluster=replace(cluster_facts.cluster, intents=intents)
+    )
+    notes = {
+        notice.code: notice.message for notice in plan_for(facts.spec(), cluster_facts).notices
+    }
     assert ("encrypted osd.1:" in notes.get("BackupMissing", "")) is noted
 
 
@@ -37,5 +45,7 @@ def test_a_claim_has_the_note_if_its_key_is_in_the_namespace(provider, notes):
     place = {"node": "store-b", "location": "", "volumes": {}}
     osd = ClaimedOsd(id=1, uuid=facts.uuid(1), key_store={"provider": provider}, **place)
     cluster = replace(facts.healthy().cluster, intents={})
-    seen = SimpleNamespace(cluster=cluster, hosts={}, claims=[VolumeClaim(name="data", osd=osd)])
-    assert len(list(passphrases.notices(seen))) == notes
+    cluster_facts = SimpleNamespace(
+        cluster=cluster, hosts={}, claims=[VolumeClaim(name="data", osd=osd)]
+    )
+    assert len(list(passphrases.notices(cluster_facts))) == notes

@@ -1,6 +1,10 @@
 """A host where a task has failed does not count as lost.
 
 The rest of the run changes nothing on that host.
+
+`room(4, 1)` simulates four hosts with one disk each, and `world` wraps them for the reconcile loop.
+`FAILED` is what the run remembers of the failure. `drift` has the fields in which the daemons and
+services of that host differ, and `wish` is a change of the manifest.
 """
 
 from dataclasses import replace
@@ -38,16 +42,16 @@ def failed_after(drift, **cluster_view):
     """
     the_world = world(cluster(**SPEC), room(4, 1))
     converge(KEY, the_world, WaitLimit(seconds=1, sleep=lambda _: None))
-    found, _ = one_round.get_or_gather_facts(KEY, the_world, cluster(**SPEC))
-    host = found.hosts[ASIDE]
+    cluster_facts, _ = one_round.get_or_gather_facts(KEY, the_world, cluster(**SPEC))
+    host = cluster_facts.hosts[ASIDE]
     drifted = replace(
         host,
-        daemons=tuple(replace(one, **drift) for one in host.daemons),
-        services=tuple(replace(one, **drift) for one in SERVICES),
+        daemons=tuple(replace(daemon, **drift) for daemon in host.daemons),
+        services=tuple(replace(service, **drift) for service in SERVICES),
     )
-    hosts = {**found.hosts, ASIDE: drifted}
-    view = replace(found.cluster, **cluster_view)
-    return replace(found, hosts=hosts, cluster=view)
+    hosts = {**cluster_facts.hosts, ASIDE: drifted}
+    view = replace(cluster_facts.cluster, **cluster_view)
+    return replace(cluster_facts, hosts=hosts, cluster=view)
 
 
 @pytest.mark.parametrize(
@@ -68,17 +72,17 @@ def failed_after(drift, **cluster_view):
     ids=str,
 )
 def test_nothing_is_planned_on_such_a_host(drift, wish):
-    wanted = plan_for(cluster(**{**SPEC, **wish}).spec, failed_after(drift), memory=FAILED)
+    plan = plan_for(cluster(**{**SPEC, **wish}).spec, failed_after(drift), memory=FAILED)
 
-    assert [str(one) for one in wanted.changes if one.host == ASIDE] == []
-    assert ("HostFailed", ASIDE) in [(one.code, one.host) for one in wanted.blocked]
+    assert [str(change) for change in plan.changes if change.host == ASIDE] == []
+    assert ("HostFailed", ASIDE) in [(reason.code, reason.host) for reason in plan.blocked]
 
 
 def test_its_mon_is_not_replaced_because_it_could_not_be_started_in_this_run():
-    found = failed_after({"active": "inactive"}, quorum_names=("a", "c"))
+    cluster_facts = failed_after({"active": "inactive"}, quorum_names=("a", "c"))
     since = datetime(2030, 1, 1, tzinfo=UTC)
-    found = replace(found, outages={"b": Outage(since=since, seconds=3600.0)})
+    cluster_facts = replace(cluster_facts, outages={"b": Outage(since=since, seconds=3600.0)})
 
-    wanted = plan_for(cluster(**SPEC).spec, found, memory=FAILED)
+    plan = plan_for(cluster(**SPEC).spec, cluster_facts, memory=FAILED)
 
-    assert [f"{one.action} {one.subject}" for one in wanted.changes] == []
+    assert [f"{change.action} {change.subject}" for change in plan.changes] == []

@@ -1,4 +1,12 @@
-"""Test when hosts pull and use an image, and how daemons follow."""
+"""Test when hosts pull and use an image, and how daemons follow.
+
+From `test_package_plan`: `ALL` names the three hosts, `OLD` and `NEW` are Ceph versions, `running`
+returns a healthy cluster at `OLD`, `empty` returns a host without Ceph, and `altered` changes
+fields of one host.
+
+`plan.first` is the first step. A step's `renewed` has the daemons that it deploys again, for
+example as containers. `given_up` maps the changes that failed in this run to their errors.
+"""
 
 from dataclasses import replace
 
@@ -30,6 +38,7 @@ from tests.unit.planning.packages.test_package_plan import ALL, NEW, OLD, altere
 
 
 def image(version, digest="1"):
+    """Return the image of a Ceph version. Another `digest` gives another build of it."""
     return Image(
         name=f"quay.io/ceph/ceph:v{version}",
         digest=f"quay.io/ceph/ceph@sha256:{version}{digest}",
@@ -41,21 +50,25 @@ USED = Containers(in_use=True, has_commands=True, image=image(OLD))
 
 
 def packaged(containers=USED):
+    """Return facts in which the hosts should run containers, but the daemons do not yet."""
     return running(Packages(), runtime=Runtime.PODMAN, containers=containers)
 
 
 def contained(containers=USED):
+    """Return facts in which all daemons run in containers."""
     facts = packaged(containers)
     for host in facts.hosts.values():
         daemons = tuple(
-            replace(one, unit=f"ceph-f@{one.name}.service", image="old") for one in host.daemons
+            replace(daemon, unit=f"ceph-f@{daemon.name}.service", image="old")
+            for daemon in host.daemons
         )
-        own = replace(containers, services={one.name: str(one.type) for one in daemons})
+        own = replace(containers, services={daemon.name: str(daemon.type) for daemon in daemons})
         facts = altered(facts, host.name, daemons=daemons, containers=own)
     return facts
 
 
 def of_cephadm(*obstacles, hosts=ALL):
+    """Return a cluster that cephadm manages on `hosts`. `obstacles` prevent a takeover."""
     facts = contained(Containers(image=image(OLD), own_confs=True))
     modules = replace(
         facts.cluster.mgr_modules, enabled=(*facts.cluster.mgr_modules.enabled, "cephadm")
@@ -65,6 +78,7 @@ def of_cephadm(*obstacles, hosts=ALL):
 
 
 def plan(facts, version=OLD, *, deleting=False, **memory):
+    """Return the plan for a manifest with the image of `version`, or with none if it is ""."""
     wanted = cluster(cephVersion={"image": version and image(version).name})
     return planner.plan(
         Objects(cluster=replace(wanted, deleting=deleting)), facts, planner.Memory(**memory)
@@ -72,8 +86,12 @@ def plan(facts, version=OLD, *, deleting=False, **memory):
 
 
 def orders(step):
+    """Return the wanted state ("pulled" or "used") and digest of the image, for each host."""
     assert isinstance(step, ImageStep)
-    return {host: (one["image_state"], one["image_digest"]) for host, one in step.hosts.items()}
+    return {
+        host: (variables["image_state"], variables["image_digest"])
+        for host, variables in step.hosts.items()
+    }
 
 
 def test_a_new_host_gets_the_digest_that_the_others_have():
@@ -90,22 +108,24 @@ def test_no_host_uses_an_image_until_all_have_the_same():
 
 
 def test_an_older_release_is_not_even_pulled():
-    found = plan(contained(), "16.2.15")
-    assert found.blocked
-    assert not found.steps
+    planned = plan(contained(), "16.2.15")
+    assert planned.blocked
+    assert not planned.steps
 
 
 def test_after_a_failed_pull_nothing_is_awaited():
     failed = dict.fromkeys(skipped_steps.change_keys(plan(contained(), NEW).first), "no such image")
-    found = plan(contained(), NEW, given_up=failed)
-    assert [(one.message, one.transient) for one in found.blocked] == [("no such image", False)]
+    planned = plan(contained(), NEW, given_up=failed)
+    assert [(reason.message, reason.transient) for reason in planned.blocked] == [
+        ("no such image", False)
+    ]
 
 
 def test_a_take_over_ends_where_its_image_cannot_be_used():
     facts = contained(Containers(image=image(OLD)))
     failed = dict.fromkeys(skipped_steps.change_keys(plan(facts).first), "no engine")
-    found = plan(facts, given_up=failed)
-    assert (found.steps, [one.message for one in found.blocked]) == ((), ["no engine"])
+    planned = plan(facts, given_up=failed)
+    assert (planned.steps, [reason.message for reason in planned.blocked]) == ((), ["no engine"])
 
 
 def test_only_the_inventory_sends_a_daemon_out_of_its_container():
@@ -121,16 +141,18 @@ def test_without_an_image_the_version_stays():
 
 
 def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
-    found = plan(packaged())
-    assert len(found.first.renewed) == 1
-    assert found.first.changes[0].reason == "it restarts as a container"
-    assert not [name for step in found.steps for name in step.renewed if name.startswith("osd")]
+    planned = plan(packaged())
+    assert len(planned.first.renewed) == 1
+    assert planned.first.changes[0].reason == "it restarts as a container"
+    assert not [name for step in planned.steps for name in step.renewed if name.startswith("osd")]
 
 
 def test_no_daemon_leaves_for_packages_of_another_version():
-    found = plan(altered(contained(), "store-a", runtime=Runtime.PACKAGES, ceph_version="16.2.15"))
-    assert "PackageUnavailable" in [one.code for one in found.blocked]
-    assert not [step for step in found.steps if step.renewed or isinstance(step, ImageStep)]
+    planned = plan(
+        altered(contained(), "store-a", runtime=Runtime.PACKAGES, ceph_version="16.2.15")
+    )
+    assert "PackageUnavailable" in [reason.code for reason in planned.blocked]
+    assert not [step for step in planned.steps if step.renewed or isinstance(step, ImageStep)]
 
 
 def test_nothing_comes_before_or_without_the_take_over():
@@ -151,9 +173,10 @@ def test_nothing_comes_before_or_without_the_take_over():
     ],
 )
 def test_cephadm_keeps_its_cluster(facts, more, words):
-    found = plan(facts, **more)
-    assert not found.steps
-    assert words in found.blocked[0].message
+    """In these cases no takeover is planned, and the plan says why."""
+    planned = plan(facts, **more)
+    assert not planned.steps
+    assert words in planned.blocked[0].message
 
 
 def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
@@ -164,7 +187,7 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
         own = replace(USED, services={gateway.name: "rgw.s3", nfs.name: "nfs"}, others=(nfs,))
         facts = altered(facts, host, daemons=(*facts.hosts[host].daemons, gateway), containers=own)
     assert {row.service for row in roster.rows(facts) if row.type == "rgw"} == {"rgw.s3"}
-    assert [one.serves for one in roster.addons(facts)] == [False] * 3
+    assert [addon.serves for addon in roster.addons(facts)] == [False] * 3
     condition = status.end_of_pass_condition(replace(plan(facts), steps=(), blocked=()), None)
     assert condition.cause == "DaemonsLeftDown"
     assert condition.lacking.startswith("nfs.store-a of cephadm is failed, and no run starts it")
@@ -183,12 +206,14 @@ def test_a_new_tag_before_the_old_digest_is_refused():
 def test_an_osd_that_cephadm_left_stopped_is_named_and_not_started():
     facts = of_cephadm()
     daemons = tuple(
-        replace(one, active="failed", record="") if one.type is DaemonType.OSD else one
-        for one in facts.hosts["store-a"].daemons
+        replace(daemon, active="failed", record="") if daemon.type is DaemonType.OSD else daemon
+        for daemon in facts.hosts["store-a"].daemons
     )
-    found = plan(altered(facts, "store-a", daemons=daemons))
-    assert not [one for one in found.changes if one.action == "start"]
-    assert [one.host for one in found.notices if one.code == "UnmanagedDaemonDown"] == ["store-a"]
+    planned = plan(altered(facts, "store-a", daemons=daemons))
+    assert not [change for change in planned.changes if change.action == "start"]
+    assert [notice.host for notice in planned.notices if notice.code == "UnmanagedDaemonDown"] == [
+        "store-a"
+    ]
 
 
 def test_docker_is_planned_as_podman_is_and_never_beside_it():

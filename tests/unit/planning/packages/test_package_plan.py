@@ -1,4 +1,9 @@
-"""Test which hosts get which packages, and when."""
+"""Test which hosts get which packages, and when.
+
+`Packages.ours` means that the orchestrator has installed packages on the host before, and
+`unfinished` is the version of an interrupted installation. `plan.first` is the first step, and
+`plan.package_queries` has the hosts whose repositories must be queried first.
+"""
 
 from dataclasses import replace
 from typing import Any
@@ -22,11 +27,15 @@ OLD, NEW = "18.2.7", "20.2.4"
 
 
 def apt(*versions: str, **values: Any) -> Packages:
-    offers = Offers(versions={one: dict.fromkeys(NAMES, f"{one}-1") for one in versions})
+    """Return a host's package state. Its repositories offer `versions`, or were not queried."""
+    offers = Offers(
+        versions={version: dict.fromkeys(NAMES, f"{version}-1") for version in versions}
+    )
     return Packages(manager="apt", offers=offers if versions else None, **values)
 
 
 def empty(name: str, *versions: str, **values: Any) -> Host:
+    """Return a host without Ceph, whose repositories offer these versions."""
     return fake.host(name, binaries=(), packages=apt(*versions), **values)
 
 
@@ -38,7 +47,7 @@ def running(packages: Packages, **values: Any) -> Facts:
         replace(
             host,
             packages=packages,
-            daemons=tuple(replace(one, version=OLD) for one in host.daemons),
+            daemons=tuple(replace(daemon, version=OLD) for daemon in host.daemons),
             **values,
         )
         for host in facts.hosts.values()
@@ -53,10 +62,12 @@ def running(packages: Packages, **values: Any) -> Facts:
 
 
 def altered(facts: Facts, name: str, **values: Any) -> Facts:
+    """Return the facts with these fields of one host replaced."""
     return fake.changed(facts, replace(facts.hosts[name], **values))
 
 
 def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
+    """Return the plan for a manifest whose image has this tag, or that names no image."""
     wanted = cluster(
         cephVersion={"image": tag and f"quay.io/ceph/ceph:{tag}"},
         mgr={"count": 2},
@@ -67,12 +78,14 @@ def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
 
 
 def installs(found: Plan) -> dict[str, str]:
+    """Return the Ceph version that the plan's first step installs on each host."""
     orders = found.first.hosts if isinstance(found.first, PackageStep) else {}
     return {name: order.version for name, order in orders.items()}
 
 
 def told(found: Plan) -> dict[str, str]:
-    return {one.code: one.message for one in (*found.blocked, *found.notices)}
+    """Return the messages of the plan's obstacles and notices, by their codes."""
+    return {reason.code: reason.message for reason in (*found.blocked, *found.notices)}
 
 
 @pytest.mark.parametrize(
@@ -93,27 +106,31 @@ def test_the_tag_names_the_version(image: str, tag: tuple[int, ...]) -> None:
     ("tag", "release"), [("", "tentacle"), ("v18", "reef"), ("v21", "umbrella"), ("v18.2.7", OLD)]
 )
 def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str) -> None:
-    found = plan(Facts(hosts=fake.hosts(*map(empty, ALL))), tag)
+    planned = plan(Facts(hosts=fake.hosts(*map(empty, ALL))), tag)
 
-    assert [one.release for one in found.package_queries.values()] == [release] * 3
-    assert found.steps == ()
+    assert [query.release for query in planned.package_queries.values()] == [release] * 3
+    assert planned.steps == ()
 
 
 @pytest.mark.parametrize(("tag", "version"), [("", NEW), ("v18", "18.2.10"), ("v18.2.7", OLD)])
 def test_empty_hosts_get_packages_and_then_the_cluster(tag: str, version: str) -> None:
-    found = plan(Facts(hosts=fake.hosts(*(empty(one, OLD, "18.2.10", NEW) for one in ALL))), tag)
+    planned = plan(
+        Facts(hosts=fake.hosts(*(empty(host_name, OLD, "18.2.10", NEW) for host_name in ALL))), tag
+    )
 
-    assert installs(found) == dict.fromkeys(ALL, version)
-    assert isinstance(found.steps[1], CreationStep)
+    assert installs(planned) == dict.fromkeys(ALL, version)
+    assert isinstance(planned.steps[1], CreationStep)
 
 
 @pytest.mark.parametrize("tag", ["v16", "v20"])
 def test_no_cluster_begins_with_our_packages_of_another_release(tag: str) -> None:
-    hosts = (fake.host(one, ceph_version=OLD, packages=apt(OLD, ours=True)) for one in ALL)
-    found = plan(Facts(hosts=fake.hosts(*hosts)), tag)
+    hosts = (
+        fake.host(host_name, ceph_version=OLD, packages=apt(OLD, ours=True)) for host_name in ALL
+    )
+    planned = plan(Facts(hosts=fake.hosts(*hosts)), tag)
 
-    assert found.steps == ()
-    assert "PackageUnavailable" in told(found)
+    assert planned.steps == ()
+    assert "PackageUnavailable" in told(planned)
 
 
 def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
@@ -127,36 +144,37 @@ def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
 @pytest.mark.parametrize("tag", ["v16", "v20", "v22.2.0", "latest"])
 @pytest.mark.parametrize("policy", [Policy.UNSET, Policy.UNMANAGED])
 def test_the_image_changes_nothing_where_people_install(tag: str, policy: Policy) -> None:
+    """If the orchestrator does not manage the packages, the image's tag only causes a notice."""
     facts = fake.changed(running(apt(OLD, NEW), package_policy=policy), empty("store-d", OLD))
-    found = plan(facts, tag)
+    planned = plan(facts, tag)
 
-    assert (installs(found), found.upgrade, found.blocked) == ({}, None, ())
-    assert "ImageNotFollowed" in told(found)
+    assert (installs(planned), planned.upgrade, planned.blocked) == ({}, None, ())
+    assert "ImageNotFollowed" in told(planned)
 
 
 @pytest.mark.parametrize("tag", ["", "v18", "v18.2.7"])
 def test_a_cluster_at_its_version_asks_no_repository(tag: str) -> None:
-    found = plan(running(apt(ours=True)), tag)
+    planned = plan(running(apt(ours=True)), tag)
 
-    assert (installs(found), found.package_queries, found.upgrade) == ({}, {}, None)
+    assert (installs(planned), planned.package_queries, planned.upgrade) == ({}, {}, None)
 
 
 def test_newer_packages_on_one_host_are_named() -> None:
-    found = plan(altered(running(apt()), "store-c", ceph_version="18.2.8"))
+    planned = plan(altered(running(apt()), "store-c", ceph_version="18.2.8"))
 
-    assert told(found)["VersionsDiffer"].startswith(
+    assert told(planned)["VersionsDiffer"].startswith(
         "Ceph 18.2.8 is installed, but mon.c runs 18.2.7"
     )
-    assert found.upgrade is None
+    assert planned.upgrade is None
 
 
 @pytest.mark.parametrize(("policy", "restarts"), [(Policy.UNSET, False), (Policy.UNMANAGED, True)])
 def test_packages_upgraded_by_hand_restart_daemons_on_request(
     policy: Policy, *, restarts: bool
 ) -> None:
-    found = plan(running(apt(), ceph_version=NEW, package_policy=policy), "v20")
+    planned = plan(running(apt(), ceph_version=NEW, package_policy=policy), "v20")
 
-    assert any(one.action is Action.UPGRADE for one in found.changes) == restarts
+    assert any(change.action is Action.UPGRADE for change in planned.changes) == restarts
 
 
 def test_a_new_host_gets_the_version_of_the_mons() -> None:
@@ -166,10 +184,10 @@ def test_a_new_host_gets_the_version_of_the_mons() -> None:
 
 
 def test_the_dashboard_is_added_at_the_installed_version() -> None:
-    found = plan(running(apt(OLD, NEW, ours=True)), dashboard={"enabled": True})
+    planned = plan(running(apt(OLD, NEW, ours=True)), dashboard={"enabled": True})
 
-    assert installs(found) == dict.fromkeys(ALL, OLD)
-    assert "ceph-mgr-dashboard" in {one.subject for one in found.changes}
+    assert installs(planned) == dict.fromkeys(ALL, OLD)
+    assert "ceph-mgr-dashboard" in {change.subject for change in planned.changes}
 
 
 def test_a_host_with_only_osds_gets_its_packages_after_the_mons() -> None:
@@ -182,17 +200,17 @@ def test_a_host_with_only_osds_gets_its_packages_after_the_mons() -> None:
 
 def test_no_upgrade_begins_if_one_host_cannot_get_the_packages() -> None:
     facts = altered(running(apt(NEW, ours=True)), "store-b", packages=apt(OLD, ours=True))
-    found = plan(facts, "v20")
+    planned = plan(facts, "v20")
 
-    assert (installs(found), found.upgrade) == ({}, None)
-    assert "no repository has Ceph 20.2.4 (found: 18.2.7)" in told(found)["PackageUnavailable"]
+    assert (installs(planned), planned.upgrade) == ({}, None)
+    assert "no repository has Ceph 20.2.4 (found: 18.2.7)" in told(planned)["PackageUnavailable"]
 
 
 @pytest.mark.parametrize(("tag", "code"), [("v21", "UpgradeTooFar"), ("v16", "DowngradeRefused")])
 def test_a_refused_version_is_not_installed(tag: str, code: str) -> None:
-    found = plan(running(apt("16.2.15", "21.2.0", ours=True)), tag)
+    planned = plan(running(apt("16.2.15", "21.2.0", ours=True)), tag)
 
-    assert (found.steps, list(told(found))) == ((), [code])
+    assert (planned.steps, list(told(planned))) == ((), [code])
 
 
 @pytest.mark.parametrize("view", [{"intents": {"upgrade/pause": {}}}, {"status": {}}, None])
@@ -209,10 +227,10 @@ def test_no_upgrade_in_a_pause_in_bad_health_or_without_a_quorum(
 def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -> None:
     facts = running(apt(ours=True), ceph_version=NEW)
     half = apt(NEW, ours=True, unfinished=NEW)
-    found = plan(altered(facts, "store-a", ceph_version="", packages=half), "v20")
+    planned = plan(altered(facts, "store-a", ceph_version="", packages=half), "v20")
 
-    assert installs(found) == {"store-a": NEW}
-    assert "mon.a" not in {one.subject for one in found.changes}
+    assert installs(planned) == {"store-a": NEW}
+    assert "mon.a" not in {change.subject for change in planned.changes}
 
 
 @pytest.mark.parametrize(
@@ -234,10 +252,10 @@ def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, rel
 )
 def test_no_mon_is_upgraded_if_another_would_stay_behind(state: dict[str, Any]) -> None:
     facts = altered(running(apt(NEW, ours=True)), "store-a", ceph_version=NEW)
-    found = plan(altered(facts, "store-c", **state), "v20")
+    planned = plan(altered(facts, "store-c", **state), "v20")
 
-    assert not {Action.UPGRADE, Action.INSTALL} & {one.action for one in found.changes}
-    assert "lacks the new packages" in told(found)["UpgradeRefused"]
+    assert not {Action.UPGRADE, Action.INSTALL} & {change.action for change in planned.changes}
+    assert "lacks the new packages" in told(planned)["UpgradeRefused"]
 
 
 @pytest.mark.parametrize("version", [OLD, "18.2.9"])
@@ -269,11 +287,13 @@ GANESHA = dict.fromkeys(("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-g
 
 
 def for_kind(kind: str, facts: Facts) -> package_plan.PackagePlan:
+    """Return the package plan for a cluster with one resource of this kind, such as CephNFS."""
     child = Child(key=ObjectKey(kind, "rook-ceph", "x"), spec=None)
     return package_plan.plan_packages(Objects(cluster=cluster(), children=(child,)), facts)
 
 
 def offering(*names: str, others: dict[str, str]) -> Packages:
+    """Return a package state at `OLD` that also offers `names`, and the non-Ceph `others`."""
     full = dict.fromkeys(NAMES, f"{OLD}-1")
     versions = {OLD: full | dict.fromkeys(names, f"{OLD}-1")}
     offers = Offers(versions=versions, others=others, installed=full)
@@ -290,35 +310,40 @@ def offering(*names: str, others: dict[str, str]) -> Packages:
     ],
 )
 def test_packages_come_with_the_resource_that_needs_them(kind: str, names: list[str]) -> None:
-    found = for_kind(kind, running(offering("rbd-mirror", "cephfs-mirror", others=GANESHA)))
+    planned = for_kind(kind, running(offering("rbd-mirror", "cephfs-mirror", others=GANESHA)))
 
-    assert [one.subject for one in found.changes if one.host == "store-a"] == names
+    assert [change.subject for change in planned.changes if change.host == "store-a"] == names
 
 
 def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
     facts = altered(running(offering(others={})), "store-a", binaries=("ceph",))
 
-    found = for_kind("CephNFS", facts)
+    planned = for_kind("CephNFS", facts)
 
-    assert {name: order.others for name, order in found.orders.items()} == {"store-a": ()}
-    assert "ganesha.nfsd" not in found.afterwards["store-a"].binaries
-    assert [one.host for one in found.blocked if "nfs-ganesha-ceph" in one.message] == list(ALL)
+    assert {name: order.others for name, order in planned.orders.items()} == {"store-a": ()}
+    assert "ganesha.nfsd" not in planned.afterwards["store-a"].binaries
+    assert [
+        reason.host for reason in planned.blocked if "nfs-ganesha-ceph" in reason.message
+    ] == list(ALL)
 
 
 def test_without_a_tag_the_default_release_is_preferred() -> None:
-    found = plan(Facts(hosts=fake.hosts(*(empty(one, NEW, "21.2.0") for one in ALL))))
+    planned = plan(Facts(hosts=fake.hosts(*(empty(host_name, NEW, "21.2.0") for host_name in ALL))))
 
-    assert installs(found) == dict.fromkeys(ALL, NEW)
+    assert installs(planned) == dict.fromkeys(ALL, NEW)
 
 
 def test_a_bad_version_is_named_before_it_is_installed() -> None:
-    found = plan(Facts(hosts=fake.hosts(*(empty(one, "19.2.1") for one in ALL))), "v19")
+    planned = plan(
+        Facts(hosts=fake.hosts(*(empty(host_name, "19.2.1") for host_name in ALL))), "v19"
+    )
 
-    assert installs(found) == dict.fromkeys(ALL, "19.2.1")
-    assert "copied onto itself; use 19.2.2 or later" in told(found)["VersionNotAdvised"]
+    assert installs(planned) == dict.fromkeys(ALL, "19.2.1")
+    assert "copied onto itself; use 19.2.2 or later" in told(planned)["VersionNotAdvised"]
 
 
 def answering(**values: Any) -> Packages:
+    """Return a package state that offers `NEW`, with these fields of the offers replaced."""
     packages = apt(NEW, ours=True)
     return replace(packages, offers=replace(packages.offers, **values))
 
@@ -333,10 +358,10 @@ def answering(**values: Any) -> Packages:
 def test_no_mon_is_upgraded_if_a_host_with_only_osds_could_not_follow(answer, code) -> None:
     osds = (fake.daemon(DaemonType.OSD, "7", version=OLD, record="r"),)
     last = fake.host("store-d", ceph_version=OLD, packages=answering(**answer), daemons=osds)
-    found = plan(fake.changed(running(apt(NEW, ours=True)), last), "v20")
+    planned = plan(fake.changed(running(apt(NEW, ours=True)), last), "v20")
 
-    assert (installs(found), found.upgrade) == ({}, None)
-    assert "(the cause)" in told(found)[code]
+    assert (installs(planned), planned.upgrade) == ({}, None)
+    assert "(the cause)" in told(planned)[code]
 
 
 def test_all_hosts_are_asked_for_a_dry_run_of_the_tag() -> None:
@@ -346,25 +371,27 @@ def test_all_hosts_are_asked_for_a_dry_run_of_the_tag() -> None:
 
 
 def test_a_failed_repository_of_the_host_is_named_and_stops_nothing() -> None:
-    found = plan(running(answering(error="404")), "v20")
+    planned = plan(running(answering(error="404")), "v20")
 
-    assert installs(found) == dict.fromkeys(ALL, NEW)
-    assert told(found)["RepositoryFailed"].endswith("404")
+    assert installs(planned) == dict.fromkeys(ALL, NEW)
+    assert told(planned)["RepositoryFailed"].endswith("404")
 
 
 @pytest.mark.parametrize(("version", "is_needed"), [(NEW, False), ("21.2.0", True)])
 def test_the_mgrs_optional_modules_are_installed_where_they_are_apart(version, is_needed):
+    """The package with the mgr's standard modules is needed for Ceph 21, but not for 20."""
     name = "ceph-mgr-modules-standard"
     offers = Offers(versions={version: dict.fromkeys((*NAMES, name), f"{version}-1")})
     packages = Packages(manager="apt", offers=offers)
-    hosts = (fake.host(one, binaries=(), packages=packages) for one in ALL)
-    found = plan(fake.changed(fake.empty(), *hosts))
-    assert (name in found.first.hosts["store-a"].names) is is_needed
+    hosts = (fake.host(host_name, binaries=(), packages=packages) for host_name in ALL)
+    planned = plan(fake.changed(fake.empty(), *hosts))
+    assert (name in planned.first.hosts["store-a"].names) is is_needed
     asked = plan(fake.changed(fake.empty(), *map(empty, ALL))).package_queries
     assert name in asked["store-a"].names
 
 
 def client(name: str, version: str, *offered: str) -> Host:
+    """Return a host that has only the `ceph` command, at `version`."""
     return replace(empty(name, *offered), binaries=("ceph",), ceph_version=version)
 
 
@@ -373,10 +400,10 @@ def client(name: str, version: str, *offered: str) -> Host:
 def test_a_client_alone_is_an_empty_host_for_a_new_cluster(version: str, tag: str) -> None:
     hosts = (client("store-a", version, NEW), client("store-b", NEW, NEW), empty("store-c", NEW))
 
-    found = plan(Facts(hosts=fake.hosts(*hosts)), tag)
+    planned = plan(Facts(hosts=fake.hosts(*hosts)), tag)
 
-    assert (installs(found), found.blocked) == (dict.fromkeys(ALL, NEW), ())
-    assert isinstance(found.steps[1], CreationStep)
+    assert (installs(planned), planned.blocked) == (dict.fromkeys(ALL, NEW), ())
+    assert isinstance(planned.steps[1], CreationStep)
 
 
 def test_a_client_of_an_existing_cluster_gets_no_packages() -> None:
@@ -389,12 +416,12 @@ def test_a_distribution_without_ceph_gives_only_that_cause() -> None:
     nothing = Packages(manager="dnf", offers=Offers())
     hosts = (replace(empty(name), packages=nothing) for name in ALL)
 
-    found = plan(Facts(hosts=fake.hosts(*hosts)))
+    planned = plan(Facts(hosts=fake.hosts(*hosts)))
 
-    assert [(why.code, why.host) for why in found.blocked] == [
+    assert [(why.code, why.host) for why in planned.blocked] == [
         ("PackageUnavailable", name) for name in ALL
     ]
-    assert found.blocked[0].message == (
+    assert planned.blocked[0].message == (
         "no repository has Ceph in any version (found: none); set ceph_package_repository in the "
         "inventory (such as: upstream), or name another version in spec.cephVersion.image, or "
         "take Ceph from its image with ceph_runtime: podman"

@@ -1,4 +1,8 @@
-"""Test the choice of hosts with tables of cases, like the tests of cephadm's scheduler."""
+"""Test the choice of hosts with tables of cases, like the tests of cephadm's scheduler.
+
+In the tables, a host is the last letter of its name: "ac" means store-a and store-c. `facts.silent`
+returns an unreachable host.
+"""
 
 import pytest
 
@@ -10,6 +14,7 @@ HOSTS = ("store-a", "store-b", "store-c")
 
 
 def rooms(**groups):
+    """Return the facts of three hosts. `b=["mons"]` puts store-b into that inventory group."""
     hosts = [facts.host(name, groups=tuple(groups.get(name[-1], ()))) for name in HOSTS]
     return Facts(hosts=facts.hosts(*hosts))
 
@@ -26,15 +31,15 @@ def rooms(**groups):
     ],
 )
 def test_a_group_restricts_its_daemons_to_its_members(groups, kind, expected):
-    found = host_choice.eligible_hosts(rooms(**groups), kind)
+    eligible = host_choice.eligible_hosts(rooms(**groups), kind)
 
-    assert "".join(host.name[-1] for host in found) == expected
+    assert "".join(host.name[-1] for host in eligible) == expected
 
 
 def test_a_silent_host_is_eligible_but_never_chosen():
-    found = facts.changed(rooms(), facts.silent("store-a"))
+    cluster_facts = facts.changed(rooms(), facts.silent("store-a"))
 
-    eligible = host_choice.eligible_hosts(found, DaemonType.MON)
+    eligible = host_choice.eligible_hosts(cluster_facts, DaemonType.MON)
 
     assert len(eligible) == 3
     places = host_choice.choose(3, eligible, load=lambda _: 0, per_host=1)

@@ -1,4 +1,9 @@
-"""Test the plan's reasons why a daemon may not run on a host, or must leave it."""
+"""Test the plan's reasons why a daemon may not run on a host, or must leave it.
+
+`Rules.refusal(host)` says why the host gets no new daemon, and `Rules.eviction(host)` why a running
+one must leave it. Both return "" if there is no reason. The second argument of `refusal` has the
+hosts that were just chosen for other new daemons.
+"""
 
 from dataclasses import replace
 
@@ -18,7 +23,8 @@ def affinity(*expressions, fields=(), preferred=()):
     terms = [{"matchExpressions": tuple(expressions), "matchFields": tuple(fields)}]
     required = {"nodeSelectorTerms": tuple(terms)} if expressions or fields else None
     weighted = tuple(
-        {"weight": weight, "preference": {"matchExpressions": (one,)}} for weight, one in preferred
+        {"weight": weight, "preference": {"matchExpressions": (expression,)}}
+        for weight, expression in preferred
     )
     return {
         "nodeAffinity": {
@@ -29,25 +35,30 @@ def affinity(*expressions, fields=(), preferred=()):
 
 
 def one(key, operator, *values):
+    """Return one entry of `matchExpressions` or `matchFields`."""
     return {"key": key, "operator": operator, "values": values}
 
 
 def apart(key, app="rook-ceph-mon", side="podAntiAffinity"):
+    """Return a required anti-affinity to the pods of `app`, or an affinity if `side` says so."""
     term = {"topologyKey": key, "labelSelector": {"matchLabels": {"app": app}}}
     return {side: {"requiredDuringSchedulingIgnoredDuringExecution": (term,)}}
 
 
 def taint(text):
+    """Return the taint that is written as `key=value:effect` or `key:effect`."""
     pair, _, effect = text.partition(":")
     key, _, value = pair.partition("=")
     return Taint(key=key, value=value, effect=effect)
 
 
 def room(*given):
+    """Return facts with these hosts."""
     return Facts(hosts=facts.hosts(*given))
 
 
 def host(name, *taints, daemons=(), groups=(), **labels):
+    """Return the host `store-NAME`. The labels `zone` and `rack` get their full names."""
     names = {"zone": ZONE, "rack": RACK}
     return facts.host(
         f"store-{name}",
@@ -59,6 +70,7 @@ def host(name, *taints, daemons=(), groups=(), **labels):
 
 
 def rules(placements, *given, kind=DaemonType.MON, **more):
+    """Return the rules for one type of daemon, from `spec.placement` and the `given` hosts."""
     return Rules(spec=facts.spec(placement=placements), facts=room(*given), kind=kind, **more)
 
 
@@ -75,19 +87,19 @@ def rules(placements, *given, kind=DaemonType.MON, **more):
 def test_an_unmet_requirement_is_named_with_what_the_host_has(asked, expected):
     given = host("a", disk="hdd", slots="12")
 
-    found = rules({"mon": affinity(asked)}, given)
+    placement_rules = rules({"mon": affinity(asked)}, given)
 
-    assert found.refusal(given) == f"nodeAffinity asks for {expected}"
-    assert found.eviction(given) == found.refusal(given)
+    assert placement_rules.refusal(given) == f"nodeAffinity asks for {expected}"
+    assert placement_rules.eviction(given) == placement_rules.refusal(given)
 
 
 def test_a_host_can_be_selected_by_its_own_name():
     name = one("metadata.name", "In", "store-b")
-    found = rules({"mon": affinity(fields=[name])}, host("a"), host("b"))
+    placement_rules = rules({"mon": affinity(fields=[name])}, host("a"), host("b"))
 
-    assert found.refusal(host("b")) == ""
+    assert placement_rules.refusal(host("b")) == ""
     assert (
-        found.refusal(host("a"))
+        placement_rules.refusal(host("a"))
         == "nodeAffinity asks for metadata.name In [store-b] (it is store-a)"
     )
 
@@ -100,11 +112,11 @@ def test_a_taint_keeps_new_daemons_away_and_only_no_execute_removes_running_ones
     effect, refused, evicted
 ):
     given = host("a", f"dedicated=db:{effect}")
-    found = rules({}, given)
+    placement_rules = rules({}, given)
 
     text = f"nothing tolerates its taint dedicated=db:{effect}"
-    assert found.refusal(given) == (text if refused else "")
-    assert found.eviction(given) == (text if evicted else "")
+    assert placement_rules.refusal(given) == (text if refused else "")
+    assert placement_rules.eviction(given) == (text if evicted else "")
 
 
 def test_a_toleration_under_all_applies_to_each_kind():
@@ -124,31 +136,31 @@ def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
 
 
 def test_a_host_outside_the_group_is_refused_with_that_reason():
-    found = rules({}, host("a", groups=("mons",)), host("b"))
+    placement_rules = rules({}, host("a", groups=("mons",)), host("b"))
 
-    assert found.eviction(host("b")) == "it is not in the inventory's group mons"
-    assert found.eviction(host("a", groups=("mons",))) == ""
+    assert placement_rules.eviction(host("b")) == "it is not in the inventory's group mons"
+    assert placement_rules.eviction(host("a", groups=("mons",))) == ""
 
 
 def test_mons_can_be_kept_in_different_zones():
     hosts = [host(name, zone=zone) for name, zone in zip("abcd", "xxyz", strict=True)]
-    found = rules({"mon": apart(ZONE)}, *hosts)
+    placement_rules = rules({"mon": apart(ZONE)}, *hosts)
 
-    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [one.name for one in places] == ["store-a", "store-c", "store-d"]
+    assert [chosen.name for chosen in places] == ["store-a", "store-c", "store-d"]
     text = f"a new mon is in the same {ZONE} (x), and podAntiAffinity keeps them apart"
-    assert found.refusal(hosts[1], places) == text
+    assert placement_rules.refusal(hosts[1], places) == text
 
 
 def test_a_daemon_with_anti_affinity_also_keeps_new_ones_away():
     mon = host("a", zone="x", daemons=(facts.mon("a"),))
     asked = {"mon": apart(ZONE, app="rook-ceph-mgr")}
-    found = rules(asked, mon, host("b", zone="x"), kind=DaemonType.MGR)
+    placement_rules = rules(asked, mon, host("b", zone="x"), kind=DaemonType.MGR)
 
     text = f"mon.a is in the same {ZONE} (x), and its podAntiAffinity keeps them apart"
-    assert found.refusal(host("b", zone="x")) == text
-    assert found.refusal(host("c", zone="y")) == ""
+    assert placement_rules.refusal(host("b", zone="x")) == text
+    assert placement_rules.refusal(host("c", zone="y")) == ""
 
 
 def test_a_daemon_that_will_leave_keeps_no_other_away():
@@ -156,30 +168,30 @@ def test_a_daemon_that_will_leave_keeps_no_other_away():
     other = host("b", zone="x")
 
     assert rules({"mon": apart(ZONE)}, mon, other).refusal(other) != ""
-    found = rules({"mon": apart(ZONE)}, mon, other, leaving=frozenset({"mon.a"}))
-    assert found.refusal(other) == ""
+    placement_rules = rules({"mon": apart(ZONE)}, mon, other, leaving=frozenset({"mon.a"}))
+    assert placement_rules.refusal(other) == ""
 
 
 def test_mgrs_can_be_placed_near_mons():
     hosts = [host("a"), host("b", daemons=(facts.mon("a"),)), host("c")]
     asked = {"mgr": apart("kubernetes.io/hostname", side="podAffinity")}
-    found = rules(asked, *hosts, kind=DaemonType.MGR)
+    placement_rules = rules(asked, *hosts, kind=DaemonType.MGR)
 
-    places = host_choice.choose(2, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(2, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [one.name for one in places] == ["store-b"]
+    assert [chosen.name for chosen in places] == ["store-b"]
     text = "no daemon that podAffinity asks for is in its kubernetes.io/hostname (store-a)"
-    assert found.refusal(hosts[0]) == text
+    assert placement_rules.refusal(hosts[0]) == text
 
 
 def test_the_first_daemon_of_a_group_that_must_be_together_may_be_anywhere():
     hosts = [host("a", zone="x"), host("b", zone="y"), host("c", zone="x")]
     asked = {"mgr": apart(ZONE, app="rook-ceph-mgr", side="podAffinity")}
-    found = rules(asked, *hosts, kind=DaemonType.MGR)
+    placement_rules = rules(asked, *hosts, kind=DaemonType.MGR)
 
-    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [one.name for one in places] == ["store-a", "store-c"]
+    assert [chosen.name for chosen in places] == ["store-a", "store-c"]
 
 
 def test_spreading_counts_the_daemons_of_each_zone():
@@ -187,24 +199,24 @@ def test_spreading_counts_the_daemons_of_each_zone():
     limit = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule"}
     selector = {"labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}}}
     asked = {"mon": {"topologySpreadConstraints": ({**limit, **selector},)}}
-    found = rules(asked, *hosts)
+    placement_rules = rules(asked, *hosts)
 
-    places = host_choice.choose(5, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(5, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [one.name[-1] for one in places] == ["a", "d", "e", "b"]
+    assert [chosen.name[-1] for chosen in places] == ["a", "d", "e", "b"]
     text = f"{ZONE} x would have 2 more than another, and maxSkew is 1"
-    assert found.refusal(hosts[2], places) == text
+    assert placement_rules.refusal(hosts[2], places) == text
 
 
 def test_preferences_rank_hosts_and_exclude_none():
     hosts = [host("a", "slow:PreferNoSchedule"), host("b"), host("c", disk="nvme", zone="x")]
     liked = affinity(preferred=[(10, one("disk", "In", "nvme")), (90, one(ZONE, "Exists"))])
-    found = rules({"mon": liked}, *hosts)
+    placement_rules = rules({"mon": liked}, *hosts)
 
-    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [one.name[-1] for one in places] == ["c", "b", "a"]
-    assert found.scores(hosts) == [0, 300, 500]
+    assert [chosen.name[-1] for chosen in places] == ["c", "b", "a"]
+    assert placement_rules.scores(hosts) == [0, 300, 500]
 
 
 def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
@@ -229,10 +241,10 @@ def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
 def test_hosts_with_the_same_reason_are_named_together():
     given = [host("a", "x:NoSchedule"), host("b"), host("c", "x:NoSchedule")]
 
-    found = list(host_rules.excluded_host_reasons(rules({}, *given), given))
+    reasons = list(host_rules.excluded_host_reasons(rules({}, *given), given))
 
     text = "no new mon goes to store-a, store-c: nothing tolerates its taint x:NoSchedule"
-    assert [(reason.code, reason.message) for reason in found] == [("HostExcluded", text)]
+    assert [(reason.code, reason.message) for reason in reasons] == [("HostExcluded", text)]
 
 
 @pytest.mark.parametrize(
@@ -252,11 +264,13 @@ def test_a_term_only_selects_daemons_in_its_namespaces(term, expected):
     one_term = {"topologyKey": ZONE, **selector, **term}
     asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (one_term,)}}
     there = host("a", zone="x", daemons=(facts.mon("a"),))
-    seen = replace(room(there, host("b", zone="x")), namespace="store")
+    cluster_facts = replace(room(there, host("b", zone="x")), namespace="store")
 
-    found = Rules(spec=facts.spec(placement={"mgr": asked}), facts=seen, kind=DaemonType.MGR)
+    placement_rules = Rules(
+        spec=facts.spec(placement={"mgr": asked}), facts=cluster_facts, kind=DaemonType.MGR
+    )
 
-    assert bool(found.refusal(host("b", zone="x"))) is expected
+    assert bool(placement_rules.refusal(host("b", zone="x"))) is expected
 
 
 def test_labels_in_the_manifest_are_added_to_the_daemons():
@@ -266,8 +280,8 @@ def test_labels_in_the_manifest_are_added_to_the_daemons():
     other = host("b", zone="x")
     spec = facts.spec(placement={"mgr": asked}, labels={"mon": {"team": "a"}})
 
-    found = Rules(spec=spec, facts=room(there, other), kind=DaemonType.MGR)
+    placement_rules = Rules(spec=spec, facts=room(there, other), kind=DaemonType.MGR)
 
-    assert found.refusal(other) == (
+    assert placement_rules.refusal(other) == (
         f"mon.a is in the same {ZONE} (x), and podAntiAffinity keeps them apart"
     )

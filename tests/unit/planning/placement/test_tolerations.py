@@ -32,11 +32,11 @@ def test_a_toleration_matches_these_taints(toleration, expected):
 
 def test_prefer_no_schedule_is_counted_and_never_refuses():
     given = [Taint(key="a", effect="PreferNoSchedule"), Taint(key="b", effect="PreferNoSchedule")]
-    one = Toleration.model_validate({"key": "a", "operator": "Exists"})
+    toleration = Toleration.model_validate({"key": "a", "operator": "Exists"})
 
     assert tolerations.blocking_taints(given, ()) == ()
     assert (
         tolerations.count_soft_taints(given, ()),
-        tolerations.count_soft_taints(given, (one,)),
+        tolerations.count_soft_taints(given, (toleration,)),
     ) == (2, 1)
     assert tolerations.count_soft_taints([TAINT], ()) == 0

@@ -1,4 +1,8 @@
-"""Test services such as the crash collector and log rotation on hosts with daemons."""
+"""Test services such as the crash collector and log rotation on hosts with daemons.
+
+A service's `record` is the hash of its applied settings (its description). `keyring` says whether
+it has its key, and `stays` lists what was on the host before the orchestrator set the service up.
+"""
 
 from dataclasses import replace
 
@@ -16,24 +20,27 @@ LOGS = {"logCollector": {"enabled": True, "periodicity": "1h", "maxLogSize": "10
 
 
 def ready(spec, name, **more):
+    """Return a running service that was set up as `spec` asks. `more` overrides its fields."""
     record = host_services.service_from_spec(spec, name, present=True).record
     plain = {"installed": True, "active": "active", "enabled": True, "record": record}
     return Service(**{"name": name, "keyring": name == "crash", **plain, **more})
 
 
 def room(*services):
-    found = facts.healthy()
+    """Return the facts of a healthy cluster in which every host has these services."""
+    cluster_facts = facts.healthy()
     return facts.changed(
-        found, *(replace(host, services=services) for host in found.hosts.values())
+        cluster_facts, *(replace(host, services=services) for host in cluster_facts.hosts.values())
     )
 
 
 def lines(found, **spec):
+    """Return a text for each change of services that is planned for these facts and this spec."""
     steps = steps_in(host_services.propose, facts.context(found, **spec))
     return [
-        f"{one.action} {one.subject} on {one.host}: {one.reason}"
+        f"{change.action} {change.subject} on {change.host}: {change.reason}"
         for step in steps
-        for one in step.changes
+        for change in step.changes
     ]
 
 
@@ -44,16 +51,19 @@ def test_every_host_with_a_daemon_has_a_crash_collector_and_no_unwanted_rotation
 
 
 def test_a_node_whose_disks_could_not_be_read_keeps_its_collector():
-    found = room(ready(facts.spec(), "crash"))
+    cluster_facts = room(ready(facts.spec(), "crash"))
     doubtful = {"reachable": False, "refusal": "HostFailed", "pods": True}
 
-    assert lines(facts.changed(found, replace(found.hosts["store-b"], **doubtful))) == []
+    assert (
+        lines(facts.changed(cluster_facts, replace(cluster_facts.hosts["store-b"], **doubtful)))
+        == []
+    )
 
 
 def test_hosts_without_daemons_have_no_services():
-    found = facts.changed(room(), facts.host("store-d", services=(CRASH, ROTATE)))
+    cluster_facts = facts.changed(room(), facts.host("store-d", services=(CRASH, ROTATE)))
 
-    assert lines(found, **LOGS) == []
+    assert lines(cluster_facts, **LOGS) == []
 
 
 def test_services_in_the_right_state_need_nothing():
@@ -77,9 +87,9 @@ def test_services_in_the_right_state_need_nothing():
     ],
 )
 def test_services_in_a_wrong_state_are_repaired(changed, expected):
-    found = lines(room(ready(facts.spec(), "crash", **changed)))
+    changes = lines(room(ready(facts.spec(), "crash", **changed)))
 
-    assert found[:1] == ([expected] if expected else [])
+    assert changes[:1] == ([expected] if expected else [])
 
 
 def test_a_missing_program_is_reported():
@@ -149,9 +159,11 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
 
 
 def test_a_rotation_that_is_no_longer_wanted_is_removed():
-    found = room(ready(facts.spec(**LOGS), "logrotate"))
+    cluster_facts = room(ready(facts.spec(**LOGS), "logrotate"))
 
-    assert lines(found)[0] == ("remove logrotate on store-a: the manifest does not ask for it here")
+    assert lines(cluster_facts)[0] == (
+        "remove logrotate on store-a: the manifest does not ask for it here"
+    )
 
 
 @pytest.mark.parametrize(
@@ -168,19 +180,19 @@ def test_a_rotation_that_is_no_longer_wanted_is_removed():
 def test_periods_and_sizes_are_read_as_in_rook(collector, expected):
     spec = facts.spec(logCollector={"enabled": True, **collector})
 
-    found = host_services.service_from_spec(spec, "logrotate", present=True).settings
+    settings = host_services.service_from_spec(spec, "logrotate", present=True).settings
 
-    assert (found["periodicity"], found["max_size_mb"]) == expected
+    assert (settings["periodicity"], settings["max_size_mb"]) == expected
 
 
 def test_limits_are_part_of_the_description():
     limits = {"crashcollector": {"limits": {"memory": "60Mi", "cpu": "500m"}}}
     plain, limited = facts.spec(), facts.spec(resources=limits)
 
-    found = host_services.service_from_spec(limited, "crash", present=True)
+    service = host_services.service_from_spec(limited, "crash", present=True)
 
-    assert found.settings == {"resources": {"memory_limit": 62914560, "cpu_limit": 500}}
-    assert found.record != host_services.service_from_spec(plain, "crash", present=True).record
+    assert service.settings == {"resources": {"memory_limit": 62914560, "cpu_limit": 500}}
+    assert service.record != host_services.service_from_spec(plain, "crash", present=True).record
 
 
 def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
@@ -191,8 +203,8 @@ def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
     step = plan_for(spec, facts.changed(fresh, host)).steps[-1]
 
     assert isinstance(step, OsdStep)
-    assert [one.host for one in step.services] == ["store-a", "store-b", "store-c"]
-    assert [one.subject for one in step.changes][-3:] == ["crash"] * 3
+    assert [host_work.host for host_work in step.services] == ["store-a", "store-b", "store-c"]
+    assert [change.subject for change in step.changes][-3:] == ["crash"] * 3
     alone = plan_for(facts.spec(mgr={"count": 2}), fresh).steps[-1]
     assert isinstance(alone, HostStep)
 
@@ -215,13 +227,13 @@ EXPORTER = Service(name="exporter", installed=True)
 
 
 def test_nodes_with_a_daemon_have_an_exporter_unless_metrics_are_off():
-    found = room(ready(facts.spec(), "crash"), EXPORTER)
+    cluster_facts = room(ready(facts.spec(), "crash"), EXPORTER)
     off = {"monitoring": {"metricsDisabled": True}}
 
-    assert lines(found) == [
+    assert lines(cluster_facts) == [
         f"create exporter on store-{name}: as spec.monitoring says" for name in "abc"
     ]
-    assert lines(found, **off) == []
+    assert lines(cluster_facts, **off) == []
     served = room(ready(facts.spec(), "exporter", keyring=True))
     assert lines(served) == []
     assert lines(served, **off)[0] == (
@@ -230,9 +242,9 @@ def test_nodes_with_a_daemon_have_an_exporter_unless_metrics_are_off():
 
 
 def test_an_exporter_without_its_key_is_repaired():
-    found = room(ready(facts.spec(), "exporter"))
+    cluster_facts = room(ready(facts.spec(), "exporter"))
 
-    assert lines(found)[0] == "repair exporter on store-a: its keyring is missing"
+    assert lines(cluster_facts)[0] == "repair exporter on store-a: its keyring is missing"
 
 
 def test_settings_for_csi_drivers_exist_once_whatever_runs_on_the_node():
@@ -277,14 +289,14 @@ def test_service_monitors_are_created_if_wanted_and_available():
 
 
 def test_missing_service_monitors_are_reported_once_and_nothing_fails():
-    found = room(Service(name="monitors"))
-    assert lines(found, **MONITORING) == []
-    plan = plan_for(facts.spec(mgr={"count": 2}, **MONITORING), found)
+    cluster_facts = room(Service(name="monitors"))
+    assert lines(cluster_facts, **MONITORING) == []
+    plan = plan_for(facts.spec(mgr={"count": 2}, **MONITORING), cluster_facts)
     assert plan.converged
     (notice,) = plan.notices
     assert notice.code == "ServiceMonitorsNotServed"
     assert "install the Prometheus operator" in notice.message
-    assert plan_for(facts.spec(mgr={"count": 2}), found).notices == ()
+    assert plan_for(facts.spec(mgr={"count": 2}), cluster_facts).notices == ()
 
 
 def test_old_crash_reports_are_deleted_after_the_days_in_the_manifest():

@@ -13,6 +13,7 @@ ASKED = {"csi": {"readAffinity": {"enabled": True}, "skipUserCreation": False}}
     [("20.2.0", {"skipUserCreation": False}), ("20.2.1", ASKED["csi"]), ("", ASKED["csi"])],
 )
 def test_only_the_unsafe_release_goes_without_it(version, kept):
+    """`readAffinity` is removed from the manifest only for Ceph 20.2.0."""
     cluster = {"metadata": {"name": "c1"}, "spec": ASKED}
     assert read_affinity.remove_if_unsafe(cluster, version) == {**cluster, "spec": {"csi": kept}}
 
@@ -27,6 +28,7 @@ def test_only_the_unsafe_release_goes_without_it(version, kept):
     ],
 )
 def test_the_user_learns_of_it(asked, version, pods, told):
+    """A notice appears if read affinity is requested in Kubernetes with the unsafe version."""
     host = facts.host("store-a", ceph_version=version, pods=pods)
-    found = read_affinity.notices(facts.spec(**asked), [host])
-    assert [one.code for one in found] == told
+    notices = read_affinity.notices(facts.spec(**asked), [host])
+    assert [notice.code for notice in notices] == told

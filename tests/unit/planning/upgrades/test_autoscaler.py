@@ -1,4 +1,10 @@
-"""An upgrade holds the autoscaler from its first restart to its end, on hosts and in pods."""
+"""An upgrade holds the autoscaler from its first restart to its end, on hosts and in pods.
+
+To hold it is to set Ceph's flag `noautoscale` (`FLAG`). `NOTE` is the entry in the mons' store that
+marks the flag as the orchestrator's. From `test_turns`: `after(cluster, "mon")` returns the facts
+after the mons were upgraded, `CORE` stands for mons, mgrs and OSDs, and `upgraded` returns the
+daemons that the changes upgrade.
+"""
 
 from dataclasses import replace
 
@@ -17,16 +23,19 @@ NOTE, FLAG = {"upgrade/autoscaler": {}}, {"": ("noautoscale",)}
 
 
 def states(plan):
+    """Return what the plan's steps do with the autoscaler: "held" or "released"."""
     steps = (step for step in plan.steps if isinstance(step, ConfigStep))
-    found = (settings.config_variables(step).get("config_autoscaler") for step in steps)
-    return [state for state in found if state]
+    step_states = (settings.config_variables(step).get("config_autoscaler") for step in steps)
+    return [state for state in step_states if state]
 
 
 @pytest.mark.parametrize("intents", [{}, NOTE], ids=["at first", "after a killed run"])
 def test_the_hold_comes_before_the_first_mon(cluster, intents):
     plan = planned(after(cluster, intents=intents, osd_flags={}))
     assert states(plan) == ["held"]
-    assert [f"{x.action} {x.subject}" for x in plan.first.changes] == ["set noautoscale"]
+    assert [f"{change.action} {change.subject}" for change in plan.first.changes] == [
+        "set noautoscale"
+    ]
     assert upgraded(plan.steps[1].changes) == ["mon.a"]
 
 
@@ -59,20 +68,21 @@ def test_mons_that_lack_the_flag_are_upgraded_first(cluster, mons, expected):
     ids=["ours", "after a killed run", "an admin's", "unknown versions"],
 )
 def test_the_end_gives_back_only_what_was_borrowed(cluster, view, expected):
+    """After the upgrade, the flag is cleared only if the orchestrator has set it."""
     assert states(planned(after(cluster, *CORE, **view))) == expected
 
 
 def test_the_hold_stays_while_the_version_of_the_image_is_unknown():
-    found = after(facts.healthy(), *CORE, intents=NOTE, osd_flags=FLAG)
-    hosts = (replace(host, pods=True, ceph_version="") for host in found.hosts.values())
-    assert states(planned(facts.changed(found, *hosts))) == []
+    cluster_facts = after(facts.healthy(), *CORE, intents=NOTE, osd_flags=FLAG)
+    hosts = (replace(host, pods=True, ceph_version="") for host in cluster_facts.hosts.values())
+    assert states(planned(facts.changed(cluster_facts, *hosts))) == []
 
 
 def test_status_shows_the_hold_and_a_release_waits_for_it(cluster):
-    found = after(cluster, *CORE, intents=NOTE, osd_flags=FLAG)
-    (upgrade,) = operations.find_open(facts.spec(), found)
+    cluster_facts = after(cluster, *CORE, intents=NOTE, osd_flags=FLAG)
+    (upgrade,) = operations.find_open(facts.spec(), cluster_facts)
     assert upgrade.progress == "daemons: 8 of 20.2.4; it holds the autoscaler"
-    assert operations.unfinished(facts.spec(), found) == ["upgrade of Ceph"]
+    assert operations.unfinished(facts.spec(), cluster_facts) == ["upgrade of Ceph"]
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,7 @@
-"""Test that the note about old keys names only the steps that are left."""
+"""Test that the note about old keys names only the steps that are left.
+
+The note is the notice `KeysInsecure`. `health` returns a Ceph status with these health checks.
+"""
 
 import pytest
 
@@ -13,6 +16,10 @@ COMMAND = "run `ceph mon set auth_service_cipher aes256k`"
 
 
 def steps(old_key, policy, generation):
+    """Return the advice in the note, if only the user `old_key` has a key of the old type.
+
+    `policy` is the manifest's `cephx.daemon`, and `generation` is that of the OSDs' keys.
+    """
     types = {"osd.0": "aes256k", old_key: "aes"}
     view = facts.view(
         status=health(*CODES, severity="HEALTH_ERR"),

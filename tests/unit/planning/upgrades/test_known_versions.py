@@ -13,6 +13,8 @@ from tests.fakes.plans import plan_for
 
 @pytest.fixture(params=["hosts", "pods"])
 def planned(request):
+    """Return a function that plans an upgrade from `old` to `new`, on hosts or in pods."""
+
     def plan(old, new, **fields):
         hosts = (
             replace(
@@ -30,13 +32,14 @@ def planned(request):
             intents={},
         )
         spec = facts.spec(cephVersion={"image": f"ceph:v{new}", **fields})
-        seen = facts.changed(facts.healthy(), *hosts, cluster=view)
-        return plan_for(spec, seen)
+        cluster_facts = facts.changed(facts.healthy(), *hosts, cluster=view)
+        return plan_for(spec, cluster_facts)
 
     return plan
 
 
 def advice(plan):
+    """Return the text of the notices `VersionNotAdvised`, or "" if there is none."""
     return "".join(note.message for note in plan.notices if note.code == "VersionNotAdvised")
 
 
@@ -62,6 +65,7 @@ def test_leaving_a_bad_version_gets_no_note(planned):
 
 @pytest.mark.parametrize("new", ["22.2.0", "22.0.0"])
 def test_an_upgrade_beyond_the_newest_release_needs_words(planned, new):
+    """Such an upgrade needs `allowUnsupported` in the manifest."""
     refused, allowed = planned("20.2.4", new), planned("20.2.4", new, allowUnsupported=True)
     assert refused.steps == ()
     assert "set spec.cephVersion.allowUnsupported" in refused.blocked[0].message
@@ -70,6 +74,7 @@ def test_an_upgrade_beyond_the_newest_release_needs_words(planned, new):
 
 @pytest.mark.parametrize("old", ["19.2.7", "20.2.5"])
 def test_ceph_21_needs_no_words(planned, old):
+    """An upgrade to Ceph 21 does not need `allowUnsupported`."""
     plan = planned(old, "21.2.0")
     assert (plan.upgrade.target, advice(plan)) == ("21.2.0", "")
     assert not [reason for reason in plan.blocked if reason.code.startswith("Upgrade")]
@@ -87,7 +92,11 @@ def test_a_backport_counts_only_in_its_own_release():
 def test_the_examples_name_no_version_with_a_known_fault(pytestconfig):
     texts = (path.read_text() for path in (pytestconfig.rootpath / "examples").rglob("*.yaml"))
     named = {tag for text in texts for tag in re.findall(r"ceph/ceph:v(\S+)", text)}
-    single = [one for one in vars(known_versions).values() if isinstance(one, known_versions.Fault)]
-    faults = (*single, *known_versions.BAD_VERSIONS, *known_versions.BAD_FOR_GATEWAYS)
+    single_faults = [
+        constant
+        for constant in vars(known_versions).values()
+        if isinstance(constant, known_versions.Fault)
+    ]
+    faults = (*single_faults, *known_versions.BAD_VERSIONS, *known_versions.BAD_FOR_GATEWAYS)
     assert named
     assert [tag for tag in named for fault in faults if releases.parse_version(tag) in fault] == []

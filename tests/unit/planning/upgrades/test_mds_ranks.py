@@ -1,4 +1,10 @@
-"""Test changes of `max_mds` beside a warning of an MDS, from the plan to Ceph's command."""
+"""Test changes of `max_mds` beside a warning of an MDS, from the plan to Ceph's command.
+
+To confirm a change is to send it with `yes_i_really_mean_it`. `files` has the helpers of the
+filesystem tests. From `test_turns`: `after(facts, *CORE)` returns the facts after mons, mgrs and
+OSDs were upgraded, `with_mds` adds a filesystem, `health` returns a status with these checks, and
+`codes` returns the codes of what blocks a plan.
+"""
 
 from dataclasses import replace
 
@@ -16,7 +22,10 @@ WARNING, MUTED = health("MDS_CLIENT_RECALL"), health("MDS_CLIENT_RECALL", muted=
 
 
 def sent(plan, present, role="filesystems", variable="filesystems_wanted"):
-    """Return the value and the confirmation of each `fs set max_mds`."""
+    """Return the value and the confirmation of each `fs set max_mds`.
+
+    `present` is the filesystem's current `max_mds`.
+    """
     return [
         (command.arguments["val"], command.arguments.get("yes_i_really_mean_it"))
         for entry in plan.roles.get(role, {}).get(variable, ())
@@ -26,14 +35,17 @@ def sent(plan, present, role="filesystems", variable="filesystems_wanted"):
 
 
 def edited(present, wanted, status, version="20.2.4"):
-    seen = files.served(
+    """Return the filesystem's plan after `activeCount` changed from `present` to `wanted`."""
+    cluster_facts = files.served(
         *files.BOTH,
         files.mds("c", "files-c"),
         filesystems=(replace(files.FILES, max_mds=present, ranks=present),),
         versions={"mon": {f"ceph version {version}": 3}},
         status=status,
     )
-    return files.planned(seen, metadataServer={"activeCount": wanted, "activeStandby": True})
+    return files.planned(
+        cluster_facts, metadataServer={"activeCount": wanted, "activeStandby": True}
+    )
 
 
 def test_more_ranks_are_confirmed_with_a_note():
@@ -57,6 +69,7 @@ def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
 
 
 def upgrading(seen, ranks, status, **fields):
+    """Return the codes of the upgrade's obstacles, and the plan, when the MDS are next."""
     seen = after(with_mds(seen, max_mds=ranks, ranks=ranks), *CORE, status=status)
     plan = test_turns.planned(seen, children=(files.child(),), **fields)
     return [obstacle.code for obstacle in plan.upgrade.obstacles], plan

@@ -1,4 +1,9 @@
-"""Test that an upgrade to strict signatures does not cut a zone off from its peers."""
+"""Test that an upgrade to strict signatures does not cut a zone off from its peers.
+
+`PEERS` maps a gateway to its zone, which has peers; None means that this is unknown. A `held`
+daemon stays at its version. From `test_turns`: `after(site, "mon")` returns the facts after the
+mons were upgraded, and `CORE` stands for mons, mgrs and OSDs.
+"""
 
 import json
 from dataclasses import replace
@@ -22,11 +27,13 @@ PEERS = {"s.a": "paris"}
 
 @pytest.fixture
 def site(cluster):
+    """Return the facts of a healthy cluster with the gateway rgw.s.a on store-a."""
     host, gateway = cluster.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
     return facts.changed(cluster, replace(host, daemons=(*host.daemons, gateway)))
 
 
 def stored(values):
+    """Return `OPTION` as the mons store it, from a map of config sections to values."""
     return tuple(Setting(section=who, name=OPTION, value=value) for who, value in values.items())
 
 
@@ -47,14 +54,16 @@ def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_mani
     fields = {"zone": {"name": "paris"}, "gateway": {"port": 80, "rgwConfig": in_manifest}}
     spec = ObjectStoreSpec.model_validate_json(json.dumps(fields))
     store = Child(key=ObjectKey("CephObjectStore", "rook-ceph", "s"), spec=spec)
-    seen = after(site, *CORE, gateways_with_peers=peers, config=stored(in_mons))
+    cluster_facts = after(site, *CORE, gateways_with_peers=peers, config=stored(in_mons))
 
-    marked = upgrading.mark_daemons(Objects(cluster=clusters.cluster(), children=(store,)), seen)
+    marked = upgrading.mark_daemons(
+        Objects(cluster=clusters.cluster(), children=(store,)), cluster_facts
+    )
 
     assert [obstacle.code for obstacle in marked.upgrade.obstacles] == obstacles
     ((host, gateway),) = marked.daemons(DaemonType.RGW)
     assert marked.directive(host, gateway).held == bool(obstacles)
-    assert marked.hosts == seen.hosts
+    assert marked.hosts == cluster_facts.hosts
 
 
 def test_the_option_is_announced_before_and_recalled_afterwards(site):
@@ -71,9 +80,9 @@ def test_the_option_is_announced_before_and_recalled_afterwards(site):
 
 
 def test_the_option_stays_with_a_version_that_rejects_its_own_requests(site):
-    seen = after(site, *CORE, "rgw", config=stored({"client": "true"}))
-    cluster = replace(seen.cluster, versions={"rgw": {"ceph version 19.2.6": 1}})
-    (note,) = multisite.notices(replace(seen, cluster=cluster))
+    cluster_facts = after(site, *CORE, "rgw", config=stored({"client": "true"}))
+    cluster = replace(cluster_facts.cluster, versions={"rgw": {"ceph version 19.2.6": 1}})
+    (note,) = multisite.notices(replace(cluster_facts, cluster=cluster))
     assert "upgraded to 19.2.7 or later, because 19.2.6 can reject" in note.message
 
 

@@ -1,4 +1,7 @@
-"""The causes of health checks that are known, and that pass without a repair."""
+"""The causes of health checks that are known, and that pass without a repair.
+
+An edit is a function from facts to facts. An empty cause means that none is known.
+"""
 
 import pytest
 
@@ -8,10 +11,12 @@ from tests.fakes import gate_cases as cases
 
 
 def evicted(name):
+    """Return the edits that cordon the node store-b and take away the pod of this daemon."""
     return [cases.pods, cases.cordon("b"), cases.daemon(name, running_seconds=-1.0)]
 
 
 def mds_in(state):
+    """Return the edits that give the cluster a filesystem whose MDS is in this state."""
     return [cases.ceph(filesystems=(Filesystem(name="files", mds_states={"files-a": state}),))]
 
 

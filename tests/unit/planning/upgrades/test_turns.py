@@ -1,6 +1,11 @@
 """Test the order of daemons in an upgrade, and what stops an upgrade.
 
 Each test runs for hosts and for pods.
+
+`intents` is what the orchestrator has stored in the mons, such as a pause or the times of an
+upgrade. `facts.silent` returns an unreachable host. `plan.first` is the first step, and
+`variables.for_step(...).extra` has its Ansible variables. The change "oldest release of OSDs" sets
+`require-osd-release`, which ends an upgrade.
 """
 
 from collections import Counter
@@ -27,10 +32,11 @@ CORE = ("mon", "mgr", "osd")
 
 @pytest.fixture(params=["hosts", "pods"])
 def cluster(request, monkeypatch):
+    """Return the facts of a healthy cluster, on hosts or in pods, whose target is `NEW`."""
     monkeypatch.setattr(target, "desired_version", lambda _spec, _facts: (20, 2, 4))
-    found = facts.healthy()
-    hosts = (replace(one, pods=request.param == "pods") for one in found.hosts.values())
-    return facts.changed(found, *hosts)
+    cluster_facts = facts.healthy()
+    hosts = (replace(host, pods=request.param == "pods") for host in cluster_facts.hosts.values())
+    return facts.changed(cluster_facts, *hosts)
 
 
 def after(found, *done, **view):
@@ -46,11 +52,11 @@ def after(found, *done, **view):
         replace(host, ceph_version=NEW, daemons=tuple(map(running, host.daemons)))
         for host in found.hosts.values()
     ]
-    every = [one for host in hosts for one in host.daemons]
+    every = [daemon for host in hosts for daemon in host.daemons]
     usual = {
         "versions": {
             section: Counter(
-                TEXTS[one.version] for one in every if section in {one.type, "overall"}
+                TEXTS[daemon.version] for daemon in every if section in {daemon.type, "overall"}
             )
             for section in ("overall", *DaemonType)
         },
@@ -65,28 +71,32 @@ def after(found, *done, **view):
 
 
 def health(*codes, severity="HEALTH_WARN", muted=False):
+    """Return a Ceph status with these health checks. The message of each is "why"."""
     check = {"severity": severity, "summary": {"message": "why"}, "muted": muted}
     return {"health": {"status": severity, "checks": dict.fromkeys(codes, check)}}
 
 
 def planned(found, pause="false", children=(), **fields):
+    """Return the plan for these facts. `pause` is the value of the pause annotation."""
     spec = facts.spec(mgr={"count": 2}, **fields)
     return plan_for(spec, found, children=children, annotations={PAUSE_ANNOTATION: pause})
 
 
 def upgraded(changes):
-    return [one.subject for one in changes if one.action is Action.UPGRADE]
+    """Return the names of the daemons that these changes upgrade."""
+    return [change.subject for change in changes if change.action is Action.UPGRADE]
 
 
 def codes(plan):
-    return [one.code for one in plan.blocked]
+    """Return the codes of the reasons that block the plan."""
+    return [reason.code for reason in plan.blocked]
 
 
 def with_mds(found, **filesystem):
     """Add the filesystem `files`, whose active MDS is files-a."""
     view = filesystems.served(filesystems=(replace(filesystems.FILES, **filesystem),)).cluster
     host = found.hosts["store-a"]
-    own = (facts.daemon(DaemonType.MDS, f"files-{one}", record="r") for one in "ab")
+    own = (facts.daemon(DaemonType.MDS, f"files-{letter}", record="r") for letter in "ab")
     return facts.changed(found, replace(host, daemons=(*host.daemons, *own)), cluster=view)
 
 
@@ -94,28 +104,30 @@ def test_daemons_are_upgraded_in_cephs_order_from_facts_alone(cluster):
     cluster = facts.with_daemon(cluster, "store-a", DaemonType.MON, mon_state="leader")
     done, batches = [], []
     while (plan := planned(after(cluster, *done))).upgrade:
-        assert "oldest release of OSDs" not in [one.subject for one in plan.changes]
+        assert "oldest release of OSDs" not in [change.subject for change in plan.changes]
         batch = next(filter(None, (upgraded(step.changes) for step in plan.steps)))
         done += batch
         batches.append(" ".join(batch))
     leader_last = not cluster.hosts["store-a"].pods
     assert batches[:3] == [f"mon.{name}" for name in ("bca" if leader_last else "abc")]
     assert batches[3:] == ["mgr.b", "mgr.a", "osd.0", "osd.1 osd.2"]
-    assert "oldest release of OSDs" in [one.subject for one in plan.changes]
+    assert "oldest release of OSDs" in [change.subject for change in plan.changes]
 
 
 def test_no_other_change_restarts_a_daemon_before_its_turn(cluster):
     limits = {"limits": {"memory": "8Gi"}}
     plan = planned(after(cluster), resources={"mgr": limits, "osd": limits})
-    assert not [one for one in plan.changes if one.subject.startswith(("mgr.", "osd."))]
+    assert not [change for change in plan.changes if change.subject.startswith(("mgr.", "osd."))]
 
 
 @pytest.mark.parametrize(("done", "expected"), [("mon.a", False), ("mon", True)])
 def test_no_osd_is_made_that_is_newer_than_the_mons(cluster, done, expected):
     host = cluster.hosts["store-a"]
-    found = facts.changed(cluster, replace(host, devices=(*host.devices, facts.disk("sdc"))))
-    plan = planned(after(found, done), storage={"useAllNodes": True, "useAllDevices": True})
-    assert any(one.action is Action.PREPARE for one in plan.changes) is expected
+    cluster_facts = facts.changed(
+        cluster, replace(host, devices=(*host.devices, facts.disk("sdc")))
+    )
+    plan = planned(after(cluster_facts, done), storage={"useAllNodes": True, "useAllDevices": True})
+    assert any(change.action is Action.PREPARE for change in plan.changes) is expected
 
 
 def test_osds_wait_for_cephs_consent(cluster):
@@ -125,12 +137,14 @@ def test_osds_wait_for_cephs_consent(cluster):
 
 
 def test_each_check_that_blocks_is_named(cluster):
-    found = after(cluster, "mon", status=health("MON_DOWN", "PG_DAMAGED", "FS_DEGRADED", "OTHER"))
-    plan = planned(found)
+    cluster_facts = after(
+        cluster, "mon", status=health("MON_DOWN", "PG_DAMAGED", "FS_DEGRADED", "OTHER")
+    )
+    plan = planned(cluster_facts)
     assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeUnhealthy"] * 2)
     assert "MON_DOWN (why)" in plan.blocked[0].message
     assert "PG_DAMAGED (why)" in plan.blocked[1].message
-    assert upgraded(planned(found, skipUpgradeChecks=True).changes)
+    assert upgraded(planned(cluster_facts, skipUpgradeChecks=True).changes)
     assert upgraded(planned(after(cluster, status=health("MON_DOWN", muted=True))).changes)
 
 
@@ -144,6 +158,7 @@ def test_any_error_prevents_the_start_but_not_the_rest(cluster):
 
 @pytest.mark.parametrize(("done", "listed"), [("mgr.b", OLD), ("mgr", NEW)])
 def test_nothing_follows_a_daemon_that_is_not_back(cluster, done, listed):
+    """The upgrade waits while Ceph lists the version of only one of the two mgrs."""
     versions = {**after(cluster, "mon", done).cluster.versions, "mgr": {TEXTS[listed]: 1}}
     plan = planned(after(cluster, "mon", done, versions=versions))
     assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeWaits"])
@@ -169,11 +184,14 @@ def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(cluster, is_in):
     [(99, False, False), (99, True, True), (101, False, True), (None, False, True)],
 )
 def test_osds_go_on_without_one_that_was_dead_before_the_upgrade(cluster, since, is_in, waits):
+    """osd.0 has been down `since` that time, and the upgrade began at the time 100."""
     first, *others = cluster.cluster.osds
     osds = (replace(first, up=False, in_=is_in, down_since=since), *others)
     times = {f"upgrade/times/{NEW}/mon": {"began": 100, "ended": 130, "seconds": 9, "daemons": 3}}
-    found = after(cluster, "mon", "mgr", osds=osds, intents=times)
-    plan = planned(facts.with_daemon(found, "store-a", DaemonType.OSD, version="", active="failed"))
+    cluster_facts = after(cluster, "mon", "mgr", osds=osds, intents=times)
+    plan = planned(
+        facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, version="", active="failed")
+    )
     assert upgraded(plan.changes) == ([] if waits else ["osd.1"])
 
 
@@ -183,15 +201,17 @@ def test_osds_are_upgraded_on_a_host_that_gets_no_new_ones(cluster):
 
 
 def test_no_working_mon_gets_the_new_version_while_ceph_does_not_answer(cluster):
-    found = facts.with_daemon(after(cluster), "store-a", DaemonType.MON, record="stale")
-    assert planned(facts.changed(found, cluster=None)).changes == ()
+    cluster_facts = facts.with_daemon(after(cluster), "store-a", DaemonType.MON, record="stale")
+    assert planned(facts.changed(cluster_facts, cluster=None)).changes == ()
 
 
 @pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
 def test_a_gateway_that_does_not_tell_its_version_is_not_taken_for_upgraded(cluster):
     host, gateway = cluster.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
-    found = after(facts.changed(cluster, replace(host, daemons=(*host.daemons, gateway))), *CORE)
-    plan = planned(facts.with_daemon(found, "store-a", DaemonType.RGW, version=""))
+    cluster_facts = after(
+        facts.changed(cluster, replace(host, daemons=(*host.daemons, gateway))), *CORE
+    )
+    plan = planned(facts.with_daemon(cluster_facts, "store-a", DaemonType.RGW, version=""))
     assert "rgw.s.a (its admin socket" in plan.blocked[0].message
 
 
@@ -205,6 +225,7 @@ def test_a_newer_patch_release_behind_the_same_tag_is_no_upgrade(cluster):
     ("before", "paused"), [("true", True), ("mon", True), ("mgr", True), ("osd", False)]
 )
 def test_both_kinds_of_pause_hold_from_the_named_daemons_on(cluster, before, paused):
+    """A pause is a stored request or an annotation. Here the mgrs are next."""
     stored = after(cluster, "mon", intents={"upgrade/pause": {"before": before}})
     for plan in (planned(stored), planned(after(cluster, "mon"), pause=before)):
         assert codes(plan) == ["UpgradePaused"] * paused
@@ -239,14 +260,14 @@ def test_the_plan_shows_the_whole_path_with_the_last_times(cluster):
 
 
 def test_the_upgrade_of_a_mon_is_locked_on_its_host_too(cluster):
-    seen = after(cluster, "mon.a")
-    run = variables.for_step(planned(seen).first, seen, facts.OURS)
-    assert locking.hosts_to_lock(run, seen) == ("store-a", "store-b")
+    cluster_facts = after(cluster, "mon.a")
+    run = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS)
+    assert locking.hosts_to_lock(run, cluster_facts) == ("store-a", "store-b")
 
 
 def test_a_run_gets_its_daemons_and_the_time_so_far(cluster):
-    found = after(cluster, "mon.a", intents={f"upgrade/times/{NEW}/mon": {"seconds": 7}})
-    extra = variables.for_step(planned(found).first, found, facts.OURS).extra
+    cluster_facts = after(cluster, "mon.a", intents={f"upgrade/times/{NEW}/mon": {"seconds": 7}})
+    extra = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS).extra
     assert (extra["upgrade_daemons"], extra["upgrade_times"]) == (["mon.b"], {"seconds": 7})
 
 
@@ -262,8 +283,8 @@ def test_only_a_daemon_on_a_host_that_needs_nothing_else_gets_the_short_playbook
 
 @pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
 def test_the_short_playbook_asks_consent_for_the_whole_batch(cluster):
-    found = after(cluster, "mon", "mgr", "osd.0")
-    extra = variables.for_step(planned(found).first, found, facts.OURS).extra
+    cluster_facts = after(cluster, "mon", "mgr", "osd.0")
+    extra = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS).extra
     assert extra["upgrade_consent_osds"] == [1, 2]
     assert extra["upgrade_daemons_by_host"] == {"store-b": ["osd.1"], "store-c": ["osd.2"]}
 
@@ -274,22 +295,22 @@ def test_the_short_playbook_asks_consent_for_the_whole_batch(cluster):
     [("mon.a", None), ("mon.a mon.b", [0, 1, 2]), ("mon", None), ("mon mgr.b", [0, 1, 2])],
 )
 def test_the_last_mon_and_the_last_mgr_ask_which_osds_may_follow(cluster, done, asked):
-    found = after(cluster, *done.split())
-    extra = variables.for_step(planned(found).first, found, facts.OURS).extra
+    cluster_facts = after(cluster, *done.split())
+    extra = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS).extra
     assert extra.get("facts_restarting_osds") == asked
     assert bool(extra.get("upgrade_respawning_mgrs")) is (done == "mon.a mon.b")
 
 
 def test_the_host_of_an_upgraded_mon_is_locked_too(cluster):
-    found = after(cluster, "mon.a")
-    run = variables.for_step(planned(found).first, found, facts.OURS)
-    assert locking.hosts_to_lock(run, found) == ("store-a", "store-b")
+    cluster_facts = after(cluster, "mon.a")
+    run = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS)
+    assert locking.hosts_to_lock(run, cluster_facts) == ("store-a", "store-b")
 
 
 def test_errors_about_old_keys_are_announced_and_explained_until_they_end(cluster):
     def note(*done, **view):
         notices = planned(after(cluster, *done, **view)).notices
-        return "".join(one.message for one in notices if one.code == "KeysInsecure")
+        return "".join(notice.message for notice in notices if notice.code == "KeysInsecure")
 
     code = "AUTH_INSECURE_SERVICE_TICKETS"
     assert "after the upgrade, in spec.security.cephx.daemon set keyType: aes256k" in note()
@@ -302,20 +323,21 @@ def test_errors_about_old_keys_are_announced_and_explained_until_they_end(cluste
 
 def test_the_upgrade_is_not_finished_before_the_mds(cluster):
     plan = planned(after(with_mds(cluster), *CORE))
-    assert "oldest release of OSDs" not in [one.subject for one in plan.changes]
+    assert "oldest release of OSDs" not in [change.subject for change in plan.changes]
     assert not plan.converged
 
 
 def filesystem_plan(found, pause="false"):
+    """Return the plan for a manifest that also has the CephFilesystem `files`."""
     return planned(found, pause, (filesystems.child(),))
 
 
 @pytest.mark.parametrize("cluster", ["pods"], indirect=True)
 def test_mds_do_not_get_an_image_whose_version_is_not_known_yet(cluster, monkeypatch):
     monkeypatch.undo()
-    found = after(with_mds(cluster))
-    hosts = (replace(one, ceph_version="") for one in found.hosts.values())
-    assert filesystem_plan(facts.changed(found, *hosts)).changes == ()
+    cluster_facts = after(with_mds(cluster))
+    hosts = (replace(host, ceph_version="") for host in cluster_facts.hosts.values())
+    assert filesystem_plan(facts.changed(cluster_facts, *hosts)).changes == ()
 
 
 def test_a_filesystem_is_left_alone_until_the_osds_are_upgraded(cluster):
@@ -329,7 +351,9 @@ def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(cluster, state
     assert upgraded(plan.changes)[0] == "mds.files-b"
     (before,) = plan.first.roles["mds"]["mds_alone"]
     (afterwards,) = plan.first.roles["filesystems"]["filesystems_wanted"]
-    assert {(one["max_mds"], one["standby_replay"]) for one in (before, afterwards)} == {(1, False)}
+    assert {
+        (settings["max_mds"], settings["standby_replay"]) for settings in (before, afterwards)
+    } == {(1, False)}
 
 
 @pytest.mark.parametrize(("done", "restored"), [("mds.files-b", False), ("mds", True)])

@@ -12,17 +12,21 @@ from tests.fakes.plans import plan_for
 
 
 def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
-    told = {f"ceph version {one} (0123) tentacle (stable)": 3 for one in versions}
-    found = facts.changed(
+    """Return facts in which daemons run these versions, and the image has the version `image`."""
+    daemon_counts = {f"ceph version {version} (0123) tentacle (stable)": 3 for version in versions}
+    cluster_facts = facts.changed(
         facts.healthy(),
-        cluster=facts.view(versions={"overall": told}, status={"health": {"status": health}}),
+        cluster=facts.view(
+            versions={"overall": daemon_counts}, status={"health": {"status": health}}
+        ),
     )
-    hosts = (replace(host, pods=pods, ceph_version=image) for host in found.hosts.values())
-    return facts.changed(found, *hosts)
+    hosts = (replace(host, pods=pods, ceph_version=image) for host in cluster_facts.hosts.values())
+    return facts.changed(cluster_facts, *hosts)
 
 
 def codes(found, **spec):
-    return [one.code for one in version_checks.blocking_reasons(facts.spec(**spec), found)]
+    """Return the codes of the reasons why the image's version is refused."""
+    return [reason.code for reason in version_checks.blocking_reasons(facts.spec(**spec), found)]
 
 
 @pytest.mark.parametrize(
@@ -47,12 +51,19 @@ def test_a_cluster_in_error_is_not_upgraded(health, expected):
     ],
 )
 def test_another_build_of_the_release_is_an_upgrade_too(hosts, before, expected):
-    found, settings = running("20.2.4", health="HEALTH_ERR"), {"image": ["ceph:v20.2.4-2", None]}
+    """The mons on `hosts` still have the image and pull policy in `before`."""
+    cluster_facts, settings = (
+        running("20.2.4", health="HEALTH_ERR"),
+        {"image": ["ceph:v20.2.4-2", None]},
+    )
     for host in hosts:
-        found = facts.with_daemon(
-            found, f"store-{host}", DaemonType.MON, pod_settings=(settings, {"image": before})
+        cluster_facts = facts.with_daemon(
+            cluster_facts,
+            f"store-{host}",
+            DaemonType.MON,
+            pod_settings=(settings, {"image": before}),
         )
-    assert codes(found) == expected
+    assert codes(cluster_facts) == expected
 
 
 def test_the_manifest_may_skip_the_checks():
@@ -68,11 +79,13 @@ def test_the_manifest_may_skip_the_checks():
     ],
 )
 def test_an_upgrade_is_refused_if_some_daemons_would_keep_the_old_release(image, spec, expected):
-    found = running("19.2.3", image=image)
-    one = {"ceph version 19.2.3 (0123) squid (stable)": 1}
-    versions = {**found.cluster.versions, "rbd-mirror": one, "tcmu-runner": {}}
-    found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
-    assert codes(found, **spec) == expected
+    cluster_facts = running("19.2.3", image=image)
+    one_old_daemon = {"ceph version 19.2.3 (0123) squid (stable)": 1}
+    versions = {**cluster_facts.cluster.versions, "rbd-mirror": one_old_daemon, "tcmu-runner": {}}
+    cluster_facts = facts.changed(
+        cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
+    )
+    assert codes(cluster_facts, **spec) == expected
 
 
 def test_an_upgrade_that_has_begun_continues():
@@ -95,8 +108,8 @@ def test_the_same_release_or_an_unknown_one_is_not_refused(found):
 
 @pytest.mark.parametrize("skip", [True, False])
 def test_a_downgrade_is_always_refused(skip):
-    found = running("20.2.4", "19.2.3", image="19.2.3")
-    assert codes(found, skipUpgradeChecks=skip) == ["DowngradeRefused"]
+    cluster_facts = running("20.2.4", "19.2.3", image="19.2.3")
+    assert codes(cluster_facts, skipUpgradeChecks=skip) == ["DowngradeRefused"]
     assert codes(running("20.2.4", image="20.2.1")) == []
 
 
@@ -111,24 +124,28 @@ def test_a_downgrade_is_always_refused(skip):
     ],
 )
 def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, words):
-    found = running(*versions)
-    found = facts.changed(found, cluster=replace(found.cluster, required_osd_release=required))
-    plan = plan_for(facts.spec(skipUpgradeChecks=True), found)
+    cluster_facts = running(*versions)
+    cluster_facts = facts.changed(
+        cluster_facts, cluster=replace(cluster_facts.cluster, required_osd_release=required)
+    )
+    plan = plan_for(facts.spec(skipUpgradeChecks=True), cluster_facts)
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeTooFar", False)
     assert words in reason.message
 
 
 def test_a_gateway_that_is_ahead_does_not_allow_a_jump():
-    found = running("16.2.15", "20.2.4")
-    versions = {**found.cluster.versions, "mon": {"ceph version 16.2.15": 3}}
-    found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
-    assert codes(found) == ["UpgradeTooFar"]
+    cluster_facts = running("16.2.15", "20.2.4")
+    versions = {**cluster_facts.cluster.versions, "mon": {"ceph version 16.2.15": 3}}
+    cluster_facts = facts.changed(
+        cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
+    )
+    assert codes(cluster_facts) == ["UpgradeTooFar"]
 
 
 def test_a_jump_is_refused_without_a_quorum_too():
-    found = facts.with_daemon(running(), "store-a", facts.DaemonType.MON, version="16.2.15")
-    assert codes(facts.changed(found, cluster=None)) == ["UpgradeTooFar"]
+    cluster_facts = facts.with_daemon(running(), "store-a", facts.DaemonType.MON, version="16.2.15")
+    assert codes(facts.changed(cluster_facts, cluster=None)) == ["UpgradeTooFar"]
 
 
 def test_a_refused_upgrade_changes_nothing():
@@ -143,7 +160,7 @@ def test_a_refused_upgrade_changes_nothing():
 def test_a_deletion_is_not_refused_as_an_upgrade():
     plan = plan_for(facts.spec(), running("19.2.3", health="HEALTH_ERR"), deleting=True)
 
-    assert "UpgradeRefused" not in [one.code for one in plan.blocked]
+    assert "UpgradeRefused" not in [reason.code for reason in plan.blocked]
 
 
 @pytest.mark.parametrize(
@@ -151,28 +168,35 @@ def test_a_deletion_is_not_refused_as_an_upgrade():
     [("20.2.4", "20.2.4", False), ("20.2.4", "19.2.3", True), ("", "19.2.3", False)],
 )
 def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds, expected):
-    found = running("20.2.4", image=image)
+    cluster_facts = running("20.2.4", image=image)
     versions = {
         "mon": {"ceph version 20.2.4 (0123) tentacle (stable)": 3},
         "osd": {f"ceph version {osds} (0123) (stable)": 1},
         "mds": {"ceph version 19.2.3 (0123) squid (stable)": 1},
     }
-    found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
-    assert directives.is_image_ahead(found) is expected
+    cluster_facts = facts.changed(
+        cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
+    )
+    assert directives.is_image_ahead(cluster_facts) is expected
 
 
 def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
-    found = running("19.2.3", image="20.2.4", pods=False)
+    cluster_facts = running("19.2.3", image="20.2.4", pods=False)
     spec = {"cephVersion": {"image": "ceph:v20.2.4"}}
-    managed = (replace(one, package_policy=Policy.MANAGED) for one in found.hosts.values())
-    found = facts.changed(found, *managed)
-    one = {"ceph version 19.2.3 (0123) squid (stable)": 1}
-    cluster = replace(found.cluster, versions={**found.cluster.versions, "cephfs-mirror": one})
-    host = next(iter(found.hosts.values()))
+    managed = (
+        replace(node, package_policy=Policy.MANAGED) for node in cluster_facts.hosts.values()
+    )
+    cluster_facts = facts.changed(cluster_facts, *managed)
+    one_old_daemon = {"ceph version 19.2.3 (0123) squid (stable)": 1}
+    cluster = replace(
+        cluster_facts.cluster,
+        versions={**cluster_facts.cluster.versions, "cephfs-mirror": one_old_daemon},
+    )
+    host = next(iter(cluster_facts.hosts.values()))
     ours = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
     host = replace(host, daemons=(*host.daemons, ours))
-    assert codes(facts.changed(found, host, cluster=cluster), **spec) == []
+    assert codes(facts.changed(cluster_facts, host, cluster=cluster), **spec) == []
 
-    two = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one, 2)}
-    beside_another = facts.changed(found, host, cluster=replace(cluster, versions=two))
+    two = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one_old_daemon, 2)}
+    beside_another = facts.changed(cluster_facts, host, cluster=replace(cluster, versions=two))
     assert codes(beside_another, **spec) == ["UpgradeRefused"]

@@ -1,4 +1,9 @@
-"""Only the bootstrap users that an interrupted OSD preparation left are removed."""
+"""Only the bootstrap users that an interrupted OSD preparation left are removed.
+
+`room(3, 1)` simulates three hosts with one disk each; its `users` are Ceph's users, and its `runs`
+are the playbooks that ran. `world` wraps it for the reconcile loop. `Owned.users` has the original
+caps of the users that the orchestrator has changed temporarily.
+"""
 
 import pytest
 
@@ -42,10 +47,10 @@ def test_only_users_that_we_have_created_are_removed(users: set[str], left: set[
 def test_a_user_of_somebody_else_gets_its_caps_back_and_the_plan_shows_them() -> None:
     auth = tuple(AuthEntity(entity=user, caps={"mon": "allow r"}) for user in (BOOTSTRAP, OURS))
     owned = Owned(users={BOOTSTRAP: {"mon": "allow profile bootstrap-osd"}})
-    found = facts.changed(facts.healthy(), cluster=facts.view(auth=auth, owned=owned))
-    (step,) = bootstrap_users.steps(facts.context(found), ())
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(auth=auth, owned=owned))
+    (step,) = bootstrap_users.steps(facts.context(cluster_facts), ())
     assert step.removed_users == (BOOTSTRAP, OURS)
-    assert [(one.action, one.subject) for one in step.changes] == [
+    assert [(change.action, change.subject) for change in step.changes] == [
         ("repair", "user client.bootstrap-osd"),
         ("remove", "user client.ceph-orchestrator-osd"),
     ]

@@ -12,7 +12,8 @@ from tests.fakes import facts
 
 
 def drifted(*found):
-    auth = tuple(AuthEntity(entity=entity, caps=own) for entity, own in found)
+    """Return a healthy cluster with these Ceph users, given as pairs of name and caps."""
+    auth = tuple(AuthEntity(entity=entity, caps=user_caps) for entity, user_caps in found)
     return facts.changed(facts.healthy(), cluster=facts.view(auth=auth))
 
 
@@ -25,7 +26,7 @@ def test_a_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
     (user,) = step.users
     assert user.entity == "osd.1"
     assert user.caps == {"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"}
-    assert [(one.action, one.subject, one.reason) for one in step.changes] == [
+    assert [(change.action, change.subject, change.reason) for change in step.changes] == [
         (
             "repair",
             "user osd.1",
@@ -72,11 +73,11 @@ def test_users_of_others_are_left_alone(entity):
 def test_the_user_of_a_service_is_ours_if_a_host_runs_the_service(service, entity, wanted):
     wrong = AuthEntity(entity=entity, caps={"mon": "allow r"})
     collector = Service(name=service, installed=True, active="active", enabled=True, record="r")
-    seen = facts.changed(facts.healthy(), cluster=facts.view(auth=(wrong,)))
-    hosts = dict(seen.hosts)
+    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(auth=(wrong,)))
+    hosts = dict(cluster_facts.hosts)
     hosts["store-b"] = replace(hosts["store-b"], services=(collector,))
 
-    ((_, user),) = caps.plan_repairs(replace(seen, hosts=MappingProxyType(hosts)))
+    ((_, user),) = caps.plan_repairs(replace(cluster_facts, hosts=MappingProxyType(hosts)))
 
     assert (user.entity, user.caps) == (entity, wanted)
 
@@ -101,7 +102,9 @@ def test_caps_that_somebody_gave_the_crash_collector_stay_or_the_first_plan_name
 ):
     steps = list(config.steps(facts.context(drifted(("client.crash", found)))))
 
-    assert [one.subject for step in steps for one in step.changes] == ["user client.crash"] * count
+    assert [change.subject for step in steps for change in step.changes] == [
+        "user client.crash"
+    ] * count
 
 
 def test_nothing_is_repaired_while_the_cluster_is_unknown():

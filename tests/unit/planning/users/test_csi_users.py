@@ -1,4 +1,9 @@
-"""The keys of CSI users must work with the nodes' kernels, and the mons must accept them."""
+"""The keys of CSI users must work with the nodes' kernels, and the mons must accept them.
+
+`ciphers` are the key types that the mons accept. `ASKED` is a manifest that asks for the older
+type, `aes`. A rotation creates new users, whose names end with the generation, such as `.1`. `MGRS`
+are the Ceph users of the mgrs.
+"""
 
 from dataclasses import replace
 
@@ -18,9 +23,10 @@ BOTH = ("aes", "aes256k")
 
 
 def users(key_type, generation=""):
+    """Return the CSI users with keys of this type. `generation` is the suffix of their names."""
     return tuple(
-        AuthEntity(entity=f"{one}{generation}", caps=caps.CAPS[one], key_type=key_type)
-        for one in csi_users.ENTITIES
+        AuthEntity(entity=f"{entity}{generation}", caps=caps.CAPS[entity], key_type=key_type)
+        for entity in csi_users.ENTITIES
     )
 
 
@@ -30,21 +36,25 @@ def seen(auth=(), ciphers=NEWEST, **view):
     kept = Service(
         name="csi", installed=True, active="active", enabled=True, record=record, keyring=True
     )
-    found = facts.healthy()
-    hosts = [replace(one, pods=True, ceph_version="20.2.4") for one in found.hosts.values()]
+    cluster_facts = facts.healthy()
+    hosts = [
+        replace(host, pods=True, ceph_version="20.2.4") for host in cluster_facts.hosts.values()
+    ]
     hosts[0] = replace(hosts[0], services=(kept,))
     admin = AuthEntity(entity="client.admin", caps=caps.CAPS["client.admin"], key_type="aes256k")
     ceph = facts.view(auth=(admin, *auth), ciphers=ciphers, **view)
-    return facts.changed(found, *hosts, cluster=ceph)
+    return facts.changed(cluster_facts, *hosts, cluster=ceph)
 
 
 def work(found, **spec):
+    """Return the reason and the service's settings for each planned change of a service."""
     steps = steps_in(host_services.propose, facts.context(found, **spec))
-    return [(change.reason, one.settings) for step in steps for change, one in _each(step)]
+    return [(change.reason, service.settings) for step in steps for change, service in _each(step)]
 
 
 def _each(step):
-    services = [one for host in step.services for one in host.services]
+    """Pair each change of the step with its service."""
+    services = [service for host in step.services for service in host.services]
     return zip(step.changes, services, strict=True)
 
 
@@ -107,9 +117,11 @@ def test_a_listed_type_that_the_mons_refuse_is_accepted_from_then_on():
 
 def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
     listed = {"security": {"cephx": {"allowedCiphers": ["aes256k"]}}}
-    found = seen((*users("aes256k"), AuthEntity(entity="client.x", caps={}, key_type="aes")), BOTH)
-    assert work(found, **listed) == []
-    (notice,) = csi_users.notices(facts.spec(**listed), found)
+    cluster_facts = seen(
+        (*users("aes256k"), AuthEntity(entity="client.x", caps={}, key_type="aes")), BOTH
+    )
+    assert work(cluster_facts, **listed) == []
+    (notice,) = csi_users.notices(facts.spec(**listed), cluster_facts)
     assert notice.code == "CipherStillAccepted"
     assert notice.message == (
         "spec.security.cephx.allowedCiphers leaves out aes, but the mons still accept such keys, "
@@ -117,7 +129,7 @@ def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
         "auth_allowed_ciphers aes256k"
     )
     assert list(csi_users.notices(facts.spec(**listed), facts.healthy())) == []
-    on_hosts = replace(facts.healthy(), cluster=found.cluster)
+    on_hosts = replace(facts.healthy(), cluster=cluster_facts.cluster)
     assert list(csi_users.notices(facts.spec(**listed), on_hosts)) == [notice]
 
 
@@ -153,17 +165,20 @@ def test_the_manifest_may_unmute_them():
 
 def test_caps_of_the_newest_generation_are_kept():
     (old, *_), (new, *rest) = users("aes256k"), users("aes", ".1")
-    found = seen((replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH)
-    ((_, user),) = caps.plan_repairs(found)
+    cluster_facts = seen(
+        (replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH
+    )
+    ((_, user),) = caps.plan_repairs(cluster_facts)
     assert user.entity == "client.csi-rbd-provisioner.1"
 
 
 def test_a_converged_cluster_has_an_empty_plan():
-    found = seen((*MGRS, *users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
-    assert plan_for(facts.spec(mgr={"count": 2}, **ASKED), found).steps == ()
+    cluster_facts = seen((*MGRS, *users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
+    assert plan_for(facts.spec(mgr={"count": 2}, **ASKED), cluster_facts).steps == ()
 
 
 def rotated(generation, **more):
+    """Return spec fields that ask for this generation of CSI keys."""
     policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation, **more}
     return {"security": {"cephx": {"csi": policy}}}
 
@@ -179,13 +194,13 @@ def rotated(generation, **more):
     ],
 )
 def test_a_rotation_makes_new_users_and_removes_old_ones_only_if_asked(limit, suffixes):
-    found = seen((*users("aes"), *users("aes", ".2")), BOTH)
+    cluster_facts = seen((*users("aes"), *users("aes", ".2")), BOTH)
 
-    ((reason, settings),) = work(found, **rotated(10, **limit))
+    ((reason, settings),) = work(cluster_facts, **rotated(10, **limit))
 
     assert reason.startswith("the drivers get users of generation 10")
     assert settings["generation"] == 10
-    expected = [f"{one}{suffix}" for one in csi_users.ENTITIES for suffix in suffixes]
+    expected = [f"{entity}{suffix}" for entity in csi_users.ENTITIES for suffix in suffixes]
     assert settings.get("retired", []) == expected
 
 
