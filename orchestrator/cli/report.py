@@ -19,10 +19,43 @@ if TYPE_CHECKING:
     from orchestrator.model.disks.forecast import Forecast
     from orchestrator.model.facts import Cluster
 
+_PAGE_START = b"""<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="robots" content="noindex">
+"""
+"""How each of our pages begins; see `report/head.html.j2`."""
+
+
+def check_page(_context: click.Context, _option: click.Parameter, page: Path | None) -> Path | None:
+    """Return the value of `--report`. Refuse it if the page would replace another kind of file."""
+    if page is None or str(page) == "-":
+        return page
+    try:
+        if not page.parent.is_dir():
+            raise click.UsageError(f"--report {page}: its folder does not exist; make it")
+        if not page.is_file():  # a new file, a pipe or a device
+            return page
+        with page.open("rb") as file:
+            start = file.read(len(_PAGE_START))
+    except OSError as error:
+        raise click.UsageError(f"--report {page}: {error.strerror}; name a new file") from None
+    if start not in {b"", _PAGE_START}:
+        raise click.UsageError(
+            f"--report would overwrite {page}, which is not a page of this program; name a new "
+            "file, such as page.html. To compare with an earlier Ceph report, use `audit --since`"
+        )
+    return page
+
+
 page_option = click.option(
     "--report",
     "page",
     type=click.Path(dir_okay=False, path_type=Path),
+    callback=check_page,
     help="Also write a page with the CRUSH tree, and the fill of each OSD now and afterwards.",
 )
 

@@ -38,6 +38,7 @@ _BY_SEVERITY = {"warning": 3, "critical": 4}
     "--report",
     "page",
     type=click.Path(dir_okay=False, path_type=Path),
+    callback=report.check_page,
     help="Also write a page with the findings and the CRUSH tree.",
 )
 @click.option(
@@ -69,8 +70,6 @@ def audit(  # noqa: PLR0913 - one for each option
     from orchestrator.console import audit_history
 
     codes = _known_codes([code for text in accept for code in text.split(",")])
-    if page:
-        _check_page(page, [Path(path) for path in (named, earlier_path) if path])
     if named == str(earlier_path) == "-":
         raise click.UsageError("only one report can be piped in; give the other as a file")
     earlier = since.read(earlier_path) if earlier_path else None
@@ -98,16 +97,6 @@ def audit(  # noqa: PLR0913 - one for each option
     if page:
         report.write_audit(page, shown)
     sys.exit(_BY_SEVERITY.get(shown.severity, 0))
-
-
-def _check_page(page: Path, reports: Sequence[Path]) -> None:
-    for path in reports:
-        if page.exists() and page.resolve() == path.resolve():
-            raise click.UsageError(
-                f"--report would overwrite {path}; name a new file, such as audit.html"
-            )
-    if not page.parent.is_dir():
-        raise click.UsageError(f"--report {page}: its folder does not exist; make it")
 
 
 def _known_codes(codes: Sequence[str]) -> set[str]:
