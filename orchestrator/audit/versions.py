@@ -83,7 +83,8 @@ def old_operating_system(inputs: CheckInputs) -> Iterator[Problem]:
         if is_whole(major) and int(major) <= known_versions.LAST_ENDED_DISTROS.get(distro, -1):
             ids = [osd.id for osd in osds]
             text = (
-                f"{distro} {version} is past its regular support, and runs {state.list_osds(ids)}"
+                f"{distro} {version} is past its regular support, and runs {state.list_osds(ids)} "
+                f"({known_versions.DISTROS_SOURCE}{distro})"
             )
             yield Problem(Severity.HINT, text, [], state.osd_names(ids))
 

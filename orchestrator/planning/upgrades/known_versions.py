@@ -78,8 +78,13 @@ RELEASES = {
     21: Release((21, 2, 0), date(2028, 10, 28), has_ended=False),
 }
 
+DISTROS_SOURCE = "https://endoflife.date/"
 LAST_ENDED_DISTROS = {"centos": 8, "rhel": 7, "ubuntu": 20, "debian": 11}
-"""For each distribution, the newest major version whose regular security support has ended."""
+"""For each distribution, the newest major version that gets no more security fixes.
+
+Debian's LTS counts as support; the paid extensions of RHEL and Ubuntu do not. `centos` includes
+CentOS Stream.
+"""
 
 _TRACKER = "https://tracker.ceph.com/issues/"
 
