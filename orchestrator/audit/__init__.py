@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from operator import attrgetter
 
+from orchestrator.audit import capacity, health
 from orchestrator.audit.findings import CheckInputs, Finding, Severity
 from orchestrator.audit.remedy_review import RemedyReview
 from orchestrator.audit.table import CHECKS
@@ -15,10 +16,19 @@ from orchestrator.model.daemons import survival
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.moves.what_if import Ask, LossEvaluator, LossResult
+from orchestrator.planning.moves.what_if import Ask, LossEvaluator, LossResult, Outages
 from orchestrator.shared.wording import join_limited
 
-__all__ = ["METRIC", "METRIC_HELP", "Audit", "Severity", "audit", "is_known", "severities"]
+__all__ = [
+    "METRIC",
+    "METRIC_HELP",
+    "Audit",
+    "Severity",
+    "audit",
+    "is_known",
+    "outages",
+    "severities",
+]
 
 METRIC = "ceph_orchestrator_audit_severity"
 METRIC_HELP = "The worst finding of a check: 0 none, 1 hint, 2 warning, 3 critical"
@@ -55,16 +65,19 @@ def audit(
         level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
         for level in levels
     }
-    today, may_fill = evaluator.by_rules([]), _may_fill(cluster)
+    may_fill = _may_fill(cluster)
     if may_fill or any(
         loss.damage.may_stop or loss.damage.doubt for results in losses.values() for loss in results
     ):
         recoveries = {"only_overfull": True} if may_fill else {"healings": 0}
-        forecast = ask({**evaluator.question_about_each(levels), **recoveries})
+        question = {**evaluator.question_about_each(levels), **recoveries}
+        limit = capacity.recovery_limit(cluster)
+        if limit < round(cluster.full_ratios.get("backfillfull", 0), 3):
+            question["ratios"] = {"backfillfull_ratio": limit}
+        forecast = ask(question)
     if not forecast.error:
         losses = {level: evaluator.each(level, forecast) for level in levels}
-    if not all(osd.up for osd in cluster.osds) or today.damage.may_stop:
-        today = evaluator.lose([], ask)[0]
+    today = _without_loss(cluster, evaluator, ask)
     inputs = CheckInputs(
         facts=facts, cluster=cluster, evaluator=evaluator, today=today, losses=losses
     )
@@ -73,6 +86,33 @@ def audit(
     return Audit(
         findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(all_results, forecast)))
     )
+
+
+def outages(facts: Facts, cluster: Cluster, evaluator: LossEvaluator, ask: Ask) -> Outages:
+    """Return what is stopped today, by the same checks as the audit. `what-if` uses this."""
+    today = _without_loss(cluster, evaluator, ask)
+    inputs = CheckInputs(facts=facts, cluster=cluster, evaluator=evaluator, today=today, losses={})
+    problems = [
+        *health.stopped_cluster(inputs),
+        *health.stopped_pools(inputs),
+        *health.stopped_filesystems(inputs),
+        *health.stopped_stores(inputs),
+    ]
+    # A full pool is only a warning, as its quota may be meant. Its writers are stopped anyway.
+    certain = [problem for problem in problems if problem.severity is Severity.CRITICAL]
+    certain += health.full_pools(cluster)
+    return Outages(
+        certain=tuple(problem.evidence for problem in certain),
+        possible=tuple(problem.evidence for problem in problems if problem not in certain),
+    )
+
+
+def _without_loss(cluster: Cluster, evaluator: LossEvaluator, ask: Ask) -> LossResult:
+    """Evaluate the cluster as it is. The PGs are queried only if some of them may be stopped."""
+    by_rules = evaluator.by_rules([])
+    if all(osd.up for osd in cluster.osds) and not by_rules.damage.may_stop:
+        return by_rules
+    return evaluator.lose([], ask)[0]
 
 
 def severities(facts: Facts | None) -> dict[str, int]:
@@ -98,7 +138,7 @@ def _may_fill(cluster: Cluster) -> bool:
     usage = [osd for osd in (cluster.osd_usage or {}).values() if osd.size]
     if not usage:
         return cluster.osd_usage is not None
-    limit = cluster.full_ratios.get("backfillfull", 0) * min(osd.size for osd in usage)
+    limit = capacity.recovery_limit(cluster) * min(osd.size for osd in usage)
     return sum(osd.used for osd in usage) >= limit
 
 

@@ -1,4 +1,4 @@
-"""Checks how much capacity is left, or wasted. Each public function is one check of `table.py`."""
+"""Checks how much capacity is left, or wasted. The checks are listed in `table.py`."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -62,13 +62,16 @@ def nearly_full(inputs: CheckInputs) -> Iterator[Problem]:
 def raised_ratios(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the full ratios that are above Ceph's defaults.
 
-    It is a warning if recovery or clients may fill an OSD beyond the default of `full`.
+    It is a warning if recovery or clients may fill an OSD beyond the default of `full`, or if an
+    OSD is past the default of a raised ratio. Ceph would warn of that OSD with the default.
     """
     ratios = {name: round(ratio, 3) for name, ratio in inputs.cluster.full_ratios.items()}
     raised = [name for name, default in _DEFAULT_RATIOS.items() if ratios.get(name, 0) > default]
     if raised:
         full = _DEFAULT_RATIOS["full"]
-        is_serious = "full" in raised or ratios.get("backfillfull", 0) >= full
+        fullest = max(_osd_fills(inputs.cluster), default=0)
+        hides_an_osd = any(fullest >= _DEFAULT_RATIOS[name] for name in raised)
+        is_serious = "full" in raised or ratios.get("backfillfull", 0) >= full or hides_an_osd
         texts = (f"{name} is {ratios[name]} instead of {_DEFAULT_RATIOS[name]}" for name in raised)
         yield Problem(
             Severity.WARNING if is_serious else Severity.HINT,
@@ -77,12 +80,22 @@ def raised_ratios(inputs: CheckInputs) -> Iterator[Problem]:
         )
 
 
+def _osd_fills(cluster: Cluster) -> list[float]:
+    return [osd.used / osd.size for osd in (cluster.osd_usage or {}).values() if osd.size]
+
+
+def recovery_limit(cluster: Cluster) -> float:
+    """Return how full a recovery may make an OSD. A raised `backfillfull` adds no capacity."""
+    default = _DEFAULT_RATIOS["backfillfull"]
+    return min(round(cluster.full_ratios.get("backfillfull", default), 3), default)
+
+
 def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
     """Return the remedies that reset the ratios, or what must come first.
 
     The ratios must stay in their order. So if one cannot be lowered, the higher ones stay above it.
     """
-    fills = [osd.used / osd.size for osd in (cluster.osd_usage or {}).values() if osd.size]
+    fills = _osd_fills(cluster)
     is_known = bool(fills) or cluster.osd_usage is None  # None: the pools are nearly empty
     checks = state.health_checks(cluster)
     is_over_a_ratio = bool(checks.keys() & {"OSD_NEARFULL", "OSD_BACKFILLFULL", "OSD_FULL"})

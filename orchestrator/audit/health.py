@@ -1,4 +1,4 @@
-"""Checks what is broken today. Each public function is one check of `table.py`.
+"""Checks what is broken today. The checks are listed in `table.py`.
 
 The checks of losses skip what is broken already. So each such state must be a finding here, at
 least as severe as the risk that came true.
@@ -10,6 +10,7 @@ from orchestrator.audit import state
 from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.audit.remedies import ceph
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.shared.wording import join_limited, pluralize
 
@@ -34,6 +35,9 @@ _SERIOUS = frozenset(
 """The health checks that mean a present or near outage or loss of data."""
 _ERRORS_WITHOUT_OUTAGE = ("MGR_MODULE_ERROR", "DAEMON_OLD_VERSION", "OSD_UNREACHABLE", "AUTH_")
 """Clients keep working despite the errors whose codes begin like this."""
+_LONG_BLOCK_SECONDS = 600
+"""A busy disk delays a request by a minute or two. One that waits this long is stuck."""
+_MANY_CRASHES = 10
 
 
 def stopped_cluster(inputs: CheckInputs) -> Iterator[Problem]:
@@ -69,10 +73,20 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
         yield Problem(severity, f"{text}, so their clients are stopped", commands)
     elif not stopped:
         yield from _possibly_stopped_pools(cluster)
-    has_full_osd = "OSD_FULL" in state.health_checks(cluster)
-    for pool in (pool for pool in cluster.details.pools if pool.is_full and not has_full_osd):
-        text = f"pool {pool.name} takes no writes, as it has reached its quota or is full"
-        yield Problem(Severity.WARNING, text, ["ceph df detail"], [pool.name])
+    yield from full_pools(cluster)
+
+
+def full_pools(cluster: Cluster) -> Iterator[Problem]:
+    """Yield the pools that take no writes, unless a full OSD explains it."""
+    checks = state.health_checks(cluster)
+    if "OSD_FULL" in checks:
+        return
+    names = [pool.name for pool in cluster.details.pools if pool.is_full]
+    for name in names:
+        text = f"pool {name} takes no writes, as it has reached its quota or is full"
+        yield Problem(Severity.WARNING, text, ["ceph df detail"], [name])
+    if "POOL_FULL" in checks and not names:
+        yield Problem(Severity.WARNING, f"writes stop. {checks['POOL_FULL']}", ["ceph df detail"])
 
 
 def _count_mgr_pgs(cluster: Cluster) -> int:
@@ -189,6 +203,8 @@ def missing_replicas(inputs: CheckInputs) -> Iterator[Problem]:
         yield Problem(Severity.WARNING, text, _tree_if_down(cluster), state.osd_names(down))
     if degraded := state.count_pgs(cluster, "degraded", "undersized"):
         text = f"replicas are missing in {pluralize(degraded, 'PG')}"
+        if dead := state.dead_osds(cluster):
+            text += f", with {join_limited(state.osd_names(dead))} down and out"
         yield Problem(Severity.WARNING, text, ["ceph pg dump_stuck undersized degraded"])
     if absent := [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]:
         text = f"the quorum lacks {join_limited([f'mon.{name}' for name in absent])}"
@@ -216,13 +232,29 @@ def other_health_checks(inputs: CheckInputs) -> Iterator[Problem]:
             yield Problem(Severity.CRITICAL, f"HEALTH_ERR, {check}", [_DETAIL], [check.code])
         elif check.is_error:
             yield Problem(Severity.WARNING, f"HEALTH_ERR, {check}", [_DETAIL], [check.code])
-        elif check.code in _SERIOUS:
+        elif _is_serious(check):
             yield Problem(Severity.WARNING, str(check), [_DETAIL], [check.code])
         elif not check.is_muted:
             yield Problem(Severity.HINT, str(check), [_DETAIL], [check.code])
     is_error = text_at(inputs.cluster.status, "health", "status") == "HEALTH_ERR"
     if is_error and not any(check.is_error for check in checks.values()):
         yield Problem(Severity.CRITICAL, "Ceph reports HEALTH_ERR", [_DETAIL])
+
+
+def _is_serious(check: state.HealthCheck) -> bool:
+    """Return whether a warning of Ceph is serious, by its code or by its figures."""
+    first_word = check.message.partition(" ")[0]
+    crashes = int(first_word) if check.code == "RECENT_CRASH" and is_whole(first_word) else 0
+    is_stuck = check.blocked_seconds >= _LONG_BLOCK_SECONDS
+    return check.code in _SERIOUS or is_stuck or crashes >= _MANY_CRASHES
+
+
+def dead_osds(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the OSDs that are down and out. Ceph raises no health check for them."""
+    if dead := state.dead_osds(inputs.cluster):
+        names = state.osd_names(dead)
+        text = f"down, and given no more data: {join_limited(names)}"
+        yield Problem(Severity.HINT, text, _tree_if_down(inputs.cluster), names)
 
 
 def muted_checks(inputs: CheckInputs) -> Iterator[Problem]:

@@ -28,9 +28,7 @@ def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
             shape = f"m={fatal_losses - 1}" if pool.erasure_coded else f"size {pool.size}"
             text = f"pool {pool.name} has {shape}: {present.loss_text(redundancy.OSD)}"
             more_copies = list(remedies.more_copies(pool, inputs))
-            yield Problem(
-                severity, text, more_copies or [remedies.new_profile(pool, inputs.cluster)]
-            )
+            yield Problem(severity, text, more_copies or [remedies.new_profile(pool, inputs)])
 
 
 def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
@@ -50,7 +48,7 @@ def _require_spare_replica(pool: Pool, inputs: CheckInputs) -> Sequence[str | Re
     min_size = (pool.data_chunks or 1) + 1
     if min_size < pool.size:
         return [remedies.set_min_size(pool, min_size, inputs.cluster)]
-    return list(remedies.more_copies(pool, inputs)) or [remedies.new_profile(pool, inputs.cluster)]
+    return list(remedies.more_copies(pool, inputs)) or [remedies.new_profile(pool, inputs)]
 
 
 def narrow_rule(inputs: CheckInputs) -> Iterator[Problem]:

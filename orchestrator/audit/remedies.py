@@ -18,8 +18,12 @@ from orchestrator.model.daemons import survival
 from orchestrator.model.disks import rule_places
 from orchestrator.model.facts import Cluster, CrushRule, Pool
 from orchestrator.planning.upgrades import known_versions, releases
+from orchestrator.shared.wording import format_bytes, pluralize
 
 COPIES = 3
+_LEAST_DATA_CHUNKS, _CODING_CHUNKS = 2, 2
+_DEFAULT_PLACE = {"root": "default", "failure-domain": "host", "device-class": ""}
+"""The `crush-` settings that an erasure code profile has if it names none."""
 _MOST_PGS = 65_536  # mon_max_pool_pg_num
 _WAITING_FOR_OSDS = frozenset({"active", "undersized", "degraded"})
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9_.-]")
@@ -127,10 +131,41 @@ def set_min_size(pool: Pool, min_size: int, cluster: Cluster) -> Remedy:
     )
 
 
-def new_profile(pool: Pool, cluster: Cluster) -> str:
-    """Return the command that creates a profile with two coding chunks, for a new pool."""
-    name = _free_name(f"k{pool.data_chunks}m2", cluster.details.erasure_profiles)
-    return ceph("osd", "erasure-code-profile", "set", name, f"k={pool.data_chunks}", "m=2")
+def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
+    """Return the remedy that creates a profile with two coding chunks, for a copy of the pool.
+
+    The profile keeps the pool's root, device class and failure domain. It has fewer data chunks
+    than the pool if there are too few failure domains for as many.
+    """
+    cluster, goal = inputs.cluster, f"a safer profile for pool {pool.name}"
+    takes = next(group.takes for group in inputs.evaluator.rules.alike if pool in group.pools)
+    if not takes:
+        return Remedy(goal=goal, commands=(), obstacle="find out where its CRUSH rule places data")
+    take, level = takes[0], takes[0].levels[0][1]
+    osds = [osd for osd in rule_places.weighted(cluster) if take.reaches(osd)]
+    domains = len({osd.location[level] for osd in osds if level in osd.location})
+    data_chunks = min(pool.data_chunks, domains - _CODING_CHUNKS)
+    if data_chunks < _LEAST_DATA_CHUNKS:
+        needed = _LEAST_DATA_CHUNKS + _CODING_CHUNKS
+        obstacle = (
+            f"have {needed} failure domains of the type {level}, where its rule has {domains}; "
+            "or copy the data to a replicated pool"
+        )
+        return Remedy(goal=goal, commands=(), obstacle=obstacle)
+    place = {"root": take.root, "failure-domain": level, "device-class": take.device_class}
+    changed = {key: value for key, value in place.items() if value != _DEFAULT_PLACE[key]}
+    wanted_name = "_".join((f"k{data_chunks}m{_CODING_CHUNKS}", *changed.values()))
+    name = _free_name(wanted_name, cluster.details.erasure_profiles)
+    settings = (
+        *(f"k={data_chunks}", f"m={_CODING_CHUNKS}"),
+        *(f"crush-{key}={value}" for key, value in changed.items()),
+    )
+    raw_bytes = pool.stored * (data_chunks + _CODING_CHUNKS) / data_chunks
+    effect = f"a copy of pool {pool.name} takes {format_bytes(raw_bytes)} of raw capacity"
+    if data_chunks < pool.data_chunks:
+        effect += f"; k={pool.data_chunks} does not fit on {pluralize(domains, level)}"
+    command = ceph("osd", "erasure-code-profile", "set", name, *settings)
+    return Remedy(goal=goal, commands=(command,), effect=effect)
 
 
 def _free_name(wanted: str, taken: Collection[str]) -> str:

@@ -1,8 +1,9 @@
 """Reads the cluster's present state for the checks: health checks, PG states, and down OSDs."""
 
+import re
 from collections import Counter
-from collections.abc import Iterable
-from typing import NamedTuple
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
 
 from orchestrator.model.disks import rule_places
 from orchestrator.model.facts import Cluster, Pool
@@ -12,16 +13,21 @@ from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.shared.wording import join_limited
 
 MAX_NAMES = 3
+_BLOCKED_FOR = re.compile(r"blocked (?:for|>) (\d{1,12})(?:\.\d+)? sec")
 _MGR_POOLS = frozenset({".mgr", "device_health_metrics"})
 
 
 class HealthCheck(NamedTuple):
-    """One of Ceph's health checks that is raised now."""
+    """One of Ceph's health checks that is raised now.
+
+    `blocked_seconds` is the longest time for which its messages say that a request has waited.
+    """
 
     code: str
     is_error: bool
     is_muted: bool
     message: str
+    blocked_seconds: int
 
     def __str__(self) -> str:
         return f"{self.code}{' (muted)' if self.is_muted else ''}: {self.message}"
@@ -37,9 +43,16 @@ def health_checks(cluster: Cluster) -> dict[str, HealthCheck]:
             is_error=text_at(checks, code, "severity") == "HEALTH_ERR",
             is_muted=code in muted_codes or bool(mapping_at(checks, code).get("muted")),
             message=text_at(checks, code, "summary", "message") or "raised",
+            blocked_seconds=_blocked_seconds(mapping_at(checks, code)),
         )
         for code in checks
     }
+
+
+def _blocked_seconds(check: Mapping[str, Any]) -> int:
+    entries = (mapping_at(check, "summary"), *items_at(check, "detail", dict))
+    messages = "\n".join(text_at(entry, "message") for entry in entries)
+    return max(map(int, _BLOCKED_FOR.findall(messages)), default=0)
 
 
 def pgs_by_state(cluster: Cluster) -> Counter[frozenset[str]]:
@@ -60,6 +73,12 @@ def down_osds(cluster: Cluster) -> list[OsdId]:
     """Return the OSDs that are down, and to which CRUSH still assigns data."""
     weighted = {osd.id for osd in rule_places.weighted(cluster)}
     return [osd.id for osd in cluster.osds if osd.id in weighted and not osd.up]
+
+
+def dead_osds(cluster: Cluster) -> list[OsdId]:
+    """Return the OSDs that are down, and to which CRUSH no longer assigns data."""
+    with_data = set(down_osds(cluster))
+    return [osd.id for osd in cluster.osds if not osd.up and osd.id not in with_data]
 
 
 def osds_of(pool: Pool, cluster: Cluster, evaluator: LossEvaluator) -> list[rule_places.Leaf]:

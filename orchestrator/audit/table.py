@@ -60,7 +60,8 @@ CHECKS = (
     Check(
         name="HealthCheckRaised",
         looks_for="Ceph raises a health check that no other finding covers. An error, or a "
-        "warning of full or failing disks, counts even if it is muted.",
+        "warning of full or failing disks, of I/O that is blocked for ten minutes, or of ten "
+        "crashes, counts even if it is muted.",
         danger="Ceph itself sees a fault.",
         remedy="Look up the code in Ceph's manual, under Health checks.",
         field=_NO_FIELD,
@@ -73,6 +74,14 @@ CHECKS = (
         remedy="Bring back or replace what is down, and let the PGs recover.",
         field=_REPAIR,
         find=health.missing_replicas,
+    ),
+    Check(
+        name="OsdsDownAndOut",
+        looks_for="OSDs are down, and are out or have no weight.",
+        danger="Their capacity is missing, and HEALTH_OK does not show it.",
+        remedy="Find out why they stopped. Replace or remove them once all PGs are clean.",
+        field="none; `orchestrator osd replace` does it",
+        find=health.dead_osds,
     ),
     Check(
         name="SeriousCheckMuted",
@@ -116,8 +125,9 @@ CHECKS = (
     ),
     Check(
         name="NoRoomToRecover",
-        looks_for="The data of one OSD, host or rack would fill other OSDs past `backfillfull`.",
-        danger="Recovery stops half-way, and the next failure finds replicas missing.",
+        looks_for="The data of one OSD, host or rack would fill other OSDs past `backfillfull`, "
+        "or past 90% if that ratio was raised.",
+        danger="Recovery stops half-way, or leaves OSDs almost full for the next failure.",
         remedy="Add disks where the fullest OSDs are, or delete data.",
         field=_DISKS,
         find=losses.no_recovery_space,
@@ -234,7 +244,8 @@ CHECKS = (
         looks_for="A host has under 2 GiB of memory for each OSD, or their targets leave it "
         "under 4 GiB.",
         danger="Under load or in a recovery, the kernel kills OSDs.",
-        remedy="Lower the target, or add memory.",
+        remedy="Add memory, or move OSDs to other hosts. Only a host with 2 GiB or more for each "
+        "OSD can do with a lower target instead.",
         field="spec.cephConfig.osd.osd_memory_target of the CephCluster",
         find=settings.memory,
     ),
@@ -243,7 +254,8 @@ CHECKS = (
         looks_for="Cephx or its signing is off, the version or the keys allow forged tickets, "
         "or ids can be taken.",
         danger="Somebody in the network can act as a client or a daemon.",
-        remedy="Upgrade old clients first, or they are locked out. Also correct each ceph.conf.",
+        remedy="Upgrade Ceph if its version has the fault. Before you tighten an option or change "
+        "keys, upgrade old clients, or they are locked out; also correct each ceph.conf.",
         field="spec.cephConfig and spec.security.cephx of the CephCluster",
         find=settings.insecure_cephx,
     ),

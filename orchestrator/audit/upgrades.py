@@ -1,11 +1,14 @@
 """Chooses the one upgrade that all findings about versions suggest, and what must come first."""
 
+from collections.abc import Iterator
+
 from orchestrator.audit import state
 from orchestrator.audit.findings import Remedy
 from orchestrator.model.facts import Cluster
 from orchestrator.planning.upgrades import health_checks, known_versions, releases
 from orchestrator.planning.upgrades.known_versions import RELEASES, Fault
 from orchestrator.planning.upgrades.releases import Version, format_version
+from orchestrator.shared.wording import join_limited
 
 
 def running_versions(cluster: Cluster) -> list[Version]:
@@ -27,7 +30,7 @@ def upgrade(cluster: Cluster) -> Remedy:
     return Remedy(
         goal=f"the upgrade to {name}",
         commands=(f"ceph orch upgrade start --ceph-version {name}",) if has_cephadm else (),
-        obstacle=_obstacle(target, cluster),
+        obstacle="; ".join(_obstacles(target, cluster)),
         effect=f"the next version to take is {name}; an upgrade moves no data",
     )
 
@@ -56,9 +59,17 @@ def _filestore_osds(cluster: Cluster) -> list[int]:
     return [osd.id for osd in cluster.details.osds if osd.store == "filestore"]
 
 
-def _obstacle(target: Version, cluster: Cluster) -> str:
+def _obstacles(target: Version, cluster: Cluster) -> Iterator[str]:
+    """Yield all that must be done before the upgrade."""
     if target[0] > known_versions.LAST_WITH_FILESTORE and (osds := _filestore_osds(cluster)):
-        return f"create {state.list_osds(osds)} again with BlueStore"
+        yield f"create {state.list_osds(osds)} again with BlueStore"
+    if tiers := [pool.name for pool in cluster.details.pools if pool.cache_of]:
+        yield f"flush and remove the cache tier {join_limited(tiers, state.MAX_NAMES)}"
+    if repair := _repair_before_upgrade(cluster):
+        yield repair
+
+
+def _repair_before_upgrade(cluster: Cluster) -> str:
     if down := state.down_osds(cluster):
         return f"bring back or remove {state.list_osds(down)}"
     blocking = {*health_checks.OF_CLUSTER, *health_checks.OF_FILESYSTEMS}

@@ -76,6 +76,7 @@ def what_if(  # noqa: PLR0913 - one for each option
     Without --lose, it shows the worst single loss at each level. Nothing is changed. As `audit`,
     it also reads the output of `ceph report`, or asks one host of any cluster.
     """
+    from orchestrator import audit
     from orchestrator.model.daemons import survival
     from orchestrator.planning.moves.what_if import LossEvaluator, UnknownPartError
 
@@ -100,6 +101,8 @@ def what_if(  # noqa: PLR0913 - one for each option
                     evaluator, levels or survival.levels(source.cluster), source.ask
                 )
             )
+        today = audit.outages(source.facts, source.cluster, evaluator, source.ask)
+        results = [(replace(loss, today=today), predicted) for loss, predicted in results]
         losses = [loss for loss, _ in results]
         code = _exit_code(losses, must_heal=must_heal)
         _show(losses, source.facts.pace, output, is_fine=not code, shows_worst_cases=not parts)

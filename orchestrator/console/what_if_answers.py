@@ -40,8 +40,9 @@ def text(answer: LossResult, pace: float) -> str:
 
 def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
     damage, healing = answer.damage, answer.healing
-    quorum = "a quorum" if answer.has_quorum else "NO QUORUM"
-    yield "mons", f"{answer.mons_left} of {answer.mons} are left: {quorum}"
+    if answer.today.certain:
+        yield "today", f"STOPPED ALREADY: {join_limited(answer.today.certain, _MOST_POOLS)}"
+    yield "mons", _mons(answer)
     if answer.has_mgr is False:
         yield "mgr", "none is left: no metrics, no dashboard and no new subvolumes"
     pools = _pg_counts_text(damage.inactive_pgs) if answer.has_quorum else "all"
@@ -52,6 +53,8 @@ def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
     ):
         if stopped:
             yield name, f"STOP: {stopped}"
+        elif answer.today.certain:
+            yield name, "this loss is not known to stop more"
         else:
             yield name, "none is known to stop" if answer.unknown else "none stops"
     yield "data", _data(answer)
@@ -59,6 +62,16 @@ def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
     yield "healing", _healing(answer, healing, pace)
     if osd := healing.fullest:
         yield "fullest OSD", f"osd.{osd.id}, {osd.after:.0%} afterwards (now {osd.now or 0:.0%})"
+
+
+def _mons(answer: LossResult) -> str:
+    left = str(answer.mons_left)
+    if answer.mons_surely_left < answer.mons_left:
+        left = f"{answer.mons_surely_left} to {left}"
+    quorum = "a quorum" if answer.has_quorum else "NO QUORUM"
+    if answer.is_quorum_unknown:
+        quorum = "the quorum may be lost"
+    return f"{left} of {answer.mons} are left: {quorum}"
 
 
 def _data(answer: LossResult) -> str:
@@ -83,10 +96,8 @@ def _pg_counts_text(counts: Mapping[str, int]) -> str:
 def _healing(answer: LossResult, healing: Healing, pace: float) -> str:
     if not answer.has_quorum or answer.damage.lost_pgs:
         return "no, not until what is lost comes back"
-    if healing.short_pgs:
-        return f"no: too few failure domains are left for {_pg_counts_text(healing.short_pgs)}"
-    if full := join_limited([f"osd.{osd}" for osd in healing.overfull]):
-        return f"not enough capacity: {full} would pass the backfillfull ratio"
+    if obstacles := "; ".join(_healing_obstacles(answer, healing)):
+        return f"no: {obstacles}" if healing.short_pgs else obstacles
     if not answer.can_heal:
         return f"not known: {healing.unknown or 'data may be lost'}"
     time = time_text(healing.recovered_bytes, pace)
@@ -94,6 +105,18 @@ def _healing(answer: LossResult, healing: Healing, pace: float) -> str:
     return (
         f"only by hand, as {healing.held_by}; {work}" if healing.held_by else f"by itself; {work}"
     )
+
+
+def _healing_obstacles(answer: LossResult, healing: Healing) -> Iterator[str]:
+    """Yield each reason why some replicas would stay missing."""
+    short_pgs, pools = healing.short_pgs, answer.pools_without_domains
+    if without_domains := {pool: short_pgs[pool] for pool in short_pgs.keys() & pools}:
+        yield f"too few failure domains are left for {_pg_counts_text(without_domains)}"
+    if full := join_limited([f"osd.{osd}" for osd in healing.overfull]):
+        yield f"not enough capacity: {full} would pass the backfillfull ratio"
+    # CRUSH gives up after some tries, most often if few failure domains have OSDs that are in.
+    if unplaced := {pool: short_pgs[pool] for pool in short_pgs.keys() - pools}:
+        yield f"CRUSH finds no OSD for a replica of {_pg_counts_text(unplaced)}"
 
 
 def document(answer: LossResult) -> dict[str, Any]:
@@ -104,10 +127,12 @@ def document(answer: LossResult) -> dict[str, Any]:
         "survives": answer.survives,
         "unknown": list(answer.unknown),
         "quorum": answer.has_quorum,
+        "quorum_known": not answer.is_quorum_unknown,
         "mgr": answer.has_mgr,
         "stopped": {
             field: list(getattr(answer, field)) for field in ("pools", "filesystems", "gateways")
         },
+        "stopped_today": list(answer.today.certain),
         "inactive_pgs": dict(damage.inactive_pgs),
         "lost_pgs": dict(damage.lost_pgs),
         "lost_bytes": damage.lost_bytes,

@@ -83,8 +83,8 @@ options:
         those are skipped whose recovery cannot fill an OSD up to C(backfillfull_ratio). The key
         C(groups) lists, by type and name, the items that fail together in place of one bucket.
       - C(edits) lists changes of the maps. Edits with the same C(key) are evaluated together. If
-        they are C(forced), the results include them even if they are harmful. With C(edits), the
-        key C(ratios) may override C(backfillfull_ratio) and C(full_ratio).
+        they are C(forced), the results include them even if they are harmful.
+      - The key C(ratios) may override C(backfillfull_ratio) and C(full_ratio).
       - An edit of an C(osd) has C(weight), C(reweight), C(device_class) or C(location). A new OSD
         has a C(size) in bytes, and needs no id. An edit of a C(bucket) has C(location). An edit of
         a C(pool) has C(copies), C(pg_num) or C(rule), and C(steps) if the rule is new.

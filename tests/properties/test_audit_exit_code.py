@@ -100,10 +100,16 @@ def fill_the_disks(report, random):
             store["allocated"] = int(store["allocated"] * factor)
 
 
+def raise_the_ratios(report, _random):
+    osd_map = report["osdmap"]
+    for name, ratio in (("nearfull_ratio", 0.93), ("backfillfull_ratio", 0.94)):
+        osd_map[name] = max(osd_map.get(name, 0), ratio)
+
+
 DAMAGES = (
     *(stop_an_osd, stop_an_osd, stop_a_host, stop_all_osds, lose_an_osd, lose_an_osd, spoil_pgs),
     *(stop_a_mon, stop_the_standbys, stop_the_mds, stop_the_gateways),
-    *(raise_a_check, mute_all_checks, set_a_flag, fill_the_disks),
+    *(raise_a_check, mute_all_checks, set_a_flag, fill_the_disks, raise_the_ratios),
 )
 
 

@@ -5,7 +5,7 @@ the effect on the PGs is computed from that. Otherwise it is estimated from the 
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -53,6 +53,13 @@ class Part:
         return self.name if self.level == "osd" else f"{self.level}/{self.name}"
 
 
+class Outages(NamedTuple):
+    """Texts about what is stopped, or may be stopped, without any loss."""
+
+    certain: tuple[str, ...] = ()
+    possible: tuple[str, ...] = ()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LossResult:
     """What clients notice after the loss of some parts.
@@ -60,10 +67,13 @@ class LossResult:
     - `pools`, `filesystems`, `gateways`: those that stop serving all or some of their data
     - `risks`: further damage that cannot be ruled out
     - `blind_spots`: information that we lack, and that could change the result
+    - `mons_surely_left`: `mons_left`, without the mons whose place is unknown
+    - `pools_without_domains`: those with too few failure domains left for all their replicas
     """
 
     lost: tuple[Part, ...]
     mons_left: int
+    mons_surely_left: int
     mons: int
     has_mgr: bool | None
     pools: tuple[str, ...]
@@ -73,18 +83,26 @@ class LossResult:
     risks: tuple[str, ...]
     blind_spots: tuple[str, ...]
     damage: Damage
+    pools_without_domains: frozenset[str] = frozenset()
+    today: Outages = field(default_factory=Outages)
 
     @property
     def unknown(self) -> tuple[str, ...]:
-        return (*self.blind_spots, *self.risks)
+        doubts = (f"whether clients are served today: {text}" for text in self.today.possible)
+        return (*self.blind_spots, *self.risks, *doubts)
 
     @property
     def has_quorum(self) -> bool:
         return 2 * self.mons_left > self.mons
 
     @property
+    def is_quorum_unknown(self) -> bool:
+        return self.has_quorum and 2 * self.mons_surely_left <= self.mons
+
+    @property
     def stops(self) -> bool:
-        return not self.has_quorum or bool(self.pools or self.filesystems or self.gateways)
+        stopped = (*self.pools, *self.filesystems, *self.gateways, *self.today.certain)
+        return not self.has_quorum or bool(stopped)
 
     @property
     def survives(self) -> bool:
@@ -362,6 +380,8 @@ class LossEvaluator:
         return LossResult(
             lost=tuple(lost),
             mons=len(self._cluster.mons),
+            mons_surely_left=at_worst.mons_left,
+            pools_without_domains=self._pools_without_domains(lost, damage),
             has_mgr=has_mgr if knows_mgrs or "mgr" not in self._cluster.unanswered else None,
             pools_losing_data=tuple(filter(self._has_data, sorted(damage.lost_pgs))),
             risks=tuple(_risks(damage)),
@@ -369,6 +389,12 @@ class LossEvaluator:
             damage=damage,
             **stopped._asdict(),
         )
+
+    def _pools_without_domains(self, lost: Sequence[Part], damage: Damage) -> frozenset[str]:
+        if not (damage.healing and damage.healing.short_pgs):
+            return frozenset()
+        osds = {osd for part in lost for osd in part.osds}
+        return frozenset(self.rules.healing(osds, "").short_pgs)
 
     def _has_data(self, name: str) -> bool:
         if name not in self._pools or "pools" not in self._cluster.df:

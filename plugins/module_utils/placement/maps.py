@@ -110,6 +110,10 @@ class Maps:
     def osds(self) -> dict[int, Json]:
         return {osd["osd"]: osd for osd in self.dump["osds"]}
 
+    def with_ratios(self, ratios: Json) -> Maps:
+        """Return these maps with other full ratios, such as `backfillfull_ratio`."""
+        return replace(self, dump={**self.dump, **ratios})
+
 
 def read(client: CephClient) -> Maps:
     """Read the maps from the cluster. Raise CephError if the mgr cannot report the PGs now."""

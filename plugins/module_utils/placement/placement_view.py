@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import gc
 from contextlib import contextmanager
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
@@ -43,7 +42,8 @@ def _losses(client: CephClient, question: Json) -> dict[str, Any]:
         name: str(client.command("config get", who="mon", key=name)).strip()
         for name in losses.OPTIONS
     }
-    return losses.Losses(maps.read(client), options).answer(question)
+    cluster_maps = maps.read(client).with_ratios(question.get("ratios", {}))
+    return losses.Losses(cluster_maps, options).answer(question)
 
 
 def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
@@ -54,7 +54,7 @@ def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[st
     """
     move = throttled_move.Move(client, check=True) if is_moving else None
     cluster_maps = move.maps if move else maps.read(client)
-    cluster_maps = replace(cluster_maps, dump={**cluster_maps.dump, **question.get("ratios", {})})
+    cluster_maps = cluster_maps.with_ratios(question.get("ratios", {}))
     pending_edits, remapped_pgs = (move.edits, move.sent) if move else ([], {})
     answer = forecast.answer(cluster_maps, question["edits"], pending_edits, remapped_pgs)
     return {**answer, "no_upmaps": throttled_move.upmap_blocker(cluster_maps.dump)}

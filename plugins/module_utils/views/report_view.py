@@ -66,8 +66,12 @@ class Report:
         # A question either has `edits` of the OSD map, or asks what failures would do.
         if "edits" in question:
             return {**forecast.answer(self._maps, question["edits"]), "estimate": self.estimate}
-        self._losses = self._losses or losses.Losses(self._maps, self._options_of_mons())
-        answer = self._losses.answer(question)
+        if ratios := question.get("ratios"):
+            simulator = losses.Losses(self._maps.with_ratios(ratios), self._options_of_mons())
+        else:
+            self._losses = self._losses or losses.Losses(self._maps, self._options_of_mons())
+            simulator = self._losses
+        answer = simulator.answer(question)
         if "pg ls" not in self._answers:
             # Without `pg ls`, the simulation assumes that any PG may be recovering. The report has
             # the total number of such PGs, so use that as an upper limit.

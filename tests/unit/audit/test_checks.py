@@ -90,7 +90,49 @@ def with_sticky_mute():
     return report
 
 
+def with_message(code, summary, detail="", *, muted=False):
+    report = raise_check(made_up(), code, muted=muted)
+    texts = {"summary": {"message": summary}, "detail": [{"message": detail}]}
+    report["health"]["checks"][code] |= texts
+    return report
+
+
+def slow_ops(seconds, *, muted=False):
+    summary = f"9 slow ops, oldest one blocked for {seconds} sec, osd.3 has slow ops"
+    return with_message("SLOW_OPS", summary, muted=muted)
+
+
+def with_dead_osd():
+    return set_osds(made_up(hosts=8), [0], up=0, weight=0, **{"in": 0})
+
+
+SLOW_MDS = "mds.a(mds.0): 3 slow metadata IOs are blocked > 30 secs, oldest blocked for 900 secs"
 CASES = [
+    ("HealthCheckRaised", WARNING, "86400 sec", slow_ops(86400)),
+    ("HealthCheckRaised", WARNING, "(muted)", slow_ops(600, muted=True)),
+    ("HealthCheckRaised", HINT, "95 sec", slow_ops(95)),
+    ("HealthCheckRaised", WARNING, "MDS", with_message("MDS_SLOW_METADATA_IO", "1 MDS", SLOW_MDS)),
+    (
+        "HealthCheckRaised",
+        WARNING,
+        "REQUEST_SLOW",
+        with_message("REQUEST_SLOW", "2 are blocked > 32 sec", "2 ops are blocked > 2097.15 sec"),
+    ),
+    ("HealthCheckRaised", WARNING, "40", with_message("RECENT_CRASH", "40 daemons have crashed")),
+    ("HealthCheckRaised", HINT, "2", with_message("RECENT_CRASH", "2 daemons have crashed")),
+    ("OsdsDownAndOut", HINT, "osd.0", with_dead_osd()),
+    (
+        "RedundancyReduced",
+        WARNING,
+        "osd.0 down and out",
+        set_pg_states(with_dead_osd(), {"active+degraded": 1}),
+    ),
+    (
+        "FullRatiosRaised",
+        WARNING,
+        "nearfull is 0.89",
+        set_osd_map(made_up(pgs=16, fill=0.78), nearfull_ratio=0.89),
+    ),
     ("ClusterStopped", CRITICAL, "1 of 3 mons", made_up() | {"quorum": [0]}),
     ("ClusterStopped", CRITICAL, "pause", set_osd_map(made_up(), flags_set=["pausewr"])),
     ("ClusterStopped", CRITICAL, "on osd.2", set_osds(made_up(), [2], state=["up", "full"])),
@@ -203,7 +245,7 @@ def test_each_check_has_a_case():
         created_by("19.2.2"),
         raise_check(made_up(), "RECENT_CRASH", muted=True),
         set_pg_states(made_up(), {"active+clean": 60, "peering": 2, "creating+activating": 2}),
-        set_osds(made_up(hosts=8), [0], up=0, weight=0, **{"in": 0}),
+        slow_ops(95, muted=True),
         set_metadata(made_up(), rotational=1, bluefs_dedicated_db=1, bluefs_db_size=40 * GIB),
         with_maps(1_500),
         on_system("debian", "12"),
@@ -220,6 +262,15 @@ def test_a_real_sound_cluster_has_only_hints():
     """It has three hosts, of which one has a single OSD."""
     severities = {code: found.severity for code, found in findings(real_and_sound()).items()}
     assert severities == {"NoSpareFailureDomain": HINT, "FailureDomainsUnequal": HINT}
+
+
+@pytest.mark.parametrize("ratio", [0.9, 0.92, 0.949, 0.99])
+def test_a_raised_backfillfull_ratio_hides_no_lack_of_capacity(ratio):
+    report = made_up(pgs=512, fill=0.6)
+    by_default = findings(report)["NoRoomToRecover"]
+    assert "osd.4 to 92%" in by_default.evidence[0]
+    raised = findings(set_osd_map(report, backfillfull_ratio=ratio))["NoRoomToRecover"]
+    assert (raised.severity, raised.evidence) == (WARNING, by_default.evidence)
 
 
 def test_down_osds_do_not_count_as_empty():

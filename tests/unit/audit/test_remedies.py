@@ -60,7 +60,24 @@ def on_one_rack():
     return report
 
 
+def with_one_coding_chunk(data_chunks, hosts, **pool):
+    profile = {"k": str(data_chunks), "m": "1", "plugin": "isa"}
+    report = set_osd_map(made_up(hosts=hosts), erasure_code_profiles={"ec": profile})
+    sizes = {"size": data_chunks + 1, "min_size": data_chunks}
+    return set_pool(report, type=3, erasure_code_profile="ec", **sizes, **pool)
+
+
+def with_cache_tier():
+    report = set_pool(made_up(pools={"a": 8, "b": 8}), 1, tier_of=1)
+    return set_version(report, "16.2.10", "pacific")
+
+
 WITHHELD = [
+    ("TooFewCopies", "have 4 failure domains of the type host", with_one_coding_chunk(2, 3)),
+    ("MinSizeTooLow", "have 4 failure domains of the type host", with_one_coding_chunk(2, 3)),
+    ("VersionEndOfLife", "cache tier b", with_cache_tier()),
+    ("VersionWithFault", "cache tier b", with_cache_tier()),
+    ("CephxInsecure", "cache tier b; bring back", set_osds(with_cache_tier(), [1], up=0)),
     ("TooFewCopies", "would have 256 placement groups", on_one_rack()),
     ("TooFewCopies", "% full, and Ceph stops", with_two_replicas(0.7)),
     ("MinSizeTooLow", "% full, and Ceph stops", with_two_replicas(0.7)),
@@ -92,7 +109,15 @@ def test_a_harmful_command_is_replaced_by_what_must_come_first(code, first, repo
     assert (finding.commands, first in " ".join(finding.first)) == ((), True), finding
 
 
+PROFILE = "osd erasure-code-profile set"
 PRINTED = [
+    ("TooFewCopies", f"{PROFILE} k4m2 k=4 m=2", with_one_coding_chunk(4, 6)),
+    ("TooFewCopies", f"{PROFILE} k3m2 k=3 m=2", with_one_coding_chunk(4, 5)),
+    (
+        "TooFewCopies",
+        f"{PROFILE} k4m2_osd k=4 m=2 crush-failure-domain=osd",
+        with_one_coding_chunk(4, 3, crush_rule=1),
+    ),
     ("MinSizeTooLow", "osd pool set data min_size 2", set_osds(with_min_size_one(), [0], up=0)),
     ("TooFewCopies", "osd pool set data size 2", set_pool(made_up(), size=1, min_size=1)),
     ("FlagLeftOn", "osd unset noout", with_noout(0.2)),

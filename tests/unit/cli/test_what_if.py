@@ -1,14 +1,19 @@
-"""`what-if` is a check in CI, so a moment without an answer must not fail it."""
+"""`what-if` waits for an answer, agrees with `audit`, and names the true causes."""
 
+import json
 from unittest.mock import MagicMock, Mock
 
 import click
 import pytest
+from click.testing import CliRunner
 
-from orchestrator.cli import what_if
+from orchestrator.cli import cli, what_if
 from orchestrator.cli.audit import sources
-from orchestrator.model.disks.forecast import Forecast
+from orchestrator.console import what_if_answers
+from orchestrator.model.disks.forecast import Damage, Forecast, Healing
+from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.reconcile import one_round
+from tests.fakes import ceph_reports as fake
 
 SPLITTING = Forecast(error="PGs of pool images have not reported", transient=True)
 
@@ -27,3 +32,76 @@ def test_it_waits_for_new_pgs(monkeypatch):
 def test_it_gives_up_with_the_cause(monkeypatch, answers):
     with pytest.raises(click.ClickException, match=answers[0].error):
         ask(monkeypatch, *answers)
+
+
+def run(command, report, *words):
+    return CliRunner().invoke(cli, [command, "-", *words], json.dumps(report))
+
+
+STOPPED = {
+    "pause is set": fake.set_osd_map(fake.made_up(), flags_set=["pauserd", "pausewr"]),
+    "no capacity on osd.2": fake.set_osds(fake.made_up(), [2], state=["up", "full"]),
+    "OSD_FULL (muted)": fake.raise_check(fake.made_up(), "OSD_FULL", "ERR", muted=True),
+    "POOL_FULL": fake.raise_check(fake.made_up(), "POOL_FULL"),
+    "its quota": fake.set_pool(fake.made_up(), flags_names="hashpspool,full"),
+    "as incomplete": fake.set_pg_states(fake.made_up(), {"incomplete": 1}),
+    "no MDS is active": fake.set_mds_state(fake.real_and_sound(), "up:replay"),
+}
+
+
+@pytest.mark.parametrize("words", [(), ("--lose", "osd.3")])
+@pytest.mark.parametrize("cause", STOPPED)
+def test_what_the_audit_finds_stopped_stops_clients(cause, words):
+    assert cause in run("audit", STOPPED[cause], "--all").stdout
+    answer = run("what-if", STOPPED[cause], *words)
+    assert (answer.exit_code, cause in answer.stdout) == (3, True), answer.output
+    assert "clients are served" not in answer.stdout
+
+
+@pytest.mark.parametrize(("code", "exit_code"), [("PG_AVAILABILITY", 1), ("RECENT_CRASH", 0)])
+def test_only_a_possible_outage_leaves_the_answer_open(code, exit_code):
+    report = fake.raise_check(fake.made_up(), code)
+    assert run("what-if", report, "--lose", "osd.3").exit_code == exit_code
+
+
+def test_mons_in_unknown_places_are_not_called_a_quorum():
+    report = fake.set_metadata(fake.made_up(), pod_name="rook-ceph-osd")
+    for number, mon in enumerate(report["monmap"]["mons"]):
+        address = f"192.0.2.{number + 1}:6789"
+        mon |= {"addr": f"{address}/0", "public_addr": f"{address}/0"}
+        mon["public_addrs"] = {"addrvec": [{"type": "v1", "addr": address, "nonce": 0}]}
+    words = ("--lose", "host/h0")
+    assert "0 to 3 of 3 are left: the quorum may be lost" in run("what-if", report, *words).stdout
+    (loss,) = json.loads(run("what-if", report, *words, "-o", "json").stdout)["losses"]
+    assert loss["quorum_known"] is False
+
+
+@pytest.mark.parametrize(
+    ("pools_without_domains", "cause"),
+    [({"data"}, "too few failure domains"), (set(), "CRUSH finds no OSD")],
+)
+def test_each_obstacle_of_a_recovery_is_named(pools_without_domains, cause):
+    source = sources._of_answers("-", {"report": fake.made_up(hosts=3, fill=0.1)})
+    evaluator = LossEvaluator(source.facts, source.cluster)
+    part = evaluator.find("host/h0" if pools_without_domains else "osd.0")
+    loss = evaluator.verdict([part], Damage(healing=Healing(short_pgs={"data": 2}, overfull=(1,))))
+    healing = dict(what_if_answers.rows(loss, 0))["healing"]
+    assert loss.pools_without_domains == pools_without_domains
+    assert (cause in healing, "not enough capacity: osd.1" in healing) == (True, True), healing
+
+
+@pytest.mark.parametrize("command", ["audit", "what-if", "plan"])
+@pytest.mark.parametrize("content", [b"{}", b"<!DOCTYPE html>\n<html>mine", b"\x1f\x8b\xff"])
+def test_a_page_replaces_no_other_file(command, content, tmp_path):
+    saved = tmp_path / "saved"
+    saved.write_bytes(content)
+    answer = CliRunner().invoke(cli, [command, "--report", str(saved)])
+    assert (answer.exit_code, "--since" in answer.stderr) == (2, True), answer.output
+    assert saved.read_bytes() == content
+
+
+def test_a_page_replaces_an_empty_file_or_a_page(tmp_path):
+    page = tmp_path / "page.html"
+    page.touch()
+    for command in ("audit", "what-if", "audit"):
+        assert "the page is in" in run(command, fake.made_up(), "--report", str(page)).stderr
