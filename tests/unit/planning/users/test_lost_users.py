@@ -1,4 +1,8 @@
-"""A daemon whose user was removed by hand runs on for a while, and could not start again."""
+"""A daemon whose user was removed by hand runs on for a while, and could not start again.
+
+`facts.healthy()` is a cluster with three mons, two mgrs and three OSDs. `plan_for` plans for a
+manifest and facts.
+"""
 
 from dataclasses import replace
 
@@ -13,15 +17,20 @@ USERS = ("client.admin", "client.crash", "mgr.a", "mgr.b", "osd.0")
 
 
 def planned_without(lost, **first_osd):
-    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, key_digest="sha256:aa")
+    """Return the planned changes if the user `lost` is missing and osd.0 has these fields."""
+    cluster_facts = facts.with_daemon(
+        facts.healthy(), "store-a", DaemonType.OSD, key_digest="sha256:aa"
+    )
     auth = tuple(
         AuthEntity(entity=user, caps=CAPS.get(user) or CAPS[user.partition(".")[0]])
         for user in USERS
         if user != lost
     )
-    osds = (replace(seen.cluster.osds[0], **first_osd), *seen.cluster.osds[1:])
-    seen = replace(seen, cluster=replace(seen.cluster, auth=auth, osds=osds))
-    changes = plan_for(facts.spec(mgr={"count": 2}), seen).changes
+    osds = (replace(cluster_facts.cluster.osds[0], **first_osd), *cluster_facts.cluster.osds[1:])
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, auth=auth, osds=osds)
+    )
+    changes = plan_for(facts.spec(mgr={"count": 2}), cluster_facts).changes
     return {f"{change.action} {change.subject}" for change in changes}
 
 

@@ -1,4 +1,8 @@
-"""An interrupted cluster creation ends with the same Ceph users as a normal creation."""
+"""An interrupted cluster creation ends with the same Ceph users as a normal creation.
+
+`facts.view()` is Ceph's report of a healthy cluster, and `facts.silent` is an unreachable host.
+`facts.changed` returns facts with some hosts or fields replaced.
+"""
 
 from dataclasses import replace
 from typing import Any
@@ -13,6 +17,10 @@ USERS = ("client.bootstrap-osd", "client.bootstrap-rgw", "client.bootstrap-mine"
 
 
 def only_mons(ours: str = "all", **cluster: Any) -> Facts:
+    """Return the facts of a cluster that has only its mons and USERS.
+
+    `ours` says how much of ceph.conf the orchestrator wrote: all, some lines, or nothing.
+    """
     healthy = facts.healthy()
     hosts = (
         replace(
@@ -29,9 +37,10 @@ def only_mons(ours: str = "all", **cluster: Any) -> Facts:
 
 
 def made_and_removed(seen: Facts) -> list[str]:
+    """Return the planned changes that remove a user or create a mgr, in their order."""
     steps = plan_for(facts.spec(mgr={"count": 1}), seen).steps
-    changes = (f"{one.action} {one.subject}" for step in steps for one in step.changes)
-    return [one for one in changes if one.startswith(("remove user", "create mgr"))]
+    changes = (f"{change.action} {change.subject}" for step in steps for change in step.changes)
+    return [change for change in changes if change.startswith(("remove user", "create mgr"))]
 
 
 def test_bootstrap_users_go_first_and_the_mgr_gets_the_key_that_was_made_for_it() -> None:

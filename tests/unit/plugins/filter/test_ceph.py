@@ -1,3 +1,9 @@
+"""Test the collection's Jinja filters.
+
+A `description` is a template for the daemons of one type. Its `record` is the hash of a daemon's
+configuration.
+"""
+
 import pytest
 from ansible.errors import AnsibleFilterError
 from ansible_collections.ceph_orchestrator.ceph.plugins.filter import ceph
@@ -29,8 +35,8 @@ def test_given_mons_keep_their_names() -> None:
 
 
 def test_ceph_s_own_addresses_are_taken_as_they_are() -> None:
-    seen = [{"name": "a", "addrs": ["v2:192.0.2.1:3300/0", "v1:192.0.2.1:6790/0"]}]
-    assert ceph.monmap_arguments(ceph.mon_members(seen)) == [
+    dumped_mons = [{"name": "a", "addrs": ["v2:192.0.2.1:3300/0", "v1:192.0.2.1:6790/0"]}]
+    assert ceph.monmap_arguments(ceph.mon_members(dumped_mons)) == [
         "--addv",
         "a",
         "[v2:192.0.2.1:3300/0,v1:192.0.2.1:6790/0]",
@@ -39,20 +45,20 @@ def test_ceph_s_own_addresses_are_taken_as_they_are() -> None:
 
 def test_a_description_is_filled_and_keeps_the_daemons_record() -> None:
     description = {"type": "mon", "init": [{"argv": ["x", "--id={id}"]}], "settings": {"{id}": 1}}
-    made = ceph.daemon_descriptions([{"id": 0, "record": "r"}, {"id": "b"}], description)
-    assert made[0] == {
+    descriptions = ceph.daemon_descriptions([{"id": 0, "record": "r"}, {"id": "b"}], description)
+    assert descriptions[0] == {
         "type": "mon",
         "id": "0",
         "record": "r",
         "init": [{"argv": ["x", "--id=0"]}],
         "settings": {"0": 1},
     }
-    assert made[1]["record"] == ""
+    assert descriptions[1]["record"] == ""
 
 
 def test_all_daemons_get_the_record_of_the_description() -> None:
-    made = ceph.daemon_descriptions([{"id": 0}], {"type": "osd", "record": "r"})
-    assert made[0]["record"] == "r"
+    descriptions = ceph.daemon_descriptions([{"id": 0}], {"type": "osd", "record": "r"})
+    assert descriptions[0]["record"] == "r"
 
 
 def test_a_keyring_without_a_key_yet_has_an_empty_one() -> None:
@@ -75,16 +81,16 @@ SECRETS = {"dns": {"password": "hunter2", "port": 53, "on": True}}
 
 
 def test_secrets_become_digests() -> None:
-    found = ceph.digests(SECRETS)
-    assert found["dns"]["password"].startswith("sha256:f52fbd32b2b3b86f")
-    assert found["dns"]["on"] == ceph.digests({"x": {"y": "true"}})["x"]["y"]
+    digests = ceph.digests(SECRETS)
+    assert digests["dns"]["password"].startswith("sha256:f52fbd32b2b3b86f")
+    assert digests["dns"]["on"] == ceph.digests({"x": {"y": "true"}})["x"]["y"]
     assert ceph.digests({}) == {}
 
 
 def test_a_setting_gets_the_value_of_its_secret() -> None:
     named = {"section": "osd", "name": "x", "secret": {"name": "dns", "key": "port"}}
-    told = {"section": "osd", "name": "y", "value": "z"}
-    assert ceph.with_secrets([named, told], SECRETS) == [
+    literal = {"section": "osd", "name": "y", "value": "z"}
+    assert ceph.with_secrets([named, literal], SECRETS) == [
         {"section": "osd", "name": "x", "secret": True, "value": "53"},
         {"section": "osd", "name": "y", "secret": True, "value": "z"},
     ]
@@ -96,13 +102,19 @@ def test_without_a_secret_the_value_is_empty() -> None:
 
 
 def test_a_restarted_osd_must_boot_after_its_last_boot() -> None:
+    """`booted_after` is the OSD map epoch of a restarted OSD's previous boot, or else -1."""
     osds = [{"id": 26}, {"id": 27}, {"id": 28}]
-    found = ceph.booting(osds, ["osd.26", "osd.28"], {"26": 117, "27": 118})
-    assert [(osd["id"], osd["booted_after"]) for osd in found] == [(26, 117), (27, -1), (28, -1)]
+    awaited_osds = ceph.booting(osds, ["osd.26", "osd.28"], {"26": 117, "27": 118})
+    assert [(osd["id"], osd["booted_after"]) for osd in awaited_osds] == [
+        (26, 117),
+        (27, -1),
+        (28, -1),
+    ]
     assert [osd["booted_after"] for osd in ceph.booting(osds)] == [-1, -1, -1]
 
 
 def test_an_osd_gets_the_options_of_its_class() -> None:
+    """Ceph's class for the id wins over `device_class`, then the disk type. "" is the default."""
     classes = {"": {"record": "x"}, "ssd": {"record": "y"}, "nvme": {"record": "z"}}
     osds = [
         {"id": 1, "rotational": True, "device_class": ""},
@@ -110,15 +122,15 @@ def test_an_osd_gets_the_options_of_its_class() -> None:
         {"id": 3, "rotational": True, "device_class": "ssd"},
         {"id": 4, "rotational": False, "device_class": ""},
     ]
-    found = ceph.classed(osds, classes, {"4": "nvme"})
-    assert [osd["record"] for osd in found] == ["x", "y", "y", "z"]
+    with_options = ceph.classed(osds, classes, {"4": "nvme"})
+    assert [osd["record"] for osd in with_options] == ["x", "y", "y", "z"]
     assert ceph.classed(osds, {}) == osds
 
 
 def test_a_daemons_own_values_replace_the_common_ones() -> None:
     own = {"id": 1, "record": "r", "resources": {"cpu_limit": 5}, "environment": {"A": "1"}}
-    (found,) = ceph.daemon_descriptions([own], {"type": "osd", "environment": {"B": "2"}})
-    assert found == {
+    (description,) = ceph.daemon_descriptions([own], {"type": "osd", "environment": {"B": "2"}})
+    assert description == {
         "type": "osd",
         "id": "1",
         "record": "r",

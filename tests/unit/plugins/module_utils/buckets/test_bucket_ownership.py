@@ -1,4 +1,9 @@
-"""A bucket claim never takes over or deletes a bucket that does not belong to it."""
+"""A bucket claim never takes over or deletes a bucket that does not belong to it.
+
+A binding links a claim to its bucket and S3 user. `granted` means that the claim only gets access
+to an existing bucket, `own_user` that the user is created for the claim, and `retain` that the
+bucket outlives the claim.
+"""
 
 import json
 from unittest.mock import Mock
@@ -18,6 +23,7 @@ BINDING = {"bucket": "b", "user": "u", "granted": False, "own_user": True, "reta
 
 
 def store(owner, user=None):
+    """Return a mock store that reports this bucket owner and S3 user. None means missing."""
     answers = {"owner": owner, "user": user, "has_object_lock": False}
     return Mock(**{f"{name}.return_value": value for name, value in answers.items()})
 
@@ -33,11 +39,15 @@ def store(owner, user=None):
     ],
 )
 def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
-    found, kept = store(owner, user), Mock()
+    object_store, binding_records = store(owner, user), Mock()
     entry = {"binding": BINDING | binding, "known": False}
     with pytest.raises(HostError, match=expected):
-        provisioning.Provisioning(found, kept, entry).apply()
-    assert (found.change.mock_calls, found.s3.mock_calls, kept.mock_calls) == ([], [], [])
+        provisioning.Provisioning(object_store, binding_records, entry).apply()
+    assert (
+        object_store.change.mock_calls,
+        object_store.s3.mock_calls,
+        binding_records.mock_calls,
+    ) == ([], [], [])
 
 
 @pytest.mark.parametrize(
@@ -50,21 +60,25 @@ def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
     ],
 )
 def test_only_its_own_bucket_goes_with_a_claim(binding, owner, expected):
-    found = store(owner)
-    reclaiming.reclaim(found, Mock(), BINDING | binding)
-    assert [call.args for call in found.change.mock_calls] == expected
+    object_store = store(owner)
+    reclaiming.reclaim(object_store, Mock(), BINDING | binding)
+    assert [call.args for call in object_store.change.mock_calls] == expected
 
 
 def test_a_grant_comes_and_goes_beside_the_owners_statements():
+    """A grant is the policy statement that gives a claim's user access. Its Sid is the user."""
     theirs = {"Version": "2008-10-17", "Statement": [{"Sid": "mine", "Effect": "Deny"}]}
     shared = policies.with_grant(theirs, "b", "obc-guest")
-    assert [one["Sid"] for one in shared["Statement"]] == ["mine", "obc-guest"]
+    assert [statement["Sid"] for statement in shared["Statement"]] == ["mine", "obc-guest"]
     assert policies.with_grant(shared, "b", "obc-guest") == shared
     assert policies.without_grant(shared, "obc-guest") == theirs
-    assert [one["Sid"] for one in policies.replaced(shared, "")["Statement"]] == ["obc-guest"]
+    assert [statement["Sid"] for statement in policies.replaced(shared, "")["Statement"]] == [
+        "obc-guest"
+    ]
 
 
 def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
+    """`ceph-user-Xy12` has the prefix of a claim, and alice has a claim on b. bob has none."""
     own = BINDING | {"store": "s"}
     guest = own | {"granted": True, "user": "alice"}
     claims = (own, guest, guest | {"user": "bob", "bucket": "other"})
@@ -77,4 +91,4 @@ def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
         policy, "", records.BucketEntries(ceph, "ns/name", own).guests("s", "b")
     )
 
-    assert [one["Sid"] for one in after["Statement"]] == ["alice", "ceph-user-Xy12"]
+    assert [statement["Sid"] for statement in after["Statement"]] == ["alice", "ceph-user-Xy12"]

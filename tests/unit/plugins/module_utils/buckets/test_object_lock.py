@@ -1,4 +1,9 @@
-"""Test the requests for placement, versioning and object lock, and that no locked version goes."""
+"""Test the requests for placement, versioning and object lock, and that no locked version goes.
+
+`lasting` applies a bucket's permanent settings. Its functions take the store, the S3 user (`{}`
+here), the bucket's name and the claim's config. `changed` lists the config keys to apply. BINDING
+links a claim to its own bucket, which is to be deleted with the claim.
+"""
 
 from unittest.mock import Mock, call
 
@@ -22,6 +27,7 @@ ON = (
 
 
 def store(*, locked=False):
+    """Return a mock object store whose bucket has object lock if `locked` is set."""
     return Mock(**{"has_object_lock.return_value": locked})
 
 
@@ -35,10 +41,10 @@ def test_a_plain_claim_sends_one_plain_request():
 
 
 def test_a_bucket_is_made_with_its_placement_and_its_lock():
-    new = store()
+    object_store = store()
     config = {"bucketPlacement": "archive", "bucketStorageClass": "COLD", LOCK: "Enabled"}
-    lasting.create(new, {}, "b", config)
-    assert new.s3().bucket.call_args.kwargs == {
+    lasting.create(object_store, {}, "b", config)
+    assert object_store.s3().bucket.call_args.kwargs == {
         "body": b"<CreateBucketConfiguration><LocationConstraint>:archive</LocationConstraint>"
         b"</CreateBucketConfiguration>",
         "headers": {"x-amz-storage-class": "COLD", "x-amz-bucket-object-lock-enabled": "true"},
@@ -57,27 +63,30 @@ def test_a_bucket_is_made_with_its_placement_and_its_lock():
     ids=["lock", "retention", "no more retention", "the application's stays", "undone edit"],
 )
 def test_the_lock_is_written_only_when_it_is_asked_for(locked, config, changed, rule):
-    old = store(locked=locked)
-    lasting.set_versioning_and_lock(old, {}, "b", config, changed)
+    """`rule` is the retention XML in the expected request. None means that none is sent."""
+    object_store = store(locked=locked)
+    lasting.set_versioning_and_lock(object_store, {}, "b", config, changed)
     sent = [] if rule is None else [call("PUT", "b", {"object-lock": ""}, ON.format(rule).encode())]
-    assert old.s3().bucket.mock_calls == sent
+    assert object_store.s3().bucket.mock_calls == sent
 
 
 def test_a_refused_lock_has_a_remedy():
-    old = store()
-    old.s3().bucket.side_effect = S3Error("409", 409, "InvalidBucketState")
+    object_store = store()
+    object_store.s3().bucket.side_effect = S3Error("409", 409, "InvalidBucketState")
     with pytest.raises(
         HostError, match=r"Versioning: Enabled, and Ceph 18\.2\.8, 19\.2\.3 or newer"
     ):
-        lasting.set_versioning_and_lock(old, {}, "b", {LOCK: "Enabled"}, [LOCK])
+        lasting.set_versioning_and_lock(object_store, {}, "b", {LOCK: "Enabled"}, [LOCK])
 
 
 def test_a_bucket_in_another_class_is_refused():
-    old = Store(Mock(), {"store": "s"}, "", [])
-    old._query = Mock(return_value={"placement_rule": "archive"})
-    lasting.check_place(old, "b", {"bucketPlacement": "archive", "bucketStorageClass": "STANDARD"})
+    object_store = Store(Mock(), {"store": "s"}, "", [])
+    object_store._query = Mock(return_value={"placement_rule": "archive"})
+    lasting.check_place(
+        object_store, "b", {"bucketPlacement": "archive", "bucketStorageClass": "STANDARD"}
+    )
     with pytest.raises(HostError, match="bucketStorageClass is COLD, but bucket b has STANDARD"):
-        lasting.check_place(old, "b", {"bucketStorageClass": "COLD"})
+        lasting.check_place(object_store, "b", {"bucketStorageClass": "COLD"})
 
 
 @pytest.mark.parametrize(
@@ -89,6 +98,7 @@ def test_a_bucket_in_another_class_is_refused():
     ],
 )
 def test_a_locked_bucket_is_never_purged(refusal, owner_after, kept):
+    """If the bucket still has an owner after `bucket rm`, it is recorded as retained (`kept`)."""
     locked, records = store(locked=True), Mock()
     locked.owner.side_effect, locked.change.side_effect = ["u", owner_after], refusal
     reclaiming.reclaim(locked, records, BINDING)
@@ -97,11 +107,11 @@ def test_a_locked_bucket_is_never_purged(refusal, owner_after, kept):
 
 
 def test_an_unknown_lock_is_not_a_missing_one():
-    old = Store(Mock(), {"store": "s"}, "", [])
-    old._query, old.s3 = Mock(return_value={}), Mock()
-    assert old.has_object_lock("b", {}) is True
-    old.s3().bucket.side_effect = S3Error("", 404, "ObjectLockConfigurationNotFoundError")
-    assert old.has_object_lock("b", {}) is False
-    old.s3().bucket.side_effect = S3Error("denied", 403, "AccessDenied")
+    object_store = Store(Mock(), {"store": "s"}, "", [])
+    object_store._query, object_store.s3 = Mock(return_value={}), Mock()
+    assert object_store.has_object_lock("b", {}) is True
+    object_store.s3().bucket.side_effect = S3Error("", 404, "ObjectLockConfigurationNotFoundError")
+    assert object_store.has_object_lock("b", {}) is False
+    object_store.s3().bucket.side_effect = S3Error("denied", 403, "AccessDenied")
     with pytest.raises(S3Error, match="denied"):
-        old.has_object_lock("b", {})
+        object_store.has_object_lock("b", {})

@@ -42,6 +42,7 @@ def serve(tmp_path: Path) -> Iterator[Serve]:
 
 
 def framed(payload: bytes) -> bytes:
+    """Prefix the payload with its length, as an admin socket does."""
     return struct.pack(">I", len(payload)) + payload
 
 

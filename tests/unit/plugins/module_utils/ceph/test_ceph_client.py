@@ -36,6 +36,7 @@ class Rados:
             raise RadosError(int(self.behaviour.split()[-1]), "error connecting to the cluster")
 
     def mon_command(self, text: str, inbuf: bytes) -> tuple[int, bytes, str]:
+        """Act as the prefix says. `meet` answers only when two such commands run at once."""
         command = json.loads(text)
         match command["prefix"]:
             case "echo":
@@ -60,6 +61,7 @@ class Rados:
         return -errno.ETIMEDOUT, b"", ""
 
     def mgr_command(self, text: str, inbuf: bytes) -> tuple[int, bytes, str]:
+        """Time out on `slow`. After that, any mgr command on this connection kills the process."""
         if self.behaviour == "crashes":
             sys.exit(11)
         if "slow" in text:
@@ -73,6 +75,7 @@ class Rados:
 
 @pytest.fixture
 def conf(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
+    """Install the fake librados, and return the path of a ceph.conf."""
     module = ModuleType("rados")
     module.Rados = Rados  # type: ignore[attr-defined]
     monkeypatch.setitem(sys.modules, "rados", module)
@@ -126,9 +129,12 @@ def test_commands_are_sent_together_and_each_has_its_own_answer(
 
 
 def test_a_refusal_keeps_the_commands_output(conf: str) -> None:
-    with ceph_client.CephClient(conf=conf) as client, pytest.raises(ceph_client.CephError) as no:
+    with (
+        ceph_client.CephClient(conf=conf) as client,
+        pytest.raises(ceph_client.CephError) as caught,
+    ):
         client.command("unsafe")
-    assert (no.value.errno, no.value.output) == (errno.EBUSY, '{"ok_to_stop": false}')
+    assert (caught.value.errno, caught.value.output) == (errno.EBUSY, '{"ok_to_stop": false}')
 
 
 def test_a_refusal_is_in_ceph_s_words_without_the_key(conf: str) -> None:

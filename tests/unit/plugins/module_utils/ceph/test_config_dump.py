@@ -1,4 +1,7 @@
-"""Test the options of a single mgr, which some releases list without the mgr's name."""
+"""Test the options of a single mgr, which some releases list without the mgr's name.
+
+SHORT is such an entry of `config dump`. STORED has the full names, as the config-key store does.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_dump
@@ -12,6 +15,8 @@ STORED = {
 
 
 class Ceph:
+    """A fake client of this Ceph version. `asked` lists the commands that it got."""
+
     def __init__(self, version, dump):
         self.answers = {
             "config dump": dump,
@@ -28,7 +33,7 @@ class Ceph:
 @pytest.mark.parametrize("version", ["17.2.6", "18.2.1"])
 def test_the_store_gives_the_full_name(version):
     ceph = Ceph(version, [OSD, SHORT, SHORT])
-    assert [(one["name"], one["value"]) for one in config_dump.read_options(ceph)] == [
+    assert [(option["name"], option["value"]) for option in config_dump.read_options(ceph)] == [
         ("osd_max_scrubs", "2"),
         ("mgr/dashboard/b/ssl_server_port", "8444"),
         ("mgr/dashboard/ssl_server_port", "8443"),

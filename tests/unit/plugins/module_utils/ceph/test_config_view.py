@@ -1,3 +1,5 @@
+"""Test that the facts about options and the dashboard show digests in place of secrets."""
+
 import json
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_view, owned
@@ -6,10 +8,15 @@ MARKER = "hunter2-4711"
 
 
 def line(name, value, section="osd", mask=""):
+    """Return one entry of `ceph config dump`."""
     return {"section": section, "mask": mask, "name": name, "value": value}
 
 
 def shown(one, record=None, secrets=()):
+    """Return the value that the facts show for the entry `one`.
+
+    `record` lists the options that the orchestrator set. `secrets` has digests of secret values.
+    """
     return config_view.describe_settings([one], record, secrets)[0]["value"]
 
 
@@ -27,19 +34,23 @@ def test_a_secret_is_hidden_by_its_name_by_our_record_or_by_its_value():
 
 
 def test_the_dashboards_users_are_shown_without_passwords():
-    seen = {
+    stored_dashboard = {
         "certificate": True,
         "accounts": {"users": {"admin": {"password": "$2b$12$hash"}}},
         "login": {"username": "admin", "password": MARKER},
     }
-    found = config_view.describe_dashboard(seen)
-    assert found == {"certificate": True, "users": ["admin"], "password": owned.digest(MARKER)}
-    assert "$2b" not in json.dumps(found)
+    dashboard_facts = config_view.describe_dashboard(stored_dashboard)
+    assert dashboard_facts == {
+        "certificate": True,
+        "users": ["admin"],
+        "password": owned.digest(MARKER),
+    }
+    assert "$2b" not in json.dumps(dashboard_facts)
 
 
 def test_a_new_dashboard_is_empty():
-    seen = {"certificate": False, "accounts": None, "login": None}
-    assert config_view.describe_dashboard(seen) == {
+    stored_dashboard = {"certificate": False, "accounts": None, "login": None}
+    assert config_view.describe_dashboard(stored_dashboard) == {
         "certificate": False,
         "users": [],
         "password": "",

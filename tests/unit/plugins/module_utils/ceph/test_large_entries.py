@@ -1,4 +1,8 @@
-"""A stored request of any size is read back whole, although the mons limit each value."""
+"""A stored request of any size is read back whole, although the mons limit each value.
+
+`intents` keeps the requests for long operations in the config-key store, and splits a large one
+over several keys.
+"""
 
 import errno
 import json

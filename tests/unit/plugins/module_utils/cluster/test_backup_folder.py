@@ -6,6 +6,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 
 
 def keep(folder, day, digest, recipients=("alice",), fsid="ours"):
+    """Offer a backup made on `day` (MM-DD) with `digest` as its text. Return the new file or ""."""
     summary = {"fsid": fsid, "made": f"2026-{day}T12:00:00Z", "digest": digest}
     return backup_folder.save_if_changed(folder, digest, summary, recipients)
 

@@ -19,6 +19,7 @@ SECONDS = 300.0
 
 
 def claim(owner="a", *, expires=SECONDS, held=True, seconds=SECONDS):
+    """Return a claim on the lock that expires at that time. Unless `held`, it is only pending."""
     return LockAttempt(f"root@{owner}", owner, seconds, expires, held)
 
 
@@ -46,6 +47,7 @@ class Memory:
 
 
 def take(store, mine, now=0.0):
+    """Try to take the lock at the time `now`. Return None on success, or else the rival's claim."""
     return lock_attempts.acquire_lock(store, mine, lambda: now, lambda _seconds: None)
 
 
@@ -80,6 +82,7 @@ def test_an_expired_lock_is_removed_and_taken():
 
 
 def test_others_respect_a_lock_a_little_longer_than_its_owner():
+    """Others add two seconds, because the clocks of hosts may differ."""
     assert lock_attempts.seconds_left(claim("b"), 301.0) == pytest.approx(1.0)
     assert lock_attempts.seconds_left(claim("b"), 302.0) == 0.0
 
@@ -120,6 +123,7 @@ class Turns:
         self.turn = None
 
     def wait(self, name):
+        """Block the thread `name` until it is given a turn."""
         with self.changed:
             self.ready[name] = True
             self.changed.notify_all()
@@ -129,15 +133,16 @@ class Turns:
             self.changed.notify_all()
 
     def run(self, names, alive):
+        """Give out turns, as `order` says, until `alive()` lists no thread."""
         while alive():
             with self.changed:
                 self.changed.wait_for(
                     lambda: (
-                        all(self.ready.get(one) or one not in alive() for one in names)
+                        all(self.ready.get(name) or name not in alive() for name in names)
                         and self.turn is None
                     )
                 )
-                waiting = [one for one in names if one in alive() and self.ready.get(one)]
+                waiting = [name for name in names if name in alive() and self.ready.get(name)]
                 if not waiting:
                     continue
                 pick = self.order.pop(0) % len(waiting) if self.order else 0
@@ -152,6 +157,7 @@ class Turns:
     earlier=st.sampled_from(["none", "ended", "own", "ended own"]),
 )
 def test_two_rivals_never_hold_the_lock_together(order, earlier):
+    """`earlier` is the claim at the start: `ended` has expired, and `own` belongs to a."""
     before = {
         "none": {},
         "ended": {"old": claim("old", expires=-5.0)},
@@ -173,9 +179,11 @@ def test_two_rivals_never_hold_the_lock_together(order, earlier):
     threads = [threading.Thread(target=contend, args=(name,), daemon=True) for name in names]
     for thread in threads:
         thread.start()
-    turns.run(names, lambda: [one for one in names if one not in ended])
+    turns.run(names, lambda: [name for name in names if name not in ended])
     holders = [name for name in names if results[name] is None]
     assert len(holders) <= 1
-    assert [one.id for one in memory.stored.values() if one.held and one.id in names] == holders
+    assert [
+        attempt.id for attempt in memory.stored.values() if attempt.held and attempt.id in names
+    ] == holders
     if earlier == "own":
         assert holders == ["a"]

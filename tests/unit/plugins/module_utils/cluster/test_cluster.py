@@ -12,6 +12,8 @@ OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 
 
 class Client:
+    """A fake connection to the cluster whose fsid is OURS."""
+
     def __init__(self, timeout: float) -> None:
         self.timeout = timeout
 

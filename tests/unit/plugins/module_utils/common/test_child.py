@@ -1,3 +1,9 @@
+"""Test the calls that run in child processes with a time limit.
+
+`meet` blocks until the given number of processes have called it, which proves that they run at the
+same time. SECONDS is a generous time limit.
+"""
+
 import os
 import time
 from pathlib import Path
@@ -9,6 +15,7 @@ from tests.meeting import SECONDS, meet
 
 
 def _act(item: str) -> str:
+    """Hang, raise or exit if the item says so. Return any other item in upper case."""
     if item == "hang":
         time.sleep(60)
     if item == "raise":

@@ -1,4 +1,7 @@
-"""Rare CRUSH rules disturb no reader."""
+"""Rare CRUSH rules disturb no reader.
+
+The first step of RULE has only a numeric `opcode`, and no `op`.
+"""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
     failure_domains,
@@ -24,6 +27,7 @@ def test_the_rule_still_has_its_failure_domain():
 
 
 def test_osds_restart_by_host_if_the_rule_picks_several_in_each():
+    """`domain` returns the OSDs that share the failure domain of osd.0."""
     steps = [{"op": "choosemsr", "num": 4, "type": kind} for kind in ("host", "osd")]
     osds = [{"id": osd, "type": "osd"} for osd in (0, 1)]
     tree = {"nodes": [{"id": -2, "type": "host", "children": [0, 1]}, *osds]}

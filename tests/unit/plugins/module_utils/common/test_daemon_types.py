@@ -1,4 +1,7 @@
-"""Daemons have the same names as in Ceph's packages and in Rook."""
+"""Daemons have the same names as in Ceph's packages and in Rook.
+
+In the tests, `one` is a daemon type. In a name pattern, `*` stands for the daemon's id.
+"""
 
 from dataclasses import replace
 
@@ -44,8 +47,13 @@ RGW = replace(
     ],
 )
 def test_names_on_a_host_match_cephs_packages(one, daemon_id, names):
-    found = (one.unit(daemon_id), one.folder, one.data(daemon_id), one.entity(daemon_id))
-    assert (*found, one.program, one.target) == names
+    unit_folders_and_user = (
+        one.unit(daemon_id),
+        one.folder,
+        one.data(daemon_id),
+        one.entity(daemon_id),
+    )
+    assert (*unit_folders_and_user, one.program, one.target) == names
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,7 @@ SHEC = {"plugin": "shec", "k": "4", "m": "3", "c": "2"}
 
 
 def code(profile, size):
+    """Return the code of a pool with this profile and `size` shards. `{}` means replication."""
     pool = {"size": size, "erasure_code_profile": "p"}
     return erasure_codes.of_pool(pool, {"erasure_code_profiles": {"p": profile}})
 
@@ -32,6 +33,7 @@ def code(profile, size):
     ],
 )
 def test_the_code_decides_what_is_lost(profile, size, lost, is_readable):
+    """`lost` has the positions of the lost shards. None means that the result is unknown."""
     assert code(profile, size).is_readable({*range(size)} - lost) is is_readable
 
 

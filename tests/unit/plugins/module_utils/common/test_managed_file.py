@@ -1,3 +1,8 @@
+"""Test how files are compared and written.
+
+A "kept" file (`keep=True`, as for ceph.conf) keeps its mode and owner, and a symlink to it stays.
+"""
+
 from pathlib import Path
 
 import pytest
@@ -10,6 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 
 @pytest.fixture(autouse=True)
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Resolve every owner's name to the user who runs the tests."""
     status = tmp_path.stat()
     monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (status.st_uid, status.st_gid))
 
@@ -80,8 +86,8 @@ def test_a_default_is_written_if_the_option_is_missing(
     path = tmp_path / "ceph.conf"
     path.write_text(before)
     defaults = {"osd": {"crush_location": "root=default host=a"}}
-    found = managed_file.conf_file(str(path), {"osd": {"crush_location": ""}}, defaults).content
-    assert found == (before if after is None else after)
+    content = managed_file.conf_file(str(path), {"osd": {"crush_location": ""}}, defaults).content
+    assert content == (before if after is None else after)
 
 
 def test_an_existing_folder_is_left_as_it_is(tmp_path: Path) -> None:

@@ -71,6 +71,7 @@ def test_a_missing_program_is_named_with_the_package_that_has_it(
 def test_only_a_cluster_that_stays_full_ends_the_wait_early(
     tmp_path, monkeypatch, check, state, expected
 ):
+    """A slow command is given up early if an OSD is full and no backfill is making room."""
     status = {"health": {"checks": {check: {}}}, "pgmap": {"pgs_by_state": [{"state_name": state}]}}
     (client := tmp_path / "radosgw-admin").write_text("#!/bin/sh\nexec /bin/sleep 100\n")
     client.chmod(0o755)

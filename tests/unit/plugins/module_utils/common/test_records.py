@@ -1,3 +1,9 @@
+"""Test the JSON files that record how each daemon on a host was set up.
+
+`text` is the stored hash of the daemon's configuration (`record` in the file). `files` maps each
+written file to its SHA-256, and `drifted()` lists what has changed since.
+"""
+
 import hashlib
 import json
 from pathlib import Path
@@ -8,11 +14,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 
 @pytest.fixture(autouse=True)
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Keep the records in a temporary folder, and return it."""
     monkeypatch.setattr(records, "FOLDER", tmp_path)
     return tmp_path
 
 
 def write(folder: Path, name: str, text: str) -> None:
+    """Write the record of the daemon `name`."""
     (folder / f"{name}.json").write_text(text)
 
 
@@ -46,9 +54,9 @@ def test_a_drop_in_without_a_timeout_is_drift_on_a_host_with_volumes(
     folder: Path, monkeypatch: pytest.MonkeyPatch, uuid: str, limit: str, *, drifts: bool
 ) -> None:
     monkeypatch.setattr(records, "SYS", folder / "sys")
-    mark = folder / "sys" / "dm-0" / "dm" / "uuid"
-    mark.parent.mkdir(parents=True)
-    mark.write_text(f"{uuid}\n")
+    uuid_file = folder / "sys" / "dm-0" / "dm" / "uuid"
+    uuid_file.parent.mkdir(parents=True)
+    uuid_file.write_text(f"{uuid}\n")
     drop_in = folder / "orchestrator.conf"
     drop_in.write_text(f"[Service]\n{limit}ExecStartPre=\nExecStartPre=x\n")
     digest = hashlib.sha256(drop_in.read_bytes()).hexdigest()

@@ -67,8 +67,10 @@ def test_an_edit_gives_the_wanted_value_for_any_file(text: str) -> None:
 def test_our_settings_are_removed_and_other_lines_stay() -> None:
     ours = "[mon.a]\npublic_addr = 1\n\n"
     text = f"[global]\nfsid = x\n\n{ours}[mon.b]\npublic addr = 2\ndebug_mon = 5\n"
-    found = ceph_conf.remove_options(text, {"mon.a": ["public_addr"], "mon.b": ["public_addr"]})
-    assert found == "[global]\nfsid = x\n\n[mon.b]\ndebug_mon = 5\n"
+    remaining_text = ceph_conf.remove_options(
+        text, {"mon.a": ["public_addr"], "mon.b": ["public_addr"]}
+    )
+    assert remaining_text == "[global]\nfsid = x\n\n[mon.b]\ndebug_mon = 5\n"
 
 
 def test_a_file_without_our_settings_is_unchanged() -> None:

@@ -1,4 +1,9 @@
-"""The orchestrator's lines in ceph.conf are removed. Other lines stay or are restored."""
+"""The orchestrator's lines in ceph.conf are removed. Other lines stay or are restored.
+
+The record is a JSON file that lists the lines that we wrote and those that they replaced. The
+fixture `record` is its path. FROM_NOTHING is a ceph.conf that we generated, SOMEBODYS is one
+written by hand, and OURS has the settings that we write.
+"""
 
 from pathlib import Path
 
@@ -38,6 +43,7 @@ OURS = {
 
 
 def written(path: Path, settings: dict[str, dict[str, str]]) -> str:
+    """Write the settings into this ceph.conf and into the record. Return the new text."""
     managed_file.write(managed_file.conf_file(str(path), settings))
     return path.read_text()
 
@@ -79,6 +85,7 @@ def test_a_line_that_somebody_changed_stays(tmp_path: Path) -> None:
     ],
 )
 def test_without_a_record_only_a_file_with_our_heading_is_ours(text: str, left: str | None) -> None:
+    """The heading is the way in which our generated files begin. None means that all text stays."""
     assert conf_record.revert_our_lines(text) == (text if left is None else left)
 
 

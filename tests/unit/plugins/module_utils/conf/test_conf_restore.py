@@ -1,4 +1,8 @@
-"""When an adoption is undone, the host gets its old ceph.conf back. Later edits stay."""
+"""When an adoption is undone, the host gets its old ceph.conf back. Later edits stay.
+
+COPY is the text saved at the adoption. MOVED is the current text, from which one option was moved
+away. BACK is that option, which `orchestrator release` puts back.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf.conf_restore import (

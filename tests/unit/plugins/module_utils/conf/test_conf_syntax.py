@@ -1,4 +1,8 @@
-"""Any value comes back from ceph.conf as it was given, or is refused."""
+"""Any value comes back from ceph.conf as it was given, or is refused.
+
+`awkward` has texts that are syntax somewhere: PRINTABLE ones, STEERING ones with control
+characters, and ones with LINE_BREAKS.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring

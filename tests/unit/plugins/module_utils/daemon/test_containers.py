@@ -1,4 +1,9 @@
-"""Test the files of containers, on a folder that stands for a host of cephadm."""
+"""Test the files of containers, on a folder that stands for a host of cephadm.
+
+A `layout.Place` gives a daemon's paths: `folder` on the host, and `inside` in its container. It has
+an fsid only for a container. `unit.run` is the start script, and the last of the `daemon_files`.
+The hook is the line in it that sources our additions from `unit.more`.
+"""
 
 import json
 import subprocess
@@ -28,6 +33,7 @@ SCRIPT = "set -e\npodman run --name activate image\npodman run --cpus=2 image -n
 
 @pytest.fixture
 def osd(tmp_path, monkeypatch):
+    """Create a host with three containers of cephadm, and return the Place of osd.1."""
     for name in ("DATA", "RUN", "UNITS", "CONF"):
         monkeypatch.setattr(layout, name, tmp_path / name)
     monkeypatch.setattr(layout.CALLER, "runtime", "podman")
@@ -42,7 +48,7 @@ def osd(tmp_path, monkeypatch):
 def test_a_host_has_daemons_of_both_runtimes(osd):
     (layout.DATA / "osd/ceph-3").mkdir(parents=True)
     units = [osd.unit, f"ceph-{FSID}@osd.2.service", "ceph-osd@3.service"]
-    assert [one.unit for one in layout.daemons_with_data_folder()] == units
+    assert [place.unit for place in layout.daemons_with_data_folder()] == units
     assert layout.on_host(f"{osd.inside}/keyring") == f"{osd.folder}/keyring"
 
 
@@ -53,6 +59,7 @@ def test_containers_of_another_cluster_are_not_ours(osd):
 
 @needs_root
 def test_an_option_of_one_container_stays_its_own(osd):
+    """`join` merges the containers' config files into one ceph.conf."""
     (osd.folder / "config").write_text(f"{CONF}[osd]\ncrush location = host=fast\n")
     container_confs.join()
     text = (osd.folder / "config").read_text()
@@ -69,6 +76,7 @@ def test_an_option_that_only_the_host_has_is_refused():
 
 @pytest.fixture
 def in_docker(osd):
+    """Make all containers start with Docker, and return the Place of osd.1."""
     for place in layout.containers():
         (place.folder / "unit.run").write_text(SCRIPT.replace("podman", "/usr/bin/docker"))
     return osd
@@ -117,7 +125,7 @@ def test_cephadms_script_gets_additions_as_plain_text_and_comes_back(osd):
 def test_what_a_container_writes_is_labelled_for_selinux(osd):
     script = container_unit.daemon_files(osd, "image", (167, 167))[-1].content
     volumes = [word for word in script.split() if word.startswith("--volume") and FSID in word]
-    assert [one[-2:] for one in volumes] == [":z"] * 5
+    assert [volume[-2:] for volume in volumes] == [":z"] * 5
 
 
 @pytest.mark.parametrize("tail", ["", ":v20", "@sha256:1", ":v20@sha256:1"])
@@ -152,7 +160,7 @@ def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, m
     monkeypatch.setattr(
         conversion.systemctl,
         "show",
-        lambda units: {one: conversion.systemctl.Unit(one) for one in units},
+        lambda units: {unit: conversion.systemctl.Unit(unit) for unit in units},
     )
     monkeypatch.setattr(conversion.container_setup, "make_cluster_folders", lambda _fsid: None)
     for fsid in ("", FSID):
@@ -167,10 +175,14 @@ def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, m
 
 @pytest.mark.usefixtures("osd")
 def test_a_container_of_ceph_ansible_keeps_its_user_after_the_mon_has_moved(monkeypatch):
+    """The user ceph has the uid 167 in the image, and 64045 on the host."""
     layout.UNITS.mkdir()
     (layout.UNITS / "ceph-mgr@.service").write_text("ExecStart=/usr/bin/podman run image")
     monkeypatch.setattr(images.host_image, "record", lambda: {"image": {"uid": 167, "gid": 167}})
     monkeypatch.setattr("pwd.getpwnam", lambda _name: SimpleNamespace(pw_uid=64045))
     monkeypatch.setattr("grp.getgrnam", lambda _name: SimpleNamespace(gr_gid=64045))
     folders = (layout.Place(kind, "a").folder for kind in ("mgr", "mds"))
-    assert [images.host_image.ids("ceph", one / "keyring")[0] for one in folders] == [167, 64045]
+    assert [images.host_image.ids("ceph", folder / "keyring")[0] for folder in folders] == [
+        167,
+        64045,
+    ]

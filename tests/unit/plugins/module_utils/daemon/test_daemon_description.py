@@ -1,3 +1,10 @@
+"""Test the files that are rendered from a role's description of a daemon.
+
+`entry` returns a description without special settings. `record` is the hash of the daemon's
+configuration. `process` is the hash of the settings that need a restart, and `restart_on` is any
+text whose change forces one.
+"""
+
 import json
 
 import pytest
@@ -14,10 +21,14 @@ ENTRY = entry("osd", "4", record="r")
 
 
 def test_names_match_cephs_packages() -> None:
-    one = daemon_description.parse(ENTRY)
-    assert (one.unit, one.target, one.name) == ("ceph-osd@4.service", "ceph-osd.target", "osd.4")
-    assert one.program == "ceph-osd"
-    assert one.record_path == "/var/lib/ceph-orchestrator/osd.4.json"
+    daemon = daemon_description.parse(ENTRY)
+    assert (daemon.unit, daemon.target, daemon.name) == (
+        "ceph-osd@4.service",
+        "ceph-osd.target",
+        "osd.4",
+    )
+    assert daemon.program == "ceph-osd"
+    assert daemon.record_path == "/var/lib/ceph-orchestrator/osd.4.json"
 
 
 def test_a_simple_drop_in_keeps_the_packages_commands() -> None:
@@ -32,9 +43,9 @@ def test_commands_before_a_start_replace_the_packages_check() -> None:
 
 def test_commands_before_a_start_have_time_and_need_no_restart() -> None:
     step = {"argv": ["/bin/find"], "creates": "/x", "staging": ""}
-    one = daemon_description.parse({**ENTRY, "before_start": [step]})
-    assert "[Service]\nTimeoutStartSec=10000\n" in one.drop_in().content
-    assert one.process == daemon_description.parse(ENTRY).process
+    daemon = daemon_description.parse({**ENTRY, "before_start": [step]})
+    assert "[Service]\nTimeoutStartSec=10000\n" in daemon.drop_in().content
+    assert daemon.process == daemon_description.parse(ENTRY).process
 
 
 def test_environment_is_quoted_as_a_value() -> None:
@@ -52,9 +63,9 @@ def test_environment_is_quoted_as_a_value() -> None:
     ],
 )
 def test_resource_limits_need_no_restart(resources: dict[str, int], expected: str) -> None:
-    one = daemon_description.parse({**ENTRY, "resources": resources})
-    assert one.drop_in().content.endswith(f"[Service]\n{expected}")
-    assert one.process == daemon_description.parse(ENTRY).process
+    daemon = daemon_description.parse({**ENTRY, "resources": resources})
+    assert daemon.drop_in().content.endswith(f"[Service]\n{expected}")
+    assert daemon.process == daemon_description.parse(ENTRY).process
 
 
 def test_only_environment_and_restart_on_need_a_restart() -> None:
@@ -62,8 +73,8 @@ def test_only_environment_and_restart_on_need_a_restart() -> None:
         daemon_description.parse(ENTRY),
         daemon_description.parse({**ENTRY, "environment": {"A": "1"}}),
     )
-    read = daemon_description.parse({**ENTRY, "restart_on": "root=default host=a"})
-    assert len({plain.process, other.process, read.process}) == 3
+    with_restart_on = daemon_description.parse({**ENTRY, "restart_on": "root=default host=a"})
+    assert len({plain.process, other.process, with_restart_on.process}) == 3
     step = {"argv": ["x"], "creates": "/x", "staging": ""}
     assert plain.process != other.process
     assert (
@@ -74,12 +85,12 @@ def test_only_environment_and_restart_on_need_a_restart() -> None:
 
 def test_the_record_has_a_hash_of_each_file() -> None:
     shared = ManagedFile("/usr/local/libexec/x", "text")
-    one = daemon_description.parse(ENTRY, [shared])
-    record = json.loads(one.record_file().content)
+    daemon = daemon_description.parse(ENTRY, [shared])
+    record = json.loads(daemon.record_file().content)
     assert record["record"] == "r"
     assert record["files"] == {
         shared.path: shared.sha256,
-        one.drop_in().path: one.drop_in().sha256,
+        daemon.drop_in().path: daemon.drop_in().sha256,
     }
 
 

@@ -1,4 +1,9 @@
-"""Test which actions set up the described daemons, for different states of a host."""
+"""Test which actions set up the described daemons, for different states of a host.
+
+`entry` returns a description without special settings. A daemon's state file has two hashes:
+`record` of its configuration, and `process` of the settings that need a restart. A "run by hand" is
+an admin's run of the role, which passes no `record`.
+"""
 
 import dataclasses
 import json
@@ -16,6 +21,7 @@ ENTRY = entry("mgr", "a")
 
 
 def described(record: str) -> daemon_description.Daemon:
+    """Return the description of mgr.a with this configuration hash."""
     return daemon_description.parse({**ENTRY, "record": record})
 
 
@@ -24,12 +30,12 @@ def limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> daemon_descripti
     """Return a daemon with resource limits, and store it as already set up on this host."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     limits = {"memory_limit": 3 << 30, "cpu_limit": 0}
-    told = {"POD_MEMORY_LIMIT": str(3 << 30)}
-    one = daemon_description.parse(
-        {**ENTRY, "record": "r", "resources": limits, "environment": told}
+    environment = {"POD_MEMORY_LIMIT": str(3 << 30)}
+    daemon = daemon_description.parse(
+        {**ENTRY, "record": "r", "resources": limits, "environment": environment}
     )
-    (tmp_path / "mgr.a.json").write_text(one.record_file().content)
-    return one
+    (tmp_path / "mgr.a.json").write_text(daemon.record_file().content)
+    return daemon
 
 
 @pytest.mark.parametrize(
@@ -45,6 +51,7 @@ def limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> daemon_descripti
 def test_a_record_is_kept_if_none_is_given(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, given: str, noted: object, expected: str
 ) -> None:
+    """`noted` is the content of the state file, or None if there is no file."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     if noted is not None:
         (tmp_path / "mgr.a.json").write_text(json.dumps(noted))
@@ -53,9 +60,9 @@ def test_a_record_is_kept_if_none_is_given(
 
 def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
-    one = dataclasses.replace(described("r.n"), restart_on="public=192.0.2.0/24")
-    (tmp_path / "mgr.a.json").write_text(one.record_file().content)
-    assert daemon_setup.fill_from_record(described("")) == one
+    daemon = dataclasses.replace(described("r.n"), restart_on="public=192.0.2.0/24")
+    (tmp_path / "mgr.a.json").write_text(daemon.record_file().content)
+    assert daemon_setup.fill_from_record(described("")) == daemon
 
 
 @pytest.mark.parametrize(
@@ -69,10 +76,10 @@ def test_a_run_by_hand_keeps_limits_and_environment(
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 0, "cpu_limit": 0, **given}}
     )
-    found = daemon_setup.fill_from_record(by_hand)
-    assert (found.record, dict(found.resources)["memory_limit"]) == (record, limit)
-    assert found.process == limited.process
-    assert found.drop_in() == limited.drop_in()
+    filled = daemon_setup.fill_from_record(by_hand)
+    assert (filled.record, dict(filled.resources)["memory_limit"]) == (record, limit)
+    assert filled.process == limited.process
+    assert filled.drop_in() == limited.drop_in()
 
 
 def test_other_limits_drop_the_record(
@@ -81,9 +88,9 @@ def test_other_limits_drop_the_record(
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 1 << 30, "cpu_limit": 0}}
     )
-    found = daemon_setup.fill_from_record(by_hand)
-    assert (found.record, dict(found.resources)) == ("", {"memory_limit": str(1 << 30)})
-    assert found.environment == limited.environment
+    filled = daemon_setup.fill_from_record(by_hand)
+    assert (filled.record, dict(filled.resources)) == ("", {"memory_limit": str(1 << 30)})
+    assert filled.environment == limited.environment
 
 
 def test_settings_made_by_hand_can_be_removed_by_hand(
@@ -96,12 +103,17 @@ def test_settings_made_by_hand_can_be_removed_by_hand(
 
 
 def unit(active: str = "active") -> daemon_setup.systemctl.Unit:
+    """Return an installed and enabled unit in this state."""
     return daemon_setup.systemctl.Unit(
         name="", loaded=True, active=active, sub="running", enabled=True
     )
 
 
 def state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.State:
+    """Return a host on which the daemon `one` runs as described, except for `changes`.
+
+    `files` and `records` are the files that must be written, and `missing` the absent paths.
+    """
     values: dict[str, object] = {
         "units": {one.unit: unit(), one.target: unit(), "ceph.target": unit()},
         "files": [],
@@ -113,15 +125,15 @@ def state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.Sta
 
 
 def test_nothing_is_done_for_a_daemon_that_runs_as_described() -> None:
-    one = described("5f1d0c2a")
-    assert daemon_setup.difference(state(one), [one]).actions() == []
+    daemon = described("5f1d0c2a")
+    assert daemon_setup.difference(state(daemon), [daemon]).actions() == []
 
 
 def test_a_stopped_daemon_is_started_and_a_failed_one_also_reset() -> None:
-    one = described("5f1d0c2a")
-    units = {one.unit: unit(active="failed"), one.target: unit(), "ceph.target": unit()}
-    changes = daemon_setup.difference(state(one, units=units), [one])
-    assert (changes.reset, changes.start, changes.restart) == ([one.unit], [one.unit], [])
+    daemon = described("5f1d0c2a")
+    units = {daemon.unit: unit(active="failed"), daemon.target: unit(), "ceph.target": unit()}
+    changes = daemon_setup.difference(state(daemon, units=units), [daemon])
+    assert (changes.reset, changes.start, changes.restart) == ([daemon.unit], [daemon.unit], [])
 
 
 @pytest.mark.parametrize(
@@ -136,26 +148,29 @@ def test_a_stopped_daemon_is_started_and_a_failed_one_also_reset() -> None:
 def test_whether_a_daemon_starts_with_its_host(
     *, enabled: bool, wanted: bool, expected: tuple[list[str], list[str]]
 ) -> None:
-    one = described("5f1d0c2a")
-    found = dataclasses.replace(unit(), enabled=enabled)
-    seen = state(one, units={one.unit: found, one.target: unit(), "ceph.target": unit()})
-    changes = daemon_setup.difference(seen, [one], enabled=wanted)
+    daemon = described("5f1d0c2a")
+    current_unit = dataclasses.replace(unit(), enabled=enabled)
+    host_state = state(
+        daemon, units={daemon.unit: current_unit, daemon.target: unit(), "ceph.target": unit()}
+    )
+    changes = daemon_setup.difference(host_state, [daemon], enabled=wanted)
     assert (changes.enable, changes.disable) == expected
 
 
 def test_a_written_file_alone_restarts_nothing() -> None:
-    one = described("5f1d0c2a")
-    changes = daemon_setup.difference(state(one, files=[one.drop_in()]), [one])
+    daemon = described("5f1d0c2a")
+    changes = daemon_setup.difference(state(daemon, files=[daemon.drop_in()]), [daemon])
     assert (changes.reload, changes.restart, changes.start) == (True, [], [])
 
 
 def test_only_a_change_that_needs_a_restart_restarts() -> None:
-    one = described("5f1d0c2a")
-    changes = daemon_setup.difference(state(one, processes={one.name: "another"}), [one])
-    assert changes.restart == [one.unit]
+    daemon = described("5f1d0c2a")
+    changes = daemon_setup.difference(state(daemon, processes={daemon.name: "another"}), [daemon])
+    assert changes.restart == [daemon.unit]
 
 
 def with_init(folder: Path, script: str) -> daemon_description.Daemon:
+    """Return a daemon whose init step runs `script`, which must create store.db in `.mkfs`."""
     step = daemon_description.Step(
         ("sh", "-c", script), str(folder / "store.db"), str(folder / ".mkfs")
     )
@@ -164,6 +179,7 @@ def with_init(folder: Path, script: str) -> daemon_description.Daemon:
 
 @pytest.fixture
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let the tests' user own all files, and skip the changes to units."""
     status = tmp_path.stat()
     ids = (status.st_uid, status.st_gid)
     monkeypatch.setattr(daemon_setup.managed_file, "uid_and_gid", lambda *_: ids)
@@ -171,6 +187,7 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def made(one: daemon_description.Daemon) -> daemon_setup.Changes:
+    """Set up the daemon `one` as if it had no data yet, and return the changes."""
     missing = frozenset({step.creates for step in one.init})
     changes = daemon_setup.difference(state(one, missing=missing), [one])
     daemon_setup.begin(changes, [one])
@@ -197,12 +214,12 @@ def test_an_interrupted_step_runs_again(tmp_path: Path) -> None:
 
 def test_commands_before_a_start_run_at_once_for_a_running_daemon(tmp_path: Path) -> None:
     step = daemon_description.Step(("true",), str(tmp_path / "keyring"))
-    one = dataclasses.replace(described(""), before_start=(step,))
+    daemon = dataclasses.replace(described(""), before_start=(step,))
     missing = frozenset({step.creates})
-    running = daemon_setup.difference(state(one, missing=missing), [one])
-    assert running.steps == [(one, step)]
-    units = {one.unit: unit(active="inactive"), one.target: unit(), "ceph.target": unit()}
-    stopped = daemon_setup.difference(state(one, missing=missing, units=units), [one])
+    running = daemon_setup.difference(state(daemon, missing=missing), [daemon])
+    assert running.steps == [(daemon, step)]
+    units = {daemon.unit: unit(active="inactive"), daemon.target: unit(), "ceph.target": unit()}
+    stopped = daemon_setup.difference(state(daemon, missing=missing, units=units), [daemon])
     assert stopped.steps == []
 
 
@@ -210,10 +227,10 @@ def test_a_unit_that_is_not_installed_is_refused(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(daemon_setup.program, "require", lambda _programs: None)
-    one = described("")
-    units = {one.unit: dataclasses.replace(unit(), loaded=False)}
+    daemon = described("")
+    units = {daemon.unit: dataclasses.replace(unit(), loaded=False)}
     with pytest.raises(daemon_setup.HostError, match=r"ceph-mgr@a\.service"):
-        daemon_setup.check(state(one, units=units), [one])
+        daemon_setup.check(state(daemon, units=units), [daemon])
 
 
 def noted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, active: str) -> None:
@@ -236,8 +253,8 @@ def test_a_running_daemon_that_must_not_be_restarted_waits(
     waits: bool,  # noqa: FBT001
 ) -> None:
     noted(tmp_path, monkeypatch, active)
-    one = dataclasses.replace(described("new"), restart=restart)
-    assert daemon_setup.with_postponed_restart([one]) == ([one] if waits else [])
+    daemon = dataclasses.replace(described("new"), restart=restart)
+    assert daemon_setup.with_postponed_restart([daemon]) == ([daemon] if waits else [])
 
 
 def test_a_daemon_without_a_record_does_not_wait(
@@ -253,12 +270,14 @@ def test_a_daemon_without_a_record_does_not_wait(
 def test_a_unit_with_an_alias_starts_with_its_host_without_enable(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    told: list[tuple[object, ...]] = []
-    monkeypatch.setattr(daemon_setup.systemctl, "run", lambda *words, **_: told.append(words))
+    systemctl_calls: list[tuple[object, ...]] = []
+    monkeypatch.setattr(
+        daemon_setup.systemctl, "run", lambda *words, **_: systemctl_calls.append(words)
+    )
     gateway = "ceph-radosgw@rgw.objects.a.service"
     units = [gateway, "ceph-mgr@a.service", "ceph.target"]
     daemon_setup.begin(daemon_setup.Changes(enable=units), [])
-    assert told[:2] == [
+    assert systemctl_calls[:2] == [
         ("add-wants", [gateway], "ceph-radosgw.target"),
         ("enable", ["ceph-mgr@a.service", "ceph.target"]),
     ]

@@ -1,3 +1,9 @@
+"""Test the facts about the daemons on a host.
+
+`record` is the configuration hash in a daemon's state file. `data` says whether it has data. A
+mon's `store` names the kind of trouble with its store, or is "". OURS and OTHER are fsids.
+"""
+
 import errno
 import json
 import time
@@ -38,38 +44,46 @@ class Host:
         self.stopped: dict[str, monmap.MonView | CephError] = {}
 
     def put(self, path: str, text: str = "x") -> None:
+        """Write a file below the folder that stands for /var/lib/ceph."""
         target = self.data / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(text)
 
     def show(self, _names: Any) -> dict[str, unit_states.Unit]:
+        """Return the states of the units, or raise the error that the test has set."""
         if isinstance(self.units, unit_states.UnitsError):
             raise self.units
         return self.units
 
     @staticmethod
     def view(known: dict[str, monmap.MonView | CephError], mon_id: str) -> monmap.MonView:
-        found = known.get(mon_id, CephError(errno.ENOENT, f"{mon_id}: nobody there"))
-        if isinstance(found, CephError):
-            raise found
-        return found
+        """Return or raise what is set for this mon in `running` (socket) or `stopped` (store)."""
+        answer = known.get(mon_id, CephError(errno.ENOENT, f"{mon_id}: nobody there"))
+        if isinstance(answer, CephError):
+            raise answer
+        return answer
 
     def collect(self) -> tuple[dict[str, dict[str, Any]], dict[str, monmap.MonView], list[str]]:
+        """Return the daemons' facts by name, the running mons' views by id, and the errors."""
         errors: list[str] = []
-        found, views = found_daemons.collect(errors)
-        return {f"{one.type}.{one.id}": one.result() for one in found}, views, errors
+        daemons, views = found_daemons.collect(errors)
+        return {f"{daemon.type}.{daemon.id}": daemon.result() for daemon in daemons}, views, errors
 
 
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
-    made = Host(tmp_path)
-    monkeypatch.setattr(layout, "DATA", made.data)
-    monkeypatch.setattr(records, "FOLDER", made.records)
-    monkeypatch.setattr(unit_states, "ETC", made.etc)
-    monkeypatch.setattr(unit_states, "show", made.show)
-    monkeypatch.setattr(monmap, "read_from_socket", lambda mon: made.view(made.running, mon))
-    monkeypatch.setattr(monmap, "read_from_store", lambda mon: made.view(made.stopped, mon))
-    return made
+    fake_host = Host(tmp_path)
+    monkeypatch.setattr(layout, "DATA", fake_host.data)
+    monkeypatch.setattr(records, "FOLDER", fake_host.records)
+    monkeypatch.setattr(unit_states, "ETC", fake_host.etc)
+    monkeypatch.setattr(unit_states, "show", fake_host.show)
+    monkeypatch.setattr(
+        monmap, "read_from_socket", lambda mon: fake_host.view(fake_host.running, mon)
+    )
+    monkeypatch.setattr(
+        monmap, "read_from_store", lambda mon: fake_host.view(fake_host.stopped, mon)
+    )
+    return fake_host
 
 
 def test_an_empty_host_has_none(host: Host) -> None:
@@ -87,9 +101,9 @@ def test_data_records_and_units_are_combined(host: Host) -> None:
         "ceph-osd@5.service": unit_states.Unit(active="failed", enabled=False),
         "ceph-osd@6.service": unit_states.Unit(active="inactive", enabled=False),
     }
-    found, _views, errors = host.collect()
-    assert sorted(found) == ["mgr.a", "osd.3", "osd.5"]
-    assert found["mgr.a"] == {
+    daemons, _views, errors = host.collect()
+    assert sorted(daemons) == ["mgr.a", "osd.3", "osd.5"]
+    assert daemons["mgr.a"] == {
         **dict.fromkeys(("unit", "image", "outdated", "cannot_start"), ""),
         "type": "mgr",
         "id": "a",
@@ -106,8 +120,8 @@ def test_data_records_and_units_are_combined(host: Host) -> None:
         "memory_bytes": 0,
         "version": "",
     }
-    assert (found["osd.3"]["record"], found["osd.3"]["data"]) == ("77aa", False)
-    assert found["osd.5"]["active"] == "failed"
+    assert (daemons["osd.3"]["record"], daemons["osd.3"]["data"]) == ("77aa", False)
+    assert daemons["osd.5"]["active"] == "failed"
     assert errors == []
 
 
@@ -128,8 +142,8 @@ def test_a_running_mon_is_asked(host: Host) -> None:
     host.put("mon/ceph-a/keyring")
     host.units = {"ceph-mon@a.service": unit_states.Unit(active="active", enabled=True)}
     host.running["a"] = LEADER
-    found, views, _errors = host.collect()
-    mon = found["mon.a"]
+    daemons, views, _errors = host.collect()
+    mon = daemons["mon.a"]
     assert (mon["fsid"], mon["mon_state"], mon["monmap_epoch"]) == (OURS, "leader", 2)
     assert mon["monmap"] == ({"name": "a", "addr": "10.1.2.3", "addrs": ["v2:10.1.2.3:3300/0"]},)
     assert views == {"a": LEADER}
@@ -138,8 +152,8 @@ def test_a_running_mon_is_asked(host: Host) -> None:
 def test_a_stopped_mons_store_names_its_cluster(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.stopped["a"] = monmap.MonView(fsid=OTHER, epoch=0)
-    found, views, errors = host.collect()
-    mon = found["mon.a"]
+    daemons, views, errors = host.collect()
+    mon = daemons["mon.a"]
     assert (mon["fsid"], mon["monmap_epoch"], mon["mon_state"]) == (OTHER, 0, "")
     assert (views, errors) == ({}, [])
 
@@ -147,11 +161,11 @@ def test_a_stopped_mons_store_names_its_cluster(host: Host) -> None:
 def test_an_unreadable_store_is_reported(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.stopped["a"] = CephError(errno.EIO, "ceph-mon failed (1): corrupt")
-    found, _views, errors = host.collect()
-    assert (found["mon.a"]["fsid"], found["mon.a"]["monmap_epoch"]) == ("", -1)
-    assert found["mon.a"]["data"]
+    daemons, _views, errors = host.collect()
+    assert (daemons["mon.a"]["fsid"], daemons["mon.a"]["monmap_epoch"]) == ("", -1)
+    assert daemons["mon.a"]["data"]
     assert errors == ["mon.a: ceph-mon failed (1): corrupt"]
-    assert ("mon.a: " + found["mon.a"]["problem"], found["mon.a"]["store"]) == (errors[0], "")
+    assert ("mon.a: " + daemons["mon.a"]["problem"], daemons["mon.a"]["store"]) == (errors[0], "")
 
 
 @pytest.mark.parametrize(
@@ -169,8 +183,8 @@ def test_the_store_of_a_mon_between_two_starts_is_read(host: Host) -> None:
     host.units = {"ceph-mon@a.service": pausing}
     host.running["a"] = CephError(errno.ECONNREFUSED, "nobody listens")
     host.stopped["a"] = monmap.MonView(fsid=OURS, epoch=2)
-    found, _views, errors = host.collect()
-    assert (found["mon.a"]["fsid"], errors) == (OURS, [])
+    daemons, _views, errors = host.collect()
+    assert (daemons["mon.a"]["fsid"], errors) == (OURS, [])
 
 
 def test_a_mon_that_has_just_started_is_looked_at_when_it_answers_or_has_ended(
@@ -207,8 +221,8 @@ def test_the_store_of_a_mon_that_may_run_is_not_opened(host: Host, active: str) 
     host.put("mon/ceph-a/store.db/CURRENT")
     host.units = {"ceph-mon@a.service": unit_states.Unit(active=active, enabled=True)}
     host.stopped["a"] = monmap.MonView(fsid=OTHER)
-    found, _views, errors = host.collect()
-    assert found["mon.a"]["fsid"] == ""
+    daemons, _views, errors = host.collect()
+    assert daemons["mon.a"]["fsid"] == ""
     assert errors == ["mon.a: a: nobody there"]
 
 
@@ -216,8 +230,8 @@ def test_a_hanging_mon_does_not_count_as_stopped(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.running["a"] = CephError(errno.ETIMEDOUT, "no answer within 2 s")
     host.stopped["a"] = monmap.MonView(fsid=OTHER)
-    found, _views, errors = host.collect()
-    assert found["mon.a"]["fsid"] == ""
+    daemons, _views, errors = host.collect()
+    assert daemons["mon.a"]["fsid"] == ""
     assert errors == ["mon.a: no answer within 2 s"]
 
 
@@ -225,8 +239,8 @@ def test_without_systemd_states_are_unknown(host: Host) -> None:
     host.put("osd/ceph-3/fsid", "11111111-0000-4000-8000-000000000001\n")
     host.put("osd/ceph-3/ceph_fsid", f"{OURS}\n")
     host.units = unit_states.UnitsError("systemctl: not there")
-    found, _views, errors = host.collect()
-    osd = found["osd.3"]
+    daemons, _views, errors = host.collect()
+    osd = daemons["osd.3"]
     assert osd["active"] == "unknown"
     assert (osd["osd_uuid"], osd["fsid"]) == ("11111111-0000-4000-8000-000000000001", OURS)
     assert errors == ["systemctl: not there"]
@@ -240,6 +254,7 @@ def test_an_osds_key_is_shown_as_a_digest(host: Host) -> None:
 
 
 def osd(osd_id: str) -> found_daemons.Daemon:
+    """Return a stopped OSD whose uuid is not known yet."""
     return found_daemons.Daemon(
         type="osd",
         id=osd_id,
@@ -253,6 +268,7 @@ def osd(osd_id: str) -> found_daemons.Daemon:
 
 
 def label(osd_id: int, uuid: str, fsid: str) -> dict[str, Any]:
+    """Return what a disk's BlueStore label says about its OSD."""
     return {"id": osd_id, "uuid": uuid, "fsid": fsid}
 
 
@@ -282,4 +298,4 @@ def test_a_mirroring_daemon_that_somebody_else_set_up_is_not_reported(host: Host
     host.put("rbd-mirror/ceph-theirs/keyring")
     host.put("rbd-mirror/ceph-a/keyring")
     (host.records / "rbd-mirror.a.json").write_text('{"record": "set up"}')
-    assert [one.id for one in found_daemons.collect([])[0]] == ["a"]
+    assert [daemon.id for daemon in found_daemons.collect([])[0]] == ["a"]

@@ -1,3 +1,5 @@
+"""Test the files that a gateway gets from Secrets, and the host folders that it mounts."""
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import given_files
@@ -13,6 +15,7 @@ def test_a_certificate_needs_its_own_key_and_shows_in_no_diff(tmp_path):
     own = certificates.ensure(other, "own", "own")
 
     def files(key):
+        """Return the gateway's files for a Secret with its own certificate and this key."""
         secret = {"certificate": own.certificate.read_text(), "key": key.read_text()}
         return given_files.files(GATEWAY | {"given_files": TLS}, {"tls": secret})
 

@@ -1,3 +1,8 @@
+"""Test the checks of mons, mgrs and OSDs. A result's `missing` lists what is not ready yet.
+
+For an OSD, `joined` demands that it is `in`, and `booted_after` that it booted after that epoch.
+"""
+
 from typing import Any
 
 import pytest
@@ -12,11 +17,13 @@ A, B = (monmap.Member(name=name, rank=rank, addrs=()) for rank, name in enumerat
 
 
 def view(state: str, *quorum: int, fsid: str = "f") -> monmap.MonView:
+    """Return what a mon in this state reports. `quorum` has the ranks of the mons in quorum."""
     return monmap.MonView(fsid=fsid, epoch=1, members=(A, B), state=state, quorum=quorum)
 
 
 @pytest.fixture
 def mons(monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
+    """Return a dict for the views of the local mons. A mon in the state `gone` has no socket."""
     views: dict[str, monmap.MonView] = {}
 
     def running(mon_id: str) -> monmap.MonView:
@@ -69,8 +76,8 @@ def test_an_osd_that_is_out_is_ready_unless_it_must_have_joined(
 
 
 def test_waiting_ends_when_the_time_is_up() -> None:
-    look, waited = readiness.wait_until_ready(lambda: readiness.ProbeResult(["x"], {}), 0.15)
-    assert look.missing == ["x"]
+    result, waited = readiness.wait_until_ready(lambda: readiness.ProbeResult(["x"], {}), 0.15)
+    assert result.missing == ["x"]
     assert 0.1 < waited < 1
 
 
@@ -82,14 +89,14 @@ def test_a_hanging_election_is_restarted_at_intervals(
     monkeypatch.setattr(admin_socket, "send_command", lambda path, *_rest: asked.append(path))
     monkeypatch.setattr(readiness.time, "monotonic", lambda: next(now))
     mons["a"] = view("electing")
-    hastener = readiness.ElectionRestarter()
+    restarter = readiness.ElectionRestarter()
     for _ in range(4):
-        hastener.look()
+        restarter.look()
     assert asked == ["/run/ceph/ceph-mon.a.asok"]
     mons["a"] = view("leader", 0)
-    hastener.look()
+    restarter.look()
     mons["a"] = view("electing")
-    hastener.look()
+    restarter.look()
     assert len(asked) == 1
 
 

@@ -1,4 +1,8 @@
-"""Undoing an adoption restores a host's files, even if it is interrupted at any step."""
+"""Undoing an adoption restores a host's files, even if it is interrupted at any step.
+
+FOUND has the host's files before the adoption, and ADDED those that the orchestrator added. OPTIONS
+are taken out of ceph.conf by the adoption, and put back by the release.
+"""
 
 import json
 from itertools import count
@@ -39,16 +43,19 @@ ADDED = {
 
 
 def write(files):
+    """Write these texts, given by path."""
     for name, text in files.items():
         Path(name).parent.mkdir(parents=True, exist_ok=True)
         Path(name).write_text(text)
 
 
 def files():
+    """Return the text of each file of the fake host, by path."""
     return {str(path): path.read_text() for path in Path().rglob("*") if path.is_file()}
 
 
 def give_back():
+    """Undo the adoption of the host."""
     release.apply(release.changes(OPTIONS, mons_changed=False))
 
 
@@ -111,7 +118,7 @@ def test_an_osd_that_was_replaced_or_got_a_new_key_can_still_start(name):
     for file in adoption.record_files():  # a second adoption must not count it as found
         managed_file.write(file)
     give_back()
-    assert files().keys() >= {one for one in ADDED if one.startswith(("units", "tools"))}
+    assert files().keys() >= {path for path in ADDED if path.startswith(("units", "tools"))}
 
 
 def test_a_damaged_record_stops_the_release():

@@ -1,6 +1,9 @@
 """Only the orchestrator's own daemons are removed.
 
 The removal can be interrupted at any step.
+
+A daemon's record is its state file. `data` says what happens to its data folder: `keep`, `aside`
+(rename) or `delete`. OURS and OTHER are fsids.
 """
 
 import contextlib
@@ -22,26 +25,29 @@ Unit = removal.systemctl.Unit
 
 
 def described(kind: str = "mon", **values: Any) -> daemon_description.Daemon:
+    """Return the description of the daemon `a` of this type."""
     plain = {"type": kind, "id": "a", "record": "", "program": "", "data_dir": f"/x/{kind}/ceph-a"}
     plain |= {"owner": "ceph", "init": [], "before_start": [], "environment": {}, "settings": {}}
     return daemon_description.parse({**plain, "data": "keep", **values})
 
 
 def unit(active: str = "active", *, enabled: bool = True) -> Unit:
+    """Return an installed unit in this state."""
     return Unit(name="", loaded=True, active=active, enabled=enabled)
 
 
 def state(
     one: daemon_description.Daemon, found: Unit | None = None, **values: Any
 ) -> removal.State:
+    """Return a host that has all files of the daemon `one`, and its unit in the state `found`."""
     everything = frozenset([one.drop_in().path, one.data_dir, one.record_path])
     plain = {"units": {one.unit: found or unit()}, "paths": everything}
     return removal.State(**{**plain, **values})
 
 
 def test_a_running_daemon_is_stopped_first_and_its_record_removed_last() -> None:
-    one = described()
-    assert removal.difference(state(one), [one]).actions() == [
+    daemon = described()
+    assert removal.difference(state(daemon), [daemon]).actions() == [
         "stop ceph-mon@a.service",
         "disable ceph-mon@a.service",
         "remove /etc/systemd/system/ceph-mon@a.service.d/orchestrator.conf",
@@ -63,16 +69,16 @@ def test_systemd_gets_only_the_commands_that_are_needed(
     enabled: bool,  # noqa: FBT001
     expected: tuple[list[str], list[str], list[str]],
 ) -> None:
-    one = described()
-    found = unit(active, enabled=enabled)
-    changes = removal.difference(state(one, found), [one])
+    daemon = described()
+    current_unit = unit(active, enabled=enabled)
+    changes = removal.difference(state(daemon, current_unit), [daemon])
     assert (changes.stop, changes.reset, changes.disable) == expected
 
 
 def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
-    one = described(data="delete")
-    gone = state(one, unit("inactive", enabled=False), paths=frozenset())
-    assert removal.difference(gone, [one]).actions() == []
+    daemon = described(data="delete")
+    gone = state(daemon, unit("inactive", enabled=False), paths=frozenset())
+    assert removal.difference(gone, [daemon]).actions() == []
 
 
 @pytest.mark.parametrize(
@@ -86,13 +92,17 @@ def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
     ],
 )
 def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected: list[str]) -> None:  # noqa: FBT001
-    one = described("osd", data=data)
-    memory = frozenset([one.data_dir] if temporary else [])
+    """`temporary` means that the data folder is a tmpfs."""
+    daemon = described("osd", data=data)
+    tmpfs_folders = frozenset([daemon.data_dir] if temporary else [])
     changes = removal.difference(
         state(
-            one, unit("inactive", enabled=False), paths=frozenset([one.data_dir]), temporary=memory
+            daemon,
+            unit("inactive", enabled=False),
+            paths=frozenset([daemon.data_dir]),
+            temporary=tmpfs_folders,
         ),
-        [one],
+        [daemon],
     )
     assert changes.actions() == expected
 
@@ -100,7 +110,7 @@ def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected:
 @pytest.fixture
 def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Set up a fake host in a temporary folder. Its systemd accepts every command."""
-    told: list[tuple[str, ...]] = []
+    systemctl_calls: list[tuple[str, ...]] = []
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path / "records"))
     monkeypatch.setattr(daemon_description, "_UNITS", str(tmp_path / "units"))
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
@@ -108,7 +118,7 @@ def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
     def tell(verb: str, units: Any = (), *_options: str, seconds: float = 0) -> None:
         del seconds
-        told.append((verb, *units))
+        systemctl_calls.append((verb, *units))
         if verb == "stop" and units:
             states.update(dict.fromkeys(units, unit("inactive")))
 
@@ -120,24 +130,28 @@ def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def placed(room: Path, **values: Any) -> daemon_description.Daemon:
-    one = described(data_dir=str(room / "mon" / "ceph-a"), settings={"public_addr": ""}, **values)
-    for path in (one.drop_in().path, one.record_path, f"{one.data_dir}/store.db/x"):
+    """Create the files of mon.a on the fake host, and return its description."""
+    daemon = described(
+        data_dir=str(room / "mon" / "ceph-a"), settings={"public_addr": ""}, **values
+    )
+    for path in (daemon.drop_in().path, daemon.record_path, f"{daemon.data_dir}/store.db/x"):
         Path(path).parent.mkdir(parents=True, exist_ok=True)
         Path(path).write_text("x")
     (room / "ceph.conf").write_text("[global]\nfsid = x\n[mon.a]\npublic_addr = y\n")
-    return one
+    return daemon
 
 
 def take_away(one: daemon_description.Daemon, fsid: str = "") -> None:
+    """Remove the daemon `one` from the fake host."""
     removal.apply(removal.difference(removal.observe([one]), [one]), 1, fsid)
 
 
 def test_only_the_store_of_a_removed_mon_is_left(room: Path) -> None:
-    one = placed(room)
-    take_away(one)
+    daemon = placed(room)
+    take_away(daemon)
     left = sorted(str(path.relative_to(room)) for path in room.rglob("*") if path.is_file())
     assert left == ["ceph.conf", "mon/ceph-a/store.db/x"]
-    assert not Path(one.drop_in().path).parent.exists()
+    assert not Path(daemon.drop_in().path).parent.exists()
     assert (room / "ceph.conf").read_text() == "[global]\nfsid = x\n"
 
 
@@ -162,28 +176,29 @@ def test_deleted_data_includes_the_target_of_a_link(room: Path) -> None:
 def test_data_with_a_mount_inside_is_left_alone(
     room: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    one = placed(room, data="delete")
+    daemon = placed(room, data="delete")
     monkeypatch.setattr(removal.mounts, "mount_points_in", lambda folder: [f"{folder}/store.db"])
     with pytest.raises(removal.HostError, match=r"store.db is mounted there"):
-        take_away(one)
-    assert Path(one.data_dir, "store.db", "x").exists()
-    assert Path(one.record_path).exists()
+        take_away(daemon)
+    assert Path(daemon.data_dir, "store.db", "x").exists()
+    assert Path(daemon.record_path).exists()
 
 
 def test_nothing_is_removed_if_the_daemon_does_not_stop(
     room: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    one = placed(room, data="delete")
+    daemon = placed(room, data="delete")
     monkeypatch.setattr(
         removal.systemctl, "show", lambda names: dict.fromkeys(names, unit("active"))
     )
     with pytest.raises(removal.HostError, match=r"ceph-mon@a.service: still there"):
-        take_away(one)
-    assert Path(one.record_path).exists()
-    assert Path(one.data_dir).exists()
+        take_away(daemon)
+    assert Path(daemon.record_path).exists()
+    assert Path(daemon.data_dir).exists()
 
 
 def stores(monkeypatch: pytest.MonkeyPatch, **values: Any) -> None:
+    """Make the host report one mon store with these fields."""
     store = mon_store.MonStore("a", "/x/mon/ceph-a", **values)
     monkeypatch.setattr(mon_store, "observe", lambda: [store])
 
@@ -227,6 +242,7 @@ def test_a_damaged_store_is_put_aside_if_other_files_prove_that_it_is_ours(
     known: str,
     ours: bool,  # noqa: FBT001
 ) -> None:
+    """`fsid` is that in ceph.conf, and `known` is the key in the host's mon keyring."""
     for name, text in {
         "ceph.conf": f"[global]\nfsid = {fsid}\n",
         "ceph.mon.keyring": f"[mon.]\nkey = {known}\n" if known else "",
@@ -245,11 +261,11 @@ def test_a_damaged_store_is_put_aside_if_other_files_prove_that_it_is_ours(
 
 def test_an_osd_of_another_cluster_is_refused(tmp_path: Path) -> None:
     (tmp_path / "ceph_fsid").write_text(f"{OTHER}\n")
-    one = dataclasses.replace(described("osd"), data_dir=str(tmp_path))
+    daemon = dataclasses.replace(described("osd"), data_dir=str(tmp_path))
     with pytest.raises(removal.HostError, match=r"osd\.a belongs to the cluster"):
-        removal.check([one], OURS)
-    removal.check([one], OTHER)
-    removal.check([one], "")
+        removal.check([daemon], OURS)
+    removal.check([daemon], OTHER)
+    removal.check([daemon], "")
 
 
 def test_a_file_and_a_link_to_nothing_are_deleted_too(tmp_path):

@@ -15,8 +15,8 @@ def test_only_values_that_override_the_mons_are_listed():
 
 
 def test_a_secret_is_a_digest():
-    (found,) = running_options.parse({"admin_password": {"file": "x", "final": "x"}}).values()
-    assert found["value"].startswith("sha256:")
+    (option,) = running_options.parse({"admin_password": {"file": "x", "final": "x"}}).values()
+    assert option["value"].startswith("sha256:")
 
 
 def test_a_daemon_that_does_not_answer_is_unknown(monkeypatch, tmp_path):

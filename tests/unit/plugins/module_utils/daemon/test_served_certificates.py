@@ -1,4 +1,8 @@
-"""The certificate of a gateway is the one that its process presents, whatever its file holds."""
+"""The certificate of a gateway is the one that its process presents, whatever its file holds.
+
+`pem.secret(days)` returns a certificate with that many days left, and its key. LOADED is the one
+that the process presents, and IN_FILE the one on the disk.
+"""
 
 import socket
 import ssl

@@ -1,3 +1,10 @@
+"""Test the setup of a host's services: the crash collector and log rotation.
+
+A record is a service's state file. Its `was_on` says whether the unit was on before our setup, and
+`as_found` asks a removal to restore that. In the changes, `records` and `first_records` are the
+state files to write, and `forget` those to delete.
+"""
+
 import json
 from pathlib import Path
 from typing import Any
@@ -28,6 +35,7 @@ TIMER = "ceph-orchestrator-logrotate.timer"
 
 
 def running(*names: str) -> dict[str, systemctl.Unit]:
+    """Return these units as active and enabled."""
     return {
         name: systemctl.Unit(name, loaded=True, active="active", sub="waiting", enabled=True)
         for name in names
@@ -35,8 +43,13 @@ def running(*names: str) -> dict[str, systemctl.Unit]:
 
 
 def changes(entry: dict[str, Any], **state: Any) -> service_setup.Changes:
-    found = service_setup.State(**{"units": running("ceph-crash.service", TIMER), **state})
-    return service_setup.difference(found, [service_setup.parse(entry)])
+    """Return the changes for the service `entry` on a host whose units run, except for `state`.
+
+    `files` are the outdated files, `present` the state files and unwanted files that exist, and
+    `foreign` the folders that are missing or not owned by ceph.
+    """
+    host_state = service_setup.State(**{"units": running("ceph-crash.service", TIMER), **state})
+    return service_setup.difference(host_state, [service_setup.parse(entry)])
 
 
 def test_a_packaged_unit_gets_a_drop_in_only_for_limits() -> None:
@@ -57,11 +70,11 @@ def test_a_command_becomes_a_service_and_its_timer() -> None:
 
 
 def test_a_new_service_is_written_enabled_and_started() -> None:
-    one = service_setup.parse(LOGS)
-    found = changes(LOGS, units={TIMER: systemctl.Unit(TIMER)}, files=one.wanted())
-    assert found.files == list(one.wanted())
-    assert (found.enable, found.restart, found.reload) == ([TIMER], [TIMER], True)
-    assert [file.path for file in found.records] == [
+    service = service_setup.parse(LOGS)
+    planned = changes(LOGS, units={TIMER: systemctl.Unit(TIMER)}, files=service.wanted())
+    assert planned.files == list(service.wanted())
+    assert (planned.enable, planned.restart, planned.reload) == ([TIMER], [TIMER], True)
+    assert [file.path for file in planned.records] == [
         "/var/lib/ceph-orchestrator/service.logrotate.json"
     ]
 
@@ -69,13 +82,13 @@ def test_a_new_service_is_written_enabled_and_started() -> None:
 def test_only_a_changed_timer_is_restarted() -> None:
     rules, _, timer = service_setup.parse(LOGS).wanted()
     assert changes(LOGS, files=[timer]).restart == [TIMER]
-    found = changes(LOGS, files=[rules])
-    assert (found.restart, found.reload) == ([], False)
+    planned = changes(LOGS, files=[rules])
+    assert (planned.restart, planned.reload) == ([], False)
 
 
 def test_the_drop_in_of_removed_limits_is_removed_without_a_restart() -> None:
-    found = changes(CRASH, present=frozenset({DROP_IN}))
-    assert (found.remove, found.reload, found.restart) == ([DROP_IN], True, [])
+    planned = changes(CRASH, present=frozenset({DROP_IN}))
+    assert (planned.remove, planned.reload, planned.restart) == ([DROP_IN], True, [])
 
 
 def test_a_folder_with_another_owner_is_given_to_ceph() -> None:
@@ -86,12 +99,12 @@ def test_a_folder_with_another_owner_is_given_to_ceph() -> None:
 
 
 def test_an_absent_service_is_removed_completely() -> None:
-    one = service_setup.parse({**LOGS, "state": "absent"})
-    paths = {*one.unwanted(), one.record_path}
-    found = changes({**LOGS, "state": "absent"}, present=frozenset(paths))
-    assert found.stop == [TIMER]
-    assert {*found.remove, *found.forget} == paths
-    assert found.reload
+    service = service_setup.parse({**LOGS, "state": "absent"})
+    paths = {*service.unwanted(), service.record_path}
+    planned = changes({**LOGS, "state": "absent"}, present=frozenset(paths))
+    assert planned.stop == [TIMER]
+    assert {*planned.remove, *planned.forget} == paths
+    assert planned.reload
     again = changes({**LOGS, "state": "absent"}, units={TIMER: systemctl.Unit(TIMER)})
     assert again.actions() == []
 
@@ -109,12 +122,12 @@ def test_an_absent_service_is_removed_completely() -> None:
 def test_a_unit_that_was_on_before_goes_on_when_it_is_left_as_found(
     *, as_found: bool, was_on: bool | None, stopped: list[str]
 ) -> None:
-    one = service_setup.parse(CRASH)
+    service = service_setup.parse(CRASH)
     gone = {**CRASH, "state": "absent", "as_found": as_found}
-    there = [DROP_IN, one.record_path, "/var/lib/ceph-orchestrator/keyring.crash.json"]
-    found = changes(gone, was_on={"crash": was_on}, present=frozenset(there))
-    assert found.stop == stopped
-    assert [*found.remove, *found.forget] == there
+    existing_paths = [DROP_IN, service.record_path, "/var/lib/ceph-orchestrator/keyring.crash.json"]
+    planned = changes(gone, was_on={"crash": was_on}, present=frozenset(existing_paths))
+    assert planned.stop == stopped
+    assert [*planned.remove, *planned.forget] == existing_paths
 
 
 @pytest.mark.parametrize("on", [True, False])
@@ -130,10 +143,10 @@ def test_how_a_packaged_unit_was_found_is_noted_before_it_is_changed(
 
 
 def test_a_record_keeps_how_the_unit_was_found_or_that_nobody_noted_it() -> None:
-    one = service_setup.parse(CRASH)
-    there = frozenset({one.record_path})
-    (known,) = changes(CRASH, was_on={"crash": False}, present=there).records
-    (unknown,) = changes(CRASH, present=there).records
+    service = service_setup.parse(CRASH)
+    existing_paths = frozenset({service.record_path})
+    (known,) = changes(CRASH, was_on={"crash": False}, present=existing_paths).records
+    (unknown,) = changes(CRASH, present=existing_paths).records
     assert json.loads(known.content)["was_on"] is False
     assert "was_on" not in json.loads(unknown.content)
 

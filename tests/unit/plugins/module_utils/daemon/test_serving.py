@@ -1,4 +1,9 @@
-"""A gateway or NFS server serves only if its own port answers in its own protocol."""
+"""A gateway or NFS server serves only if its own port answers in its own protocol.
+
+A result's `why` says why the daemon does not serve, and `stuck` that it needs a restart. `Process`
+takes the type, id, data folder and uptime in seconds. `HeldPort` takes the port, address, program
+and daemon. A parsed endpoint is a port, an address and whether it uses TLS.
+"""
 
 import socket
 import threading
@@ -25,6 +30,8 @@ from orchestrator.kinds.object_stores.rgw import frontends
 
 @contextmanager
 def answering(reply):
+    """Yield the address of a local server that answers one request with `reply`."""
+
     def answer():
         with server.accept()[0] as connection:
             connection.recv(4096)

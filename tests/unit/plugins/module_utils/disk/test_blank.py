@@ -1,6 +1,9 @@
 """A device may be written only if every check says that it is blank.
 
 Each test makes one of the checks fail.
+
+`label()` returns the BlueStore label of the OSD UUID in the cluster FSID, and `label({})` one
+without metadata. `meet` blocks until the given number of processes have called it.
 """
 
 import json
@@ -46,12 +49,14 @@ class Machine:
             stream.write(block)
 
     def run(self, argv: list[str], _seconds: float) -> str:
+        """Answer as lsblk or wipefs would."""
         if argv[0] == "lsblk":
             return json.dumps({"blockdevices": [self.node]})
-        found = self.around if argv[-1] == "/dev/sda" else self.signatures
-        return json.dumps({"signatures": [{"type": one} for one in found]})
+        signatures = self.around if argv[-1] == "/dev/sda" else self.signatures
+        return json.dumps({"signatures": [{"type": signature} for signature in signatures]})
 
     def reason(self, *, allow_loop: bool = False) -> str:
+        """Return why the device may not be written, or "" if it is blank."""
         return blank.refusal_reason(blank.inspect_device(str(self.path)), allow_loop=allow_loop)
 
 
@@ -64,6 +69,7 @@ def here(
 
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
+    """Return a blank device that nobody uses. Its file counts as a block device."""
     machine = Machine(tmp_path / "sdb")
     monkeypatch.setattr(program, "run", machine.run)
     monkeypatch.setattr(child, "call_for_each", here)
@@ -251,15 +257,15 @@ def test_devices_are_examined_at_the_same_time(
         return blank.Inspection(path)
 
     monkeypatch.setattr(blank, "_inspect_device", look)
-    found = blank.inspect_devices(["/dev/sda", "/dev/sdb", "/dev/sdc"])
-    assert [one.problem for one in found.values()] == ["", "", ""]
+    inspections = blank.inspect_devices(["/dev/sda", "/dev/sdb", "/dev/sdc"])
+    assert [inspection.problem for inspection in inspections.values()] == ["", "", ""]
 
 
 def test_each_device_that_hangs_names_the_time_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(blank, "_inspect_device", lambda _path: time.sleep(60.0))
     monkeypatch.setattr(blank, "_INSPECTION_SECONDS", 2.0)
-    found = blank.inspect_devices([f"/dev/hangs{number}" for number in range(4)])
-    problems = [one.problem for one in found.values()]
+    inspections = blank.inspect_devices([f"/dev/hangs{number}" for number in range(4)])
+    problems = [inspection.problem for inspection in inspections.values()]
     assert problems == ["it cannot be read: no answer within 2 s"] * 4
 
 
@@ -292,6 +298,7 @@ def test_a_file_is_no_device(tmp_path: Path) -> None:
 def test_the_device_is_opened_exclusively_and_an_osds_lock_is_checked(
     monkeypatch: pytest.MonkeyPatch, number: int, *, locked: bool, busy: bool
 ) -> None:
+    """`number` is the errno with which opening fails (16 is EBUSY), or 0 if it succeeds."""
     flags: list[int] = []
 
     def opened(_path: str, flag: int) -> int:
@@ -312,9 +319,9 @@ def test_a_mapped_device_has_the_name_that_lvm_uses(
 ) -> None:
     monkeypatch.setattr(blank, "_SYS", tmp_path / "sys")
     monkeypatch.setattr(blank, "_MAPPER", tmp_path)
-    mark = tmp_path / "sys" / "dm-3" / "dm" / "name"
-    mark.parent.mkdir(parents=True)
-    mark.write_text("mpatha\n")
+    name_file = tmp_path / "sys" / "dm-3" / "dm" / "name"
+    name_file.parent.mkdir(parents=True)
+    name_file.write_text("mpatha\n")
     device = tmp_path / "dm-3"
     device.touch()
     assert blank.mapper_path(str(device)) == str(device)  # udev has made no link yet

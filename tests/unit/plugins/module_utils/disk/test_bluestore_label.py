@@ -14,6 +14,7 @@ META = {
 
 
 def text(value: str) -> bytes:
+    """Encode a string as Ceph does: its length, then its bytes."""
     raw = value.encode("utf-8", "surrogateescape")
     return struct.pack("<I", len(raw)) + raw
 
@@ -37,16 +38,16 @@ def label(
 
 
 def test_the_label_of_a_data_device_names_its_osd_and_cluster() -> None:
-    found = bluestore_label.parse(label())
-    assert found
-    assert (found.osd_uuid, found.osd_id, found.fsid) == (UUID, 12, FSID)
-    assert (found.size, found.description) == (6442450944, "main")
+    parsed = bluestore_label.parse(label())
+    assert parsed
+    assert (parsed.osd_uuid, parsed.osd_id, parsed.fsid) == (UUID, 12, FSID)
+    assert (parsed.size, parsed.description) == (6442450944, "main")
 
 
 def test_the_key_of_the_osd_is_dropped() -> None:
-    found = bluestore_label.parse(label())
-    assert found
-    assert "AQAASYNTHETIC" not in repr(found)
+    parsed = bluestore_label.parse(label())
+    assert parsed
+    assert "AQAASYNTHETIC" not in repr(parsed)
 
 
 def test_a_torn_label_is_damaged_and_not_absent() -> None:
@@ -57,16 +58,16 @@ def test_a_torn_label_is_damaged_and_not_absent() -> None:
 
 
 def test_fields_of_later_versions_are_skipped() -> None:
-    found = bluestore_label.parse(label(more=b"\1\2\3"))
-    assert found
-    assert found.osd_id == 12
+    parsed = bluestore_label.parse(label(more=b"\1\2\3"))
+    assert parsed
+    assert parsed.osd_id == 12
 
 
 @pytest.mark.parametrize("meta", [{}, {"whoami": "x"}, {"ceph_fsid": FSID}])
 def test_a_label_without_an_osd_number(meta: dict[str, str]) -> None:
-    found = bluestore_label.parse(label(meta, description="bluefs db"))
-    assert found
-    assert found.osd_id == -1
+    parsed = bluestore_label.parse(label(meta, description="bluefs db"))
+    assert parsed
+    assert parsed.osd_id == -1
 
 
 @pytest.mark.parametrize("head", [b"", b"\0" * 4096, b"LUKS\xba\xbe".ljust(4096, b"\0")])
@@ -87,16 +88,16 @@ def test_an_unknown_encoding_is_damaged_and_not_absent() -> None:
 
 def test_any_bytes_in_the_metadata_become_text() -> None:
     odd = b"\xff\xfeb\0".decode("utf-8", "surrogateescape")
-    found = bluestore_label.parse(label({"whoami": "3", "note": odd}))
-    assert found
-    assert found.meta["note"].encode("utf-8")
+    parsed = bluestore_label.parse(label({"whoami": "3", "note": odd}))
+    assert parsed
+    assert parsed.meta["note"].encode("utf-8")
 
 
 def test_only_the_first_block_is_read(tmp_path: Path) -> None:
     disk = tmp_path / "disk"
     disk.write_bytes(label() + b"x" * 10_000)
-    found = bluestore_label.read(str(disk))
-    assert found
-    assert found.osd_uuid == UUID
+    parsed = bluestore_label.read(str(disk))
+    assert parsed
+    assert parsed.osd_uuid == UUID
     with pytest.raises(FileNotFoundError):
         bluestore_label.read(str(tmp_path / "gone"))

@@ -48,12 +48,12 @@ def test_an_end_that_cannot_be_read_is_an_error(
     path = tmp_path / "disk"
     path.touch()
     os.truncate(path, 8 << 20)
-    whole = os.pread
+    real_pread = os.pread
 
     def pread(descriptor: int, count: int, position: int) -> bytes:
         if position <= broken < position + count:
             raise OSError(5, "Input/output error")
-        return whole(descriptor, count, position)
+        return real_pread(descriptor, count, position)
 
     monkeypatch.setattr(os, "pread", pread)
     with pytest.raises(OSError, match="Input/output error"):

@@ -19,6 +19,8 @@ LINK = "/dev/disk/by-id/wwn-0x1"
 
 
 class Machine:
+    """Two fake disks. `seen` has their first inspections, and `now` what a new one returns."""
+
     def __init__(self, folder: Path) -> None:
         self.disk, self.fast = folder / "sdb", folder / "nvme0n1"
         for path in (self.disk, self.fast):
@@ -27,16 +29,18 @@ class Machine:
             blank.Inspection(LINK, str(self.disk), type="disk", size=6 << 30),
             blank.Inspection(str(self.fast), str(self.fast), type="disk", size=6 << 30),
         )
-        self.now = {one.path: one for one in self.seen}
+        self.now = {inspection.path: inspection for inspection in self.seen}
         self.open_then: set[str] = set()
 
     def looks(self, paths: Iterable[str]) -> dict[str, blank.Inspection]:
+        """Stand in for `inspect_devices`, and note in `open_then` which files are open."""
         self.open_then = held()
         return {path: self.now[path] for path in paths}
 
 
 def held() -> set[str]:
-    return {os.path.realpath(one) for one in Path("/proc/self/fd").iterdir()}
+    """Return the paths of the files that this process has open."""
+    return {os.path.realpath(descriptor) for descriptor in Path("/proc/self/fd").iterdir()}
 
 
 @pytest.fixture
@@ -72,10 +76,12 @@ def test_devices_stay_open_from_the_last_check_until_they_are_written(
 def test_a_changed_device_is_left_alone(
     machine: Machine, which: int, fields: dict[str, Any], words: str
 ) -> None:
-    one = machine.seen[which]
-    machine.now[one.path] = replace(one, **fields)
+    inspection = machine.seen[which]
+    machine.now[inspection.path] = replace(inspection, **fields)
     with (
-        pytest.raises(HostError, match=f"{one.path} has changed since it was looked at: {words}"),
+        pytest.raises(
+            HostError, match=f"{inspection.path} has changed since it was looked at: {words}"
+        ),
         device_hold.verify_and_keep_open(machine.seen),
     ):
         pytest.fail("it would be written")

@@ -15,6 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 
 @pytest.fixture
 def disk(tmp_path: Path) -> Path:
+    """Return a file that stands for a disk."""
     (tmp_path / "sdb").write_bytes(b"data")
     return tmp_path / "sdb"
 
@@ -69,6 +70,8 @@ def test_no_osd_runs_on_a_missing_device(tmp_path: Path) -> None:
     ],
 )
 def test_errors_of_the_kernel(monkeypatch: pytest.MonkeyPatch, number: int, words: str) -> None:
+    """`number` is an errno: 16 is EBUSY, and 30 is EROFS."""
+
     def refuse(*_arguments: object) -> int:
         raise OSError(number, os.strerror(number))
 

@@ -2,6 +2,9 @@
 
 The cases include false partitions inside OSDs, devices that are not disks, and
 unexpected data.
+
+`node` returns one device as lsblk prints it. A `Head` is what reading a device finds: its BlueStore
+label, or else its signatures (`content`) and backup `copies` of a label.
 """
 
 import json
@@ -54,27 +57,35 @@ class Machine:
         monkeypatch.setattr(child, "call_for_each", self.each)
 
     def record(self, number: str) -> udev.UdevEntry:
+        """Return udev's entry for the device with this major:minor number."""
         return udev.UdevEntry(known=True, properties=self.properties.get(number, {}))
 
     def ask(self, path: str, seconds: float) -> None:
+        """Stand in for ceph-volume: log the path in `asked` and the time limit in `given`.
+
+        Find no OSD, or raise `opinion` if it is set.
+        """
         self.asked.append(path)
         self.given.append(seconds)
         if self.opinion:
             raise self.opinion
 
     def head(self, path: str, probe_it: bool) -> Any:  # noqa: FBT001
+        """Return or raise the entry of `heads`. Log the path, and whether it is probed."""
         self.read.append(path)
         self.probed[path] = probe_it
-        found = self.heads.get(path, devices.Head())
-        if isinstance(found, Exception):
-            raise found
-        return found
+        head = self.heads.get(path, devices.Head())
+        if isinstance(head, Exception):
+            raise head
+        return head
 
     @staticmethod
     def each(items: Any, function: Any, _seconds: float, _at_once: int) -> dict[str, Any]:
+        """Call the function for each item in this process, not in child processes."""
         return {item: child._result_or_exception(function, item) for item in items}
 
     def collect(self) -> dict[str, devices.Device]:
+        """Return the host's devices by name, with a time limit of one second for each."""
         return {device.name: device for device in devices.collect(1.0)}
 
 
@@ -91,20 +102,20 @@ def test_partitions_of_an_osds_disk_are_not_read(machine: Machine, fstype: str |
         node("sdh", pttype="gpt", children=[node("sdh1", type="part", pttype="gpt")]),
     ]
     machine.heads["/dev/sdg"] = devices.Head(LABEL)
-    found = machine.collect()
+    by_name = machine.collect()
     assert machine.read == ["/dev/sdg", "/dev/sdh", "/dev/sdh1"]
-    assert found["sdg"].osd == {
+    assert by_name["sdg"].osd == {
         "id": 4,
         "uuid": LABEL.osd_uuid,
         "fsid": LABEL.fsid,
         "description": "main",
     }
-    assert found["sdg"].filesystem == "ceph_bluestore"
-    assert found["sdg2"].error == "not looked at: /dev/sdg as a whole holds an OSD"
-    assert (found["sdh1"].error, found["sdh1"].parent) == ("", "sdh")
+    assert by_name["sdg"].filesystem == "ceph_bluestore"
+    assert by_name["sdg2"].error == "not looked at: /dev/sdg as a whole holds an OSD"
+    assert (by_name["sdh1"].error, by_name["sdh1"].parent) == ("", "sdh")
     # For a partition, lsblk reports the table of the parent disk, not a table inside the partition.
-    assert (found["sdh1"].partition_table, found["sdh1"].udev_partition_scheme) == ("", "gpt")
-    assert found["sdh"].partition_table == "gpt"
+    assert (by_name["sdh1"].partition_table, by_name["sdh1"].udev_partition_scheme) == ("", "gpt")
+    assert by_name["sdh"].partition_table == "gpt"
     assert machine.probed == {"/dev/sdg": False, "/dev/sdh": False, "/dev/sdh1": True}
 
 
@@ -120,28 +131,28 @@ def test_an_unfinished_label_names_no_osd(machine: Machine) -> None:
 def test_partitions_of_an_atari_table_are_not_read(machine: Machine) -> None:
     machine.nodes = [node("sdg", children=[node("sdg2", type="part", **{"maj:min": "8:98"})])]
     machine.properties["8:98"] = {"ID_PART_ENTRY_SCHEME": "atari"}
-    found = machine.collect()
+    by_name = machine.collect()
     assert machine.read == ["/dev/sdg"]
-    assert "the kernel sees an Atari partition table on /dev/sdg" in found["sdg2"].error
+    assert "the kernel sees an Atari partition table on /dev/sdg" in by_name["sdg2"].error
 
 
 def test_partitions_of_a_disk_with_a_damaged_label_are_not_read(machine: Machine) -> None:
     machine.nodes = [node("sdg", children=[node("sdg2", type="part")])]
     machine.heads["/dev/sdg"] = bluestore_label.LabelError("the BlueStore label is damaged")
-    found = machine.collect()
-    assert found["sdg"].error == "the BlueStore label is damaged; ceph-volume sees no OSD"
+    by_name = machine.collect()
+    assert by_name["sdg"].error == "the BlueStore label is damaged; ceph-volume sees no OSD"
     assert machine.asked == ["/dev/sdg"]
-    assert found["sdg"].filesystem == "ceph_bluestore"
-    assert found["sdg2"].error
+    assert by_name["sdg"].filesystem == "ceph_bluestore"
+    assert by_name["sdg2"].error
 
 
 def test_a_label_that_ceph_cannot_read_either_takes_no_extra_time(machine: Machine) -> None:
     machine.nodes = [node("sdg")]
     machine.heads["/dev/sdg"] = bluestore_label.LabelError("the BlueStore label is damaged")
     machine.opinion = raw_list.RawListError("ceph-volume raw list: no answer within 0.8 s")
-    found = machine.collect()
-    assert found["sdg"].error.endswith("damaged; ceph-volume raw list: no answer within 0.8 s")
-    assert found["sdg"].filesystem == "ceph_bluestore"
+    by_name = machine.collect()
+    assert by_name["sdg"].error.endswith("damaged; ceph-volume raw list: no answer within 0.8 s")
+    assert by_name["sdg"].filesystem == "ceph_bluestore"
     assert machine.given == [0.8]
 
 
@@ -155,24 +166,24 @@ def test_devices_that_are_no_disks_are_listed_but_not_read(machine: Machine) -> 
         node("sdc", ro="1"),
         node("sdd"),
     ]
-    found = machine.collect()
-    assert list(found) == ["sr0", "nbd0", "nbd1", "zram0", "loop3", "sdc", "sdd"]
+    by_name = machine.collect()
+    assert list(by_name) == ["sr0", "nbd0", "nbd1", "zram0", "loop3", "sdc", "sdd"]
     assert machine.read == ["/dev/zram0", "/dev/loop3", "/dev/sdc", "/dev/sdd"]
-    assert found["nbd0"].error == found["nbd1"].error == "size 0: no medium, or not attached"
-    assert (found["nbd1"].type, found["sr0"].type) == ("", "rom")
-    assert found["loop3"].read_only
-    assert found["sdc"].read_only
-    assert not found["sdd"].read_only
+    assert by_name["nbd0"].error == by_name["nbd1"].error == "size 0: no medium, or not attached"
+    assert (by_name["nbd1"].type, by_name["sr0"].type) == ("", "rom")
+    assert by_name["loop3"].read_only
+    assert by_name["sdc"].read_only
+    assert not by_name["sdd"].read_only
 
 
 def test_a_broken_device_costs_only_its_own_entry(machine: Machine) -> None:
     machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
     machine.heads["/dev/sda"] = OSError(5, "Input/output error")
     machine.heads["/dev/sdb"] = devices.Head(LABEL)
-    found = machine.collect()
-    assert "Input/output error" in found["sda"].error
-    assert found["sda1"].error.startswith("not looked at: /dev/sda: ")
-    assert found["sdb"].osd
+    by_name = machine.collect()
+    assert "Input/output error" in by_name["sda"].error
+    assert by_name["sda1"].error.startswith("not looked at: /dev/sda: ")
+    assert by_name["sdb"].osd
 
 
 def test_a_hanging_device_is_given_up_after_its_time_limit(
@@ -198,10 +209,10 @@ def test_a_failed_path_of_a_multipath_disk_does_not_hide_the_disk(machine: Machi
     ]
     machine.heads["/dev/sda"] = OSError(5, "Input/output error")
     machine.heads["/dev/mapper/mpatha"] = devices.Head(LABEL)
-    found = machine.collect()
-    assert list(found) == ["sda", "dm-0", "sdb"]
-    assert found["dm-0"].osd
-    assert found["sda"].holders == found["sdb"].holders == ("dm-0",)
+    by_name = machine.collect()
+    assert list(by_name) == ["sda", "dm-0", "sdb"]
+    assert by_name["dm-0"].osd
+    assert by_name["sda"].holders == by_name["sdb"].holders == ("dm-0",)
 
 
 def test_a_device_without_known_content_is_probed(machine: Machine) -> None:
@@ -209,20 +220,20 @@ def test_a_device_without_known_content_is_probed(machine: Machine) -> None:
     machine.heads["/dev/sda"] = devices.Head(
         content=probe.Content("crypto_LUKS", "gpt", ("crypto_LUKS", "gpt"))
     )
-    found = machine.collect()
+    by_name = machine.collect()
     assert machine.probed == {"/dev/sda": True, "/dev/sdb": False, "/dev/sdc": False}
-    assert (found["sda"].filesystem, found["sda"].partition_table) == ("crypto_LUKS", "gpt")
-    assert found["sda"].signatures == ("crypto_LUKS", "gpt")
+    assert (by_name["sda"].filesystem, by_name["sda"].partition_table) == ("crypto_LUKS", "gpt")
+    assert by_name["sda"].signatures == ("crypto_LUKS", "gpt")
 
 
 def test_a_copy_of_the_label_shows_an_osd_with_an_overwritten_start(machine: Machine) -> None:
     machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
     machine.heads["/dev/sdb"] = devices.Head(copies=("a copy at 1 GiB names osd.4",))
     machine.heads["/dev/sda"] = machine.heads["/dev/sdb"]
-    found = machine.collect()
-    assert found["sdb"].error == "holds an OSD whose head is damaged: a copy at 1 GiB names osd.4"
-    assert (found["sdb"].filesystem, found["sdb"].osd) == ("ceph_bluestore", None)
-    assert found["sda1"].error == "not looked at: /dev/sda as a whole holds an OSD"
+    by_name = machine.collect()
+    assert by_name["sdb"].error == "holds an OSD whose head is damaged: a copy at 1 GiB names osd.4"
+    assert (by_name["sdb"].filesystem, by_name["sdb"].osd) == ("ceph_bluestore", None)
+    assert by_name["sda1"].error == "not looked at: /dev/sda as a whole holds an OSD"
     assert machine.asked == []
 
 
@@ -239,13 +250,13 @@ def test_a_path_of_a_multipath_disk_is_recognised(
 ) -> None:
     machine.nodes = [node("sda", **fields)]
     machine.properties["8:0"] = properties
-    found = machine.collect()
-    assert found["sda"].multipath_member
+    by_name = machine.collect()
+    assert by_name["sda"].multipath_member
     assert machine.probed["/dev/sda"] is False
 
 
 def test_the_wwn_comes_from_udev_where_lsblk_has_none(machine: Machine) -> None:
     machine.nodes = [node("sda", wwn="0x5000c500a1b2c3d4"), node("sdb", **{"maj:min": "8:16"})]
     machine.properties["8:16"] = {"ID_WWN": "eui.0025385b01"}
-    found = machine.collect()
-    assert (found["sda"].wwn, found["sdb"].wwn) == ("0x5000c500a1b2c3d4", "eui.0025385b01")
+    by_name = machine.collect()
+    assert (by_name["sda"].wwn, by_name["sdb"].wwn) == ("0x5000c500a1b2c3d4", "eui.0025385b01")

@@ -1,6 +1,8 @@
 """Test the search for copies of the BlueStore label at later positions of a device.
 
 The tests use files with the layout of Ceph 20.
+
+`label()` returns the label of osd.12 with UUID and FSID, and `label({})` one without metadata.
 """
 
 from pathlib import Path
@@ -13,6 +15,7 @@ GIB = 1 << 30
 
 
 def disk(folder: Path, blocks: dict[int, bytes], size: int = 11 * GIB) -> str:
+    """Create a sparse file with these blocks at their byte offsets, and return its path."""
     path = folder / "disk"
     with path.open("wb") as stream:
         stream.truncate(size)
@@ -31,8 +34,8 @@ def test_a_disk_that_is_too_small_for_copies(tmp_path: Path) -> None:
 
 
 def test_each_position_is_checked(tmp_path: Path) -> None:
-    found = list(label_copies.find(disk(tmp_path, {GIB: label(), 10 * GIB: label({})})))
-    first, second = (str(copy) for copy in found)
+    copies = list(label_copies.find(disk(tmp_path, {GIB: label(), 10 * GIB: label({})})))
+    first, second = (str(copy) for copy in copies)
     assert first == (
         f"a copy of BlueStore's label at 1 GiB names osd.12, uuid {UUID}, of the cluster {FSID}"
     )

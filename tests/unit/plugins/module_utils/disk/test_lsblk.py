@@ -1,4 +1,7 @@
-"""Test the parsing of lsblk's output, including old releases and failures."""
+"""Test the parsing of lsblk's output, including old releases and failures.
+
+`node` returns one device as lsblk prints it.
+"""
 
 import json
 
@@ -102,8 +105,8 @@ def test_the_result_for_sixty_devices_is_small() -> None:
         node(f"sd{number}", model="M" * 40, serial="S" * 20, wwn="0x5000c500a1b2c3d4")
         for number in range(60)
     ]
-    found = lsblk.parse(json.dumps({"blockdevices": nodes}))
-    for device in found:
+    parsed_devices = lsblk.parse(json.dumps({"blockdevices": nodes}))
+    for device in parsed_devices:
         device.links = tuple(f"/dev/disk/by-{kind}/{'x' * 40}" for kind in "abcde")
         device.osd = {"id": 1000, "uuid": "u" * 36, "fsid": "f" * 36, "description": "main"}
-    assert len(json.dumps([device.result() for device in found])) < 60_000
+    assert len(json.dumps([device.result() for device in parsed_devices])) < 60_000

@@ -17,6 +17,7 @@ OUR_OSD = "11111111-0000-4000-8000-000000000001"
 def volume(
     path: str, disk: str, fsid: str, uuid: str, kind: str = "block", **tags: str
 ) -> dict[str, Any]:
+    """Return one volume of osd.0 as ceph-volume lists it."""
     return {
         "type": kind,
         "lv_path": path,
@@ -136,6 +137,7 @@ def test_other_output_is_reported(text: str) -> None:
 
 
 def device(kind: str, path: str = "/dev/x", **fields: Any) -> lsblk.Device:
+    """Return a parsed lsblk device of this type."""
     return lsblk.Device(name="x", path=path, type=kind, size=1, **fields)
 
 
@@ -228,5 +230,6 @@ def test_a_database_on_a_partition_is_no_error_and_gets_its_lasting_name():
     ],
 )
 def test_the_path_of_a_volume_tells_who_made_it(volume, generated):
+    """`generated` means that ceph-volume or the orchestrator created it, not an admin."""
     path = volume.format("0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11")
     assert lvm_layout.is_generated(path) is generated

@@ -1,6 +1,10 @@
 """Test how blkid and wipefs detect the content of a device.
 
 If they give no answer, the device does not count as blank.
+
+An `Answer` is the exit code, stdout and stderr. blkid exits with 2 if it finds nothing. `Content`
+has the filesystem, the partition table and all signatures. `contents.HELD` and
+`contents.AT_THE_END` map kinds of content to functions that write them to a disk.
 """
 
 import json
@@ -17,6 +21,7 @@ Answer = tuple[int, str, str]
 
 
 def answers(monkeypatch: pytest.MonkeyPatch, blkid: Answer, wipefs: Answer) -> None:
+    """Make blkid and wipefs give these answers."""
     monkeypatch.setattr(child, "run", lambda command: blkid if command[0] == "blkid" else wipefs)
 
 
@@ -73,6 +78,7 @@ def test_known_signatures(
 
 
 def disk(folder: Path, *written: tuple[int, bytes]) -> Path:
+    """Create a file of 8 MiB with each (offset, data) written into it."""
     path = folder / "sdb"
     with path.open("wb") as stream:
         stream.truncate(8 << 20)
@@ -124,6 +130,7 @@ def test_an_end_that_cannot_be_read_is_not_blank(
 
 
 def broken(_path: str) -> None:
+    """Fail as a read from a bad sector does."""
     raise OSError(5, "Input/output error")
 
 

@@ -19,15 +19,15 @@ OSD = {
 
 @pytest.mark.parametrize("key", [UUID, "0"])
 def test_an_osd(key: str) -> None:
-    (found,) = raw_list.parse(json.dumps({key: OSD}))
-    assert found == raw_list.RawOsd(0, UUID, FSID, "/dev/sdb")
-    assert str(found) == f"osd.0, uuid {UUID}, of the cluster {FSID}"
+    (osd,) = raw_list.parse(json.dumps({key: OSD}))
+    assert osd == raw_list.RawOsd(0, UUID, FSID, "/dev/sdb")
+    assert str(osd) == f"osd.0, uuid {UUID}, of the cluster {FSID}"
 
 
 def test_an_osd_with_db_and_wal_devices() -> None:
     text = json.dumps({UUID: {**OSD, "device_db": "/dev/nvme0n1p1", "device_wal": "None"}})
-    (found,) = raw_list.parse(text)
-    assert (found.db, found.wal) == ("/dev/nvme0n1p1", "")
+    (osd,) = raw_list.parse(text)
+    assert (osd.db, osd.wal) == ("/dev/nvme0n1p1", "")
 
 
 @pytest.mark.parametrize(
@@ -48,9 +48,9 @@ def test_asking(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
         child, "run_with_timeout", lambda _command, _seconds: (0, json.dumps({"0": OSD}), "")
     )
-    found = raw_list.find_osd("/dev/sdb", 1.0)
-    assert found
-    assert found.uuid == UUID
+    osd = raw_list.find_osd("/dev/sdb", 1.0)
+    assert osd
+    assert osd.uuid == UUID
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, "{}", ""))
     assert raw_list.find_osd("/dev/sdb", 1.0) is None
     monkeypatch.setattr(
@@ -77,13 +77,13 @@ def test_after_a_crash_all_devices_are_listed(
     """
 
     def output(command: list[str], _seconds: float) -> tuple[int, str, str]:
-        return (1, "", "IndexError") if command[-1] == "/dev/sdb" else (0, json.dumps(every), "")
+        return (1, "", "IndexError") if command[-1] == "/dev/sdb" else (0, json.dumps(all_osds), "")
 
-    every = {"a": {**OSD, "device": "/dev/sdc", "osd_id": 9}, "b": OSD}
+    all_osds = {"a": {**OSD, "device": "/dev/sdc", "osd_id": 9}, "b": OSD}
     monkeypatch.setattr(child, "run_with_timeout", output)
-    found = raw_list.find_osd("/dev/sdb", 1.0)
-    assert found
-    assert (found.id, found.device) == (0, "/dev/sdb")
+    osd = raw_list.find_osd("/dev/sdb", 1.0)
+    assert osd
+    assert (osd.id, osd.device) == (0, "/dev/sdb")
 
 
 @pytest.mark.parametrize("failure", [FileNotFoundError(2, "ceph-volume"), TimeoutError("late")])

@@ -1,6 +1,9 @@
 """A disk is cleared only if its label names an OSD of this cluster.
 
 The label is read again before the write.
+
+`label()` returns the BlueStore label of the OSD UUID in the cluster FSID. An `Owner` is the
+cluster's fsid and the uuids of OSDs that we created.
 """
 
 import os
@@ -25,6 +28,7 @@ QUICK = sanitize.WipeOptions()
 
 
 def seen(**values: Any) -> blank.Inspection:
+    """Return the inspection of a disk that holds our OSD, except for `values`."""
     plain = {"type": "disk", "size": SIZE, "label": bluestore_label.parse(label())}
     return blank.Inspection("/dev/by/link", "/dev/sdb", **{**plain, **values})
 
@@ -36,8 +40,8 @@ def test_an_osd_of_the_cluster_is_cleared() -> None:
 
 
 def test_a_blank_device_needs_no_clearing() -> None:
-    found = sanitize.decide_wipe(seen(label=None), OURS)
-    assert (found.clear, found.refusal) == (False, "")
+    decision = sanitize.decide_wipe(seen(label=None), OURS)
+    assert (decision.clear, decision.refusal) == (False, "")
 
 
 @pytest.mark.parametrize(
@@ -58,14 +62,14 @@ def test_a_blank_device_needs_no_clearing() -> None:
     ],
 )
 def test_any_other_device_is_refused_with_the_reason(values: dict[str, Any], text: str) -> None:
-    found = sanitize.decide_wipe(seen(**values), OURS)
-    assert not found.clear
-    assert found.refusal.startswith(text.format(FSID))
+    decision = sanitize.decide_wipe(seen(**values), OURS)
+    assert not decision.clear
+    assert decision.refusal.startswith(text.format(FSID))
 
 
 def test_another_clusters_osd_is_refused_with_both_fsids() -> None:
-    found = sanitize.decide_wipe(seen(), sanitize.Owner(OTHER))
-    assert found.refusal == f"it holds the OSD {UUID} of the cluster {FSID}, not of {OTHER}"
+    decision = sanitize.decide_wipe(seen(), sanitize.Owner(OTHER))
+    assert decision.refusal == f"it holds the OSD {UUID} of the cluster {FSID}, not of {OTHER}"
 
 
 def test_an_unfinished_osd_is_ours_if_we_created_its_uuid() -> None:
@@ -80,9 +84,9 @@ def test_a_label_without_fsid_does_not_match_an_empty_fsid() -> None:
     The label of a DB device never names a cluster, so it does not show the owner.
     """
     nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="bluefs db")
-    found = sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(""))
-    assert not found.clear
-    assert "of no cluster" in found.refusal
+    decision = sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(""))
+    assert not decision.clear
+    assert "of no cluster" in decision.refusal
 
 
 @pytest.fixture

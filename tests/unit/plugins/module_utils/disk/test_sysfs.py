@@ -14,6 +14,7 @@ class Kernel:
         self.block.mkdir()
 
     def add(self, name: str, inside: str = "", **files: str) -> Path:
+        """Add a device, below the disk `inside` if given. In a file's name, `__` means `/`."""
         folder = self.real / inside / name
         folder.mkdir(parents=True)
         for path, text in {"size": "2048", "dev": "8:0", "ro": "0", **files}.items():
@@ -24,6 +25,7 @@ class Kernel:
         return folder
 
     def hold(self, lower: str, upper: str) -> None:
+        """Make the device `upper` a holder of `lower`."""
         holders = (self.block / lower).resolve() / "holders"
         holders.mkdir(exist_ok=True)
         (holders / upper).symlink_to(self.block / upper)

@@ -65,8 +65,8 @@ def test_only_links_that_lead_to_the_device_count(
     for name in ("wwn-1", "dev\x07il", "\udcff"):
         (by_id / name).symlink_to("../../sda")
     (by_id / "dead").symlink_to("../../gone")
-    found = udev.links_by_target([str(tmp_path / "ceph" / "claimed-but-never-made")])
-    assert found[str(node)] == (str(by_id / "wwn-1"),)
+    links = udev.links_by_target([str(tmp_path / "ceph" / "claimed-but-never-made")])
+    assert links[str(node)] == (str(by_id / "wwn-1"),)
 
 
 def test_a_host_without_links(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,3 +1,5 @@
+"""Test how a host's IP addresses are read. `moves` marks one that may move to another host."""
+
 import ipaddress
 import os
 import struct
@@ -9,6 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
 
 
 def message(scope: int, prefix: int, flags: int = 0, **attributes: str) -> bytes:
+    """Return the body of a netlink message about an address. The scope 0 is global."""
     kinds = {"address": 1, "local": 2, "label": 3}
     body = struct.pack("=BBBBI", 2, prefix, flags, scope, 1)
     for name, value in attributes.items():
@@ -29,19 +32,20 @@ def message(scope: int, prefix: int, flags: int = 0, **attributes: str) -> bytes
     ],
 )
 def test_an_address_from_the_kernel(raw: bytes, expected: list[str]) -> None:
-    assert [one.text for one in addresses._address(raw)] == expected
+    assert [address.text for address in addresses._address(raw)] == expected
 
 
 @pytest.mark.parametrize(
     ("flags", "moves"), [(0, "no"), (0x80, "no"), (0x81, "yes"), (0xA0, "yes"), (0x08, "yes")]
 )
 def test_a_secondary_or_deprecated_address_may_move(flags: int, moves: str) -> None:
-    (found,) = addresses._address(message(0, 24, flags, local="10.1.2.3"))
-    assert found == ("10.1.2.3/24", moves == "yes", 1)
+    """The flags are 0x01 secondary, 0x08 duplicate, 0x20 deprecated, 0x80 permanent."""
+    (address,) = addresses._address(message(0, 24, flags, local="10.1.2.3"))
+    assert address == ("10.1.2.3/24", moves == "yes", 1)
 
 
 def test_the_addresses_of_this_machine() -> None:
-    assert all(ipaddress.ip_interface(one.text) for one in addresses.collect())
+    assert all(ipaddress.ip_interface(address.text) for address in addresses.collect())
 
 
 KNOWN = (
@@ -82,6 +86,7 @@ def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     ],
 )
 def test_the_connection_is_found_above_sudo(proc: Path, connection: str, expected: str) -> None:
+    """An ancestor process has SSH_CONNECTION. If that is of no use, the default route decides."""
     (proc / "30" / "environ").write_bytes(f"LANG=C\0SSH_CONNECTION={connection}\0".encode())
     lines = (
         "eth0 0002010A 00000000 1 0 0 0 00FFFFFF 0 0 0\neth0 00000000 0102010A 3 0 0 9 00000000\n"

@@ -1,3 +1,8 @@
+"""Test the facts about the installed Ceph and about ceph.conf.
+
+`ours` says how much of ceph.conf the orchestrator wrote: `all`, some `lines`, or `nothing`.
+"""
+
 from pathlib import Path
 
 import pytest
@@ -9,11 +14,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd imp
 
 @pytest.fixture
 def programs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return an empty folder that is the only place where programs are searched."""
     monkeypatch.setattr(supervisor, "_PATH", str(tmp_path))
     return tmp_path
 
 
 def put(folder: Path, name: str, text: str) -> None:
+    """Create an executable file."""
     (folder / name).write_text(text)
     (folder / name).chmod(0o755)
 
@@ -33,8 +40,10 @@ def test_without_it_a_daemons_program_gives_the_release(
 ) -> None:
     put(programs, "ceph", 'CEPH_GIT_NICE_VER = "Development"\n')
     put(programs, "ceph-mon", "")
-    said = "ceph version 16.2.15 (618f) pacific (stable)\n"
-    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, said, ""))
+    version_output = "ceph version 16.2.15 (618f) pacific (stable)\n"
+    monkeypatch.setattr(
+        child, "run_with_timeout", lambda _command, _seconds: (0, version_output, "")
+    )
     assert supervisor.SUPERVISOR.version([]) == "16.2.15"
 
 
@@ -100,8 +109,8 @@ def test_an_unreadable_conf_is_not_a_missing_one(
 ) -> None:
     errors: list[str] = []
     monkeypatch.setattr(ceph_install, "CONF", tmp_path)
-    found = ceph_install.conf_facts(errors)
-    assert (found["present"], found["crush_location"]) == (True, None)
+    conf_facts = ceph_install.conf_facts(errors)
+    assert (conf_facts["present"], conf_facts["crush_location"]) == (True, None)
     assert errors == [f"{tmp_path}: Is a directory"]
 
 

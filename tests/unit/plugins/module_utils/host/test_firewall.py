@@ -1,4 +1,7 @@
-"""Test which ports firewalld opens and closes."""
+"""Test which ports firewalld opens and closes.
+
+The first argument of `closed_ports` and `closed_ranges` is a list that collects errors.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import firewall
@@ -43,10 +46,11 @@ class Firewalld:
 
 @pytest.fixture
 def firewalld(monkeypatch):
-    found = Firewalld(LISTED)
+    """Return a running fake firewalld. It prints `listed`, and `told` has the other calls."""
+    fake = Firewalld(LISTED)
     monkeypatch.setattr(firewall, "is_running", lambda: True)
-    monkeypatch.setattr(firewall.program, "run", found.run)
-    return found
+    monkeypatch.setattr(firewall.program, "run", fake.run)
+    return fake
 
 
 def test_only_active_zones_count():
@@ -165,6 +169,7 @@ Anywhere                   ALLOW IN    55/tcp
     ],
 )
 def test_the_first_rule_of_ufw_for_everybody_decides(status, allowed):
+    """For each port, the first rule that applies to all sources decides."""
     assert firewall.ufw.parse(status) == [f"{ports}/tcp" for ports in allowed.split()]
 
 

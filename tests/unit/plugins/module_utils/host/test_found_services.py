@@ -1,3 +1,9 @@
+"""Test the facts about the crash collector and log rotation.
+
+`record` is the configuration hash in a service's state file. `drifted` lists the files that have
+changed since the setup.
+"""
+
 import json
 from pathlib import Path
 
@@ -19,6 +25,7 @@ UnitFileState=
 
 @pytest.fixture
 def answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, str, str]]:
+    """Return a list whose one item is the exit code, stdout and stderr of `systemctl show`."""
     given = [(0, SHOWN, "")]
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: given[0])
     monkeypatch.setattr(records, "FOLDER", tmp_path)
@@ -52,6 +59,7 @@ def test_both_services_are_found(answer: list[tuple[int, str, str]], tmp_path: P
 
 @pytest.mark.usefixtures("answer")
 def test_what_others_had_before_is_told(tmp_path: Path) -> None:
+    """`stays` lists the unit and the keyring that were there before our setup."""
     keyring = tmp_path / "keyring"
     keyring.write_text("[client.crash]\n")
     (tmp_path / "service.crash.json").write_text('{"record": "r", "files": {}, "was_on": true}')

@@ -1,3 +1,9 @@
+"""Test the search for programs that listen on the mons' ports.
+
+NET has the local address, remote address and state (0A is listening) of each socket, in hex. The
+mon's listening sockets get the inodes 00 (port 3300) and 10 (port 6789).
+"""
+
 from pathlib import Path
 
 import pytest
@@ -18,8 +24,8 @@ def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / "net").mkdir()
     for number, (name, sockets) in enumerate(NET.items()):
         lines = [
-            f"   {at}: {one} 00000000:00000000 00:00000000 00000000     0        0 {number}{at} 1\n"
-            for at, one in enumerate(sockets)
+            f"   {at}: {row} 00000000:00000000 00:00000000 00000000     0        0 {number}{at} 1\n"
+            for at, row in enumerate(sockets)
         ]
         (tmp_path / "net" / name).write_text(HEAD + "".join(lines))
     process(tmp_path, 41, "sshd", "/system.slice/ssh.service", "7")
@@ -27,6 +33,7 @@ def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def process(proc: Path, number: int, name: str, cgroup: str, *sockets: str) -> None:
+    """Add the process with the pid `number`, which owns the sockets with these inodes."""
     folder = proc / str(number)
     (folder / "fd").mkdir(parents=True)
     (folder / "comm").write_text(f"{name}\n")
@@ -47,12 +54,12 @@ def test_a_packaged_mon_is_left_out(proc: Path) -> None:
     process(
         proc, 42, "ceph-mon", r"/system.slice/system-ceph\x2dmon.slice/ceph-mon@a.service", "00"
     )
-    assert [one["port"] for one in listeners.collect()] == [6789]
+    assert [listener["port"] for listener in listeners.collect()] == [6789]
 
 
 def test_a_listener_of_an_unknown_program_counts(proc: Path) -> None:
     assert proc.is_dir()
-    assert [one["program"] for one in listeners.collect()] == ["", ""]
+    assert [listener["program"] for listener in listeners.collect()] == ["", ""]
 
 
 def test_processes_are_not_read_without_a_listener(

@@ -1,3 +1,5 @@
+"""Test the search for other clusters on a host. `keeper` says what manages such a cluster."""
+
 from pathlib import Path
 from typing import Any
 
@@ -27,31 +29,37 @@ class Host:
         self.asked: list[list[str]] = []
 
     def put(self, path: str, text: str = "x") -> None:
+        """Write a file on the fake host."""
         target = self.root / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(text)
 
     def running(self, patterns: list[str]) -> list[str]:
+        """Return the active units, and log the requested patterns in `asked`."""
         self.asked.append(patterns)
         return self.active
 
     def found(self) -> list[dict[str, Any]]:
+        """Return the clusters that are detected, with paths relative to the fake host."""
         errors: list[str] = []
-        found = other_clusters.collect(errors)
+        clusters = other_clusters.collect(errors)
         assert errors == []
-        return [{**one, "path": one["path"].removeprefix(f"{self.root}/")} for one in found]
+        return [
+            {**cluster, "path": cluster["path"].removeprefix(f"{self.root}/")}
+            for cluster in clusters
+        ]
 
 
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
-    made = Host(tmp_path)
+    fake_host = Host(tmp_path)
     monkeypatch.setattr(other_clusters, "DATA", tmp_path / "ceph")
     monkeypatch.setattr(other_clusters, "ROOK", tmp_path / "rook")
     monkeypatch.setattr(other_clusters, "CONF", tmp_path / "etc/ceph.conf")
     monkeypatch.setattr(layout, "UNITS", tmp_path / "units")
     monkeypatch.setattr(unit_states, "ETC", tmp_path / "units")
-    monkeypatch.setattr(unit_states, "active_names", made.running)
-    return made
+    monkeypatch.setattr(unit_states, "active_names", fake_host.running)
+    return fake_host
 
 
 def test_no_process_is_started_on_a_host_without_other_clusters(host: Host) -> None:
@@ -84,8 +92,12 @@ def test_cephadm_s_folder_and_units(host: Host) -> None:
 
 def test_units_show_cephadms_cluster_if_its_folder_is_not_mounted(host: Host) -> None:
     host.put(f"units/ceph-{FSID}.target.wants/ceph-{FSID}@mon.ceph-1.service")
-    (found,) = host.found()
-    assert (found["fsid"], found["daemons"], found["running"]) == (FSID, ["mon.ceph-1"], False)
+    (cluster,) = host.found()
+    assert (cluster["fsid"], cluster["daemons"], cluster["running"]) == (
+        FSID,
+        ["mon.ceph-1"],
+        False,
+    )
 
 
 def test_an_empty_folder_of_cephadm_is_ignored(host: Host) -> None:
@@ -119,10 +131,11 @@ def test_units_of_ceph_ansible_that_start_containers(host: Host) -> None:
     ids=["its configuration", "an OSD's folder", "nothing"],
 )
 def test_mon_stores_of_rook(host: Host, told: tuple[str, str], fsid: str) -> None:
+    """`told` is the path and the text of a file that may reveal the fsid."""
     host.put("rook/mon-a/data/store.db/CURRENT")
     host.put(f"rook/{told[0]}", told[1])
-    (found,) = host.found()
-    assert (found["fsid"], found["keeper"], found["daemons"]) == (fsid, "Rook", ["mon.a"])
+    (cluster,) = host.found()
+    assert (cluster["fsid"], cluster["keeper"], cluster["daemons"]) == (fsid, "Rook", ["mon.a"])
 
 
 def test_a_cluster_with_another_name(host: Host) -> None:
@@ -130,9 +143,9 @@ def test_a_cluster_with_another_name(host: Host) -> None:
     host.put(f"ceph/mon/removed-ceph-b-{FSID}-1/store.db/CURRENT")
     host.put("ceph/mon/backup-store-1/store.db/CURRENT")
     host.put("etc/backup.conf", f"[global]\nfsid = {FSID}\n")
-    (found,) = host.found()
-    assert (found["fsid"], found["keeper"]) == (FSID, "another name")
-    assert (found["path"], found["daemons"]) == ("ceph/mon/backup-store-1", ["mon.store-1"])
+    (cluster,) = host.found()
+    assert (cluster["fsid"], cluster["keeper"]) == (FSID, "another name")
+    assert (cluster["path"], cluster["daemons"]) == ("ceph/mon/backup-store-1", ["mon.store-1"])
 
 
 def test_rooks_folder_without_a_mon_is_ignored(host: Host) -> None:

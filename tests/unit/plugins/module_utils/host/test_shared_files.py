@@ -1,3 +1,5 @@
+"""Test the id (the "mark") that is equal on all hosts that share a file."""
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import shared_files
 
@@ -6,6 +8,7 @@ from orchestrator.shared.well_known import PROXMOX
 
 @pytest.fixture
 def link(tmp_path):
+    """Return a ceph.conf that is a symlink into the folder `there`."""
     (tmp_path / "there").mkdir()
     (tmp_path / "there/ceph.conf").touch()
     (tmp_path / "ceph.conf").symlink_to("there/ceph.conf")
@@ -14,6 +17,8 @@ def link(tmp_path):
 
 @pytest.fixture
 def mount(tmp_path, monkeypatch):
+    """Return a function that mounts a filesystem of a given type on `there`, or none."""
+
     def write(kind=""):
         more = f"x {tmp_path}/there {kind} rw 0 0\n" if kind else ""
         (tmp_path / "mounts").write_text(f"/dev/sda / ext4 rw 0 0\n{more}")

@@ -1,4 +1,8 @@
-"""Test which programs of a distribution are found."""
+"""Test which programs of a distribution are found.
+
+`limits_haproxy` means that SELinux lets haproxy use only the standard HTTP ports. `ignored_groups`
+maps each volume group that LVM's devices file hides to the uuids of its OSDs.
+"""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import addon_setup
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lsblk
@@ -34,11 +38,17 @@ def test_a_script_of_an_addon_can_be_run():
 
 
 def test_the_osds_that_the_devices_file_hides_are_found(monkeypatch, tmp_path):
-    own, carried = (f"11111111-0000-4000-8000-00000000000{number}" for number in (1, 2))
+    visible_uuid, hidden_uuid = (
+        f"11111111-0000-4000-8000-00000000000{number}" for number in (1, 2)
+    )
 
     def lvs(command, _seconds):
-        hidden = f"  ceph-b ceph.osd_fsid={carried},ceph.osd_id=2\n  data\n"
-        return 0, f"  ceph-a ceph.osd_fsid={own}\n{hidden * ('--devicesfile' in command)}", ""
+        hidden = f"  ceph-b ceph.osd_fsid={hidden_uuid},ceph.osd_id=2\n  data\n"
+        return (
+            0,
+            f"  ceph-a ceph.osd_fsid={visible_uuid}\n{hidden * ('--devicesfile' in command)}",
+            "",
+        )
 
     monkeypatch.setattr(system.child, "run_with_timeout", lvs)
     monkeypatch.setattr(system, "_LVM_DEVICES", tmp_path / "system.devices")
@@ -46,4 +56,4 @@ def test_the_osds_that_the_devices_file_hides_are_found(monkeypatch, tmp_path):
     assert system.collect(disks, [])["ignored_groups"] == {}
 
     (tmp_path / "system.devices").touch()
-    assert system.collect(disks, [])["ignored_groups"] == {"ceph-b": [carried]}
+    assert system.collect(disks, [])["ignored_groups"] == {"ceph-b": [hidden_uuid]}

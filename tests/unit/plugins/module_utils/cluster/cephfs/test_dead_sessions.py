@@ -1,4 +1,8 @@
-"""An eviction gives a running server I/O errors, so each doubt must prevent it."""
+"""An eviction gives a running server I/O errors, so each doubt must prevent it.
+
+SESSIONS maps the id of each MDS session to its client's metadata. Only DEAD and RUNNING are servers
+of the NFS cluster `shares`. A server counts as running if it is connected to a mon.
+"""
 
 import json
 
@@ -22,6 +26,8 @@ SESSIONS = {
 
 
 class Ceph:
+    """A fake cluster. `clients` has the ids connected to each mon, and `pauses` the sleeps."""
+
     def __init__(self):
         self.clients = {"mon.a": [], "mon.b": [RUNNING]}
         self.quorum = {"quorum_names": ["a", "b"], "quorum_age": 600, "election_epoch": 4}
@@ -36,6 +42,7 @@ class Ceph:
         }[prefix]
 
     def call(self, work):
+        """Stand in for a command to the MDS: note the sessions to evict, and list all sessions."""
         self.evicted += json.loads(work.keywords["command"]).get("filters", ())
         return [{"id": number, "client_metadata": about} for number, about in SESSIONS.items()]
 
@@ -48,6 +55,7 @@ def ceph(monkeypatch):
 
 
 def evict(ceph, *, check=False):
+    """Evict the dead sessions of `shares`, and return the commands. `check` is check mode."""
     return dead_sessions.evict(ceph, ["shares"], check=check)
 
 
@@ -68,6 +76,7 @@ def test_a_server_that_moves_to_another_mon_stays(ceph, monkeypatch):
 
 
 def test_servers_get_time_to_find_a_new_quorum(ceph):
+    """The quorum must be 45 seconds old."""
     ceph.quorum["quorum_age"] = 5
     evict(ceph)
     assert ceph.pauses == [40]

@@ -1,4 +1,8 @@
-"""A change that the mgr refuses leaves the export as it was."""
+"""A change that the mgr refuses leaves the export as it was.
+
+WANTED is the desired export /files, and LISTED is that export as the mgr lists it. `Exports.keep`
+applies the desired exports and yields the failures.
+"""
 
 import errno
 import json
@@ -33,6 +37,7 @@ class RefusingMgr:
         }.get(prefix, {})
 
     def call(self, _work):
+        """Stand in for the directory's creation: return its inode, and that it is not new."""
         return 5, False
 
 

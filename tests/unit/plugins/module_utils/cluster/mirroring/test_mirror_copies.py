@@ -1,4 +1,8 @@
-"""What a look keeps of many images, and of a peer that hangs."""
+"""Test how the facts summarize many mirrored images, and how they report a peer that hangs.
+
+A group has the fields `name`, `here` and `there` (local and remote state), `copied` (the time up to
+which the image is copied) and `error`.
+"""
 
 import signal
 from datetime import UTC, datetime
@@ -9,6 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mir
 
 
 def received(name, progress):
+    """Return the mirror status of an image that this site receives. `progress` is JSON."""
     return {
         "name": name,
         "up": True,

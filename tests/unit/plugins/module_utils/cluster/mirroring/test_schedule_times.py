@@ -1,4 +1,7 @@
-"""A schedule's start is given as the release of Ceph wants it."""
+"""A schedule's start is given as the release of Ceph wants it.
+
+BARE is a start time without a date.
+"""
 
 import errno
 from unittest import mock

@@ -1,4 +1,7 @@
-"""Test which OSDs are found to be larger than their CRUSH weight."""
+"""Test which OSDs are found to be larger than their CRUSH weight.
+
+TIB is one TiB in KiB, the unit of `osd df`. The result has weights and sizes in TiB.
+"""
 
 import errno
 from typing import Any
@@ -13,6 +16,8 @@ TIB = 1024**3
 
 
 class Mgr:
+    """A fake client that returns or raises `answer` for `osd df`."""
+
     def __init__(self, answer: Any) -> None:
         self.answer = answer
 
@@ -24,11 +29,13 @@ class Mgr:
 
 
 def ask(answer: Any, mgrs: Any = None) -> Any:
-    asked = {"available": True} if mgrs is None else mgrs
-    return grown_osds.query(Mgr(answer), asked)  # type: ignore[arg-type]
+    """Return the grown OSDs for this answer of `osd df`. `mgrs` is the mgr map."""
+    mgr_map = {"available": True} if mgrs is None else mgrs
+    return grown_osds.query(Mgr(answer), mgr_map)  # type: ignore[arg-type]
 
 
 def node(osd: Any, kib: Any, weight: Any) -> dict[str, Any]:
+    """Return one OSD's entry in `osd df`."""
     return {"id": osd, "kb": kib, "crush_weight": weight}
 
 

@@ -14,6 +14,7 @@ MGRS = {"available": True}
 
 
 def osd(number: int, *, up: int = 0, in_: int = 0, state: tuple[str, ...] = ("exists",)):
+    """Return one OSD's entry in `osd dump`."""
     return {"osd": number, "up": up, "in": in_, "state": list(state)}
 
 
@@ -29,6 +30,8 @@ DUMP = {
 
 
 class Mgr:
+    """A fake client for `osd safe-to-destroy`. `asked` lists the ids of each question."""
+
     def __init__(self, answer: Any) -> None:
         self.answer = answer
         self.asked: list[list[str]] = []
@@ -42,10 +45,12 @@ class Mgr:
 
 
 def safe(*osds: int, **more: Any) -> dict[str, Any]:
+    """Return an answer in which these OSDs are safe to destroy."""
     return {"safe_to_destroy": list(osds), "active": [], "missing_stats": [], **more}
 
 
 def refused(output: object) -> CephError:
+    """Return Ceph's refusal, with `output` as its JSON report."""
     return CephError(errno.EBUSY, "OSD(s) 4 have 12 pgs", json.dumps(output))
 
 

@@ -1,4 +1,9 @@
-"""OSDs may stop only if the copies of their placement groups allow it, and Ceph does too."""
+"""OSDs may stop only if the copies of their placement groups allow it, and Ceph does too.
+
+`with_pgs` returns a fake cluster of eight hosts, with one clean placement group (PG) for each given
+acting set. Its `answers` maps commands to handlers, and `questions` lists the arguments sent with a
+command. NONE is a missing shard, NOW the current epoch, and SITES the CRUSH ids of the two sites.
+"""
 
 import errno
 import json
@@ -17,6 +22,7 @@ PLAIN_NO = "Ceph says that it is not ok to stop"
 
 
 def why_not(maps, *osds):
+    """Return why these OSDs may not stop together, or "" if they may."""
     answer = stoppable.check_osds(maps, osds)
     assert answer.answered, answer.reason
     assert answer.ok is not bool(answer.reason)
@@ -24,10 +30,12 @@ def why_not(maps, *osds):
 
 
 def search(maps, waiting, most=20, timeout=600.0):
+    """Search `waiting` for at most `most` OSDs that may stop. Return a result for each check."""
     return stoppable.check_until_ok(maps, list(waiting), most, timeout)
 
 
 def batch(maps, waiting, most=20):
+    """Return the OSDs that the search chooses to stop together."""
     return search(maps, waiting, most)[-1]["osds"]
 
 
@@ -70,6 +78,7 @@ def test_after_the_loss_of_a_site_the_other_one_must_keep_a_copy():
     ],
 )
 def test_only_whole_copies_that_serve_count(state, whole, reason):
+    """`whole` names the copies that miss no object, as `OSD` or `OSD(shard)`."""
     maps = with_pgs()
     maps.add_pg([0, 1, 2], state, whole)
     assert why_not(maps, 0) == reason
@@ -93,6 +102,7 @@ def test_a_host_in_maintenance_counts_as_off_while_it_runs():
 
 
 def refused(**report):
+    """Return a refusal of `osd ok-to-stop` with these fields in its report."""
     return CephError(errno.EBUSY, "unsafe", json.dumps({"ok_to_stop": False, **report}))
 
 

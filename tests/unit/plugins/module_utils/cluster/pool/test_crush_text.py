@@ -36,9 +36,9 @@ def test_a_rule_gets_a_free_number_and_the_rest_stays(sizes):
         f"rule fast {{\n\tid 5\n\ttype replicated\n{sizes}\tstep take default class ssd\n"
         "\tstep chooseleaf firstn 1 type host\n\tstep emit\n}\n\n"
     )
-    found = crush_text.with_rule(text, "fast", STEPS)
-    assert found.replace(rule, "") == text.replace("}\n\n# end", "}\n# end")
-    assert found.endswith(f"{rule}# end crush map\n")
+    new_text = crush_text.with_rule(text, "fast", STEPS)
+    assert new_text.replace(rule, "") == text.replace("}\n\n# end", "}\n# end")
+    assert new_text.endswith(f"{rule}# end crush map\n")
 
 
 @pytest.mark.parametrize("words", ["take default\n}", "take a;b", ""])
@@ -49,6 +49,7 @@ def test_words_that_could_be_more_than_a_step_are_refused(words):
 
 def test_a_refused_map_is_no_failure_if_ceph_has_the_rule(monkeypatch):
     def client(*rules):
+        """Return a client that refuses the new map, and then lists these rules."""
         too_old = crush_text.CephError(1, "prior_version 1 != crush version 3")
         return Mock(command=Mock(side_effect=[{"crush_version": 1}, too_old, rules]))
 

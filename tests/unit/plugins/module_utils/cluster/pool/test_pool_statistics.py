@@ -18,5 +18,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.poo
     ],
 )
 def test_only_the_named_pools_change(present, wanted, sent):
-    found = pool_statistics.commands(present, wanted)
-    assert [f"{one.prefix} {one.arguments.get('value', '')}" for one in found] == sent
+    """`present` is the option's value. `wanted` says for each pool whether it must be listed."""
+    commands = pool_statistics.commands(present, wanted)
+    assert [
+        f"{command.prefix} {command.arguments.get('value', '')}" for command in commands
+    ] == sent

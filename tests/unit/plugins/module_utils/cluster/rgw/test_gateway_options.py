@@ -1,4 +1,7 @@
-"""An option of gateways leaves the mons with the manifest that brought it."""
+"""An option of gateways is removed from the mons' config when the manifest drops it.
+
+The config-key KEY lists the options that the orchestrator set, each as `section/name`.
+"""
 
 from unittest.mock import Mock, call
 

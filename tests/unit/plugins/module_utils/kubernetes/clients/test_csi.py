@@ -23,13 +23,15 @@ MONS = ["10.0.0.1:6789", "[fd00::2]:3300"]
 
 
 def cluster(**spec):
+    """Return a parsed CephCluster with this spec."""
     raw = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": spec}
     return kubernetes_cluster.parse(raw)
 
 
 def entry(**spec):
-    (found,) = json.loads(kubernetes_csi.cluster_config_json(cluster(**spec), MONS))
-    return found
+    """Return the cluster's entry in the CSI config."""
+    (cluster_entry,) = json.loads(kubernetes_csi.cluster_config_json(cluster(**spec), MONS))
+    return cluster_entry
 
 
 def test_drivers_get_the_mons_of_the_namespace():
@@ -64,18 +66,18 @@ def test_mount_options_and_read_affinity_come_from_the_manifest():
         "cephfs": {"fuseMountOptions": "debug"},
         "readAffinity": {"enabled": True, "crushLocationLabels": ["rack"]},
     }
-    found = entry(csi=csi)
-    assert found["cephFS"] == {"fuseMountOptions": "debug"}
-    assert found["readAffinity"] == {"enabled": True, "crushLocationLabels": ["rack"]}
+    cluster_entry = entry(csi=csi)
+    assert cluster_entry["cephFS"] == {"fuseMountOptions": "debug"}
+    assert cluster_entry["readAffinity"] == {"enabled": True, "crushLocationLabels": ["rack"]}
     usual = entry(csi={"readAffinity": {"enabled": True}})["readAffinity"]["crushLocationLabels"]
     assert usual[0] == "kubernetes.io/hostname"
     assert "readAffinity" not in entry(csi={"readAffinity": {"crushLocationLabels": ["rack"]}})
 
 
 def test_users_have_rooks_names_and_secrets():
-    names = [f"client.csi-{one}" for one in ("rbd-provisioner", "rbd-node", "cephfs-provisioner")]
+    names = [f"client.csi-{role}" for role in ("rbd-provisioner", "rbd-node", "cephfs-provisioner")]
     names.append("client.csi-cephfs-node")
-    assert tuple(kubernetes_identity.keyring_name(one) for one in names) == kubernetes_csi.SECRETS
+    assert tuple(kubernetes_identity.keyring_name(name) for name in names) == kubernetes_csi.SECRETS
     assert kubernetes_csi.secret_name("client.crash") == ""
     assert kubernetes_csi.user_secret_data("client.csi-rbd-node", "K") == {
         "userID": "csi-rbd-node",
@@ -94,18 +96,24 @@ def test_users_have_rooks_names_and_secrets():
     ],
 )
 def test_a_newer_user_of_rook_stays_in_its_secret(held, kept):
+    """`held` is the Secret's data. Rook rotates a key by making a numbered user, such as `.2`."""
     assert kubernetes_csi.secret_has_user(held, "client.csi-rbd-node", "K") is kept
 
 
 def told(live, secrets=kubernetes_csi.SECRETS, **spec):
+    """Return the facts for the existing ConfigMap `live` and the names of the existing Secrets.
+
+    `record` is the configuration hash, `drifted` lists the differences, and `keyring` says whether
+    all Secrets exist.
+    """
     return kubernetes_csi.report_state(cluster(**spec), MONS, live, secrets)
 
 
 def test_the_state_of_the_objects_is_reported():
     live = kubernetes_drift.with_last_applied(kubernetes_csi.config_map(cluster(), MONS, "r1"))
-    found = told(live)
-    assert (found["record"], found["drifted"], found["keyring"]) == ("r1", [], True)
-    assert (found["active"], found["enabled"]) == ("active", True)
+    state = told(live)
+    assert (state["record"], state["drifted"], state["keyring"]) == ("r1", [], True)
+    assert (state["active"], state["enabled"]) == ("active", True)
     assert told(live, kubernetes_csi.SECRETS[1:])["keyring"] is False
     gone = told(None)
     assert (gone["record"], gone["active"], gone["enabled"]) == ("", "", False)
@@ -123,8 +131,8 @@ def test_other_mons_are_a_difference():
 def test_entries_that_rook_made_for_parts_of_pools_stay_and_get_the_new_mons():
     part = {"clusterID": "80fc4f4b", "namespace": "rook-ceph", "rbd": {"radosNamespace": "a"}}
     other = {"clusterID": "west", "namespace": "west", "monitors": ["192.0.2.9:6789"]}
-    held = [{"clusterID": "rook-ceph", "monitors": []}, {**part, "monitors": ["old"]}, other]
-    live = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(held)}}
+    entries = [{"clusterID": "rook-ceph", "monitors": []}, {**part, "monitors": ["old"]}, other]
+    live = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(entries)}}
 
     built = kubernetes_csi.config_map(cluster(), MONS, "r1", live)
     own, *others = json.loads(built["data"][kubernetes_csi.KEY])

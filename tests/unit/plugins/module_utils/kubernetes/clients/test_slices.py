@@ -17,31 +17,39 @@ VERSION = "discovery.k8s.io/v1"
 
 
 def cluster(**spec):
+    """Return a parsed CephCluster with this spec."""
     raw = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": spec}
     return kubernetes_cluster.parse(raw)
 
 
 def mons(*addresses, out=()):
-    found = {
-        name: kubernetes_identity.Mon(name=name, address=one)
-        for name, one in zip("abc", addresses, strict=False)
+    """Return the mons a, b and c at these addresses. `out` names those that are out of quorum."""
+    by_name = {
+        name: kubernetes_identity.Mon(name=name, address=address)
+        for name, address in zip("abc", addresses, strict=False)
     }
-    return kubernetes_identity.MonMap(mons=found, out=out)
+    return kubernetes_identity.MonMap(mons=by_name, out=out)
 
 
 def built(found, **spec):
+    """Return the EndpointSlices for the mon map `found`."""
     return kubernetes_slices.slices(cluster(**spec), found, VERSION)
 
 
 def test_ipv4_and_ipv6_have_their_own_slices():
-    found = built(mons("10.0.0.1", "fd00::2", "10.0.0.3", out=("c",)))
-    assert [one["metadata"]["name"] for one in found] == kubernetes_slices.names()
-    assert [one["addressType"] for one in found] == ["IPv4", "IPv6"]
-    assert [one["endpoints"][0]["addresses"] for one in found] == [["10.0.0.1"], ["fd00::2"]]
-    assert [len(one["endpoints"]) for one in found] == [1, 1]
-    labels = found[0]["metadata"]["labels"]
+    slices = built(mons("10.0.0.1", "fd00::2", "10.0.0.3", out=("c",)))
+    assert [
+        endpoint_slice["metadata"]["name"] for endpoint_slice in slices
+    ] == kubernetes_slices.names()
+    assert [endpoint_slice["addressType"] for endpoint_slice in slices] == ["IPv4", "IPv6"]
+    assert [endpoint_slice["endpoints"][0]["addresses"] for endpoint_slice in slices] == [
+        ["10.0.0.1"],
+        ["fd00::2"],
+    ]
+    assert [len(endpoint_slice["endpoints"]) for endpoint_slice in slices] == [1, 1]
+    labels = slices[0]["metadata"]["labels"]
     assert labels["kubernetes.io/service-name"] == "rook-ceph-active-mons"
-    assert [one["port"] for one in found[0]["ports"]] == [6789, 3300]
+    assert [port["port"] for port in slices[0]["ports"]] == [6789, 3300]
 
 
 def test_a_mon_with_a_host_name_is_left_out():
@@ -49,8 +57,8 @@ def test_a_mon_with_a_host_name_is_left_out():
 
 
 def test_mons_without_the_old_protocol_have_one_port():
-    (found,) = built(mons("10.0.0.1"), network={"connections": {"requireMsgr2": True}})
-    assert [one["port"] for one in found["ports"]] == [3300]
+    (endpoint_slice,) = built(mons("10.0.0.1"), network={"connections": {"requireMsgr2": True}})
+    assert [port["port"] for port in endpoint_slice["ports"]] == [3300]
 
 
 def test_other_mons_and_a_missing_slice_are_reported():

@@ -1,4 +1,8 @@
-"""An MDS in Kubernetes is owned by its CephFilesystem and has that object's settings."""
+"""An MDS in Kubernetes is owned by its CephFilesystem and has that object's settings.
+
+`staying` is the number of pods that must stay available. `beside` returns the objects that a daemon
+needs besides its Deployment.
+"""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
@@ -24,6 +28,7 @@ DAEMON = {"type": "mds", "id": "files-a", "record": "r1", "object": OBJECT}
 
 
 def known(**spec):
+    """Return the builder of the daemons' objects for a cluster with this spec."""
     cluster = kubernetes_cluster.Cluster(
         name="my-cluster",
         namespace="rook-ceph",
@@ -35,19 +40,19 @@ def known(**spec):
 
 def test_the_filesystem_owns_its_mds_and_decides_about_the_pod():
     others = {"labels": {"all": {"team": "red"}}, "placement": {"all": {"tolerations": [{}]}}}
-    built = known(**others).deployment(DAEMON)
-    (owner,) = built["metadata"]["ownerReferences"]
+    deployment = known(**others).deployment(DAEMON)
+    (owner,) = deployment["metadata"]["ownerReferences"]
     assert (owner["kind"], owner["name"], owner["uid"]) == ("CephFilesystem", "files", "u-7")
-    assert built["spec"]["selector"]["matchLabels"] == {
+    assert deployment["spec"]["selector"]["matchLabels"] == {
         "app": "rook-ceph-mds",
         "ceph_daemon_id": "files-a",
         "mds": "files-a",
         "rook_cluster": "rook-ceph",
         "rook_file_system": "files",
     }
-    assert built["spec"]["template"]["metadata"]["labels"]["team"] == "blue"
-    pod = built["spec"]["template"]["spec"]
-    assert [one["key"] for one in pod["tolerations"]] == [
+    assert deployment["spec"]["template"]["metadata"]["labels"]["team"] == "blue"
+    pod = deployment["spec"]["template"]["spec"]
+    assert [toleration["key"] for toleration in pod["tolerations"]] == [
         "storage",
         "node.kubernetes.io/unreachable",
     ]
@@ -61,14 +66,14 @@ def test_the_filesystem_owns_its_mds_and_decides_about_the_pod():
 
 def test_a_budget_is_made_if_the_cluster_wants_budgets():
     assert known().beside(DAEMON) == []
-    wants = known(disruptionManagement={"managePodBudgets": True})
-    (budget,) = wants.beside(DAEMON, "policy/v1")
+    with_budgets = known(disruptionManagement={"managePodBudgets": True})
+    (budget,) = with_budgets.beside(DAEMON, "policy/v1")
     assert budget["metadata"]["name"] == "rook-ceph-mds-files"
     assert budget["spec"] == {
         "minAvailable": 1,
         "selector": {"matchLabels": {"rook_file_system": "files"}},
     }
-    notes = wants.deployment(DAEMON)["metadata"]["annotations"]
-    assert notes[kubernetes_cluster.BESIDE] == "PodDisruptionBudget/rook-ceph-mds-files"
+    annotations = with_budgets.deployment(DAEMON)["metadata"]["annotations"]
+    assert annotations[kubernetes_cluster.BESIDE] == "PodDisruptionBudget/rook-ceph-mds-files"
     last = {**DAEMON, "object": {**OBJECT, "staying": 0}}
-    assert wants.beside(last) == []
+    assert with_budgets.beside(last) == []

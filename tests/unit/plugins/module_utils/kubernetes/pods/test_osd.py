@@ -1,4 +1,8 @@
-"""Test the Deployment of an OSD, its resources and its restarts."""
+"""Test the Deployment of an OSD, its resources and its restarts.
+
+`osd()` and `mon()` return a Deployment, for the given CephCluster spec. The first argument of `osd`
+adds scripts by path. `pod` returns a Deployment's pod spec.
+"""
 
 import hashlib
 import json
@@ -27,6 +31,7 @@ from tests.waiting import eventually
 
 
 def test_our_program_guards_the_growth_and_restarts_no_osd_of_an_earlier_release():
+    """Our script takes the place of ceph-bluestore-tool in expand-bluefs, without a new pod."""
     earlier, built = osd(), osd({"/x/ceph-osd-grow": "import os\n"})
 
     assert pod(earlier)["initContainers"][1]["command"] == ["ceph-bluestore-tool"]
@@ -44,7 +49,7 @@ def test_an_osds_deployment_is_like_rooks():
         "rook_cluster": "rook-ceph",
     }
     steps = pod(built)["initContainers"]
-    assert [one["name"] for one in steps] == [
+    assert [container["name"] for container in steps] == [
         "activate",
         "expand-bluefs",
         "chown-container-data-dir",
@@ -55,15 +60,18 @@ def test_an_osds_deployment_is_like_rooks():
     assert labels["topology-location-rack"] == "r1"
     assert labels["device-class"] == "ssd"
     assert labels["osd"] == "3"
-    data = next(one for one in pod(built)["volumes"] if one["name"] == "activate-osd")
-    may_ask = [
+    data = next(volume for volume in pod(built)["volumes"] if volume["name"] == "activate-osd")
+    with_admin_keyring = [
         step["name"]
         for step in (*pod(built)["initContainers"], *pod(built)["containers"])
-        if "/etc/ceph/admin-keyring-store/" in [one["mountPath"] for one in step["volumeMounts"]]
+        if "/etc/ceph/admin-keyring-store/"
+        in [mount["mountPath"] for mount in step["volumeMounts"]]
     ]
-    assert may_ask == ["activate"]
+    assert with_admin_keyring == ["activate"]
     assert data["hostPath"]["path"] == f"/var/lib/rook/rook-ceph/{FSID}_u-3"
-    environment = {one["name"]: one.get("value") for one in pod(built)["containers"][0]["env"]}
+    environment = {
+        variable["name"]: variable.get("value") for variable in pod(built)["containers"][0]["env"]
+    }
     assert environment["ROOK_OSD_UUID"] == "u-3"
     assert environment["ROOK_BLOCK_PATH"] == "/dev/sdb"
     assert environment["ROOK_CV_MODE"] == "raw"
@@ -74,11 +82,17 @@ def test_rook_can_activate_an_osd_on_volumes():
 
     ROOK_PVC_BACKED_OSD must be missing, because any value counts as true.
     """
-    told = {"id": 3, "osd_uuid": "u-3", "path": "/dev/vg/osd-block-3", "before_start": []}
-    told |= {"mode": "lvm", "metadata_device": "/dev/fast/db-3", "wal_device": "/dev/fast/wal-3"}
-    told |= {"encrypted": "True", "device_class": "archive", "device_type": "hdd"}
-    built = kubernetes_osd.deployment(cluster(), told, FSID, "node-1", {})
-    environment = {one["name"]: one.get("value") for one in pod(built)["containers"][0]["env"]}
+    description = {"id": 3, "osd_uuid": "u-3", "path": "/dev/vg/osd-block-3", "before_start": []}
+    description |= {
+        "mode": "lvm",
+        "metadata_device": "/dev/fast/db-3",
+        "wal_device": "/dev/fast/wal-3",
+    }
+    description |= {"encrypted": "True", "device_class": "archive", "device_type": "hdd"}
+    built = kubernetes_osd.deployment(cluster(), description, FSID, "node-1", {})
+    environment = {
+        variable["name"]: variable.get("value") for variable in pod(built)["containers"][0]["env"]
+    }
     assert environment["ROOK_CV_MODE"] == "lvm"
     assert environment["ROOK_BLOCK_PATH"] == "/dev/vg/osd-block-3"
     assert environment["ROOK_METADATA_DEVICE"] == "/dev/fast/db-3"
@@ -91,7 +105,7 @@ def test_rook_can_activate_an_osd_on_volumes():
         "hdd",
     )
     (status,) = json.loads(
-        kubernetes_osd.status_map(cluster(), "node-1", [told])["data"]["status"]
+        kubernetes_osd.status_map(cluster(), "node-1", [description])["data"]["status"]
     )["osds"]
     assert (status["lv-mode"], status["encrypted"], status["wal-path"]) == (
         "lvm",
@@ -127,11 +141,11 @@ def test_invalid_node_names_are_hashed_like_long_ones(node):
 
 
 def test_the_status_map_of_a_node_is_like_rooks():
-    told = {"id": 3, "osd_uuid": "u-3", "path": "/dev/sdb", "crush_location": "root=default"}
-    found = kubernetes_osd.status_map(cluster(), "node-1", [told])
-    assert found["metadata"]["name"] == "rook-ceph-osd-node-1-status"
-    assert found["metadata"]["labels"]["status"] == "provisioning"
-    status = json.loads(found["data"]["status"])
+    description = {"id": 3, "osd_uuid": "u-3", "path": "/dev/sdb", "crush_location": "root=default"}
+    config_map = kubernetes_osd.status_map(cluster(), "node-1", [description])
+    assert config_map["metadata"]["name"] == "rook-ceph-osd-node-1-status"
+    assert config_map["metadata"]["labels"]["status"] == "provisioning"
+    status = json.loads(config_map["data"]["status"])
     assert status["status"] == "completed"
     assert status["osds"][0]["uuid"] == "u-3"
     assert status["osds"][0]["lv-mode"] == "raw"
@@ -162,11 +176,11 @@ def test_resources_of_a_node_replace_those_of_a_device_class():
 )
 def test_a_node_may_be_named_in_short_or_in_full(storage, expected):
     nodes = [
-        {**one, "resources": {"limits": {"memory": f"{8 + place}Gi"}}}
-        for place, one in enumerate(storage["nodes"])
+        {**node, "resources": {"limits": {"memory": f"{8 + place}Gi"}}}
+        for place, node in enumerate(storage["nodes"])
     ]
-    found = pod(osd(storage={**storage, "nodes": nodes}))["containers"][0]["resources"]
-    assert (found.get("limits") or {}).get("memory") == expected
+    resources = pod(osd(storage={**storage, "nodes": nodes}))["containers"][0]["resources"]
+    assert (resources.get("limits") or {}).get("memory") == expected
 
 
 FLAPPING = {"storage": {"flappingRestartIntervalHours": 2}}
@@ -187,33 +201,40 @@ def test_an_osd_that_flaps_may_pause():
 @pytest.mark.parametrize(("program", "code", "seconds"), [("exit 0", 0, 1.0), ("exit 3", 3, 0.0)])
 def test_the_pause_follows_only_an_end_without_an_error(tmp_path, program, code, seconds):
     script = pod(osd(**FLAPPING))["containers"][0]["command"][2]
-    found, took = flapped(tmp_path, script, program)
-    assert (found.wait(timeout=20), took() >= seconds) == (code, True)
+    process, took = flapped(tmp_path, script, program)
+    assert (process.wait(timeout=20), took() >= seconds) == (code, True)
 
 
 def test_a_pod_can_be_stopped_during_the_pause(tmp_path):
     script = pod(osd(**FLAPPING))["containers"][0]["command"][2]
-    found, took = flapped(tmp_path, script, "echo up >up; exec sleep 30")
+    process, took = flapped(tmp_path, script, "echo up >up; exec sleep 30")
     eventually((tmp_path / "up").exists)
-    found.terminate()
-    found.wait(timeout=20)
+    process.terminate()
+    process.wait(timeout=20)
     assert took() < 20
 
 
 def flapped(folder, script, program):
+    """Run the pod's script with `program` as a fake ceph-osd, and with a pause of one second.
+
+    Return the process, and a function that gives the seconds since its start.
+    """
     (folder / "ceph-osd").write_text(f"#!/bin/sh\n{program}\n")
     (folder / "ceph-osd").chmod(0o755)
     path = {"PATH": f"{folder}:{os.environ['PATH']}", "FLAPPING_SECONDS": "1"}
     start = time.monotonic()
-    found = subprocess.Popen(["sh", "-c", script, "ceph-osd"], cwd=folder, env=path)
-    return found, lambda: time.monotonic() - start
+    process = subprocess.Popen(["sh", "-c", script, "ceph-osd"], cwd=folder, env=path)
+    return process, lambda: time.monotonic() - start
 
 
 def test_only_osds_get_the_variables_of_rooks_configmap():
     wanted = [{"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}]
     steps = [*pod(osd())["initContainers"], *pod(osd())["containers"]]
-    assert [one["name"] for one in steps if one.get("envFrom") == wanted] == ["activate", "osd"]
-    assert not any("envFrom" in one for one in pod(mon())["containers"])
+    assert [container["name"] for container in steps if container.get("envFrom") == wanted] == [
+        "activate",
+        "osd",
+    ]
+    assert not any("envFrom" in container for container in pod(mon())["containers"])
 
 
 def test_osds_of_a_node_may_have_their_own_conf():
