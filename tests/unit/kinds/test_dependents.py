@@ -1,4 +1,10 @@
-"""A deletion names what depends on the resource."""
+"""A deletion names what depends on the resource.
+
+`seen(exports, sender=...)` returns the facts of the CephNFS `shares` and the filesystem `files`.
+Our manifest made the export `/docs` (STORED), and somebody else made `/theirs`. `sender` is the
+fsid of a cluster that mirrors into the filesystem. `with_view` replaces what Ceph reports. The
+names `tea` and `disk` check that a prefix of a name does not match.
+"""
 
 import pytest
 

@@ -1,4 +1,13 @@
-"""Every field of every kind has an effect, or a warning names it."""
+"""Every field of every kind has an effect, or a warning names it.
+
+`parsed(kind, platform, spec=...)` parses a manifest with one such resource. VALID has a minimal
+spec of each kind, and `server` overrides a filesystem's metadataServer. In OUTRANKED, a parameter
+overrides compressionMode.
+
+A kind's `effects` is its table of fields: those with an effect `everywhere`, those with one only
+`in_pods`, and those `in_plan`, about which the planner warns itself. `unsupported(spec)` returns
+the fields that need a warning. `[]` in a path stands for the items of a list.
+"""
 
 import pytest
 
@@ -37,10 +46,12 @@ VALID = {
 
 
 def warnings(kind, spec, platform):
+    """Return, as one text, the warnings about a valid resource with these further fields."""
     return "\n".join(map(str, parsed(kind, platform, spec={**VALID[kind], **spec}).warnings))
 
 
 def gateway(**values):
+    """Return a store's spec with these fields of spec.gateway."""
     return {"gateway": {"port": 80, **values}}
 
 
@@ -77,19 +88,26 @@ def test_a_plain_object_gets_no_warning(kind):
 
 
 def sections(annotation):
+    """Yield the pydantic models inside a type annotation, such as `tuple[Model, ...] | None`."""
     if hasattr(annotation, "model_fields"):
         yield annotation
-    for one in getattr(annotation, "__args__", ()):
-        yield from sections(one)
+    for argument in getattr(annotation, "__args__", ()):
+        yield from sections(argument)
 
 
 def having(model, path):
     """Return an unvalidated `model` in which only the field at `path` is set."""
     head, _, rest = path.partition(".")
-    known = model.model_fields
-    name = next(one for one in known if known[one].alias == head.removesuffix("[]"))
-    value = having(next(sections(known[name].annotation)), rest) if rest else "set"
-    required = {one: "" for one in known if known[one].is_required()}
+    model_fields = model.model_fields
+    name = next(
+        field_name
+        for field_name in model_fields
+        if model_fields[field_name].alias == head.removesuffix("[]")
+    )
+    value = having(next(sections(model_fields[name].annotation)), rest) if rest else "set"
+    required = {
+        field_name: "" for field_name in model_fields if model_fields[field_name].is_required()
+    }
     return model.model_construct(**{**required, name: (value,) if "[]" in head else value})
 
 
@@ -99,12 +117,16 @@ def test_every_field_is_either_in_the_table_or_named(kind, platform):
     table = kind.effects
     for field in fields(kind.spec):
         path = field.path.replace("[]", "")
-        planned = any(f"{path}.".startswith(f"{one}.".replace("[]", "")) for one in table.in_plan)
-        named = table.unsupported(having(kind.spec, field.path), platform)
-        assert bool(named) != (planned or table.acts_on(field.path, platform)), field.path
+        planner_warns = any(
+            f"{path}.".startswith(f"{prefix}.".replace("[]", "")) for prefix in table.in_plan
+        )
+        warned_paths = table.unsupported(having(kind.spec, field.path), platform)
+        assert bool(warned_paths) != (planner_warns or table.acts_on(field.path, platform)), (
+            field.path
+        )
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
 def test_the_table_lists_single_fields_so_that_a_new_field_gets_a_warning(kind):
     table = kind.effects
-    assert {*table.everywhere, *table.in_pods} <= {one.path for one in fields(kind.spec)}
+    assert {*table.everywhere, *table.in_pods} <= {field.path for field in fields(kind.spec)}

@@ -1,6 +1,10 @@
 """Reading and planning take work in proportion to the number of objects, for every kind.
 
 The tests count the lines of Python that run, so the load of the machine does not matter.
+
+`made` has our markers in the mons of what we created. Most are
+`<hash of the settings>-<id of a pool or filesystem>`; the hash `old` makes the resource outdated.
+`pods` means Kubernetes.
 """
 
 import gc
@@ -73,6 +77,7 @@ parameters: {objectStoreName: n0, objectStoreNamespace: rook-ceph}
 
 
 def lines_run(work):
+    """Call `work`, and return how often each line ran, by file, function and line number."""
     counts, earlier = Counter(), sys.gettrace()
 
     def count(frame, _event, _argument):
@@ -97,6 +102,7 @@ def squares(prepare):
 
 
 def files(number, single=()):
+    """Return manifests by file name: `number` of each kind, but one of the kinds in `single`."""
     texts = {"cluster.yaml": MANIFEST, "class.yaml": STORAGE_CLASS}
     for kind in CHILDREN:
         metadata = {
@@ -155,7 +161,8 @@ def cluster_with(number):
 
 
 def facts_with(number, *, pods):
-    own = {
+    """Return the facts of hosts and a cluster that already have this many objects of each kind."""
+    host_fields = {
         "pods": pods,
         "binaries": (*facts.PROGRAMS, "radosgw", "radosgw-admin", "ceph-mds", "ganesha.nfsd"),
         "keyrings": tuple(Keyring(path=f"/etc/ceph/{index}") for index in range(number)),
@@ -163,11 +170,13 @@ def facts_with(number, *, pods):
             UserSecret(name=f"n{index}", owner=f"CephClient-n{index}") for index in range(number)
         ),
     }
-    hosts = (replace(host, **own) for host in facts.healthy().hosts.values())
+    hosts = (replace(host, **host_fields) for host in facts.healthy().hosts.values())
     return facts.changed(facts.healthy(), *hosts, cluster=cluster_with(number))
 
 
 def test_reading():
+    """In each test, `prepare(number)` builds the input and returns the function to measure."""
+
     def prepare(number):
         texts = files(number)
         return lambda: parse_files(texts, source="all", kinds=CHILDREN)
@@ -193,18 +202,20 @@ def test_planning(platform, exist):
     def prepare(number):
         manifest = parse_files(files(number), source="all", kinds=CHILDREN, platform=platform)
         wanted = Objects(cluster=manifest.cluster, children=manifest.children)
-        seen = facts_with(number if exist else 0, pods=platform is Platform.KUBERNETES)
+        cluster_facts = facts_with(number if exist else 0, pods=platform is Platform.KUBERNETES)
         if platform is Platform.KUBERNETES:
             stores = (store.key.name for store in wanted.of("CephObjectStore"))
-            seen = facts.with_daemons(seen, *map(facts.gateway_pods, stores))
+            cluster_facts = facts.with_daemons(cluster_facts, *map(facts.gateway_pods, stores))
 
         def work():
-            plans = dict(zip(KINDS, all_resources.plan_each_kind(wanted, seen), strict=True))
+            plans = dict(
+                zip(KINDS, all_resources.plan_each_kind(wanted, cluster_facts), strict=True)
+            )
             for kind in ("CephBucketTopic", "CephObjectStoreUser", "ObjectBucketClaim"):
                 assert len(plans[kind].changes) >= number, plans[kind].blocked[:1]
-            leaving.deletable_resources(wanted, seen)
+            leaving.deletable_resources(wanted, cluster_facts)
             for child in wanted.children:
-                states.status_fields(KINDS[child.key.kind], child, seen)
+                states.status_fields(KINDS[child.key.kind], child, cluster_facts)
 
         return work
 
@@ -219,14 +230,19 @@ def test_the_status_of_many_objects_that_are_not_ready():
     def prepare(number):
         manifest = parse_files(files(number, single), source="all", kinds=CHILDREN)
         wanted = Objects(cluster=manifest.cluster, children=manifest.children)
-        seen = facts_with(number, pods=True)
-        seen = replace(
-            seen, cluster=replace(seen.cluster, filesystems=seen.cluster.filesystems[:1])
+        cluster_facts = facts_with(number, pods=True)
+        cluster_facts = replace(
+            cluster_facts,
+            cluster=replace(
+                cluster_facts.cluster, filesystems=cluster_facts.cluster.filesystems[:1]
+            ),
         )
         return lambda: [
-            states.compute_after_run(KINDS[child.key.kind], child, left[child.key], seen, ())
-            for left in [
-                all_resources.by_object(all_resources.plan_each_kind(wanted, seen), wanted)
+            states.compute_after_run(
+                KINDS[child.key.kind], child, plans_by_resource[child.key], cluster_facts, ()
+            )
+            for plans_by_resource in [
+                all_resources.by_object(all_resources.plan_each_kind(wanted, cluster_facts), wanted)
             ]
             for child in wanted.children
         ]

@@ -1,4 +1,9 @@
-"""A mistyped immutable field gets a remedy that the platform accepts."""
+"""A mistyped immutable field gets a remedy that the platform accepts.
+
+`parsed(kind, platform, spec=...)` parses a manifest with only that resource, so the pool,
+filesystem or store that its VALID spec names is missing. A host with `pods` is a Kubernetes node.
+`blocked` has the reasons why the plan cannot create the resource.
+"""
 
 import pytest
 
@@ -29,10 +34,10 @@ def test_a_missing_parent_is_corrected_as_the_platform_allows(kind, field, platf
     manifest = parsed(kind, platform, spec=VALID[kind])
     wanted = Objects(cluster=manifest.cluster, children=manifest.children)
     host = facts.host("x", pods=platform is Platform.KUBERNETES)
-    seen = facts.changed(
+    cluster_facts = facts.changed(
         facts.healthy(), host, cluster=facts.view(pools=(), filesystems=(), made={})
     )
 
-    (reason,) = KINDS[kind].plan(wanted, seen).blocked
+    (reason,) = KINDS[kind].plan(wanted, cluster_facts).blocked
 
     assert reason.message.endswith(f"correct spec.{field}{ending}")

@@ -1,4 +1,9 @@
-"""Missing fields and impossible resources give clear errors, for every kind."""
+"""Missing fields and impossible resources give clear errors, for every kind.
+
+SPEC is a valid spec of a CephFilesystem, and `server` overrides its metadataServer. `served()`
+returns the facts of a cluster with the filesystem `files`. `parse_one` returns the resource and
+then its errors. `kind.called(resource)` is its name in Ceph.
+"""
 
 import json
 
@@ -23,23 +28,28 @@ ONE_IN_A_CLUSTER = ("CephRBDMirror", "CephFilesystemMirror")
 
 
 def document(kind, **rest):
+    """Return the manifest of a resource named `x`, with these top-level fields."""
     meta = {"name": "x", "namespace": "rook-ceph", "generation": 1}
     version = KINDS[kind].api_version if kind in KINDS else "ceph.rook.io/v1"
     return {"apiVersion": version, "kind": kind, "metadata": meta, **rest}
 
 
 def parsed(kind, platform=Platform.HOSTS, **rest):
-    pods = {"cephVersion": {"image": "ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
-    first = document("CephCluster", spec=pods if platform is Platform.KUBERNETES else {})
-    text = f"{json.dumps(first)}\n---\n{json.dumps(document(kind, **rest))}"
+    """Parse a manifest with a CephCluster and one resource of this kind."""
+    kubernetes_spec = {"cephVersion": {"image": "ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
+    ceph_cluster = document(
+        "CephCluster", spec=kubernetes_spec if platform is Platform.KUBERNETES else {}
+    )
+    text = f"{json.dumps(ceph_cluster)}\n---\n{json.dumps(document(kind, **rest))}"
     return parse_manifest(text, source="f", platform=platform, kinds=CHILDREN)
 
 
 def errors(kind, **rest):
+    """Return the errors in such a manifest as texts."""
     try:
         parsed(kind, **rest)
     except SpecError as error:
-        return [str(one) for one in error.problems]
+        return [str(problem) for problem in error.problems]
     return []
 
 
@@ -67,8 +77,10 @@ def test_deleting_an_object_with_an_empty_spec_removes_nothing_else(kind):
 
 def test_a_wrong_required_field_is_one_error_and_the_valid_fields_stay():
     spec = {**SPEC, **server(activeCount=0), "preserveFilesystemOnDelete": True}
-    found = children.from_api_object(document("CephFilesystem", spec=spec), KINDS["CephFilesystem"])
-    child, (problem,), *_ = children.parse_one(found, cluster())
+    api_document = children.from_api_object(
+        document("CephFilesystem", spec=spec), KINDS["CephFilesystem"]
+    )
+    child, (problem,), *_ = children.parse_one(api_document, cluster())
     assert "spec.metadataServer.activeCount" in str(problem)
     assert child.spec.preserve_filesystem_on_delete
 
@@ -82,8 +94,8 @@ def test_a_wrong_required_field_is_one_error_and_the_valid_fields_stay():
     ],
 )
 def test_resources_with_which_a_daemon_cannot_run_are_refused(given, texts):
-    for found in (
+    for messages in (
         errors("CephFilesystem", spec={**SPEC, **server(resources=given)}),
         errors("CephObjectStore", spec={"gateway": {"port": 80, "resources": given}}),
     ):
-        assert all(text in one for text, one in zip(texts, found, strict=True))
+        assert all(text in message for text, message in zip(texts, messages, strict=True))

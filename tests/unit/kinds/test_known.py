@@ -1,3 +1,9 @@
+"""Test how planners read the pools and our records in the mons' config-key store.
+
+`facts.view` is what Ceph reports, and its `made` has the records; None means unknown. A record of
+the form `<text>-<pool id>` is valid only while the pool has that id.
+"""
+
 from types import SimpleNamespace
 
 import pytest

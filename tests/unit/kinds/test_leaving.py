@@ -1,4 +1,11 @@
-"""Test which objects can be deleted on hosts, and what prevents a deletion."""
+"""Test which objects can be deleted on hosts, and what prevents a deletion.
+
+`room(*pools)` returns facts with these pools, and `served()` facts with the filesystem FILES. We
+know what we created by a pool's `owner` tag, and by our markers in the mons (`made`). `group()` is
+the subvolume group that MADE marks. `propose_with` runs a single planner, and KNOWN tells it on
+which host Ceph's commands run. `deletion_plan(to delete, manifest, facts, layout)` plans a
+deletion. `report_unlisted` warns about what we created and the manifest no longer has.
+"""
 
 from dataclasses import replace
 
@@ -22,14 +29,17 @@ KNOWN = Layout(admin_host=HostName("store-a"))
 
 
 def wanted(*children):
+    """Return a CephCluster with these resources."""
     return Objects(cluster=cluster(), children=children)
 
 
 def names(children):
+    """Return the label of each resource, such as `CephBlockPool/images`."""
     return [leaving.label(child) for child in children]
 
 
 def test_only_what_was_made_here_is_told_to_be_deletable():
+    """IMAGES is tagged for the resource `images`, so a pool named `theirs` does not count."""
     assert names(leaving.created_resources(room(OURS, replace(IMAGES, id=2, name="theirs")))) == [
         "CephBlockPool/images"
     ]
@@ -39,17 +49,21 @@ def test_only_what_was_made_here_is_told_to_be_deletable():
 
 
 def test_an_object_of_the_manifest_gets_no_notice():
-    found = served(made=MADE, pools=())
-    assert propose_with(leaving.report_unlisted, wanted(group()), found, KNOWN).notices == ()
-    (notice,) = propose_with(leaving.report_unlisted, wanted(), found, KNOWN).notices
+    cluster_facts = served(made=MADE, pools=())
+    assert (
+        propose_with(leaving.report_unlisted, wanted(group()), cluster_facts, KNOWN).notices == ()
+    )
+    (notice,) = propose_with(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
     assert notice.code == "NotInManifest"
 
 
 def test_in_kubernetes_users_delete_objects_themselves():
-    found = room(OURS)
-    pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
+    cluster_facts = room(OURS)
+    pods = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     assert (
-        propose_with(leaving.report_unlisted, wanted(), replace(found, hosts=pods), KNOWN).notices
+        propose_with(
+            leaving.report_unlisted, wanted(), replace(cluster_facts, hosts=pods), KNOWN
+        ).notices
         == ()
     )
 
@@ -62,27 +76,30 @@ def test_without_a_quorum_nothing_is_deleted_and_the_plan_says_why():
 
 @pytest.mark.parametrize("size", [0, 3 * 1024**3])
 def test_the_plan_says_how_much_data_is_lost(size):
-    found = room(replace(OURS, stored=size))
-    plan = deletion_plan(leaving.created_resources(found), wanted(), found, KNOWN)
+    cluster_facts = room(replace(OURS, stored=size))
+    plan = deletion_plan(leaving.created_resources(cluster_facts), wanted(), cluster_facts, KNOWN)
     (change,) = plan.changes
     assert change.reason == ("3.0 GiB of data are lost" if size else "it has no data")
 
 
 def test_a_group_is_deleted_alone():
-    found = served(made=MADE, pools=())
-    plan = deletion_plan([group()], wanted(FILES, group()), found, KNOWN)
-    assert [one.subject for one in plan.changes] == ["group team-a of filesystem files"]
+    cluster_facts = served(made=MADE, pools=())
+    plan = deletion_plan([group()], wanted(FILES, group()), cluster_facts, KNOWN)
+    assert [change.subject for change in plan.changes] == ["group team-a of filesystem files"]
 
 
 def test_what_needs_others_goes_first():
+    """A resource is deleted before those that it depends on."""
     (pool,) = leaving.created_resources(room(OURS))
     key = pool.key
     kinds = ("CephBlockPool", "CephObjectStore", "CephObjectStoreUser")
-    found = [replace(pool, key=replace(key, kind=kind)) for kind in kinds]
-    assert [one.key.kind for one in leaving.sort_for_deletion(found)] == list(reversed(kinds))
+    resources = [replace(pool, key=replace(key, kind=kind)) for kind in kinds]
+    assert [resource.key.kind for resource in leaving.sort_for_deletion(resources)] == list(
+        reversed(kinds)
+    )
 
 
 def test_several_that_have_left_are_one_notice_with_one_command():
-    found = room(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
-    (notice,) = propose_with(leaving.report_unlisted, wanted(), found, KNOWN).notices
+    cluster_facts = room(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
+    (notice,) = propose_with(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
     assert "`orchestrator delete CephBlockPool/images CephBlockPool/more`" in notice.message

@@ -1,6 +1,13 @@
 """An existing Ceph object is taken over only if it matches the manifest.
 
 The user can also allow the takeover explicitly.
+
+The modules `pools`, `files`, `stores` and `clients` supply resources, and with `room` and `served`
+the facts of clusters that have them. A pool's `owner` is our tag on it: empty if it is not ours,
+and ending in `=taken` if we took it over. `made` has our markers in the mons, which begin with
+`taken-` after a takeover. `NewPool/...` marks a creation that has begun. `df` says which pools have
+data. A plan's `checks` are roles that must succeed in check mode before a deleted resource loses
+its finalizer.
 """
 
 from dataclasses import replace
@@ -28,26 +35,31 @@ TWO = {"replicated": {"size": 2}}
 
 
 def pool(**spec):
-    read = BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec})
-    return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=read)
+    """Return the CephBlockPool `images` with these spec fields."""
+    pool_spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec})
+    return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=pool_spec)
 
 
 def seen(found, **view):
+    """Return the facts `found` with other values for what Ceph reports."""
     return replace(found, cluster=replace(found.cluster, **view))
 
 
 def noted(found, owner=""):
-    there = tuple(replace(one, owner=owner) for one in found.cluster.pools or ())
-    return seen(found, pools=there, made={})
+    """Return the facts `found` with this owner tag on every pool, and without our markers."""
+    tagged_pools = tuple(replace(pool, owner=owner) for pool in found.cluster.pools or ())
+    return seen(found, pools=tagged_pools, made={})
 
 
 def planned(child, found, *others):
+    """Plan the resource `child`, beside `others`, against the facts `found`."""
     return KINDS[child.key.kind].plan(Objects(cluster=cluster(), children=(*others, child)), found)
 
 
 def deleted(child, found):
-    pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
-    return KINDS[child.key.kind].remove(child, replace(found, hosts=pods))
+    """Return the plan for deleting `child` in Kubernetes, given the facts `found`."""
+    nodes = {name: replace(host, pods=True) for name, host in found.hosts.items()}
+    return KINDS[child.key.kind].remove(child, replace(found, hosts=nodes))
 
 
 POOL = noted(pools.room(pools.IMAGES))
@@ -66,11 +78,11 @@ DIFFERING = {
 
 @pytest.mark.parametrize("difference", DIFFERING)
 def test_a_difference_blocks_until_the_annotation_allows_it(difference):
-    child, found = DIFFERING[difference]
-    plan = planned(child, found)
+    child, cluster_facts = DIFFERING[difference]
+    plan = planned(child, cluster_facts)
     assert (plan.changes, plan.roles, files.codes(plan.blocked)) == ((), {}, ["TakeoverRefused"])
     assert difference in plan.blocked[0].message
-    plan = planned(replace(child, annotations=CONSENT), found)
+    plan = planned(replace(child, annotations=CONSENT), cluster_facts)
     assert (bool(plan.changes), plan.blocked) == (True, ())
 
 
@@ -90,16 +102,18 @@ def test_a_pool_that_agrees_is_taken_over_and_later_edits_apply():
 
 
 def test_the_pools_of_ceph_itself_need_no_takeover():
-    found = noted(pools.room(replace(pools.IMAGES, name=".mgr", applications=("mgr",))))
-    assert files.lines(planned(pool(name=".mgr", **TWO), found)) == ["set size of pool .mgr"]
+    cluster_facts = noted(pools.room(replace(pools.IMAGES, name=".mgr", applications=("mgr",))))
+    assert files.lines(planned(pool(name=".mgr", **TWO), cluster_facts)) == [
+        "set size of pool .mgr"
+    ]
 
 
 def test_an_interrupted_creation_is_ours_and_is_finished():
-    found = seen(POOL, made={"NewPool/images": "CephBlockPool=images"})
+    cluster_facts = seen(POOL, made={"NewPool/images": "CephBlockPool=images"})
     for child in (pool(), pool(**TWO)):
-        (entry,) = planned(child, found).roles["pools"]["pools_wanted"]
+        (entry,) = planned(child, cluster_facts).roles["pools"]["pools_wanted"]
         assert entry["owner"] == "CephBlockPool=images"
-    assert len(leaving.created_resources(found)) == 1
+    assert len(leaving.created_resources(cluster_facts)) == 1
 
 
 def test_a_filesystem_without_described_pools_is_recorded():
@@ -119,13 +133,14 @@ def test_a_client_that_agrees_is_recorded():
 
 def test_a_user_that_was_taken_over_was_not_made_here():
     text = f"taken-{users.module_input(alice())['record']}-{META.id}"
-    found = seen(STORE, made={"CephObjectStoreUser/objects/alice": text})
-    assert leaving.created_resources(found) == ()
+    cluster_facts = seen(STORE, made={"CephObjectStoreUser/objects/alice": text})
+    assert leaving.created_resources(cluster_facts) == ()
     store = stores.child("objects", stores.SMALLEST)
-    assert planned(alice(), found, store).changes == ()
+    assert planned(alice(), cluster_facts, store).changes == ()
 
 
 def test_the_group_csi_comes_with_our_filesystem():
+    """The subvolume group `csi` counts as ours exactly if we created its filesystem."""
     child = replace(group(), spec=group().spec.model_copy(update={"name": "csi"}))
     for owner, ours in (("CephFilesystem=files", True), ("", False)):
         roles = planned(child, noted(FILES, owner)).roles
@@ -133,20 +148,23 @@ def test_the_group_csi_comes_with_our_filesystem():
 
 
 def test_without_its_filesystem_a_pool_goes_only_if_it_is_empty_or_ours():
-    found = seen(FILES, filesystems=(), df={"pools": {"files-data0": 7}})
+    cluster_facts = seen(FILES, filesystems=(), df={"pools": {"files-data0": 7}})
     for owner, gone in (
         ("", []),
         ("CephFilesystem=files=taken", ["files-metadata"]),
         ("CephFilesystem=files", ["files-metadata", "files-data0"]),
     ):
-        roles = deleted(files.child(), noted(found, owner)).roles
+        roles = deleted(files.child(), noted(cluster_facts, owner)).roles
         assert roles["filesystems"]["filesystems_removed"][0]["pools"] == gone
 
 
 def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
+    """Only two of the store's pools are left. The one with data was taken over, so it stays."""
     data = "objects.rgw.buckets.data"
-    found = noted(stores.room(*stores.POOLS[-2:]), "CephObjectStore=objects=taken")
-    plan = deleted(stores.child("objects", stores.SMALLEST), seen(found, df={"pools": {data: 7}}))
+    cluster_facts = noted(stores.room(*stores.POOLS[-2:]), "CephObjectStore=objects=taken")
+    plan = deleted(
+        stores.child("objects", stores.SMALLEST), seen(cluster_facts, df={"pools": {data: 7}})
+    )
     gone = plan.roles["object_stores"]["object_stores_removed"][0]["pools"]
     assert (data in gone, "objects.rgw.otp" in gone) == (False, True)
 
@@ -169,6 +187,7 @@ def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
     ids=["pool", "filesystem", "store"],
 )
 def test_what_was_not_taken_over_is_checked_and_left_with_a_word(child, found, checks):
+    """Deleting such a resource removes nothing from Ceph, and a warning says so."""
     plan = deleted(child, found)
     assert (plan.roles, plan.checks) == ({}, checks)
     assert [notice.code for notice in plan.notices] == ["LeftInCeph"]

@@ -1,4 +1,10 @@
-"""Each change and reason names its resource, so that one plan gives the status of all."""
+"""Each change and reason names its resource, so that one plan gives the status of all.
+
+`files(2)` returns manifests with two resources of each kind, whose names end in n0 and n1.
+`facts_with(n)` returns facts in which n of each kind exist. A line of a plan is a change or a
+reason. Its `object` is the resource, and its `subject` the thing in Ceph. The last item of a
+subject's `lineage` is the outermost thing that it belongs to. SHARED things have no one resource.
+"""
 
 from dataclasses import replace
 
@@ -15,11 +21,13 @@ SHARED = {"pool .nfs", "mgr module nfs", "pool .rgw.root"}
 
 
 def described(platform):
+    """Return the parsed resources, two of each kind."""
     manifest = parse_files(files(2), source="all", kinds=CHILDREN, platform=platform)
     return Objects(cluster=manifest.cluster, children=manifest.children)
 
 
 def own_plans(wanted, facts):
+    """Return the plan of each resource, by the resource's key."""
     return all_resources.by_object(all_resources.plan_each_kind(wanted, facts), wanted)
 
 
@@ -30,8 +38,8 @@ def test_every_kind_names_the_resource_of_each_line(platform, existing):
     plans = all_resources.plan_each_kind(described(platform), facts)
     for kind, plan in zip(CHILDREN, plans, strict=True):
         assert all(isinstance(change.subject, Subject) for change in plan.changes)
-        lines = (*plan.changes, *plan.later, *plan.blocked, *plan.notices)
-        for line in lines:
+        changes_and_reasons = (*plan.changes, *plan.later, *plan.blocked, *plan.notices)
+        for line in changes_and_reasons:
             if line.subject and line.subject.lineage[-1] in SHARED:
                 continue
             assert line.object, line
@@ -42,15 +50,20 @@ def test_every_kind_names_the_resource_of_each_line(platform, existing):
 
 def test_what_holds_up_several_resources_is_told_to_each():
     wanted, facts = described(Platform.HOSTS), facts_with(0, pods=False)
-    own = own_plans(wanted, replace(facts, cluster=replace(facts.cluster, osds=())))
+    plans_by_resource = own_plans(wanted, replace(facts, cluster=replace(facts.cluster, osds=())))
     for kind in ("CephBlockPool", "CephFilesystem", "CephObjectStore"):
         for child in wanted.of(kind):
-            assert "PoolsWait" in {reason.code for reason in own[child.key].blocked}
+            assert "PoolsWait" in {reason.code for reason in plans_by_resource[child.key].blocked}
 
 
 def test_two_resources_for_one_pool_both_wait_for_it():
     wanted = described(Platform.HOSTS)
     first, second = wanted.of("CephBlockPool")
     twin = replace(second, spec=second.spec.model_copy(update={"name": "n0"}))
-    own = own_plans(replace(wanted, children=(first, twin)), facts_with(0, pods=False))
-    assert [plan.changes[0].subject for plan in own.values()] == ["pool n0", "pool n0"]
+    plans_by_resource = own_plans(
+        replace(wanted, children=(first, twin)), facts_with(0, pods=False)
+    )
+    assert [plan.changes[0].subject for plan in plans_by_resource.values()] == [
+        "pool n0",
+        "pool n0",
+    ]

@@ -1,4 +1,10 @@
-"""Test the table of kinds, and the plan for all objects other than the CephCluster."""
+"""Test the table of kinds, and the plan for all objects other than the CephCluster.
+
+`propose_with` runs a single planner. LAYOUT tells it the fsid, the mons, and the `admin_host` on
+which Ceph's commands run. An Outlook says whether OSDs will restart. `room()` returns the facts of
+a cluster with three OSDs. A step's `roles` and `hosts` have the Ansible variables by role and by
+host, and steps run in the order of their `phase`.
+"""
 
 import re
 from dataclasses import replace
@@ -30,6 +36,7 @@ WAITS = Reason(code="Waits", message="for a pool")
 
 
 def wanted(*names, kind="CephBlockPool"):
+    """Return a CephCluster with resources of this kind, which have these names and no spec."""
     children = tuple(Child(key=ObjectKey(kind, "rook-ceph", name), spec=None) for name in names)
     return Objects(cluster=cluster(), children=children)
 
@@ -54,22 +61,22 @@ def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
         cluster=cluster(),
         children=(*wanted("a", kind="A").children, *wanted("b", kind="B").children),
     )
-    found = propose_with(all_resources.propose, objects, FACTS, LAYOUT)
+    plan = propose_with(all_resources.propose, objects, FACTS, LAYOUT)
 
-    (step,) = found.steps
+    (step,) = plan.steps
     assert (step.fsid, step.mons, step.admin_host) == (facts.OURS, facts.MONS, ADMIN)
-    assert [one.subject for one in step.changes] == ["A", "B"]
+    assert [change.subject for change in step.changes] == ["A", "B"]
     assert list(step.roles) == ["pools", "clients"]
-    assert found.blocked == (WAITS,)
+    assert plan.blocked == (WAITS,)
 
 
 def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
     both = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    found = propose_with(
+    plan = propose_with(
         all_resources.propose, Objects(cluster=cluster(), children=both), FACTS, LAYOUT
     )
-    assert found.steps[-1].roles == {"pools": {"pools_wanted": ["a", "b", "a", "b"]}}
+    assert plan.steps[-1].roles == {"pools": {"pools_wanted": ["a", "b", "a", "b"]}}
 
 
 def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch):
@@ -80,23 +87,21 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
 
     monkeypatch.setattr(all_resources, "CHILDREN", [planned("A"), planned("B")])
     children = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    found = propose_with(
+    plan = propose_with(
         all_resources.propose, Objects(cluster=cluster(), children=children), FACTS, LAYOUT
     )
-    assert found.steps[-1].hosts == {ADMIN: {"A": 1, "B": 1}}
+    assert plan.steps[-1].hosts == {ADMIN: {"A": 1, "B": 1}}
 
 
 def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "CephBlockPool")])
-    found = propose_with(
-        all_resources.propose, wanted("a"), FACTS, replace(LAYOUT, admin_host=None)
-    )
-    assert found.steps == ()
+    plan = propose_with(all_resources.propose, wanted("a"), FACTS, replace(LAYOUT, admin_host=None))
+    assert plan.steps == ()
 
 
 @pytest.mark.parametrize("what", ["name", "crd"])
 def test_no_kind_stands_in_the_table_twice(what):
-    names = [getattr(one, what) for one in table.KINDS]
+    names = [getattr(row, what) for row in table.KINDS]
     assert len(names) == len(set(names))
 
 
@@ -112,12 +117,13 @@ def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, restarts_os
 
 @pytest.mark.parametrize(("pg_num", "told"), [(64, []), (128, ["each OSD would have 257"])])
 def test_placement_groups_of_all_kinds_count_together(pg_num, told):
+    """Two pools with 128 PGs and a metadata pool with one make 257 PGs on each of three OSDs."""
     small = {"replicated": {"size": 3}}
     large = {**small, "parameters": {"pg_num": str(pg_num)}}
     files = {"metadataPool": small, "dataPools": (large,), "metadataServer": {"activeCount": 1}}
     children = tuple(
-        Child(key=ObjectKey(one.name, "rook-ceph", "a"), spec=one.spec.model_validate(spec))
-        for one, spec in ((pools.BLOCK_POOL, large), (filesystems.FILESYSTEM, files))
+        Child(key=ObjectKey(row.name, "rook-ceph", "a"), spec=row.spec.model_validate(spec))
+        for row, spec in ((pools.BLOCK_POOL, large), (filesystems.FILESYSTEM, files))
     )
     plan = propose_with(
         all_resources.propose, Objects(cluster=cluster(), children=children), room(), LAYOUT

@@ -1,6 +1,10 @@
 """Test the Kubernetes daemons that belong to an object, such as a filesystem.
 
 They are described once, and repaired when they differ from that description.
+
+A daemon's `record` is the hash of its applied description, and `drifted` lists what was changed by
+hand. `staying` is how many daemons must keep running while nodes are drained.
+`changed(healthy(), host)` adds a host to the facts of a healthy cluster.
 """
 
 from dataclasses import replace
@@ -18,15 +22,18 @@ KEY = ObjectKey("CephFilesystem", "rook-ceph", "files")
 
 
 def owner(**given):
+    """Return the description of a CephFilesystem with these fields of metadataServer."""
     server = MetadataServer.model_validate({"activeCount": 1, **given})
     return pod_daemons.describe_owner(Child(key=KEY, spec=None, uid="u-7"), server, 1)
 
 
 def wanted(**given):
+    """Return the description of the daemon mds.files-a, which that filesystem owns."""
     return pod_daemons.describe_daemon(DaemonType.MDS, "files-a", object=owner(**given))
 
 
 def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
+    """Only pod settings that are not empty reach the description: here `resources`."""
     resources = {"limits": {"memory": "4Gi"}}
     assert owner(resources=resources, labels={}, activeStandby=True) == {
         "kind": "CephFilesystem",
@@ -47,8 +54,12 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
     ],
 )
 def test_a_daemon_is_made_and_repaired(found, change):
-    there = () if found is None else (daemon(DaemonType.MDS, "files-a", **found),)
-    facts = changed(healthy(), replace(host("node-9"), pods=True, daemons=there))
+    """`found` has the facts of the existing daemon, or is None if there is none."""
+    existing_daemons = () if found is None else (daemon(DaemonType.MDS, "files-a", **found),)
+    facts = changed(healthy(), replace(host("node-9"), pods=True, daemons=existing_daemons))
     changes = pod_daemons.plan_change(DaemonType.MDS, wanted(), facts, "one is wanted")
-    told = [f"{one.action} {one.subject}: {one.reason}" for one in changes]
-    assert told == ([change] if change else [])
+    change_texts = [
+        f"{planned_change.action} {planned_change.subject}: {planned_change.reason}"
+        for planned_change in changes
+    ]
+    assert change_texts == ([change] if change else [])

@@ -1,4 +1,16 @@
-"""What is published is what is served: an edit that waits, or has failed, only says so."""
+"""What is published is what is served: an edit that waits, or has failed, only says so.
+
+Published are the addresses and dates in a status, Secret, ConfigMap or credentials. `on_hosts`,
+`in_pods` and `workloads` are the test modules for gateways on hosts, gateways in Kubernetes, and
+COSI and NVMe-oF. Their `room` and `pods` return facts (`view`), `child` a store, `served` an
+up-to-date gateway, and `planned` or `plan` a plan. `patched` merges an edit into a manifest.
+
+EDITS has a manifest for each daemon type, and an edit that needs a restart. In a Directive, `held`
+pins a daemon's version during an upgrade, and `rest` says why it is suspended. A daemon's `record`
+is the hash of its applied configuration, `described` has those settings, and `left_alone` is Rook's
+do-not-reconcile label. A change's `stops` lists the daemons that it stops. `reported` returns
+status fields. OLD and NEW are certificates for 9 and 89 days.
+"""
 
 from dataclasses import replace
 from functools import cache
@@ -61,6 +73,7 @@ CAUSES = {
 
 
 def plan_of(manifest, view):
+    """Return the plan for the one resource in `manifest`, given the facts `view`."""
     (plan,) = all_resources.plan_each_kind(workloads.wanted(manifest), view)
     return plan
 
@@ -89,6 +102,7 @@ def running(kind, pods):
 
 
 def waiting_messages(plan):
+    """Return, as one text, the messages that say what a restart waits for."""
     codes = {"RestartWaits", "FilesystemWaits"}
     return " ".join(why.message for why in plan.blocked if why.code in codes and why.transient)
 
@@ -212,6 +226,7 @@ def test_a_missing_certificate_is_reported_while_the_edit_waits():
     ],
 )
 def test_a_gateway_on_a_host_is_published_with_its_own_port(listening, configured, described, url):
+    """The manifest asks for port 81. A `configured` port is one on which it does not listen yet."""
     gateway = facts.daemon(DaemonType.RGW, "s3.a", described=described)
     ports = tuple(
         HeldPort(port=port, daemon=gateway.name, listens=port in listening)
@@ -275,6 +290,7 @@ def test_the_date_of_the_dashboard_is_that_of_the_served_certificate():
     ],
 )
 def test_the_date_in_pods_is_noted_only_after_their_rollout(state, is_noted):
+    """The certificate's expiry is stored in the mons only once all pods serve with it."""
     spec = in_pods.with_gateway(**HTTPS)
     gateways = replace(
         in_pods.served(spec), ready_pods=2, served_secret=HTTPS["sslCertificateRef"], **state

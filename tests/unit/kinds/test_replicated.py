@@ -1,4 +1,8 @@
-"""One value of replication reaches the status, the table, the conditions and the metrics."""
+"""One value of replication reaches the status, the table, the conditions and the metrics.
+
+`into_status(old status, replications, time)` returns the new status. None in place of the
+replications means that the cluster did not answer.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -24,6 +28,7 @@ BEFORE = replicated.into_status({}, [WORKING], NOW)
 
 
 def verdict(status):
+    """Return the status and reason of the condition `Replicating`."""
     condition = condition_times.find_condition(status, "Replicating")
     return condition.get("status"), condition.get("reason")
 
@@ -73,6 +78,7 @@ def test_the_table_shows_the_age():
 
 
 def test_metrics_come_and_go_with_the_status():
+    """The two values are the health (3 is Stuck) and the Unix time of the last copy."""
     metrics = Metrics()
     metrics.set_replication(KEY, replicated.into_status(BEFORE, [STUCK], NOW)["replication"])
     lines = [line for line in metrics.text().decode().splitlines() if 'subject="pool vms"' in line]

@@ -1,4 +1,14 @@
-"""Test the plan for realms, zone groups, zones, and their object stores and users."""
+"""Test the plan for realms, zone groups, zones, and their object stores and users.
+
+`guide.first_site()` returns the documentation's manifests: [0] the realm `world`, [1] the zone
+group `europe`, [2] the zone `paris`, [3] the store `paris-s3`, [4] a user. `second_site` pulls that
+realm. `room` returns the facts of three hosts, and `fake.silent` an unreachable host.
+
+`made` has our markers in the mons of what we created, as `<record>-<id of .rgw.root>`. A zone's
+record begins with a hash, or `new` while it is unfinished, and then names its realm and zone group.
+A pool's `owner` is our tag on it; `=stays` preserves the pool on deletion. A step's `roles` and
+`hosts` have the Ansible variables by role and by host.
+"""
 
 from dataclasses import replace
 
@@ -30,23 +40,30 @@ ZONE_POOLS = tuple(
 
 
 def objects(documents):
+    """Return a CephCluster with the resources of these manifests."""
     children = (
         Child(
-            key=ObjectKey(one["kind"], "rook-ceph", one["metadata"]["name"]),
-            spec=KINDS[one["kind"]].spec.model_validate(one.get("spec", {})),
+            key=ObjectKey(document["kind"], "rook-ceph", document["metadata"]["name"]),
+            spec=KINDS[document["kind"]].spec.model_validate(document.get("spec", {})),
         )
-        for one in documents
+        for document in documents
     )
     return Objects(cluster=cluster(), children=tuple(children))
 
 
 def seen(*pools: Pool, made=(), secrets=(), **more):
-    found = room(*pools)
-    hosts = {name: replace(one, secrets=dict(secrets)) for name, one in found.hosts.items()}
-    return replace(found, hosts=hosts, cluster=replace(found.cluster, made=dict(made), **more))
+    """Return facts with these pools, markers and Secrets. `more` overrides what Ceph reports."""
+    cluster_facts = room(*pools)
+    hosts = {
+        name: replace(host, secrets=dict(secrets)) for name, host in cluster_facts.hosts.items()
+    }
+    return replace(
+        cluster_facts, hosts=hosts, cluster=replace(cluster_facts.cluster, made=dict(made), **more)
+    )
 
 
 def planned(documents, facts):
+    """Return the plan for the resources of these manifests."""
     return propose_with(all_resources.propose, objects(documents), facts, LAYOUT)
 
 
@@ -55,23 +72,24 @@ def recorded(documents, **given):
     roles = planned(documents, seen(**given)).steps[0].roles["zones"]
     lists = {sites.REALM: "zones_realms", sites.GROUP: "zones_groups", sites.ZONE: "zones_wanted"}
     made = {
-        f"{kind}/{one['name']}": f"{one['record']}-1"
+        f"{kind}/{entry['name']}": f"{entry['record']}-1"
         for kind, key in lists.items()
-        for one in roles[key]
+        for entry in roles[key]
     }
     return {**made, "ZoneStore/paris-s3": "world/europe/paris-1"}
 
 
 def subjects(plan):
-    found = (one.subject for step in plan.steps for one in step.changes)
-    return [one for one in found if one.startswith(("realm", "zone"))]
+    """Return the realms, zone groups and zones that the plan changes."""
+    all_subjects = (change.subject for step in plan.steps for change in step.changes)
+    return [subject for subject in all_subjects if subject.startswith(("realm", "zone"))]
 
 
 def test_one_run_makes_pools_then_the_zone_then_gateways_and_users():
     (step,) = planned(guide.first_site(), seen()).steps
     assert list(step.roles) == ["pools", "zones", "object_stores", "rgw", "object_users"]
-    assert [one["name"] for one in step.roles["pools"]["pools_wanted"]] == [
-        one.name for one in ZONE_POOLS
+    assert [entry["name"] for entry in step.roles["pools"]["pools_wanted"]] == [
+        pool.name for pool in ZONE_POOLS
     ]
     ((host, variables),) = step.hosts.items()
     (zone,) = step.roles["zones"]["zones_wanted"]
@@ -84,10 +102,11 @@ def test_one_run_makes_pools_then_the_zone_then_gateways_and_users():
 def test_an_ordinary_store_beside_a_realm_does_not_make_the_root_pool_again():
     other = {"kind": "CephObjectStore", "metadata": {"name": "objects"}, "spec": SMALLEST}
     (step,) = planned([*guide.first_site(), other], seen()).steps
-    assert [one["name"] for one in step.roles["pools"]["pools_wanted"]].count(".rgw.root") == 1
+    assert [entry["name"] for entry in step.roles["pools"]["pools_wanted"]].count(".rgw.root") == 1
 
 
 def root_pool(facts):
+    """Return the role's entry for `.rgw.root` if the manifest has only the realm."""
     (step,) = planned(guide.first_site()[:1], facts).steps
     (pool,) = step.roles["pools"]["pools_wanted"]
     return pool
@@ -99,7 +118,8 @@ def test_a_realm_alone_gets_a_root_pool_with_three_copies():
 
 
 def with_osds_in(count, **more):
-    return seen(osds=tuple(replace(one, in_=one.id < count) for one in seen().cluster.osds), **more)
+    """Return facts in which only `count` of the three OSDs are marked `in`."""
+    return seen(osds=tuple(replace(osd, in_=osd.id < count) for osd in seen().cluster.osds), **more)
 
 
 @pytest.mark.parametrize(("osds", "default", "size"), [(3, "2", 2), (1, "1", 1), (3, "0", 3)])
@@ -124,11 +144,13 @@ def test_the_root_pool_of_a_stretch_cluster_has_four_copies():
     [("abc", "", "store-a"), ("bc", "", "store-b"), ("abc", "a", "store-b")],
 )
 def test_the_commands_of_zones_run_at_a_mon_that_answers_and_is_in_quorum(quorum, silent, expected):
-    found = seen(quorum_names=tuple(quorum))
-    found = fake.changed(found, *(fake.silent(f"store-{one}") for one in silent))
+    cluster_facts = seen(quorum_names=tuple(quorum))
+    cluster_facts = fake.changed(
+        cluster_facts, *(fake.silent(f"store-{letter}") for letter in silent)
+    )
     wanted = objects(guide.first_site())
-    steps = plan_for(wanted.cluster.spec, found, children=wanted.children).steps
-    (step,) = (one for one in steps if "zones" in getattr(one, "roles", ()))
+    steps = plan_for(wanted.cluster.spec, cluster_facts, children=wanted.children).steps
+    (step,) = (candidate for candidate in steps if "zones" in getattr(candidate, "roles", ()))
     assert step.admin_host == expected
 
 
@@ -144,8 +166,8 @@ def test_only_what_differs_from_its_record_is_changed():
 def test_an_unfinished_zone_and_new_keys_need_a_run():
     documents = guide.first_site()
     made = recorded(documents)
-    cut = {**made, "CephObjectZone/paris": "new/world/europe/x-1"}
-    assert subjects(planned(documents, seen(*ZONE_POOLS, made=cut))) == ["zone paris"]
+    unfinished = {**made, "CephObjectZone/paris": "new/world/europe/x-1"}
+    assert subjects(planned(documents, seen(*ZONE_POOLS, made=unfinished))) == ["zone paris"]
     plan = planned(documents, seen(*ZONE_POOLS, made=made, secrets=KEYS))
     assert subjects(plan) == ["realm world", "zone paris"]
     assert plan.steps[0].roles["zones"]["zones_wanted"][0]["keys_from"] == "world-keys"
@@ -156,9 +178,12 @@ def test_a_gateway_on_a_silent_host_stays_an_endpoint():
     documents[3]["spec"]["gateway"]["instances"] = 3
     auth = (AuthEntity(entity="client.rgw.paris-s3.c", caps={}),)
     facts = seen(*ZONE_POOLS, made=recorded(documents), auth=auth)
-    silent = replace(facts.hosts["store-c"], reachable=False)
+    unreachable_host = replace(facts.hosts["store-c"], reachable=False)
     assert (
-        subjects(planned(documents, replace(facts, hosts={**facts.hosts, "store-c": silent}))) == []
+        subjects(
+            planned(documents, replace(facts, hosts={**facts.hosts, "store-c": unreachable_host}))
+        )
+        == []
     )
 
 
@@ -173,8 +198,8 @@ def test_a_store_without_sync_traffic_is_no_endpoint():
 
 def test_nothing_is_pulled_or_started_without_the_keys():
     plan = planned(guide.second_site("http://192.0.2.1:80"), seen())
-    assert [one.code for one in plan.blocked][:4] == ["SecretMissing", *["ZoneWaits"] * 3]
-    assert [one.subject for step in plan.steps for one in step.changes] == ["pool .rgw.root"]
+    assert [reason.code for reason in plan.blocked][:4] == ["SecretMissing", *["ZoneWaits"] * 3]
+    assert [change.subject for step in plan.steps for change in step.changes] == ["pool .rgw.root"]
 
 
 @pytest.mark.parametrize(
@@ -205,7 +230,7 @@ def test_a_mistyped_realm_can_be_corrected_after_the_first_run_has_failed():
 
 def test_an_ordinary_store_neither_takes_nor_deletes_a_zone_of_its_name():
     store = {"kind": "CephObjectStore", "metadata": {"name": "paris"}, "spec": SMALLEST}
-    pools = [replace(one, owner="CephObjectStore=paris") for one in ZONE_POOLS]
+    pools = [replace(pool, owner="CephObjectStore=paris") for pool in ZONE_POOLS]
     facts = seen(*pools, made=recorded(guide.first_site()))
     assert "a CephObjectZone has its name" in planned([store], facts).blocked[0].message
     assert OBJECT_STORE.remove(objects([store]).children[0], facts).changes == ()
@@ -232,8 +257,10 @@ def test_what_left_the_manifest_is_deleted_from_its_records_and_in_order():
 
 def test_a_zone_is_needed_by_its_store():
     facts = seen(*ZONE_POOLS, made=recorded(guide.first_site()))
-    zone = [one for one in leaving.created_resources(facts) if one.key.kind == sites.ZONE]
-    (reason,) = deletion_plan(zone, objects([]), facts, LAYOUT).blocked
+    zone_resources = [
+        resource for resource in leaving.created_resources(facts) if resource.key.kind == sites.ZONE
+    ]
+    (reason,) = deletion_plan(zone_resources, objects([]), facts, LAYOUT).blocked
     assert "is needed by CephObjectStore/paris-s3" in reason.message
 
 
@@ -255,7 +282,7 @@ def test_pools_of_others_stay_when_a_zone_goes():
     pools = [*ZONE_POOLS[:-1], replace(ZONE_POOLS[-1], owner="")]
     plan = zones.ZONE.remove(objects(documents).children[2], seen(*pools, made=recorded(documents)))
     assert plan.roles["zones"]["zones_removed"][0]["pools"] == [
-        one.name for one in ZONE_POOLS[1:-1]
+        pool.name for pool in ZONE_POOLS[1:-1]
     ]
 
 

@@ -1,4 +1,14 @@
-"""Test the plan for a claim's placement, versioning and object lock."""
+"""Test the plan for a claim's placement, versioning and object lock.
+
+`fresh(**spec)` and `bound_by_rook()` return the Kubernetes objects of a new claim and of a bound
+one, by kind. The bound claim has the bucket `old1`. `found(objects)` reads them as the operator
+does: each result has the parsed resource in `child` and its errors in `problems`. `facts()`
+describes a cluster with the store `objects`, which `child("objects", SMALLEST)` asks for. `read`
+parses manifests.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -25,22 +35,25 @@ LAYOUT = {
 
 
 def seen(**bucket):
-    old = Bucket(owner=USER, placement="default-placement", **bucket)
+    """Return facts in which Ceph has the bucket `old1` with these fields."""
+    existing_bucket = Bucket(owner=USER, placement="default-placement", **bucket)
     stores = ObjectStores(
-        stores={"objects": Contents(buckets={"old1": old})},
+        stores={"objects": Contents(buckets={"old1": existing_bucket})},
         layouts={"objects": LAYOUT},
     )
     return replace(facts(), cluster=replace(facts().cluster, object_stores=stores))
 
 
 def bound(before, after):
-    given = bound_by_rook()
-    given["ObjectBucket"]["spec"]["endpoint"]["additionalConfig"] = before
-    given["ObjectBucketClaim"]["spec"]["additionalConfig"] = after
-    return given
+    """Return the objects of a bound claim whose additionalConfig was edited to `after`."""
+    api_objects = bound_by_rook()
+    api_objects["ObjectBucket"]["spec"]["endpoint"]["additionalConfig"] = before
+    api_objects["ObjectBucketClaim"]["spec"]["additionalConfig"] = after
+    return api_objects
 
 
 def plan(given, **bucket):
+    """Plan the claim among the Kubernetes objects `given`. `bucket` describes `old1` in Ceph."""
     (claim,) = found(given, **ALLOWED)
     assert claim.problems == ""
     wanted = Objects(cluster=cluster(), children=(child("objects", SMALLEST), claim.child))
@@ -67,16 +80,17 @@ def test_a_wrong_value_is_refused(config, expected):
 
 
 def test_a_tenant_needs_the_operators_consent():
+    """The key is refused unless the operator's settings allow it, as ALLOWED does."""
     assert "bucketObjectLock: is not allowed" in found(fresh(additionalConfig=LOCK))[0].problems
 
 
 def test_the_plan_says_what_cannot_be_undone():
-    made = plan(fresh(bucketName="new", additionalConfig=KEPT))
-    assert made.changes[0].reason == (
+    new_plan = plan(fresh(bucketName="new", additionalConfig=KEPT))
+    assert new_plan.changes[0].reason == (
         "it gets bucket new in objects; object lock can never be turned off; "
         "no S3 user can delete a new version for 30d"
     )
-    assert made.roles["buckets"]["buckets_wanted"][0]["config"] == LOCK | {
+    assert new_plan.roles["buckets"]["buckets_wanted"][0]["config"] == LOCK | {
         "bucketDefaultRetention": "<DefaultRetention><Mode>COMPLIANCE</Mode><Days>30</Days>"
         "</DefaultRetention>"
     }
@@ -90,6 +104,7 @@ def test_a_removed_key_does_not_promise_an_unlocked_bucket():
 
 
 def test_only_what_the_claim_names_is_put_back():
+    """A setting that differs in Ceph is restored only if the claim sets it."""
     assert plan(bound(KEPT, KEPT), retention="COMPLIANCE 30d", **LOCKED).changes == ()
     assert plan(bound(LOCK, LOCK), retention="GOVERNANCE 1y", **LOCKED).changes == ()
     (change,) = plan(bound(KEPT, KEPT), retention="GOVERNANCE 1y", **LOCKED).changes
@@ -121,6 +136,7 @@ def test_a_new_claim_needs_a_placement_of_its_store():
 
 
 def test_a_guest_cannot_lock_the_owners_bucket():
+    """A guest is a claim that only gets access to the existing bucket in its StorageClass."""
     given = fresh(additionalConfig=LOCK)
     given["StorageClass"]["parameters"]["bucketName"] = "theirs"
     assert "bucketObjectLock would change bucket theirs" in plan(given).blocked[0].message
@@ -135,6 +151,6 @@ def test_a_guest_cannot_lock_the_owners_bucket():
     ],
 )
 def test_a_deletion_says_what_becomes_of_the_bucket(bucket, expected, unlocked):
-    made = removal.plan(found(bound_by_rook())[0].child, seen(**bucket))
-    assert made.changes[0].reason == f"bucket old1 {expected}"
-    assert made.roles["buckets"]["buckets_removed"][0].get("unlocked") == unlocked
+    removal_plan = removal.plan(found(bound_by_rook())[0].child, seen(**bucket))
+    assert removal_plan.changes[0].reason == f"bucket old1 {expected}"
+    assert removal_plan.roles["buckets"]["buckets_removed"][0].get("unlocked") == unlocked

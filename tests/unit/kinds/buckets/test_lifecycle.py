@@ -1,3 +1,5 @@
+"""Test the conversion of a bucket's lifecycle rules from JSON to the XML that RGW takes."""
+
 import pytest
 
 from orchestrator.kinds.buckets import lifecycle
@@ -19,6 +21,7 @@ TAG = {"Key": "a", "Value": "b"}
     ],
 )
 def test_a_condition_that_a_gateway_would_skip_is_refused(fields, expected):
+    """RGW would ignore a misplaced condition, so the rule would apply to more objects."""
     rule = {"Status": "Enabled", "Expiration": {"Days": 1}, **fields}
     with pytest.raises(ValueError, match=expected):
         lifecycle.as_xml({"Rules": [rule]})

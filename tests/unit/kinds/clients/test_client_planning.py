@@ -1,4 +1,13 @@
-"""Test the plan for the Ceph users of applications, and for their keyrings on hosts."""
+"""Test the plan for the Ceph users of applications, and for their keyrings on hosts.
+
+`room(*users)` returns facts. Its `owned` lists the users that we created, `ciphers` the key types
+that the mons accept, and `intents` the progress that we stored in the mons. `facts.empty` describes
+hosts without a cluster, `facts.silent` an unreachable host, and `facts.changed` replaces hosts in
+the facts. A host with `pods=True` is a Kubernetes node.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -21,11 +30,12 @@ PLACE = "/etc/ceph/ceph.client.glance.keyring"
 
 def room(*users, owned=("client.glance",), **view):
     """Return the facts of a healthy cluster that has the admin and the given users."""
-    found = facts.view(auth=(ADMIN, *users), owned=Owned(clients=owned), **view)
-    return replace(facts.healthy(), cluster=found)
+    ceph_state = facts.view(auth=(ADMIN, *users), owned=Owned(clients=owned), **view)
+    return replace(facts.healthy(), cluster=ceph_state)
 
 
 def client(called="glance", annotations=None, **spec):
+    """Return a CephClient. `called` is its metadata.name; `name=` sets the user's name in Ceph."""
     return Child(
         key=ObjectKey("CephClient", "rook-ceph", called),
         spec=ClientSpec.model_validate({"caps": CAPS, **spec}),
@@ -34,14 +44,16 @@ def client(called="glance", annotations=None, **spec):
 
 
 def planned(found, *clients):
+    """Plan these CephClients, by default `glance`, against the facts `found`."""
     return planning.plan(Objects(cluster=cluster(), children=clients or (client(),)), found)
 
 
 def lines(plan):
-    where = [f"{one.host}: " if one.host else "" for one in plan.changes]
+    """Return each change of the plan as text, preceded by its host if it has one."""
+    host_prefixes = [f"{change.host}: " if change.host else "" for change in plan.changes]
     return [
-        f"{at}{one.action} {one.subject}: {one.reason}"
-        for at, one in zip(where, plan.changes, strict=True)
+        f"{prefix}{change.action} {change.subject}: {change.reason}"
+        for prefix, change in zip(host_prefixes, plan.changes, strict=True)
     ]
 
 
@@ -51,8 +63,8 @@ def test_a_user_that_is_missing_is_made(found):
     assert lines(plan) == [
         "create user client.glance: caps: mon profile rbd, osd profile rbd pool=images"
     ]
-    wanted = {"clients_wanted": [{"entity": "client.glance", "caps": CAPS}]}
-    assert (plan.roles, plan.hosts, plan.blocked) == ({"clients": wanted}, {}, ())
+    role_variables = {"clients_wanted": [{"entity": "client.glance", "caps": CAPS}]}
+    assert (plan.roles, plan.hosts, plan.blocked) == ({"clients": role_variables}, {}, ())
 
 
 def test_a_user_as_described_needs_nothing():
@@ -61,8 +73,10 @@ def test_a_user_as_described_needs_nothing():
 
 
 def test_other_caps_are_named_with_the_old_ones():
-    others = replace(GLANCE, caps={"mon": "profile rbd", "osd": "allow r", "mgr": "allow r"})
-    assert lines(planned(room(others))) == [
+    other_caps_user = replace(
+        GLANCE, caps={"mon": "profile rbd", "osd": "allow r", "mgr": "allow r"}
+    )
+    assert lines(planned(room(other_caps_user))) == [
         (
             "set caps of user client.glance: mgr nothing instead of allow r, osd profile rbd "
             "pool=images instead of allow r; its key stays"
@@ -91,12 +105,12 @@ def test_one_that_must_not_be_made_is_refused_and_the_others_are_made(clients, w
     plan = planned(room(ciphers=("aes256k",)), *clients, client("nova"))
     assert plan.blocked[0].code == "ClientRefused"
     assert plan.blocked[0].message.startswith(f"CephClient {why}")
-    assert [one.subject for one in plan.changes] == ["user client.nova"]
+    assert [change.subject for change in plan.changes] == ["user client.nova"]
 
 
 def test_the_keyring_is_written_where_the_annotation_says():
-    wanted = client(annotations={HOSTS: "store-a, store-b"})
-    plan = planned(room(GLANCE), wanted)
+    resource = client(annotations={HOSTS: "store-a, store-b"})
+    plan = planned(room(GLANCE), resource)
     assert lines(plan) == [
         f"store-a: create {PLACE}: applications there are client.glance",
         f"store-b: create {PLACE}: applications there are client.glance",
@@ -114,10 +128,12 @@ def test_the_keyring_is_written_where_the_annotation_says():
     ],
 )
 def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
-    found = room(GLANCE)
+    cluster_facts = room(GLANCE)
     keyring = Keyring(path="/srv/key", keys={"client.glance": digest})
-    found = facts.changed(found, replace(found.hosts["store-a"], keyrings=(keyring,)))
-    plan = planned(found, client(annotations={HOSTS: "store-a", PATH: "/srv/key"}))
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], keyrings=(keyring,))
+    )
+    plan = planned(cluster_facts, client(annotations={HOSTS: "store-a", PATH: "/srv/key"}))
     assert lines(plan) == expected
 
 
@@ -131,52 +147,54 @@ def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
     ],
 )
 def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotations, why):
-    found = facts.changed(room(), facts.silent("store-c"))
-    plan = planned(found, client(annotations=annotations))
+    cluster_facts = facts.changed(room(), facts.silent("store-c"))
+    plan = planned(cluster_facts, client(annotations=annotations))
     (reason,) = plan.blocked
     assert (reason.code, why in reason.message) == ("KeyringNotWritten", True)
-    assert [one.subject for one in plan.changes] == ["user client.glance"]
+    assert [change.subject for change in plan.changes] == ["user client.glance"]
 
 
 def test_nothing_is_planned_without_ceph_s_list_of_users():
-    found = replace(facts.healthy(), cluster=facts.view(auth=()))
-    assert planned(found).blocked == (planning.UNKNOWN,)
+    """Every cluster has client.admin, so an empty list means that the users are unknown."""
+    cluster_facts = replace(facts.healthy(), cluster=facts.view(auth=()))
+    assert planned(cluster_facts).blocked == (planning.UNKNOWN,)
 
 
 def test_a_keyring_on_a_node_of_kubernetes_is_not_written():
-    found = facts.changed(room(GLANCE), replace(facts.host("store-a"), pods=True))
-    plan = planned(found, client(annotations={HOSTS: "store-a"}))
+    cluster_facts = facts.changed(room(GLANCE), replace(facts.host("store-a"), pods=True))
+    plan = planned(cluster_facts, client(annotations={HOSTS: "store-a"}))
     assert plan.hosts == {}
-    assert [one.code for one in plan.notices] == ["KeyringNotWritten"]
+    assert [notice.code for notice in plan.notices] == ["KeyringNotWritten"]
 
 
 SECOND = {"cephx": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}
 
 
 def test_a_higher_generation_gives_one_new_key():
-    asked = client(annotations={HOSTS: "store-a"}, security=SECOND)
-    plan = planned(room(GLANCE, intents={}), asked)
-    assert [one.subject for one in plan.changes] == ["key of client.glance", PLACE]
+    resource = client(annotations={HOSTS: "store-a"}, security=SECOND)
+    plan = planned(room(GLANCE, intents={}), resource)
+    assert [change.subject for change in plan.changes] == ["key of client.glance", PLACE]
     assert plan.roles["clients"]["clients_wanted"][0]["rotated"] is True
-    done = room(GLANCE, intents={"keys/client/client.glance": {"keyGeneration": 2}})
-    assert planned(done, client(security=SECOND)).changes == ()
+    after_rotation = room(GLANCE, intents={"keys/client/client.glance": {"keyGeneration": 2}})
+    assert planned(after_rotation, client(security=SECOND)).changes == ()
 
 
 @pytest.mark.parametrize("users", [(), (GLANCE,)], ids=["created", "taken over"])
 def test_a_user_that_is_new_to_us_begins_with_its_generation(users):
+    """The key is not rotated. The manifest's keyGeneration is stored as its first generation."""
     plan = planned(room(*users, owned=(), intents={}), client(security=SECOND))
     (entry,) = plan.roles["clients"]["clients_wanted"]
     assert (entry["key_generation"], "rotated" in entry) == (2, False)
 
 
 def test_a_key_that_rook_rotated_is_not_rotated_again():
-    asked = replace(client(security=SECOND), cephx_status={"keyGeneration": 2})
-    assert planned(room(GLANCE, intents={}), asked).changes == ()
+    resource = replace(client(security=SECOND), cephx_status={"keyGeneration": 2})
+    assert planned(room(GLANCE, intents={}), resource).changes == ()
 
 
 def test_the_key_stays_while_a_host_with_its_keyring_is_off():
-    found = facts.changed(room(GLANCE, intents={}), facts.silent("store-c"))
-    plan = planned(found, client(annotations={HOSTS: "store-c"}, security=SECOND))
+    cluster_facts = facts.changed(room(GLANCE, intents={}), facts.silent("store-c"))
+    plan = planned(cluster_facts, client(annotations={HOSTS: "store-c"}, security=SECOND))
     assert (plan.changes, plan.blocked[0].code) == ((), "ClientKeepsKey")
 
 
@@ -192,6 +210,7 @@ def test_the_key_stays_while_a_host_with_its_keyring_is_off():
     ids=["refused", "new cluster", "not needed", "accepted", "one type"],
 )
 def test_the_mons_accept_a_listed_type_once_a_key_needs_it(found, key_type, ciphers):
+    """`ciphers` is the list of key types that the plan sets in the mons; None if it sets none."""
     allowing = cluster(security={"cephx": {"allowedCiphers": ["aes", "aes256k"]}})
     children = (client(security={"cephx": {"keyType": key_type}}),)
     plan = planning.plan(Objects(cluster=allowing, children=children), found)

@@ -1,4 +1,12 @@
-"""Test what is removed when a CephClient is deleted."""
+"""Test what is removed when a CephClient is deleted.
+
+`client()` is the CephClient `glance`, and GLANCE is its user in Ceph. `room(*users)` returns the
+facts of a cluster with client.admin and these users. `lines(plan)` gives the changes as text. PATH
+is the annotation that says where the keyring is written.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -22,8 +30,8 @@ def keeping(found, name, **keys):
 
 
 def test_the_user_goes_with_the_files_that_we_wrote():
-    found = keeping(room(GLANCE), "store-b", **{"client.glance": "sha256:1"})
-    plan = removal.plan(client(), found)
+    cluster_facts = keeping(room(GLANCE), "store-b", **{"client.glance": "sha256:1"})
+    plan = removal.plan(client(), cluster_facts)
     assert lines(plan) == [
         "remove user client.glance: applications with its key lose their access",
         f"store-b: remove {PLACE}: its key is of no use any more",
@@ -34,23 +42,25 @@ def test_the_user_goes_with_the_files_that_we_wrote():
 
 
 def test_a_file_that_an_interrupted_removal_left_goes_too():
-    found = keeping(room(), "store-b", **{"client.glance": "sha256:1"})
-    assert lines(removal.plan(client(), found)) == [
+    cluster_facts = keeping(room(), "store-b", **{"client.glance": "sha256:1"})
+    assert lines(removal.plan(client(), cluster_facts)) == [
         f"store-b: remove {PLACE}: its key is of no use any more"
     ]
 
 
 def test_nothing_is_left_to_remove():
-    found = keeping(room(), "store-b", **{"client.other": "sha256:1"})
-    assert removal.plan(client(annotations={PATH: PLACE}), found).changes == ()
+    cluster_facts = keeping(room(), "store-b", **{"client.other": "sha256:1"})
+    assert removal.plan(client(annotations={PATH: PLACE}), cluster_facts).changes == ()
 
 
 @pytest.mark.parametrize("name", ["admin", "bootstrap-osd", "crash"])
 def test_a_refused_name_never_takes_a_user_of_the_cluster_away(name):
-    admin = replace(GLANCE, entity=f"client.{name}")
-    assert removal.plan(client(name), room(admin)).changes == ()
+    """Deleting a CephClient with a reserved name must not remove the cluster's own user."""
+    cluster_user = replace(GLANCE, entity=f"client.{name}")
+    assert removal.plan(client(name), room(cluster_user)).changes == ()
 
 
 def test_unknown_users_are_not_taken_for_gone():
+    """Every cluster has client.admin, so an empty list means that the users are unknown."""
     unknown = replace(facts.healthy(), cluster=facts.view(auth=()))
-    assert [one.code for one in removal.plan(client(), unknown).blocked] == ["ClientsUnknown"]
+    assert [reason.code for reason in removal.plan(client(), unknown).blocked] == ["ClientsUnknown"]

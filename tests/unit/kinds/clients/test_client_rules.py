@@ -9,6 +9,7 @@ from tests.fakes.commands import MANIFEST
 
 
 def parsed(**spec):
+    """Parse a manifest with a CephCluster and one CephClient that has these spec fields."""
     raw = {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephClient",

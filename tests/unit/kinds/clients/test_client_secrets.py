@@ -1,4 +1,10 @@
-"""In Kubernetes a CephClient has a Secret with the key of its user."""
+"""In Kubernetes a CephClient has a Secret with the key of its user.
+
+`client()` is the CephClient `glance`, GLANCE is its user in Ceph, and `room(*users)` returns the
+facts of a cluster with these users. The facts have only digests of a Secret's values: GOOD has the
+right ones. A Secret is `intact` if nobody changed it since we wrote it. In the role's entry for a
+Secret, `texts` has literal values, and `keys` names the Ceph user whose key is the value.
+"""
 
 import hashlib
 from dataclasses import replace
@@ -19,24 +25,29 @@ GOOD = {"glance": "sha256:1", "userID": ID, "userKey": "sha256:1"}
 
 
 def nodes(*held, users=(GLANCE,)):
+    """Return the facts of a Kubernetes cluster with the Secrets `held` and these Ceph users."""
     node = replace(facts.host("store-a"), pods=True, user_secrets=held)
     return facts.changed(room(*users), node)
 
 
 def secret(owner="u-2", name=NAME, **values):
+    """Return the facts of a Secret. `owner` is the uid of the resource that owns it."""
     return UserSecret(name=name, owner=owner, values={**GOOD, **values})
 
 
 def mine(**spec):
+    """Return the CephClient `glance` with the uid that owns `secret()`."""
     return replace(client(**spec), uid="u-2")
 
 
 def planned(found, **spec):
+    """Plan the CephClient with these spec fields against the facts `found`."""
     return planning.plan(Objects(cluster=cluster(), children=(mine(**spec),)), found)
 
 
 def lines(plan):
-    return [f"{one.action} {one.subject}" for one in plan.changes]
+    """Return the action and subject of each change."""
+    return [f"{change.action} {change.subject}" for change in plan.changes]
 
 
 def test_a_new_user_and_its_secret_are_made_in_one_run():
@@ -59,6 +70,7 @@ def test_the_old_key_of_a_user_that_is_gone_is_replaced_in_the_same_run():
 
 
 def test_the_secret_of_rook_is_right_as_it_is():
+    """A Secret that we did not write needs no change if its values are right."""
     assert planned(nodes(secret())).changes == ()
 
 
@@ -84,13 +96,14 @@ def test_a_secret_has_the_user_s_name_in_ceph_and_only_keys_that_kubernetes_allo
 def test_a_secret_under_another_name_replaces_the_old_one():
     plan = planned(nodes(secret()), secretName="keys")
     assert lines(plan) == ["create Secret keys"]  # the name may be taken
-    both = nodes(secret(), replace(secret(), name="keys"))
-    assert lines(planned(both, secretName="keys")) == [f"remove Secret {NAME}"]
+    with_both_secrets = nodes(secret(), replace(secret(), name="keys"))
+    assert lines(planned(with_both_secrets, secretName="keys")) == [f"remove Secret {NAME}"]
 
 
 def test_a_secret_stays_until_ceph_has_accepted_the_rest_of_the_edit():
-    before = replace(GLANCE, caps={"mon": "allow x"})
-    plan = planned(nodes(secret(), users=(before,)), removeSecret=True)
+    """If an edit changes the caps and removes the Secret, only the caps are set at first."""
+    user_with_old_caps = replace(GLANCE, caps={"mon": "allow x"})
+    plan = planned(nodes(secret(), users=(user_with_old_caps,)), removeSecret=True)
     assert [change.action for change in plan.changes] == ["set"]
 
 

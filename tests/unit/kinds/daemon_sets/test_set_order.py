@@ -1,4 +1,15 @@
-"""The same rules hold for every set of daemons, on hosts and in pods."""
+"""The same rules hold for every set of daemons, on hosts and in pods.
+
+A set is the daemons of one resource, here named `s`. `fresh()` returns the facts of three hosts
+without such daemons. `with_host` replaces facts of one host, and `with_view` what Ceph reports.
+`propose_with` runs a single planner.
+
+A daemon's `record` is the hash of its applied configuration, so OLD needs a restart. SILENT runs
+but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must not
+touch it. A Directive says what an upgrade asks of a daemon. `plan.first` is the next step,
+`plan.later` has postponed changes, and `plan.blocked` and `plan.notices` have obstacles and
+warnings. A status condition's `lacking` says what does not serve.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -47,30 +58,42 @@ WITH_PORTS = pytest.mark.parametrize("kind", ["rgw", "nfs"])
 
 
 def planned(kind, seen, **fields):
-    name, spec = SPECS[kind]
-    model = next(row.spec for row in CHILDREN if row.name == name)
-    child = Child(key=ObjectKey(name, "rook-ceph", "s"), spec=model.model_validate(spec | fields))
+    """Plan the resource for this daemon type against the facts `seen`, with more spec `fields`."""
+    resource_kind, spec = SPECS[kind]
+    model = next(row.spec for row in CHILDREN if row.name == resource_kind)
+    child = Child(
+        key=ObjectKey(resource_kind, "rook-ceph", "s"), spec=model.model_validate(spec | fields)
+    )
     wanted = Objects(cluster=clusters.cluster(), children=(child,))
     return propose_with(all_resources.propose, wanted, seen, Layout(admin_host="store-a"))
 
 
 def running(kind, *states, pods=False):
     """Return facts with the daemons a and b as a first run makes them, changed by `states`."""
-    seen = fresh(pods=pods, programs=(DaemonType(kind).about.program,))
+    cluster_facts = fresh(pods=pods, programs=(DaemonType(kind).about.program,))
     for host, entry, state in zip(
-        seen.hosts.values(), entries(planned(kind, seen)), states, strict=False
+        cluster_facts.hosts.values(), entries(planned(kind, cluster_facts)), states, strict=False
     ):
         values = {"record": entry["record"], "running_seconds": 9.0, **state}
         directive = Directive(upgrade_to=values.pop("upgrade_to", ""))
         daemon = facts.daemon(DaemonType(kind), entry["id"], **values)
-        seen = replace(seen, directives={**seen.directives, (host.name, daemon.name): directive})
-        seen = with_host(seen, host.name, daemons=(*host.daemons, daemon))
-    return seen
+        cluster_facts = replace(
+            cluster_facts,
+            directives={**cluster_facts.directives, (host.name, daemon.name): directive},
+        )
+        cluster_facts = with_host(cluster_facts, host.name, daemons=(*host.daemons, daemon))
+    return cluster_facts
 
 
 def entries(plan):
+    """Return the Ansible variables of each daemon that the plan's first step changes."""
     hosts = plan.first.hosts.values() if plan.first else ()
-    return [entry for variables in hosts for listed in variables.values() for entry in listed]
+    return [
+        entry
+        for variables in hosts
+        for role_entries in variables.values()
+        for entry in role_entries
+    ]
 
 
 def directives(plan):
@@ -80,6 +103,7 @@ def directives(plan):
 
 
 def codes(plan):
+    """Return the codes of the reasons that block the plan."""
     return [reason.code for reason in plan.blocked]
 
 
@@ -94,6 +118,7 @@ def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pod
 
 @PAIRS
 def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods):
+    """An outdated daemon that does not answer restarts before one that does, and alone."""
     assert directives(planned(kind, running(kind, OLD, OLD | SILENT, pods=pods))) == ("b", "a")
     assert directives(planned(kind, running(kind, OLD | SILENT, OLD | SILENT, pods=pods))) == (
         "a",
@@ -112,16 +137,16 @@ def test_the_last_daemon_that_serves_waits_for_the_end_of_a_maintenance(kind, po
 @pytest.mark.parametrize("kind", SPECS)
 def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, pods):
     assert codes(planned(kind, running(kind, {}, {}, pods=pods))) == []
-    seen = running(kind, SILENT, {}, pods=pods)
-    plan = planned(kind, seen)
+    cluster_facts = running(kind, SILENT, {}, pods=pods)
+    plan = planned(kind, cluster_facts)
     condition = status.end_of_pass_condition(plan, None)
     assert codes(plan) == ["NotServing"]
     assert "does not serve: no answer" in (condition.lacking or condition.message)
 
-    user = DaemonType(kind).about.entity(seen.hosts["store-a"].daemons[-1].id)
-    cluster = replace(seen.cluster, auth=(AuthEntity(entity=user, caps={}),))
+    user = DaemonType(kind).about.entity(cluster_facts.hosts["store-a"].daemons[-1].id)
+    cluster = replace(cluster_facts.cluster, auth=(AuthEntity(entity=user, caps={}),))
     obstacles = {
-        member.name: member.obstacle for member in members.in_rotation_order(seen, cluster)
+        member.name: member.obstacle for member in members.in_rotation_order(cluster_facts, cluster)
     }
     assert obstacles[user] == "it does not serve: no answer"
 
@@ -136,14 +161,17 @@ def test_stuck_daemons_are_repaired_together(kind, state):
 @pytest.mark.parametrize("off", [False, True])
 @pytest.mark.parametrize(("other", "warnings"), [({}, 0), ({"active": "inactive"}, 1)])
 def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings):
-    seen = running(kind, {"left_alone": True}, other)
+    """Its host is unreachable (`off`) or in maintenance. Warn if no other daemon runs."""
+    cluster_facts = running(kind, {"left_alone": True}, other)
     if off:
         user = AuthEntity(entity=DaemonType(kind).about.entity("s.a"), caps={})
-        seen = with_view(with_host(seen, "store-a", reachable=False, daemons=()), auth=(user,))
+        cluster_facts = with_view(
+            with_host(cluster_facts, "store-a", reachable=False, daemons=()), auth=(user,)
+        )
     else:
         request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
-        seen = decommissioning.with_requests(seen, [request])
-    plan = planned(kind, seen)
+        cluster_facts = decommissioning.with_requests(cluster_facts, [request])
+    plan = planned(kind, cluster_facts)
     reasons = plan.blocked if off else plan.notices  # a run without service has not converged
     notes = [note for note in reasons if note.code == "NoDaemonLeft"]
     assert [f"{kind}.s.a" in note.message for note in notes] == [True] * warnings
@@ -163,9 +191,10 @@ def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves(
 
 
 def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
+    """The gateway on store-b stays, because the other one's host is in maintenance."""
     request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
-    seen = decommissioning.with_requests(running("rgw", {}, {}), [request])
-    plan = planned("rgw", seen, gateway={"port": 80, "instances": 1})
+    cluster_facts = decommissioning.with_requests(running("rgw", {}, {}), [request])
+    plan = planned("rgw", cluster_facts, gateway={"port": 80, "instances": 1})
     assert (directives(plan), codes(plan)) == (("", "b"), ["HostInMaintenance"])
 
 
@@ -175,21 +204,23 @@ def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
 )
 def test_an_mds_counts_only_if_the_mons_show_it_at_work(states, why):
     filesystem = Filesystem(name="s", mds_states={"s-b": "up:standby", **states})
-    seen = with_view(running("mds", {}, {}, pods=True), filesystems=(filesystem,))
-    assert f"mds.s-a does not serve: {why}" in planned("mds", seen).blocked[-1].message
+    cluster_facts = with_view(running("mds", {}, {}, pods=True), filesystems=(filesystem,))
+    assert f"mds.s-a does not serve: {why}" in planned("mds", cluster_facts).blocked[-1].message
 
 
 def test_a_mirror_daemon_counts_only_if_it_has_registered():
-    listed = {"rbd-mirror": {"daemons": {"summary": "", "4711": {"metadata": {"id": "a"}}}}}
-    seen = with_view(running("rbd-mirror", {}, {}), status={"servicemap": {"services": listed}})
-    assert [reason.host for reason in planned("rbd-mirror", seen).blocked] == ["store-b"]
+    services = {"rbd-mirror": {"daemons": {"summary": "", "4711": {"metadata": {"id": "a"}}}}}
+    cluster_facts = with_view(
+        running("rbd-mirror", {}, {}), status={"servicemap": {"services": services}}
+    )
+    assert [reason.host for reason in planned("rbd-mirror", cluster_facts).blocked] == ["store-b"]
 
 
 def test_the_status_names_a_stuck_daemon_while_its_repair_waits_for_a_run():
     now = datetime(2026, 1, 1, tzinfo=UTC)
     condition = status.end_of_pass_condition(planned("rgw", running("rgw", STUCK, {})), None)
-    stored = status.build_status(clusters.cluster(), None, condition, {}, now)
-    assert "rgw.s.a runs and does not serve" in str(status.mark_no_active_run(stored, now))
+    cluster_status = status.build_status(clusters.cluster(), None, condition, {}, now)
+    assert "rgw.s.a runs and does not serve" in str(status.mark_no_active_run(cluster_status, now))
 
 
 def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
@@ -232,17 +263,20 @@ def test_a_port_on_another_address_is_no_conflict():
 
 
 def test_a_port_that_two_gateways_would_race_for_gets_a_note():
-    held = (HeldPort(port=80, daemon="rgw.s.a"), HeldPort(port=80, daemon="rgw.x.a", listens=False))
-    plan = planned("rgw", with_host(running("rgw", {}, {}), "store-a", held_ports=held))
+    held_ports = (
+        HeldPort(port=80, daemon="rgw.s.a"),
+        HeldPort(port=80, daemon="rgw.x.a", listens=False),
+    )
+    plan = planned("rgw", with_host(running("rgw", {}, {}), "store-a", held_ports=held_ports))
     assert (codes(plan), "PortInUse" in [note.code for note in plan.notices]) == ([], True)
 
 
 def test_the_plan_prints_each_restart_with_its_cause():
-    seen = running("rgw", {}, {})
+    cluster_facts = running("rgw", {}, {})
     for letter in "ab":
-        held = HeldPort(port=80, daemon=f"rgw.s.{letter}")
-        seen = with_host(seen, f"store-{letter}", held_ports=(held,))
-    plan = planned("rgw", seen, gateway={"port": 81, "instances": 2})
+        held_port = HeldPort(port=80, daemon=f"rgw.s.{letter}")
+        cluster_facts = with_host(cluster_facts, f"store-{letter}", held_ports=(held_port,))
+    plan = planned("rgw", cluster_facts, gateway={"port": 81, "instances": 2})
     assert (
         "restart rgw.s.a store-a port 81, was 80 "
         "then, each when the daemon before it serves: "

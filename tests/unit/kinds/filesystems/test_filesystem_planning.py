@@ -1,6 +1,14 @@
 """Test the plan for filesystems: their pools and their MDS daemons.
 
 The tests also cover requests that Ceph could never complete.
+
+Hosts are named by their last letter: `a` is store-a. In `room`, `without` names the hosts that lack
+ceph-mds, and `view` overrides what Ceph reports; None there means unknown. `served(*daemons)` also
+has the filesystem and its pools. A daemon's `record` is the hash of the configuration that we
+applied; it is empty if others set the daemon up. `facts.silent` is an unreachable host.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
 """
 
 import json
@@ -44,6 +52,7 @@ FILES = Filesystem(
 
 
 def read(spec):
+    """Parse a dict as the spec of a CephFilesystem."""
     return FilesystemSpec.model_validate_json(json.dumps(spec))
 
 
@@ -52,29 +61,39 @@ def room(*mds, hosts="abc", without="", **view):
 
     The arguments give MDS daemons, such as `files-a`, together with their hosts.
     """
-    found = facts.healthy()
+    cluster_facts = facts.healthy()
     osds = tuple(
-        Osd(id=OsdId(at), uuid=facts.uuid(at), up=True, in_=True, host=f"store-{one}")
-        for at, one in enumerate("abc")
+        Osd(id=OsdId(osd_id), uuid=facts.uuid(osd_id), up=True, in_=True, host=f"store-{letter}")
+        for osd_id, letter in enumerate("abc")
     )
-    above = {f"store-{one}": {"root": "default"} for one in "abc"}
-    seen = {"osds": osds, "crush_hosts": above, "pools": (), "filesystems": (), **view}
-    own = [
+    crush_locations = {f"store-{letter}": {"root": "default"} for letter in "abc"}
+    ceph_state = {
+        "osds": osds,
+        "crush_hosts": crush_locations,
+        "pools": (),
+        "filesystems": (),
+        **view,
+    }
+    host_facts = [
         replace(
             host,
             binaries=(*host.binaries, *(() if host.name[-1] in without else ("ceph-mds",))),
-            daemons=(*host.daemons, *(one for name, one in mds if name == host.name[-1])),
+            daemons=(
+                *host.daemons,
+                *(daemon for host_letter, daemon in mds if host_letter == host.name[-1]),
+            ),
         )
-        for host in found.hosts.values()
+        for host in cluster_facts.hosts.values()
         if host.name[-1] in hosts
     ]
-    return replace(found, hosts=facts.hosts(*own), cluster=facts.view(**seen))
+    return replace(cluster_facts, hosts=facts.hosts(*host_facts), cluster=facts.view(**ceph_state))
 
 
 def mds(on, name, **values):
+    """Return the host letter `on` and the facts of an MDS there that is configured for SPEC."""
     spec = read(SPEC)
-    own = Daemons(name="files", spec=spec, cluster=cluster().spec, view=facts.healthy())
-    record = own._entry(name)["record"]
+    mds_planner = Daemons(name="files", spec=spec, cluster=cluster().spec, view=facts.healthy())
+    record = mds_planner._entry(name)["record"]
     return on, facts.daemon(DaemonType.MDS, name, **{"record": record, **values})
 
 
@@ -91,24 +110,31 @@ BOTH = (mds("a", "files-a"), mds("b", "files-b"))
 
 
 def child(name="files", **spec):
+    """Return a CephFilesystem with SPEC and these further fields."""
     return Child(key=ObjectKey("CephFilesystem", "rook-ceph", name), spec=read({**SPEC, **spec}))
 
 
 def planned(found, *others, **spec):
+    """Plan the filesystem `files`, and the resources `others`, against the facts `found`."""
     children = (child(**spec), *others)
     return planning.plan(Objects(cluster=cluster(), children=children), found)
 
 
 def lines(plan):
-    return [f"{one.action} {one.subject} {one.host or ''}".strip() for one in plan.changes]
+    """Return the action, subject and host of each change."""
+    return [
+        f"{change.action} {change.subject} {change.host or ''}".strip() for change in plan.changes
+    ]
 
 
 def server(**values):
+    """Return spec fields that override these values of metadataServer."""
     return {"metadataServer": {**SPEC["metadataServer"], **values}}
 
 
 def codes(reasons):
-    return [one.code for one in reasons]
+    """Return the code of each reason."""
+    return [reason.code for reason in reasons]
 
 
 def test_a_new_filesystem_gets_pools_and_daemons_on_different_hosts_in_one_run():
@@ -131,7 +157,9 @@ def test_a_new_filesystem_gets_pools_and_daemons_on_different_hosts_in_one_run()
             "standbys_wanted": 1,
         }
     ]
-    assert [one["id"] for own in plan.hosts.values() for one in own["mds_daemons"]] == [
+    assert [
+        entry["id"] for variables in plan.hosts.values() for entry in variables["mds_daemons"]
+    ] == [
         "files-a",
         "files-b",
     ]
@@ -167,13 +195,13 @@ def test_more_active_mds_get_more_daemons():
 
 
 def test_fewer_mds_leave_with_their_users_and_options():
-    found = replace(FILES, max_mds=2, standbys_wanted=2)
-    plan = planned(served(*BOTH, mds("c", "files-c"), filesystems=(found,)))
+    filesystem = replace(FILES, max_mds=2, standbys_wanted=2)
+    plan = planned(served(*BOTH, mds("c", "files-c"), filesystems=(filesystem,)))
     assert lines(plan)[-1] == "remove mds.files-c store-c"
     assert plan.hosts == {"store-c": {"mds_removed": [{"id": "files-c"}]}}
-    given = plan.roles["filesystems"]
-    assert given["mds_removed_users"] == ["mds.files-c"]
-    assert given["mds_removed_settings"] == [{"section": "mds.files-c", "name": "mds_join_fs"}]
+    variables = plan.roles["filesystems"]
+    assert variables["mds_removed_users"] == ["mds.files-c"]
+    assert variables["mds_removed_settings"] == [{"section": "mds.files-c", "name": "mds_join_fs"}]
 
 
 def test_mds_that_others_have_set_up_stay():
@@ -181,8 +209,9 @@ def test_mds_that_others_have_set_up_stay():
 
 
 def test_the_cache_gets_its_share_of_the_memory():
+    """The MDS cache gets half of the memory limit."""
     plan = planned(room(), **server(resources={"limits": {"memory": "8Gi"}}))
-    values = {one["name"]: one["value"] for one in plan.roles["mds"]["mds_settings"]}
+    values = {setting["name"]: setting["value"] for setting in plan.roles["mds"]["mds_settings"]}
     assert values == {"mds_join_fs": "files", "mds_cache_memory_limit": str(4 * 1024**3)}
     limit = {"memory_limit": 8 * 1024**3}
     assert plan.hosts[HostName("store-a")]["mds_daemons"][0]["resources"] == limit
@@ -196,13 +225,15 @@ def test_without_the_package_nothing_is_made_and_the_hosts_are_named():
 
 
 def test_a_single_mds_is_told():
+    """A filesystem without a standby MDS gets a warning."""
     assert codes(planned(room(), **server(activeStandby=False)).notices) == ["MdsNoStandby"]
 
 
 def test_mds_go_to_the_hosts_of_their_group():
-    found = room()
-    host = replace(found.hosts[HostName("store-c")], groups=("mdss",))
-    plan = planned(facts.changed(found, host))
+    """The inventory group `mdss` limits the hosts that get an MDS."""
+    cluster_facts = room()
+    host = replace(cluster_facts.hosts[HostName("store-c")], groups=("mdss",))
+    plan = planned(facts.changed(cluster_facts, host))
     assert set(plan.hosts) == {"store-c"}
 
 
@@ -216,8 +247,8 @@ def test_an_anti_affinity_of_rooks_examples_keeps_them_apart():
 
 
 def test_an_mds_that_may_be_on_a_silent_host_is_not_made_twice():
-    found = served(BOTH[0], auth=(AuthEntity(entity="mds.files-b", caps={}),))
-    assert planned(facts.changed(found, facts.silent("store-b"))).changes == ()
+    cluster_facts = served(BOTH[0], auth=(AuthEntity(entity="mds.files-b", caps={}),))
+    assert planned(facts.changed(cluster_facts, facts.silent("store-b"))).changes == ()
 
 
 @pytest.mark.parametrize(
@@ -240,6 +271,7 @@ def test_pools_have_rooks_names(spec, name):
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
+    """If Ceph's filesystems are unknown, the plan must not assume that there are none."""
     assert codes(planned(room(filesystems=None)).blocked) == ["FilesystemsUnknown"]
 
 
@@ -252,14 +284,15 @@ def test_a_filesystem_that_cannot_be_made_does_not_hold_up_the_others():
 
 
 def test_mds_are_kept_running_while_a_new_pool_has_no_place():
-    found = served(BOTH[0], mds("b", "files-b", active="failed"))
+    cluster_facts = served(BOTH[0], mds("b", "files-b", active="failed"))
     more = [*SPEC["dataPools"], {"replicated": {"size": 3}, "deviceClass": "ssd", "name": "b"}]
-    plan = planned(found, dataPools=more)
+    plan = planned(cluster_facts, dataPools=more)
     assert codes(plan.blocked) == ["PoolImpossible"]
     assert lines(plan) == ["start mds.files-b store-b"]
 
 
 def test_a_pool_without_places_holds_up_its_filesystem():
+    """One host in the CRUSH map is too few for the replicas."""
     plan = planned(room(crush_hosts={"store-a": {"root": "default"}}))
     assert "PoolImpossible" in codes(plan.blocked)
     assert not any("filesystem" in line for line in lines(plan))
@@ -275,7 +308,7 @@ def test_a_pool_without_places_holds_up_its_filesystem():
 def test_a_filesystem_that_was_closed_or_removed_by_hand_waits_for_the_admin(filesystems, command):
     pools = tuple(replace(pool, stored=4096) for pool in POOLS)
     child = Child(key=ObjectKey("CephFilesystem", "rook-ceph", "files"), spec=read(SPEC))
-    seen = served(*BOTH, pools=pools, filesystems=filesystems)
-    plan = planning.plan(Objects(cluster=cluster(), children=(child,)), seen)
+    cluster_facts = served(*BOTH, pools=pools, filesystems=filesystems)
+    plan = planning.plan(Objects(cluster=cluster(), children=(child,)), cluster_facts)
     assert "filesystems" not in plan.roles
     assert command in plan.blocked[0].message

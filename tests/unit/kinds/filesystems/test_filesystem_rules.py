@@ -1,4 +1,8 @@
-"""Each error in a filesystem or subvolume group must name its place in the manifest."""
+"""Each error in a filesystem or subvolume group must name its place in the manifest.
+
+A kind's `refusals` are the rules that reject a spec, and its `warnings` those that only warn.
+`fits` checks a spec against the CephCluster. SPEC is a valid spec of a CephFilesystem.
+"""
 
 import json
 
@@ -15,8 +19,9 @@ COPIES = {"replicated": {"size": 3}}
 
 
 def findings(kind, rules, spec):
-    found = rule.apply(rules, kind.spec.model_validate_json(json.dumps(spec)), ())
-    return [".".join(map(str, one.path[1:])) for one in found]
+    """Return the dotted path, below `spec`, of each field that breaks one of the rules."""
+    violations = rule.apply(rules, kind.spec.model_validate_json(json.dumps(spec)), ())
+    return [".".join(map(str, finding.path[1:])) for finding in violations]
 
 
 @pytest.mark.parametrize(
@@ -50,13 +55,14 @@ def test_a_probe_may_run_any_command():
         "metadata": {"name": "files", "namespace": "rook-ceph"},
         "spec": {**SPEC, "metadataServer": server},
     }
-    found = children.from_api_object(raw, filesystems.FILESYSTEM)
-    child, problems, _ = children.parse_one(found, cluster())
+    document = children.from_api_object(raw, filesystems.FILESYSTEM)
+    child, problems, _ = children.parse_one(document, cluster())
     assert problems == ()
     assert child.spec.metadata_server.liveness_probe.probe.exec.command[2].startswith("ask ${NAME}")
 
 
 def test_pools_that_are_named_by_their_place_are_told():
+    """A data pool without a name is named after its index in the list, which gets a warning."""
     kind, pools = filesystems.FILESYSTEM, [{**COPIES, "name": "a"}, COPIES]
     assert findings(kind, kind.warnings, {**SPEC, "dataPools": pools}) == ["dataPools.1.name"]
 
@@ -65,8 +71,8 @@ def test_pools_in_a_stretch_cluster_have_four_copies():
     zones = [{"name": name, "arbiter": name == "a"} for name in "abc"]
     stretched = cluster(mon={"count": 5, "stretchCluster": {"zones": tuple(zones)}}).spec
     spec = filesystems.FILESYSTEM.spec.model_validate_json(json.dumps(SPEC))
-    found = [one.path for one in filesystems.FILESYSTEM.fits(spec, stretched)]
-    assert found == [("metadataPool", "replicated", "size"), ("dataPools", 0, "replicated", "size")]
+    paths = [finding.path for finding in filesystems.FILESYSTEM.fits(spec, stretched)]
+    assert paths == [("metadataPool", "replicated", "size"), ("dataPools", 0, "replicated", "size")]
 
 
 @pytest.mark.parametrize(

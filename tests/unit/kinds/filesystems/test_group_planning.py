@@ -1,4 +1,13 @@
-"""Test the plan for subvolume groups."""
+"""Test the plan for subvolume groups.
+
+`room()` returns the facts of a cluster without a filesystem, and `served()` those with the
+filesystem `files`, whose id is 0. Their `made` has our markers in the mons of what we created; None
+means unknown. A group's marker is `<hash of its settings>-<filesystem id>`, and the hash is the
+`record` of its module input. `reported` returns the fields of a resource's status.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 import json
 from dataclasses import replace
@@ -19,16 +28,19 @@ FILES = Child(key=ObjectKey("CephFilesystem", "rook-ceph", "files"), spec=read(S
 
 
 def read_group(**spec):
+    """Parse these fields as the spec of a subvolume group."""
     return GroupSpec.model_validate_json(json.dumps(spec))
 
 
 def group(**spec):
-    given = read_group(**{"filesystemName": "files", **spec})
+    """Return the subvolume group `team-a` of the filesystem `files`."""
+    group_spec = read_group(**{"filesystemName": "files", **spec})
     key = ObjectKey("CephFilesystemSubVolumeGroup", "rook-ceph", "team-a")
-    return Child(key=key, spec=given)
+    return Child(key=key, spec=group_spec)
 
 
 def planned(found, *children):
+    """Plan the subvolume groups among these resources against the facts `found`."""
     return groups.plan(Objects(cluster=cluster(), children=children), found)
 
 
@@ -50,10 +62,10 @@ def test_a_group_is_made_in_the_same_run_as_its_filesystem():
 
 
 def test_a_group_that_was_made_as_described_needs_nothing():
-    one = group(pinning={"export": 0})
-    record = groups.module_input(one)["record"]
+    subvolume_group = group(pinning={"export": 0})
+    record = groups.module_input(subvolume_group)["record"]
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
-    assert planned(served(made=made), one) == ObjectPlan()
+    assert planned(served(made=made), subvolume_group) == ObjectPlan()
     (change,) = planned(served(made=made), group(pinning={"export": 1})).changes
     assert (change.action, "the pinning" in change.reason) == ("update", True)
 
@@ -61,34 +73,42 @@ def test_a_group_that_was_made_as_described_needs_nothing():
 def test_a_group_is_made_again_in_a_filesystem_that_was_made_again():
     record = groups.module_input(group())["record"]
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-7"}
-    assert [one.action for one in planned(served(made=made), group()).changes] == ["create"]
+    assert [change.action for change in planned(served(made=made), group()).changes] == ["create"]
 
 
 def test_a_group_without_its_filesystem_waits():
     plan = planned(room(made={}), group())
-    assert [one.code for one in plan.blocked] == ["SubVolumeGroupWaits"]
+    assert [reason.code for reason in plan.blocked] == ["SubVolumeGroupWaits"]
     assert plan.changes == ()
 
 
 def test_the_status_has_the_values_of_rook():
-    one = replace(group(), key=replace(group().key, name="group-a"))
-    profile = SUB_VOLUME_GROUP.profile(replace(one, spec=read_group(filesystemName="myfs")))
+    subvolume_group = replace(group(), key=replace(group().key, name="group-a"))
+    profile = SUB_VOLUME_GROUP.profile(
+        replace(subvolume_group, spec=read_group(filesystemName="myfs"))
+    )
     assert profile.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
-    assert SUB_VOLUME_GROUP.reported(one, room()) == {"info": {}}
-    made = {groups.record_key(one): f"{groups.module_input(one)['record']}-7"}
+    assert SUB_VOLUME_GROUP.reported(subvolume_group, room()) == {"info": {}}
+    made = {
+        groups.record_key(subvolume_group): f"{groups.module_input(subvolume_group)['record']}-7"
+    }
     applied = replace(
         room(),
         cluster=replace(room().cluster, made=made, filesystems=(Filesystem(name="files", id=7),)),
     )
-    assert SUB_VOLUME_GROUP.reported(one, applied) == {"info": {"pinning": "distributed=1"}}
+    assert SUB_VOLUME_GROUP.reported(subvolume_group, applied) == {
+        "info": {"pinning": "distributed=1"}
+    }
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
+    """If our markers could not be read, the plan must not assume that there are none."""
     plan = planned(served(made=None), group())
-    assert [one.code for one in plan.blocked] == ["SubVolumeGroupsUnknown"]
+    assert [reason.code for reason in plan.blocked] == ["SubVolumeGroupsUnknown"]
 
 
 def test_fields_for_kubernetes_are_named():
+    """On hosts, clusterID gets a warning and changes nothing else."""
     plan = planned(served(made={}), group(clusterID="mine"))
     assert "spec.clusterID" in plan.notices[0].message
     assert replace(plan, notices=()) == planned(served(made={}), group())
@@ -104,6 +124,7 @@ def test_fields_for_kubernetes_are_named():
     ],
 )
 def test_a_change_by_hand_is_put_back(in_ceph, expected):
+    """`expected` has each change's action, and whether it reports lost data."""
     team = group(quota="1Ki", pinning={"export": 0})
     made = {groups.record_key(team): f"{groups.module_input(team)['record']}-0"}
     files = Files(trees={"files": Tree(groups={"team-a": in_ceph})})

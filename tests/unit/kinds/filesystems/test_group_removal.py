@@ -1,4 +1,9 @@
-"""Test what is removed when a CephFilesystemSubVolumeGroup is deleted."""
+"""Test what is removed when a CephFilesystemSubVolumeGroup is deleted.
+
+`group()` is the group `team-a` of the filesystem `files`. `served()` returns facts with that
+filesystem, and `room()` facts without it. Their `made` has our markers in the mons of what we
+created, here `<hash of the settings>-<filesystem id>`. None means that they are unknown.
+"""
 
 from dataclasses import replace
 
@@ -11,19 +16,19 @@ MADE = {"CephFilesystemSubVolumeGroup/files/team-a": "5e-0"}
 
 def test_a_group_that_was_made_goes():
     plan = group_removal.plan(group(), served(made=MADE))
-    assert [one.subject for one in plan.changes] == ["group team-a of filesystem files"]
+    assert [change.subject for change in plan.changes] == ["group team-a of filesystem files"]
     entry = {"name": "team-a", "filesystem": "files"}
     assert plan.roles == {"subvolume_groups": {"subvolume_groups_removed": [entry]}}
 
 
 def test_without_the_group_or_its_filesystem_nothing_is_left():
-    for found in (served(made={}), room(made=MADE)):
-        assert group_removal.plan(group(), found).changes == ()
+    for cluster_facts in (served(made={}), room(made=MADE)):
+        assert group_removal.plan(group(), cluster_facts).changes == ()
 
 
 def test_an_unknown_group_is_not_taken_for_gone():
     plan = group_removal.plan(group(), served(made=None))
-    assert [one.code for one in plan.blocked] == ["SubVolumeGroupsUnknown"]
+    assert [reason.code for reason in plan.blocked] == ["SubVolumeGroupsUnknown"]
 
 
 def test_force_deletion_is_named_as_having_no_effect():

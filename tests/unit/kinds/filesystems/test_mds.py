@@ -1,4 +1,10 @@
-"""Running MDS daemons restart one at a time. None restarts while a restarted MDS is down."""
+"""Running MDS daemons restart one at a time. None restarts while a restarted MDS is down.
+
+`mds(host letter, name)` is an MDS daemon. With `record="old"` its configuration is outdated, and
+`active` is the state of its unit. `served(*daemons)` returns the facts of the filesystem `files`,
+whose active MDS is files-a. `planned(facts)` plans it, and `lines(plan)` gives the changes as text.
+`plan.later` has the postponed changes, and `plan.roles` the Ansible roles in their order.
+"""
 
 from dataclasses import replace
 
@@ -19,6 +25,7 @@ def test_the_active_mds_restarts_when_the_standby_is_back():
 
 
 def test_a_restart_ends_when_the_filesystem_is_served_again():
+    """The role `filesystems` follows the restart, to wait until the filesystem is served."""
     assert list(planned(served(ACTIVE, mds("b", "files-b"))).roles) == ["mds", "filesystems"]
 
 
@@ -29,11 +36,11 @@ def test_a_new_mds_starts_before_any_restart():
 def test_nothing_restarts_while_a_restarted_mds_is_down():
     plan = planned(served(ACTIVE, mds("b", "files-b", active="failed")))
     assert lines(plan) == ["start mds.files-b store-b"]
-    assert [(one.code, one.host) for one in plan.notices] == [("MdsNotBack", "store-b")]
+    assert [(notice.code, notice.host) for notice in plan.notices] == [("MdsNotBack", "store-b")]
 
 
 def test_skipping_the_host_of_the_failed_mds_does_not_allow_the_next_restart():
-    found = served(ACTIVE, mds("b", "files-b", active="failed"))
-    failed = replace(found.hosts["store-b"], reachable=False, refusal="HostFailed")
-    hosts = (found.hosts["store-a"], failed, found.hosts["store-c"])
-    assert lines(planned(replace(found, hosts=facts.hosts(*hosts)))) == []
+    cluster_facts = served(ACTIVE, mds("b", "files-b", active="failed"))
+    failed = replace(cluster_facts.hosts["store-b"], reachable=False, refusal="HostFailed")
+    hosts = (cluster_facts.hosts["store-a"], failed, cluster_facts.hosts["store-c"])
+    assert lines(planned(replace(cluster_facts, hosts=facts.hosts(*hosts)))) == []

@@ -1,6 +1,15 @@
 """Test the MDS daemons of a filesystem in Kubernetes.
 
 The plan chooses no node for them. Active MDS daemons restart last.
+
+`served()` returns the facts of the filesystem FILES, whose active MDS is files-a, and
+`planned(facts)` plans it. `lines` gives the changes as text, `codes` the codes of reasons, and
+`server` overrides metadataServer. A daemon's `record` is the hash of its applied configuration;
+`pods(*records)` has one daemon for each. `running_seconds=-1.0` means that its pod does not run.
+`staying` is how many daemons must keep running while nodes are drained.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
 """
 
 from dataclasses import replace
@@ -27,25 +36,27 @@ def pods(*records, image="20.2.4", **view):
     All of its MDS daemons are listed under the first node.
     """
     ids = (f"files-{letter}" for letter in "abc")
-    found = [
+    mds_daemons = [
         facts.daemon(facts.DaemonType.MDS, name, record=record, running_seconds=9.0)
         for name, record in zip(ids, records, strict=False)
     ]
-    seen = served(**{"versions": {"mon": {VERSION: 3}, "osd": {VERSION: 3}}, **view})
-    hosts = [replace(one, pods=True, ceph_version=image) for one in seen.hosts.values()]
-    first = replace(hosts[0], daemons=(*hosts[0].daemons, *found))
-    return replace(seen, hosts=facts.hosts(first, *hosts[1:]))
+    cluster_facts = served(**{"versions": {"mon": {VERSION: 3}, "osd": {VERSION: 3}}, **view})
+    hosts = [replace(host, pods=True, ceph_version=image) for host in cluster_facts.hosts.values()]
+    first = replace(hosts[0], daemons=(*hosts[0].daemons, *mds_daemons))
+    return replace(cluster_facts, hosts=facts.hosts(first, *hosts[1:]))
 
 
 def daemons(plan):
-    ((place, given),) = plan.hosts.items()
-    assert place == "store-a"
-    return given["mds_daemons"]
+    """Return the Ansible variables of each MDS that the plan creates or changes."""
+    ((node, variables),) = plan.hosts.items()
+    assert node == "store-a"
+    return variables["mds_daemons"]
 
 
 @pytest.fixture
 def records():
-    return {one["id"][-1]: one["record"] for one in daemons(planned(pods()))}
+    """Return the configuration hashes of up-to-date daemons, by their letter."""
+    return {entry["id"][-1]: entry["record"] for entry in daemons(planned(pods()))}
 
 
 def test_missing_mds_are_made_for_their_object():
@@ -74,6 +85,7 @@ def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
 
 
 def test_an_mds_that_could_not_start_again_holds_only_its_own_set():
+    """If files-b could not start again, neither it nor the active MDS restarts."""
     obstacles = {"mds.files-b": StartObstacle(message="no node has room; add one")}
     plan = planned(replace(pods("old", "old"), start_obstacles=obstacles))
     assert lines(plan) == []
@@ -93,10 +105,10 @@ def test_mds_are_upgraded_after_the_osds(records):
 
 
 def test_a_surplus_mds_leaves_with_its_user(records):
-    alone = server(activeStandby=False)
-    found = replace(FILES, standby_replay=False, standbys_wanted=0)
-    first = daemons(planned(pods(filesystems=(found,)), **alone))[0]["record"]
-    plan = planned(pods(first, records["b"], filesystems=(found,)), **alone)
+    no_standby = server(activeStandby=False)
+    filesystem = replace(FILES, standby_replay=False, standbys_wanted=0)
+    first_record = daemons(planned(pods(filesystems=(filesystem,)), **no_standby))[0]["record"]
+    plan = planned(pods(first_record, records["b"], filesystems=(filesystem,)), **no_standby)
     assert lines(plan) == ["remove mds.files-b"]
     assert plan.hosts == {"store-a": {"mds_removed": [{"id": "files-b"}]}}
     assert plan.roles["filesystems"]["mds_removed_users"] == ["mds.files-b"]
@@ -109,10 +121,11 @@ def test_a_surplus_mds_leaves_with_its_user(records):
 def test_a_later_pass_restarts_the_active_mds_only_if_the_standby_is_back(
     records, running, expected
 ):
-    found = pods("old", records["b"])
-    first, *others = found.hosts.values()
-    own = (
-        one if one.id in running else replace(one, running_seconds=-1.0) for one in first.daemons
+    cluster_facts = pods("old", records["b"])
+    first, *others = cluster_facts.hosts.values()
+    node_daemons = (
+        daemon if daemon.id in running else replace(daemon, running_seconds=-1.0)
+        for daemon in first.daemons
     )
-    hosts = facts.hosts(replace(first, daemons=tuple(own)), *others)
-    assert lines(planned(replace(found, hosts=hosts))) == expected
+    hosts = facts.hosts(replace(first, daemons=tuple(node_daemons)), *others)
+    assert lines(planned(replace(cluster_facts, hosts=hosts))) == expected

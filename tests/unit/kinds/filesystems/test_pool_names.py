@@ -1,4 +1,10 @@
-"""Renaming or moving a pool in the manifest must never create a new, empty pool."""
+"""Renaming or moving a pool in the manifest must never create a new, empty pool.
+
+`served(*BOTH)` returns the facts of the filesystem FILES with both MDS daemons and the POOLS
+files-metadata and files-data0. `planned(facts, **spec)` plans it with these spec fields. `lines`
+gives the changes as text. `codes` gives the codes of `plan.blocked` (obstacles) or `plan.notices`
+(warnings). A data pool without a name is called `data<index>`.
+"""
 
 from dataclasses import replace
 
@@ -35,8 +41,8 @@ TWO = replace(FILES, data_pools=("files-data0", "files-wide"))
     ids=["renamed", "moved"],
 )
 def test_the_new_name_is_refused_and_both_are_named(pools, name):
-    found = served(*BOTH, pools=(*POOLS, WIDE), filesystems=(TWO,))
-    plan = planned(found, dataPools=pools)
+    cluster_facts = served(*BOTH, pools=(*POOLS, WIDE), filesystems=(TWO,))
+    plan = planned(cluster_facts, dataPools=pools)
     assert (lines(plan), codes(plan.blocked)) == ([], ["FilesystemPoolRenamed"])
     assert f"ceph osd pool rename files-data0 {name}" in plan.blocked[0].message
 
@@ -48,30 +54,36 @@ def test_an_additional_pool_is_made():
 
 def test_a_pool_that_somebody_else_added_prevents_nothing():
     theirs = replace(FILES, data_pools=("files-data0", "archive"))
-    found = served(*BOTH, filesystems=(theirs,))
-    assert planned(found, dataPools=[COPIES, {"name": "wide", **COPIES}]).blocked == ()
+    cluster_facts = served(*BOTH, filesystems=(theirs,))
+    assert planned(cluster_facts, dataPools=[COPIES, {"name": "wide", **COPIES}]).blocked == ()
 
 
 def test_a_renamed_pool_for_metadata_is_not_made_and_told():
+    """No pool is created for the new name, and the plan warns about the difference."""
     plan = planned(served(*BOTH), metadataPool={"name": "meta", **COPIES})
     assert lines(plan) == []
     assert "FilesystemDiffers" in codes(plan.notices)
 
 
 def test_a_rename_is_found_with_preserved_pool_names():
-    there = (POOLS[0], replace(POOLS[1], name="fast"))
-    found = served(*BOTH, pools=there, filesystems=(replace(FILES, data_pools=("fast",)),))
-    plan = planned(found, preservePoolNames=True, dataPools=[{"name": "quick", **COPIES}])
+    existing_pools = (POOLS[0], replace(POOLS[1], name="fast"))
+    cluster_facts = served(
+        *BOTH, pools=existing_pools, filesystems=(replace(FILES, data_pools=("fast",)),)
+    )
+    plan = planned(cluster_facts, preservePoolNames=True, dataPools=[{"name": "quick", **COPIES}])
     assert (lines(plan), codes(plan.blocked)) == ([], ["FilesystemPoolRenamed"])
 
 
 def test_unnamed_pools_do_not_get_the_settings_of_each_other():
-    two = {"replicated": {"size": 2}}
-    there = (*POOLS, replace(POOLS[1], id=3, name="files-data1", size=2))
-    both = replace(FILES, data_pools=("files-data0", "files-data1"))
-    found = served(*BOTH, pools=there, filesystems=(both,))
-    for moved in ([two, COPIES], [two]):
-        plan = planned(found, dataPools=moved)
+    two_copies = {"replicated": {"size": 2}}
+    existing_pools = (*POOLS, replace(POOLS[1], id=3, name="files-data1", size=2))
+    filesystem = replace(FILES, data_pools=("files-data0", "files-data1"))
+    cluster_facts = served(*BOTH, pools=existing_pools, filesystems=(filesystem,))
+    for reordered in ([two_copies, COPIES], [two_copies]):
+        plan = planned(cluster_facts, dataPools=reordered)
         assert (lines(plan), codes(plan.blocked)) == ([], ["FilesystemPoolsReordered"])
-    for meant in ([two, two], [{"name": "data0", **two}, {"name": "data1", **COPIES}]):
-        assert planned(found, dataPools=meant).blocked == ()
+    for intended in (
+        [two_copies, two_copies],
+        [{"name": "data0", **two_copies}, {"name": "data1", **COPIES}],
+    ):
+        assert planned(cluster_facts, dataPools=intended).blocked == ()

@@ -1,4 +1,10 @@
-"""Test what is removed when a CephFilesystem is deleted, and what stays."""
+"""Test what is removed when a CephFilesystem is deleted, and what stays.
+
+`child()` is the CephFilesystem `files`. `served(*daemons)` returns the facts of a cluster with that
+filesystem (FILES), its POOLS, and options in the mons (`config`) for files-a to files-c. `BOTH[0]`
+is the daemon files-a. A pool's `owner` is the tag that we put on it: empty if others made the pool,
+and ending in `=stays` if it is to be preserved.
+"""
 
 from dataclasses import replace
 
@@ -19,8 +25,9 @@ NOTHING = served(config=(), filesystems=(), pools=())
 
 
 def removed(found, **spec):
+    """Return the subjects and the role variables of the deletion plan for the facts `found`."""
     plan = removal.plan(child(**spec), found)
-    return [one.subject for one in plan.changes], plan.roles
+    return [change.subject for change in plan.changes], plan.roles
 
 
 def test_a_filesystem_goes_with_its_pools_and_daemons():
@@ -46,8 +53,8 @@ def test_nothing_is_left_to_do_once_all_of_it_is_gone():
 def test_pools_of_others_stay():
     shared = Pool(id=7, name="files-data0", rule="r", applications=("cephfs", "rbd"))
     other = replace(FILES, name="other", data_pools=())
-    found = served(pools=(POOLS[0], shared), filesystems=(FILES, other), config=())
-    assert removed(found)[0] == ["filesystem files"]
+    cluster_facts = served(pools=(POOLS[0], shared), filesystems=(FILES, other), config=())
+    assert removed(cluster_facts)[0] == ["filesystem files"]
 
 
 def test_a_filesystem_can_be_preserved():
@@ -59,6 +66,7 @@ def test_a_filesystem_can_be_preserved():
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_gone():
+    """If Ceph's filesystems are unknown, the deletion must not count as finished."""
     assert codes(removal.plan(child(), served(filesystems=None)).blocked) == ["FilesystemsUnknown"]
 
 
@@ -68,8 +76,8 @@ def test_on_hosts_pools_that_somebody_else_made_stay():
 
 
 def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
-    (found,) = removal.created_filesystems(served(pools=OURS))
-    assert (found.key.name, found.spec.preserve_filesystem_on_delete) == ("files", False)
+    (resource,) = removal.created_filesystems(served(pools=OURS))
+    assert (resource.key.name, resource.spec.preserve_filesystem_on_delete) == ("files", False)
     staying = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OURS)
     assert list(removal.created_filesystems(served(pools=staying, filesystems=(), config=()))) == []
 

@@ -1,6 +1,13 @@
 """Test where rbd-mirror and cephfs-mirror run.
 
 The tests also cover the order in which these daemons start, restart and are removed.
+
+A daemon's `record` is the hash of its applied configuration: `"old"` is outdated, and an empty one
+means that others set the daemon up. `active` is the state of its unit. `facts.silent` is an
+unreachable host. `RBD_MIRROR.made(facts)` lists the resources that we created.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
 """
 
 from dataclasses import replace
@@ -18,10 +25,12 @@ NOT_ON_A = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": T
 
 
 def child(name="images", kind=RBD_MIRROR, **spec):
+    """Return a CephRBDMirror, or a resource of another `kind`."""
     return Child(key=ObjectKey(kind.name, "rook-ceph", name), spec=kind.spec.model_validate(spec))
 
 
 def mirror(name, **values):
+    """Return the facts of an up-to-date rbd-mirror daemon, changed by `values`."""
     record = config_hash(type="rbd-mirror", id=name)
     return facts.daemon(DaemonType.RBD_MIRROR, name, **{"record": record, **values})
 
@@ -31,24 +40,26 @@ def running(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
 
     A keyword argument adds a daemon to a host. For example, `a` adds it to store-a.
     """
-    found = facts.healthy()
+    cluster_facts = facts.healthy()
     hosts = [
         replace(
             host,
             binaries=(*host.binaries, *programs),
             daemons=(*host.daemons, *filter(None, [daemons.get(name[-1])])),
         )
-        for name, host in found.hosts.items()
+        for name, host in cluster_facts.hosts.items()
     ]
-    return facts.changed(found, *hosts)
+    return facts.changed(cluster_facts, *hosts)
 
 
 def planned(found, *children, kind=RBD_MIRROR):
+    """Plan these resources against the facts `found`."""
     return kind.plan(Objects(cluster=clusters.cluster(), children=children), found)
 
 
 def lines(plan):
-    return [f"{one.action} {one.subject} {one.host}" for one in plan.changes]
+    """Return the action, subject and host of each change."""
+    return [f"{change.action} {change.subject} {change.host}" for change in plan.changes]
 
 
 def test_each_daemon_gets_its_own_host():
@@ -70,8 +81,10 @@ def test_a_second_pass_changes_nothing():
 
 
 def test_too_few_hosts_and_missing_packages_are_named():
-    assert [one.code for one in planned(running(), child(count=4)).blocked] == ["MirrorPlacement"]
-    codes = [one.code for one in planned(running(programs=()), child(count=1)).blocked]
+    assert [reason.code for reason in planned(running(), child(count=4)).blocked] == [
+        "MirrorPlacement"
+    ]
+    codes = [reason.code for reason in planned(running(programs=()), child(count=1)).blocked]
     assert codes == ["MirrorPlacement", "MissingPackage", "MissingPackage", "MissingPackage"]
 
 
@@ -83,43 +96,45 @@ def test_daemons_restart_one_at_a_time_and_not_while_one_is_down():
 
 
 def test_a_daemon_starts_on_its_new_host_before_it_leaves_and_keeps_its_key():
-    wanted = child(count=1, placement=NOT_ON_A)
-    assert lines(planned(running(a=mirror("a")), wanted)) == ["create rbd-mirror.a store-b"]
-    plan = planned(running(a=mirror("a"), b=mirror("a")), wanted)
+    resource = child(count=1, placement=NOT_ON_A)
+    assert lines(planned(running(a=mirror("a")), resource)) == ["create rbd-mirror.a store-b"]
+    plan = planned(running(a=mirror("a"), b=mirror("a")), resource)
     assert lines(plan) == ["remove rbd-mirror.a store-a"]
     assert plan.roles == {"mirror_daemons": {"mirror_daemons_removed_users": []}}
 
 
 def test_a_lower_count_removes_our_daemon_with_its_key_and_leaves_those_of_others():
-    found = running(a=mirror("a"), b=mirror("b"), c=mirror("theirs", record=""))
-    plan = planned(found, child(count=1))
+    cluster_facts = running(a=mirror("a"), b=mirror("b"), c=mirror("theirs", record=""))
+    plan = planned(cluster_facts, child(count=1))
     assert lines(plan) == ["remove rbd-mirror.b store-b"]
     assert plan.roles["mirror_daemons"]["mirror_daemons_removed_users"] == ["client.rbd-mirror.b"]
 
 
 def test_a_daemon_that_may_be_on_an_unreachable_host_is_not_made_again():
-    found = running()
+    cluster_facts = running()
     auth = (AuthEntity(entity="client.rbd-mirror.a", caps={}),)
-    found = facts.changed(found, facts.silent("store-c"), cluster=replace(found.cluster, auth=auth))
-    assert lines(planned(found, child(count=1))) == []
+    cluster_facts = facts.changed(
+        cluster_facts, facts.silent("store-c"), cluster=replace(cluster_facts.cluster, auth=auth)
+    )
+    assert lines(planned(cluster_facts, child(count=1))) == []
 
 
 def test_a_second_resource_is_refused():
     plan = planned(running(), child("second", count=2), child("first", count=1))
     assert lines(plan) == ["create rbd-mirror.a store-a"]
-    assert [one.code for one in plan.blocked] == ["SecondMirror"]
+    assert [reason.code for reason in plan.blocked] == ["SecondMirror"]
 
 
 def test_a_deletion_removes_only_our_daemons():
-    found = running(a=mirror("a"), c=mirror("theirs", record=""))
-    (made,) = RBD_MIRROR.made(found)
-    assert lines(RBD_MIRROR.remove(made, found)) == ["remove rbd-mirror.a store-a"]
+    cluster_facts = running(a=mirror("a"), c=mirror("theirs", record=""))
+    (resource,) = RBD_MIRROR.made(cluster_facts)
+    assert lines(RBD_MIRROR.remove(resource, cluster_facts)) == ["remove rbd-mirror.a store-a"]
     assert list(RBD_MIRROR.made(running(c=mirror("theirs", record="")))) == []
 
 
 def test_a_daemon_whose_user_was_removed_is_repaired():
-    seen = running(a=mirror("a"))
+    cluster_facts = running(a=mirror("a"))
     users = (AuthEntity(entity=name, caps={}) for name in ("client.admin", "client.rbd-mirror.ab"))
-    cluster = replace(seen.cluster, auth=tuple(users))
-    plan = planned(replace(seen, cluster=cluster), child(count=1))
+    cluster = replace(cluster_facts.cluster, auth=tuple(users))
+    plan = planned(replace(cluster_facts, cluster=cluster), child(count=1))
     assert lines(plan) == ["repair rbd-mirror.a store-a"]

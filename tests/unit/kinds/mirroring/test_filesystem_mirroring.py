@@ -1,4 +1,9 @@
-"""Test the plan for the mirroring of a filesystem."""
+"""Test the plan for the mirroring of a filesystem.
+
+`room` returns the facts of a cluster, here with the filesystem FILES and its POOLS. FINE is a
+mirroring state without problems. `entries(plan)` returns the input of the role `mirroring`,
+`lines(plan)` the changes as text, and `codes(plan)` the codes of what blocks it.
+"""
 
 from dataclasses import replace
 
@@ -17,6 +22,7 @@ MODULES = MgrModules(enabled=("mirroring", "snap_schedule"))
 
 
 def filesystem(directories="", **section):
+    """Return a mirrored CephFilesystem. `directories` is a comma-separated list of paths."""
     return Child(
         key=ObjectKey("CephFilesystem", "rook-ceph", "files"),
         spec=read({**SPEC, "mirroring": {"enabled": True, **section}}),
@@ -26,12 +32,18 @@ def filesystem(directories="", **section):
 
 
 def known(record=None, modules=MODULES):
+    """Return facts. `record` is what we stored about the mirroring; None if it is not set up."""
     intents = {} if record is None else {"mirroring/filesystem/files": {"id": FILES.id, **record}}
-    view = {"intents": intents, "mirroring": {"filesystem/files": FINE}, "mgr_modules": modules}
-    return room(pools=POOLS, filesystems=(FILES,), **view)
+    ceph_state = {
+        "intents": intents,
+        "mirroring": {"filesystem/files": FINE},
+        "mgr_modules": modules,
+    }
+    return room(pools=POOLS, filesystems=(FILES,), **ceph_state)
 
 
 def planned(child, found, **spec):
+    """Plan the mirroring of `child` against the facts `found`. `spec` is the CephCluster's."""
     return mirroring.plan(child, Objects(cluster=cluster(**spec), children=(child,)), found)
 
 
@@ -45,7 +57,11 @@ def test_paths_times_and_retention_get_cephs_form():
 
     assert entry["directories"] == ["/a", "/b"]
     assert entry["schedules"] == [{"path": "/", "interval": "1w", "start": "2024-01-01T19:00:00"}]
-    assert [f"{one['count']}{one['period']}" for one in entry["retention"]] == ["24h", "4w", "6M"]
+    assert [f"{rule['count']}{rule['period']}" for rule in entry["retention"]] == [
+        "24h",
+        "4w",
+        "6M",
+    ]
 
 
 def test_only_the_needed_mgr_modules_are_turned_on():
@@ -60,6 +76,7 @@ def test_a_module_that_the_cluster_turns_off_is_not_turned_on():
 
 @pytest.mark.parametrize("directories", ["work", "/a,/a/b", "/,/a"])
 def test_impossible_directories_change_nothing(directories):
+    """A path must be absolute, and must not be inside another one."""
     plan = planned(filesystem(directories), known({"directories": ["/a"]}))
     assert (plan.changes, codes(plan)) == ((), ["MirroringImpossible"])
 
@@ -72,12 +89,16 @@ def test_a_directory_that_leaves_is_removed():
 @pytest.mark.parametrize("enabled", [True, False])
 def test_the_keyrings_of_its_mds_are_not_removed_with_other_secrets(enabled):
     names = ("rook-ceph-mds-files-a-keyring", "fs-peer-token-files")
-    secrets, found = tuple(UserSecret(name=one, owner="uid") for one in names), known({})
+    secrets, cluster_facts = (
+        tuple(UserSecret(name=secret_name, owner="uid") for secret_name in names),
+        known({}),
+    )
     hosts = {
-        name: replace(one, pods=True, user_secrets=secrets) for name, one in found.hosts.items()
+        name: replace(host, pods=True, user_secrets=secrets)
+        for name, host in cluster_facts.hosts.items()
     }
-    plan = planned(filesystem(enabled=enabled), replace(found, hosts=hosts))
-    assert {one["name"] for one in plan.roles["mirroring"]["mirroring_secrets"]} == {names[1]}
+    plan = planned(filesystem(enabled=enabled), replace(cluster_facts, hosts=hosts))
+    assert {secret["name"] for secret in plan.roles["mirroring"]["mirroring_secrets"]} == {names[1]}
 
 
 def test_its_mirroring_ends_before_a_filesystem_is_deleted():

@@ -1,4 +1,14 @@
-"""When a pool or a directory counts as stuck."""
+"""When a pool or a directory counts as stuck.
+
+`pool(ON)` is a mirrored CephBlockPool. `known({}, state)` returns facts in which we have set up its
+mirroring, and FINE is a state without problems. In an ImageGroup, `here` and `there` are the states
+that the local and the peer's rbd-mirror report, and `copied` is the time of the copy. `problem`
+says why the peer could not be asked.
+
+In a DirectoryCopy, `copied` and `waiting` are the times of the newest copied snapshot and of the
+oldest one that waits. `written` is when the copy last changed. `foreign` is a snapshot that
+somebody created at the peer.
+"""
 
 from dataclasses import replace
 
@@ -18,12 +28,14 @@ SENT = ImageGroup(name="disk", here="stopped", there="replaying", copied=LATE)
 
 
 def facts_with(*groups, problem=""):
+    """Return the facts of a mirrored pool with these images and one peer, whose uuid is `u`."""
     peers = {"u": Copies(problem=problem, message=problem)}
     info = {"peers": [{"uuid": "u"}]}
     return known({}, replace(FINE, info=info, peers=peers, copies=Copies(groups=groups)))
 
 
 def judged(*groups, problem=""):
+    """Return the replication state of a pool with these images: `health`, `why`, `last_copy`."""
     (state,) = mirroring.pool_replication(pool(ON), facts_with(*groups, problem=problem))
     return state
 
@@ -85,6 +97,7 @@ def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
     ],
 )
 def test_the_health_of_a_directory(copy, failures, expected):
+    """The daemon has recovered once, so only with two `failures` is it still failing."""
     peer = {"uuid": "u", "stats": {"failure_count": failures, "recovery_count": 1}}
     state = Mirrored(
         checked=NOW,

@@ -1,4 +1,15 @@
-"""Test when mirroring of pools and namespaces is enabled, changed, kept or disabled."""
+"""Test when mirroring of pools and namespaces is enabled, changed, kept or disabled.
+
+A record is what we store in the mons about the mirroring that we set up (RECORD). Its `id` is the
+pool's, and `taken` means that the mirroring was on before us. To release something is to forget it
+and leave it in Ceph. A peer that is `kept` is released instead of removed.
+
+FINE and BUSY are Ceph's mirroring state without and with mirrored images. WEST is a Secret with a
+peer's token. `room(*pools)` returns the facts of a cluster with these pools.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 import json
 from dataclasses import replace
@@ -35,59 +46,81 @@ USER = AuthEntity(entity="client.rbd-mirror-peer", caps={})
 
 
 def child(kind, model, name, spec):
+    """Return a resource whose spec is parsed with the pydantic `model`."""
     given = model.model_validate_json(json.dumps(spec))
     return Child(key=ObjectKey(kind, "rook-ceph", name), spec=given, uid=f"uid-{name}")
 
 
 def pool(section=None):
-    more = {} if section is None else {"mirroring": section}
-    return child("CephBlockPool", BlockPoolSpec, "images", {"replicated": {"size": 3}, **more})
+    """Return the CephBlockPool `images`, with `section` as its spec.mirroring."""
+    mirroring_field = {} if section is None else {"mirroring": section}
+    return child(
+        "CephBlockPool", BlockPoolSpec, "images", {"replicated": {"size": 3}, **mirroring_field}
+    )
 
 
 def namespace(section, called="team", **spec):
+    """Return a RADOS namespace of that pool, with `section` as its spec.mirroring."""
     spec = {"blockPoolName": "images", "mirroring": section, **spec}
     return child(namespaces.KIND, NamespaceSpec, called, spec)
 
 
 def known(record=None, state=FINE, **host):
+    """Return facts with RECORD changed by `record`, or without one. `host` changes every host."""
     intents = {"mirroring/pool/images": {**RECORD, **record}} if record is not None else {}
-    view = {"intents": intents, "mirroring": {"pool/images": state}, "made": {}, "auth": (USER,)}
-    found = room(IMAGES, **view, versions={"rbd-mirror": {"20": 1}})
-    return replace(found, hosts={name: replace(one, **host) for name, one in found.hosts.items()})
+    ceph_state = {
+        "intents": intents,
+        "mirroring": {"pool/images": state},
+        "made": {},
+        "auth": (USER,),
+    }
+    cluster_facts = room(IMAGES, **ceph_state, versions={"rbd-mirror": {"20": 1}})
+    return replace(
+        cluster_facts,
+        hosts={
+            name: replace(host_facts, **host) for name, host_facts in cluster_facts.hosts.items()
+        },
+    )
 
 
 def imported(**more):
+    """Return the record's field for a peer that was imported from the Secret `west`."""
     (entry,) = peers.entries(["west"], known(secrets=WEST))
     return {"peers": [{**entry, "site": "fsid", "uuid": "u", **more}]}
 
 
 def objects(*children):
+    """Return a CephCluster with these resources."""
     return Objects(cluster=cluster(), children=children)
 
 
 def planned(found, *children):
+    """Plan the mirroring of these resources against the facts `found`."""
     return planning.plan(objects(*children), found)
 
 
 def lines(plan):
-    return [f"{one.action} {one.subject}" for one in plan.changes]
+    """Return the action and subject of each change."""
+    return [f"{change.action} {change.subject}" for change in plan.changes]
 
 
 def codes(plan):
-    return [one.code for one in plan.blocked]
+    """Return the codes of the reasons that block the plan."""
+    return [reason.code for reason in plan.blocked]
 
 
 def entries(plan):
+    """Return the input of the role `mirroring`: one entry for each pool or namespace."""
     return plan.roles["mirroring"]["mirroring_wanted"]
 
 
 def test_a_new_pool_its_namespace_and_their_mirroring_are_one_run_in_this_order():
-    found = room(intents={}, made={})
-    plans = every_kind.plan_each_kind(objects(pool(ON), namespace({})), found)
+    cluster_facts = room(intents={}, made={})
+    plans = every_kind.plan_each_kind(objects(pool(ON), namespace({})), cluster_facts)
     step = every_kind.merge_into_step(plans, Layout(admin_host=HostName("store-a")))
 
     assert list(step.roles) == ["pools", "rados_namespaces", "mirroring"]
-    assert [one["name"] for one in entries(step)] == ["pool/images", "pool/images/team"]
+    assert [entry["name"] for entry in entries(step)] == ["pool/images", "pool/images/team"]
 
 
 def test_what_is_set_up_needs_nothing():
@@ -98,6 +131,7 @@ def test_what_is_set_up_needs_nothing():
 @pytest.mark.parametrize("section", [None, {"enabled": False}])
 @pytest.mark.parametrize("record", [None, {"id": 6}])
 def test_mirroring_without_our_record_is_left_alone(section, record):
+    """A record with the id 6 belongs to an earlier pool of the same name."""
     assert planned(known(record, BUSY), pool(section)).roles == {}
 
 
@@ -106,6 +140,7 @@ def test_mirroring_without_our_record_is_left_alone(section, record):
     [(False, None, "absent"), (True, None, "released"), (True, {"enabled": False}, "absent")],
 )
 def test_a_silent_manifest_ends_only_what_we_have_turned_on(taken, section, state):
+    """Without spec.mirroring, mirroring that we took over is released and stays enabled."""
     plan = planned(known({"taken": taken}), pool(section))
     assert entries(plan) == [{"name": "pool/images", "state": state}]
 
@@ -117,8 +152,10 @@ def test_mirroring_stays_while_images_are_mirrored(section):
 
 
 def test_nothing_changes_while_the_records_are_unknown():
-    found = known()
-    plan = planned(replace(found, cluster=replace(found.cluster, intents=None)), pool(ON))
+    cluster_facts = known()
+    plan = planned(
+        replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=None)), pool(ON)
+    )
     assert (plan.changes, codes(plan)) == ((), ["MirroringUnknown"])
 
 
@@ -140,6 +177,7 @@ def test_a_schedule_that_leaves_is_removed():
     [({"unfinished": True}, FINE), ({}, replace(FINE, drifted=("its mode is disabled",)))],
 )
 def test_what_was_cut_off_or_undone_is_repaired(record, state):
+    """The last run was interrupted, or somebody disabled the mirroring by hand."""
     assert lines(planned(known(record, state), pool(ON))) == ["repair mirroring of pool images"]
 
 
@@ -167,12 +205,12 @@ def test_the_secret_of_a_mirror_daemon_goes_to_the_pool_that_it_names():
     spec = {"count": 1, "peers": {"secretNames": ["west", "north"]}}
     daemon = child("CephRBDMirror", RbdMirrorSpec, "mirror", spec)
     secrets = {"west": {"token": "a", "pool": "images"}, "north": {"token": "b", "pool": "other"}}
-    found = known({}, secrets=secrets)
+    cluster_facts = known({}, secrets=secrets)
 
-    (entry,) = entries(planned(found, pool(ON), daemon))
-    (reason,) = peers.daemon_reasons(daemon, objects(pool(ON), daemon), found)
+    (entry,) = entries(planned(cluster_facts, pool(ON), daemon))
+    (reason,) = peers.daemon_reasons(daemon, objects(pool(ON), daemon), cluster_facts)
 
-    assert [(one["secret"], one["kept"]) for one in entry["peers"]] == [("west", True)]
+    assert [(peer["secret"], peer["kept"]) for peer in entry["peers"]] == [("west", True)]
     assert (reason.code, "north" in reason.message) == ("PeerWithoutPool", True)
 
 
@@ -228,10 +266,12 @@ def test_bad_values_are_refused(section):
 
 
 def test_only_mirroring_with_schedules_needs_the_mgr_module_rbd_support():
-    seen = known()
-    modules = replace(seen.cluster.mgr_modules, failed={"rbd_support": "no yaml"})
-    seen = replace(seen, cluster=replace(seen.cluster, mgr_modules=modules))
+    cluster_facts = known()
+    modules = replace(cluster_facts.cluster.mgr_modules, failed={"rbd_support": "no yaml"})
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, mgr_modules=modules)
+    )
 
-    assert codes(planned(seen, pool(ON))) == []
+    assert codes(planned(cluster_facts, pool(ON))) == []
     hourly = pool({**ON, "snapshotSchedules": [{"interval": "1h"}]})
-    assert codes(planned(seen, hourly)) == ["MgrModuleFailed"]
+    assert codes(planned(cluster_facts, hourly)) == ["MgrModuleFailed"]

@@ -1,4 +1,14 @@
-"""What somebody removes or changes of a CephNFS in Ceph is in the next plan."""
+"""What somebody removes or changes of a CephNFS in Ceph is in the next plan.
+
+`nfs()` is the CephNFS `shares`, and `served(resource)` returns the facts after it was set up.
+`with_view` replaces what Ceph reports, and `planned(facts, resource)` returns the plan. `made` has
+our markers in the mons: `NfsRoot/...` identifies an export's directory (here inode 5), and a new
+value of `NfsRemount/...` asks for a restart of the servers.
+
+A Tree is what the MDS reports: `directories` (None if one is gone), and in `mounts` how often each
+Ceph user has mounted the filesystem. A change has a `loss` if data was lost. `codes` gives the
+codes of `plan.blocked` (obstacles) or `plan.notices` (warnings).
+"""
 
 from dataclasses import replace
 
@@ -24,9 +34,12 @@ TREE = Tree(directories={"/docs": Directory(inode=5)}, mounts={"nfs": 1})
 
 
 def seen(exports=None, servers=("shares.a",), *, pods=False, **tree):
+    """Return facts in which Ceph has these exports, and `servers` in the grace database."""
     facts = served(SHARES, pods=pods)
-    objects = NfsCluster(exports={"/docs": STORED} if exports is None else exports, servers=servers)
-    files = Files(nfs={"shares": objects}, trees={"files": replace(TREE, **tree)})
+    nfs_cluster = NfsCluster(
+        exports={"/docs": STORED} if exports is None else exports, servers=servers
+    )
+    files = Files(nfs={"shares": nfs_cluster}, trees={"files": replace(TREE, **tree)})
     made = {**facts.cluster.made, "NfsRoot/shares/docs": "0-5-1-1"}
     return with_view(facts, files=files, made=made)
 
@@ -82,6 +95,7 @@ def test_a_created_directory_is_named_while_it_is_empty():
 
 
 def test_unread_exports_are_not_missing():
+    """Exports that could not be read get a warning, and are not created again."""
     plan = planned(with_view(seen(), files=Files(nfs_error="no answer")), SHARES)
     assert (plan.changes, codes(plan.notices)) == ((), ["FilesUnread"])
 

@@ -1,4 +1,14 @@
-"""Test the plan for a CephNFS on hosts, in Kubernetes, and after its deletion."""
+"""Test the plan for a CephNFS on hosts, in Kubernetes, and after its deletion.
+
+`room` returns the facts of three hosts with these programs, `facts.silent` an unreachable host, and
+`pods=True` means Kubernetes. `made` has our markers in the mons of what we created. That of an NFS
+cluster or export is `<hash of its settings>-<id of the pool .nfs>`, with `taken-` in front if
+others created it. The hash is called `record`. `running_seconds=-1.0` is a server that does not
+run. A `transient` reason ends by itself.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -26,57 +36,79 @@ POOL = Pool(id=7, name=".nfs", applications=("nfs",))
 
 
 def nfs(name="shares", exports=(FILES,), **server):
+    """Return a CephNFS with these exports and these fields of spec.server."""
     spec = NfsSpec.model_validate({"server": {"active": 1, **server}, "exports": tuple(exports)})
     return Child(key=ObjectKey("CephNFS", "rook-ceph", name), spec=spec, uid="u-1")
 
 
 def with_view(found, **values):
+    """Return the facts `found` with other values for what Ceph reports."""
     return replace(found, cluster=replace(found.cluster, **values))
 
 
 def with_host(found, name, **values):
+    """Return the facts `found` with other values for the host `name`."""
     return facts.changed(found, replace(found.hosts[name], **values))
 
 
 def fresh(*, pods=False, programs=("ganesha.nfsd",)):
-    found = with_view(room(programs=programs), made={}, filesystems=(Filesystem(name="files"),))
-    return facts.changed(found, *(replace(one, pods=pods) for one in found.hosts.values()))
+    """Return the facts of a cluster that has the filesystem `files` and no NFS yet."""
+    cluster_facts = with_view(
+        room(programs=programs), made={}, filesystems=(Filesystem(name="files"),)
+    )
+    return facts.changed(
+        cluster_facts, *(replace(host, pods=pods) for host in cluster_facts.hosts.values())
+    )
 
 
 def planned(found, *children, **spec):
+    """Plan these resources, or `nfs()`, against the facts `found`. `spec` is the CephCluster's."""
     return planning.plan(Objects(cluster=cluster(**spec), children=children or (nfs(),)), found)
 
 
 def served(child=None, *, pods=False, **values):
     """Return the facts as they are after a run has set up a new CephNFS."""
-    found = fresh(pods=pods)
-    plan = planned(found, child or nfs())
-    given = plan.roles["nfs"]
-    made = {f"CephNFS/{one['name']}": f"{one['record']}-7" for one in given["nfs_clusters"]}
-    made |= {
-        f"NfsExport/shares{e['pseudo_path']}": f"{e['record']}-7" for e in given["nfs_exports"]
+    cluster_facts = fresh(pods=pods)
+    plan = planned(cluster_facts, child or nfs())
+    variables = plan.roles["nfs"]
+    made = {
+        f"CephNFS/{entry['name']}": f"{entry['record']}-7" for entry in variables["nfs_clusters"]
     }
     made |= {
-        f"NfsServer/{name}": "shares" for one in given["nfs_clusters"] for name in one["servers"]
+        f"NfsExport/shares{export['pseudo_path']}": f"{export['record']}-7"
+        for export in variables["nfs_exports"]
+    }
+    made |= {
+        f"NfsServer/{name}": "shares"
+        for entry in variables["nfs_clusters"]
+        for name in entry["servers"]
     }
     users = []
-    for name, own in plan.hosts.items():
+    for name, host_variables in plan.hosts.items():
         state = {"running_seconds": 9.0, **values}
-        new = [
-            facts.daemon(DaemonType.NFS, one["id"], record=one["record"], **state)
-            for one in own["nfs_servers"]
+        servers = [
+            facts.daemon(DaemonType.NFS, entry["id"], record=entry["record"], **state)
+            for entry in host_variables["nfs_servers"]
         ]
-        users += [AuthEntity(entity=f"client.nfs-ganesha.{one.id}", caps={}) for one in new]
-        found = with_host(found, name, daemons=(*found.hosts[name].daemons, *new))
-    return with_view(found, made=made, auth=tuple(users), pools=(POOL,))
+        users += [
+            AuthEntity(entity=f"client.nfs-ganesha.{server.id}", caps={}) for server in servers
+        ]
+        cluster_facts = with_host(
+            cluster_facts, name, daemons=(*cluster_facts.hosts[name].daemons, *servers)
+        )
+    return with_view(cluster_facts, made=made, auth=tuple(users), pools=(POOL,))
 
 
 def lines(plan):
-    return [f"{one.action} {one.subject} {one.host or ''}".strip() for one in plan.changes]
+    """Return the action, subject and host of each change."""
+    return [
+        f"{change.action} {change.subject} {change.host or ''}".strip() for change in plan.changes
+    ]
 
 
 def codes(reasons):
-    return [one.code for one in reasons]
+    """Return the code of each reason."""
+    return [reason.code for reason in reasons]
 
 
 def test_a_new_cephnfs_gets_the_pool_its_exports_and_then_servers():
@@ -101,14 +133,15 @@ def test_a_second_run_does_nothing(pods):
 
 @pytest.mark.parametrize("unknown", [{"made": None}, {"pools": None}, {"unanswered": ("auth",)}])
 def test_nothing_happens_while_ceph_does_not_answer(unknown):
-    found = with_view(served(), **unknown)
+    cluster_facts = with_view(served(), **unknown)
 
-    for plan in (planned(found, nfs(active=2)), removal.plan(nfs(), found)):
+    for plan in (planned(cluster_facts, nfs(active=2)), removal.plan(nfs(), cluster_facts)):
         assert (plan.changes, codes(plan.blocked)) == ((), ["NfsUnknown"])
 
 
 @pytest.mark.parametrize(("size", "blocked"), [(3, []), (9, ["NfsPoolWaits"])])
 def test_a_block_pool_decides_about_the_pool(size, blocked):
+    """A CephBlockPool for `.nfs` replaces the default pool. NFS waits if it is impossible."""
     spec = BlockPoolSpec.model_validate({"name": ".nfs", "replicated": {"size": size}})
     pool = Child(key=ObjectKey("CephBlockPool", "rook-ceph", "builtin-nfs"), spec=spec)
 
@@ -119,9 +152,13 @@ def test_a_block_pool_decides_about_the_pool(size, blocked):
 
 
 def test_a_new_pool_gets_all_objects_again():
-    found = with_view(served(), pools=(replace(POOL, id=8),))
+    """The pool `.nfs` has another id, so it was recreated and its RADOS objects are gone."""
+    cluster_facts = with_view(served(), pools=(replace(POOL, id=8),))
 
-    assert lines(planned(found)) == ["update NFS cluster shares", "update export /files of shares"]
+    assert lines(planned(cluster_facts)) == [
+        "update NFS cluster shares",
+        "update export /files of shares",
+    ]
 
 
 @pytest.mark.parametrize("pods", [False, True])
@@ -134,31 +171,36 @@ def test_the_last_servers_go_and_leave_the_grace_database(pods):
 
 
 def test_an_interrupted_removal_is_completed():
-    found = served(nfs(active=2))
-    found = with_host(found, "store-b", daemons=found.hosts["store-b"].daemons[:-1])
+    cluster_facts = served(nfs(active=2))
+    cluster_facts = with_host(
+        cluster_facts, "store-b", daemons=cluster_facts.hosts["store-b"].daemons[:-1]
+    )
 
-    assert lines(planned(found)) == ["remove client.nfs-ganesha.shares.b"]
-    assert lines(planned(found, nfs(active=2))) == ["create nfs.shares.b store-b"]
+    assert lines(planned(cluster_facts)) == ["remove client.nfs-ganesha.shares.b"]
+    assert lines(planned(cluster_facts, nfs(active=2))) == ["create nfs.shares.b store-b"]
 
 
 def test_a_server_on_a_silent_host_is_neither_replaced_nor_forgotten():
-    found = facts.changed(served(), facts.silent("store-a"))
+    cluster_facts = facts.changed(served(), facts.silent("store-a"))
 
-    assert lines(planned(found)) == []
-    assert lines(planned(found, nfs(exports=()))) == ["remove export /files of shares"]
-    assert codes(removal.plan(nfs(), found).blocked) == ["NfsUnknown"]
+    assert lines(planned(cluster_facts)) == []
+    assert lines(planned(cluster_facts, nfs(exports=()))) == ["remove export /files of shares"]
+    assert codes(removal.plan(nfs(), cluster_facts).blocked) == ["NfsUnknown"]
 
 
 def test_a_server_leaves_a_forbidden_host_after_its_successor_runs():
-    found = with_host(served(), "store-c", groups=("nfss",))
-    assert lines(planned(found)) == ["create nfs.shares.b store-c"]
+    """Only store-c is in the inventory group `nfss`, so the server on store-a must move."""
+    cluster_facts = with_host(served(), "store-c", groups=("nfss",))
+    assert lines(planned(cluster_facts)) == ["create nfs.shares.b store-c"]
 
-    record = planned(found).hosts["store-c"]["nfs_servers"][0]["record"]
+    record = planned(cluster_facts).hosts["store-c"]["nfs_servers"][0]["record"]
     successor = facts.daemon(DaemonType.NFS, "shares.b", record=record)
-    found = with_host(found, "store-c", daemons=(*found.hosts["store-c"].daemons, successor))
+    cluster_facts = with_host(
+        cluster_facts, "store-c", daemons=(*cluster_facts.hosts["store-c"].daemons, successor)
+    )
     user = AuthEntity(entity="client.nfs-ganesha.shares.b", caps={})
-    found = with_view(found, auth=(*found.cluster.auth, user))
-    assert lines(planned(found)) == ["remove nfs.shares.a store-a"]
+    cluster_facts = with_view(cluster_facts, auth=(*cluster_facts.cluster.auth, user))
+    assert lines(planned(cluster_facts)) == ["remove nfs.shares.a store-a"]
 
 
 def test_servers_on_hosts_restart_one_at_a_time():
@@ -191,22 +233,25 @@ def test_a_name_that_no_service_can_have_is_refused(name):
 def test_an_export_without_its_filesystem_stops_nothing_else():
     plan = planned(fresh(), nfs(exports=[FILES, {"pseudoPath": "/x", "filesystemName": "x"}]))
 
-    assert [one["pseudo_path"] for one in plan.roles["nfs"]["nfs_exports"]] == ["/files"]
+    assert [export["pseudo_path"] for export in plan.roles["nfs"]["nfs_exports"]] == ["/files"]
     assert codes(plan.blocked) == ["NfsExportWaits"]
 
 
 def test_an_export_of_somebody_else_is_only_released():
-    found = served()
-    found = with_view(found, made={**found.cluster.made, "NfsExport/shares/theirs": "taken-1-7"})
+    """An export that we took over stays in Ceph when the manifest no longer has it."""
+    cluster_facts = served()
+    cluster_facts = with_view(
+        cluster_facts, made={**cluster_facts.cluster.made, "NfsExport/shares/theirs": "taken-1-7"}
+    )
 
-    assert lines(planned(found)) == ["release export /theirs of shares"]
+    assert lines(planned(cluster_facts)) == ["release export /theirs of shares"]
 
 
 def test_the_mgr_module_is_turned_on_unless_the_manifest_has_it_off():
-    found = with_view(fresh(), mgr_modules=MgrModules(available=("nfs",)))
-    forbidden = planned(found, mgr={"modules": ({"name": "nfs", "enabled": False},)})
+    cluster_facts = with_view(fresh(), mgr_modules=MgrModules(available=("nfs",)))
+    forbidden = planned(cluster_facts, mgr={"modules": ({"name": "nfs", "enabled": False},)})
 
-    assert "enable mgr module nfs" in lines(planned(found))
+    assert "enable mgr module nfs" in lines(planned(cluster_facts))
     assert not {"nfs_enable_module", "nfs_exports"} & set(forbidden.roles["nfs"])
     assert codes(forbidden.blocked) == ["NfsExportWaits"]
 
@@ -214,40 +259,45 @@ def test_the_mgr_module_is_turned_on_unless_the_manifest_has_it_off():
 def test_a_pod_that_does_not_serve_is_awaited():
     plan = planned(served(pods=True, running_seconds=-1.0))
 
-    assert [(one.code, one.transient) for one in plan.blocked] == [("NfsServersStart", True)]
+    assert [(reason.code, reason.transient) for reason in plan.blocked] == [
+        ("NfsServersStart", True)
+    ]
 
 
 def test_no_pod_restarts_while_another_one_has_not_come_back():
-    found = served(nfs(active=2), pods=True)
-    *others, _, second = found.hosts["store-a"].daemons
+    cluster_facts = served(nfs(active=2), pods=True)
+    *others, _, second = cluster_facts.hosts["store-a"].daemons
     wanted = nfs(active=2, image="broken")
-    record = planned(found, wanted).hosts["store-a"]["nfs_servers"][0]["record"]
+    record = planned(cluster_facts, wanted).hosts["store-a"]["nfs_servers"][0]["record"]
     first = facts.daemon(DaemonType.NFS, "shares.a", record=record)
 
     assert (
-        lines(planned(with_host(found, "store-a", daemons=(*others, first, second)), wanted)) == []
+        lines(
+            planned(with_host(cluster_facts, "store-a", daemons=(*others, first, second)), wanted)
+        )
+        == []
     )
 
 
 def test_a_deletion_removes_servers_and_exports_of_the_manifest():
-    found = served()
-    (known,) = removal.created(found)
+    cluster_facts = served()
+    (resource,) = removal.created(cluster_facts)
 
-    assert lines(removal.plan(known, found)) == [
+    assert lines(removal.plan(resource, cluster_facts)) == [
         "remove export /files of shares",
         "remove nfs.shares.a store-a",
         "remove NFS cluster shares",
     ]
-    assert removal.plan(known, fresh()).changes == ()
+    assert removal.plan(resource, fresh()).changes == ()
 
 
 @pytest.mark.parametrize(("made", "expected"), [({}, 0), ({"NfsServer/shares.b": "shares"}, 1)])
 def test_a_user_without_a_server_is_removed_only_if_we_made_it(made, expected):
-    found = served()
-    auth = (*found.cluster.auth, AuthEntity(entity="client.nfs-ganesha.shares.b", caps={}))
-    found = with_view(found, auth=auth, made={**found.cluster.made, **made})
+    cluster_facts = served()
+    auth = (*cluster_facts.cluster.auth, AuthEntity(entity="client.nfs-ganesha.shares.b", caps={}))
+    cluster_facts = with_view(cluster_facts, auth=auth, made={**cluster_facts.cluster.made, **made})
 
-    assert len(planned(found).changes) == expected
+    assert len(planned(cluster_facts).changes) == expected
 
 
 def test_only_the_exports_wait_for_a_mgr_module_that_cannot_load():
@@ -259,6 +309,7 @@ def test_only_the_exports_wait_for_a_mgr_module_that_cannot_load():
 
 
 def test_servers_stand_by_only_while_their_address_is_asked_for_and_set_up():
+    """Failover mode needs both the annotation for a virtual address and keepalived."""
     asked = replace(nfs(), annotations={"ceph-orchestrator/virtual-address": "192.0.2.100"})
     set_up = with_host(served(), "store-a", addons=(FoundAddon(name="keepalived.nfs.shares"),))
 
@@ -278,6 +329,7 @@ def test_servers_stand_by_only_while_their_address_is_asked_for_and_set_up():
     ],
 )
 def test_sessions_are_evicted_only_if_no_server_comes_back_for_them(state, server, expected):
+    """A stopped server's CephFS session protects the locks of its clients, so it must stay."""
     plan = planned(served(nfs(active=2), **state), nfs(**server))
 
     assert plan.roles["nfs"].get("nfs_evict_dead_sessions") == expected

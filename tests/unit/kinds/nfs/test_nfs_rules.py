@@ -1,4 +1,9 @@
-"""Test the errors in a CephNFS, and the fields that have no effect on hosts."""
+"""Test the errors in a CephNFS, and the fields that have no effect on hosts.
+
+`parsed(kind, platform, spec=...)` parses a manifest with one such resource, by default for hosts.
+`errors` returns its errors as texts, and `told` is a part of the expected one.
+`guides.manifests(page)` returns the examples in a page of the documentation.
+"""
 
 import pytest
 
@@ -73,4 +78,6 @@ def test_the_empty_sections_of_rooks_example_are_accepted():
     empty = dict.fromkeys(("placement", "annotations", "labels", "resources"))
     spec = {"server": SERVER | empty | {"logLevel": "NIV_INFO"}, "security": None, "rados": {}}
 
-    assert not [one for one in parsed("CephNFS", spec=spec).warnings if "CephNFS" in str(one)]
+    assert not [
+        warning for warning in parsed("CephNFS", spec=spec).warnings if "CephNFS" in str(warning)
+    ]

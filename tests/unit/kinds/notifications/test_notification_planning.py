@@ -1,4 +1,11 @@
-"""Test the plan for topics and notifications, and which manifests are refused."""
+"""Test the plan for topics and notifications, and which manifests are refused.
+
+`made` has our markers in the mons of what we created; None means unknown. That of a topic or
+notification is `<hash of its settings>-<id of the store's META pool>`. That of a bucket claim is
+its BINDING, in which `granted` means access to somebody else's bucket. `room(*POOLS)` returns facts
+with the pools of the store `objects`. `events.IN_URI` is the password in the topic's URI.
+`plan.blocked` has obstacles, and `plan.notices` has warnings.
+"""
 
 import copy
 import json
@@ -26,26 +33,34 @@ OURS = "notification default/changes of bucket b"
 
 @pytest.fixture
 def documents():
-    found = events.of_guide("192.0.2.9")
-    found["buckets"]["metadata"]["name"] = "objects"
-    found["bucket"]["parameters"]["objectStoreName"] = "objects"
-    found["hook"]["spec"]["objectStoreName"] = "objects"
-    del found["stream"], found["pictures"]
-    return found
+    """Return the examples of the documentation by name, for the store `objects`.
+
+    The store is under `buckets` and the StorageClass under `bucket`. `hook` is a topic, `changes` a
+    notification, and `uploads` a bucket claim whose label asks for that notification.
+    """
+    examples = events.of_guide("192.0.2.9")
+    examples["buckets"]["metadata"]["name"] = "objects"
+    examples["bucket"]["parameters"]["objectStoreName"] = "objects"
+    examples["hook"]["spec"]["objectStoreName"] = "objects"
+    del examples["stream"], examples["pictures"]
+    return examples
 
 
 def text(documents):
+    """Return a manifest with a CephCluster and these documents."""
     return yaml.safe_dump_all([CLUSTER, *documents.values()])
 
 
 def wanted(documents):
-    found = manifests.parse(text(documents), kinds=CHILDREN, platform=Platform.HOSTS)
-    return Objects(cluster=found.cluster, children=found.children)
+    """Return the parsed resources of these documents."""
+    manifest = manifests.parse(text(documents), kinds=CHILDREN, platform=Platform.HOSTS)
+    return Objects(cluster=manifest.cluster, children=manifest.children)
 
 
 def facts(made):
-    found = room(*POOLS)
-    return replace(found, cluster=replace(found.cluster, made=made))
+    """Return the facts of a cluster with the store's pools and the markers `made`."""
+    cluster_facts = room(*POOLS)
+    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
 
 
 def applied(documents, made=CLAIMED):
@@ -53,14 +68,17 @@ def applied(documents, made=CLAIMED):
     made = dict(made)
     for kind, plan in (("CephBucketTopic", topics.plan), ("CephBucketNotification", planning.plan)):
         variables = plan(wanted(documents), facts(made)).roles.get("notifications", {})
-        for entry in (one for listed in variables.values() for one in listed):
+        for entry in (
+            role_entry for role_entries in variables.values() for role_entry in role_entries
+        ):
             parts = (entry.get(name) for name in ("store", "namespace", "name", "topic", "bucket"))
             made["/".join((kind, *filter(None, parts)))] = f"{entry['record']}-{META.id}"
     return made
 
 
 def lines(plan):
-    return [f"{one.action} {one.subject}" for one in plan.changes]
+    """Return the action and subject of each change."""
+    return [f"{change.action} {change.subject}" for change in plan.changes]
 
 
 def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(documents):
@@ -73,24 +91,26 @@ def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(doc
 
 @pytest.mark.parametrize("plan", [topics.plan, planning.plan])
 def test_what_was_applied_needs_nothing_and_unknown_is_not_empty(documents, plan):
-    found = plan(wanted(documents), facts(applied(documents)))
-    assert (found.changes, found.blocked, found.notices) == ((), (), ())
-    assert [one.code for one in plan(wanted(documents), facts(None)).blocked] == [
+    result = plan(wanted(documents), facts(applied(documents)))
+    assert (result.changes, result.blocked, result.notices) == ((), (), ())
+    assert [reason.code for reason in plan(wanted(documents), facts(None)).blocked] == [
         "NotificationsUnknown"
     ]
 
 
 def test_a_second_namespace_does_not_get_the_name_of_a_topic(documents):
+    """Two topics of one name in different Kubernetes namespaces: only one of them is created."""
     made = applied(documents)
     documents["rival"] = copy.deepcopy(documents["hook"])
     documents["rival"]["metadata"]["namespace"] = "another"
-    found = topics.plan(wanted(documents), facts(made))
-    assert found.changes == ()
-    assert [one.message.split(" of ")[0] for one in found.blocked] == ["topic another/hook"]
+    result = topics.plan(wanted(documents), facts(made))
+    assert result.changes == ()
+    assert [reason.message.split(" of ")[0] for reason in result.blocked] == ["topic another/hook"]
     assert len(topics.plan(wanted(documents), facts({})).changes) == 1
 
 
 def test_a_claim_in_another_namespace_does_not_join(documents):
+    """A notification applies only to the claims in its own Kubernetes namespace."""
     documents["uploads"]["metadata"]["namespace"] = "another"
     made = applied(documents, {"ObjectBucketClaim/another/uploads": json.dumps(BINDING)})
     assert [key for key in made if key.startswith("CephBucketNotification")] == []
@@ -108,9 +128,9 @@ def test_a_bucket_of_another_owner_or_store_is_refused(documents, binding, words
 def test_a_label_with_another_value_does_not_count(documents):
     made = applied(documents)
     documents["uploads"]["metadata"]["labels"]["bucket-notification-changes"] = "yes"
-    found = planning.plan(wanted(documents), facts(made))
-    assert lines(found) == [f"remove {OURS}"]
-    assert [one.code for one in found.notices] == ["NotificationLabelIgnored"]
+    result = planning.plan(wanted(documents), facts(made))
+    assert lines(result) == [f"remove {OURS}"]
+    assert [notice.code for notice in result.notices] == ["NotificationLabelIgnored"]
 
 
 def test_a_claim_keeps_its_notification_until_it_is_deleted(documents):
@@ -134,9 +154,9 @@ def test_a_notification_leaves_its_topic_only_when_the_next_is_there(documents):
 
 
 def test_a_deleted_topic_takes_our_notifications_with_it(documents):
-    found = facts(applied(documents))
-    (topic,) = removal.created_topics(found)
-    assert lines(removal.plan_topic(topic, found)) == [
+    cluster_facts = facts(applied(documents))
+    (topic,) = removal.created_topics(cluster_facts)
+    assert lines(removal.plan_topic(topic, cluster_facts)) == [
         f"remove {OURS}",
         "remove topic default/hook of object store objects",
     ]
@@ -163,9 +183,9 @@ def test_a_missing_secret_is_named(documents):
 )
 def test_a_wrong_endpoint_is_refused_without_its_password(documents, endpoint, words):
     documents["hook"]["spec"]["endpoint"] = endpoint
-    told = "\n".join(manifests.refusals(text(documents), kinds=CHILDREN))
-    assert words in told
-    assert "hidden" not in told
+    errors = "\n".join(manifests.refusals(text(documents), kinds=CHILDREN))
+    assert words in errors
+    assert "hidden" not in errors
 
 
 @pytest.mark.parametrize(
@@ -173,7 +193,7 @@ def test_a_wrong_endpoint_is_refused_without_its_password(documents, endpoint, w
     [
         ({"keyFilters": [{"name": "regex", "value": "[a"}]}, "is not a regular expression"),
         ({"keyFilters": [{"name": "regex", "value": "(?i)a"}]}, "is not a regular expression"),
-        ({"tagFilters": [{"name": "a", "value": one} for one in "12"]}, "comes twice"),
+        ({"tagFilters": [{"name": "a", "value": digit} for digit in "12"]}, "comes twice"),
     ],
 )
 def test_a_wrong_filter_is_refused(documents, filters, words):
@@ -187,11 +207,12 @@ def test_a_wrong_filter_is_refused(documents, filters, words):
     [(True, "team", False), (True, "rook-ceph", True), (False, "team", True)],
 )
 def test_the_plan_promises_a_tenant_no_takeover(documents, pods, namespace, allowed):
+    """In Kubernetes, only a topic in the cluster's namespace may take over an existing topic."""
     annotations = {takeover.ANNOTATION: takeover.CONFIRMATION}
     documents["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
-    found = with_daemons(facts({}), *[gateway_pods("objects")] * pods)
-    hosts = {name: replace(host, pods=pods) for name, host in found.hosts.items()}
-    (change,) = topics.plan(wanted(documents), replace(found, hosts=hosts)).changes
+    cluster_facts = with_daemons(facts({}), *[gateway_pods("objects")] * pods)
+    hosts = {name: replace(host, pods=pods) for name, host in cluster_facts.hosts.items()}
+    (change,) = topics.plan(wanted(documents), replace(cluster_facts, hosts=hosts)).changes
     assert ("taken over and changed" in change.reason) is allowed
 
 
@@ -201,11 +222,12 @@ def test_a_topic_of_another_store_does_not_end_the_working_notification(document
     documents["far"]["metadata"]["name"] = documents["changes"]["spec"]["topic"] = "far"
     documents["far"]["spec"]["objectStoreName"] = "other"
     made["CephBucketTopic/other/default/far"] = made["CephBucketTopic/objects/default/hook"]
-    seen = facts(made)
+    cluster_facts = facts(made)
     pools = (*POOLS, replace(META, name="other.rgw.meta"))
 
     plan = planning.plan(
-        wanted(documents), replace(seen, cluster=replace(seen.cluster, pools=pools))
+        wanted(documents),
+        replace(cluster_facts, cluster=replace(cluster_facts.cluster, pools=pools)),
     )
 
     assert (plan.changes, [reason.code for reason in plan.blocked]) == (

@@ -1,4 +1,11 @@
-"""Test the plan for the accounts of object stores, and for their users."""
+"""Test the plan for the accounts of object stores, and for their users.
+
+`guide.account(store)` returns two manifests: the account `sales`, and its user `bob`.
+`seen(*pools, made=...)` returns facts, and `planned(documents, facts)` the plan. `made` has our
+markers in the mons of what we created. An account's marker is
+`<hash>/<account id>/<root user>-<id of the store's meta pool>`; the part before the pool id is its
+`record`.
+"""
 
 import pytest
 
@@ -13,12 +20,16 @@ META = next(pool.id for pool in POOLS if pool.name == "objects.rgw.meta")
 
 
 def variables(documents, made=()):
+    """Return the variables of the role `object_users` for the store and these manifests."""
     return planned([STORE, *documents], seen(*POOLS, made=made)).steps[0].roles["object_users"]
 
 
 def test_a_user_gets_the_id_of_its_account_in_the_same_run():
-    found = variables(guide.account("objects"))
-    (account,), (user,) = found["object_users_accounts"], found["object_users_wanted"]
+    role_variables = variables(guide.account("objects"))
+    (account,), (user,) = (
+        role_variables["object_users_accounts"],
+        role_variables["object_users_wanted"],
+    )
     assert (account["root_user"], account["root_display_name"]) == ("root-sales", "root-sales")
     assert (user["account_id"], len(account["id"])) == (account["id"], 20)
 

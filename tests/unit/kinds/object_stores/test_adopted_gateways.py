@@ -1,4 +1,13 @@
-"""An adopted object store gets gateways and users in its own zone, and never a new realm."""
+"""An adopted object store gets gateways and users in its own zone, and never a new realm.
+
+`untouched()` returns the facts of a cluster that another tool has set up.
+`on_hosts(facts, letters, ...)` changes hosts by their last letter, and `facts.silent` is an
+unreachable host. A daemon's `record` is the hash of the configuration that we applied; it is empty
+if we applied none. `user_access(...).asked` has the Ansible variables that read a user's keys.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -20,6 +29,7 @@ REALM = {"rgw_realm": "gold", "rgw_zonegroup": "us"}
 
 
 def with_gateway(seen, letter, name, **values):
+    """Return the facts `seen` with another gateway on store-<letter>, and with its Ceph user."""
     gateway = replace(facts.daemon(model.DaemonType.RGW, name), **values)
     auth = (*seen.cluster.auth, model.AuthEntity(entity=f"client.rgw.{name}", caps={}))
     seen = replace(seen, cluster=replace(seen.cluster, auth=auth))
@@ -27,17 +37,23 @@ def with_gateway(seen, letter, name, **values):
 
 
 def serving(**options):
-    seen = untouched(
+    """Return facts in which a foreign gateway with these options serves the zone `east`."""
+    cluster_facts = untouched(
         pools=(model.Pool(id=1, name="east.rgw.meta", applications=("rgw",), rule="plain"),),
         crush_rules=(model.CrushRule(name="plain", root="default", failure_domain="host"),),
         made={"CephObjectStoreUser/east/alice": "old-1"},
     )
-    conf = replace(seen.hosts["store-a"].conf, sections={"client.rgw.store-a.rgw0": options})
-    seen = on_hosts(with_gateway(seen, "a", "store-a.rgw0", record=""), "a", conf=conf)
-    return on_hosts(seen, "abc", binaries=(*facts.PROGRAMS, "radosgw"))
+    conf = replace(
+        cluster_facts.hosts["store-a"].conf, sections={"client.rgw.store-a.rgw0": options}
+    )
+    cluster_facts = on_hosts(
+        with_gateway(cluster_facts, "a", "store-a.rgw0", record=""), "a", conf=conf
+    )
+    return on_hosts(cluster_facts, "abc", binaries=(*facts.PROGRAMS, "radosgw"))
 
 
 def objects(seen, *more, instances=2):
+    """Return the resources that adoption writes for the facts `seen`, with `instances` gateways."""
     text = adoption.describe(seen, name="ceph").manifests + as_yaml(*more)
     text = text.replace("instances: 1", f"instances: {instances}")
     manifest = parse_manifest(text, source="", kinds=CHILDREN)
@@ -46,8 +62,8 @@ def objects(seen, *more, instances=2):
 
 @pytest.mark.parametrize("options", [{}, REALM, {"rgw_dns_name": "s3.example.test"}])
 def test_an_added_gateway_has_the_zone_and_the_options_of_the_adopted_one(options):
-    seen = serving(rgw_frontends="beast endpoint=192.0.2.1:8080", **options)
-    plan = planning.plan(objects(seen), seen)
+    cluster_facts = serving(rgw_frontends="beast endpoint=192.0.2.1:8080", **options)
+    plan = planning.plan(objects(cluster_facts), cluster_facts)
     (adopted,), (added,) = (plan.hosts[name]["rgw_daemons"] for name in ("store-a", "store-b"))
     assert adopted["settings"] == {}
     assert added["settings"] == {"rgw_frontends": "beast port=8080", "rgw_zone": "east", **options}
@@ -69,32 +85,37 @@ TLS = serving(rgw_frontends="beast ssl_endpoint=[2001:db8::1]:443 ssl_certificat
     ],
 )
 def test_no_gateway_is_added_that_could_serve_differently(described, seen, words):
+    """The manifest was written for the facts `described`, and is planned against `seen`."""
     plan = planning.plan(objects(described), seen)
-    assert "create" not in {one.action for one in plan.changes}
+    assert "create" not in {change.action for change in plan.changes}
     assert words in (*plan.blocked, *plan.notices)[0].message
 
 
 def test_only_an_added_gateway_is_removed():
-    seen = serving()
-    planned = planning.plan(objects(seen), seen).hosts
-    first, second = (planned[name]["rgw_daemons"][0]["record"] for name in ("store-a", "store-b"))
-    later = facts.with_daemon(seen, "store-a", model.DaemonType.RGW, record=first)
-    later = with_gateway(later, "b", "east.a", record=second)
-    changes = planning.plan(objects(seen, instances=1), later).changes
-    assert [one.subject for one in changes if one.action == "remove"] == ["rgw.east.a"]
+    cluster_facts = serving()
+    host_variables = planning.plan(objects(cluster_facts), cluster_facts).hosts
+    adopted_record, added_record = (
+        host_variables[name]["rgw_daemons"][0]["record"] for name in ("store-a", "store-b")
+    )
+    with_both_gateways = facts.with_daemon(
+        cluster_facts, "store-a", model.DaemonType.RGW, record=adopted_record
+    )
+    with_both_gateways = with_gateway(with_both_gateways, "b", "east.a", record=added_record)
+    changes = planning.plan(objects(cluster_facts, instances=1), with_both_gateways).changes
+    assert [change.subject for change in changes if change.action == "remove"] == ["rgw.east.a"]
 
 
 @pytest.mark.parametrize(("options", "names"), [({}, ("", "")), (REALM, ("gold", "us"))])
 def test_users_are_made_read_and_removed_in_the_realm_of_the_gateways(options, names):
-    seen = serving(**options)
-    wanted = objects(seen, ALICE)
+    cluster_facts = serving(**options)
+    wanted = objects(cluster_facts, ALICE)
     (alice,) = wanted.of(users.KIND)
     entries = (
-        *users.plan(wanted, seen).roles["object_users"]["object_users_wanted"],
-        *access.user_access(alice, wanted, seen).asked["credentials_object_users"],
-        *user_removal.plan(alice, seen).roles["object_users"]["object_users_removed"],
+        *users.plan(wanted, cluster_facts).roles["object_users"]["object_users_wanted"],
+        *access.user_access(alice, wanted, cluster_facts).asked["credentials_object_users"],
+        *user_removal.plan(alice, cluster_facts).roles["object_users"]["object_users_removed"],
     )
-    assert [(one["realm"], one["zonegroup"]) for one in entries] == [names] * 3
+    assert [(entry["realm"], entry["zonegroup"]) for entry in entries] == [names] * 3
 
 
 def test_credentials_name_the_endpoint_of_the_adopted_gateway():
@@ -107,7 +128,10 @@ def test_credentials_name_the_endpoint_of_the_adopted_gateway():
 
 @pytest.mark.parametrize(("options", "refused"), [({}, True), (REALM, False)])
 def test_no_realm_is_made_beside_a_gateway_that_has_none(options, refused):
-    seen = serving(**options)
-    second = Document(kind="CephObjectStore", name="new", spec={"gateway": {"port": 80}})
-    codes = {one.code for one in planning.plan(objects(seen, second), seen).blocked}
+    cluster_facts = serving(**options)
+    second_store = Document(kind="CephObjectStore", name="new", spec={"gateway": {"port": 80}})
+    codes = {
+        reason.code
+        for reason in planning.plan(objects(cluster_facts, second_store), cluster_facts).blocked
+    }
     assert ("GatewaysWithoutRealm" in codes) is refused

@@ -1,4 +1,14 @@
-"""What blocks a store holds up no more than it must, and a newer orchestrator restarts nothing."""
+"""What blocks a store holds up no more than it must, and a newer orchestrator restarts nothing.
+
+`pods(*pools, ...)` returns the facts of a Kubernetes cluster, and `served()` its up-to-date gateway
+daemon. `child(spec)` is a CephObjectStore, `with_gateway(...)` a spec with these gateway fields,
+and `planned(facts, spec)` its plan. A pool with an empty `owner` tag is not ours. IN_ITS_TURN tells
+the gateway that the upgrade has reached it. `made` has our markers in the mons, and `record` is the
+hash of the settings in such a marker.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -33,8 +43,10 @@ LOGGING = with_gateway(opsLogSidecar={})
 
 
 def test_gateways_are_upgraded_although_the_pools_of_their_store_are_refused():
-    rooks = pods(*(replace(pool, owner="", size=2) for pool in POOLS), daemons=[served()])
-    plan = planned(replace(rooks, directives=IN_ITS_TURN))
+    with_foreign_pools = pods(
+        *(replace(pool, owner="", size=2) for pool in POOLS), daemons=[served()]
+    )
+    plan = planned(replace(with_foreign_pools, directives=IN_ITS_TURN))
     assert set(codes(plan.blocked)) == {"TakeoverRefused"}
     assert [(change.action, change.subject) for change in plan.changes] == [
         ("upgrade", f"rgw.{ID}")
@@ -42,6 +54,7 @@ def test_gateways_are_upgraded_although_the_pools_of_their_store_are_refused():
 
 
 def turn_after(monkeypatch, seen, resource, *done):
+    """Return the daemon type that is upgraded next, after mons, mgrs, OSDs and the types `done`."""
     monkeypatch.setattr(target, "desired_version", lambda _spec, _facts: (20, 2, 4))
     host = seen.hosts["store-a"]
     nfs = facts.daemon(DaemonType.NFS, "home-a", record="r")
@@ -54,17 +67,20 @@ def turn_after(monkeypatch, seen, resource, *done):
     ("zone", "done", "current"), [("", (), "rgw"), ("other", (), "nfs"), ("other", ("nfs",), "rgw")]
 )
 def test_an_upgrade_goes_past_a_blocked_store_and_comes_back(monkeypatch, zone, done, current):
+    """The zone `other` does not exist, which blocks the store."""
     store = child({**SMALLEST, "zone": {"name": zone}})
     assert turn_after(monkeypatch, SERVED, store, *done) == current
 
 
 def test_an_upgrade_goes_past_a_filesystem_whose_takeover_is_refused(monkeypatch):
-    seen = test_turns.with_mds(facts.healthy(), max_mds=2)
+    cluster_facts = test_turns.with_mds(facts.healthy(), max_mds=2)
     files = filesystems.child()
-    assert turn_after(monkeypatch, seen, files) == "mds"
-    rooks = tuple(replace(pool, owner="") for pool in seen.cluster.pools)
-    seen = replace(seen, cluster=replace(seen.cluster, pools=rooks))
-    assert turn_after(monkeypatch, seen, files) == "nfs"
+    assert turn_after(monkeypatch, cluster_facts, files) == "mds"
+    foreign_pools = tuple(replace(pool, owner="") for pool in cluster_facts.cluster.pools)
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, pools=foreign_pools)
+    )
+    assert turn_after(monkeypatch, cluster_facts, files) == "nfs"
 
 
 def test_a_field_that_an_earlier_release_ignored_restarts_no_gateway():
@@ -74,10 +90,13 @@ def test_a_field_that_an_earlier_release_ignored_restarts_no_gateway():
 
 
 def test_such_a_field_comes_with_an_upgrade_or_with_consent():
-    eager = replace(child(LOGGING), annotations={takeover.ANNOTATION: takeover.CONFIRMATION})
+    """A field that an earlier release ignored applies with an upgrade, or with the annotation."""
+    consenting_store = replace(
+        child(LOGGING), annotations={takeover.ANNOTATION: takeover.CONFIRMATION}
+    )
     for plan in (
         planned(replace(SERVED, directives=IN_ITS_TURN), LOGGING),
-        planning.plan(Objects(cluster=cluster(), children=(eager,)), SERVED),
+        planning.plan(Objects(cluster=cluster(), children=(consenting_store,)), SERVED),
     ):
         (gateway,) = plan.hosts["store-a"]["rgw_daemons"]
         assert gateway["settings"]["rgw_enable_ops_log"] == "true"
@@ -92,21 +111,23 @@ def test_a_store_with_external_gateways_needs_nothing_and_replaces_none_of_ours(
 
 def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untried():
     login = {"rgw-admin-ops-user": {"accessKey": "sha256:1", "secretKey": "sha256:2"}}
-    seen = facts.changed(pods(), replace(pods().hosts["store-a"], secrets=login))
-    seen = replace(seen, cluster=replace(seen.cluster, made={}))
+    cluster_facts = facts.changed(pods(), replace(pods().hosts["store-a"], secrets=login))
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made={}))
     old, new = (with_gateway(port=port, externalRgwEndpoints=({"ip": "::1"},)) for port in (80, 81))
-    (entry,) = planned(seen, old).roles["object_stores"]["object_stores_external"]
-    seen = replace(
-        seen, cluster=replace(seen.cluster, made={"ExternalStore/my-store": entry["record"]})
+    (entry,) = planned(cluster_facts, old).roles["object_stores"]["object_stores_external"]
+    cluster_facts = replace(
+        cluster_facts,
+        cluster=replace(cluster_facts.cluster, made={"ExternalStore/my-store": entry["record"]}),
     )
     for spec, usable in ((old, True), (new, False)):
         wanted = Objects(cluster=cluster(), children=(child(spec),))
-        assert planning.usability_by_store(wanted, seen)["my-store"].name == (
+        assert planning.usability_by_store(wanted, cluster_facts)["my-store"].name == (
             "USABLE" if usable else "COMING"
         )
 
 
 def test_who_waits_for_an_external_store_learns_which_secret_it_lacks():
+    """The message for a user that waits for an external store names the missing Secret."""
     store = child(with_gateway(externalRgwEndpoints=({"ip": "::1"},)))
-    seen = replace(pods(), cluster=replace(pods().cluster, made={}))
-    assert "Secret rgw-admin-ops-user" in planning.waiting_text("user alice", store, seen)
+    cluster_facts = replace(pods(), cluster=replace(pods().cluster, made={}))
+    assert "Secret rgw-admin-ops-user" in planning.waiting_text("user alice", store, cluster_facts)

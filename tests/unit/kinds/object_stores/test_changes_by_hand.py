@@ -1,4 +1,12 @@
-"""What somebody changed in an object store is in the plan, although our records are right."""
+"""What somebody changed in an object store is in the plan, although our records are right.
+
+Our records are the markers in the mons (`made`) of what we have applied: for a user a hash of its
+settings with the id of the store's META pool, for a bucket claim its binding. `room(*POOLS)`
+returns facts with the pools of the store `objects`, and `alice()` is a CephObjectStoreUser.
+`bound_by_rook()` has the Kubernetes objects of a claim with the bucket `old1` and the user USER.
+`in_pods.found` parses them, and `in_pods.binding(plan)` returns the binding that the plan stores. A
+user or bucket that is None is gone from Ceph.
+"""
 
 import json
 from dataclasses import replace
@@ -24,15 +32,18 @@ BUCKET = Bucket(owner=USER, max_size=1_000_000_512)
 
 
 def holding(facts, **things):
+    """Return the facts with these users and buckets in the store `objects`, or with an error."""
     stores = ObjectStores(stores={"objects": Contents(**things)})
     return replace(facts, cluster=replace(facts.cluster, object_stores=stores))
 
 
 def with_store(*children):
+    """Return a CephCluster with the store `objects` and these resources."""
     return Objects(cluster=cluster(), children=(child("objects", SMALLEST), *children))
 
 
 def user_plan(**present):
+    """Plan the user alice, whose marker is up to date, while Ceph has the users `present`."""
     user = alice(quotas={"maxSize": "1k"}, capabilities={"usage": "read, write"})
     facts = holding(room(*POOLS), users=present)
     made = {users.record_key(user): f"{users.module_input(user)['record']}-{META.id}"}
@@ -56,6 +67,7 @@ def test_a_user_is_compared_with_ceph(fields, reasons, notices):
 
 
 def test_a_user_is_lost_only_if_the_look_says_so():
+    """A user that was not queried is not lost. One that Ceph reports as gone is."""
     assert user_plan().changes == ()
     assert user_plan(alice=None).changes[0].loss.subject == "user alice of object store objects"
 
@@ -77,6 +89,7 @@ def test_a_secret_keeps_its_key_while_ceph_knows_it(given, wanted):
 
 
 def claim_plan(user=TENANT, bucket=BUCKET, **fields):
+    """Plan a bound claim while Ceph has this user and bucket. `fields` change its binding."""
     (claim,) = in_pods.found(bound_by_rook())
     binding = {"store": "objects", "bucket": "old1", "user": USER, "uid": UID, "ready": True}
     binding |= {"storage_class": "bucket", "host": HOST, "port": "80", **fields}
@@ -92,6 +105,7 @@ def test_what_a_claim_does_not_name_is_left_to_its_application():
 
 
 def test_a_changed_quota_is_set_again():
+    """The plan empties the quota's digest in the binding, so that the quota is set again."""
     assert in_pods.binding(claim_plan(bucket=Bucket(owner=USER)))["config"]["bucketMaxSize"] == ""
 
 
@@ -110,6 +124,7 @@ def test_a_bucket_is_not_taken_from_its_new_owner():
 
 
 def test_a_guest_is_let_in_again():
+    """A guest is a claim with access to another's bucket, which the bucket's policy grants."""
     policy = json.dumps({"Statement": [{"Sid": USER, "Effect": "Allow"}]})
     assert claim_plan(bucket=Bucket(owner="bob", policy=policy), granted=True).changes == ()
     plan = claim_plan(bucket=Bucket(owner="bob"), granted=True)

@@ -1,4 +1,9 @@
-"""Test object gateways on hosts: placement, resources and the firewall port."""
+"""Test object gateways on hosts: placement, resources and the firewall port.
+
+The planner's `plan.work` has the gateways to create or change, and `plan.surplus` those to remove.
+`entry(id)` returns a gateway's Ansible variables, and `record(id)` the hash of its configuration.
+`missing_gateway_reasons()` yields its warnings, also those about closed ports.
+"""
 
 import json
 from dataclasses import replace
@@ -25,34 +30,36 @@ def gateways(gateway=None, **hosts):
     names.
     """
     spec = {"gateway": {"port": 80, **(gateway or {})}}
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     changed = [
         replace(host, binaries=("radosgw",), **hosts.get(name[-1], {}))
-        for name, host in seen.hosts.items()
+        for name, host in cluster_facts.hosts.items()
     ]
     return Gateways(
         store="s",
         spec=ObjectStoreSpec.model_validate_json(json.dumps(spec)),
         cluster=facts.spec(),
-        view=replace(seen, hosts=facts.hosts(*changed)),
+        view=replace(cluster_facts, hosts=facts.hosts(*changed)),
     )
 
 
 def running(name):
+    """Return the host facts for one running gateway with the default settings."""
     return {"daemons": (facts.daemon(DaemonType.RGW, name, record=gateways().record(name)),)}
 
 
 def lines(found):
+    """Return the action, gateway and host of each change of the planner `found`."""
     return [
-        f"{one.change.action} {one.id} on {one.host}"
-        for one in (*found.plan.work, *found.plan.surplus)
+        f"{work.change.action} {work.id} on {work.host}"
+        for work in (*found.plan.work, *found.plan.surplus)
     ]
 
 
 def test_only_hosts_that_match_the_placement_get_a_gateway():
-    found = gateways({"placement": ON_S3, "instances": 2}, c=LABELLED)
-    assert lines(found) == ["create s.a on store-c"]
-    assert "GatewayPlacement" in [one.code for one in found.missing_gateway_reasons()]
+    planner = gateways({"placement": ON_S3, "instances": 2}, c=LABELLED)
+    assert lines(planner) == ["create s.a on store-c"]
+    assert "GatewayPlacement" in [reason.code for reason in planner.missing_gateway_reasons()]
 
 
 def test_a_gateway_leaves_a_host_only_after_it_was_replaced():
@@ -64,36 +71,38 @@ def test_a_gateway_leaves_a_host_only_after_it_was_replaced():
 
 def test_new_limits_restart_one_gateway_at_a_time():
     spec = {"instances": 2, "resources": {"limits": {"memory": "2Gi"}}}
-    found = gateways(spec, a=running("s.a"), b=running("s.b"))
-    assert lines(found) == ["update s.a on store-a"]
-    assert found.entry("s.a")["resources"] == {"memory_limit": 2147483648}
+    planner = gateways(spec, a=running("s.a"), b=running("s.b"))
+    assert lines(planner) == ["update s.a on store-a"]
+    assert planner.entry("s.a")["resources"] == {"memory_limit": 2147483648}
 
 
 def test_equal_quantities_restart_nothing():
-    one, other = (gateways({"resources": {"limits": {"memory": m}}}) for m in ("2Gi", "2048Mi"))
-    assert one.record("s.a") == other.record("s.a")
+    in_gibibytes, in_mebibytes = (
+        gateways({"resources": {"limits": {"memory": m}}}) for m in ("2Gi", "2048Mi")
+    )
+    assert in_gibibytes.record("s.a") == in_mebibytes.record("s.a")
 
 
 def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
-    found = gateways({"instances": 2}, a={**CLOSED, **running("s.a")}, b=CLOSED, c=CLOSED)
-    told = {
-        one.host: one.message
-        for one in found.missing_gateway_reasons()
-        if one.code == "PortsClosed"
+    planner = gateways({"instances": 2}, a={**CLOSED, **running("s.a")}, b=CLOSED, c=CLOSED)
+    messages = {
+        reason.host: reason.message
+        for reason in planner.missing_gateway_reasons()
+        if reason.code == "PortsClosed"
     }
-    assert list(told) == ["store-a", "store-b"]
-    assert "`firewall-cmd --add-port=80/tcp`" in told["store-a"]
-    assert lines(found) == ["create s.b on store-b"]
+    assert list(messages) == ["store-a", "store-b"]
+    assert "`firewall-cmd --add-port=80/tcp`" in messages["store-a"]
+    assert lines(planner) == ["create s.b on store-b"]
 
 
 def test_a_managed_firewall_is_opened_for_a_running_gateway():
-    found = gateways(a={**CLOSED, **running("s.a"), "firewall_managed": True})
-    assert [one.change.reason for one in found.plan.work] == ["open 80/tcp for rgw.s.a"]
-    assert found.entry("s.a") == gateways().entry("s.a")
-    assert list(found.missing_gateway_reasons()) == []
+    planner = gateways(a={**CLOSED, **running("s.a"), "firewall_managed": True})
+    assert [work.change.reason for work in planner.plan.work] == ["open 80/tcp for rgw.s.a"]
+    assert planner.entry("s.a") == gateways().entry("s.a")
+    assert list(planner.missing_gateway_reasons()) == []
 
 
 def test_the_ports_of_the_users_own_frontend_are_checked_in_the_firewall():
-    found = gateways({"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED)
-    assert "keeps 81/tcp, 443/tcp closed" in next(found.missing_gateway_reasons()).message
-    assert (found.entry("s.a")["port"], found.entry("s.a")["more_ports"]) == (81, [443])
+    planner = gateways({"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED)
+    assert "keeps 81/tcp, 443/tcp closed" in next(planner.missing_gateway_reasons()).message
+    assert (planner.entry("s.a")["port"], planner.entry("s.a")["more_ports"]) == (81, [443])

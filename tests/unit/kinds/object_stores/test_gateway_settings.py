@@ -1,4 +1,9 @@
-"""The ordinary mistakes in the settings of gateways, and in shared pools."""
+"""The ordinary mistakes in the settings of gateways, and in shared pools.
+
+SMALLEST is a minimal spec of a store, and `patched` merges an edit into it. `room(*pools)` returns
+the facts of a cluster with these pools, and `planned(facts, spec)` the plan for the store
+`objects`. POOLS are the pools that this store has if it shares none.
+"""
 
 from dataclasses import replace
 
@@ -23,14 +28,17 @@ POOL = Pool(id=20, name="a")
 
 
 def spec(edit):
+    """Return the parsed spec SMALLEST with this edit."""
     return ObjectStoreSpec.model_validate(patched(SMALLEST, edit))
 
 
 def vault(**details):
+    """Return an edit that enables SSE-S3 with Vault, with these connection details."""
     return {"security": {"s3": {"tokenSecretName": "a", "connectionDetails": DETAILS | details}}}
 
 
 def mount(path, **secret):
+    """Return an edit that mounts a Secret at this subPath in the gateways."""
     volume = {"subPath": path, "volumeSource": {"secret": {"secretName": "a", **secret}}}
     return {"gateway": {"additionalVolumeMounts": (volume,)}}
 
@@ -55,6 +63,7 @@ def mount(path, **secret):
     ],
 )
 def test_a_mistake_is_refused_with_its_field(edit, field):
+    """`field` is the last part of the error's path: a key, or an index in a list."""
     assert [finding.path[-1] for finding in rule.apply(rules.REFUSALS, spec(edit), ())] == [field]
 
 

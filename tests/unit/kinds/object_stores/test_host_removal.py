@@ -1,4 +1,9 @@
-"""Test what is removed from hosts when a CephObjectStore is deleted."""
+"""Test what is removed from hosts when a CephObjectStore is deleted.
+
+`room(*pools)` returns the facts of a cluster with these pools. POOLS are those of the store
+`objects`, and SMALLEST is a minimal spec for it. A pool's `owner` is the tag that we put on it; it
+is empty if somebody else made the pool.
+"""
 
 from dataclasses import replace
 
@@ -6,23 +11,24 @@ from orchestrator.kinds.object_stores import host_removal, removal, zone_pools
 from orchestrator.model.facts import AuthEntity
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
 
-THEIRS = tuple(replace(one, owner="") for one in POOLS)
+THEIRS = tuple(replace(pool, owner="") for pool in POOLS)
 OURS = tuple(replace(pool, owner="CephObjectStore=objects") for pool in POOLS)
 USER = AuthEntity(entity="client.rgw.objects.a", caps={})
 
 
 def removed(*pools, **more):
-    found = room(*pools)
-    found = replace(found, cluster=replace(found.cluster, auth=(USER,)))
-    return removal.plan(child("objects", {**SMALLEST, **more}), found)
+    """Return the deletion plan for a store with these pools and these further spec fields."""
+    cluster_facts = room(*pools)
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, auth=(USER,)))
+    return removal.plan(child("objects", {**SMALLEST, **more}), cluster_facts)
 
 
 def test_a_store_goes_with_its_own_pools_and_its_gateways():
     plan = removed(*OURS)
-    assert [one.subject for one in plan.changes] == ["object store objects"]
+    assert [change.subject for change in plan.changes] == ["object store objects"]
     (entry,) = plan.roles["object_stores"]["object_stores_removed"]
     assert sorted(entry["pools"]) == sorted(zone_pools.pool_names("objects"))
-    assert [one["id"] for one in entry["gateways"]] == ["objects.a"]
+    assert [gateway["id"] for gateway in entry["gateways"]] == ["objects.a"]
 
 
 def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
@@ -33,5 +39,5 @@ def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
 
 
 def test_a_store_that_was_made_here_is_known_by_its_pools():
-    assert [one.key.name for one in host_removal.created_stores(room(*OURS))] == ["objects"]
+    assert [store.key.name for store in host_removal.created_stores(room(*OURS))] == ["objects"]
     assert list(host_removal.created_stores(room(*THEIRS))) == []

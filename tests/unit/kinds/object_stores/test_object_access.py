@@ -1,4 +1,10 @@
-"""Test how an application reaches an object store, and the errors if it cannot yet."""
+"""Test how an application reaches an object store, and the errors if it cannot yet.
+
+`alice()` is a CephObjectStoreUser, and MADE is our marker in the mons that it was created.
+`room(*POOLS, b=[gateway(...)])` returns facts with the store's pools and a gateway on store-b. In
+the result of `user_access`, `values` has what the application needs, `asked` has the Ansible
+variables that read the keys, and `problem` says why the user is not usable yet.
+"""
 
 import json
 import shlex
@@ -26,23 +32,26 @@ MADE = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['rec
 
 
 def reached(store=SMALLEST, made=MADE, active="active"):
-    found = room(*POOLS, b=[gateway("objects.b", store, active=active)])
-    found = replace(found, cluster=replace(found.cluster, made=made))
+    """Return alice's access to a store with this spec. `active` is the gateway's unit state."""
+    cluster_facts = room(*POOLS, b=[gateway("objects.b", store, active=active)])
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
     children = (child("objects", store), alice())
-    return access.user_access(alice(), Objects(cluster=cluster(), children=children), found)
+    return access.user_access(alice(), Objects(cluster=cluster(), children=children), cluster_facts)
 
 
 def test_a_user_reaches_a_host_with_a_gateway():
-    found = reached()
-    assert (found.user, found.store) == ("alice", "objects")
-    assert found.values == {"endpoint": "http://store-b:80"}
-    assert found.asked == {"credentials_object_users": [{"name": "alice", "store": "objects"}]}
+    user_access = reached()
+    assert (user_access.user, user_access.store) == ("alice", "objects")
+    assert user_access.values == {"endpoint": "http://store-b:80"}
+    assert user_access.asked == {
+        "credentials_object_users": [{"name": "alice", "store": "objects"}]
+    }
 
 
 def test_an_advertised_address_wins():
-    told = {"dnsName": "s3.example.com", "port": 443, "useTls": True}
-    found = reached({**SMALLEST, "hosting": {"advertiseEndpoint": told}})
-    assert found.values == {"endpoint": "https://s3.example.com:443"}
+    endpoint = {"dnsName": "s3.example.com", "port": 443, "useTls": True}
+    user_access = reached({**SMALLEST, "hosting": {"advertiseEndpoint": endpoint}})
+    assert user_access.values == {"endpoint": "https://s3.example.com:443"}
 
 
 @pytest.mark.parametrize(
@@ -55,28 +64,30 @@ def test_what_is_missing_is_named(given, text):
 
 @pytest.mark.parametrize(("listens", "url"), [(True, "http://store-b:80"), (False, "")])
 def test_a_gateway_that_misses_a_probe_counts_only_if_it_listens(listens, url):
-    seen = room(*POOLS, b=[gateway("objects.b", not_serving="port 80 gives no answer")])
+    cluster_facts = room(*POOLS, b=[gateway("objects.b", not_serving="port 80 gives no answer")])
     port = HeldPort(port=80, daemon="rgw.objects.b", listens=listens)
-    seen = facts.changed(seen, replace(seen.hosts["store-b"], held_ports=(port,)))
-    assert access.store_endpoint(child("objects", SMALLEST), seen) == url
+    cluster_facts = facts.changed(
+        cluster_facts, replace(cluster_facts.hosts["store-b"], held_ports=(port,))
+    )
+    assert access.store_endpoint(child("objects", SMALLEST), cluster_facts) == url
 
 
 def test_keys_are_printed_for_s3_clients():
     keys = {"access_key": "A", "secret_key": "S"}
-    found = Credentials(access=reached(), secrets=keys)
-    assert credentials.as_text(found).splitlines() == [
+    user_credentials = Credentials(access=reached(), secrets=keys)
+    assert credentials.as_text(user_credentials).splitlines() == [
         "# for example: aws --endpoint-url http://store-b:80 s3 ls",
         "[default]",
         "aws_access_key_id = A",
         "aws_secret_access_key = S",
         "endpoint_url = http://store-b:80",
     ]
-    assert shlex.split(credentials.as_environment(found)) == [
+    assert shlex.split(credentials.as_environment(user_credentials)) == [
         "AWS_ACCESS_KEY_ID=A",
         "AWS_SECRET_ACCESS_KEY=S",
         "AWS_ENDPOINT_URL=http://store-b:80",
     ]
-    assert json.loads(credentials.as_json(found)) == {
+    assert json.loads(credentials.as_json(user_credentials)) == {
         "user": "alice",
         "store": "objects",
         **keys,

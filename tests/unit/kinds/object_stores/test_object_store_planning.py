@@ -1,4 +1,12 @@
-"""Test the plan for object stores: first pools, then realm and zone, then gateways."""
+"""Test the plan for object stores: first pools, then realm and zone, then gateways.
+
+SMALLEST is a minimal spec of a store, and POOLS are the pools of the store `objects`.
+`facts.silent` is an unreachable host. A gateway's `record` is the hash of its applied
+configuration, and `described` has the settings behind that hash.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -31,6 +39,7 @@ POOLS = tuple(
 
 
 def child(name, spec):
+    """Return a CephObjectStore with this name and spec."""
     key = ObjectKey("CephObjectStore", "rook-ceph", name)
     return Child(key=key, spec=ObjectStoreSpec.model_validate(spec))
 
@@ -44,55 +53,59 @@ def room(*pools, programs=PROGRAMS, **gateways):
         Osd(id=OsdId(number), uuid=facts.uuid(number), up=True, in_=True, host=f"store-{letter}")
         for number, letter in enumerate("abc")
     )
-    above = {f"store-{one}": {"root": "default"} for one in "abc"}
-    seen = facts.healthy()
+    crush_locations = {f"store-{letter}": {"root": "default"} for letter in "abc"}
+    cluster_facts = facts.healthy()
     hosts = [
         replace(
             host,
             binaries=programs,
             daemons=(*host.daemons, *gateways.get(host.name.removeprefix("store-"), ())),
         )
-        for host in seen.hosts.values()
+        for host in cluster_facts.hosts.values()
     ]
-    view = facts.view(osds=osds, crush_hosts=above, pools=pools)
-    return replace(seen, hosts=facts.hosts(*hosts), cluster=view)
+    view = facts.view(osds=osds, crush_hosts=crush_locations, pools=pools)
+    return replace(cluster_facts, hosts=facts.hosts(*hosts), cluster=view)
 
 
 def gateway(name, spec=SMALLEST, store="objects", **values):
-    wanted = Gateways(
+    """Return the facts of a running gateway that is configured for `spec`."""
+    planner = Gateways(
         store=store,
         spec=ObjectStoreSpec.model_validate(spec),
         cluster=cluster().spec,
         view=Facts(hosts={}),
     )
-    record = wanted.record(name)
+    record = planner.record(name)
     return facts.daemon(
         DaemonType.RGW, name, **{"record": record, "described": record.settings, **values}
     )
 
 
 def planned(found, spec=SMALLEST, name="objects", others=()):
+    """Plan a store, and the resources `others`, against the facts `found`."""
     children = (child(name, spec), *others)
     return planning.plan(Objects(cluster=cluster(), children=children), found)
 
 
 def lines(plan):
-    where = [f" on {one.host}" if one.host else "" for one in plan.changes]
+    """Return the action, subject, host and reason of each change."""
+    host_suffixes = [f" on {change.host}" if change.host else "" for change in plan.changes]
     return [
-        f"{one.action} {one.subject}{on}: {one.reason}"
-        for one, on in zip(plan.changes, where, strict=True)
+        f"{change.action} {change.subject}{suffix}: {change.reason}"
+        for change, suffix in zip(plan.changes, host_suffixes, strict=True)
     ]
 
 
 def codes(reasons):
-    return [one.code for one in reasons]
+    """Return the code of each reason."""
+    return [reason.code for reason in reasons]
 
 
 def test_a_new_store_gets_its_pools_then_its_zone_then_its_gateways():
     plan = planned(room())
     assert list(plan.roles) == ["pools", "object_stores", "rgw"]
-    made = {pool["name"]: pool for pool in plan.roles["pools"]["pools_wanted"]}
-    assert list(made) == [
+    new_pools = {pool["name"]: pool for pool in plan.roles["pools"]["pools_wanted"]}
+    assert list(new_pools) == [
         ".rgw.root",
         "objects.rgw.control",
         "objects.rgw.meta",
@@ -102,10 +115,10 @@ def test_a_new_store_gets_its_pools_then_its_zone_then_its_gateways():
         "objects.rgw.otp",
         "objects.rgw.buckets.data",
     ]
-    assert made["objects.rgw.meta"]["parameters"] == {"pg_num_min": "8"}
-    assert {pool["application"] for pool in made.values()} == {"rgw"}
+    assert new_pools["objects.rgw.meta"]["parameters"] == {"pg_num_min": "8"}
+    assert {pool["application"] for pool in new_pools.values()} == {"rgw"}
     (store,) = plan.roles["object_stores"]["object_stores_wanted"]
-    assert (store["name"], sorted(store["pools"])) == ("objects", sorted(made))
+    assert (store["name"], sorted(store["pools"])) == ("objects", sorted(new_pools))
     assert lines(plan)[-3:] == [
         "create object store objects: served on port 80",
         "create rgw.objects.a on store-a: 2 wanted, 0 exist",
@@ -155,37 +168,40 @@ def test_the_number_of_gateways_changes(instances, expected):
 
 
 def test_a_gateway_on_a_silent_host_is_not_replaced():
-    found = room(*POOLS, a=[gateway("objects.a")])
+    """The gateway's Ceph user shows that it exists, although its host cannot be asked."""
+    cluster_facts = room(*POOLS, a=[gateway("objects.a")])
     users = (AuthEntity(entity="client.rgw.objects.b", caps={}),)
-    view = replace(found.cluster, auth=users)
-    hosts = {**found.hosts, "store-b": facts.silent("store-b")}
-    assert planned(replace(found, hosts=hosts, cluster=view)).changes == ()
+    view = replace(cluster_facts.cluster, auth=users)
+    hosts = {**cluster_facts.hosts, "store-b": facts.silent("store-b")}
+    assert planned(replace(cluster_facts, hosts=hosts, cluster=view)).changes == ()
 
 
 def test_a_store_whose_gateways_are_all_on_silent_hosts_is_not_created_again():
-    found = room(*POOLS, a=[gateway("objects.a")])
+    cluster_facts = room(*POOLS, a=[gateway("objects.a")])
     users = tuple(AuthEntity(entity=f"client.rgw.objects.{name}", caps={}) for name in "ab")
-    hosts = {**found.hosts, **facts.hosts(facts.silent("store-a"), facts.silent("store-b"))}
-    silent = replace(found, hosts=hosts, cluster=replace(found.cluster, auth=users))
-    assert planned(silent).changes == ()
+    hosts = {**cluster_facts.hosts, **facts.hosts(facts.silent("store-a"), facts.silent("store-b"))}
+    with_unreachable_hosts = replace(
+        cluster_facts, hosts=hosts, cluster=replace(cluster_facts.cluster, auth=users)
+    )
+    assert planned(with_unreachable_hosts).changes == ()
 
 
 def test_two_stores_on_one_port_share_no_host():
     more = {**SMALLEST, "gateway": {"port": 80, "instances": 1}}
     plan = planned(room(), others=[child("more", more)])
-    assert {host: one["rgw_daemons"][0]["id"] for host, one in plan.hosts.items()} == {
+    assert {host: variables["rgw_daemons"][0]["id"] for host, variables in plan.hosts.items()} == {
         "store-a": "objects.a",
         "store-b": "objects.b",
         "store-c": "more.a",
     }
-    made = [pool["name"] for pool in plan.roles["pools"]["pools_wanted"]]
-    assert made.count(".rgw.root") == 1
+    pool_names = [pool["name"] for pool in plan.roles["pools"]["pools_wanted"]]
+    assert pool_names.count(".rgw.root") == 1
 
 
 def test_the_pool_that_all_stores_share_stays_as_it_is():
     root = Pool(id=1, name=".rgw.root", size=2, rule="other", applications=("rgw",))
-    made = planned(room(root)).roles["pools"]["pools_wanted"]
-    assert [pool["name"] for pool in made] == zone_pools.pool_names("objects")
+    new_pools = planned(room(root)).roles["pools"]["pools_wanted"]
+    assert [pool["name"] for pool in new_pools] == zone_pools.pool_names("objects")
 
 
 def test_hosts_without_the_program_are_named():
@@ -195,9 +211,12 @@ def test_hosts_without_the_program_are_named():
 
 
 def test_gateways_go_to_the_hosts_of_the_inventorys_group():
-    found = room()
-    hosts = {**found.hosts, "store-c": replace(found.hosts["store-c"], groups=("rgws",))}
-    plan = planned(replace(found, hosts=hosts))
+    cluster_facts = room()
+    hosts = {
+        **cluster_facts.hosts,
+        "store-c": replace(cluster_facts.hosts["store-c"], groups=("rgws",)),
+    }
+    plan = planned(replace(cluster_facts, hosts=hosts))
     assert list(plan.hosts) == ["store-c"]
     assert "GatewayPlacement" in codes(plan.notices)
 
@@ -214,7 +233,7 @@ def test_gateways_go_to_the_hosts_of_the_inventorys_group():
 def test_a_store_that_would_be_made_wrong_holds_up_no_other(more, code):
     plan = planned(room(), {**SMALLEST, **more}, others=[child("good", SMALLEST)])
     assert codes(plan.blocked) == [code]
-    names = [one["name"] for one in plan.roles["object_stores"]["object_stores_wanted"]]
+    names = [store["name"] for store in plan.roles["object_stores"]["object_stores_wanted"]]
     assert names == ["good"]
 
 
@@ -236,9 +255,10 @@ def test_the_shared_pool_is_made_although_the_first_store_is_refused():
 def test_a_port_in_rgw_frontends_is_in_use_too():
     gateway = {"port": 81, "instances": 3, "rgwConfig": {"rgw_frontends": "beast port=80"}}
     plan = planned(room(), others=[child("more", {**SMALLEST, "gateway": gateway})])
-    assert [len(one["rgw_daemons"]) for one in plan.hosts.values()] == [1, 1, 1]
+    assert [len(variables["rgw_daemons"]) for variables in plan.hosts.values()] == [1, 1, 1]
 
 
 def test_annotations_of_gateways_may_be_templates_of_other_programs():
+    """`{{ }}` is accepted in annotations, although Ansible's templates use it too."""
     annotated = {"annotations": {"vault": "{{ with secret }}"}}
     assert texts.check_strings({"spec": {"gateway": {**annotated, "service": annotated}}}) == ()

@@ -1,4 +1,13 @@
-"""Test the plan for the users of object stores."""
+"""Test the plan for the users of object stores.
+
+`room(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec. `made`
+has our markers in the mons of what we created. A user's marker is
+`<record>-<id of the store's META pool>`, where `record` is the hash of its settings. A `transient`
+reason is one that ends by itself, so a run waits for it.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -17,15 +26,17 @@ META = next(pool for pool in POOLS if pool.name == "objects.rgw.meta")
 
 
 def alice(namespace="rook-ceph", **spec):
+    """Return the CephObjectStoreUser `alice` of the store `objects`."""
     key = ObjectKey("CephObjectStoreUser", namespace, "alice")
     return Child(key=key, spec=ObjectStoreUserSpec.model_validate({"store": "objects", **spec}))
 
 
 def planned(user, store=SMALLEST, made=()):
-    found = room(*POOLS)
-    found = replace(found, cluster=replace(found.cluster, made=dict(made)))
+    """Plan the user for a store with the spec `store`, and with the markers `made`."""
+    cluster_facts = room(*POOLS)
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=dict(made)))
     children = (child("objects", store), user)
-    return users.plan(Objects(cluster=cluster(), children=children), found)
+    return users.plan(Objects(cluster=cluster(), children=children), cluster_facts)
 
 
 def test_a_new_user_is_made_in_the_same_run_as_the_store():
@@ -42,7 +53,7 @@ def test_a_new_user_is_made_in_the_same_run_as_the_store():
         "max_size": 1024,
         "max_objects": -1,
     }
-    assert [one.subject for one in plan.changes] == ["user alice of object store objects"]
+    assert [change.subject for change in plan.changes] == ["user alice of object store objects"]
 
 
 def test_only_a_changed_user_needs_work():
@@ -54,6 +65,7 @@ def test_only_a_changed_user_needs_work():
 
 
 def test_users_are_made_again_for_a_store_that_was_made_again():
+    """The marker has the id 99 of an earlier meta pool."""
     made = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['record']}-99"}
     (change,) = planned(alice(), made=made).changes
     assert change.action == "create"
@@ -69,7 +81,7 @@ def test_users_are_made_again_for_a_store_that_was_made_again():
 )
 def test_a_user_that_would_be_made_wrong_is_refused(user, code):
     plan = planned(user)
-    assert ([one.code for one in plan.blocked], plan.changes) == ([code], ())
+    assert ([reason.code for reason in plan.blocked], plan.changes) == ([code], ())
 
 
 def test_a_user_is_not_made_with_other_keys_than_its_own():
@@ -93,16 +105,21 @@ def test_no_run_waits_for_the_user_of_a_refused_store():
 
 
 def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):
-    asked = []
-    find = Objects.of
-    monkeypatch.setattr(Objects, "of", lambda one, kind: asked.append(kind) or find(one, kind))
+    """The number of lookups with `Objects.of` must not grow with the number of users."""
+    lookups = []
+    original_of = Objects.of
+    monkeypatch.setattr(
+        Objects, "of", lambda one, kind: lookups.append(kind) or original_of(one, kind)
+    )
     counts = []
     for number in (1, 20):
-        made = [replace(alice(), key=replace(alice().key, name=f"u{one}")) for one in range(number)]
-        children = (child("objects", SMALLEST), *made)
-        asked.clear()
+        many_users = [
+            replace(alice(), key=replace(alice().key, name=f"u{index}")) for index in range(number)
+        ]
+        children = (child("objects", SMALLEST), *many_users)
+        lookups.clear()
         users.plan(Objects(cluster=cluster(), children=children), room(*POOLS))
-        counts.append(len(asked))
+        counts.append(len(lookups))
     assert counts[0] == counts[1]
 
 

@@ -1,4 +1,8 @@
-"""Test a user's default placement and storage class, from the manifest to Ceph's commands."""
+"""Test a user's default placement and storage class, from the manifest to Ceph's commands.
+
+`room(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec. `read`
+parses manifests. A LAYOUT maps each part of a zone to its `pool:namespace`.
+"""
 
 import json
 from dataclasses import replace
@@ -29,6 +33,7 @@ ONLY = ", only archive/COLD, archive/STANDARD; correct it, or add it to sharedPo
 
 
 def entry(**fields):
+    """Return the input of the Ansible module for the user alice with these spec fields."""
     spec = ObjectStoreUserSpec.model_validate({"store": "objects", **fields})
     return users.module_input(Child(key=ObjectKey(users.KIND, "rook-ceph", "alice"), spec=spec))
 
@@ -62,11 +67,15 @@ def test_a_wrong_placement_is_refused(spec, expected):
     ],
 )
 def test_the_zone_must_have_the_placement(asked, layouts, expected):
+    """`asked` is a placement and a class. True in `expected`: the manifest is about to add it."""
     fast = {"name": "fast", "metadataPoolName": "ssd", "dataPoolName": "ssd"}
     store = child("objects", {**SMALLEST, "sharedPools": {"poolPlacements": (fast,)}})
-    seen = room(*POOLS)
-    seen = replace(seen, cluster=replace(seen.cluster, object_stores=ObjectStores(layouts=layouts)))
-    assert list(placements.blockers(*asked, store, seen)) == [
+    cluster_facts = room(*POOLS)
+    cluster_facts = replace(
+        cluster_facts,
+        cluster=replace(cluster_facts.cluster, object_stores=ObjectStores(layouts=layouts)),
+    )
+    assert list(placements.blockers(*asked, store, cluster_facts)) == [
         (f"object store objects has no {text}", is_coming) for text, is_coming in expected
     ]
 
@@ -92,28 +101,35 @@ def test_only_a_named_placement_is_compared():
     ],
 )
 def test_placement_and_class_are_set_together(spec, present, expected):
+    """`present` is the user's placement and class in RGW, and `expected` the class to set."""
     user = {"display_name": "alice", "max_buckets": 1000, "op_mask": object_users.EVERY}
     user |= {"default_placement": present[0], "default_storage_class": present[1]}
-    words = (
+    modify_command = (
         "user",
         "modify",
         "--uid=alice",
         "--placement-id=archive",
         f"--storage-class={expected}",
     )
-    assert list(object_users.commands(entry(**spec), user)) == ([words] if expected else [])
+    assert list(object_users.commands(entry(**spec), user)) == (
+        [modify_command] if expected else []
+    )
     assert bool(object_users.differences(entry(**spec), user)) == bool(expected)
 
 
 @pytest.mark.parametrize(("answer", "more"), [("COLD", []), ("", ["archive/COLD"])])
 def test_an_older_admin_api_gets_the_class_inside_the_placement(monkeypatch, answer, more):
+    """`answer` is the class that RGW reports back. If it is empty, a second request follows.
+
+    `gateway.bucket` sends a request; its arguments are the method, the path and the query.
+    """
     gateway = Mock(
         **{"bucket.return_value": json.dumps({"default_storage_class": answer}).encode()}
     )
     monkeypatch.setattr(external, "gateway", lambda _store: gateway)
-    (words,) = object_users.commands(entry(**COLD), None)
+    (create_command,) = object_users.commands(entry(**COLD), None)
 
-    user_commands.run({"store": "objects", "external": True}, words)
+    user_commands.run({"store": "objects", "external": True}, create_command)
 
     first, *later = (call.args for call in gateway.bucket.mock_calls)
     assert (first[2]["default-placement"], first[2]["default-storage-class"]) == ("archive", "COLD")

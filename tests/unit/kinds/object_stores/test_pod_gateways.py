@@ -2,6 +2,15 @@
 
 All gateways share one Deployment, and their options are stored in the mons. The tests
 also cover the deletion of a store.
+
+SMALLEST is a minimal spec of a store, and `room` returns the facts of three hosts. `lines` gives a
+plan's changes as text, and `codes` the codes of reasons. `made` has our markers in the mons of what
+we created or set, and `intents` other state that we store there. `reported` returns the fields of a
+resource's status. `staying` is how many pods must keep running while nodes are drained. A
+`transient` reason ends by itself.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
 """
 
 from dataclasses import replace
@@ -44,6 +53,7 @@ OPTIONS = tuple(
 
 
 def child(spec=SMALLEST, name=STORE):
+    """Return a CephObjectStore with this spec."""
     key = ObjectKey("CephObjectStore", "rook-ceph", name)
     return Child(key=key, spec=ObjectStoreSpec.model_validate(spec), uid="u-7")
 
@@ -53,12 +63,14 @@ def pods(*pools, daemons=(), config=(), users=()):
 
     The gateways belong to no node, so they are listed under the first node.
     """
-    seen = room(*pools, programs=facts.PROGRAMS)
-    hosts = {name: replace(one, pods=True) for name, one in seen.hosts.items()}
+    cluster_facts = room(*pools, programs=facts.PROGRAMS)
+    hosts = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     first = next(iter(hosts))
     hosts[first] = replace(hosts[first], daemons=(*hosts[first].daemons, *daemons))
-    auth = tuple(AuthEntity(entity=one, caps={}) for one in users)
-    return replace(seen, hosts=hosts, cluster=replace(seen.cluster, config=config, auth=auth))
+    auth = tuple(AuthEntity(entity=user, caps={}) for user in users)
+    return replace(
+        cluster_facts, hosts=hosts, cluster=replace(cluster_facts.cluster, config=config, auth=auth)
+    )
 
 
 def served(spec=SMALLEST, seconds=60.0):
@@ -68,10 +80,12 @@ def served(spec=SMALLEST, seconds=60.0):
 
 
 def planned(found, spec=SMALLEST, name=STORE):
+    """Plan a store with this spec against the facts `found`."""
     return planning.plan(Objects(cluster=cluster(), children=(child(spec, name),)), found)
 
 
 def with_gateway(**values):
+    """Return the spec SMALLEST with these further fields of spec.gateway."""
     return {**SMALLEST, "gateway": {"port": 80, "instances": 2, **values}}
 
 
@@ -88,7 +102,7 @@ def test_a_new_store_gets_one_daemon_with_all_replicas():
     assert entry["object"]["gateway"]["instances"] == 2
     assert (entry["object"]["uid"], entry["object"]["staying"]) == ("u-7", 1)
     assert set(entry["settings"]) == {"rgw_realm", "rgw_zonegroup", "rgw_zone"}
-    sections = {one["section"] for one in plan.roles["rgw"]["rgw_settings"]}
+    sections = {setting["section"] for setting in plan.roles["rgw"]["rgw_settings"]}
     assert sections == {USER}
 
 
@@ -100,7 +114,7 @@ def test_a_served_store_needs_nothing():
 def test_a_store_whose_gateways_have_not_started_is_not_ready():
     plan = planned(pods(*POOLS, daemons=[served(seconds=-1.0)], config=OPTIONS))
     assert plan.changes == ()
-    assert [(one.code, one.transient) for one in plan.blocked] == [("GatewaysStart", True)]
+    assert [(reason.code, reason.transient) for reason in plan.blocked] == [("GatewaysStart", True)]
 
 
 @pytest.mark.parametrize(
@@ -115,10 +129,11 @@ def test_the_option_for_sync_in_the_mons_follows_the_manifest(disabled, old, new
 
 
 def test_only_an_option_that_came_from_the_manifest_leaves_with_it():
+    """The marker lists the options that we set. `debug_rgw` is not among them, so it stays."""
     more = (Setting(section=USER, name=name, value="9") for name in ("rgw_ours", "debug_rgw"))
-    seen = pods(*POOLS, daemons=[served()], config=(*OPTIONS, *more))
+    cluster_facts = pods(*POOLS, daemons=[served()], config=(*OPTIONS, *more))
     made = {f"GatewayOptions/{STORE}": f"{USER}/rgw_ours {USER}/rgw_run_sync_thread"}
-    plan = planned(replace(seen, cluster=replace(seen.cluster, made=made)))
+    plan = planned(replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made)))
     assert lines(plan) == ["update rgw.my.store.a: options rgw_ours (unset)"]
     (store,) = plan.roles["object_stores"]["object_stores_wanted"]
     assert store["gateway_options"] == [f"{USER}/{option.name}" for option in OPTIONS]
@@ -153,33 +168,36 @@ def test_a_store_with_a_certificate_alone_is_made():
 
 
 def test_the_status_tells_how_to_reach_the_store():
-    both = {"securePort": 443, "sslCertificateRef": "web"}
+    https_fields = {"securePort": 443, "sslCertificateRef": "web"}
     gateways = replace(facts.gateway_pods(STORE, http=80, https=443), ready_pods=2)
-    found = OBJECT_STORE.reported(child(with_gateway(**both)), pods(daemons=[gateways]))
-    assert found["info"] == {
+    status = OBJECT_STORE.reported(child(with_gateway(**https_fields)), pods(daemons=[gateways]))
+    assert status["info"] == {
         "endpoint": "http://rook-ceph-rgw-my-store.rook-ceph.svc:80",
         "secureEndpoint": "https://rook-ceph-rgw-my-store.rook-ceph.svc:443",
     }
-    assert found["replicas"] == 2
-    assert found["selector"] == (
+    assert status["replicas"] == 2
+    assert status["selector"] == (
         "app=rook-ceph-rgw,ceph_daemon_id=my-store,rgw=my-store,rook_cluster=rook-ceph,"
         "rook_object_store=my-store"
     )
-    told = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}}
-    found = OBJECT_STORE.reported(child({**SMALLEST, "hosting": told}), pods(daemons=[gateways]))
-    assert found["info"]["secureEndpoint"] == "https://s3.example.com:443"
+    hosting = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}}
+    status = OBJECT_STORE.reported(
+        child({**SMALLEST, "hosting": hosting}), pods(daemons=[gateways])
+    )
+    assert status["info"]["secureEndpoint"] == "https://s3.example.com:443"
 
 
 def test_the_status_of_an_external_store_names_its_gateways():
-    there = ({"ip": "192.0.2.7"}, {"hostname": "s3.example.com"})
-    store = child({"gateway": {"port": 80, "externalRgwEndpoints": there}})
-    found = OBJECT_STORE.reported(store, pods())
-    assert found["endpoints"]["insecure"] == ["http://192.0.2.7:80", "http://s3.example.com:80"]
-    assert found["info"] == {"endpoint": "http://192.0.2.7:80"}
-    assert (found["replicas"], OBJECT_STORE.is_external(store.spec)) == (0, True)
+    endpoints = ({"ip": "192.0.2.7"}, {"hostname": "s3.example.com"})
+    store = child({"gateway": {"port": 80, "externalRgwEndpoints": endpoints}})
+    status = OBJECT_STORE.reported(store, pods())
+    assert status["endpoints"]["insecure"] == ["http://192.0.2.7:80", "http://s3.example.com:80"]
+    assert status["info"] == {"endpoint": "http://192.0.2.7:80"}
+    assert (status["replicas"], OBJECT_STORE.is_external(store.spec)) == (0, True)
 
 
 def removed(found, **more):
+    """Return the role's entries for deleting the store, given the facts `found`."""
     plan = removal.plan(child({**SMALLEST, **more}), found)
     return plan.roles.get("object_stores", {}).get("object_stores_removed", [])
 
@@ -188,49 +206,56 @@ def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
     (entry,) = removed(pods(*POOLS, users=[USER], config=OPTIONS))
     assert entry["pools"] == zone_pools.pool_names(STORE)
     assert entry["gateways"] == [{"id": ID}]
-    assert [one["section"] for one in entry["settings"]] == [USER] * 4
+    assert [setting["section"] for setting in entry["settings"]] == [USER] * 4
     assert removed(pods()) == []
 
 
 def test_a_store_whose_buckets_may_be_elsewhere_stays():
-    found = pods(users=[USER])
-    found = replace(found, cluster=replace(found.cluster, made={}))
-    plan = removal.plan(child({**SMALLEST, "zone": {"name": "here"}}), found)
+    """The store names a zone that we did not create."""
+    cluster_facts = pods(users=[USER])
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made={}))
+    plan = removal.plan(child({**SMALLEST, "zone": {"name": "here"}}), cluster_facts)
     assert (plan.changes, codes(plan.blocked)) == ((), ["ObjectStoreNotBuilt"])
 
 
 def test_rooks_store_on_shared_pools_is_searched_for_buckets_before_its_gateways_go():
-    found = pods(users=[USER])
-    found = replace(found, cluster=replace(found.cluster, made={}))
+    cluster_facts = pods(users=[USER])
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made={}))
     shared = {"sharedPools": {"metadataPoolName": "meta", "dataPoolName": "data"}}
-    assert removal.plan(child(shared), found).checks["object_stores"] == {
+    assert removal.plan(child(shared), cluster_facts).checks["object_stores"] == {
         "object_stores_removed": [{"name": STORE, "shared_pool": "meta"}]
     }
 
 
 def test_pools_stay_if_the_manifest_wants_it_or_does_not_describe_them():
-    there = pods(*POOLS, users=[USER])
-    assert removed(there, preservePoolsOnDelete=True)[0]["pools"] == []
-    assert removed(there, metadataPool={}, dataPool={})[0]["pools"] == []
+    existing_store = pods(*POOLS, users=[USER])
+    assert removed(existing_store, preservePoolsOnDelete=True)[0]["pools"] == []
+    assert removed(existing_store, metadataPool={}, dataPool={})[0]["pools"] == []
     assert removed(pods(*POOLS), preservePoolsOnDelete=True) == []
 
 
 def test_nothing_is_taken_for_gone_while_ceph_does_not_answer():
-    silent = replace(pods(), cluster=None)
-    assert codes(removal.plan(child(), silent).blocked) == ["PoolsUnknown"]
+    without_answer = replace(pods(), cluster=None)
+    assert codes(removal.plan(child(), without_answer).blocked) == ["PoolsUnknown"]
 
 
 def test_gateways_of_an_older_version_restart_only_for_a_renewed_certificate():
+    """The first plan only stores the certificate's digest. Another digest then restarts them."""
     secure = with_gateway(securePort=443, sslCertificateRef="web")
 
     def plan(digest, intents):
-        seen = pods(*POOLS, daemons=[served(secure)], config=OPTIONS)
+        cluster_facts = pods(*POOLS, daemons=[served(secure)], config=OPTIONS)
         secrets = {"web": {"tls.crt": digest, "tls.key": "k"}}
-        seen = facts.changed(seen, *(replace(one, secrets=secrets) for one in seen.hosts.values()))
-        return planned(replace(seen, cluster=replace(seen.cluster, intents=intents)), secure)
+        cluster_facts = facts.changed(
+            cluster_facts,
+            *(replace(host, secrets=secrets) for host in cluster_facts.hosts.values()),
+        )
+        return planned(
+            replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=intents)), secure
+        )
 
     first = plan("old", {})
-    assert ([one.action for one in first.changes], first.hosts) == (["set"], {})
-    (noted,) = first.roles["intents"]["intents_stored"]
-    assert plan("old", noted).changes == ()
-    assert plan("new", noted).hosts
+    assert ([change.action for change in first.changes], first.hosts) == (["set"], {})
+    (stored_intents,) = first.roles["intents"]["intents_stored"]
+    assert plan("old", stored_intents).changes == ()
+    assert plan("new", stored_intents).hosts

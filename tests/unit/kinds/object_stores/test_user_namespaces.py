@@ -1,4 +1,11 @@
-"""A tenant's CephObjectStoreUser reaches no user and no data of another namespace."""
+"""A tenant's CephObjectStoreUser reaches no user and no data of another namespace.
+
+A tenant is a Kubernetes namespace other than the cluster's. ALICE is the user in the cluster's own
+namespace, and NAME is the name of its Secret. `nodes(made=...)` returns the facts of a Kubernetes
+cluster with our markers in the mons: MADE says that we created alice, and OF_SHOP also that the
+namespace `shop` owns it. `proof` names the Secret that must already have the keys of an existing
+user. `called` returns the name by which a deletion tells resources apart.
+"""
 
 from dataclasses import replace
 
@@ -19,19 +26,21 @@ OF_SHOP = MADE | {"UserNamespace/objects/alice": "shop"}
 
 
 def tenant(namespace="shop", name="alice", **spec):
+    """Return a CephObjectStoreUser in a tenant's namespace."""
     user = alice(namespace, **spec)
     return replace(user, key=replace(user.key, name=name), context=Context(tenant=namespace))
 
 
 def planned(*wanted, made=(), store=STORE):
+    """Plan the users `wanted` of this store, with the markers `made`."""
     return users.plan(Objects(cluster=cluster(), children=(store, *wanted)), nodes(made=made))
 
 
 def test_a_tenant_gets_keys_only_for_a_recorded_user_and_cannot_consent_to_a_takeover():
-    eager = replace(tenant(), annotations={takeover.ANNOTATION: takeover.CONFIRMATION})
-    ((entry,),) = planned(eager).roles["object_users"].values()
+    consenting_user = replace(tenant(), annotations={takeover.ANNOTATION: takeover.CONFIRMATION})
+    ((entry,),) = planned(consenting_user).roles["object_users"].values()
     assert (entry["tenant"], entry["proof"], entry.get("take_over")) == ("shop", NAME, None)
-    (secret,) = planned(eager, made=OF_SHOP).roles["object_users"]["object_users_secrets"]
+    (secret,) = planned(consenting_user, made=OF_SHOP).roles["object_users"]["object_users_secrets"]
     assert (secret["namespace"], secret["name"]) == ("shop", NAME)
 
 
@@ -45,8 +54,13 @@ def test_a_name_belongs_to_one_namespace(made, refused):
 
 
 def test_only_its_owner_deletes_a_user():
-    begun = OF_SHOP | dict.fromkeys(MADE, f"new-{META.id}")
-    cases = [(tenant(), OF_SHOP), (tenant(), MADE), (tenant(), begun), (ALICE, OF_SHOP)]
+    creation_unfinished = OF_SHOP | dict.fromkeys(MADE, f"new-{META.id}")
+    cases = [
+        (tenant(), OF_SHOP),
+        (tenant(), MADE),
+        (tenant(), creation_unfinished),
+        (ALICE, OF_SHOP),
+    ]
     deletes = [
         bool(OBJECT_STORE_USER.remove(user, nodes(made=made)).changes) for user, made in cases
     ]
@@ -63,6 +77,7 @@ def test_only_its_owner_deletes_a_user():
     ],
 )
 def test_powers_over_others_need_an_admins_trust(user):
+    """Admin caps and reserved names need the store's annotation that trusts the namespace."""
     assert user_namespaces.TRUSTED in planned(user).blocked[0].message
     trusting = replace(STORE, annotations={user_namespaces.TRUSTED: "blog, shop"})
     assert planned(user, store=trusting).blocked == ()

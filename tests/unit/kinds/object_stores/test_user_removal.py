@@ -1,4 +1,9 @@
-"""Test what is removed when a CephObjectStoreUser is deleted."""
+"""Test what is removed when a CephObjectStoreUser is deleted.
+
+`alice()` is the user, and `room(*POOLS)` returns facts with the pools of its store. `made` has our
+markers in the mons of what we created; None means unknown. A user's marker is
+`<hash of its settings>-<id of the store's META pool>`.
+"""
 
 from dataclasses import replace
 
@@ -10,13 +15,16 @@ MADE = {"CephObjectStoreUser/objects/alice": f"5e-{META.id}"}
 
 
 def removed(*pools, made):
-    found = room(*pools)
-    return user_removal.plan(alice(), replace(found, cluster=replace(found.cluster, made=made)))
+    """Return the plan that deletes alice from a cluster with these pools and markers."""
+    cluster_facts = room(*pools)
+    return user_removal.plan(
+        alice(), replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
+    )
 
 
 def test_a_user_that_was_made_goes():
     plan = removed(*POOLS, made=MADE)
-    assert [one.subject for one in plan.changes] == ["user alice of object store objects"]
+    assert [change.subject for change in plan.changes] == ["user alice of object store objects"]
     entry = {"name": "alice", "store": "objects"}
     assert plan.roles == {"object_users": {"object_users_removed": [entry]}}
 
@@ -27,4 +35,4 @@ def test_without_the_user_or_its_store_nothing_is_left():
 
 
 def test_an_unknown_user_is_not_taken_for_gone():
-    assert [one.code for one in removed(*POOLS, made=None).blocked] == ["ObjectUsersUnknown"]
+    assert [reason.code for reason in removed(*POOLS, made=None).blocked] == ["ObjectUsersUnknown"]

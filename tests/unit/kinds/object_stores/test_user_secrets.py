@@ -1,4 +1,10 @@
-"""In Kubernetes a CephObjectStoreUser has a Secret with its keys."""
+"""In Kubernetes a CephObjectStoreUser has a Secret with its keys.
+
+`alice()` is the user, and `room(*POOLS)` returns facts with the pools of its store. MADE is our
+marker in the mons that the user was created with its present settings. In the role's entry for a
+Secret, `texts` has literal values, and `keys` says which key of which user is the value.
+`object_users_shown` lists the users whose keys the role reads. `reported` returns status fields.
+"""
 
 import hashlib
 from dataclasses import replace
@@ -19,22 +25,29 @@ ALICE = replace(alice(), uid="u-2")
 
 
 def secret(*, url=URL, intact=True):
+    """Return the facts of alice's Secret. It is `intact` if nobody changed it since we wrote it."""
     digest = f"sha256:{hashlib.sha256(url.encode()).hexdigest()}"
     values = {"AccessKey": "sha256:1", "SecretKey": "sha256:2", "Endpoint": digest}
     return UserSecret(name=NAME, owner="u-2", values=values, intact=intact)
 
 
 def nodes(*held, made=()):
-    found = facts.with_daemons(room(*POOLS), facts.gateway_pods("objects"))
-    found = replace(found, cluster=replace(found.cluster, made=dict(made)))
-    name = next(iter(found.hosts))
-    return facts.changed(found, replace(found.hosts[name], pods=True, user_secrets=held))
+    """Return the facts of a Kubernetes cluster with the Secrets `held` and the markers `made`."""
+    cluster_facts = facts.with_daemons(room(*POOLS), facts.gateway_pods("objects"))
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=dict(made)))
+    name = next(iter(cluster_facts.hosts))
+    return facts.changed(
+        cluster_facts, replace(cluster_facts.hosts[name], pods=True, user_secrets=held)
+    )
 
 
 def planned(found):
+    """Return the changes as text, and the role's variables, for alice and the facts `found`."""
     store = child("objects", SMALLEST)
     plan = users.plan(Objects(cluster=cluster(), children=(store, ALICE)), found)
-    return [f"{one.action} {one.subject}" for one in plan.changes], plan.roles.get("object_users")
+    return [f"{change.action} {change.subject}" for change in plan.changes], plan.roles.get(
+        "object_users"
+    )
 
 
 def test_a_new_user_gets_a_secret_with_rook_s_content():

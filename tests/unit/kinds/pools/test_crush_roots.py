@@ -1,4 +1,10 @@
-"""New pools follow the CRUSH root of the cluster, and no pool moves because of it."""
+"""New pools follow the CRUSH root of the cluster, and no pool moves because of it.
+
+`described(kind, pool settings, root)` returns a manifest's resources, with `root` as the
+CephCluster's crushRoot. `stored(*pools, root)` returns facts in which the hosts are under `root`.
+OWNERS has the kinds with pools. IMAGES is a pool with the CRUSH rule RULE, in the root `default`. A
+pool with an empty `owner` tag is not ours, and `stored` of a pool is its bytes.
+"""
 
 from dataclasses import replace
 
@@ -10,6 +16,7 @@ from tests.fakes.pools import IMAGES, OWNERS, RULE, described, stored
 
 
 def roots(wanted, facts):
+    """Return the CRUSH roots of the pools that the plan creates or changes. Nothing may block."""
     plans = all_resources.plan_each_kind(wanted, facts)
     assert [reason for plan in plans for reason in plan.blocked] == []
     variables = (plan.roles.get("pools", {}) for plan in plans)
@@ -22,6 +29,7 @@ def test_new_pools_get_the_root_of_the_cluster(kind):
 
 
 def test_they_stay_with_hosts_that_never_went_there():
+    """New pools use the root `default` if the hosts are still there and not in crushRoot."""
     assert roots(described("CephBlockPool", {}, root="fast"), stored()) == {"default"}
 
 
@@ -47,6 +55,7 @@ def test_a_pool_moves_only_if_it_names_the_root_itself(own, moves_to):
     ],
 )
 def test_cephs_own_rule_follows_if_no_data_moves(hosts_in, size, roles):
+    """`replicated_rule` moves to the new root only if the hosts are there and its pools empty."""
     rule = replace(RULE, name="replicated_rule")
     pool = replace(IMAGES, name=".mgr", rule=rule.name, stored=size)
     facts = stored(pool, root=hosts_in, crush_rules=(rule,))

@@ -1,4 +1,13 @@
-"""Lost pools, namespaces and users are called new, and dropped settings of a pool go back."""
+"""Lost pools, namespaces and users are called new, and dropped settings of a pool go back.
+
+`described(kind, pool settings)` returns the resource `images`, and `stored(*pools)` the facts of a
+cluster. OWNERS maps each kind with pools to one of them. IMAGES is the block pool, id 1.
+
+The facts have our records in the mons. In `intents`, `earlier/pool/<name>` has the `id` of the
+created pool, and for each setting its value `before` us and the values that are `ours`. In `made`,
+`NewPool/<name>` marks a creation that has begun, and a namespace has its pool's id, after `new-` if
+it is unfinished. `owned` lists the Ceph users that we created.
+"""
 
 from dataclasses import replace
 
@@ -17,6 +26,7 @@ POOL = described("CephBlockPool", {})
 
 
 def lost(wanted, facts):
+    """Return the losses that the plan reports: what was lost, by resource."""
     changes = (
         change for plan in all_resources.plan_each_kind(wanted, facts) for change in plan.changes
     )
@@ -24,6 +34,7 @@ def lost(wanted, facts):
 
 
 def beside_the_pool(kind, spec):
+    """Return the block pool's resources, and one more of this kind named `team`."""
     child = Child(key=ObjectKey(kind, "rook-ceph", "team"), spec=spec)
     return replace(POOL, children=(*POOL.children, child))
 
@@ -69,6 +80,7 @@ def test_a_lost_user_has_a_new_key():
 
 
 def after_dropping(name, before, ours, pool):
+    """Return the pool's role entry after the setting `name` left the manifest, or None."""
     record = {"id": 1, "values": {name: {"before": before, "ours": [ours]}}}
     (plan,) = all_resources.plan_each_kind(
         POOL, stored(pool, intents={"earlier/pool/images": record})
@@ -87,6 +99,7 @@ def after_dropping(name, before, ours, pool):
     ],
 )
 def test_a_dropped_parameter_goes_back(name, before, ours, back):
+    """`back` is the value that is set. `released` lists the settings that we stop managing."""
     given = after_dropping(name, before, ours, replace(IMAGES, parameters={name: ours}))
     assert (given["parameters"], given["released"]) == ({name: back}, [name])
 

@@ -1,4 +1,12 @@
-"""Test when RADOS namespaces are created, when they must wait, and when they are removed."""
+"""Test when RADOS namespaces are created, when they must wait, and when they are removed.
+
+`room(*pools)` returns the facts of a cluster with these pools. `made` has our markers in the mons
+of what we created; None means unknown. A namespace's marker is the id of its pool. A `transient`
+reason ends by itself.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -19,37 +27,43 @@ PLACE = {"pool": "images", "name": "team-a"}
 
 
 def pool(**spec):
-    given = BlockPoolSpec.model_validate(spec or {"replicated": {"size": 3}})
-    return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=given)
+    """Return the CephBlockPool `images`, by default with three replicas."""
+    pool_spec = BlockPoolSpec.model_validate(spec or {"replicated": {"size": 3}})
+    return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=pool_spec)
 
 
 def namespace(called="team-a", **spec):
-    given = NamespaceSpec.model_validate({"blockPoolName": "images", **spec})
-    return Child(key=ObjectKey(namespaces.KIND, "rook-ceph", called), spec=given)
+    """Return a namespace of that pool. `called` is its metadata.name; `name=` is that in Ceph."""
+    namespace_spec = NamespaceSpec.model_validate({"blockPoolName": "images", **spec})
+    return Child(key=ObjectKey(namespaces.KIND, "rook-ceph", called), spec=namespace_spec)
 
 
 def known(*pools, made=None):
-    found = room(*pools)
-    return replace(found, cluster=replace(found.cluster, made=made or {}))
+    """Return the facts of a cluster with these pools and the markers `made`."""
+    cluster_facts = room(*pools)
+    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made or {}))
 
 
 def planned(found, *children):
+    """Plan these resources, by default a pool and its namespace, against the facts `found`."""
     wanted = Objects(cluster=cluster(), children=children or (pool(), namespace()))
     return namespaces.plan(wanted, found)
 
 
 def codes(plan):
-    return [one.code for one in plan.blocked]
+    """Return the codes of the reasons that block the plan."""
+    return [reason.code for reason in plan.blocked]
 
 
 def test_a_namespace_is_made_in_the_run_that_makes_its_pool():
-    for found in (known(), known(IMAGES)):
-        plan = planned(found)
+    for cluster_facts in (known(), known(IMAGES)):
+        plan = planned(cluster_facts)
         assert plan.roles == {"rados_namespaces": {"rados_namespaces_wanted": [PLACE]}}
-        assert [one.subject for one in plan.changes] == ["namespace team-a of pool images"]
+        assert [change.subject for change in plan.changes] == ["namespace team-a of pool images"]
 
 
 def test_one_that_was_made_needs_nothing_until_its_pool_is_another_one():
+    """A namespace is created again if its pool has a new id."""
     assert planned(known(IMAGES, made=MADE)).changes == ()
     assert planned(known(replace(IMAGES, id=8), made=MADE)).changes
 
@@ -82,7 +96,7 @@ def test_the_unnamed_part_of_a_pool_is_always_there():
 def test_one_without_a_usable_pool_is_not_made(parents, code, transient):
     plan = planned(known(), *parents, namespace())
     assert plan.changes == ()
-    assert [(one.code, one.transient) for one in plan.blocked] == [(code, transient)]
+    assert [(reason.code, reason.transient) for reason in plan.blocked] == [(code, transient)]
 
 
 def test_a_deleted_namespace_goes_unless_the_records_are_unknown():

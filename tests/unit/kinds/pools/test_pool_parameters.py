@@ -1,4 +1,9 @@
-"""The plan lists a pool's parameter exactly if the module sends it to Ceph."""
+"""The plan lists a pool's parameter exactly if the module sends it to Ceph.
+
+`planned(spec, room(pool))` is the plan for the CephBlockPool `images` in a cluster that has this
+pool. A change's `differs` lists the settings that it changes. `pool_setup.commands` returns the
+Ansible module's commands to Ceph, and UNCHANGED is the module input that matches IMAGES.
+"""
 
 from dataclasses import asdict, replace
 

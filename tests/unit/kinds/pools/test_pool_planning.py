@@ -1,4 +1,11 @@
-"""Test when the plan creates, changes, reports or refuses a pool."""
+"""Test when the plan creates, changes, reports or refuses a pool.
+
+In `room`, hosts are named by their last letter, and `view` overrides what Ceph reports; None there
+means unknown. A pool's `owner` is the tag that we put on it, and `stored` is its bytes.
+
+In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
+reasons why something cannot be done, and `notices` has warnings.
+"""
 
 from dataclasses import replace
 
@@ -37,12 +44,19 @@ def room(*pools, hosts="abc", classes=("hdd",), **view):
         )
         for number in range(len(hosts) * len(classes))
     )
-    above = {f"store-{one}": {"root": "default", "rack": "r1"} for one in hosts}
-    seen = {"osds": osds, "crush_hosts": above, "crush_rules": (RULE,), "pools": pools, **view}
-    return replace(facts.healthy(), cluster=facts.view(**seen))
+    crush_locations = {f"store-{letter}": {"root": "default", "rack": "r1"} for letter in hosts}
+    ceph_state = {
+        "osds": osds,
+        "crush_hosts": crush_locations,
+        "crush_rules": (RULE,),
+        "pools": pools,
+        **view,
+    }
+    return replace(facts.healthy(), cluster=facts.view(**ceph_state))
 
 
 def planned(spec, found):
+    """Plan the CephBlockPool `images` with these spec fields against the facts `found`."""
     child = Child(
         key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
         spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec}),
@@ -51,7 +65,8 @@ def planned(spec, found):
 
 
 def lines(plan):
-    return [f"{one.action} {one.subject}: {one.reason}" for one in plan.changes]
+    """Return the action, subject and reason of each change."""
+    return [f"{change.action} {change.subject}: {change.reason}" for change in plan.changes]
 
 
 def test_a_pool_that_is_missing_is_made():
@@ -104,8 +119,8 @@ def test_a_pool_as_described_needs_nothing():
     ids=["size", "rule", "parameter", "application", "quota", "older-field"],
 )
 def test_what_differs_is_set_and_moving_data_is_named(spec, line):
-    (found,) = lines(planned(spec, room(IMAGES)))
-    assert found.startswith(line)
+    (change_text,) = lines(planned(spec, room(IMAGES)))
+    assert change_text.startswith(line)
 
 
 def test_copies_stay_where_they_are_unless_the_manifest_allows_it():
@@ -133,21 +148,22 @@ def test_copies_stay_where_they_are_unless_the_manifest_allows_it():
 )
 def test_a_pool_for_which_there_is_no_place_is_not_made(spec, hosts, code):
     plan = planned(spec, room(hosts=hosts))
-    assert [one.code for one in plan.blocked] == ([code] if code else [])
+    assert [reason.code for reason in plan.blocked] == ([code] if code else [])
     assert bool(plan.changes) is (code is None)
 
 
 def test_a_pool_that_will_lack_copies_is_made_and_told():
+    """Two hosts for three replicas: the pool is created, with a warning."""
     plan = planned({}, room(hosts="ab"))
     assert (len(plan.changes), plan.blocked) == (1, ())
-    assert [one.code for one in plan.notices] == ["PoolUndersized"]
+    assert [notice.code for notice in plan.notices] == ["PoolUndersized"]
 
 
 def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
     limit = Setting(section="global", name="mon_max_pg_per_osd", value="32")
     full = replace(IMAGES, name="other", pg_num=32)
     plan = planned({}, room(full, config=(limit,)))
-    assert [one.code for one in plan.blocked] == ["TooManyPlacementGroups"]
+    assert [reason.code for reason in plan.blocked] == ["TooManyPlacementGroups"]
     assert planned({}, room(full)).blocked == ()
 
 
@@ -163,18 +179,20 @@ def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
 def test_the_limit_that_the_mons_tell_counts_before_that_of_their_release(
     version, told, is_refused
 ):
+    """`told` is the mons' mon_max_pg_per_osd. If it is None, the release's default counts."""
     full, versions = (
         replace(IMAGES, name="other", pg_num=400),
         {"mon": {f"ceph version {version}": 3}},
     )
     plan = planned({}, room(full, versions=versions, pg_limit=told))
-    assert [one.code for one in plan.blocked] == ["TooManyPlacementGroups"] * is_refused
+    assert [reason.code for reason in plan.blocked] == ["TooManyPlacementGroups"] * is_refused
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
-    assert [one.code for one in planned({}, room(pools=None)).blocked] == ["PoolsUnknown"]
-    down = room(osds=())
-    assert [one.code for one in planned({}, down).blocked] == ["PoolsWait"]
+    """The plan waits if Ceph's pools are unknown, or if there are no OSDs."""
+    assert [reason.code for reason in planned({}, room(pools=None)).blocked] == ["PoolsUnknown"]
+    without_osds = room(osds=())
+    assert [reason.code for reason in planned({}, without_osds).blocked] == ["PoolsWait"]
 
 
 def test_before_there_is_a_cluster_all_pools_are_to_be_made():
@@ -185,15 +203,15 @@ CODED = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 2, "codingChu
 
 
 def test_an_erasure_coded_pool_keeps_its_chunks_and_their_places():
-    there = replace(IMAGES, erasure_coded=True, size=3)
+    existing_pool = replace(IMAGES, erasure_coded=True, size=3)
     moving = {"failureDomain": "osd", "enableCrushUpdates": True, "quotas": {"maxObjects": 5}}
-    plan = planned({**CODED, **moving}, room(there))
+    plan = planned({**CODED, **moving}, room(existing_pool))
     (wanted,) = plan.roles["pools"]["pools_wanted"]
     assert "rule" not in wanted
     (notice,) = plan.notices
     assert notice.message.endswith("chunks stay where they are (root default, failure domain host)")
     more = {"erasureCoded": {"dataChunks": 4, "codingChunks": 2}, "failureDomain": "host"}
-    (notice,) = planned({**CODED, **more}, room(there)).notices
+    (notice,) = planned({**CODED, **more}, room(existing_pool)).notices
     assert "it has 3 chunks, and their number never changes" in notice.message
 
 
@@ -228,19 +246,23 @@ def test_each_failure_domain_can_have_several_copies():
     spec = {"failureDomain": "rack", "replicated": {**copies, "size": 4}}
     plan = planned(spec, room(hosts="a"))
     assert plan.blocked[0].code == "PoolImpossible"  # no rack has places for two copies
-    above = {
-        f"store-{one}": {"root": "default", "rack": f"r{at // 2}"} for at, one in enumerate("abcd")
+    crush_locations = {
+        f"store-{letter}": {"root": "default", "rack": f"r{index // 2}"}
+        for index, letter in enumerate("abcd")
     }
-    plan = planned(spec, room(hosts="abcd", crush_hosts=above))
+    plan = planned(spec, room(hosts="abcd", crush_hosts=crush_locations))
     assert lines(plan) == ["create pool images: 4 replicas, 2 in each rack"]
     (entry,) = plan.roles["pools"]["pools_wanted"]
     assert entry["steps"][1:3] == ["choose firstn 0 type rack", "chooseleaf firstn 2 type host"]
 
 
 def test_an_existing_pool_gets_such_a_rule_when_its_data_may_move():
-    found = room(IMAGES, classes=("ssd", "hdd"))
-    assert [one.code for one in planned({"replicated": HYBRID}, found).notices] == ["PoolDiffers"]
-    plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, found)
+    """A hybrid CRUSH rule replaces the old one only with enableCrushUpdates."""
+    cluster_facts = room(IMAGES, classes=("ssd", "hdd"))
+    assert [notice.code for notice in planned({"replicated": HYBRID}, cluster_facts).notices] == [
+        "PoolDiffers"
+    ]
+    plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, cluster_facts)
     assert lines(plan) == ["set CRUSH rule of pool images: images_host_ssd-hdd instead of images"]
     rule = replace(RULE, device_class="ssd", steps=HYBRID_STEPS)
     as_wanted = room(IMAGES, classes=("ssd", "hdd"), crush_rules=(rule,))
@@ -260,10 +282,11 @@ def test_an_existing_pool_gets_such_a_rule_when_its_data_may_move():
 def test_statistics_of_images_are_turned_on_and_off(listed, wanted, line):
     option = Setting(section="mgr", name="mgr/prometheus/rbd_stats_pools", value=listed)
     plan = planned({"enableRBDStats": wanted}, room(IMAGES, config=(option,)))
-    assert [one.reason for one in plan.changes] == line
+    assert [change.reason for change in plan.changes] == line
 
 
 def test_a_note_follows_the_manifest_and_only_in_our_own_pools():
+    """The owner tag gets `=stays` (preserve on deletion) only if this resource owns the pool."""
     stays = owners.build_tag("CephFilesystem", "files", stays=True)
     ours = replace(IMAGES, owner=owners.build_tag("CephFilesystem", "files"))
     assert owners.next_tag(stays, ours, room().cluster) == "CephFilesystem=files=stays"
@@ -277,14 +300,14 @@ def test_the_rule_never_changes_without_a_line_in_the_plan():
 
 def test_another_root_gets_another_rule():
     rule = replace(RULE, name="images_host", root="old")
-    found = room(replace(IMAGES, rule=rule.name), crush_rules=(rule,))
-    (entry,) = planned({"enableCrushUpdates": True}, found).roles["pools"]["pools_wanted"]
+    cluster_facts = room(replace(IMAGES, rule=rule.name), crush_rules=(rule,))
+    (entry,) = planned({"enableCrushUpdates": True}, cluster_facts).roles["pools"]["pools_wanted"]
     assert (entry["rule"], entry["root"]) == ("images_host_2", "default")
 
 
 def test_a_pool_does_not_move_to_a_class_without_osds():
     plan = planned({"enableCrushUpdates": True, "deviceClass": "nvme"}, room(IMAGES))
-    assert (plan.changes, [one.code for one in plan.blocked]) == ((), ["PoolImpossible"])
+    assert (plan.changes, [reason.code for reason in plan.blocked]) == ((), ["PoolImpossible"])
 
 
 @pytest.mark.parametrize(
@@ -299,20 +322,25 @@ def test_a_pool_does_not_move_to_a_class_without_osds():
     ids=["new", "more", "copies", "autoscaled", "fewer"],
 )
 def test_placement_groups_are_counted_with_their_copies(spec, there, refused):
-    codes = [one.code for one in planned(spec, room(*there)).blocked]
+    codes = [reason.code for reason in planned(spec, room(*there)).blocked]
     assert codes == (["TooManyPlacementGroups"] if refused else [])
 
 
 def test_ceph_21_allows_twice_as_many_placement_groups():
-    seen = room()
-    cluster = replace(seen.cluster, versions={"mon": {"ceph version 21.2.0": 3}})
-    assert not planned({"parameters": {"pg_num": "256"}}, replace(seen, cluster=cluster)).blocked
+    cluster_facts = room()
+    cluster = replace(cluster_facts.cluster, versions={"mon": {"ceph version 21.2.0": 3}})
+    assert not planned(
+        {"parameters": {"pg_num": "256"}}, replace(cluster_facts, cluster=cluster)
+    ).blocked
 
 
 @pytest.mark.parametrize(("each", "made"), [("1", 50), ("64", 3)])
 def test_new_pools_count_together(each, made):
+    """Of 50 pools with `each` PGs, only `made` fit under the limit of PGs per OSD."""
     spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, "parameters": {"pg_num": each}})
-    wanted = [planning.WantedPool(name=f"p{at}", application="rbd", spec=spec) for at in range(50)]
+    wanted = [
+        planning.WantedPool(name=f"p{index}", application="rbd", spec=spec) for index in range(50)
+    ]
     assert len(planning.plan_pools(wanted, room().cluster, "default").changes) == made
 
 
@@ -327,6 +355,7 @@ def test_new_pools_count_together(each, made):
     ],
 )
 def test_the_number_that_the_autoscaler_chose_is_not_undone(mode, parameters, is_set):
+    """With the autoscaler on, a pg_num that is a factor of 4 from the present 32 is not set."""
     pool = replace(IMAGES, pg_num=32, parameters={"pg_num": "32", "pg_autoscale_mode": mode})
     plan = planned({"parameters": parameters, "quotas": {"maxObjects": 1}}, room(pool))
 

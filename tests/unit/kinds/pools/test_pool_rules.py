@@ -1,4 +1,7 @@
-"""Test the validation of CephBlockPools: defaults, errors and warnings."""
+"""Test the validation of CephBlockPools: defaults, errors and warnings.
+
+In the manifest `f.yaml`, the CephCluster ends by line 5, and the pool's spec is on line 9.
+"""
 
 import pytest
 
@@ -15,6 +18,7 @@ STRETCH = CLUSTER.replace(
 
 
 def read(spec, cluster=CLUSTER):
+    """Parse a manifest with this CephCluster and a CephBlockPool whose spec is this YAML text."""
     text = (
         f"{cluster}---\napiVersion: ceph.rook.io/v1\nkind: CephBlockPool\n"
         f"metadata: {{name: images}}\nspec: {spec}\n"
@@ -170,10 +174,10 @@ REFUSED = [
 
 @pytest.mark.parametrize(("spec", "problem"), REFUSED)
 def test_a_mistake_is_named_once_with_its_place_and_remedy(spec, problem):
-    (found,) = told(spec)
+    (message,) = told(spec)
 
-    assert found.startswith(f"f.yaml:9: {problem}")
-    assert "; remedy: " in found
+    assert message.startswith(f"f.yaml:9: {problem}")
+    assert "; remedy: " in message
     with pytest.raises(manifest.SpecError):
         read(spec)
 
@@ -225,9 +229,10 @@ WARNED = [
 
 @pytest.mark.parametrize(("spec", "warning"), WARNED)
 def test_what_has_no_effect_is_told_and_the_pool_is_one(spec, warning):
-    (found,) = told(spec)
+    """A field without effect gets one warning, and the pool is still accepted."""
+    (message,) = told(spec)
 
-    assert found.startswith(f"f.yaml:9: {warning}")
+    assert message.startswith(f"f.yaml:9: {warning}")
     assert len(read(spec).children) == 1
 
 
@@ -239,9 +244,9 @@ def test_what_has_no_effect_is_told_and_the_pool_is_one(spec, warning):
     ],
 )
 def test_a_stretch_cluster_wants_two_copies_in_each_zone(spec, problem):
-    (found,) = told(spec, STRETCH)
+    (message,) = told(spec, STRETCH)
 
-    assert found.startswith(f"f.yaml:9: {problem}")
+    assert message.startswith(f"f.yaml:9: {problem}")
     assert told("{replicated: {size: 4}}", STRETCH) == []
 
 

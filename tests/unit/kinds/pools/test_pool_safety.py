@@ -1,4 +1,10 @@
-"""A change that lowers the safety of a pool with data says what can then be lost."""
+"""A change that lowers the safety of a pool with data says what can then be lost.
+
+`described(kind, pool settings)` returns the resource `images`, and `stored(*pools)` the facts of a
+cluster. IMAGES is a pool with data and three replicas on different hosts; its field `stored` is its
+bytes. OWNERS maps each kind with pools to one of them. A change's `risk` says what can be lost
+afterwards, and `needs_consent` that the user must confirm it.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -29,6 +35,7 @@ PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
 
 
 def changes(spec, pool=IMAGES, kind="CephBlockPool", **view):
+    """Return the changes that give the existing `pool` these settings."""
     plans = all_resources.plan_each_kind(
         described(kind, spec), stored(pool, crush_rules=RULES, **view)
     )
@@ -36,6 +43,7 @@ def changes(spec, pool=IMAGES, kind="CephBlockPool", **view):
 
 
 def risks(*arguments, **view):
+    """Return the risks of those changes. The arguments are those of `changes`."""
     return [change.risk for change in changes(*arguments, **view) if change.risk]
 
 
@@ -88,6 +96,7 @@ def test_other_changes_have_no_warning(spec):
 
 
 def test_a_pool_is_empty_only_if_ceph_says_so():
+    """`df` is Ceph's usage report. If it is missing or counts objects, the pool may have data."""
     spec, empty = {"replicated": {"size": 1}}, replace(IMAGES, stored=0)
     assert risks(spec, empty) == []
     assert risks(spec, empty, df={}) == [ONE_COPY]
@@ -95,6 +104,7 @@ def test_a_pool_is_empty_only_if_ceph_says_so():
 
 
 def test_the_widest_domain_that_is_given_up_is_named():
+    """The pool moves from the failure domain rack, or the unknown type shelf, to host."""
     assert risks(MOVES, replace(IMAGES, rule="by-rack")) == [ONE_HOST.replace("host", "rack")]
     assert "cannot be compared" in risks(MOVES, replace(IMAGES, rule="by-shelf"))[0]
 
@@ -105,6 +115,7 @@ def test_min_size_follows_the_option_of_the_mons():
 
 
 def test_chunks_without_a_spare_one():
+    """A min_size equal to the number of data chunks accepts writes without redundancy."""
     pool = replace(IMAGES, erasure_coded=True, size=6, data_chunks=4, min_size=5)
     spec = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 4, "codingChunks": 2}}
     assert risks({**spec, "parameters": {"min_size": "4"}}, pool) == [
@@ -137,13 +148,16 @@ def test_the_status_names_weak_pools_first():
 
 
 def test_a_resource_has_the_condition_while_its_pool_has_data():
+    """The condition `Redundant` is True, False for one replica, and absent for an empty pool."""
     kind = next(kind for kind in CHILDREN if kind.name == "CephBlockPool")
-    (child,), status, seen = described(kind.name, {}).children, {}, []
+    (child,), status, condition_values = described(kind.name, {}).children, {}, []
     for pool in (IMAGES, replace(IMAGES, size=1, min_size=1), replace(IMAGES, stored=0)):
         state = states.ready_state(kind, child, stored(pool))
         status = states.build_status(state, status, 1, datetime.now(UTC))
-        seen.append([c["status"] for c in status["conditions"] if c["type"] == "Redundant"])
-    assert seen == [["True"], ["False"], []]
+        condition_values.append(
+            [c["status"] for c in status["conditions"] if c["type"] == "Redundant"]
+        )
+    assert condition_values == [["True"], ["False"], []]
 
 
 @pytest.mark.parametrize(
