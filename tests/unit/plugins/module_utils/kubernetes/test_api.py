@@ -1,4 +1,9 @@
-"""Test how the modules use the API server."""
+"""Test how the modules use the API server.
+
+`api_server.connect` installs a fake API server with the given objects. Its `questions` are the
+requests that it got, and a request's `given` has the parameters. With `expired`, it refuses to
+continue a paged list. `Api.ensure` creates or updates an object, and returns "" if nothing changed.
+"""
 
 import socket
 import time
@@ -27,15 +32,16 @@ current-context: a
 
 @pytest.mark.parametrize(("given", "limit"), [(None, (5.0, 20.0)), (3, 3)])
 def test_every_request_has_a_time_limit(given, limit):
-    asked = kube_requests.with_default_timeout(
+    """The default is 5 seconds to connect and 20 to read. The fake returns its arguments."""
+    request = kube_requests.with_default_timeout(
         lambda *words, **named: (words, named), kubernetes_api._LIMITS
     )
 
-    assert asked("GET", "/x", body=1, _request_timeout=given) == (
+    assert request("GET", "/x", body=1, _request_timeout=given) == (
         ("GET", "/x"),
         {"body": 1, "_request_timeout": limit},
     )
-    assert asked("GET", "/x") == (("GET", "/x"), {"_request_timeout": (5.0, 20.0)})
+    assert request("GET", "/x") == (("GET", "/x"), {"_request_timeout": (5.0, 20.0)})
 
 
 def test_the_wait_for_a_lost_answer_is_limited(monkeypatch, tmp_path):
@@ -67,12 +73,12 @@ def test_additions_of_others_stay_and_our_old_fields_are_removed(monkeypatch):
     live["metadata"]["labels"] = {**live["metadata"]["labels"], "theirs": "x"}
     server = api_server.connect(monkeypatch, live)
 
-    did = kubernetes_api.Api("ns").ensure(config_map(data={"ours": "2"}, labels={"ours": "2"}))
+    outcome = kubernetes_api.Api("ns").ensure(config_map(data={"ours": "2"}, labels={"ours": "2"}))
 
-    found = server.find("ConfigMap", "a")
-    assert did == "changed"
-    assert found["data"] == {"ours": "2", "theirs": "x"}
-    assert found["metadata"]["labels"] == {"ours": "2", "theirs": "x"}
+    stored = server.find("ConfigMap", "a")
+    assert outcome == "changed"
+    assert stored["data"] == {"ours": "2", "theirs": "x"}
+    assert stored["metadata"]["labels"] == {"ours": "2", "theirs": "x"}
     assert (
         kubernetes_api.Api("ns").ensure(config_map(data={"ours": "2"}, labels={"ours": "2"})) == ""
     )
@@ -91,11 +97,11 @@ def test_long_lists_are_read_in_pages(monkeypatch, expired):
     server = api_server.connect(monkeypatch, *(config_map(name) for name in "abcde"))
     server.expired = expired
 
-    found = kubernetes_api.Api("ns").list("ConfigMap")
+    config_maps = kubernetes_api.Api("ns").list("ConfigMap")
 
-    assert [one["metadata"]["name"] for one in found] == list("abcde")
-    asked = [one.given.get("limit") for one in server.questions]
-    assert asked == ([2, 2, None] if expired else [2, 2, 2])
+    assert [item["metadata"]["name"] for item in config_maps] == list("abcde")
+    page_limits = [request.given.get("limit") for request in server.questions]
+    assert page_limits == ([2, 2, None] if expired else [2, 2, 2])
 
 
 def test_managed_fields_name_the_writer(monkeypatch):
@@ -103,8 +109,8 @@ def test_managed_fields_name_the_writer(monkeypatch):
     api = kubernetes_api.Api("ns")
     api.ensure(config_map())
     api.ensure(config_map(data={"ours": "2"}))
-    writes = [one for one in server.questions if one.verb in ("create", "replace")]
-    assert [one.given["field_manager"] for one in writes] == ["ceph-orchestrator"] * 2
+    writes = [request for request in server.questions if request.verb in ("create", "replace")]
+    assert [request.given["field_manager"] for request in writes] == ["ceph-orchestrator"] * 2
 
 
 def test_a_log_is_text_even_if_it_is_cut_inside_a_character(monkeypatch):

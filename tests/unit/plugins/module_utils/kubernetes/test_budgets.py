@@ -1,4 +1,10 @@
-"""Test the OSDs' disruption budgets, and Rook's ConfigMap about the drained domain."""
+"""Test the OSDs' disruption budgets, and Rook's ConfigMap about the drained domain.
+
+`USUAL` and `DRAINED` are drain settings. `draining` is the failure domain that is being drained,
+`level` its CRUSH type, and `domains` are the others. `most` is maxUnavailable while nothing is
+drained. In a report, `record` is the hash of the applied settings, and `drifted` lists missing or
+edited budgets.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -27,42 +33,43 @@ NOON_SECONDS = 1893585600.0
 
 
 def test_one_budget_covers_all_osds():
-    (found,) = kubernetes_budgets.budgets(CLUSTER, "policy/v1", USUAL)
-    assert found["metadata"]["name"] == "rook-ceph-osd"
-    assert found["spec"] == {
+    (budget,) = kubernetes_budgets.budgets(CLUSTER, "policy/v1", USUAL)
+    assert budget["metadata"]["name"] == "rook-ceph-osd"
+    assert budget["spec"] == {
         "maxUnavailable": 1,
         "selector": {"matchLabels": {"app": "rook-ceph-osd"}},
     }
 
 
 def test_while_a_domain_is_drained_the_others_are_protected():
-    found = kubernetes_budgets.budgets(CLUSTER, "policy/v1", DRAINED)
-    assert {one["metadata"]["name"]: one["spec"] for one in found} == {
+    budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", DRAINED)
+    assert {budget["metadata"]["name"]: budget["spec"] for budget in budgets} == {
         f"rook-ceph-osd-host-{name}": {
             "maxUnavailable": 0,
             "selector": {"matchLabels": {"app": "rook-ceph-osd", "topology-location-host": name}},
         }
         for name in ("node-2", "node-3")
     }
-    names = [one["metadata"]["name"] for one in found]
+    names = [budget["metadata"]["name"] for budget in budgets]
     assert all(map(kubernetes_budgets.is_osd_budget, [*names, "rook-ceph-osd"]))
     assert not kubernetes_budgets.is_osd_budget("rook-ceph-mon-pdb")
 
 
 def test_a_budget_has_a_valid_name_for_any_domain():
-    asked = {**DRAINED, "level": "rack", "domains": ["Rack-2", "rack_3", "rack-3", "r" * 200]}
-    found = kubernetes_budgets.budgets(CLUSTER, "policy/v1", asked)
-    assert [one["metadata"]["name"] for one in found] == [
+    drain = {**DRAINED, "level": "rack", "domains": ["Rack-2", "rack_3", "rack-3", "r" * 200]}
+    budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", drain)
+    assert [budget["metadata"]["name"] for budget in budgets] == [
         "rook-ceph-osd-rack-rack-2",
         "rook-ceph-osd-rack-cb46bb05b0cff8675cdc702ae6915ca1",
         "rook-ceph-osd-rack-rack-3",
         f"rook-ceph-osd-rack-{'r' * 200}",
     ]
-    selectors = [one["spec"]["selector"]["matchLabels"] for one in found]
-    assert [one["topology-location-rack"] for one in selectors] == asked["domains"]
+    selectors = [budget["spec"]["selector"]["matchLabels"] for budget in budgets]
+    assert [selector["topology-location-rack"] for selector in selectors] == drain["domains"]
 
 
 def state(asked, live=None, now=NOON):
+    """Return the drain's ConfigMap for the settings `asked`. `live` is the existing one."""
     return kubernetes_budgets.drain_config_map(CLUSTER, asked, "r1", live, now)
 
 
@@ -82,14 +89,17 @@ def test_the_start_of_a_drain_stays():
 
 
 def live(asked):
-    made = kubernetes_budgets.budgets(CLUSTER, "policy/v1", asked)
-    return {one["metadata"]["name"]: kubernetes_drift.with_last_applied(one) for one in made}
+    """Return the budgets for these drain settings as they are after we applied them, by name."""
+    budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", asked)
+    return {
+        budget["metadata"]["name"]: kubernetes_drift.with_last_applied(budget) for budget in budgets
+    }
 
 
 def test_the_state_of_budgets_is_reported():
-    found = kubernetes_budgets.report_state(state(DRAINED), live(DRAINED), NOON_SECONDS + 90)
-    assert (found["name"], found["record"], found["drifted"]) == ("budgets", "r1", [])
-    assert found["notes"] == {"draining": "node-1", "seconds": "90", "noout": "true"}
+    report = kubernetes_budgets.report_state(state(DRAINED), live(DRAINED), NOON_SECONDS + 90)
+    assert (report["name"], report["record"], report["drifted"]) == ("budgets", "r1", [])
+    assert report["notes"] == {"draining": "node-1", "seconds": "90", "noout": "true"}
     usual = kubernetes_budgets.report_state(state(USUAL), live(USUAL), NOON_SECONDS)
     assert usual["notes"] == {"draining": "", "seconds": "0", "noout": ""}
     none = kubernetes_budgets.report_state(None, {}, NOON_SECONDS)
@@ -97,10 +107,12 @@ def test_the_state_of_budgets_is_reported():
 
 
 def test_missing_or_edited_budgets_are_reported():
-    held = live(DRAINED)
-    held["rook-ceph-osd-host-node-2"]["spec"]["maxUnavailable"] = 5
-    del held["rook-ceph-osd-host-node-3"]
-    assert kubernetes_budgets.report_state(state(DRAINED), held, NOON_SECONDS)["drifted"] == [
+    live_budgets = live(DRAINED)
+    live_budgets["rook-ceph-osd-host-node-2"]["spec"]["maxUnavailable"] = 5
+    del live_budgets["rook-ceph-osd-host-node-3"]
+    assert kubernetes_budgets.report_state(state(DRAINED), live_budgets, NOON_SECONDS)[
+        "drifted"
+    ] == [
         "PodDisruptionBudget rook-ceph-osd-host-node-2 was edited: spec.maxUnavailable",
         "PodDisruptionBudget rook-ceph-osd-host-node-3: missing",
     ]
@@ -108,19 +120,22 @@ def test_missing_or_edited_budgets_are_reported():
 
 @pytest.mark.parametrize(("count", "most"), [(3, 0), (5, 1)])
 def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, most):
+    """The budget excludes mon.b, and lets one mon fewer (`most`) of the others be evicted."""
     spec = {"mon": {"count": count}, "disruptionManagement": {"managePodBudgets": True}}
     cluster = kubernetes_cluster.parse({**RAW, "spec": spec})
-    (usual,), (found,) = (desired.budgets(cluster, {"mon"}, "policy/v1", x) for x in ((), ["b"]))
-    assert found["spec"]["maxUnavailable"] == most
-    assert found["spec"]["selector"]["matchExpressions"] == [
+    (usual,), (in_maintenance,) = (
+        desired.budgets(cluster, {"mon"}, "policy/v1", away) for away in ((), ["b"])
+    )
+    assert in_maintenance["spec"]["maxUnavailable"] == most
+    assert in_maintenance["spec"]["selector"]["matchExpressions"] == [
         {"key": "mon", "operator": "NotIn", "values": ["b"]}
     ]
 
-    asked = {**USUAL, "draining": "node-2", "mons_away": ["b"]}
-    state = kubernetes_budgets.drain_config_map(cluster, asked, "r", None, NOON)
+    drain = {**USUAL, "draining": "node-2", "mons_away": ["b"]}
+    state = kubernetes_budgets.drain_config_map(cluster, drain, "r", None, NOON)
 
     def drift(budget):
         live = {kubernetes_budgets.OF_MONS: budget}
         return kubernetes_budgets.report_state(state, live, 0, of_mons=True)["drifted"]
 
-    assert (len(drift(usual)), drift(found)) == (1, [])
+    assert (len(drift(usual)), drift(in_maintenance)) == (1, [])

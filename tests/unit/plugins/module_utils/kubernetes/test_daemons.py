@@ -1,4 +1,20 @@
-"""Test how a node's daemons are found in objects made by us, by Rook or by hand."""
+"""Test how a node's daemons are found in objects made by us, by Rook or by hand.
+
+`list_on_node` returns a report for each daemon of a node. With `first=True` it adds the daemons
+that have no node. The fields of a report:
+
+- `record`: the hash of the applied settings (here "r1"). It ends in ".stale" if the daemon needs a
+  new pod.
+- `drifted`: messages about objects that are missing or were edited
+- `left_alone`: the daemon has the label do-not-reconcile
+- `data`, `keyring`: the daemon counts as having its data, and its keyring Secret exists
+- `running_seconds`, `made_seconds`: the age of the container and of the Deployment, or -1
+
+A `MonMap` is Rook's ConfigMap of mon endpoints. Its `highest` is maxMonId, the highest mon that was
+ever in quorum: 0 is mon.a, and -1 is none. A snapshot's `members` are the mons in Ceph's own
+monmap, and are empty if Ceph did not answer. Its `maps` are the names of the existing ConfigMaps.
+`released` has the objects of an earlier release of the operator.
+"""
 
 import copy
 from dataclasses import replace
@@ -60,23 +76,33 @@ KEYRINGS = frozenset(
 
 
 def mon(name, node):
+    """Return a mon's Deployment as it is after we have applied it."""
     daemon = {"type": "mon", "id": name, "record": "r1"}
     built = kubernetes_mon.deployment(CLUSTER, daemon, FSID, "10.96.0.1", node)
     return kubernetes_drift.with_last_applied(built)
 
 
 def osd(number, node, made=""):
-    told = {"type": "osd", "id": str(number), "record": "r1", "path": "/dev/sdb", "osd_uuid": "u-1"}
-    told["before_start"] = []
-    built = kubernetes_osd.deployment(CLUSTER, told, FSID, node, {})
+    """Return an OSD's Deployment. `made` is its creationTimestamp."""
+    daemon = {
+        "type": "osd",
+        "id": str(number),
+        "record": "r1",
+        "path": "/dev/sdb",
+        "osd_uuid": "u-1",
+    }
+    daemon["before_start"] = []
+    built = kubernetes_osd.deployment(CLUSTER, daemon, FSID, node, {})
     return {**built, "metadata": {**built["metadata"], "creationTimestamp": made}}
 
 
 def service(name):
+    """Return a mon's Service as it is after we have applied it."""
     return kubernetes_drift.with_last_applied(kubernetes_mon.service(CLUSTER, name, "10.96.0.1"))
 
 
 def known(**given):
+    """Return a snapshot with these fields. By default, of mons a to c only a has a Deployment."""
     return kubernetes_daemons.Snapshot(
         **{
             "cluster": CLUSTER,
@@ -91,40 +117,52 @@ def known(**given):
 
 
 def only(found):
-    (one,) = found
-    return one
+    """Return the item of a list that must have exactly one."""
+    (item,) = found
+    return item
 
 
 def test_a_mon_as_we_made_it_needs_nothing():
-    one = only(kubernetes_daemons.list_on_node(known(), "node-1", first=False))
-    assert (one["type"], one["id"], one["active"], one["enabled"]) == ("mon", "a", "active", True)
-    assert (one["record"], one["drifted"], one["keyring"]) == ("r1", [], True)
-    assert (one["fsid"], one["monmap_epoch"]) == (FSID, 1)
-    assert [member["name"] for member in one["monmap"]] == ["a", "b", "c"]
+    report = only(kubernetes_daemons.list_on_node(known(), "node-1", first=False))
+    assert (report["type"], report["id"], report["active"], report["enabled"]) == (
+        "mon",
+        "a",
+        "active",
+        True,
+    )
+    assert (report["record"], report["drifted"], report["keyring"]) == ("r1", [], True)
+    assert (report["fsid"], report["monmap_epoch"]) == (FSID, 1)
+    assert [member["name"] for member in report["monmap"]] == ["a", "b", "c"]
 
 
 def test_a_mon_without_its_deployment_is_still_listed():
-    one = only(kubernetes_daemons.list_on_node(known(), "node-2", first=False))
-    assert (one["id"], one["data"], one["active"], one["record"]) == ("b", True, "inactive", "")
+    report = only(kubernetes_daemons.list_on_node(known(), "node-2", first=False))
+    assert (report["id"], report["data"], report["active"], report["record"]) == (
+        "b",
+        True,
+        "inactive",
+        "",
+    )
 
 
 def test_planned_mons_are_not_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
-    found = known(mons=fresh, deployments=[])
-    assert kubernetes_daemons.list_on_node(found, "node-2", first=False) == []
+    snapshot = known(mons=fresh, deployments=[])
+    assert kubernetes_daemons.list_on_node(snapshot, "node-2", first=False) == []
 
 
 def test_a_mon_that_never_joined_has_epoch_0():
-    seen = known(
+    snapshot = known(
         deployments=[mon("a", "node-1"), mon("b", "node-2")],
         mons=replace(MAP, highest=0),
         members=(member("a"),),
     )
-    one = only(kubernetes_daemons.list_on_node(seen, "node-2", first=False))
-    assert (one["id"], one["monmap_epoch"]) == ("b", 0)
+    report = only(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
+    assert (report["id"], report["monmap_epoch"]) == ("b", 0)
 
 
 def member(name):
+    """Return a mon's entry in Ceph's monmap."""
     return {"name": name, "addrs": ["v2:10.96.0.1:3300/0"]}
 
 
@@ -141,13 +179,13 @@ def member(name):
 )
 def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, members, found):
     mgr = kubernetes_mgr.deployment(CLUSTER, {"type": "mgr", "id": "a"}, FSID, "node-1")
-    seen = known(
+    snapshot = known(
         deployments=[mon("a", "node-1"), mon("b", "node-2"), mgr],
         mons=replace(MAP, highest=highest),
         members=tuple(map(member, members)),
     )
     assert [
-        one["id"] for one in kubernetes_daemons.list_on_node(seen, "node-3", first=False)
+        report["id"] for report in kubernetes_daemons.list_on_node(snapshot, "node-3", first=False)
     ] == found
 
 
@@ -160,41 +198,42 @@ def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, mem
     ],
 )
 def test_an_unrecorded_quorum_is_reported(highest, members, told):
-    seen = known(mons=replace(MAP, highest=highest), members=tuple(map(member, members)))
-    assert only(kubernetes_daemons.list_on_node(seen, "node-1", first=False))["drifted"] == told
+    snapshot = known(mons=replace(MAP, highest=highest), members=tuple(map(member, members)))
+    assert only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["drifted"] == told
 
 
 def test_planned_mons_of_a_deleted_cluster_are_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
     going = {**RAW, "metadata": {**RAW["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}}
-    found = known(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
-    one = only(kubernetes_daemons.list_on_node(found, "node-2", first=False))
-    assert (one["id"], one["data"], one["active"]) == ("b", True, "inactive")
-    assert (one["fsid"], one["monmap_epoch"]) == (FSID, 0)
+    snapshot = known(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
+    report = only(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
+    assert (report["id"], report["data"], report["active"]) == ("b", True, "inactive")
+    assert (report["fsid"], report["monmap_epoch"]) == (FSID, 0)
 
 
 def test_an_edit_by_hand_and_a_missing_service_are_reported():
     edited = mon("a", "node-1")
     edited["spec"]["replicas"] = 0
-    one = only(
+    report = only(
         kubernetes_daemons.list_on_node(
             known(deployments=[edited], services={}), "node-1", first=False
         )
     )
-    assert one["drifted"] == [
+    assert report["drifted"] == [
         "Deployment rook-ceph-mon-a was edited: spec.replicas",
         "Service rook-ceph-mon-a: missing",
     ]
 
 
 def test_another_image_in_the_manifest_is_a_change_of_the_description():
+    """With another image, the daemon's applied settings are stale, so it needs a new pod."""
     newer = {**RAW, "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v21"}}}
-    one = only(
+    report = only(
         kubernetes_daemons.list_on_node(
             known(cluster=kubernetes_cluster.parse(newer)), "node-1", first=False
         )
     )
-    assert one["record"] == "r1.stale"
+    assert report["record"] == "r1.stale"
 
 
 def test_rooks_own_deployments_are_recognised():
@@ -213,14 +252,14 @@ def test_rooks_own_deployments_are_recognised():
             },
         },
     }
-    found = known(deployments=[rooks])
-    one = next(
-        one
-        for one in kubernetes_daemons.list_on_node(found, "node-3", first=False)
-        if one["type"] == "osd"
+    snapshot = known(deployments=[rooks])
+    report = next(
+        daemon
+        for daemon in kubernetes_daemons.list_on_node(snapshot, "node-3", first=False)
+        if daemon["type"] == "osd"
     )
-    assert (one["id"], one["osd_uuid"], one["fsid"]) == ("7", "u-7", FSID)
-    assert (one["active"], one["record"], one["drifted"]) == ("active", "", [])
+    assert (report["id"], report["osd_uuid"], report["fsid"]) == ("7", "u-7", FSID)
+    assert (report["active"], report["record"], report["drifted"]) == ("active", "", [])
 
 
 def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
@@ -229,26 +268,30 @@ def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
         kubernetes_mgr.deployment(CLUSTER, daemon, FSID, "node-1")
     )
     services = {
-        one["metadata"]["name"]: kubernetes_drift.with_last_applied(one)
-        for one in kubernetes_mgr.services(CLUSTER)
+        mgr_service["metadata"]["name"]: kubernetes_drift.with_last_applied(mgr_service)
+        for mgr_service in kubernetes_mgr.services(CLUSTER)
     }
     pod = {
         "metadata": {"labels": built["spec"]["template"]["metadata"]["labels"]},
         "spec": {"nodeName": "node-2"},
     }
     moved = known(deployments=[built], pods=[pod], services=services)
-    kinds = [one["type"] for one in kubernetes_daemons.list_on_node(moved, "node-2", first=False)]
+    kinds = [
+        report["type"] for report in kubernetes_daemons.list_on_node(moved, "node-2", first=False)
+    ]
     assert kinds == ["mgr", "mon"]
-    left = {
+    terminating_pod = {
         "metadata": {**pod["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"},
         "spec": {"nodeName": "node-3"},
     }
-    stuck = known(deployments=[built], pods=[left, pod], services=services)
+    stuck = known(deployments=[built], pods=[terminating_pod, pod], services=services)
     assert [
-        one["type"] for one in kubernetes_daemons.list_on_node(stuck, "node-3", first=False)
+        report["type"] for report in kubernetes_daemons.list_on_node(stuck, "node-3", first=False)
     ] == ["mon"]
     waiting = known(deployments=[built], services=services)
-    kinds = [one["type"] for one in kubernetes_daemons.list_on_node(waiting, "node-1", first=False)]
+    kinds = [
+        report["type"] for report in kubernetes_daemons.list_on_node(waiting, "node-1", first=False)
+    ]
     assert kinds == ["mgr", "mon"]
 
 
@@ -276,13 +319,13 @@ def test_an_osd_that_needs_new_pods_waits_for_cephs_consent():
         **live["spec"],
         "template": {"spec": {"containers": [{"name": "osd", "image": "mine"}]}},
     }
-    found = known(deployments=[live])
-    one = next(
-        one
-        for one in kubernetes_daemons.list_on_node(found, "", first=False)
-        if one["type"] == "osd"
+    snapshot = known(deployments=[live])
+    report = next(
+        daemon
+        for daemon in kubernetes_daemons.list_on_node(snapshot, "", first=False)
+        if daemon["type"] == "osd"
     )
-    assert (one["record"], one["drifted"]) == ("abc.stale", [])
+    assert (report["record"], report["drifted"]) == ("abc.stale", [])
 
 
 def test_ids_of_former_mons_are_not_used_again():
@@ -295,28 +338,30 @@ MANAGED = kubernetes_cluster.parse(
 
 
 def budget(kind):
+    """Return the PodDisruptionBudget of a daemon type as it is after we have applied it."""
     return kubernetes_drift.with_last_applied(
         kubernetes_mon.disruption_budget(MANAGED, "policy/v1", kind, 1)
     )
 
 
 def drifts(**given):
+    """Return the drift messages of mon.a and mon.b together, for a snapshot with these fields."""
     deployments = [mon("a", "node-1"), mon("b", "node-2")]
-    found = known(deployments=deployments, **given)
+    snapshot = known(deployments=deployments, **given)
     return [
         text
         for node in ("node-1", "node-2")
-        for one in kubernetes_daemons.list_on_node(found, node, first=False)
-        for text in one["drifted"]
+        for report in kubernetes_daemons.list_on_node(snapshot, node, first=False)
+        for text in report["drifted"]
     ]
 
 
 def test_a_missing_or_edited_budget_is_reported_once():
-    there = {"rook-ceph-mon-pdb": budget("mon")}
-    assert drifts(cluster=MANAGED, budgets=there) == []
+    budgets = {"rook-ceph-mon-pdb": budget("mon")}
+    assert drifts(cluster=MANAGED, budgets=budgets) == []
     assert drifts(cluster=MANAGED) == ["PodDisruptionBudget rook-ceph-mon-pdb: missing"]
-    there["rook-ceph-mon-pdb"]["spec"]["maxUnavailable"] = 3
-    assert drifts(cluster=MANAGED, budgets=there) == [
+    budgets["rook-ceph-mon-pdb"]["spec"]["maxUnavailable"] = 3
+    assert drifts(cluster=MANAGED, budgets=budgets) == [
         "PodDisruptionBudget rook-ceph-mon-pdb was edited: spec.maxUnavailable"
     ]
     assert drifts() == []
@@ -331,9 +376,9 @@ def test_a_missing_configmap_is_reported_once():
 def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
     alone = mon("a", "node-1")
     alone["metadata"]["labels"][DO_NOT_RECONCILE] = ""
-    found = known(deployments=[alone, mon("b", "node-2")], maps=frozenset())
+    snapshot = known(deployments=[alone, mon("b", "node-2")], maps=frozenset())
     first, second = (
-        only(kubernetes_daemons.list_on_node(found, node, first=False))
+        only(kubernetes_daemons.list_on_node(snapshot, node, first=False))
         for node in ("node-1", "node-2")
     )
     assert (first["left_alone"], first["drifted"]) == (True, [])
@@ -344,12 +389,15 @@ def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
 def test_daemons_of_an_earlier_release_need_nothing():
     cluster = kubernetes_cluster.parse(released.CLUSTER)
     services = {
-        one["metadata"]["name"]: kubernetes_drift.with_last_applied(one)
-        for one in (kubernetes_mon.service(cluster, "a"), *kubernetes_mgr.services(cluster))
+        desired_service["metadata"]["name"]: kubernetes_drift.with_last_applied(desired_service)
+        for desired_service in (
+            kubernetes_mon.service(cluster, "a"),
+            *kubernetes_mgr.services(cluster),
+        )
     }
-    seen = known(cluster=cluster, deployments=released.deployments(), services=services)
-    found = kubernetes_daemons.list_on_node(seen, "node-1", first=True)
-    assert [(one["type"], one["record"], one["drifted"]) for one in found] == [
+    snapshot = known(cluster=cluster, deployments=released.deployments(), services=services)
+    reports = kubernetes_daemons.list_on_node(snapshot, "node-1", first=True)
+    assert [(report["type"], report["record"], report["drifted"]) for report in reports] == [
         ("mgr", "r1", []),
         ("mon", "r1", []),
         ("osd", "r1", []),
@@ -373,29 +421,31 @@ def maintained(own):
 @pytest.mark.parametrize("turned", [False, True])
 @pytest.mark.parametrize("own", [mon("a", "node-1"), osd(7, "node-4")])
 def test_a_daemon_under_maintenance_is_left_alone(own, turned):
-    there = maintained(own)
+    """`turned` reverses the order in which the two Deployments are listed."""
+    deployments = maintained(own)
     node = kubernetes_cluster.pinned_node(own["spec"]["template"]["spec"])
-    found = known(deployments=there[::-1] if turned else there)
-    one = only(kubernetes_daemons.list_on_node(found, node, first=False))
-    assert (one["left_alone"], one["record"]) == (True, "r1")
-    assert one["running_seconds"] == -1.0
+    snapshot = known(deployments=deployments[::-1] if turned else deployments)
+    report = only(kubernetes_daemons.list_on_node(snapshot, node, first=False))
+    assert (report["left_alone"], report["record"]) == (True, "r1")
+    assert report["running_seconds"] == -1.0
 
 
 def test_the_second_deployment_counts_if_the_first_is_missing():
     twin = maintained(mon("a", "node-1"))[1]
-    one = only(kubernetes_daemons.list_on_node(known(deployments=[twin]), "node-1", first=False))
-    assert (one["id"], one["left_alone"]) == ("a", True)
+    report = only(kubernetes_daemons.list_on_node(known(deployments=[twin]), "node-1", first=False))
+    assert (report["id"], report["left_alone"]) == ("a", True)
 
 
 def test_a_canary_of_rook_is_no_mon():
     canary = mon("d", "node-1")
     canary["metadata"] |= {"name": "rook-ceph-mon-d-canary"}
     canary["metadata"]["labels"]["mon_canary"] = "true"
-    found = known(deployments=[mon("a", "node-1"), canary])
-    assert only(kubernetes_daemons.list_on_node(found, "node-1", first=False))["id"] == "a"
+    snapshot = known(deployments=[mon("a", "node-1"), canary])
+    assert only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["id"] == "a"
 
 
 def running(began, container="mon", **metadata):
+    """Return a pod of mon.a whose container started at `began`, or still waits if that is ""."""
     labels = mon("a", "node-1")["spec"]["template"]["metadata"]["labels"]
     state = {"running": {"startedAt": began}} if began else {"waiting": {}}
     return {
@@ -420,9 +470,9 @@ LATER = 1893553450.0  # 2030-01-02T03:04:10Z
     ],
 )
 def test_the_running_time_comes_from_the_container(pods, seconds):
-    found = known(pods=pods, now=LATER, monmap_age=7.0)
-    one = only(kubernetes_daemons.list_on_node(found, "node-1", first=False))
-    assert (one["running_seconds"], one["monmap_age"]) == (seconds, 7.0)
+    snapshot = known(pods=pods, now=LATER, monmap_age=7.0)
+    report = only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
+    assert (report["running_seconds"], report["monmap_age"]) == (seconds, 7.0)
 
 
 @pytest.mark.parametrize(
@@ -436,37 +486,42 @@ def test_the_running_time_comes_from_the_container(pods, seconds):
     ],
 )
 def test_a_running_mon_outside_the_quorum_is_probing(quorum, began, state):
-    found = known(pods=[running(began)], now=LATER, quorum=quorum)
-    one = only(kubernetes_daemons.list_on_node(found, "node-1", first=False))
-    assert one["mon_state"] == state
+    snapshot = known(pods=[running(began)], now=LATER, quorum=quorum)
+    report = only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
+    assert report["mon_state"] == state
 
 
 def test_the_age_of_a_deployment_is_reported():
     when = kubernetes_cluster.parse_timestamp("2030-01-02T03:04:05Z")
-    seen = known(deployments=[osd(7, "node-4", "2030-01-02T03:04:05Z")], now=when + 90)
-    one = only(kubernetes_daemons.list_on_node(seen, "node-4", first=False))
-    assert (one["id"], one["osd_uuid"], one["made_seconds"]) == ("7", "u-1", 90)
-    untold = known(deployments=[osd(7, "node-4")], now=when)
+    snapshot = known(deployments=[osd(7, "node-4", "2030-01-02T03:04:05Z")], now=when + 90)
+    report = only(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))
+    assert (report["id"], report["osd_uuid"], report["made_seconds"]) == ("7", "u-1", 90)
+    without_timestamp = known(deployments=[osd(7, "node-4")], now=when)
     assert (
-        only(kubernetes_daemons.list_on_node(untold, "node-4", first=False))["made_seconds"] == -1
+        only(kubernetes_daemons.list_on_node(without_timestamp, "node-4", first=False))[
+            "made_seconds"
+        ]
+        == -1
     )
 
 
 def test_osds_on_unreported_nodes_are_listed_separately():
-    seen = known(deployments=[mon("a", "node-9"), osd(7, "node-1"), osd(8, "node-9")])
-    assert [one["id"] for one in kubernetes_daemons.osds_outside_nodes(seen, {"node-1"})] == ["8"]
-    assert kubernetes_daemons.osds_outside_nodes(seen, {"node-1", "node-9"}) == []
+    snapshot = known(deployments=[mon("a", "node-9"), osd(7, "node-1"), osd(8, "node-9")])
+    assert [
+        report["id"] for report in kubernetes_daemons.osds_outside_nodes(snapshot, {"node-1"})
+    ] == ["8"]
+    assert kubernetes_daemons.osds_outside_nodes(snapshot, {"node-1", "node-9"}) == []
 
 
 def test_the_mons_folders_are_listed():
     rooks = mon("b", "node-2")
     volumes = rooks["spec"]["template"]["spec"]["volumes"]
-    for one in volumes:
-        path = (one.get("hostPath") or {}).get("path", "")
+    for volume in volumes:
+        path = (volume.get("hostPath") or {}).get("path", "")
         if path.endswith("/mon-b/data"):
-            one["hostPath"]["path"] = "/data/rook/mon-b/data"
-    seen = known(deployments=[mon("a", "node-1"), rooks, osd(7, "node-4")])
-    assert kubernetes_daemons.data_dirs(seen) == ["/data/rook", "/var/lib/rook"]
+            volume["hostPath"]["path"] = "/data/rook/mon-b/data"
+    snapshot = known(deployments=[mon("a", "node-1"), rooks, osd(7, "node-4")])
+    assert kubernetes_daemons.data_dirs(snapshot) == ["/data/rook", "/var/lib/rook"]
     assert kubernetes_daemons.data_dirs(known(deployments=[osd(7, "node-4")])) == []
 
 
@@ -479,11 +534,14 @@ def test_the_mons_folders_are_listed():
     ],
 )
 def test_an_osd_needs_a_restart_when_its_node_gets_its_own_conf(override, record):
-    seen = known(deployments=[osd(7, "node-4")], overrides=frozenset({override}))
-    assert only(kubernetes_daemons.list_on_node(seen, "node-4", first=False))["record"] == record
+    snapshot = known(deployments=[osd(7, "node-4")], overrides=frozenset({override}))
+    assert (
+        only(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))["record"] == record
+    )
 
 
 def with_memory(memory):
+    """Return a cluster whose mons have this memory limit."""
     resources = {"mon": {"limits": {"memory": memory, "cpu": "1000m"}}}
     return kubernetes_cluster.parse({**RAW, "spec": {**RAW["spec"], "resources": resources}})
 
@@ -493,13 +551,13 @@ def test_an_equal_amount_in_another_form_changes_nothing(memory):
     daemon = {"type": "mon", "id": "a", "record": "r1"}
     live = kubernetes_mon.deployment(with_memory("4Gi"), daemon, FSID, "10.96.0.1", "node-1")
 
-    found = kubernetes_daemons.list_on_node(
+    reports = kubernetes_daemons.list_on_node(
         known(cluster=with_memory(memory), deployments=[kubernetes_drift.with_last_applied(live)]),
         "node-1",
         first=True,
     )
 
-    assert found[0]["record"] == "r1"
+    assert reports[0]["record"] == "r1"
 
 
 @pytest.mark.parametrize(
@@ -540,19 +598,21 @@ def activated(message, growth=f"sha256:{'cd' * 32}", **metadata):
     ],
 )
 def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
-    found = known(deployments=[osd(3, "node-1")], pods=pods)
-    *_, one = kubernetes_daemons.list_on_node(found, "node-1", first=False)
-    assert one["key_digest"] == digest
+    snapshot = known(deployments=[osd(3, "node-1")], pods=pods)
+    *_, report = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
+    assert report["key_digest"] == digest
 
 
 @pytest.mark.parametrize("told", ["", "it has data in the new room already"])
 def test_an_osd_tells_why_it_did_not_grow(told):
-    found = known(deployments=[osd(3, "node-1")], pods=[activated(KEY, told)])
-    *_, one = kubernetes_daemons.list_on_node(found, "node-1", first=False)
-    assert one["growth_error"] == told
+    """`told` is the termination message of the init container expand-bluefs."""
+    snapshot = known(deployments=[osd(3, "node-1")], pods=[activated(KEY, told)])
+    *_, report = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
+    assert report["growth_error"] == told
 
 
 def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
+    """An MDS is reported with its budget, and with the first node if its own is not ready."""
     raw = {**RAW, "spec": {**RAW["spec"], "disruptionManagement": {"managePodBudgets": True}}}
     cluster = kubernetes_cluster.parse(raw)
     owner = {"kind": "CephFilesystem", "name": "files", "uid": "u-7", "staying": 1}
@@ -567,15 +627,21 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
         "pods": [pod],
         "mons": kubernetes_identity.MonMap(),
     }
-    lacking, whole = known(**given), known(**given, budgets={"rook-ceph-mds-files": budget})
+    without_budget, with_budget = (
+        known(**given),
+        known(**given, budgets={"rook-ceph-mds-files": budget}),
+    )
 
-    assert kubernetes_daemons.list_on_node(lacking, "node-2", first=False) == []
-    there = known(**given, nodes=["lost"])
-    assert only(kubernetes_daemons.list_on_node(there, "lost", first=False))["id"] == "files-a"
-    found = only(kubernetes_daemons.list_on_node(lacking, "node-1", first=True))
-    assert (found["type"], found["id"], found["record"]) == ("mds", "files-a", "r1")
-    assert found["drifted"] == ["PodDisruptionBudget rook-ceph-mds-files: missing"]
-    assert only(kubernetes_daemons.list_on_node(whole, "node-1", first=True))["drifted"] == []
+    assert kubernetes_daemons.list_on_node(without_budget, "node-2", first=False) == []
+    with_ready_node = known(**given, nodes=["lost"])
+    assert (
+        only(kubernetes_daemons.list_on_node(with_ready_node, "lost", first=False))["id"]
+        == "files-a"
+    )
+    report = only(kubernetes_daemons.list_on_node(without_budget, "node-1", first=True))
+    assert (report["type"], report["id"], report["record"]) == ("mds", "files-a", "r1")
+    assert report["drifted"] == ["PodDisruptionBudget rook-ceph-mds-files: missing"]
+    assert only(kubernetes_daemons.list_on_node(with_budget, "node-1", first=True))["drifted"] == []
 
 
 @pytest.mark.parametrize(
@@ -590,13 +656,13 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     ],
 )
 def test_stale_endpoints_are_reported(listed, wrong):
-    seen = known(
+    snapshot = known(
         deployments=[mon("a", "node-1")],
         mons=kubernetes_identity.parse_mon_map({"maxMonId": "3", **listed}),
         members=({"name": "a", "addrs": ["v2:10.96.0.1:3300"]},),
         quorum=("a",),
     )
-    (report,) = kubernetes_daemons.list_on_node(seen, "node-1", first=False)
+    (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert [text.split()[-1] for text in report["drifted"] if "endpoints" in text] == wrong
 
 
@@ -608,6 +674,6 @@ def test_stale_endpoints_are_reported(listed, wrong):
     ],
 )
 def test_a_lost_secret_is_named(loss, secret):
-    seen = known(deployments=[mon("a", "node-1")], **loss)
-    (report,) = kubernetes_daemons.list_on_node(seen, "node-1", first=False)
+    snapshot = known(deployments=[mon("a", "node-1")], **loss)
+    (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert report["lost_secrets"] == [secret]

@@ -1,4 +1,8 @@
-"""Test the list of a node's disks in Rook's format, and when it is written."""
+"""Test the list of a node's disks in Rook's format, and when it is written.
+
+The discovery polls for disk events every `LOOK_SECONDS`; each call of `is_scan_due` is one poll.
+`scan_and_publish` returns an error message, or "".
+"""
 
 import io
 import json
@@ -28,6 +32,7 @@ class Machine:
         self.notes.mkdir()
 
     def plug(self, name: str, number: str, size: int = 8, **said: str) -> None:
+        """Add a disk. `number` is MAJOR:MINOR, `size` is in sectors, `said` has udev properties."""
         folder = self.block / name
         folder.mkdir()
         for file, text in (("dev", number), ("size", size), ("ro", 0)):
@@ -35,30 +40,32 @@ class Machine:
         self.note(number, **said)
 
     def note(self, number: str, **said: str) -> None:
+        """Write a disk's entry in udev's database (the folder `notes`): a link and properties."""
         lines = [f"S:{LINK}-{number}", *(f"E:{key}={value}" for key, value in said.items())]
         (self.notes / f"b{number}").write_text("\n".join(lines))
 
 
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
-    found = Machine(tmp_path)
-    monkeypatch.setattr(sysfs, "BLOCK", found.block)
-    monkeypatch.setattr(udev, "DATABASE", found.notes)
-    found.plug("sda", "8:0", ID_SERIAL_SHORT="S1", ID_FS_TYPE="ext4", ID_FS_UUID="u-1")
-    return found
+    """Return a fake machine with one disk, sda, which holds ext4."""
+    fake_machine = Machine(tmp_path)
+    monkeypatch.setattr(sysfs, "BLOCK", fake_machine.block)
+    monkeypatch.setattr(udev, "DATABASE", fake_machine.notes)
+    fake_machine.plug("sda", "8:0", ID_SERIAL_SHORT="S1", ID_FS_TYPE="ext4", ID_FS_UUID="u-1")
+    return fake_machine
 
 
 @pytest.fixture
 def told(monkeypatch: pytest.MonkeyPatch) -> list:
     """Return a list that collects the ConfigMaps that the discovery writes."""
-    found: list = []
+    config_maps: list = []
 
     def published(node, namespace, devices):
-        found.append(kubernetes_discovery.config_map(node, namespace, devices))
+        config_maps.append(kubernetes_discovery.config_map(node, namespace, devices))
         return ""
 
     monkeypatch.setattr(kubernetes_discovery, "publish_in_subprocess", published)
-    return found
+    return config_maps
 
 
 def test_a_disk_is_listed_in_rooks_form(machine: Machine) -> None:
@@ -80,14 +87,14 @@ def test_a_partition_names_its_disk_which_is_not_empty(machine: Machine) -> None
             (where / file).write_text(text)
     (machine.block / "sdb" / "sdb1" / "partition").write_text("1")
     (machine.block / "sdb1").symlink_to(machine.block / "sdb" / "sdb1")
-    found = {one["name"]: one for one in kubernetes_discovery.devices()}
-    assert (found["sdb"]["hasChildren"], found["sdb"]["empty"]) == (True, False)
-    assert (found["sdb1"]["parent"], found["sdb1"]["type"]) == ("sdb", "part")
+    by_name = {device["name"]: device for device in kubernetes_discovery.devices()}
+    assert (by_name["sdb"]["hasChildren"], by_name["sdb"]["empty"]) == (True, False)
+    assert (by_name["sdb1"]["parent"], by_name["sdb1"]["type"]) == ("sdb", "part")
 
 
 def test_drives_without_a_medium_are_left_out(machine: Machine) -> None:
     machine.plug("sr0", "11:0", size=0)
-    assert [one["name"] for one in kubernetes_discovery.devices()] == ["sda"]
+    assert [device["name"] for device in kubernetes_discovery.devices()] == ["sda"]
 
 
 def test_the_map_has_rooks_name_and_labels(machine: Machine) -> None:
@@ -97,7 +104,7 @@ def test_the_map_has_rooks_name_and_labels(machine: Machine) -> None:
         "namespace": "rook-ceph",
         "labels": {"app": "rook-discover", "rook.io/node": "node-1"},
     }
-    assert [one["name"] for one in json.loads(body["data"]["devices"])] == ["sda"]
+    assert [device["name"] for device in json.loads(body["data"]["devices"])] == ["sda"]
 
 
 def test_disks_are_read_at_first_and_after_a_change(machine: Machine) -> None:
@@ -143,13 +150,13 @@ def test_a_failed_write_is_tried_again(machine: Machine, monkeypatch: pytest.Mon
 def test_it_runs_until_it_is_stopped(machine: Machine, told: list) -> None:
     stopped = threading.Event()
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
-    looker = threading.Thread(target=discovery.run, args=(stopped,))
-    looker.start()
+    thread = threading.Thread(target=discovery.run, args=(stopped,))
+    thread.start()
     while not told:
-        assert looker.is_alive()
+        assert thread.is_alive()
     stopped.set()
-    looker.join(5)
-    assert not looker.is_alive()
+    thread.join(5)
+    assert not thread.is_alive()
 
 
 def test_the_error_is_the_last_line_of_the_writer(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -164,17 +171,17 @@ def test_the_error_is_the_last_line_of_the_writer(monkeypatch: pytest.MonkeyPatc
 
 
 def test_the_configmap_is_applied(monkeypatch: pytest.MonkeyPatch) -> None:
-    done = []
+    applied_names = []
 
     class Api:
         def __init__(self, namespace):
             assert namespace == "rook-ceph"
 
         def apply(self, body):
-            done.append(body["metadata"]["name"])
+            applied_names.append(body["metadata"]["name"])
 
     monkeypatch.setattr(kubernetes_api, "Api", Api)
     body = kubernetes_discovery.config_map("node-1", "rook-ceph", [])
     monkeypatch.setattr(kubernetes_discovery.sys, "stdin", io.StringIO(json.dumps(body)))
     kubernetes_discovery.main([kubernetes_discovery.PUBLISH])
-    assert done == ["local-device-node-1"]
+    assert applied_names == ["local-device-node-1"]

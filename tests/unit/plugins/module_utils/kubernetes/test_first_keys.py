@@ -19,13 +19,15 @@ def test_older_images_know_only_aes(version, expected):
 
 
 def test_the_module_agrees_with_the_table_of_versions_which_it_cannot_import():
+    """The Ansible module has its own copy of `KEY_TYPES`, the versions with newer key types."""
     for version in product(releases.NAMES, [2], range(16)):
-        told = {"image": "ceph", "stdout": f"ceph version {releases.format_version(version)}"}
+        detected = {"image": "ceph", "stdout": f"ceph version {releases.format_version(version)}"}
         is_older = version not in known_versions.KEY_TYPES
-        assert versions.knows_only_aes("ceph", {"data": told}) is is_older
+        assert versions.knows_only_aes("ceph", {"data": detected}) is is_older
 
 
 def test_they_get_two_different_keys_of_that_type():
+    """For an image that knows only AES, the mon key and the admin key are distinct AES keys."""
     offer = keyring.generate_identity("", "", only_aes=True)
     keys = {offer["mon_key"], offer["admin_key"]}
     assert [cephx_keys.type_of(key) for key in keys] == ["aes", "aes"]

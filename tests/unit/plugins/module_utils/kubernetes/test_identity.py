@@ -1,4 +1,9 @@
-"""Test how the identity of a cluster is stored in Rook's Secrets and ConfigMap."""
+"""Test how the identity of a cluster is stored in Rook's Secrets and ConfigMap.
+
+The imported `cluster()` returns a parsed CephCluster, and `mon()` the Deployment of mon.a. In a map
+of mons, `highest` is Rook's maxMonId (0 is mon.a), and `formed` says that the cluster ever had a
+quorum.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -12,20 +17,22 @@ from tests.fakes.deployments import FSID, cluster, mon
 
 
 def test_the_identity_is_rooks_secrets():
-    first, mons, admin = kubernetes_identity.identity_secrets(cluster(), FSID, "MONKEY", "ADMINKEY")
-    assert [one["metadata"]["name"] for one in (first, mons, admin)] == [
+    mon_secret, mons, admin = kubernetes_identity.identity_secrets(
+        cluster(), FSID, "MONKEY", "ADMINKEY"
+    )
+    assert [secret["metadata"]["name"] for secret in (mon_secret, mons, admin)] == [
         "rook-ceph-mon",
         "rook-ceph-mons-keyring",
         "rook-ceph-admin-keyring",
     ]
-    assert {one["type"] for one in (first, mons, admin)} == {"kubernetes.io/rook"}
-    assert first["metadata"]["finalizers"] == ["ceph.rook.io/disaster-protection"]
-    assert set(first["data"]) == {"fsid", "mon-secret", "ceph-username", "ceph-secret"}
+    assert {secret["type"] for secret in (mon_secret, mons, admin)} == {"kubernetes.io/rook"}
+    assert mon_secret["metadata"]["finalizers"] == ["ceph.rook.io/disaster-protection"]
+    assert set(mon_secret["data"]) == {"fsid", "mon-secret", "ceph-username", "ceph-secret"}
     assert mons["metadata"]["annotations"] == {"cephx-keyring": ""}
     assert "[mon.]" in kubernetes_identity.secret_values(mons)["keyring"]
-    held = kubernetes_identity.read_identity(first)
-    assert (held.fsid, held.mon_key, held.admin_key) == (FSID, "MONKEY", "ADMINKEY")
-    assert "MONKEY" not in repr(held)
+    identity = kubernetes_identity.read_identity(mon_secret)
+    assert (identity.fsid, identity.mon_key, identity.admin_key) == (FSID, "MONKEY", "ADMINKEY")
+    assert "MONKEY" not in repr(identity)
 
 
 def test_the_old_form_of_the_secret_is_read():
@@ -47,8 +54,8 @@ def test_a_restricted_user_is_not_the_admin():
             "ceph-secret": "K",
         },
     )
-    held = kubernetes_identity.read_identity(stored)
-    assert (held.user, held.user_key, held.admin_key, held.mon_key) == (
+    identity = kubernetes_identity.read_identity(stored)
+    assert (identity.user, identity.user_key, identity.admin_key, identity.mon_key) == (
         "client.healthchecker",
         "K",
         "",
@@ -86,32 +93,37 @@ def test_an_older_import_has_the_user_in_another_secret(monkeypatch, tmp_path, u
             "ConfigMap/rook-ceph-mon-endpoints": {"data": {"data": "a=10.9.0.1:3300"}},
         }
     )
-    held, _mons = kubernetes_client_conf.load_and_write_conf(stored)
-    assert (held.user, held.user_key, held.admin_key) == ("client.healthchecker", "K", "")
+    identity, _mons = kubernetes_client_conf.load_and_write_conf(stored)
+    assert (identity.user, identity.user_key, identity.admin_key) == (
+        "client.healthchecker",
+        "K",
+        "",
+    )
     assert (tmp_path / "own" / "keyring").read_text().startswith("[client.healthchecker]")
 
 
 @pytest.mark.parametrize("creds", [None, {"data": {"userID": "eA=="}}, {"data": None}])
 def test_a_user_without_a_key_is_ignored(creds):
-    held = kubernetes_identity.read_identity(imported())
-    assert kubernetes_identity.with_credentials(held, creds) == held
+    identity = kubernetes_identity.read_identity(imported())
+    assert kubernetes_identity.with_credentials(identity, creds) == identity
 
 
 def test_the_key_in_the_first_secret_comes_first():
-    held = kubernetes_identity.read_identity(imported(**{"ceph-secret": "K"}))
+    """A key in the Secret rook-ceph-mon wins over credentials in a separate Secret."""
+    identity = kubernetes_identity.read_identity(imported(**{"ceph-secret": "K"}))
     other = kubernetes_identity.secret(cluster(), "x", {"userID": "client.x", "userKey": "L"})
-    assert kubernetes_identity.with_credentials(held, other) == held
+    assert kubernetes_identity.with_credentials(identity, other) == identity
 
 
 def test_rooks_map_of_mons_is_read_and_written():
-    found = kubernetes_identity.parse_mon_map(ROOKS_MAP)
-    assert found.formed
-    assert found.mons["a"].node == "node-1"
-    assert found.mons["a"].addrs == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
-    assert found.mons["b"].addrs == "[v2:[fd00::2]:3300]"
-    assert kubernetes_identity.mon_host(found) == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
-    written = kubernetes_identity.endpoints_config_map(cluster(), found)
-    assert kubernetes_identity.parse_mon_map(written["data"]) == found
+    mon_map = kubernetes_identity.parse_mon_map(ROOKS_MAP)
+    assert mon_map.formed
+    assert mon_map.mons["a"].node == "node-1"
+    assert mon_map.mons["a"].addrs == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
+    assert mon_map.mons["b"].addrs == "[v2:[fd00::2]:3300]"
+    assert kubernetes_identity.mon_host(mon_map) == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
+    written = kubernetes_identity.endpoints_config_map(cluster(), mon_map)
+    assert kubernetes_identity.parse_mon_map(written["data"]) == mon_map
 
 
 def test_a_new_namespace_never_had_a_quorum():
@@ -120,10 +132,10 @@ def test_a_new_namespace_never_had_a_quorum():
 
 
 def test_the_order_of_rooks_lists_does_not_matter():
-    one = {"mon_host": "[v2:1.1.1.1:3300,v1:1.1.1.1:6789],[v2:2.2.2.2:3300]"}
-    other = {"mon_host": "[v2:2.2.2.2:3300],[v2:1.1.1.1:3300,v1:1.1.1.1:6789]"}
-    assert kubernetes_identity.has_same_mons(one, other)
-    assert not kubernetes_identity.has_same_mons(one, {"mon_host": "[v2:2.2.2.2:3300]"})
+    original = {"mon_host": "[v2:1.1.1.1:3300,v1:1.1.1.1:6789],[v2:2.2.2.2:3300]"}
+    reordered = {"mon_host": "[v2:2.2.2.2:3300],[v2:1.1.1.1:3300,v1:1.1.1.1:6789]"}
+    assert kubernetes_identity.has_same_mons(original, reordered)
+    assert not kubernetes_identity.has_same_mons(original, {"mon_host": "[v2:2.2.2.2:3300]"})
 
 
 @pytest.mark.parametrize(
@@ -141,14 +153,14 @@ def test_keyrings_have_rooks_names(entity, name):
 
 
 def test_a_lost_map_is_rebuilt_from_the_mons_deployments():
-    kept = kubernetes_identity.recover_mon_map([mon(), {**mon(), "metadata": {"labels": {}}}])
-    assert kept.mons.keys() == {"a"}
-    assert kept.mons["a"] == kubernetes_identity.Mon(
+    recovered = kubernetes_identity.recover_mon_map([mon(), {**mon(), "metadata": {"labels": {}}}])
+    assert recovered.mons.keys() == {"a"}
+    assert recovered.mons["a"] == kubernetes_identity.Mon(
         name="a", address="10.96.0.11", port=6789, node="node-1"
     )
-    assert (kept.highest, kept.formed) == (0, True)
-    only_new = mon(network={"connections": {"requireMsgr2": True}})
-    assert kubernetes_identity.recover_mon_map([only_new]).mons["a"].port == 3300
+    assert (recovered.highest, recovered.formed) == (0, True)
+    msgr2_mon = mon(network={"connections": {"requireMsgr2": True}})
+    assert kubernetes_identity.recover_mon_map([msgr2_mon]).mons["a"].port == 3300
     assert not kubernetes_identity.recover_mon_map([]).formed
 
 

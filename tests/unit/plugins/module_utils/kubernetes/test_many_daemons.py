@@ -1,4 +1,7 @@
-"""The facts of ten times as many nodes take at most twelve times as many function calls."""
+"""The facts of ten times as many nodes take at most twelve times as many function calls.
+
+The imported `osd` builds an OSD's Deployment, and `known` a snapshot of the Kubernetes objects.
+"""
 
 import cProfile
 import pstats
@@ -17,6 +20,7 @@ def pod_of(deployment, node):
 
 
 def calls_for(node_count, deleted_nodes):
+    """Return how many Python function calls it takes to build the facts of so many nodes."""
     nodes = [f"node-{number}" for number in range(node_count)]
     placed = list(enumerate(nodes * OSDS_PER_NODE))
     deployments = [osd(number, node) for number, node in placed]

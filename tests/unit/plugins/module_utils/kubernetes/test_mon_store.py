@@ -1,4 +1,8 @@
-"""Run the real step that creates a mon's store. Shell scripts replace Ceph's programs."""
+"""Run the real step that creates a mon's store. Shell scripts replace Ceph's programs.
+
+The step is the init container init-mon-fs. `OURS` and `THEIRS` are the fsids of two clusters.
+`REFUSED` is the step's exit code after a permanent error.
+"""
 
 import os
 import subprocess
@@ -46,6 +50,7 @@ if [ -f "$source" ]; then cp "$source" "$last"; else mkdir -p "$last"; fi""",
 
 @pytest.fixture
 def path(tmp_path: Path) -> Path:
+    """Return a folder with the fake programs, to be put first in PATH."""
     folder = tmp_path / "programs"
     folder.mkdir()
     for name, text in PROGRAMS.items():
@@ -56,6 +61,7 @@ def path(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def data(tmp_path: Path) -> Path:
+    """Return the mon's empty data folder. The cluster's keyring ("our key") lies next to it."""
     folder = tmp_path / "data"
     folder.mkdir()
     (tmp_path / "keyring").write_text("our key")
@@ -63,6 +69,7 @@ def data(tmp_path: Path) -> Path:
 
 
 def store(data: Path, key: str, fsid: str) -> None:
+    """Put an existing store into `data`. With an empty `fsid`, it has no monmap."""
     (data / "store.db").mkdir()
     (data / "keyring").write_text(key)
     (data / "kv_backend").write_text("rocksdb")
@@ -71,6 +78,7 @@ def store(data: Path, key: str, fsid: str) -> None:
 
 
 def contents(folder: Path) -> dict[str, str]:
+    """Return the text of each file below the folder, by relative path."""
     files = (path for path in folder.rglob("*") if path.is_file())
     return {str(path.relative_to(folder)): path.read_text() for path in files}
 
@@ -81,23 +89,27 @@ ADDRESSES = "[v2:10.96.0.11:3300,v1:10.96.0.11:6789],[v2:[fd00::1]:3300]"
 def run(
     path: Path, data: Path, members: str = "a,b", addresses: str = ADDRESSES
 ) -> subprocess.CompletedProcess[str]:
+    """Run mon.a's init container here, with the test's data folder and keyring as arguments."""
     raw = {
         "metadata": {"name": "c", "namespace": "n"},
         "spec": {"dataDirHostPath": "/var/lib/rook"},
     }
     cluster = kubernetes_cluster.parse(raw)
-    built = kubernetes_mon.deployment(cluster, {"id": "a"}, OURS, "10.96.0.11", "node-1")
-    step = built["spec"]["template"]["spec"]["initContainers"][1]
-    words = [*step["command"], *step["args"]]
-    place = words.index("init-mon-fs")
-    words[place + 1], words[place + 4] = str(data), str(data.parent / "keyring")
+    deployment = kubernetes_mon.deployment(cluster, {"id": "a"}, OURS, "10.96.0.11", "node-1")
+    step = deployment["spec"]["template"]["spec"]["initContainers"][1]
+    argv = [*step["command"], *step["args"]]
+    script_name_index = argv.index("init-mon-fs")
+    argv[script_name_index + 1], argv[script_name_index + 4] = (
+        str(data),
+        str(data.parent / "keyring"),
+    )
     environment = {
         "PATH": f"{path}:{os.environ['PATH']}",
         "ROOK_CEPH_MON_INITIAL_MEMBERS": members,
         "ROOK_CEPH_MON_HOST": addresses,
         "TMPDIR": str(data.parent),
     }
-    return subprocess.run(words, env=environment, capture_output=True, text=True, check=False)
+    return subprocess.run(argv, env=environment, capture_output=True, text=True, check=False)
 
 
 def test_a_missing_store_is_made(path: Path, data: Path) -> None:
@@ -149,17 +161,18 @@ def test_a_store_of_another_cluster_is_refused_and_not_changed(
 ) -> None:
     store(data, "their key", fsid)
     before = contents(data)
-    done = run(path, data)
-    assert done.returncode == kubernetes_mon.REFUSED
-    assert done.stdout.startswith(
+    result = run(path, data)
+    assert result.returncode == kubernetes_mon.REFUSED
+    assert result.stdout.startswith(
         "/var/lib/rook/mon-a of this node holds the store of a mon of another Ceph cluster, "
         f"{whose};"
     )
-    assert "key" not in done.stdout
+    assert "key" not in result.stdout
     assert contents(data) == before
 
 
 def pod(**state) -> dict:
+    """Return a pod whose init container init-mon-fs has these status fields."""
     statuses = [{"name": "init-mon-fs", **state}]
     return {"metadata": {"name": "pod"}, "status": {"initContainerStatuses": statuses}}
 
@@ -192,6 +205,7 @@ def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
     ],
 )
 def test_the_wait_for_a_new_mon_ends_after_its_steps_or_a_refusal(status, begun) -> None:
-    found = {"metadata": {"name": "pod"}, "status": status}
-    assert kubernetes_desired.has_finished_init([found]) is begun
+    """`begun` says whether the wait ends: the init containers are done, or one has refused."""
+    mon_pod = {"metadata": {"name": "pod"}, "status": status}
+    assert kubernetes_desired.has_finished_init([mon_pod]) is begun
     assert not kubernetes_desired.has_finished_init([])

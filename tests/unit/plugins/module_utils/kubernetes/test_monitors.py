@@ -1,6 +1,9 @@
 """Test the objects that tell the Prometheus operator where the metrics are.
 
 The objects have the same names as in Rook.
+
+In a reported state, `installed` says that the API server has the kind ServiceMonitor, `record` is
+the hash of the applied settings (here "r"), and `drifted` lists missing or edited objects.
 """
 
 import pytest
@@ -27,11 +30,13 @@ def cluster(**spec):
 
 
 def made(record="r", **spec):
-    found = [kubernetes_drift.with_last_applied(one) for one in monitors(record, **spec)]
-    return {one["metadata"]["name"]: one for one in found}
+    """Return the ServiceMonitors as they are after we have applied them, by name."""
+    applied = [kubernetes_drift.with_last_applied(monitor) for monitor in monitors(record, **spec)]
+    return {monitor["metadata"]["name"]: monitor for monitor in applied}
 
 
 def monitors(record="r", **spec):
+    """Return the desired ServiceMonitors for a CephCluster with this spec."""
     return kubernetes_monitors.monitors(cluster(**spec), record)
 
 
@@ -64,13 +69,15 @@ def test_they_lead_to_existing_services():
         *kubernetes_services.services(cluster(), "exporter"),
     ]
     ports = {
-        tuple(sorted(one["metadata"]["labels"].items())): {port["name"] for port in spec["ports"]}
-        for one in services
-        for spec in [one["spec"]]
+        tuple(sorted(service["metadata"]["labels"].items())): {
+            port["name"] for port in spec["ports"]
+        }
+        for service in services
+        for spec in [service["spec"]]
     }
-    for one in monitors():
-        wanted = tuple(sorted(one["spec"]["selector"]["matchLabels"].items()))
-        assert one["spec"]["endpoints"][0]["port"] in ports[wanted]
+    for monitor in monitors():
+        selector = tuple(sorted(monitor["spec"]["selector"]["matchLabels"].items()))
+        assert monitor["spec"]["endpoints"][0]["port"] in ports[selector]
 
 
 def test_the_manifest_sets_interval_and_labels():
@@ -86,22 +93,23 @@ def test_the_manifest_sets_interval_and_labels():
 
 
 def told(live, **spec):
+    """Return the state reported for the live ServiceMonitors. None: the kind does not exist."""
     return kubernetes_monitors.report_state(cluster(**spec), live)
 
 
 def test_without_this_kind_the_service_is_not_installed():
-    found = told(None)
-    assert (found["installed"], found["record"], found["active"]) == (False, "", "")
+    state = told(None)
+    assert (state["installed"], state["record"], state["active"]) == (False, "", "")
 
 
 def test_missing_monitors_are_not_active():
-    found = told([])
-    assert (found["installed"], found["record"], found["enabled"]) == (True, "", False)
+    state = told([])
+    assert (state["installed"], state["record"], state["enabled"]) == (True, "", False)
 
 
 def test_matching_monitors_have_no_drift():
-    found = told(list(made().values()))
-    assert (found["active"], found["record"], found["drifted"]) == ("active", "r", [])
+    state = told(list(made().values()))
+    assert (state["active"], state["record"], state["drifted"]) == ("active", "r", [])
 
 
 @pytest.mark.parametrize(
@@ -127,11 +135,11 @@ def test_matching_monitors_have_no_drift():
     ],
 )
 def test_an_edit_by_hand_is_reported_unless_the_object_is_left_alone(change, drifted):
-    held = made()
-    change(held)
-    assert told(list(held.values()))["drifted"] == drifted
+    live = made()
+    change(live)
+    assert told(list(live.values()))["drifted"] == drifted
 
 
 def test_a_monitor_that_rook_made_has_no_record():
-    rooks = [{**one, "metadata": {"name": name}} for name, one in made().items()]
+    rooks = [{**monitor, "metadata": {"name": name}} for name, monitor in made().items()]
     assert told(rooks)["record"] == ""

@@ -1,4 +1,7 @@
-"""Test the Deployment, Service and ConfigMap of an NFS server."""
+"""Test the Deployment, Service and ConfigMap of an NFS server.
+
+`DAEMONS.beside` returns the objects that a server needs besides its Deployment.
+"""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster,
@@ -14,25 +17,30 @@ SECRET = {"volumeSource": {"secret": {"secretName": "s"}}}
 
 
 def server(settings=None, **values):
+    """Describe an NFS daemon. `settings` are pod settings, and `values` are server settings."""
     own = {"port": 2049, "log_level": "NIV_INFO", **values}
     owner = {"kind": "CephNFS", "name": "my-nfs", "uid": "u", "settings": settings, "server": own}
     return {"type": "nfs", "id": "my-nfs.a", "object": owner}
 
 
 def pod(**values):
+    """Return the pod spec of the server with these settings."""
     return DAEMONS.deployment(server(**values))["spec"]["template"]["spec"]
 
 
 def paths(container):
-    return {one["mountPath"] for one in container["volumeMounts"]}
+    """Return the container's mount paths."""
+    return {mount["mountPath"] for mount in container["volumeMounts"]}
 
 
 def test_names_and_selector_are_rooks():
-    built = DAEMONS.deployment(server())
+    deployment = DAEMONS.deployment(server())
     beside = DAEMONS.beside(server())
 
-    assert {one["metadata"]["name"] for one in (built, *beside)} == {"rook-ceph-nfs-my-nfs-a"}
-    assert built["spec"]["selector"]["matchLabels"] == {
+    assert {resource["metadata"]["name"] for resource in (deployment, *beside)} == {
+        "rook-ceph-nfs-my-nfs-a"
+    }
+    assert deployment["spec"]["selector"]["matchLabels"] == {
         "app": "rook-ceph-nfs",
         "ceph_daemon_id": "my-nfs-a",
         "ceph_nfs": "my-nfs",
@@ -40,11 +48,15 @@ def test_names_and_selector_are_rooks():
         "nfs": "my-nfs-a",
         "rook_cluster": "rook-ceph",
     }
-    assert [one["name"] for one in pod()["containers"]] == ["nfs-ganesha", "dbus-daemon"]
+    assert [container["name"] for container in pod()["containers"]] == [
+        "nfs-ganesha",
+        "dbus-daemon",
+    ]
     assert pod()["hostname"] == "rook-ceph-my-nfs"
 
 
 def test_another_port_on_the_hosts_network_is_used_everywhere():
+    """The probe has the port as an RPC universal address: ".8.2" is 8 * 256 + 2 = 2050."""
     service, config = DAEMONS.beside(server(port=2050, host_network=True))
     ganesha = pod(port=2050)["containers"][0]
 
@@ -54,18 +66,18 @@ def test_another_port_on_the_hosts_network_is_used_everywhere():
 
 
 def test_only_ganesha_and_dbus_get_the_servers_image():
-    built = pod(image="ganesha", settings={"livenessProbe": {"disabled": True}})
+    pod_spec = pod(image="ganesha", settings={"livenessProbe": {"disabled": True}})
 
-    assert [one["image"] for one in built["initContainers"]] == ["ceph"]
-    assert [one["image"] for one in built["containers"]] == ["ganesha", "ganesha"]
-    assert "livenessProbe" not in built["containers"][0]
+    assert [container["image"] for container in pod_spec["initContainers"]] == ["ceph"]
+    assert [container["image"] for container in pod_spec["containers"]] == ["ganesha", "ganesha"]
+    assert "livenessProbe" not in pod_spec["containers"][0]
 
 
 def test_sssd_and_ganesha_share_sockets_and_kerberos():
     more = [{"subPath": "certs", **SECRET}]
     sidecar = {"image": "sssd", "sssdConfigFile": SECRET, "additionalFiles": more, "debugLevel": 6}
-    built = pod(security={"kerberos": {"keytabFile": SECRET}, "sssd": {"sidecar": sidecar}})
-    ganesha, _, sssd = built["containers"]
+    pod_spec = pod(security={"kerberos": {"keytabFile": SECRET}, "sssd": {"sidecar": sidecar}})
+    ganesha, _, sssd = pod_spec["containers"]
 
     assert paths(ganesha) & paths(sssd) == {
         "/etc/krb5.conf",
@@ -80,9 +92,9 @@ def test_sssd_and_ganesha_share_sockets_and_kerberos():
     }
     assert "/etc/nsswitch.conf" in paths(ganesha)
     assert sssd["args"][-1] == "--debug-level=6"
-    containers = (*built["initContainers"], *built["containers"])
-    mounted = {mount["name"] for one in containers for mount in one["volumeMounts"]}
-    assert sorted(mounted) == sorted(one["name"] for one in built["volumes"])
+    containers = (*pod_spec["initContainers"], *pod_spec["containers"])
+    mounted = {mount["name"] for container in containers for mount in container["volumeMounts"]}
+    assert sorted(mounted) == sorted(volume["name"] for volume in pod_spec["volumes"])
 
 
 def test_another_domain_or_principal_needs_a_new_pod():

@@ -1,6 +1,10 @@
 """Test the Kubernetes objects of mons and mgrs, and the parts that all daemons share.
 
 The objects have the same names as in Rook.
+
+Of the imported helpers, `cluster` returns a parsed CephCluster, `mon` the Deployment of mon.a, and
+`deployments` those of a mon, a mgr and an OSD. They take fields of the CephCluster's spec. `pod`
+returns a Deployment's pod spec.
 """
 
 from dataclasses import replace
@@ -36,7 +40,7 @@ def test_a_mons_deployment_is_like_rooks():
         "mon_cluster": "rook-ceph",
         "rook_cluster": "rook-ceph",
     }
-    names = [one["name"] for one in pod(built)["initContainers"]]
+    names = [container["name"] for container in pod(built)["initContainers"]]
     assert names == ["chown-container-data-dir", "init-mon-fs"]
     (container,) = pod(built)["containers"]
     assert container["name"] == "mon"
@@ -45,7 +49,9 @@ def test_a_mons_deployment_is_like_rooks():
     assert "--setuser-match-path=/var/lib/ceph/mon/ceph-a/store.db" in container["args"]
     assert pod(built)["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}
     paths = {
-        one["name"]: one["hostPath"]["path"] for one in pod(built)["volumes"] if "hostPath" in one
+        volume["name"]: volume["hostPath"]["path"]
+        for volume in pod(built)["volumes"]
+        if "hostPath" in volume
     }
     assert paths == {
         "ceph-daemon-data": "/var/lib/rook/mon-a/data",
@@ -75,10 +81,13 @@ MSGR2 = {"connections": {"requireMsgr2": True}}
     ids=["both", "new", "ipv6", "known-by-both", "dual"],
 )
 def test_a_mon_uses_the_old_protocol_only_if_others_do(network, address, addrs, bound):
+    """A mon binds only the msgr2 port if `addrs`, by which others know it, has no v1 address."""
     daemon = {"type": "mon", "id": "a", "settings": {"public_addrv": addrs}}
     built = kubernetes_mon.deployment(cluster(network=network), daemon, FSID, address, "node-1")
-    (told,) = [one for one in pod(built)["containers"][0]["args"] if "bind-addr" in one]
-    assert told == f"--public-bind-addr={bound}"
+    (bind_argument,) = [
+        argument for argument in pod(built)["containers"][0]["args"] if "bind-addr" in argument
+    ]
+    assert bind_argument == f"--public-bind-addr={bound}"
 
 
 def test_every_step_before_a_daemon_has_its_resources():
@@ -89,10 +98,11 @@ def test_every_step_before_a_daemon_has_its_resources():
     limits = {"limits": {"memory": "2Gi"}}
     for built in deployments(resources=dict.fromkeys(("mon", "mgr", "osd"), limits)):
         steps = pod(built)["initContainers"]
-        assert [one["resources"] for one in steps] == [limits] * len(steps)
+        assert [step["resources"] for step in steps] == [limits] * len(steps)
 
 
 def test_selectors_have_no_new_labels():
+    """A Deployment's selector cannot change, so descriptive labels must stay out of it."""
     built = mon()
     labels, selector = built["metadata"]["labels"], built["spec"]["selector"]["matchLabels"]
     assert labels["app.kubernetes.io/part-of"] == "my-cluster"
@@ -119,26 +129,28 @@ def test_on_the_hosts_network_a_mon_has_one_address():
     assert pod(built)["hostNetwork"] is True
     assert pod(built)["dnsPolicy"] == "ClusterFirstWithHostNet"
     arguments = pod(built)["containers"][0]["args"]
-    assert not [one for one in arguments if one.startswith("--public-bind-addr")]
+    assert not [argument for argument in arguments if argument.startswith("--public-bind-addr")]
 
 
 def test_the_service_of_a_mon_keeps_its_address():
     built = kubernetes_mon.service(cluster(), "b", "10.96.0.12")
     assert built["metadata"]["name"] == "rook-ceph-mon-b"
     assert built["spec"]["clusterIP"] == "10.96.0.12"
-    assert [one["name"] for one in built["spec"]["ports"]] == ["tcp-msgr1", "tcp-msgr2"]
-    only = kubernetes_mon.service(cluster(network={"connections": {"requireMsgr2": True}}), "b")
-    assert [one["port"] for one in only["spec"]["ports"]] == [3300]
+    assert [port["name"] for port in built["spec"]["ports"]] == ["tcp-msgr1", "tcp-msgr2"]
+    msgr2_only = kubernetes_mon.service(
+        cluster(network={"connections": {"requireMsgr2": True}}), "b"
+    )
+    assert [port["port"] for port in msgr2_only["spec"]["ports"]] == [3300]
 
 
 def test_the_services_of_mgrs_follow_the_active_one():
-    found = kubernetes_mgr.services(cluster(dashboard={"enabled": True, "ssl": True}))
-    assert [one["metadata"]["name"] for one in found] == [
+    services = kubernetes_mgr.services(cluster(dashboard={"enabled": True, "ssl": True}))
+    assert [service["metadata"]["name"] for service in services] == [
         "rook-ceph-mgr",
         "rook-ceph-mgr-dashboard",
     ]
-    assert all(one["spec"]["selector"]["mgr_role"] == "active" for one in found)
-    assert found[1]["spec"]["ports"][0] == {
+    assert all(service["spec"]["selector"]["mgr_role"] == "active" for service in services)
+    assert services[1]["spec"]["ports"][0] == {
         "name": "https-dashboard",
         "port": 8443,
         "targetPort": 8443,
@@ -157,8 +169,8 @@ def test_the_services_of_mgrs_follow_the_active_one():
 )
 def test_only_the_service_uses_a_low_port_of_the_dashboard(dashboard, port, inside):
     service = kubernetes_mgr.services(cluster(dashboard=dashboard))[1]
-    (found,) = service["spec"]["ports"]
-    assert (found["port"], found["targetPort"]) == (port, inside)
+    (service_port,) = service["spec"]["ports"]
+    assert (service_port["port"], service_port["targetPort"]) == (port, inside)
 
 
 LOST = {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}
@@ -174,18 +186,25 @@ LOST = {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect":
 )
 def test_a_mgr_soon_leaves_a_lost_node(asked, wanted):
     placed = cluster(placement={"mgr": {"tolerations": asked}})
-    made = kubernetes_mgr.deployment(placed, {"type": "mgr", "id": "a"}, FSID, "node-1")
-    assert pod(made)["tolerations"] == wanted
+    deployment = kubernetes_mgr.deployment(placed, {"type": "mgr", "id": "a"}, FSID, "node-1")
+    assert pod(deployment)["tolerations"] == wanted
 
 
 def test_the_watcher_runs_only_beside_several_mgrs():
     daemon = {"type": "mgr", "id": "a"}
-    one = kubernetes_mgr.deployment(cluster(mgr={"count": 1}), daemon, FSID, "node-1", "text")
-    two = kubernetes_mgr.deployment(cluster(mgr={"count": 2}), daemon, FSID, "node-1", "text")
-    assert [container["name"] for container in pod(one)["containers"]] == ["mgr"]
-    assert [container["name"] for container in pod(two)["containers"]] == ["mgr", "watch-active"]
-    assert one["spec"]["template"]["metadata"]["labels"]["mgr_role"] == "active"
-    assert "mgr_role" not in one["spec"]["selector"]["matchLabels"]
+    single_mgr = kubernetes_mgr.deployment(
+        cluster(mgr={"count": 1}), daemon, FSID, "node-1", "text"
+    )
+    one_of_two = kubernetes_mgr.deployment(
+        cluster(mgr={"count": 2}), daemon, FSID, "node-1", "text"
+    )
+    assert [container["name"] for container in pod(single_mgr)["containers"]] == ["mgr"]
+    assert [container["name"] for container in pod(one_of_two)["containers"]] == [
+        "mgr",
+        "watch-active",
+    ]
+    assert single_mgr["spec"]["template"]["metadata"]["labels"]["mgr_role"] == "active"
+    assert "mgr_role" not in single_mgr["spec"]["selector"]["matchLabels"]
 
 
 def test_a_probe_can_be_changed_and_turned_off():
@@ -202,9 +221,9 @@ def test_the_placement_of_a_type_replaces_that_of_all_except_tolerations():
         "all": {"nodeAffinity": {"a": 1}, "tolerations": [{"key": "x"}]},
         "mon": {"nodeAffinity": {"b": 2}, "tolerations": [{"key": "y"}]},
     }
-    found = kubernetes_scheduling.placement(cluster(placement=placement), "mon")
-    assert found["affinity"]["nodeAffinity"] == {"b": 2}
-    assert found["tolerations"] == [{"key": "x"}, {"key": "y"}]
+    pod_placement = kubernetes_scheduling.placement(cluster(placement=placement), "mon")
+    assert pod_placement["affinity"]["nodeAffinity"] == {"b": 2}
+    assert pod_placement["tolerations"] == [{"key": "x"}, {"key": "y"}]
 
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
@@ -223,22 +242,23 @@ def test_settings_that_affect_pods_change_the_hash(kind):
     ("count", "managed", "lost"), [(3, True, 1), (5, True, 2), (2, True, None), (3, False, None)]
 )
 def test_a_budget_protects_the_quorum(count, managed, lost):
+    """`lost` is the budget's maxUnavailable, or None if there is no budget."""
     spec = {"disruptionManagement": {"managePodBudgets": managed}}
-    found = kubernetes_mon.quorum_budget(cluster(**spec), "policy/v1", count)
-    assert (found["spec"]["maxUnavailable"] if found else None) == lost
+    budget = kubernetes_mon.quorum_budget(cluster(**spec), "policy/v1", count)
+    assert (budget["spec"]["maxUnavailable"] if budget else None) == lost
 
 
 LOGS = {"logCollector": {"enabled": True, "periodicity": "24h", "maxLogSize": "250M"}}
 
 
 def test_logs_go_to_files_only_if_they_are_rotated():
-    for one in deployments():
-        assert "log-collector" not in [each["name"] for each in pod(one)["containers"]]
-        assert "--default-log-to-file=false" in pod(one)["containers"][0]["args"]
+    for deployment in deployments():
+        assert "log-collector" not in [each["name"] for each in pod(deployment)["containers"]]
+        assert "--default-log-to-file=false" in pod(deployment)["containers"][0]["args"]
     limits = {"limits": {"memory": "100Mi"}}
     names = []
-    for one in deployments(**LOGS, resources={"logcollector": limits}):
-        daemon, collector = pod(one)["containers"]
+    for deployment in deployments(**LOGS, resources={"logcollector": limits}):
+        daemon, collector = pod(deployment)["containers"]
         assert "--default-log-to-file=true" in daemon["args"]
         assert (collector["name"], collector["resources"]) == ("log-collector", limits)
         name, period, kept, size, _program, socket = collector["command"][4:]
@@ -258,15 +278,15 @@ def test_a_change_of_the_rotation_changes_the_hash(kind):
 
 
 def test_the_operators_settings_affect_the_objects():
-    known = replace(
+    configured = replace(
         cluster(), operator={"hostnameLabel": "example.com/machine", "revisionHistoryLimit": 3}
     )
     daemon = {"type": "mon", "id": "a", "record": "r1"}
-    built = kubernetes_mon.deployment(known, daemon, FSID, "10.96.0.11", "m-1")
+    built = kubernetes_mon.deployment(configured, daemon, FSID, "10.96.0.11", "m-1")
     assert pod(built)["nodeSelector"] == {"example.com/machine": "m-1"}
     assert kubernetes_cluster.pinned_node(pod(built)) == "m-1"
-    (apart,) = pod(built)["affinity"]["podAntiAffinity"].popitem()[1]
-    assert apart["topologyKey"] == "example.com/machine"
+    (anti_affinity,) = pod(built)["affinity"]["podAntiAffinity"].popitem()[1]
+    assert anti_affinity["topologyKey"] == "example.com/machine"
     assert built["spec"]["revisionHistoryLimit"] == 3
     assert mon()["spec"]["revisionHistoryLimit"] == 0
     assert pod(mon())["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}

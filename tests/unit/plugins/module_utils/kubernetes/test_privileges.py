@@ -1,4 +1,9 @@
-"""Test which pods ROOK_HOSTPATH_REQUIRES_PRIVILEGED changes."""
+"""Test which pods ROOK_HOSTPATH_REQUIRES_PRIVILEGED changes.
+
+`TOLD` has the operator's settings with that variable on, and `SELINUX` is a cluster with these
+settings. The imported `cluster()` lacks them. `mon()` returns a mon's Deployment, and `pod` its pod
+spec. The second argument of `with_privileges_if_needed` is the live Deployment, or None.
+"""
 
 from dataclasses import replace
 
@@ -19,8 +24,9 @@ SELINUX = replace(cluster(), operator=TOLD)
 
 
 def flags(deployment):
+    """Return whether each init container and container of the Deployment is privileged."""
     containers = (*pod(deployment)["initContainers"], *pod(deployment)["containers"])
-    return [one["securityContext"]["privileged"] for one in containers]
+    return [container["securityContext"]["privileged"] for container in containers]
 
 
 def test_a_new_pod_is_privileged_only_with_the_setting():

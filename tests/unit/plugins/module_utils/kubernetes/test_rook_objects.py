@@ -1,6 +1,11 @@
 """Compares our objects with those that Rook 1.20.6 made for the same cluster on a real Kubernetes.
 
 Each allowed difference is listed here with its reason. Everything else must be equal.
+
+`ROOKS` has an excerpt of each of Rook's objects. For a Deployment, `flags` are the daemon's
+arguments, `variables` its environment, `steps` the names of the init containers, `folders` the
+hostPath volumes, `node` the node selector, and `account` the ServiceAccount. `released` is imported
+only to locate the JSON files.
 """
 
 import json
@@ -73,11 +78,17 @@ DETECTED = {"data": {"image": IMAGE, "stdout": "ceph version 20.2.4 (7f79) tenta
 
 
 def flag(kind: dict[str, Any], name: str) -> str:
-    return next(one.partition("=")[2] for one in kind["flags"] if one.startswith(f"--{name}="))
+    """Return the value of the argument `--NAME=` in the excerpt of one of Rook's Deployments."""
+    return next(
+        argument.partition("=")[2]
+        for argument in kind["flags"]
+        if argument.startswith(f"--{name}=")
+    )
 
 
 def ours(name: str) -> dict[str, Any]:
-    known = kubernetes_desired.Daemons(
+    """Build our counterpart of Rook's Deployment with this name."""
+    builder = kubernetes_desired.Daemons(
         cluster=CLUSTER,
         fsid=flag(MON, "fsid"),
         node="node-2",
@@ -95,7 +106,7 @@ def ours(name: str) -> dict[str, Any]:
     kind, daemon_id = name.removeprefix("rook-ceph-").split("-", 1)
     steps = [{"argv": ["activate"]}]
     daemon = {"type": kind, "id": daemon_id, "before_start": steps, "about": about}
-    built = known.deployment({"rgw": GATEWAYS, "mds": MDS}.get(kind, daemon))
+    built = builder.deployment({"rgw": GATEWAYS, "mds": MDS}.get(kind, daemon))
     labels = kubernetes_versions.labels(IMAGE, DETECTED)
     built["metadata"]["labels"].update(labels)
     return built
@@ -103,14 +114,15 @@ def ours(name: str) -> dict[str, Any]:
 
 @pytest.fixture(params=list(ROOKS["deployments"]))
 def both(request: pytest.FixtureRequest) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return our Deployment and the excerpt of Rook's, once for each of Rook's Deployments."""
     return ours(request.param), ROOKS["deployments"][request.param]
 
 
 def test_tools_that_look_for_rooks_labels_find_ours(both) -> None:
     built, rooks = both
-    inside = built["spec"]["template"]["metadata"]["labels"]
+    pod_labels = built["spec"]["template"]["metadata"]["labels"]
     assert without_own(built["metadata"]["labels"]) == without_own(rooks["labels"])
-    assert without_own(inside) == without_own(rooks["pod_labels"])
+    assert without_own(pod_labels) == without_own(rooks["pod_labels"])
     assert "rook-version" in built["metadata"]["labels"]
 
 
@@ -129,9 +141,13 @@ def test_both_operators_can_use_each_others_deployments(both) -> None:
     assert built["spec"]["strategy"] == rooks["strategy"]
     assert spec["serviceAccountName"] == rooks["account"]
     assert spec.get("nodeSelector", {}) == rooks["node"]
-    steps = [one["name"] for one in spec["initContainers"]]
-    assert steps == [one for one in rooks["steps"] if one in steps]
-    folders = {one["name"]: one["hostPath"]["path"] for one in spec["volumes"] if "hostPath" in one}
+    steps = [step["name"] for step in spec["initContainers"]]
+    assert steps == [step for step in rooks["steps"] if step in steps]
+    folders = {
+        volume["name"]: volume["hostPath"]["path"]
+        for volume in spec["volumes"]
+        if "hostPath" in volume
+    }
     assert folders == {name: rooks["folders"][name] for name in folders}
 
 
@@ -140,13 +156,16 @@ def test_a_daemon_gets_the_same_arguments(both) -> None:
     container = built["spec"]["template"]["spec"]["containers"][0]
     # A mgr finds its address by itself, because the pod network has only one.
     assert set(rooks["flags"]) - set(container["args"]) <= {"--public-addr=$(ROOK_POD_IP)"}
-    ports = {one["name"]: one["containerPort"] for one in container.get("ports", [])}
+    ports = {port["name"]: port["containerPort"] for port in container.get("ports", [])}
     assert ports == rooks["ports"]
 
 
 def test_rook_reads_the_same_of_an_osd() -> None:
+    """The environment variables that Rook reads from an OSD's Deployment have Rook's values."""
     container = ours("rook-ceph-osd-0")["spec"]["template"]["spec"]["containers"][0]
-    variables = {one["name"]: one["value"] for one in container["env"] if "value" in one}
+    variables = {
+        variable["name"]: variable["value"] for variable in container["env"] if "value" in variable
+    }
     read = ("NODE_NAME", "OSD_UUID", "OSD_ID", "BLOCK_PATH", "CV_MODE", "OSD_DEVICE_CLASS")
     names = [f"ROOK_{name}" for name in read]
     assert {name: variables[name] for name in names} == {
@@ -162,15 +181,15 @@ def test_services_lead_to_the_same_places() -> None:
         *kubernetes_services.services(CLUSTER, "exporter"),
         kubernetes_rgw.service(CLUSTER.for_daemon(GATEWAYS), GATEWAYS),
     ]
-    found = {
-        one["metadata"]["name"]: {
-            "labels": one["metadata"]["labels"],
-            "selector": one["spec"]["selector"],
-            "ports": {port["name"]: port["port"] for port in one["spec"]["ports"]},
+    excerpts = {
+        service["metadata"]["name"]: {
+            "labels": service["metadata"]["labels"],
+            "selector": service["spec"]["selector"],
+            "ports": {port["name"]: port["port"] for port in service["spec"]["ports"]},
         }
-        for one in built
+        for service in built
     }
-    assert found == ROOKS["services"]
+    assert excerpts == ROOKS["services"]
 
 
 def test_secrets_and_maps_have_the_same_keys() -> None:
@@ -182,23 +201,29 @@ def test_secrets_and_maps_have_the_same_keys() -> None:
         kubernetes_identity.secret(CLUSTER, "rook-csi-rbd-node", user),
     ]
     assert {
-        one["metadata"]["name"]: {"type": one["type"], "keys": sorted(one["data"])}
-        for one in secrets
+        secret["metadata"]["name"]: {"type": secret["type"], "keys": sorted(secret["data"])}
+        for secret in secrets
     } == ROOKS["secrets"]
     maps = [
         kubernetes_identity.endpoints_config_map(CLUSTER, mons),
         kubernetes_identity.override_config_map(CLUSTER),
         kubernetes_csi.config_map(CLUSTER, []),
     ]
-    assert {one["metadata"]["name"]: sorted(one["data"]) for one in maps} == ROOKS["config_maps"]
+    assert {
+        config_map["metadata"]["name"]: sorted(config_map["data"]) for config_map in maps
+    } == ROOKS["config_maps"]
 
 
 @pytest.mark.parametrize("entity", list(ROOKS["keyrings"]))
 def test_a_daemons_keyring_is_in_the_same_secret(entity: str) -> None:
     name = kubernetes_identity.keyring_name(entity)
     built = kubernetes_identity.keyring_secret(CLUSTER, name, "text")
-    found = {"name": built["metadata"]["name"], "type": built["type"], "keys": list(built["data"])}
-    assert found == ROOKS["keyrings"][entity]
+    excerpt = {
+        "name": built["metadata"]["name"],
+        "type": built["type"],
+        "keys": list(built["data"]),
+    }
+    assert excerpt == ROOKS["keyrings"][entity]
 
 
 def test_the_mgrs_budget_protects_the_same_pods() -> None:
@@ -219,9 +244,9 @@ def test_the_endpoint_slice_lists_the_same_mons() -> None:
     (built,) = kubernetes_slices.slices(CLUSTER, kubernetes_identity.MonMap(mons=mons), "v1")
     assert (built["metadata"]["name"], built["addressType"]) == (name, rooks["family"])
     assert built["metadata"]["labels"] == {**rooks["labels"], "rook_cluster": "rook-ceph"}
-    assert {one["name"]: one["port"] for one in built["ports"]} == rooks["ports"]
+    assert {port["name"]: port["port"] for port in built["ports"]} == rooks["ports"]
     # Rook has one endpoint for all mons, but readers may use only an endpoint's first address.
-    assert [one["addresses"][0] for one in built["endpoints"]] == rooks["addresses"]
+    assert [endpoint["addresses"][0] for endpoint in built["endpoints"]] == rooks["addresses"]
 
 
 def test_tools_find_the_job_that_prepares_osds() -> None:
@@ -236,7 +261,7 @@ def test_tools_find_the_job_that_prepares_osds() -> None:
     (container,) = pod["spec"]["containers"]
     assert container["name"] == rooks["container"]
     assert container["envFrom"] == rooks["variables_from"]
-    folders = {one["name"]: one["hostPath"]["path"] for one in pod["spec"]["volumes"]}
+    folders = {volume["name"]: volume["hostPath"]["path"] for volume in pod["spec"]["volumes"]}
     del folders["records"]  # our own notes on preparations that were cut off
     assert folders.items() <= rooks["folders"].items()
 

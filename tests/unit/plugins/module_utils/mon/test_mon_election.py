@@ -1,6 +1,9 @@
 """Test the real script with which the lowest-ranked mon waits for the other mons.
 
 A shell script replaces monmaptool.
+
+In `PRINTED`, mon.b has the lowest rank. With `timeout="cat"`, a fake `timeout` prints the addresses
+that the script would wait for.
 """
 
 import os
@@ -28,10 +31,12 @@ PATIENCE_SECONDS = 60.0
 
 
 def listening() -> socket.socket:
+    """Return a socket that listens on a free local port."""
     return socket.create_server(("127.0.0.1", 0))
 
 
 def at(port: int) -> str:
+    """Return a mon's addresses as monmaptool prints them, with this local port for msgr2."""
     return f"[v2:127.0.0.1:{port}/0,v1:127.0.0.1:6789/0]"
 
 
@@ -57,6 +62,7 @@ def started(tmp_path):
 
 
 def told(process) -> str:
+    """Wait for the script to succeed, and return its output."""
     out, _ = process.communicate(timeout=PATIENCE_SECONDS)
     assert process.returncode == 0
     return out
@@ -78,11 +84,11 @@ def test_a_mon_that_is_alone_starts_at_once(started, printed):
 
 
 def test_it_starts_when_all_others_listen(started):
-    with listening() as one, listening() as free:
-        ports = one.getsockname()[1], free.getsockname()[1]
-        free.close()
+    with listening() as first_peer, listening() as second_peer:
+        ports = first_peer.getsockname()[1], second_peer.getsockname()[1]
+        second_peer.close()
         waiting = started("b", PRINTED.format(first=at(ports[0]), second=at(ports[1])))
-        one.accept()[0].close()
+        first_peer.accept()[0].close()
         assert waiting.poll() is None
         with socket.create_server(("127.0.0.1", ports[1])):
             told(waiting)
@@ -95,6 +101,7 @@ def test_the_wait_is_limited_and_never_fails(started):
 
 
 def test_the_command_fits_into_a_description_of_daemons():
+    """The command still is the same after `daemon_descriptions` has filled in `{id}`."""
     words = ceph.lowest_rank_last("/run/{id}.map", "{id}")
-    (built,) = ceph.daemon_descriptions([{"id": "a"}], {"init": [{"argv": words}]})
-    assert built["init"][0]["argv"] == mon_election.wait_command("a", "/run/a.map")
+    (description,) = ceph.daemon_descriptions([{"id": "a"}], {"init": [{"argv": words}]})
+    assert description["init"][0]["argv"] == mon_election.wait_command("a", "/run/a.map")

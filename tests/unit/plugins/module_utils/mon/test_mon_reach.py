@@ -21,13 +21,14 @@ def ports() -> Iterator[tuple[int, int]]:
 
 
 def view(ports: tuple[int, int], state: str) -> MonView:
-    heard, silent = ports
+    """Return mon.c's view: a has one open port, b has none, and d's address is unreadable."""
+    open_port, closed_port = ports
     return MonView(
         state=state,
         members=(
-            Member("a", 0, (f"v2:127.0.0.1:{silent}/0", f"v1:127.0.0.1:{heard}/0")),
-            Member("b", 1, (f"v2:127.0.0.1:{silent}/0",)),
-            Member("c", 2, (f"v2:127.0.0.1:{silent}/0",)),
+            Member("a", 0, (f"v2:127.0.0.1:{closed_port}/0", f"v1:127.0.0.1:{open_port}/0")),
+            Member("b", 1, (f"v2:127.0.0.1:{closed_port}/0",)),
+            Member("c", 2, (f"v2:127.0.0.1:{closed_port}/0",)),
             Member("d", 3, ("odd",)),
         ),
     )

@@ -1,3 +1,5 @@
+"""Test how the mons on a host are found. `formed` means that a mon has been in a quorum."""
+
 from pathlib import Path
 
 import pytest
@@ -13,11 +15,13 @@ VIEW = monmap.MonView(fsid="f", epoch=3, members=(monmap.Member("a", 0, ()),))
 
 
 def refuse(_mon_id: str) -> monmap.MonView:
+    """Stand in for a read of the monmap that fails."""
     raise CephError(2, "no such file")
 
 
 @pytest.fixture(autouse=True)
 def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return a fake /var/lib/ceph/mon. By default, no mon's socket or store can be read."""
     (tmp_path / "mon").symlink_to(tmp_path)
     monkeypatch.setattr(layout, "DATA", tmp_path)
     monkeypatch.setattr(monmap, "read_from_socket", refuse)

@@ -1,4 +1,8 @@
-"""Test the parsing of what `ceph-mon` 20.2.4 prints when it cannot open its store."""
+"""Test the parsing of what `ceph-mon` 20.2.4 prints when it cannot open its store.
+
+A store is classified as "refused" if it can be repaired, and as "broken" if the mon needs a new
+one. "" stands for any other error, which may be temporary.
+"""
 
 from pathlib import Path
 
@@ -34,27 +38,27 @@ SHARDING = "rocksdb: verify_sharding unable to list column families:"
     ids=["damaged", "missing", "not allowed", "in use"],
 )
 def test_the_cause_and_whether_it_can_be_repaired(said: str, state: str, cause: str) -> None:
-    number, text = store_problem.explain_failure(f"{HEAD} {said}\n{END}", STORE)
-    assert store_problem.classify_errno(number) == state
+    error_number, text = store_problem.explain_failure(f"{HEAD} {said}\n{END}", STORE)
+    assert store_problem.classify_errno(error_number) == state
     assert cause in text
     assert HEAD not in text
 
 
 def test_another_failure_does_not_blame_the_store() -> None:
-    number, text = store_problem.explain_failure(
+    error_number, text = store_problem.explain_failure(
         "parse error: expected 'x' in line 1 of ceph.conf\n", STORE
     )
-    assert store_problem.classify_errno(number) == ""
+    assert store_problem.classify_errno(error_number) == ""
     assert text == "ceph-mon failed: parse error: expected 'x' in line 1 of ceph.conf"
 
 
 def test_a_full_disk_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    said = (
+    output = (
         f"{HEAD} error: monitor data filesystem reached concerning levels of available storage "
         "space (available: 0% 0 B)\nyou may adjust 'mon data avail crit' to a lower value\n"
     )
     usage = type("Usage", (), {"free": 2_000_000, "total": 400_000_000})
     monkeypatch.setattr(store_problem.shutil, "disk_usage", lambda _folder: usage)
-    number, text = store_problem.explain_failure(said, str(tmp_path))
-    assert store_problem.classify_errno(number) == "refused"
+    error_number, text = store_problem.explain_failure(output, str(tmp_path))
+    assert store_problem.classify_errno(error_number) == "refused"
     assert text == f"no space left on {tmp_path} (2 of 400 MB are free)"

@@ -1,4 +1,8 @@
-"""Test when an NFS server may start on a host that has the packaged NFS server."""
+"""Test when an NFS server may start on a host that has the packaged NFS server.
+
+The packaged server is the distribution's own nfs-ganesha unit. `check_port` raises an error if our
+server cannot have the port. Its `running` says whether our server already runs.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
@@ -12,6 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd imp
 
 
 def host(monkeypatch, *, used, **state):
+    """Fake a host whose ports `used` are taken, and whose packaged server has this state."""
     unit = systemctl.Unit(name=host_server.PACKAGED_UNIT, **state)
     monkeypatch.setattr(systemctl, "show", lambda _names: {unit.name: unit})
     monkeypatch.setattr(host_server, "_is_in_use", lambda port: port in used)

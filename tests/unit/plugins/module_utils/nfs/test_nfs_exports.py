@@ -1,4 +1,8 @@
-"""Test how an NFS export that Ceph lists is compared with an export in the manifest."""
+"""Test how an NFS export that Ceph lists is compared with an export in the manifest.
+
+`exports.document` converts a manifest's export to Ceph's JSON format. `BLOCK` is an export as the
+mgr stores it. `has_caps` and `has_key` say whether its Ceph user has enough caps, and the same key.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import exports
@@ -38,6 +42,7 @@ LISTED = {
     ],
 )
 def test_differences_are_named(change, told, moves):
+    """`told` has the expected messages. `moves` says whether another directory is exported."""
     wanted = exports.document(WANTED | change)
 
     assert (exports.differences(LISTED, wanted), exports.changes_directory(LISTED, wanted)) == (
@@ -47,10 +52,12 @@ def test_differences_are_named(change, told, moves):
 
 
 def test_with_clients_nobody_else_has_access():
-    found = exports.document(WANTED | {"clients": ["192.0.2.7"], "squash": "root"})
+    document = exports.document(WANTED | {"clients": ["192.0.2.7"], "squash": "root"})
 
-    assert found["access_type"] == "none"
-    assert found["clients"] == [{"addresses": ["192.0.2.7"], "access_type": "RW", "squash": "root"}]
+    assert document["access_type"] == "none"
+    assert document["clients"] == [
+        {"addresses": ["192.0.2.7"], "access_type": "RW", "squash": "root"}
+    ]
 
 
 BLOCK = """EXPORT {
@@ -62,6 +69,7 @@ BLOCK = """EXPORT {
 
 
 def auth_list(key="", **caps):
+    """Return the output of `ceph auth ls` with the export's user."""
     return {"auth_dump": [{"entity": "client.nfs.1", "key": key, "caps": caps}]}
 
 
@@ -96,4 +104,5 @@ def test_a_block_of_the_mgr_is_read_without_its_key(key, has_key):
     [("/a/b/c/d", ("/a/b", "/y/c/d")), ("/a/b", ("/a", "/b")), ("/ab", ("", ""))],
 )
 def test_a_nested_export_appears_in_the_nearest_one_above(path, expected):
+    """The result is the parent's pseudo path, and the CephFS directory of the mount point."""
     assert exports.mount_point(path, {"/a": {"path": "/"}, "/a/b": {"path": "/y"}}) == expected

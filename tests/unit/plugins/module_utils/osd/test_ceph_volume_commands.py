@@ -1,4 +1,8 @@
-"""Test the command lines of ceph-volume, and the settings that conflict."""
+"""Test the command lines of ceph-volume, and the settings that conflict.
+
+An `Order` has the settings for preparing a device, beginning with its path and device class. An
+`entry` has the manifest's settings for a device, and `kind` is the device's type.
+"""
 
 from typing import Any
 
@@ -14,6 +18,7 @@ LINKS = {
 
 
 def resolve(path: str) -> str:
+    """Follow the fake symbolic links."""
     return LINKS.get(path, path)
 
 
@@ -49,6 +54,7 @@ PREPARE = "lvm prepare --bluestore --osd-fsid U --data a/b"
     ],
 )
 def test_volume(order: Order, number: int, more: dict[str, str], expected: str) -> None:
+    """`number` is the OSD's index on the device. It selects the id to reuse from `osd_ids`."""
     volumes = {"block": "a/b", **more}
     assert ceph_volume_commands.volume(order, number, "U", volumes) == expected.split()
 
@@ -85,6 +91,7 @@ def test_mode(entry: dict[str, Any], kind: str, expected: str) -> None:
     ],
 )
 def test_wishes_that_are_refused(entry: dict[str, Any], kind: str, words: str) -> None:
+    """The device has 100 bytes. `words` is part of the refusal, or "" if there is none."""
     problem = ceph_volume_commands.refusal_reason(entry, kind, 100)
     assert words in problem
     assert bool(words) == bool(problem)
@@ -94,6 +101,7 @@ Entry = tuple[dict[str, Any], str, str]
 
 
 def disk(data: str, metadata: str = "", **entry: Any) -> Entry:
+    """Return a device's settings, its data path, and the real path of its metadata device."""
     return entry, data, resolve(metadata)
 
 
@@ -130,9 +138,9 @@ LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
 def test_conflicts_of_a_shared_metadata_device(
     entries: list[Entry], refused: dict[str, str]
 ) -> None:
-    found = ceph_volume_commands.metadata_conflicts(entries)
-    assert set(found) == set(refused)
-    assert all(words in found[data] for data, words in refused.items())
+    conflicts = ceph_volume_commands.metadata_conflicts(entries)
+    assert set(conflicts) == set(refused)
+    assert all(words in conflicts[data] for data, words in refused.items())
 
 
 def test_sizes_are_in_mebibytes() -> None:

@@ -28,6 +28,8 @@ Running command: /usr/bin/ceph osd purge-new osd.1 --yes-i-really-mean-it
 
 
 class Program:
+    """A fake ceph-volume. `log` is the permanent log folder; `private` holds temporary logs."""
+
     def __init__(self, root: Path) -> None:
         self.bin, self.log, self.private = root / "bin", root / "log", root / "run"
         self.output = root / "output"
@@ -35,32 +37,35 @@ class Program:
         self.log.mkdir()
 
     def says(self, script: str) -> None:
+        """Make this shell script the body of the fake ceph-volume."""
         path = self.bin / "ceph-volume"
         path.write_text("#!/bin/sh\n" + textwrap.dedent(script))
         path.chmod(0o755)
 
     def prepare(self, **environment: str) -> None:
+        """Run `ceph-volume raw prepare` through the tested code. It writes to `output`."""
         ceph_volume_run.prepare(["raw", "prepare"], environment, self.output, [])
 
 
 @pytest.fixture
 def volume(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program:
-    made = Program(tmp_path)
-    monkeypatch.setattr(program, "_PATH", f"{made.bin}:/usr/bin:/bin")
-    monkeypatch.setenv("PATH", f"{made.bin}:/usr/bin:/bin")
-    monkeypatch.setattr(ceph_volume_run, "_LOG", made.log / "ceph-volume.log")
-    monkeypatch.setattr(ceph_volume_run, "_PRIVATE", made.private)
+    """Return a fake ceph-volume, which the tested code runs instead of the real one."""
+    fake = Program(tmp_path)
+    monkeypatch.setattr(program, "_PATH", f"{fake.bin}:/usr/bin:/bin")
+    monkeypatch.setenv("PATH", f"{fake.bin}:/usr/bin:/bin")
+    monkeypatch.setattr(ceph_volume_run, "_LOG", fake.log / "ceph-volume.log")
+    monkeypatch.setattr(ceph_volume_run, "_PRIVATE", fake.private)
     monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
     monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", Counter)
-    return made
+    return fake
 
 
 def test_its_output_is_in_the_file(volume: Program) -> None:
     volume.says('echo "$@"; echo "$LOOP" >&2')
     volume.prepare(LOOP="1")
-    words = volume.output.read_text()
-    assert words.startswith("--log-path ")
-    assert words.endswith(" raw prepare\n1\n")
+    output = volume.output.read_text()
+    assert output.startswith("--log-path ")
+    assert output.endswith(" raw prepare\n1\n")
     assert stat.S_IMODE(volume.output.stat().st_mode) == 0o600
 
 

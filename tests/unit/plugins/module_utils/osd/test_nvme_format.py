@@ -1,4 +1,9 @@
-"""A script stands in for nvme-cli."""
+"""A script stands in for nvme-cli.
+
+It prints the controller's Format NVM Attributes (`fna`). With `TOGETHER`, bit 0 is set, so a format
+erases all namespaces. With `ALONE`, it erases only one. The file nvme.py stands for the part of
+ceph-volume that formats drives.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import nvme_format
@@ -8,6 +13,7 @@ TOGETHER, ALONE = """echo '{"fna": 5}'""", """echo '{"fna": 4}'"""
 
 @pytest.fixture
 def drive(tmp_path, monkeypatch):
+    """Return a function that gives the refusal for a device (or ""), given nvme-cli's script."""
     for name in ("nvme.py", "nvme1n1", "nvme1n1p1", "nvme1n2", "nvme11n1", "nvme11n1p1"):
         (tmp_path / name).touch()
     monkeypatch.setattr(nvme_format, "_SYS", tmp_path)

@@ -1,4 +1,8 @@
-"""Test how a host's OSDs are listed from labels and LVM tags, also with two clusters."""
+"""Test how a host's OSDs are listed from labels and LVM tags, also with two clusters.
+
+`FOUR` and `FIVE` are OSD uuids. An OSD's `below` lists the disks under its logical volume, and
+`new` says that its device was just prepared.
+"""
 
 import dataclasses
 
@@ -24,6 +28,7 @@ FIVE = "55555555-0000-4000-8000-000000000005"
 def disk(
     name: str, osd_id: int, uuid: str, fsid: str = OURS, holders: tuple[str, ...] = ()
 ) -> devices.Device:
+    """Return a disk with an OSD's BlueStore label."""
     return devices.Device(
         name=name,
         path=f"/dev/{name}",
@@ -36,6 +41,7 @@ def disk(
 
 
 def volume(osd_id: int, uuid: str, fsid: str = OURS) -> lvm_list.LvmOsd:
+    """Return an OSD as its LVM tags describe it. Its logical volume is on /dev/sdz."""
     return lvm_list.LvmOsd(
         id=osd_id, uuid=uuid, fsid=fsid, path="/dev/vg/lv", devices=("/dev/sdz",)
     )
@@ -50,15 +56,15 @@ def test_an_osd_is_recognised_by_its_uuid_on_any_device() -> None:
 
 
 def test_osds_of_other_clusters_and_unfinished_ones_are_left_out() -> None:
-    found = [disk("sda", 0, FOUR), disk("sdb", 0, FIVE, OTHER), disk("sdc", -1, FIVE)]
-    assert [osd["uuid"] for osd in osd_listing.osds(found, [volume(7, FIVE, OTHER)], OURS)] == [
+    disks = [disk("sda", 0, FOUR), disk("sdb", 0, FIVE, OTHER), disk("sdc", -1, FIVE)]
+    assert [osd["uuid"] for osd in osd_listing.osds(disks, [volume(7, FIVE, OTHER)], OURS)] == [
         FOUR
     ]
 
 
 def test_the_multipath_device_counts_and_not_its_disks() -> None:
-    found = [disk("sda", 4, FOUR, holders=("dm-0",)), disk("dm-0", 4, FOUR)]
-    (osd,) = osd_listing.osds(found, [], OURS)
+    disks = [disk("sda", 4, FOUR, holders=("dm-0",)), disk("dm-0", 4, FOUR)]
+    (osd,) = osd_listing.osds(disks, [], OURS)
     assert osd["path"] == "/dev/disk/by-id/dm-0"
 
 
@@ -68,12 +74,12 @@ def test_an_encrypted_osd_is_recognised_by_its_tags() -> None:
 
 
 def test_the_parts_of_an_osd_are_listed() -> None:
-    sealed = dataclasses.replace(
+    encrypted_osd = dataclasses.replace(
         volume(5, FIVE), encrypted=True, db="/dev/fast/db-5", wal="/dev/fast/wal-5"
     )
-    found = osd_listing.osds([disk("sda", 4, FOUR), disk("dm-3", 5, FIVE)], [sealed], OURS)
+    listed = osd_listing.osds([disk("sda", 4, FOUR), disk("dm-3", 5, FIVE)], [encrypted_osd], OURS)
     keys = ("mode", "metadata_device", "wal_device", "encrypted")
-    assert [tuple(osd[key] for key in keys) for osd in found] == [
+    assert [tuple(osd[key] for key in keys) for osd in listed] == [
         ("raw", "", "", False),
         ("lvm", "/dev/fast/db-5", "/dev/fast/wal-5", True),
     ]
@@ -85,6 +91,7 @@ def test_an_osd_with_tags_and_a_label_is_listed_once() -> None:
 
 
 def test_an_osd_has_the_wishes_for_its_device(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A listed OSD includes the manifest's settings for its device, such as the device class."""
     lvm = devices.Device(name="dm-9", path="/dev/mapper/x-osd--block--y", type="lvm", size=1)
     monkeypatch.setattr(devices, "collect", lambda _seconds: [disk("sdb", 4, FOUR), lvm])
     monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [volume(5, FIVE)])

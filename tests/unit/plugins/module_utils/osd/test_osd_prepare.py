@@ -1,7 +1,10 @@
 """Test the preparation of one device as an OSD.
 
-The tests cover the stored record of the attempt, ceph-volume's output, the check
-afterwards, and failures.
+The tests cover the stored record of the attempt, ceph-volume's output, the check afterwards, and
+failures.
+
+The imported `label` builds the bytes of a BlueStore label with `UUID`. `MADE` is the label of a
+finished osd.3. An `Attempt` has a device's path, and an error message (`reason`) if it failed.
 """
 
 import contextlib
@@ -50,6 +53,21 @@ MADE = bluestore_label.parse(label({"ceph_fsid": FSID, "whoami": "3", "ready": "
 
 
 class Host:
+    """A fake host with one disk. Its methods replace ceph-volume and the access to the disk.
+
+    A test sets:
+
+    - `look`: the result of inspecting the disk
+    - `label`: the label that is read after ceph-volume, or the error to raise
+    - `failure`, `changed`: the error of ceph-volume, and that of the last check before it
+
+    The fake records:
+
+    - `during`: the bootstrap keyring and the number of stored records at each ceph-volume run
+    - `kept`: the devices each time they are held open, and () each time they are released
+    - `settled`: the names of the records that were cleaned up
+    """
+
     def __init__(self, root: Path) -> None:
         self.keyring = root / "keyring"
         self.look = blank.Inspection("/dev/sdb", "/dev/sdb", type="disk", size=6 << 30)
@@ -64,6 +82,7 @@ class Host:
     def prepare(
         self, command: list[str], _environment: object, output: Path, held: list[int]
     ) -> None:
+        """Replace ceph-volume. It must inherit the lock, and the device must be held open."""
         records = prepare_records.all_records()
         self.during.append((self.keyring.read_text(), len(records)))
         output.write_text(f"Running command: ceph osd new {UUID}\n")
@@ -75,13 +94,15 @@ class Host:
 
     @contextlib.contextmanager
     def unchanged(self, seen: tuple[blank.Inspection, ...]) -> Iterator[None]:
+        """Replace the check that the devices have not changed, which then holds them open."""
         if self.changed:
             raise HostError(self.changed)
-        self.kept.append(tuple(one.device for one in seen))
+        self.kept.append(tuple(inspection.device for inspection in seen))
         yield
         self.kept.append(())
 
     def settle(self, record: prepare_records.PrepareRecord, _osds: object) -> str:
+        """Replace the cleanup after a failed attempt."""
         assert self.kept[-1:] == [()]  # what it clears away must not be held
         self.settled.append(record.name)
         prepare_records.delete(record)
@@ -93,6 +114,7 @@ class Host:
         return self.label
 
     def run(self) -> list[osd_prepare.Attempt]:
+        """Prepare the disk. 7 stands for the file descriptor of the host's lock."""
         return osd_prepare.prepare_all(PARAMETERS["devices"], PARAMETERS, None, 7)  # type: ignore[arg-type]
 
 
@@ -221,8 +243,8 @@ def test_unfinished_osds_of_ours_are_recognised(
 ) -> None:
     prepare_records.write("/dev/sdb", "/dev/sdb", 1, FSID, "raw")
     monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: uuids)
-    seen = blank.Inspection("/dev/sdb", "/dev/sdb", label=bluestore_label.parse(label(meta)))
-    assert osd_prepare.is_unfinished(seen) is unfinished
+    inspection = blank.Inspection("/dev/sdb", "/dev/sdb", label=bluestore_label.parse(label(meta)))
+    assert osd_prepare.is_unfinished(inspection) is unfinished
 
 
 def test_only_one_preparation_runs_at_a_time(
@@ -309,8 +331,10 @@ def test_all_pods_of_a_machine_share_the_lock() -> None:
     """
     cluster = {"metadata": {"name": "ceph", "namespace": "one", "uid": "1"}, "spec": {}}
     pod = jobs.job(cluster, "node-1")["spec"]["template"]["spec"]
-    paths = {one["name"]: one["hostPath"]["path"] for one in pod["volumes"]}
-    mounts = {one["mountPath"]: paths[one["name"]] for one in pod["containers"][0]["volumeMounts"]}
+    paths = {volume["name"]: volume["hostPath"]["path"] for volume in pod["volumes"]}
+    mounts = {
+        mount["mountPath"]: paths[mount["name"]] for mount in pod["containers"][0]["volumeMounts"]
+    }
     assert mounts[str(osd_prepare._LOCK.parent)] == "/dev"
 
 

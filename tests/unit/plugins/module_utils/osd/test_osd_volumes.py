@@ -1,4 +1,10 @@
-"""Test the sizes of new LVM volumes, and how they are found after an interruption."""
+"""Test the sizes of new LVM volumes, and how they are found after an interruption.
+
+A `Share` is the part of a device that each new OSD gets: `size` bytes, one of `slots` equal parts,
+or an existing `volume`. `provide` creates the logical volume and returns its name. It first logs
+each command in `RECORD.output`, where the record of the preparation finds it later. The disk has
+1535 extents of 4 MiB.
+"""
 
 import json
 from pathlib import Path
@@ -41,10 +47,10 @@ class Lvm:
 
 @pytest.fixture
 def lvm(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Lvm:
-    found = Lvm()
-    monkeypatch.setattr(program, "run", found.run)
+    fake = Lvm()
+    monkeypatch.setattr(program, "run", fake.run)
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path)
-    return found
+    return fake
 
 
 @pytest.mark.parametrize(

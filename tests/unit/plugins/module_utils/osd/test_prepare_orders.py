@@ -1,6 +1,10 @@
 """Test the plan for preparing a selected device.
 
 The device is refused if it or its metadata device holds other data.
+
+`FAST` is the metadata device, and `LINK` is a link to it. A plan's `count` is the number of OSDs to
+create, and `inspections` has the state of each device that it uses. Its `shares` are the parts of
+devices that each OSD gets: `Share(kind, device, number of equal parts, size in bytes)`.
 """
 
 from typing import Any
@@ -23,17 +27,21 @@ Share = osd_volumes.Share
 
 
 class Host:
+    """A fake host. `looks` has each device's inspection, and `groups` its LVM volume group."""
+
     def __init__(self) -> None:
         self.looks: dict[str, blank.Inspection] = {}
         self.osds: list[lvm_list.LvmOsd] = []
         self.groups: dict[str, osd_volumes.Group] = {}
 
     def add(self, device: str, **fields: Any) -> blank.Inspection:
+        """Add or replace a device. By default it is a blank disk of 100 GiB."""
         plain = {"type": "disk", "size": 100 << 30}
         self.looks[device] = blank.Inspection(device, device, **{**plain, **fields})
         return self.looks[device]
 
     def osd(self, number: int, device: str, database: str = "", fsid: str = FSID) -> None:
+        """Add an existing OSD on LVM, with its data on `device` and its DB on `database`."""
         self.osds.append(
             lvm_list.LvmOsd(
                 id=number,
@@ -46,18 +54,20 @@ class Host:
         )
 
     def look(self, path: str) -> blank.Inspection:
+        """Replace `blank.inspect_device`."""
         return self.looks.get(path) or blank.Inspection(path, path, problem="it does not exist")
 
     def plan(self, *entries: dict[str, Any]) -> prepare_planner.Plan:
         """Return the plan for the last of the given devices."""
         full = [{"device_class": "", **entry} for entry in entries]
         parameters = {"fsid": FSID, "allow_loop_devices": False, "devices": full}
-        orders = prepare_planner.PreparePlanner(parameters)
-        return orders.plan(full[-1], self.look(blank.resolve(full[-1]["path"])))
+        planner = prepare_planner.PreparePlanner(parameters)
+        return planner.plan(full[-1], self.look(blank.resolve(full[-1]["path"])))
 
 
 @pytest.fixture
 def host(monkeypatch: pytest.MonkeyPatch) -> Host:
+    """Return a host with three blank disks: `FAST`, sdb and sdc."""
     host = Host()
     monkeypatch.setattr(blank, "resolve", lambda path: FAST if path == LINK else path)
     monkeypatch.setattr(blank, "inspect_device", host.look)
@@ -77,7 +87,7 @@ def test_plain_devices_are_prepared_raw(host: Host) -> None:
         "ssd",
         (),
     )
-    assert [one.device for one in plan.inspections] == ["/dev/sdb"]
+    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdb"]
 
 
 def test_another_device_with_the_same_name_is_refused(host: Host) -> None:
@@ -93,7 +103,7 @@ def test_two_disks_with_two_osds_each_share_a_metadata_device(host: Host) -> Non
     ]
     plan = host.plan(*both)
     assert (plan.mode, plan.count) == ("volume", 2)
-    assert [one.device for one in plan.inspections] == ["/dev/sdc", FAST]
+    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdc", FAST]
     assert plan.shares == (Share("block", "/dev/sdc", 2), Share("db", FAST, 4))
 
 
@@ -129,7 +139,7 @@ def test_a_full_metadata_device_is_refused_with_a_remedy(host: Host) -> None:
 def test_a_wal_device_gives_each_osd_a_volume_of_one_size(host: Host) -> None:
     plan = host.plan({"path": "/dev/sdb", "metadata_device": LINK, "wal_device": "sdc"})
     assert plan.shares[2] == Share("wal", "/dev/sdc", 1, 2 << 30)
-    assert [one.device for one in plan.inspections] == ["/dev/sdb", FAST, "/dev/sdc"]
+    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdb", FAST, "/dev/sdc"]
 
 
 def test_a_wal_device_serves_no_other_purpose(host: Host) -> None:
@@ -191,7 +201,7 @@ def test_a_metadata_partition_serves_only_one_osd(host: Host) -> None:
     host.add("/dev/nvme0n1p2", type="part")
     plan = host.plan({"path": "/dev/sdb", "metadata_device": "nvme0n1p2"})
     assert plan.shares[1] == Share("db", "/dev/nvme0n1p2", 1)
-    assert [one.device for one in plan.inspections] == ["/dev/sdb", "/dev/nvme0n1p2"]
+    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdb", "/dev/nvme0n1p2"]
     with pytest.raises(HostError, match="can serve one OSD only"):
         host.plan({"path": "/dev/sdb", "metadata_device": "nvme0n1p2", "osds_per_device": 2})
     with pytest.raises(HostError, match="can serve one OSD only"):
@@ -207,7 +217,7 @@ def test_a_logical_volume_is_named_as_in_lvm(host: Host, monkeypatch: pytest.Mon
     plan = host.plan({"path": "/dev/mapper/vg-lv"})
     assert (plan.mode, plan.shares[0].volume) == ("volume", "vg/lv")
     plan = host.plan({"path": "/dev/sdb", "metadata_device": "/dev/mapper/vg-lv"})
-    assert [one.volume for one in plan.shares] == ["", "vg/lv"]
+    assert [share.volume for share in plan.shares] == ["", "vg/lv"]
     monkeypatch.setattr(program, "run", lambda *_arguments: "\n")
     with pytest.raises(HostError, match="no logical volume"):
         host.plan({"path": "/dev/mapper/vg-lv"})
@@ -221,7 +231,7 @@ def test_a_multipath_device_is_named_as_ceph_volume_knows_it(
     assert host.plan({"path": "/dev/dm-3"}).settings.device == "/dev/mapper/mpatha"
     plan = host.plan({"path": "/dev/dm-3", "encrypted": True})
     assert plan.shares[0].device == "/dev/mapper/mpatha"
-    assert [one.device for one in plan.inspections] == ["/dev/dm-3"]
+    assert [inspection.device for inspection in plan.inspections] == ["/dev/dm-3"]
 
 
 def test_ceph_volume_is_told_to_accept_a_loop_device(host: Host) -> None:

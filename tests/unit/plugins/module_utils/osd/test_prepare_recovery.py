@@ -1,6 +1,9 @@
 """Test the cleanup after a failed OSD preparation, with an interruption at each step.
 
 Files replace the devices.
+
+The imported `label` builds the bytes of a BlueStore label, by default with `UUID`, the uuid of the
+interrupted OSD. `OTHER` is any other uuid. `NEW` is osd.4 in the OSD map, which has never been up.
 """
 
 import os
@@ -49,6 +52,8 @@ class Osds:
 
 
 class Host:
+    """A host with a file as its disk, and the record of an interrupted preparation of it."""
+
     def __init__(self, root: Path) -> None:
         self.disk, self.osds = root / "disk", root / "osd"
         self.osds.mkdir()
@@ -58,18 +63,21 @@ class Host:
         self.record.output.write_text(f"Running command: ceph -i - osd new {UUID}\n")
 
     def write(self, head: bytes, copy: bytes = b"") -> None:
+        """Write the label at the start of the disk, and its copy at 1 GiB."""
         with self.disk.open("r+b") as stream:
             stream.write(head)
             stream.seek(GIB)
             stream.write(copy)
 
     def labels(self) -> tuple[bool, bool]:
+        """Return whether the label at the start, and its copy at 1 GiB, are still there."""
         with self.disk.open("rb") as stream:
             head = any(stream.read(4096))
             stream.seek(GIB)
             return head, any(stream.read(4096))
 
     def folder(self, osd_id: int, uuid: str = "") -> Path:
+        """Create an OSD's data folder, whose `block` links to the disk."""
         folder = self.osds / f"ceph-{osd_id}"
         folder.mkdir()
         (folder / "block").symlink_to(self.disk)
@@ -79,6 +87,7 @@ class Host:
 
     @property
     def is_forgotten(self) -> bool:
+        """Whether the record of the preparation has been deleted."""
         return prepare_records.all_records() == []
 
 
@@ -190,8 +199,8 @@ def test_a_device_in_use_is_left_alone(host: Host, monkeypatch: pytest.MonkeyPat
     def busy(*_arguments: object) -> int:
         raise OSError(16, "Device or resource busy")
 
-    (told,) = _recover_with(host, monkeypatch, busy)
-    assert told.endswith("another program uses it, so it is left alone")
+    (message,) = _recover_with(host, monkeypatch, busy)
+    assert message.endswith("another program uses it, so it is left alone")
     assert (host.labels()[0], host.is_forgotten) == (True, False)
 
 
@@ -202,12 +211,13 @@ def test_an_unreadable_device_is_reported_and_left_alone(
         raise OSError(5, "Input/output error")
 
     monkeypatch.setattr(prepare_recovery, "_read_label_state", fail)
-    (told,) = prepare_recovery.recover(FSID, Osds(ours=NEW), [host.record])
-    assert told == f"{host.disk}: [Errno 5] Input/output error"
+    (message,) = prepare_recovery.recover(FSID, Osds(ours=NEW), [host.record])
+    assert message == f"{host.disk}: [Errno 5] Input/output error"
     assert not host.is_forgotten
 
 
 def _recover_with(host: Host, monkeypatch: pytest.MonkeyPatch, refuse: object) -> list[str]:
+    """Run the recovery while `refuse` replaces each exclusive `os.open`. Return its messages."""
     real = os.open
     with monkeypatch.context() as patch:
         patch.setattr(

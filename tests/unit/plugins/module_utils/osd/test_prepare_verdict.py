@@ -1,4 +1,10 @@
-"""Test the cleanup decision for each point where an OSD preparation can be interrupted."""
+"""Test the cleanup decision for each point where an OSD preparation can be interrupted.
+
+`decide` gets the OSD uuids that ceph-volume printed, the disk's content, and the OSD map (`known`).
+In the map, a `NEW` OSD has never been up. On the disk, `CUT` is our OSD with an interrupted mkfs,
+`WHOLE` is our finished OSD, and `OTHER` is data without a label. The decision's `purge` has the OSD
+ids to release, and `dead` the uuids whose folders may be deleted.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_cleanup
@@ -103,6 +109,10 @@ def test_volumes(
     known: dict[str, OsdInMap],
     expected: tuple[tuple[str, ...], tuple[int, ...]],
 ) -> None:
+    """`finished` says whether each local OSD's mkfs completed (None: unknown).
+
+    The result has the uuids whose volumes are wiped, and the ids that are removed from Ceph.
+    """
     assert prepare_cleanup.decide_volumes((OURS, RETRY), finished, known) == expected
 
 
@@ -114,4 +124,5 @@ def test_the_default_verdict_does_nothing() -> None:
     ("up_from", "epoch", "new"), [(7, 20, True), (21, 20, False), (7, 0, False)]
 )
 def test_a_reused_id_is_new_until_it_starts_again(up_from, epoch, new):
+    """`up_from` is the last start of this id, `epoch` the epoch before the OSD was created."""
     assert prepare_cleanup.OsdInMap(3, new=False, up_from=up_from).since(epoch).new is new

@@ -1,4 +1,8 @@
-"""Test what is removed after an interrupted OSD preparation on LVM, and what must stay."""
+"""Test what is removed after an interrupted OSD preparation on LVM, and what must stay.
+
+The imported `label` builds the bytes of a BlueStore label. A verdict's `purge` has the OSD ids to
+remove from Ceph, and `dead` the uuids whose folders may be deleted.
+"""
 
 from pathlib import Path
 
@@ -38,6 +42,7 @@ def test_lists() -> None:
 
 
 def tags(uuid: str) -> list[str]:
+    """Return the LVM tags of an OSD's data volume."""
     return ["ceph.type=block", f"ceph.osd_fsid={uuid}"]
 
 
@@ -82,6 +87,7 @@ def test_leftovers(
     existing: dict[str, list[str]],
     expected: list[list[str]],
 ) -> None:
+    """The attempt created the volumes `made` and the `groups`. `kept` has the OSDs that stay."""
     assert prepare_volumes.cleanup_commands(made, groups, kept, existing, DISKS) == expected
 
 

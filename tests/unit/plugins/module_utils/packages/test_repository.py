@@ -15,9 +15,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages im
     ],
 )
 def test_only_a_folder_is_trusted_without_words(given: object, url: str, *, trusted: bool) -> None:
-    found = repository.parse(given, "apt", "reef")
+    """Only a local folder without a key is trusted by default. Others need `trusted: true`."""
+    parsed = repository.parse(given, "apt", "reef")
 
-    assert (found.url, found.trusted) == (url, trusted)
+    assert (parsed.url, parsed.trusted) == (url, trusted)
 
 
 @pytest.mark.parametrize(
@@ -28,11 +29,11 @@ def test_upstream_has_a_signed_repository_for_each_version(
 ) -> None:
     (tmp_path / "os-release").write_text('ID="rhel"\nVERSION_ID="9.4"\n')
     monkeypatch.setattr(repository, "OS_RELEASE", str(tmp_path / "os-release"))
-    found = repository.parse("upstream", manager, "18.2.7")
+    parsed = repository.parse("upstream", manager, "18.2.7")
 
-    assert found.url.endswith(path)
-    assert found.key.endswith("/keys/release.asc")
-    assert not found.trusted
+    assert parsed.url.endswith(path)
+    assert parsed.key.endswith("/keys/release.asc")
+    assert not parsed.trusted
 
 
 @pytest.mark.parametrize(

@@ -2,6 +2,8 @@
 
 `crushtool_checksums.json` has checksums of crushtool's results. With UPDATE_GOLDEN=1, the installed
 crushtool is run, and the file is written again.
+
+`places` returns the OSDs of each PG. `ONE` is the weight 1.0 in CRUSH's fixed-point format.
 """
 
 import json
@@ -68,6 +70,7 @@ def random_tree(rng, algorithms):
 
 
 def random_tunables(rng):
+    """Return CRUSH tunables. A quarter of them have the local retries of the oldest profile."""
     is_oldest = rng.random() < 0.25
     return {
         "choose_local_tries": 2 * is_oldest,
@@ -82,6 +85,7 @@ def random_tunables(rng):
 
 
 def random_weight_set(rng, buckets):
+    """Return a random `choose_args` entry: alternative weights for the items of each bucket."""
     positions = range(rng.randint(1, 3))
     return [
         {
@@ -148,6 +152,7 @@ def checksum(places):
 
 @pytest.fixture(scope="module")
 def checksums():
+    """Return the stored checksums by "SEED EDIT". With UPDATE_GOLDEN, write them first."""
     if os.environ.get("UPDATE_GOLDEN"):
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(program, "_PATH", os.environ["PATH"])
@@ -157,6 +162,7 @@ def checksums():
 
 
 def of_crushtool(seed, edit):
+    """Return the checksum of the placement that the real crushtool computes for a case."""
     dump, pool, reweights = random_case(seed)
     crush = CrushMap(dumped_crush.DumpedCrush(dump).compiled)
     return checksum(edited(crush, edit).places(pool, PGS, reweights))

@@ -1,4 +1,15 @@
-"""The sums around CRUSH, whose answers are given here."""
+"""The sums around CRUSH, whose answers are given here.
+
+A fake replaces CRUSH, so that the tests cover only what is computed from its placements.
+
+- `forecast.answer` predicts the effect of edits such as `DRAIN`, which takes osd.0 out.
+  `room_before` and `room_after` are a pool's free bytes, an OSD's `after` is its fill ratio, and
+  `harms` has a message for the `key` of each harmful edit.
+- `Losses.together` simulates that OSDs or buckets fail at once. `held_by` names the option that
+  keeps Ceph from healing. `may_stop` and `may_lose` list pools for which the outcome is unknown.
+- `Pacing` lists the PG remaps between two simulated mappings (`Future`). `next_remaps(share)`
+  chooses those to start, so that at most that share of the objects is misplaced.
+"""
 
 from datetime import UTC, datetime
 
@@ -22,6 +33,8 @@ DRAIN = {"key": "drain", "osd": 0, "reweight": 0}
 
 
 class FirstThatAreIn(CrushMap):
+    """A fake CRUSH that puts every PG on the lowest-numbered OSDs that have no reweight."""
+
     def places(self, pool, seeds, reweights):
         return [[osd for osd in range(4) if osd not in reweights][: pool["size"]] for _ in seeds]
 
@@ -39,7 +52,9 @@ def cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
             for rack, osds in racks
         ],
     }
-    osds = [{"osd": x, "up": x not in down, "in": 1, "weight": 1, "state": []} for x in range(4)]
+    osds = [
+        {"osd": osd, "up": osd not in down, "in": 1, "weight": 1, "state": []} for osd in range(4)
+    ]
     dump = {"osds": osds, "full_ratio": 0.95, "backfillfull_ratio": 0.9}
     empty = ("pg_upmap", "pg_upmap_items", "flags_set", "crush_node_flags", "device_class_flags")
     entry = {"pool": 1, "pool_name": "data", "size": 3, "min_size": 2}
@@ -48,16 +63,16 @@ def cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
     pool = maps.Pool(entry | {"pg_num": 10, "pg_placement_num": 10}, 0, pgs)
     sizes = dict.fromkeys(range(4), 100)
     return maps.Maps(
-        dump | {x: {} for x in empty}, crush, [], {1: pool}, sizes, dict(enumerate(used))
+        dump | {field: {} for field in empty}, crush, [], {1: pool}, sizes, dict(enumerate(used))
     )
 
 
 def test_a_drain_moves_its_bytes_and_changes_the_room():
-    told = forecast.answer(cluster((40, 40, 40, 20)), [DRAIN])
-    (pool,) = told["pools"]
-    assert (pool["moved_pgs"], pool["moved_bytes"], told["harms"]) == (10, 40, {})
+    prediction = forecast.answer(cluster((40, 40, 40, 20)), [DRAIN])
+    (pool,) = prediction["pools"]
+    assert (pool["moved_pgs"], pool["moved_bytes"], prediction["harms"]) == (10, 40, {})
     assert (pool["room_before"], pool["room_after"]) == pytest.approx((55, 35), abs=1)
-    assert [osd["after"] for osd in told["osds"]] == [None, 0.4, 0.4, 0.6]
+    assert [osd["after"] for osd in prediction["osds"]] == [None, 0.4, 0.4, 0.6]
 
 
 @pytest.mark.parametrize(
@@ -65,10 +80,12 @@ def test_a_drain_moves_its_bytes_and_changes_the_room():
     [((40, 40, 40, 52), True), ((94, 40, 40, 52), False), ((40, 94, 40, 0), False)],
 )
 def test_an_overfull_osd_does_harm_unless_things_are_worse_without(used, harms):
+    """`used` has each OSD's bytes of 100. The drain adds 40 to osd.3; backfillfull is at 90."""
     assert bool(forecast.answer(cluster(used), [DRAIN])["harms"]) == harms
 
 
 def test_a_dead_osd_has_lost_its_places_already():
+    """Two drains leave too few OSDs, but that is no new harm if osd.0 is down anyway."""
     both = [DRAIN, {**DRAIN, "osd": 3}]
     assert "too few OSDs" in forecast.answer(cluster(), both)["harms"]["drain"]
     assert forecast.answer(cluster(down=[0]), both)["harms"] == {}
@@ -85,17 +102,18 @@ def test_a_dead_osd_has_lost_its_places_already():
     ],
 )
 def test_a_loss_counts_the_copies_of_today(lost, down, inactive, gone, held_by):
-    (told,) = losses.Losses(cluster(down=down), losses.OPTIONS).together(lost)["losses"]
-    assert (sum(told["inactive_pgs"].values()), told["lost_bytes"]) == (inactive, gone)
-    assert told["healing"]["held_by"].partition("(")[2] == held_by
+    """`lost` fails while `down` is already down. `inactive` counts PGs, `gone` lost bytes."""
+    (loss,) = losses.Losses(cluster(down=down), losses.OPTIONS).together(lost)["losses"]
+    assert (sum(loss["inactive_pgs"].values()), loss["lost_bytes"]) == (inactive, gone)
+    assert loss["healing"]["held_by"].partition("(")[2] == held_by
 
 
 def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
-    found = cluster()
-    found.pools[1].pgs[0] = maps.UNKNOWN
-    (told,) = losses.Losses(found, losses.OPTIONS).together(["osd.3"])["losses"]
-    assert (told["inactive_pgs"], told["lost_pgs"]) == ({}, {})
-    assert told["may_stop"] == told["may_lose"] == ["data"]
+    cluster_maps = cluster()
+    cluster_maps.pools[1].pgs[0] = maps.UNKNOWN
+    (loss,) = losses.Losses(cluster_maps, losses.OPTIONS).together(["osd.3"])["losses"]
+    assert (loss["inactive_pgs"], loss["lost_pgs"]) == ({}, {})
+    assert loss["may_stop"] == loss["may_lose"] == ["data"]
 
 
 @pytest.mark.parametrize(
@@ -110,6 +128,7 @@ def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
     ],
 )
 def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(found, share, sent):
+    """`found` has the cluster's maps, and `sent` is the number of PGs that start to move."""
     assert len(Pacing(Future(found), Future(found, [DRAIN]), {}, {}).next_remaps(share)) == sent
 
 
@@ -123,7 +142,9 @@ def test_hours_may_span_midnight(hours, is_time):
 
 def test_only_clients_before_luminous_are_too_old():
     names = ("unknown", "jewel", "luminous", "reef")
-    old = [x for x in names if throttled_move.upmap_blocker({"require_min_compat_client": x})]
+    old = [
+        name for name in names if throttled_move.upmap_blocker({"require_min_compat_client": name})
+    ]
     assert old == ["unknown", "jewel"]
 
 
@@ -135,19 +156,19 @@ def test_a_pool_that_lacks_a_copy_gains_no_room():
 
 
 def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
-    found = cluster(down=[1])
-    found.crush.dump["choose_args"] = {"1": []}
-    found.crush.places = super(FirstThatAreIn, found.crush).places
-    (told,) = losses.Losses(found, losses.OPTIONS).together(["osd.0"])["losses"]
-    assert (told["inactive_pgs"], "weight set" in told["healing"]["unknown"]) == (
+    cluster_maps = cluster(down=[1])
+    cluster_maps.crush.dump["choose_args"] = {"1": []}
+    cluster_maps.crush.places = super(FirstThatAreIn, cluster_maps.crush).places
+    (loss,) = losses.Losses(cluster_maps, losses.OPTIONS).together(["osd.0"])["losses"]
+    assert (loss["inactive_pgs"], "weight set" in loss["healing"]["unknown"]) == (
         {"data": 10},
         True,
     )
 
 
 def test_a_pg_that_peers_and_waits_counts_once():
-    found = cluster(state="peering")
-    pacing = Pacing(Future(found), Future(found, [DRAIN]), {1: range(10)}, {})
+    cluster_maps = cluster(state="peering")
+    pacing = Pacing(Future(cluster_maps), Future(cluster_maps, [DRAIN]), {1: range(10)}, {})
     assert (len(pacing.waiting), pacing.moving) == (10, 0)
 
 
@@ -159,13 +180,15 @@ def test_a_hybrid_rule_keeps_an_upmap_to_the_host_of_its_ssd():
     crush.buckets = {
         bucket: {
             "type_name": "host" if items[0] >= 0 else "root",
-            "items": [{"id": x} for x in items],
+            "items": [{"id": item} for item in items],
         }
         for bucket, items in tree.items()
     }
     choose = {"op": "chooseleaf_firstn", "num": 1, "type": "host"}
     takes = ({"op": "take", "item": root} for root in (-1, -3))
-    crush.rules = {0: {"steps": [x for take in takes for x in (take, choose, {"op": "emit"})]}}
+    crush.rules = {
+        0: {"steps": [step for take in takes for step in (take, choose, {"op": "emit"})]}
+    }
     validator = upmaps.Validator(crush, {"crush_rule": 0, "size": 3}, ())
     assert validator.places([0, 2], None, [(2, 1)]) == [0, 1]
     assert validator.places([0, 1, 2], None, [(1, 3)]) == [0, 1, 2]

@@ -1,4 +1,8 @@
-"""What goes into a rebuilt store when the backup is older than the OSDs and the hosts."""
+"""What goes into a rebuilt store when the backup is older than the OSDs and the hosts.
+
+The store is that of a mon. `ESSENTIAL` has the Ceph users that every rebuilt store needs.
+`users.choose` merges the backup's users (first argument) with those in the hosts' keyrings.
+"""
 
 import base64
 import json
@@ -15,6 +19,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.recovery im
 
 
 def user(entity, made, caps=None, **more):
+    """Return a Ceph user whose key was created at the time `made`, in seconds."""
     key = base64.b64encode(struct.pack("<HIIH16x", 1, made, 0, 16)).decode()
     return {"entity": entity, "key": key, "caps": caps or {}, **more}
 
@@ -24,12 +29,14 @@ READS = {"mon": 'allow command "osd tree"'}
 
 
 def sources(held=(), **files):
+    """Return the inputs of a rebuild: `held` are users on the hosts, `files` are the backup."""
     backup = {f"{name}.json": json.dumps(content).encode() for name, content in files.items()}
     return rebuild.Sources("fsid", 1, backup, [*ESSENTIAL, *held], {}, ())
 
 
 @pytest.mark.parametrize(("saved", "held"), [(5, 9), (9, 5)])
 def test_the_newer_key_wins_and_keeps_the_saved_caps(saved, held):
+    """`saved` and `held` are the creation times of the key in the backup and on a host."""
     chosen = users.choose(
         [user("client.a", saved, READS)], [*ESSENTIAL, user("client.a", held)], {}
     )
@@ -46,12 +53,12 @@ def test_quotes_in_caps_survive_a_keyring():
 
 
 def test_an_osd_has_only_the_key_of_its_present_disk():
-    given = sources(
+    inputs = sources(
         [user("osd.0", 2, uuid="new"), user("osd.0", 8, uuid="retired")],
         osds={"osds": [{"osd": 0, "uuid": "old"}, {"osd": 1, "uuid": "removed"}]},
         users={"auth_dump": [user("osd.0", 9, READS), user("osd.1", 9, READS)]},
     )
-    chosen = rebuild._users({"osds": [{"osd": 0, "uuid": "new"}]}, given)
+    chosen = rebuild._users({"osds": [{"osd": 0, "uuid": "new"}]}, inputs)
     assert (chosen["osd.0"]["key"], "osd.1" in chosen) == (user("", 2)["key"], False)
 
 
@@ -64,6 +71,7 @@ def test_an_old_request_to_remove_a_disk_is_not_restored():
 
 
 def restored(ranks):
+    """Restore a filesystem with these MDS ranks. Return the arguments of each Ceph command."""
     pools = [
         {"pool": number, "pool_name": f"p{number}", "application_metadata": {"cephfs": {use: "f"}}}
         for number, use in enumerate(("data", "metadata", "data"))
@@ -75,9 +83,9 @@ def restored(ranks):
 
 
 def test_a_filesystem_keeps_its_id_and_its_first_data_pool():
-    sent = restored([0])
-    assert sent["fs new"].items() >= {"fscid": 7, "data": "p2", "recover": True}.items()
-    assert sent["fs add_data_pool"]["pool"] == "p0"
+    commands = restored([0])
+    assert commands["fs new"].items() >= {"fscid": 7, "data": "p2", "recover": True}.items()
+    assert commands["fs add_data_pool"]["pool"] == "p0"
 
 
 def test_a_filesystem_with_two_ranks_is_left_alone():
@@ -88,10 +96,12 @@ def test_a_filesystem_with_two_ranks_is_left_alone():
     "told", [{"newest_map": "70"}, {"maps": "[1~70]"}, {"maps": "[1~5,61~10]"}]
 )
 def test_the_newest_map_of_each_release(told):
+    """Ceph releases report an OSD's newest map differently. "61~10" is 10 epochs from 61 on."""
     assert osd_maps.newest_epoch(told) == 70
 
 
 def test_the_old_key_of_a_client_does_not_weaken_the_tickets():
+    """The mon's key has type 2 (aes256k). A client's AES key is allowed, but not for tickets."""
     chosen = {"mon.": {"key": base64.b64encode(b"\2\0").decode()}, "client.a": user("client.a", 1)}
     options = set(rebuild._ciphers({}, chosen))
     assert options >= {"--auth-allowed-ciphers=aes,aes256k", "--auth-service-cipher=aes256k"}

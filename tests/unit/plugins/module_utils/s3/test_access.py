@@ -3,10 +3,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import a
 
 
 def urls(frontend, address="192.0.2.7:0/123", zone="objects"):
+    """Return the URLs found for the store "objects" in a service map with one such RGW."""
     metadata = {"zone_name": zone, "hostname": "one", "frontend_config#0": frontend}
     daemons = {"summary": "", "4711": {"addr": address, "metadata": metadata}}
     dump = {"services": {"rgw": {"daemons": daemons}}}
-    return [one.url for one in access.in_service_map(dump, "objects")]
+    return [endpoint.url for endpoint in access.in_service_map(dump, "objects")]
 
 
 @pytest.mark.parametrize(

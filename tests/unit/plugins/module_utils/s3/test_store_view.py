@@ -1,4 +1,9 @@
-"""Test the look at RADOS objects that Ceph 20.2.4 has written. Their keys are replaced."""
+"""Test the look at RADOS objects that Ceph 20.2.4 has written. Their keys are replaced.
+
+The object store is named "laws". `RECORDS` has config-key entries for the resources that we
+created, by KIND/STORE/NAME. The view looks these up in RADOS, and reports a missing one as None. A
+run reads only `IN_ONE_TURN` entries of each kind, unless it is `thorough`.
+"""
 
 import base64
 import errno
@@ -18,6 +23,8 @@ MONS = {"osd dump": {"pools": [{"pool_name": ".rgw.root"}]}, "status": {"health"
 
 
 class Pool:
+    """A fake librados I/O context that reads from `places`."""
+
     def __init__(self, places, name):
         self._places, self._name, self._objects = places, name, {}
 
@@ -38,16 +45,18 @@ class Pool:
 
 @pytest.fixture
 def places():
+    """Return the recorded objects by "POOL:NAMESPACE" and name. Data and xattrs are in base64."""
     return json.loads(Path(__file__).with_name("zone_of_ceph_20.json").read_text())
 
 
 def look(places, records=(), claimed=(), *, thorough=False, section="stores"):
+    """Return the view of the store. `claimed` has the store, bucket and user of bucket claims."""
     rados = SimpleNamespace(open_ioctx=lambda name: Pool(places, name), conf_get=lambda _: "5")
     client = SimpleNamespace(call=lambda work, _seconds: work(rados))
-    made = {
+    config_keys = {
         f"ceph-orchestrator/made/{key}": text for key, text in (RECORDS | dict(records)).items()
     }
-    return store_view.query(client, MONS, made, claimed, thorough=thorough)[section]["laws"]
+    return store_view.query(client, MONS, config_keys, claimed, thorough=thorough)[section]["laws"]
 
 
 def test_an_account_and_its_user_are_read_without_keys(places):
@@ -76,6 +85,7 @@ def test_a_listing_that_timed_out_is_not_empty(places, monkeypatch):
 
 
 def test_each_turn_sees_what_is_gone(places, monkeypatch):
+    """Missing users are all reported, even if a run may read only one user."""
     monkeypatch.setattr(store_view, "IN_ONE_TURN", 1)
     monkeypatch.setattr(time, "time", lambda: 0)
     records = {f"CephObjectStoreUser/laws/{name}": "5e-3" for name in ("alice", "bob")}
@@ -88,6 +98,7 @@ def test_a_claim_without_a_record_is_looked_for(places):
 
 
 def test_a_user_on_the_way_from_the_master_zone_is_not_lost(places):
+    """Right after a change was sent to the master zone, a missing user is not reported."""
     records = {"CephObjectStoreUser/laws/bob": "5e-3", "SentToMaster/laws": str(time.time())}
     assert look(places, records)["users"] == {}
 
@@ -115,6 +126,7 @@ def test_buckets_and_topics_are_read(places):
 
 
 def structure(body, version=1, needed=1):
+    """Put Ceph's encoding header before `body`: version, oldest compatible version, length."""
     return struct.pack("<BBI", version, needed, len(body)) + body
 
 

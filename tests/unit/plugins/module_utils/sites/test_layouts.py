@@ -1,4 +1,8 @@
-"""A zone in shared pools gets Rook's names. The location of its data never changes."""
+"""A zone in shared pools gets Rook's names. The location of its data never changes.
+
+`NEW` is the JSON of a zone with pools of its own. `layouts.in_zone` applies a layout to such JSON.
+Its `used` says that the zone is in use.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
@@ -19,14 +23,16 @@ COLD = {"name": "cold", "metadataPoolName": "m", "dataPoolName": "slow"}
 
 
 def layout(**more):
+    """Return the layout of the zone paris for these `sharedPools` settings."""
     shared = {"metadataPoolName": "m", "dataPoolName": "d", **more}
     return shared_pools.layout("paris", SharedPools.model_validate(shared))
 
 
 def data_pools(zone):
+    """Return the data pool of each placement target of the zone."""
     return {
-        one["key"]: one["val"]["storage_classes"]["STANDARD"]["data_pool"]
-        for one in zone["placement_pools"]
+        placement["key"]: placement["val"]["storage_classes"]["STANDARD"]["data_pool"]
+        for placement in zone["placement_pools"]
     }
 
 

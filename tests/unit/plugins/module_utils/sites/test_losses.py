@@ -1,4 +1,8 @@
-"""Test which objects count as copied before the pools of a zone are deleted."""
+"""Test which objects count as copied before the pools of a zone are deleted.
+
+`BERLIN` runs radosgw-admin for the zone to delete, and paris is its peer. A `Version` has an
+object's name, version id, ETag and time of writing.
+"""
 
 import json
 
@@ -16,6 +20,7 @@ TOWER = Version("tower", "null", "aa", "12:00")
 
 
 def entry(name, instance="", flags=0):
+    """Return an entry of `radosgw-admin bucket list`. `instance` is the version id."""
     return {"name": name, "instance": instance, "flags": flags, "meta": {"etag": "a", "mtime": "1"}}
 
 
@@ -59,6 +64,8 @@ def test_pages_lose_no_version(monkeypatch):
     ],
 )
 def test_what_is_missing_or_unknown_keeps_the_pools(monkeypatch, served, status, words):
+    """`served` is the zone that answers at the peer's URL, `status` its reply for the bucket."""
+
     def answer(_client, _method, path, _query):
         if served and path == "admin/config":
             return json.dumps({"id": served, "name": served})

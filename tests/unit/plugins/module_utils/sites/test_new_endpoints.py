@@ -11,6 +11,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.perio
 
 @pytest.fixture(autouse=True)
 def _network(monkeypatch):
+    """Make every host answer as the zone with id 1, unless its name begins with "dead"."""
+
     def answer(client, *_request):
         if client.endpoint.host.startswith("dead"):
             raise S3Error("refused")
@@ -20,6 +22,7 @@ def _network(monkeypatch):
 
 
 def edit(old, new, peers):
+    """Change a zone from endpoint host `old` to the hosts `new`. Return the error or "accepted"."""
     zones = [{"id": "1", "name": "paris", "endpoints": [f"http://{old}"]}, *[{"id": "2"}] * peers]
     period = Period({"period_map": {"zonegroups": [{"zones": zones}]}})
     zone = {"id": "1", "system_key": {"access_key": "a", "secret_key": "s"}}

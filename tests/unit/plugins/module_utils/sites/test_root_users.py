@@ -17,6 +17,8 @@ OF_MASTER = {("account", "get"): {"name": "team"}, ("user", "info"): {"user_id":
 
 
 def removal(monkeypatch, local_user):
+    """Return the commands that remove the account. `local_user` is this zone's copy of root."""
+
     def here(_user, words):
         assert words == ("user", "info", "--uid=root")
         if local_user is None:

@@ -16,6 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.perio
 
 
 def group(master, *others):
+    """Return a zone group with this master zone and these other zones."""
     zones = [{"id": f"id-{name}", "name": name} for name in (master, *others)]
     return {"master_zone": f"id-{master}", "zones": zones}
 
@@ -32,7 +33,9 @@ def test_the_master_of_a_realm_or_of_a_zone_group_has_followers(zone, followers)
 
 def test_a_document_reaches_the_program_without_being_an_argument(monkeypatch):
     def run(argv, _seconds):
-        (path,) = (one.partition("=")[2] for one in argv if one.startswith("--infile="))
+        (path,) = (
+            argument.partition("=")[2] for argument in argv if argument.startswith("--infile=")
+        )
         with open(path) as file:  # noqa: PTH123
             calls.append((" ".join(argv), json.load(file)))
 
@@ -59,7 +62,7 @@ def test_each_command_for_a_new_user_becomes_a_request_to_the_master_zone():
     user = {"name": "otto", "display_name": "A=B", "max_buckets": 5, "operations": "read"}
     user |= {"caps": {"usage": "read"}, "max_size": -1, "max_objects": 7}
     quota = {"quota": "", "uid": "otto", "quota-type": "user"}
-    assert [user_commands.as_request(one) for one in object_users.commands(user, None)] == [
+    assert [user_commands.as_request(command) for command in object_users.commands(user, None)] == [
         (
             "PUT",
             "user",

@@ -12,6 +12,8 @@ MASTER = "east is the master of the zones west"
     [("a", []), ("ab", [f"object store a: {MASTER}", f"object store b: {MASTER}"])],
 )
 def test_a_zone_that_is_needed_keeps_one_of_its_two_stores(monkeypatch, names, refused):
+    """The master zone has the stores a and b. Removing one is allowed, and both is refused."""
+
     def refuse(*_arguments, buckets):
         raise HostError(MASTER)
 
@@ -19,5 +21,11 @@ def test_a_zone_that_is_needed_keeps_one_of_its_two_stores(monkeypatch, names, r
     monkeypatch.setattr(zone_stores.removal, "refuse_if_needed", refuse)
     monkeypatch.setattr(zone_stores.SiteEntries, "stores_of", lambda _self, _zone: ["a", "b"])
     site = {"realm": "world", "zonegroup": "europe", "zone": "east"}
-    asked = {"stores": [], "forgotten": [], "removed": [{"name": one, **site} for one in names]}
-    assert list(map(str, zone_stores.record_and_check_stores(None, asked, check=True))) == refused
+    parameters = {
+        "stores": [],
+        "forgotten": [],
+        "removed": [{"name": name, **site} for name in names],
+    }
+    assert (
+        list(map(str, zone_stores.record_and_check_stores(None, parameters, check=True))) == refused
+    )

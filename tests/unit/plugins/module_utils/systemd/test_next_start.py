@@ -1,4 +1,9 @@
-"""What keeps a running unit from starting again."""
+"""What keeps a running unit from starting again.
+
+`next_start.obstacle` returns the reason, or nothing if the unit can start. `SOUND` has the
+properties of a healthy unit. The fake host's `inspect_code` is the exit code of the check for the
+container's image.
+"""
 
 import os
 import shutil
@@ -41,14 +46,17 @@ def host(tmp_path, monkeypatch):
 
 
 def unit(**properties):
+    """Return a damage that sets these properties of the unit."""
     return lambda host: host.unit.update(properties)
 
 
 def disk(**stats):
+    """Return a damage that sets these `statvfs` fields. The disk has 100 blocks."""
     return lambda host: vars(host.disk).update(stats)
 
 
 def remove(path):
+    """Return a damage that takes this file or folder away."""
     return lambda host: shutil.move(host.folder / path, host.folder / "removed")
 
 

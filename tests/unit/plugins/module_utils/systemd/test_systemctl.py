@@ -1,3 +1,8 @@
+"""Test how units are parsed and waited for. `wait_running` returns the units that do not run.
+
+A unit is `stale` if it needs a daemon-reload.
+"""
+
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -53,6 +58,7 @@ class Script:
 
 @pytest.fixture(autouse=True)
 def hurry(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Remove the pause between two polls."""
     monkeypatch.setattr(systemctl, "_PAUSE", 0)
 
 
@@ -89,6 +95,7 @@ def test_the_time_is_limited(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_the_time_starts_after_the_commands_before_a_start(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    """The time spent in ExecStartPre does not count against the timeout of 60 seconds."""
     clock = iter(range(0, 10_000, 50))
     monkeypatch.setattr(systemctl.time, "monotonic", lambda: float(next(clock)))
     assert systemctl.wait_running(["u"], 60, Script(*[STARTING] * 9, UP)) == {}

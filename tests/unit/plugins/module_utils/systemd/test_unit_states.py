@@ -1,3 +1,9 @@
+"""Test how the states of Ceph's units are read from `systemctl show`.
+
+A unit is `pausing` while it waits for its automatic restart, and `wanted` unless it is both
+disabled and inactive. `started` is in seconds of the monotonic clock.
+"""
+
 from pathlib import Path
 
 import pytest
@@ -32,13 +38,13 @@ ActiveState=active
 
 
 def test_states() -> None:
-    found = unit_states.parse(SHOWN)
-    assert found == {
+    units = unit_states.parse(SHOWN)
+    assert units == {
         "ceph-mon@a.service": unit_states.Unit(active="active", enabled=True, started=120.5),
         "ceph-osd@3.service": unit_states.Unit(active="activating", enabled=False, pausing=True),
         "ceph-mgr@b.service": unit_states.Unit(active="inactive", enabled=False),
     }
-    assert [unit.wanted for unit in found.values()] == [True, True, False]
+    assert [unit.wanted for unit in units.values()] == [True, True, False]
 
 
 def test_how_long_a_unit_has_run(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -74,15 +80,15 @@ def test_enabled_units_are_found_without_systemd(
 
 
 def test_one_command_covers_all_units(monkeypatch: pytest.MonkeyPatch) -> None:
-    asked: list[list[str]] = []
+    commands: list[list[str]] = []
 
     def output(command: list[str], _seconds: float) -> tuple[int, str, str]:
-        asked.append(command)
+        commands.append(command)
         return 0, SHOWN, ""
 
     monkeypatch.setattr(child, "run_with_timeout", output)
     assert len(unit_states.show(["ceph-mon@a.service", "ceph-osd@3.service"])) == 3
-    (command,) = asked
+    (command,) = commands
     assert command[command.index("--") + 1 :] == [
         "ceph-mon@a.service",
         "ceph-osd@3.service",

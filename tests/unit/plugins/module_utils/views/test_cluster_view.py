@@ -1,3 +1,11 @@
+"""Test how the answers of Ceph commands become the sections of the cluster's facts.
+
+`run_queries` collects the answers, and `build_sections` converts them. `ANSWERS` has an answer for
+each command. Its keys such as `cluster_view.SPARE` name queries that are no plain command: `SPARE`
+gives the OSDs that are safe to destroy, `GROWN` those that are larger than their CRUSH weight, and
+`MADE` the config-key entries of the resources that we created.
+"""
+
 import base64
 import errno
 import json
@@ -157,7 +165,7 @@ class Client:
         if prefix == "osd df":
             return {"nodes": [{"id": 0, "kb": 1024**3, "crush_weight": 0.5}]}
         if "ids" in asked:
-            return {"safe_to_destroy": [int(one) for one in asked["ids"]]}
+            return {"safe_to_destroy": [int(osd_id) for osd_id in asked["ids"]]}
         prefix = f"{prefix} {key}".strip() if prefix == "config-key get" else prefix
         self.asked.append(prefix)
         if isinstance(self.answers[prefix], Exception):
@@ -166,6 +174,7 @@ class Client:
 
 
 def shaped(**changed: Any) -> tuple[dict[str, Any], list[str]]:
+    """Return the sections and errors for `ANSWERS`. `osd_dump=X` replaces that of "osd dump"."""
     errors: list[str] = []
     answers = {**ANSWERS, **{name.replace("_", " "): value for name, value in changed.items()}}
     return cluster_view.build_sections(answers, errors), errors
@@ -242,7 +251,7 @@ def test_pools_that_cannot_be_read_are_left_out(pools: Any) -> None:
 def test_osds_have_their_host_and_device_class() -> None:
     sections, _errors = shaped()
     keys = ("id", "uuid", "up", "in", "host", "device_class")
-    assert [tuple(one[key] for key in keys) for one in sections["osds"]] == [
+    assert [tuple(osd[key] for key in keys) for osd in sections["osds"]] == [
         (0, "u0", True, True, "ceph-1", "hdd"),
         (1, "u1", False, False, "ceph-1", ""),
         (2, "u2", False, True, "", "ssd"),
@@ -252,16 +261,16 @@ def test_osds_have_their_host_and_device_class() -> None:
 def test_osds_that_are_not_needed_are_listed() -> None:
     assert shaped()[0]["safe_to_destroy"] == [1]
     client, errors = Client(ANSWERS), []
-    given = cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
-    assert (given[cluster_view.SPARE], errors) == ([1], [])
+    results = cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
+    assert (results[cluster_view.SPARE], errors) == ([1], [])
 
 
 def test_osds_that_have_grown_are_listed() -> None:
     grown = [{"id": 0, "weight": 0.5, "size": 1.0}]
     assert shaped()[0]["grown_osds"] == grown
     client, errors = Client(ANSWERS), []
-    given = cluster_view.run_queries(client, errors, 5.0, grown=True)  # type: ignore[arg-type]
-    assert (given[cluster_view.GROWN], errors) == (grown, [])
+    results = cluster_view.run_queries(client, errors, 5.0, grown=True)  # type: ignore[arg-type]
+    assert (results[cluster_view.GROWN], errors) == (grown, [])
 
 
 def test_the_mgr_is_asked_only_if_needed() -> None:
@@ -278,8 +287,8 @@ def test_the_mons_tell_their_limit_of_placement_groups() -> None:
 
 
 def test_ratios_are_rounded_as_they_were_set() -> None:
-    found = shaped()[0]["full_ratios"]
-    assert found == {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
+    ratios = shaped()[0]["full_ratios"]
+    assert ratios == {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 
 
 @pytest.mark.parametrize(
@@ -404,16 +413,17 @@ def test_an_unreadable_answer_costs_only_its_own_section(
 def test_a_refused_command_does_not_stop_the_others() -> None:
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.EINVAL, "df: no")}
     client, errors = Client(answers), []
-    given = cluster_view.run_queries(client, errors, 5.0, grown=True)
-    assert set(given) == set(ANSWERS) - {"df", "version"}
+    results = cluster_view.run_queries(client, errors, 5.0, grown=True)
+    assert set(results) == set(ANSWERS) - {"df", "version"}
     assert errors == ["df: no"]
 
 
 def test_a_timeout_ends_the_questions() -> None:
+    """Each query after the timeout is skipped, and adds an error of its own."""
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.ETIMEDOUT, "df: no answer")}
     client, errors = Client(answers), []
-    given = cluster_view.run_queries(client, errors, 5.0)
-    assert set(given) == {"status", "versions"}
+    results = cluster_view.run_queries(client, errors, 5.0)
+    assert set(results) == {"status", "versions"}
     assert client.asked == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
@@ -431,8 +441,8 @@ def test_without_a_connection_the_mons_answer_remains(monkeypatch: pytest.Monkey
         def __exit__(self, *_args: object) -> None: ...
 
     monkeypatch.setattr(ceph_client, "CephClient", Refusing)
-    seen = cluster_view.collect(VIEW, 1.0, [("client.admin", "/k"), ("mon.", "/m")])
-    assert seen == {
+    view = cluster_view.collect(VIEW, 1.0, [("client.admin", "/k"), ("mon.", "/m")])
+    assert view == {
         "fsid": VIEW.fsid,
         "quorum_names": ["a"],
         "mons": [{"name": "a", "rank": 0, "addrs": ["v2:10.1.2.3:3300/0"]}],
@@ -493,16 +503,16 @@ def test_a_circular_crush_map_is_an_error():
 def test_types_of_keys_and_accepted_types_are_shown() -> None:
     key = base64.b64encode(bytes([2, 0]) + bytes(30)).decode()
     listed = {"auth_dump": [{"entity": "client.x", "key": key, "caps": {}}]}
-    (found,) = cluster_view.describe_users(listed)
-    assert found.pop("key_digest") == owned.digest(key)
-    assert found == {"entity": "client.x", "caps": {}, "key_type": "aes256k"}
+    (user,) = cluster_view.describe_users(listed)
+    assert user.pop("key_digest") == owned.digest(key)
+    assert user == {"entity": "client.x", "caps": {}, "key_type": "aes256k"}
     status = {"monmap": {"auth_allowed_ciphers": [{"name": "aes", "value": 1}]}}
     assert cluster_view.from_mon(monmap.parse_status(status))["ciphers"] == ["aes"]
 
 
 def test_objects_that_we_made_are_known_by_their_records() -> None:
-    found, errors = shaped()
-    assert (found["made"], errors) == ({"CephObjectStoreUser/objects/alice": "5e"}, [])
+    sections, errors = shaped()
+    assert (sections["made"], errors) == ({"CephObjectStoreUser/objects/alice": "5e"}, [])
 
 
 def test_a_down_osd_has_the_time_since_when_if_ceph_knows_it() -> None:
@@ -511,5 +521,5 @@ def test_a_down_osd_has_the_time_since_when_if_ceph_knows_it() -> None:
         "osds": [{"osd": osd, "uuid": "u", "up": 0, "in": 0} for osd in (0, 1)],
         "osd_xinfo": [{"osd": osd, "down_stamp": stamp} for osd, stamp in enumerate(stamps)],
     }
-    found = cluster_view.osds(dump, {"nodes": []})
-    assert [one.get("down_since") for one in found] == [86400.5, None]
+    osds = cluster_view.osds(dump, {"nodes": []})
+    assert [osd.get("down_since") for osd in osds] == [86400.5, None]

@@ -1,4 +1,8 @@
-"""Test the CronJob that removes old crash reports. It has the same names as in Rook."""
+"""Test the CronJob that removes old crash reports. It has the same names as in Rook.
+
+In a reported state, `record` is the hash of the applied settings (here "r"), and `drifted` lists
+the differences between the live CronJob and the desired one.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -13,31 +17,37 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 
 
 def cluster(**spec):
-    told = {"crashCollector": {"daysToRetain": 30}, "cephVersion": {"image": "ceph:20"}, **spec}
-    raw = {"metadata": {"name": "c", "namespace": "ns", "uid": "u-1"}, "spec": told}
+    full_spec = {
+        "crashCollector": {"daysToRetain": 30},
+        "cephVersion": {"image": "ceph:20"},
+        **spec,
+    }
+    raw = {"metadata": {"name": "c", "namespace": "ns", "uid": "u-1"}, "spec": full_spec}
     return kubernetes_cluster.parse(raw)
 
 
 def job(version="batch/v1", **spec):
+    """Return the desired CronJob for a CephCluster with these fields in its spec."""
     return kubernetes_pruner.cron_job(cluster(**spec), version, "r")
 
 
 def pod(made):
+    """Return the pod spec of a CronJob."""
     return made["spec"]["jobTemplate"]["spec"]["template"]["spec"]
 
 
 def test_it_is_like_rooks():
-    made = job()
-    assert (made["apiVersion"], made["kind"]) == ("batch/v1", "CronJob")
-    assert made["metadata"]["name"] == "rook-ceph-crashcollector-pruner"
-    assert made["metadata"]["labels"] == {
+    cron_job = job()
+    assert (cron_job["apiVersion"], cron_job["kind"]) == ("batch/v1", "CronJob")
+    assert cron_job["metadata"]["name"] == "rook-ceph-crashcollector-pruner"
+    assert cron_job["metadata"]["labels"] == {
         "app": "rook-ceph-crashcollector-pruner",
         "rook_cluster": "ns",
     }
-    (owner,) = made["metadata"]["ownerReferences"]
+    (owner,) = cron_job["metadata"]["ownerReferences"]
     assert (owner["kind"], owner["uid"], owner["controller"]) == ("CephCluster", "u-1", True)
-    assert made["spec"]["schedule"] == "0 0 * * *"
-    (container,) = pod(made)["containers"]
+    assert cron_job["spec"]["schedule"] == "0 0 * * *"
+    (container,) = pod(cron_job)["containers"]
     assert container["image"] == "ceph:20"
     assert container["command"] == ["ceph", "-n", "client.crash", "crash", "prune"]
     assert container["args"] == ["30"]
@@ -49,29 +59,30 @@ WAY = "-m $(ROOK_CEPH_MON_HOST) -k /etc/ceph/keyring-store/keyring"
 
 def test_it_has_its_own_key_and_mounts_nothing_of_the_node():
     volumes = pod(job())["volumes"]
-    assert not any("hostPath" in one for one in volumes)
-    names = [one["name"] for one in volumes]
+    assert not any("hostPath" in volume for volume in volumes)
+    names = [volume["name"] for volume in volumes]
     assert names == ["rook-config-override", "rook-ceph-crash-collector-keyring"]
-    mounted = [one["name"] for one in pod(job())["containers"][0]["volumeMounts"]]
+    mounted = [mount["name"] for mount in pod(job())["containers"][0]["volumeMounts"]]
     assert mounted == names
     assert pod(job())["containers"][0]["securityContext"]["privileged"] is False
 
 
 def test_it_has_the_daemons_tolerations_and_network():
     placement = {"osd": {"tolerations": [{"key": "storage", "operator": "Exists"}]}}
-    made = pod(job(placement=placement, network={"provider": "host"}))
-    assert made["tolerations"] == placement["osd"]["tolerations"]
-    assert made["hostNetwork"] is True
+    pod_spec = pod(job(placement=placement, network={"provider": "host"}))
+    assert pod_spec["tolerations"] == placement["osd"]["tolerations"]
+    assert pod_spec["hostNetwork"] is True
     assert "hostNetwork" not in pod(job())
 
 
 def told(live, **spec):
+    """Return the state that is reported for the CronJob `live`, which is None if missing."""
     return kubernetes_pruner.report_state(cluster(**spec), live)
 
 
 def test_a_matching_cronjob_has_no_drift():
-    found = told(kubernetes_drift.with_last_applied(job()))
-    assert (found["record"], found["active"], found["drifted"]) == ("r", "active", [])
+    state = told(kubernetes_drift.with_last_applied(job()))
+    assert (state["record"], state["active"], state["drifted"]) == ("r", "active", [])
     assert told(kubernetes_drift.with_last_applied(job("batch/v1beta1")))["drifted"] == []
     assert told(None)["record"] == ""
 
@@ -85,6 +96,7 @@ def test_a_changed_manifest_is_reported(spec):
 
 
 def test_a_cronjob_that_is_left_alone_has_no_drift():
+    """The label do-not-reconcile turns off the comparison with the manifest."""
     live = kubernetes_drift.with_last_applied(job())
     live["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
     assert told(live, crashCollector={"daysToRetain": 7})["drifted"] == []

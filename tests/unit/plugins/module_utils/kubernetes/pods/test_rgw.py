@@ -1,4 +1,8 @@
-"""Test the gateways of an object store in Kubernetes, and their related objects."""
+"""Test the gateways of an object store in Kubernetes, and their related objects.
+
+`BESIDE` is the annotation that lists the other objects that a Deployment's daemon needs.
+`awkward.PRINTABLE` has strings that are hard to quote.
+"""
 
 import re
 
@@ -27,19 +31,21 @@ CLUSTER = kubernetes_cluster.Cluster(
 
 
 def gateways(settings=None, pods=None, **gateway):
-    about = {"instances": 2, "port": 80, "secure_port": 0, **gateway}
+    """Describe a store's RGW daemon: `settings` are Ceph options, `pods` are pod settings."""
+    gateway_settings = {"instances": 2, "port": 80, "secure_port": 0, **gateway}
     owner = {"kind": "CephObjectStore", "name": "my-store", "uid": "u-7", "settings": pods or {}}
     return {
         "type": "rgw",
         "id": "my.store.a",
         "settings": settings or {},
-        "object": {**owner, "gateway": about},
+        "object": {**owner, "gateway": gateway_settings},
     }
 
 
 def built(daemon):
-    known = kubernetes_desired.Daemons(cluster=CLUSTER, fsid="f-1", node="node-1")
-    return known.deployment(daemon)
+    """Return the daemon's Deployment."""
+    builder = kubernetes_desired.Daemons(cluster=CLUSTER, fsid="f-1", node="node-1")
+    return builder.deployment(daemon)
 
 
 def pod(daemon):
@@ -47,21 +53,29 @@ def pod(daemon):
 
 
 def frontends(daemon):
-    found = [one for one in pod(daemon)["containers"][0]["args"] if "--rgw-frontends=" in one]
-    return [one.partition("=")[2] for one in found]
+    """Return the value of each `--rgw-frontends` argument of the daemon."""
+    options = [
+        argument
+        for argument in pod(daemon)["containers"][0]["args"]
+        if "--rgw-frontends=" in argument
+    ]
+    return [option.partition("=")[2] for option in options]
 
 
 def service(daemon):
-    found = kubernetes_rgw.service(CLUSTER.for_daemon(daemon), daemon)
-    return {one["name"]: (one["port"], one["targetPort"]) for one in found["spec"]["ports"]}
+    """Return the port and the target port of the daemon's Service, by port name."""
+    rgw_service = kubernetes_rgw.service(CLUSTER.for_daemon(daemon), daemon)
+    return {
+        port["name"]: (port["port"], port["targetPort"]) for port in rgw_service["spec"]["ports"]
+    }
 
 
 def test_all_gateways_of_a_store_are_replicas_of_one_deployment():
-    found = built(gateways())
-    assert found["metadata"]["name"] == "rook-ceph-rgw-my-store-a"
-    assert found["metadata"]["ownerReferences"][0]["uid"] == "u-7"
-    assert found["spec"]["replicas"] == 2
-    names = found["metadata"]["annotations"][kubernetes_cluster.BESIDE].split(",")
+    deployment = built(gateways())
+    assert deployment["metadata"]["name"] == "rook-ceph-rgw-my-store-a"
+    assert deployment["metadata"]["ownerReferences"][0]["uid"] == "u-7"
+    assert deployment["spec"]["replicas"] == 2
+    names = deployment["metadata"]["annotations"][kubernetes_cluster.BESIDE].split(",")
     assert names == [
         "Service/rook-ceph-rgw-my-store",
         "ConfigMap/rook-ceph-rgw-my-store-mime-types",
@@ -75,11 +89,12 @@ def test_only_the_service_has_the_port_of_the_manifest():
     )
     on_host = gateways(host_network=True)
     assert (frontends(on_host), service(on_host)) == (["beast port=80"], {"http": (80, 80)})
-    apart = pod(on_host)["affinity"]["podAntiAffinity"]
-    assert list(apart) == ["requiredDuringSchedulingIgnoredDuringExecution"]
+    anti_affinity = pod(on_host)["affinity"]["podAntiAffinity"]
+    assert list(anti_affinity) == ["requiredDuringSchedulingIgnoredDuringExecution"]
 
 
 def as_the_kubelet_expands(word):
+    """Turn `$$` into `$`, and each `$(VARIABLE)` into the word "expanded"."""
     return re.sub(r"\$\$|\$\(\w+\)", lambda match: "$" if match[0] == "$$" else "expanded", word)
 
 
@@ -108,24 +123,24 @@ def test_options_of_the_manifest_replace_ours():
     ],
 )
 def test_both_forms_of_a_certificate_are_served(data, key, files):
-    wanted = gateways(port=0, secure_port=443, certificate="web")
-    assert kubernetes_rgw.certificate_secret_name(wanted) == "web"
-    found = kubernetes_rgw.with_certificate_type(wanted, {"data": data})
+    daemon = gateways(port=0, secure_port=443, certificate="web")
+    assert kubernetes_rgw.certificate_secret_name(daemon) == "web"
+    with_certificate = kubernetes_rgw.with_certificate_type(daemon, {"data": data})
     start = "beast ssl_port=443 ssl_certificate=/etc/ceph/private/rgw-cert.pem"
-    assert frontends(found) == [start + key]
-    volumes = {one["name"]: one for one in pod(found)["volumes"]}
+    assert frontends(with_certificate) == [start + key]
+    volumes = {volume["name"]: volume for volume in pod(with_certificate)["volumes"]}
     items = volumes["rook-ceph-rgw-cert"]["secret"]["items"]
-    assert {one["key"]: one["path"] for one in items} == files
-    assert service(found) == {"https": (443, 443)}
+    assert {item["key"]: item["path"] for item in items} == files
+    assert service(with_certificate) == {"https": (443, 443)}
 
 
 @pytest.mark.parametrize(
     ("secret", "state"), [(None, "is not there"), ({"data": {"tls.crt": "Yw=="}}, "lacks")]
 )
 def test_a_missing_certificate_is_named(secret, state):
-    wanted = gateways(secure_port=443, certificate="web")
+    daemon = gateways(secure_port=443, certificate="web")
     with pytest.raises(HostError, match=rf"rgw\.my\.store\.a: the Secret web of .* {state}"):
-        kubernetes_rgw.with_certificate_type(wanted, secret)
+        kubernetes_rgw.with_certificate_type(daemon, secret)
 
 
 def test_probes_follow_the_manifest_and_never_restart_a_busy_gateway():
@@ -137,5 +152,6 @@ def test_probes_follow_the_manifest_and_never_restart_a_busy_gateway():
 
 
 def test_types_of_objects_are_told_by_their_names():
+    """RGW gets a mime.types file, which maps file extensions to content types."""
     text = kubernetes_rgw.mime_types(CLUSTER.for_daemon(gateways()))["data"]["mime.types"]
     assert any(line.startswith("text/html ") and "html" in line for line in text.splitlines())

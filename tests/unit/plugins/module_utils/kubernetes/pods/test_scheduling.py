@@ -10,7 +10,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 def needs(*terms):
     """Each letter of a term is a label that the node must have."""
     listed = [
-        {"matchExpressions": [{"key": x, "operator": "Exists"} for x in one]} for one in terms
+        {"matchExpressions": [{"key": label, "operator": "Exists"} for label in term]}
+        for term in terms
     ]
     required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": listed}}
     return {"nodeAffinity": required} if terms else {}
@@ -26,6 +27,7 @@ def needs(*terms):
     ],
 )
 def test_the_node_affinities_are_joined(every, own, only_own, expected):
+    """`every` is placement.all, `own` is placement.osd, `only_own` is onlyApplyOSDPlacement."""
     spec = {"placement": {"all": every, "osd": own}, "storage": {"onlyApplyOSDPlacement": only_own}}
-    given = cluster.parse({"metadata": {"name": "c", "namespace": "n"}, "spec": spec})
-    assert scheduling.osd_placement(given).get("affinity") == expected
+    parsed_cluster = cluster.parse({"metadata": {"name": "c", "namespace": "n"}, "spec": spec})
+    assert scheduling.osd_placement(parsed_cluster).get("affinity") == expected

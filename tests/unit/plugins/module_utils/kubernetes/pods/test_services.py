@@ -1,4 +1,10 @@
-"""Test the helper services on a node, such as the crash collector, with Rook's names."""
+"""Test the helper services on a node, such as the crash collector, with Rook's names.
+
+`released` has the CephCluster and the Deployments of an earlier release of the operator. In a
+report, `record` is the hash of the applied settings (here "r1"), `drifted` lists how the live
+objects differ from the desired ones, `installed` says that the image has the program, and `keyring`
+that the keyring Secret exists.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -29,58 +35,67 @@ def pod(built):
 
 
 def built(name, node="node-1", **spec):
+    """Return the desired Deployment of "crash" or "exporter", given the CephCluster's spec."""
     return kubernetes_services.deployment(cluster(**spec), name, node, "r1")
 
 
 def test_a_newer_release_alone_makes_no_new_pods():
-    there = {("Deployment", one["metadata"]["name"]): one for one in released.deployments()}
-    held = kubernetes_cluster.parse(released.CLUSTER)
-    services = {
-        ("Service", one["metadata"]["name"]): kubernetes_drift.with_last_applied(one)
-        for one in kubernetes_services.services(held, "exporter")
+    old_deployments = {
+        ("Deployment", deployment["metadata"]["name"]): deployment
+        for deployment in released.deployments()
     }
-    found = kubernetes_services.report_for_node(held, "node-1", {**there, **services}, KEYRINGS)
-    assert [(one["name"], one["drifted"]) for one in found] == [("crash", []), ("exporter", [])]
+    old_cluster = kubernetes_cluster.parse(released.CLUSTER)
+    services = {
+        ("Service", service["metadata"]["name"]): kubernetes_drift.with_last_applied(service)
+        for service in kubernetes_services.services(old_cluster, "exporter")
+    }
+    reports = kubernetes_services.report_for_node(
+        old_cluster, "node-1", {**old_deployments, **services}, KEYRINGS
+    )
+    assert [(report["name"], report["drifted"]) for report in reports] == [
+        ("crash", []),
+        ("exporter", []),
+    ]
 
 
 def test_the_crash_collectors_deployment_is_like_rooks():
-    found = built("crash")
-    assert found["metadata"]["name"] == "rook-ceph-crashcollector-node-1"
-    labels = found["metadata"]["labels"]
+    deployment = built("crash")
+    assert deployment["metadata"]["name"] == "rook-ceph-crashcollector-node-1"
+    labels = deployment["metadata"]["labels"]
     assert (labels["app"], labels["crashcollector"], labels["ceph_daemon_id"]) == (
         "rook-ceph-crashcollector",
         "crash",
         "crash",
     )
     assert (labels["node_name"], labels["rook_cluster"]) == ("node-1", "rook-ceph")
-    assert "rook_cluster" not in found["spec"]["selector"]["matchLabels"]
-    assert [one["name"] for one in pod(found)["initContainers"]] == [
+    assert "rook_cluster" not in deployment["spec"]["selector"]["matchLabels"]
+    assert [step["name"] for step in pod(deployment)["initContainers"]] == [
         "make-container-crash-dir",
         "chown-container-data-dir",
     ]
-    (container,) = pod(found)["containers"]
+    (container,) = pod(deployment)["containers"]
     assert (container["name"], container["command"]) == ("ceph-crash", ["ceph-crash"])
-    environment = {one["name"]: one.get("value") for one in container["env"]}
+    environment = {variable["name"]: variable.get("value") for variable in container["env"]}
     assert environment["CEPH_ARGS"] == (
         "-m $(ROOK_CEPH_MON_HOST) -k /etc/ceph/keyring-store/keyring"
     )
     assert {"rook-ceph-crash-collector-keyring", "rook-ceph-crash"} <= {
-        one["name"] for one in pod(found)["volumes"]
+        volume["name"] for volume in pod(deployment)["volumes"]
     }
-    assert pod(found)["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}
+    assert pod(deployment)["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}
     assert not container["securityContext"]["privileged"]
 
 
 def test_the_exporters_deployment_is_like_rooks():
-    found = built("exporter")
-    assert found["metadata"]["name"] == "rook-ceph-exporter-node-1"
-    (container,) = pod(found)["containers"]
+    deployment = built("exporter")
+    assert deployment["metadata"]["name"] == "rook-ceph-exporter-node-1"
+    (container,) = pod(deployment)["containers"]
     assert container["command"] == ["ceph-exporter"]
     assert container["args"] == [
         *("--sock-dir", "/run/ceph", "--port", "9926"),
         *("--prio-limit", "5", "--stats-period", "5"),
     ]
-    assert found["spec"]["template"]["metadata"]["annotations"] == {
+    assert deployment["spec"]["template"]["metadata"]["annotations"] == {
         "prometheus.io/scrape": "true",
         "prometheus.io/port": "9926",
     }
@@ -94,9 +109,9 @@ def test_the_exporters_deployment_is_like_rooks():
 
 def test_the_manifest_sets_the_exporters_options():
     asked = {"port": 9999, "perfCountersPrioLimit": 0, "statsPeriodSeconds": 9, "hostNetwork": True}
-    found = built("exporter", monitoring={"exporter": asked}, network={"ipFamily": "IPv6"})
-    assert pod(found)["hostNetwork"] is True
-    assert pod(found)["containers"][0]["args"][2:] == [
+    deployment = built("exporter", monitoring={"exporter": asked}, network={"ipFamily": "IPv6"})
+    assert pod(deployment)["hostNetwork"] is True
+    assert pod(deployment)["containers"][0]["args"][2:] == [
         *("--port", "9999", "--prio-limit", "0", "--stats-period", "9", "--addrs", "::")
     ]
     assert "hostNetwork" not in pod(built("crash", monitoring={"exporter": asked}))
@@ -112,76 +127,86 @@ def test_each_service_has_its_own_key_in_the_manifest(name, key):
         "labels": {"all": {"a": "1"}, key: {"b": "2"}},
         "priorityClassNames": {"all": "low", key: "high"},
     }
-    found = built(name, **spec)
-    assert pod(found)["containers"][0]["resources"] == limits
-    assert all(one["resources"] == limits for one in pod(found)["initContainers"])
-    assert pod(found)["priorityClassName"] == "high"
-    assert {"a": "1", "b": "2"}.items() <= found["metadata"]["labels"].items()
+    deployment = built(name, **spec)
+    assert pod(deployment)["containers"][0]["resources"] == limits
+    assert all(step["resources"] == limits for step in pod(deployment)["initContainers"])
+    assert pod(deployment)["priorityClassName"] == "high"
+    assert {"a": "1", "b": "2"}.items() <= deployment["metadata"]["labels"].items()
 
 
 def test_it_has_the_tolerations_of_all_daemons():
-    one, other = {"key": "one"}, {"key": "other"}
+    shared, other = {"key": "one"}, {"key": "other"}
     placement = {
-        "mon": {"tolerations": [one]},
-        "osd": {"tolerations": [one, other], "nodeAffinity": {"a": 1}},
+        "mon": {"tolerations": [shared]},
+        "osd": {"tolerations": [shared, other], "nodeAffinity": {"a": 1}},
     }
-    found = pod(built("crash", placement=placement))
-    assert found["tolerations"] == [one, other]
-    assert "affinity" not in found
+    pod_spec = pod(built("crash", placement=placement))
+    assert pod_spec["tolerations"] == [shared, other]
+    assert "affinity" not in pod_spec
     assert "tolerations" not in pod(built("crash"))
 
 
 def test_it_may_run_beside_the_osds_of_a_device_set():
     tolerations = [{"key": "storage"}]
     sets = [{"name": "one"}, {"name": "two", "placement": {"tolerations": tolerations}}]
-    found = pod(built("crash", storage={"storageClassDeviceSets": sets}))
-    assert found["tolerations"] == tolerations
+    pod_spec = pod(built("crash", storage={"storageClassDeviceSets": sets}))
+    assert pod_spec["tolerations"] == tolerations
 
 
 def test_it_may_run_on_the_node_of_the_tiebreaker():
     tolerations = [{"key": "control-plane"}]
-    found = pod(built("crash", placement={"arbiter": {"tolerations": tolerations}}))
-    assert found["tolerations"] == tolerations
+    pod_spec = pod(built("crash", placement={"arbiter": {"tolerations": tolerations}}))
+    assert pod_spec["tolerations"] == tolerations
 
 
 def test_a_long_node_name_becomes_rooks_hash():
-    found = built("crash", node="n" * 70)
-    name = found["metadata"]["name"]
+    deployment = built("crash", node="n" * 70)
+    name = deployment["metadata"]["name"]
     assert len(name) <= 63
     assert name.startswith("rook-ceph-crashcollector-")
-    assert all(len(value) <= 63 for value in found["metadata"]["labels"].values())
+    assert all(len(value) <= 63 for value in deployment["metadata"]["labels"].values())
 
 
 def live(*objects):
+    """Return the objects as they are after we have applied them, by kind and name."""
     return {
-        (one["kind"], one["metadata"]["name"]): kubernetes_drift.with_last_applied(one)
-        for one in objects
+        (resource["kind"], resource["metadata"]["name"]): kubernetes_drift.with_last_applied(
+            resource
+        )
+        for resource in objects
     }
 
 
 def seen(objects, **spec):
-    found = kubernetes_services.report_for_node(cluster(**spec), "node-1", objects, KEYRINGS)
-    return {one["name"]: one for one in found}
+    """Return the report on each service of node-1 by name, given the live objects."""
+    reports = kubernetes_services.report_for_node(cluster(**spec), "node-1", objects, KEYRINGS)
+    return {report["name"]: report for report in reports}
 
 
 def made(**spec):
+    """Return the live objects: the Deployments of both services, and the exporter's Service."""
     (service,) = kubernetes_services.services(cluster(**spec), "exporter")
     return live(built("crash", **spec), built("exporter", **spec), service)
 
 
 def test_a_matching_service_has_no_drift():
-    found = seen(made())
-    assert list(found) == ["crash", "exporter"]
-    for one in found.values():
-        assert (one["installed"], one["active"], one["enabled"]) == (True, "active", True)
-        assert (one["record"], one["drifted"], one["keyring"]) == ("r1", [], True)
+    reports = seen(made())
+    assert list(reports) == ["crash", "exporter"]
+    for report in reports.values():
+        assert (report["installed"], report["active"], report["enabled"]) == (True, "active", True)
+        assert (report["record"], report["drifted"], report["keyring"]) == ("r1", [], True)
 
 
 def test_a_missing_service_is_not_active():
-    found = seen({})
-    assert set(found) == {"crash", "exporter"}
-    for one in found.values():
-        assert (one["active"], one["enabled"], one["record"], one["drifted"]) == ("", False, "", [])
+    reports = seen({})
+    assert set(reports) == {"crash", "exporter"}
+    for report in reports.values():
+        assert (report["active"], report["enabled"], report["record"], report["drifted"]) == (
+            "",
+            False,
+            "",
+            [],
+        )
 
 
 def test_a_changed_manifest_and_an_edit_are_reported():
@@ -190,9 +215,9 @@ def test_a_changed_manifest_and_an_edit_are_reported():
         "Deployment rook-ceph-crashcollector-node-1 differs: spec.template.spec.initContainers[0]"
     )
     assert changed["exporter"]["drifted"] == []
-    less = seen(made(labels={"all": {"a": "1"}}))
+    label_removed = seen(made(labels={"all": {"a": "1"}}))
     note = "metadata.annotations.orchestrator.ceph.io/last-applied"
-    assert less["crash"]["drifted"] == [
+    assert label_removed["crash"]["drifted"] == [
         f"Deployment rook-ceph-crashcollector-node-1 differs: {note}"
     ]
     objects = made()
@@ -205,6 +230,7 @@ def test_a_changed_manifest_and_an_edit_are_reported():
 
 
 def test_a_service_that_is_left_alone_has_no_drift():
+    """The label do-not-reconcile turns off the comparison with the desired objects."""
     objects = made()
     exporter = objects["Deployment", "rook-ceph-exporter-node-1"]
     exporter["spec"]["replicas"] = 0
@@ -213,5 +239,10 @@ def test_a_service_that_is_left_alone_has_no_drift():
 
 
 def test_a_program_that_the_image_lacks_is_reported():
-    found = kubernetes_services.report_for_node(cluster(), "node-1", {}, KEYRINGS, ("ceph-crash",))
-    assert {one["name"]: one["installed"] for one in found} == {"crash": True, "exporter": False}
+    reports = kubernetes_services.report_for_node(
+        cluster(), "node-1", {}, KEYRINGS, ("ceph-crash",)
+    )
+    assert {report["name"]: report["installed"] for report in reports} == {
+        "crash": True,
+        "exporter": False,
+    }

@@ -1,4 +1,9 @@
-"""Adoption marks Rook's Deployments as managed by us, and their pods keep running."""
+"""Adoption marks Rook's Deployments as managed by us, and their pods keep running.
+
+In a daemon's report, `record` is the hash of the applied settings (here "r1"). It ends in ".stale"
+if the daemon needs a new pod. `drifted` lists edits by hand. `NODE` is a toleration that only
+Rook's pod has, and `APPLIED` is our last-applied annotation.
+"""
 
 import copy
 import json
@@ -28,6 +33,7 @@ NODE = {"key": "storage", "operator": "Exists"}
 
 
 def raw(**spec):
+    """Return a CephCluster with these fields in its spec."""
     return {
         "metadata": {"name": "my-cluster", "namespace": "rook-ceph", "uid": "u-1"},
         "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"}, **spec},
@@ -35,6 +41,7 @@ def raw(**spec):
 
 
 def wanted(**spec):
+    """Return mon.a's Deployment as we would create it for this spec."""
     cluster = kubernetes_cluster.parse(raw(**spec))
     daemon = {"type": "mon", "id": "a", "record": "r1"}
     return kubernetes_mon.deployment(cluster, daemon, FSID, "10.96.0.11", "node-1")
@@ -71,10 +78,10 @@ def test_pods_that_match_the_manifest_are_not_changed():
     assert adopted["metadata"]["labels"] == live["metadata"]["labels"]
     assert adopted["metadata"]["resourceVersion"] == "7"
     assert "status" not in adopted
-    notes = adopted["metadata"]["annotations"]
+    annotations = adopted["metadata"]["annotations"]
     ours = wanted()["metadata"]["annotations"]
-    assert {name: notes[name] for name in ours} == ours
-    assert notes["banzaicloud.com/last-applied"] == "UEsDBA=="
+    assert {name: annotations[name] for name in ours} == ours
+    assert annotations["banzaicloud.com/last-applied"] == "UEsDBA=="
     assert not kubernetes_adoption.is_unmanaged(adopted)
 
 
@@ -86,14 +93,15 @@ def test_after_the_adoption_only_a_later_edit_is_reported():
 
 
 def seen(live, **spec):
-    known = kubernetes_daemons.Snapshot(
+    """Return `record` and `drifted` of the report on the live Deployment, given this spec."""
+    snapshot = kubernetes_daemons.Snapshot(
         cluster=kubernetes_cluster.parse(raw(**spec)),
         identity=kubernetes_identity.Identity(fsid=FSID),
         mons=kubernetes_identity.MonMap(),
         deployments=[live],
     )
-    (found,) = kubernetes_daemons.list_on_node(known, "node-1", first=False)
-    return {name: found[name] for name in ("record", "drifted")}
+    (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
+    return {name: report[name] for name in ("record", "drifted")}
 
 
 @pytest.mark.parametrize(
@@ -111,9 +119,9 @@ def seen(live, **spec):
     ],
 )
 def test_a_difference_to_the_manifest_makes_new_pods_in_the_next_run(spec, named):
-    asked = wanted(**spec)
-    assert kubernetes_adoption.differences(rooks(), asked, "mon") == named
-    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), asked, "mon")
+    desired = wanted(**spec)
+    assert kubernetes_adoption.differences(rooks(), desired, "mon") == named
+    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), desired, "mon")
     assert adopted["spec"] == rooks()["spec"]
     assert seen(adopted, **spec)["record"] == f"r1.{kubernetes_daemons.STALE}"
 

@@ -1,4 +1,9 @@
-"""Test whether a mon keeps its data on a PVC or in a folder of the node."""
+"""Test whether a mon keeps its data on a PVC or in a folder of the node.
+
+A daemon has the field `claim` if it uses a PVC. Its `pinned` says whether the pod gets a node
+selector. `ENDPOINTS` says that mons a to c have been in quorum, and `PEER` is a running mon.b.
+`deployments.mon()` is the Deployment of a mon.a that uses a folder.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
@@ -30,6 +35,10 @@ PEER = {
 
 
 def store(monkeypatch, section, *objects):
+    """Return mon.a's description and the PVC to create (or None).
+
+    `section` is the CephCluster's `spec.mon`, and `objects` are in the fake API server.
+    """
     api_server.connect(monkeypatch, *objects)
     api, cluster = kubernetes_api.Api("rook-ceph"), deployments.cluster(mon=section)
     return kubernetes_mon_claims.with_store(api, cluster, MON, "node-1")
@@ -72,8 +81,10 @@ def test_a_mon_keeps_its_claim_without_a_template(monkeypatch):
 
 
 def test_a_mon_from_rook_stays_without_a_node(monkeypatch):
-    free = {**MON, "claim": {"name": "rook-ceph-mon-a", "pinned": False}}
-    live = kubernetes_mon.deployment(deployments.cluster(), free, deployments.FSID, "10.0.0.1", "")
+    unpinned = {**MON, "claim": {"name": "rook-ceph-mon-a", "pinned": False}}
+    live = kubernetes_mon.deployment(
+        deployments.cluster(), unpinned, deployments.FSID, "10.0.0.1", ""
+    )
 
     assert "nodeSelector" not in deployments.pod(live)
-    assert store(monkeypatch, GENERAL, live, CLAIM) == (free, None)
+    assert store(monkeypatch, GENERAL, live, CLAIM) == (unpinned, None)

@@ -1,6 +1,10 @@
 """Test the pods of encrypted OSDs.
 
 The tests check which containers get a token, and that all parts use the same names.
+
+`program` and `stores` are modules of the Python program that runs in the encryption containers.
+`stores.ACCOUNT` is the folder of the ServiceAccount's token. `OURS` is the cluster's fsid, and
+"text" stands in for a program's source.
 """
 
 import json
@@ -27,6 +31,7 @@ OSD = {"device_set": "set1", "volumes": VOLUMES, "key_store": STORE, "scheduling
 
 
 def osd_pod():
+    """Return the pod spec of the encrypted osd.3, which runs on three PVCs."""
     place = {"node": "node-1", "portable": False, "location": "host=node-1", "affinity": ""}
     claim = {**OSD, **place, "size": "1", "restart_on": "", "settings": {}}
     daemon = {"id": 3, "osd_uuid": uuid(3), "claim": claim, "before_start": [{"argv": ["true"]}]}
@@ -35,6 +40,7 @@ def osd_pod():
 
 
 def job_pod():
+    """Return the pod spec of the Job that prepares the OSD."""
     order = {**OSD, "record": "r", "device_class": "", "resources": {}}
     return claim_job.job(deployments.cluster(), order, CLAIM, OURS, "text")["spec"]["template"][
         "spec"
@@ -42,15 +48,17 @@ def job_pod():
 
 
 def cron_job():
+    """Return the CronJob that rotates the OSD's key."""
     order = {**OSD, "id": 3, "record": "r", "schedule": "@daily", "tolerations": []}
     return key_rotation.cron_job(deployments.cluster(), order, CLAIM, "batch/v1", "text")
 
 
 def with_token(pod):
+    """Return the names of the containers that mount the ServiceAccount's token."""
     return [
-        one["name"]
-        for one in (*pod.get("initContainers", ()), *pod["containers"])
-        if any(mount["mountPath"] == str(stores.ACCOUNT) for mount in one["volumeMounts"])
+        container["name"]
+        for container in (*pod.get("initContainers", ()), *pod["containers"])
+        if any(mount["mountPath"] == str(stores.ACCOUNT) for mount in container["volumeMounts"])
     ]
 
 
@@ -63,7 +71,7 @@ def test_only_the_containers_that_fetch_the_key_get_a_token():
 
 
 def test_the_volumes_are_open_before_bluestore_looks_at_their_size():
-    names = [one["name"] for one in osd_pod()["initContainers"]]
+    names = [container["name"] for container in osd_pod()["initContainers"]]
     assert names[:4] == ["blkdevmapper", "encryption-open", "activate", "expand-bluefs"]
 
 
@@ -71,13 +79,18 @@ def test_the_containers_and_the_program_use_the_same_names():
     pod, folder = osd_pod(), Path("/var/lib/ceph/osd/ceph-3")
     volumes = [program.Volume(role, claim, folder) for role, claim in VOLUMES.items()]
 
-    assert pod["initContainers"][0]["args"][1::2] == [one.encrypted for one in volumes]
-    assert pod["containers"][-1]["args"] == [str(folder), *(one.mapping for one in volumes)]
+    assert pod["initContainers"][0]["args"][1::2] == [volume.encrypted for volume in volumes]
+    assert pod["containers"][-1]["args"] == [str(folder), *(volume.mapping for volume in volumes)]
     assert osd_encryption.secret_name("claim") == stores.NAME.format(claim="claim")
 
 
 def test_kubernetes_puts_no_variable_into_the_program_or_a_users_text():
-    (store,) = (one for one in job_pod()["containers"][0]["args"] if one.startswith("--key-store="))
+    """The kubelet expands `$(NAME)`. So a user's text is escaped, and the program has none."""
+    (store,) = (
+        argument
+        for argument in job_pod()["containers"][0]["args"]
+        if argument.startswith("--key-store=")
+    )
 
     assert json.loads(store.partition("=")[2])["details"] == {"VAULT_BACKEND_PATH": "$$(POD_NAME)"}
     assert not any(mark in encryption_program.program() for mark in ("$(", "$$"))
