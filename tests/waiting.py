@@ -21,12 +21,15 @@ def eventually(
     """Call `look` until `good` accepts its result, and return that result.
 
     Fail after `seconds`. `tell` turns the last result into the failure message.
+
+    Between two calls, sleep as long as the last one took, but at most `LONGEST_PAUSE` and at least
+    `pause` seconds.
     """
     end = (began := time.monotonic()) + seconds
-    while not good(found := look()):
+    while not good(result := look()):
         now = time.monotonic()
-        assert now < end, f"not within {seconds:g} s: {tell(found)}"
+        assert now < end, f"not within {seconds:g} s: {tell(result)}"
         # A look that starts programs must leave the processor to what it waits for.
         time.sleep(max(pause, min(now - began, LONGEST_PAUSE)))
         began = time.monotonic()
-    return found
+    return result

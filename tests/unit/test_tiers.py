@@ -1,4 +1,10 @@
-"""The program behind `make test`, `make test-more` and `make test-long`."""
+"""The program behind `make test`, `make test-more` and `make test-long`.
+
+A "lab" is a test cluster, and a "part" is a named group of long tests. A part is "due" if it must
+run again, for example because a changed file "touches" it. `long.note` records a part's result.
+`Ended` has a job's name, its exit code (None if it did not run) and its seconds. `job.then()`
+returns the job that takes its place, if any.
+"""
 
 import json
 import subprocess
@@ -16,22 +22,24 @@ from tests.waiting import eventually
 
 
 def shell(name, script, *needs, **more):
+    """Return a job that runs a shell script after the jobs named in `needs` have passed."""
     return Job(name, ["sh", "-c", script], needs, **more)
 
 
 def test_a_failure_holds_up_only_what_needs_it_and_its_output_is_shown(tmp_path, capsys):
     jobs = [shell("a", "echo broken; exit 3"), shell("b", "true", "a"), shell("c", "echo quiet")]
     ended = Jobs(tmp_path, at_once=1, labs=1).run(jobs)
-    assert {one.name: one.code for one in ended} == {"a": 3, "b": None, "c": 0}
-    said = capsys.readouterr().out
-    assert ("broken" in said, "quiet" in said, "c: begins" in said) == (True, False, True)
+    assert {job.name: job.code for job in ended} == {"a": 3, "b": None, "c": 0}
+    output = capsys.readouterr().out
+    assert ("broken" in output, "quiet" in output, "c: begins" in output) == (True, False, True)
 
 
 def test_labs_take_turns_while_other_jobs_run_beside_them(tmp_path):
+    # `mkdir` fails if two labs run at once. Each lab waits until job c has run.
     alone = f"mkdir {tmp_path}/lab && until [ -e {tmp_path}/beside ]; do sleep 0.01; done"
     labs = [shell(name, f"{alone} && rmdir {tmp_path}/lab", has_lab=True) for name in "ab"]
     jobs = [*labs, shell("c", f"touch {tmp_path}/beside")]
-    assert [one.code for one in Jobs(tmp_path, at_once=3, labs=1).run(jobs)] == [0, 0, 0]
+    assert [job.code for job in Jobs(tmp_path, at_once=3, labs=1).run(jobs)] == [0, 0, 0]
 
 
 def test_a_ctrl_c_reaches_the_running_jobs_and_starts_no_other(tmp_path):
@@ -41,7 +49,7 @@ def test_a_ctrl_c_reaches_the_running_jobs_and_starts_no_other(tmp_path):
         target=lambda: eventually((tmp_path / "up").exists) and runner.interrupt()
     ).start()
     ended = runner.run([shell("a", script), shell("b", "true")])
-    assert ([one.code for one in ended], (tmp_path / "tidy").exists()) == ([1, None], True)
+    assert ([job.code for job in ended], (tmp_path / "tidy").exists()) == ([1, None], True)
 
 
 def test_the_summary_names_each_skip_and_counts_a_failed_linter():
@@ -89,16 +97,17 @@ def test_each_part_gets_its_result_and_a_failed_one_ends_its_lab(tmp_path):
     command = [sys.executable, "-m", "pytest", "-q"]
     done = subprocess.run(command, cwd=tmp_path, env=environment, check=False)
     results = map(json.loads, (tmp_path / "results").read_text().splitlines())
-    assert [(one["part"], one["passed"], one["commit"]) for one in results] == [
+    assert [(result["part"], result["passed"], result["commit"]) for result in results] == [
         ("a", True, "1234"),
         ("b", False, "1234"),
     ]
-    reasons = [one["reason"] for one in summary.records(tmp_path)]
+    reasons = [record["reason"] for record in summary.records(tmp_path)]
     assert (done.returncode, reasons) == (1, ["", "no image", "assert 1 == 2", ""])
 
 
 @pytest.fixture
 def results(tmp_path, monkeypatch):
+    """Record results in a temporary file, for the commit "c"."""
     monkeypatch.setattr(long, "RESULTS", tmp_path / "results")
     monkeypatch.setattr(long, "_state", dict)
     monkeypatch.delenv("LAB_PODMAN", raising=False)
@@ -111,8 +120,8 @@ def test_a_part_is_due_unless_it_has_passed_and_nothing_has_touched_it(monkeypat
     for part, passed in (("mons", False), ("mons", True), ("keys", False), ("nfs", True)):
         long.note(part, passed=passed, seconds=60)
     assert set(parts.PARTS) - set(long.due()) == {"mons"}
-    lines = {line.split()[0]: " ".join(line.split()[1:]) for line in long.table_lines()}
-    assert [lines[name] for name in ("mons", "keys", "nfs", "trust")] == [
+    row_by_part = {line.split()[0]: " ".join(line.split()[1:]) for line in long.table_lines()}
+    assert [row_by_part[name] for name in ("mons", "keys", "nfs", "trust")] == [
         "passed 1:00 c",
         "FAILED 1:00 c failed",
         "passed 1:00 c touched by roles/nfs/tasks/main.yml",

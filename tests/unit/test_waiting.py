@@ -14,7 +14,7 @@ def test_the_first_good_answer_is_given():
 def test_the_test_decides_which_answer_is_good():
     answers = iter([7, 8, 9])
 
-    assert eventually(lambda: next(answers), good=lambda found: found == 8, pause=0) == 8
+    assert eventually(lambda: next(answers), good=lambda answer: answer == 8, pause=0) == 8
 
 
 def test_a_timeout_fails_with_the_last_answer():

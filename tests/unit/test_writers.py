@@ -1,4 +1,8 @@
-"""Each writer of a file or a command gets all awkward values, and its reader gets them back."""
+"""Each writer of a file or a command gets all awkward values, and its reader gets them back.
+
+`awkward` has values that need quoting or escaping. `STEERING` are those with control characters.
+`wanted.render` fills in a template for an add-on, and `lasting.create` creates a claim's bucket.
+"""
 
 import configparser
 import re
@@ -36,6 +40,7 @@ EVERY = (*awkward.PRINTABLE, *awkward.LINE_BREAKS, *awkward.STEERING)
 def setting_of_unit(text, name):
     """Split the last such setting into words, by the rules of systemd.syntax(7)."""
     line = [line for line in re.split(r"[\r\n]", text) if line.startswith(f"{name}=")][-1]
+    # An unescaped % or $ would be expanded. Replace it with a word, so that the comparison fails.
     line = re.sub("%(.)", lambda mark: "%" if mark[1] == "%" else "specifier", line)
     if name.startswith("Exec"):
         line = re.sub(r"\$(.)", lambda mark: "$" if mark[1] == "$" else "variable", line)
@@ -62,6 +67,7 @@ def test_units_of_daemons_services_and_addons():
 
 
 def plain_addon():
+    """Return the unit of an add-on whose command needs no quoting."""
     return wanted.render("unit", about="a", command=("/bin/a", "--b=[::1]:9,c/d"), service=())
 
 
@@ -70,13 +76,14 @@ def test_a_plain_command_of_an_addon_has_no_quotes():
 
 
 def words_of_bash(script, words):
+    """Run `script` in bash, and return the arguments to which `words` then expands."""
     command = ["bash", "-c", f"{script}\nprintf '%s\\0' {words}"]
     return subprocess.check_output(command).decode().split("\0")[:-1]
 
 
 def test_scripts_of_containers_and_files_of_buckets():
-    more = container_unit.additions(Place("rgw", "a", "f"), EVERY, (), ())
-    assert words_of_bash(more.content, '"${options[@]}"') == list(EVERY)
+    additions = container_unit.additions(Place("rgw", "a", "f"), EVERY, (), ())
+    assert words_of_bash(additions.content, '"${options[@]}"') == list(EVERY)
     variables = {f"V{number}": value for number, value in enumerate(EVERY)}
     names = " ".join(f'"${name}"' for name in variables)
     assert words_of_bash(bucket_files.content(variables), names) == list(EVERY)
@@ -84,9 +91,9 @@ def test_scripts_of_containers_and_files_of_buckets():
 
 def test_the_file_of_an_nvmeof_gateway():
     for value in awkward.PRINTABLE:
-        given = {"group": "g", "pool": "p", "instances": 1, "nvmeofConfig": {"a": {"b": value}}}
+        spec = {"group": "g", "pool": "p", "instances": 1, "nvmeofConfig": {"a": {"b": value}}}
         reader = configparser.ConfigParser()
-        reader.read_string(nvmeof_config.text("gateway", NvmeofGatewaySpec.model_validate(given)))
+        reader.read_string(nvmeof_config.text("gateway", NvmeofGatewaySpec.model_validate(spec)))
         assert reader["a"]["b"] == value
 
 
@@ -101,6 +108,7 @@ def test_a_name_with_a_dash_is_no_option_of_rbd():
 
 
 def test_a_virtual_address_has_no_zone():
+    """An IPv6 address with a zone (after %) is refused, since the zone may hold any text."""
     assert addon_requests.address({addon_requests.ADDRESS: "fd00::1%a } b"}) == ""
 
 

@@ -1,4 +1,9 @@
-"""A resource that makes a planner raise is left out of the plan, and the others are planned."""
+"""A resource that makes a planner raise is left out of the plan, and the others are planned.
+
+`child(name)` is a CephBlockPool, and `room()` returns the facts of a healthy cluster. `BAD` has no
+spec, so its planner raises. The mode `planner.Resources` plans only child resources; its argument
+lists those to remove.
+"""
 
 from dataclasses import replace
 
@@ -19,8 +24,8 @@ GOOD, BAD = child("good"), replace(child("bad"), spec=None)
 @pytest.mark.parametrize("mode", [None, planner.Resources()])
 def test_the_others_get_the_plan_that_they_would_have_alone(mode):
     def plan(*children):
-        wanted = Objects(cluster=cluster(), children=children)
-        return planner.plan(wanted, room(), planner.Memory(mode=mode))
+        objects = Objects(cluster=cluster(), children=children)
+        return planner.plan(objects, room(), planner.Memory(mode=mode))
 
     both, alone = plan(BAD, GOOD), plan(GOOD)
     (reason,) = set(both.blocked) - set(alone.blocked)
@@ -39,6 +44,7 @@ def test_a_removal_that_raises_holds_up_no_new_pool(monkeypatch):
 
 
 def test_of_two_that_fail_only_together_the_later_is_blamed():
+    # The function divides by zero only if it gets both "b" and "d".
     culprits = defects.find_culprits("abcde", lambda some: 1 / (not {"b", "d"} <= set(some)))
     assert [name for name, _ in culprits] == ["d"]
 

@@ -1,4 +1,9 @@
-"""The first plan shows what later rounds will do, and what they will refuse."""
+"""The first plan shows what later rounds will do, and what they will refuse.
+
+`first_plan` plans these manifests on three empty hosts, store-a to store-c. `store()` is a
+CephObjectStore, and `annotated` adds `ceph-orchestrator/` annotations. A plan has the `changes` of
+its steps, those that `later` rounds will make, and in `blocked` the reasons for refusals.
+"""
 
 from dataclasses import replace
 
@@ -27,10 +32,12 @@ DASHBOARD = {"enabled": True, "ssl": True}
 
 
 def places(changes):
+    """Return each change as its subject and its host, if any: `mon.a store-a`."""
     return {f"{change.subject} {change.host or ''}".strip() for change in changes}
 
 
 def refusals(plan):
+    """Return `code: message` for each reason that blocks the plan."""
     return [f"{reason.code}: {reason.message}" for reason in plan.blocked]
 
 
@@ -41,9 +48,18 @@ def test_all_addons_are_listed_with_their_packages():
         annotated(nfs(), virtual_address="192.0.2.101"),
         hosts=[empty_host(name, system=System(needrestart=name == "store-c")) for name in NAMES],
     )
-    on_two = ("haproxy.rgw.s3", "drain.rgw.s3", "keepalived.rgw.s3", "keepalived.nfs.shares")
+    addons_on_two_hosts = (
+        "haproxy.rgw.s3",
+        "drain.rgw.s3",
+        "keepalived.rgw.s3",
+        "keepalived.nfs.shares",
+    )
     assert places(plan.later) == {
-        *(f"{name} {host}" for name in (*on_two, "orch-backend") for host in NAMES[:2]),
+        *(
+            f"{name} {host}"
+            for name in (*addons_on_two_hosts, "orch-backend")
+            for host in NAMES[:2]
+        ),
         *(f"node-exporter {host}" for host in NAMES),
         *(f"{name} store-c" for name in ("prometheus", "alertmanager", "probe", "needrestart")),
         "mgr module ceph_orchestrator",
@@ -60,21 +76,24 @@ def test_a_cluster_without_addons_has_nothing_for_later():
 
 
 def test_a_container_needs_no_protection_from_needrestart():
+    """A new daemon in a container is predicted to have a unit, which marks it as a container."""
     host = empty_host("store-a", runtime=Runtime.PODMAN)
-    coming = list(new_daemons.daemon_creations(first_plan(cluster()).changes))
-    after = new_daemons.with_daemons(facts.changed(facts.empty(), host), coming)
+    daemon_creations = list(new_daemons.daemon_creations(first_plan(cluster()).changes))
+    after = new_daemons.with_daemons(facts.changed(facts.empty(), host), daemon_creations)
     assert {bool(daemon.unit) for daemon in after.hosts["store-a"].daemons} == {True}
 
 
 def test_a_new_store_of_an_existing_cluster_shows_its_addons():
-    seen = facts.healthy()
-    for host in tuple(seen.hosts.values()):
-        ready = empty_host(host.name)
-        host = replace(host, binaries=ready.binaries, interfaces=ready.interfaces)  # noqa: PLW2901
-        seen = facts.changed(seen, host)
-    seen = replace(seen, cluster=replace(seen.cluster, pools=(), made={}))
-    wanted = objects(cluster(), annotated(store(), virtual_address=ADDRESS))
-    plan = planner.plan(wanted, seen, planner.Memory())
+    cluster_facts = facts.healthy()
+    for host in tuple(cluster_facts.hosts.values()):
+        equipped_host = empty_host(host.name)
+        host = replace(host, binaries=equipped_host.binaries, interfaces=equipped_host.interfaces)  # noqa: PLW2901
+        cluster_facts = facts.changed(cluster_facts, host)
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, pools=(), made={})
+    )
+    manifest_objects = objects(cluster(), annotated(store(), virtual_address=ADDRESS))
+    plan = planner.plan(manifest_objects, cluster_facts, planner.Memory())
     assert {"haproxy.rgw.s3 store-a", "keepalived.rgw.s3 store-b"} <= places(plan.later)
 
 
@@ -171,8 +190,8 @@ def test_a_pool_may_have_each_class_that_ceph_may_give_a_disk():
 
 
 def test_racks_in_the_hosts_own_ceph_conf_count():
-    lines = {name: f"root=default rack=of-{name} host={name}" for name in NAMES}
-    hosts = [empty_host(name, conf=Conf(crush_location=lines[name])) for name in NAMES]
+    crush_locations = {name: f"root=default rack=of-{name} host={name}" for name in NAMES}
+    hosts = [empty_host(name, conf=Conf(crush_location=crush_locations[name])) for name in NAMES]
     in_racks = pool(replicated={"size": 3}, failureDomain="rack")
     assert first_plan(cluster(), in_racks, hosts=hosts).blocked == ()
 

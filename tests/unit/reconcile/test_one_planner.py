@@ -1,4 +1,9 @@
-"""All planners share one view, steps declare their effects, and preparations follow their steps."""
+"""All planners share one view, steps declare their effects, and preparations follow their steps.
+
+A change's `stops` names the daemon that it stops for a while, and `ends` the one that it stops for
+good. `store()` is a CephObjectStore, `annotated` adds `ceph-orchestrator/` annotations, and
+`facts.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 
@@ -23,6 +28,7 @@ MON, POD = Subject(DaemonType.MON, "a"), Subject(Noun.DEPLOYMENT, "nvmeof-a")
 def test_a_change_of_a_daemon_stops_it_unless_its_planner_says_otherwise(action, subject):
     change = Change(action=action, subject=subject, reason="")
     restarts = action in {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
+    # A subject is a string, so multiplying it by False gives "".
     assert (change.stops, change.ends) == (subject * restarts, subject * (action is Action.REMOVE))
     harmless = replace(change, stops="", ends="")
     assert (harmless.stops, harmless.ends) == ("", "")
@@ -46,11 +52,13 @@ def test_a_step_says_what_it_destroys(action, subject, destroys):
 
 
 def config_step(change, **more):
+    """Return a step that makes this one change in Ceph's settings."""
     place = {"fsid": facts.OURS, "mons": (), "admin_host": "store-a"}
     return ConfigStep(phase=Phase.SETTINGS, changes=(change,), **place, **more)
 
 
 def setting(name, **more):
+    """Return a step that sets the setting `name`. `more` has further fields of the step."""
     change = Change(action=Action.SET, subject=Subject(Noun.PART, name), reason="")
     return config_step(change, **more)
 
@@ -81,42 +89,47 @@ def test_a_preparation_runs_once_before_the_first_step_that_is_left(failed, expe
 def test_no_planner_puts_anything_on_a_host_that_is_not_the_clusters(stranger):
     ours = (empty_host(name) for name in new_clusters.NAMES)
     identity = StoredIdentity(fsid=facts.OURS, established=False)
-    seen = Facts(hosts=facts.hosts(stranger, *ours), identity=identity)
+    cluster_facts = Facts(hosts=facts.hosts(stranger, *ours), identity=identity)
     monitored = annotated(cluster(), prometheus_hosts="store-c")
-    wanted = new_clusters.objects(monitored, filesystem(), store(), nfs())
-    plan = planner.plan(wanted, seen, planner.Memory())
+    objects = new_clusters.objects(monitored, filesystem(), store(), nfs())
+    plan = planner.plan(objects, cluster_facts, planner.Memory())
     changes = (*plan.changes, *plan.later)
-    assert {DaemonType.MDS, DaemonType.RGW, DaemonType.NFS} <= {x.subject.noun for x in changes}
+    assert {DaemonType.MDS, DaemonType.RGW, DaemonType.NFS} <= {
+        change.subject.noun for change in changes
+    }
     assert [change for change in changes if change.host == stranger.name] == []
 
 
 def with_hosts(*hosts):
     """Return a healthy cluster whose inventory has groups for its mons and OSDs, and more hosts."""
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     members = (
         replace(host, groups=("mons", "osds"), binaries=(*host.binaries, "radosgw"))
-        for host in seen.hosts.values()
+        for host in cluster_facts.hosts.values()
     )
     users = (AuthEntity(entity="client.rgw.s3.a", caps={}),)
-    return facts.changed(seen, *members, *hosts, cluster=replace(seen.cluster, auth=users))
+    return facts.changed(
+        cluster_facts, *members, *hosts, cluster=replace(cluster_facts.cluster, auth=users)
+    )
 
 
 def test_a_gateway_on_an_unreachable_host_without_a_group_is_not_created_again():
-    seen = with_hosts(facts.silent("gateway-a"))
-    plan = planner.plan(new_clusters.objects(cluster(), store()), seen, planner.Memory())
+    cluster_facts = with_hosts(facts.silent("gateway-a"))
+    plan = planner.plan(new_clusters.objects(cluster(), store()), cluster_facts, planner.Memory())
     assert DaemonType.RGW not in {change.subject.noun for change in plan.changes}
     assert "NoDaemonLeft" in {reason.code for reason in plan.blocked}
 
 
 def test_the_admins_workstation_gets_a_keyring_that_the_manifest_sends_there():
     client = new_clusters.document("CephClient", "app", caps={"mon": "allow r"})
-    wanted = new_clusters.objects(cluster(), annotated(client, keyring_hosts="localhost"))
-    seen = with_hosts(empty_host("localhost", hostname="laptop"))
-    plan = planner.plan(wanted, seen, planner.Memory())
+    objects = new_clusters.objects(cluster(), annotated(client, keyring_hosts="localhost"))
+    cluster_facts = with_hosts(empty_host("localhost", hostname="laptop"))
+    plan = planner.plan(objects, cluster_facts, planner.Memory())
     assert "localhost" in {change.host for change in plan.changes}
 
 
 def test_the_released_entry_gives_the_plan_of_the_product():
-    seen, spec = facts.empty(*new_clusters.NAMES), facts.spec()
-    assert planning.plan(spec, seen).steps
-    assert planning.plan(spec, seen) == plan_for(spec, seen)
+    """The public `planning.plan` gives the same plan as the planner that a run uses."""
+    host_facts, spec = facts.empty(*new_clusters.NAMES), facts.spec()
+    assert planning.plan(spec, host_facts).steps
+    assert planning.plan(spec, host_facts) == plan_for(spec, host_facts)

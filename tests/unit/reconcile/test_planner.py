@@ -1,4 +1,8 @@
-"""The whole plan follows from objects, facts and memory alone."""
+"""The whole plan follows from objects, facts and memory alone.
+
+`room(3)` simulates three empty hosts, and `world` joins them with fake stores. `Memory` is what a
+run remembers between its rounds, such as the hosts and the steps that have failed.
+"""
 
 from copy import deepcopy
 
@@ -18,8 +22,9 @@ OBJECTS = Objects(cluster=cluster(mon={"count": 3}), children=())
 
 @pytest.fixture
 def facts():
-    wanted = OBJECTS.cluster
-    return get_or_gather_facts(wanted.key, world(wanted, room(3)), wanted)[0]
+    """Return the facts that are gathered from three empty hosts."""
+    ceph_cluster = OBJECTS.cluster
+    return get_or_gather_facts(ceph_cluster.key, world(ceph_cluster, room(3)), ceph_cluster)[0]
 
 
 def test_a_failed_host_is_skipped_and_the_arguments_stay_as_they_were(facts):

@@ -1,6 +1,11 @@
 """Test one reconcile pass: collect facts, plan, run one step, collect facts again.
 
 The tests also check the status at every stage.
+
+`world` joins simulated hosts with fake stores. `machines.runs` lists the playbooks that ran, and
+`machines.cut_after = n` interrupts the next one after n actions. `identities.made` counts the
+generated fsids; an identity is `established` once its mons had a quorum. A result has the `step`
+that ran, its Ansible `outcome`, and the `plan` that remains. A "look" is a run of facts.yml.
 """
 
 from dataclasses import replace
@@ -33,24 +38,29 @@ The first run creates the cluster.
 
 @pytest.fixture
 def machines():
+    """Return three simulated hosts, store-1 to store-3, with one blank disk each."""
     return room(3, 1)
 
 
 @pytest.fixture
 def the_world(machines):
+    """Return a world whose manifest asks for three mons and two mgrs."""
     return world(cluster(**THREE), machines)
 
 
 def passes(the_world, count):
+    """Call `reconcile` `count` times, and return the results. Each call runs at most one step."""
     return [reconcile(KEY, the_world) for _ in range(count)]
 
 
 def phases(the_world):
-    return [(one["phase"], one["message"]) for one in the_world.statuses.history]
+    """Return the phase and the message of each status that was written."""
+    return [(status["phase"], status["message"]) for status in the_world.statuses.history]
 
 
 @pytest.fixture
 def with_dashboard(machines):
+    """Return a world like `the_world`, whose manifest also enables the dashboard."""
     return world(cluster(**THREE, **DASHBOARD), machines)
 
 
@@ -84,14 +94,14 @@ def test_the_status_is_written_before_and_after_each_step(with_dashboard):
 
 
 def test_steps_are_announced_before_they_run(with_dashboard, machines):
-    seen = []
-    with_dashboard.on_step = lambda plan, step: seen.append(
+    announcements = []
+    with_dashboard.on_step = lambda plan, step: announcements.append(
         (len(plan.steps), type(step), machines.runs[-1])
     )
 
     passes(with_dashboard, 2)
 
-    assert seen == [(2, CreationStep, "facts.yml"), (1, MgrStep, "site.yml")]
+    assert announcements == [(2, CreationStep, "facts.yml"), (1, MgrStep, "site.yml")]
 
 
 def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(the_world):
@@ -104,24 +114,24 @@ def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(the
 
 def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(the_world, machines):
     passes(the_world, 4)
-    again = world(cluster(**THREE), machines)
+    new_workstation = world(cluster(**THREE), machines)
 
-    result = reconcile(KEY, again)
+    result = reconcile(KEY, new_workstation)
 
     assert result.plan.converged
-    assert again.identities.stored.fsid == next(iter(machines.fsids))
-    assert again.identities.made == 0
+    assert new_workstation.identities.stored.fsid == next(iter(machines.fsids))
+    assert new_workstation.identities.made == 0
 
 
 def test_another_clusters_stored_identity_is_not_written_over(the_world, machines):
     passes(the_world, 4)
-    again = world(cluster(**THREE), machines)
-    again.identities.stored = StoredIdentity(fsid="ffffffff", established=False)
+    new_workstation = world(cluster(**THREE), machines)
+    new_workstation.identities.stored = StoredIdentity(fsid="ffffffff", established=False)
 
-    result = reconcile(KEY, again)
+    result = reconcile(KEY, new_workstation)
 
-    assert [one.code for one in result.plan.blocked] == ["FsidMismatch"]
-    assert again.identities.stored == StoredIdentity(fsid="ffffffff", established=False)
+    assert [reason.code for reason in result.plan.blocked] == ["FsidMismatch"]
+    assert new_workstation.identities.stored == StoredIdentity(fsid="ffffffff", established=False)
 
 
 def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(the_world, machines):
@@ -149,7 +159,10 @@ def test_ready_survives_a_later_failure(the_world, machines):
 
     passes(the_world, 1)
 
-    assert [(one["type"], one["status"]) for one in the_world.statuses.status["conditions"]] == [
+    assert [
+        (condition["type"], condition["status"])
+        for condition in the_world.statuses.status["conditions"]
+    ] == [
         ("Healthy", "True"),
         ("Ready", "True"),
         ("UpToDate", "False"),
@@ -163,7 +176,7 @@ def test_a_blocked_pass_runs_nothing(the_world, machines):
     (result,) = passes(the_world, 1)
 
     assert machines.runs == ["facts.yml"]
-    assert [one.code for one in result.plan.blocked] == ["ClusterStateUnknown"]
+    assert [reason.code for reason in result.plan.blocked] == ["ClusterStateUnknown"]
     assert the_world.statuses.status["state"] == "Error"
     assert the_world.statuses.status["message"].startswith("store-2: cluster state unknown: ")
 
@@ -193,9 +206,9 @@ def test_a_cluster_that_is_gone_needs_nothing(the_world, machines):
 
 
 def test_a_look_changes_nothing_but_facts_and_status(the_world, machines):
-    seen = refresh_status(KEY, the_world)
+    outcome = refresh_status(KEY, the_world)
 
-    assert seen.ok
+    assert outcome.ok
     assert machines.runs == ["facts.yml"]
     assert the_world.statuses.status["message"] == "Configuring the Ceph cluster"
     assert the_world.identities.made == 0
@@ -205,10 +218,10 @@ def test_a_look_that_was_cut_short_says_nothing_new(the_world, machines, monkeyp
     passes(the_world, 4)
     before = the_world.statuses.status
     the_world.cache.facts.clear()
-    seen = replace(machines.observe(), ok=False, canceled=True, reports={})
-    monkeypatch.setattr(type(machines), "observe", lambda *_: seen)
+    canceled_outcome = replace(machines.observe(), ok=False, canceled=True, reports={})
+    monkeypatch.setattr(type(machines), "observe", lambda *_: canceled_outcome)
 
-    assert refresh_status(KEY, the_world) is seen
+    assert refresh_status(KEY, the_world) is canceled_outcome
     assert the_world.statuses.status is before
 
 
@@ -228,6 +241,7 @@ def test_a_look_that_was_cut_short_says_nothing_new(the_world, machines, monkeyp
     ],
 )
 def test_asked_nobody_is_true_if_no_host_answered_or_refused(values, expected):
+    """A run counts as failed before any result if no host reported or was found unreachable."""
     assert failed_before_any_result(Outcome(run="1", playbook="facts.yml", **values)) is expected
 
 
@@ -266,6 +280,7 @@ def test_a_rehearsal_checks_each_step_and_remembers_nothing(with_dashboard, mach
     [({}, {}), ({"allowOsdCrushWeightUpdate": True}, {"facts_grown_osds": True})],
 )
 def test_sizes_of_osds_are_asked_for_only_where_the_manifest_needs_them(machines, storage, asked):
-    given = cluster(**THREE, storage={"useAllNodes": True, "useAllDevices": True, **storage})
-    refresh_status(KEY, world(given, machines))
+    ceph_cluster = cluster(**THREE, storage={"useAllNodes": True, "useAllDevices": True, **storage})
+    refresh_status(KEY, world(ceph_cluster, machines))
+    # `machines.asked` has the extra variables of the last playbook.
     assert machines.asked == asked

@@ -1,6 +1,11 @@
 """Test OSD restarts over several reconcile passes.
 
 Ceph must allow each restart, and may refuse for 10 minutes.
+
+`world` joins simulated hosts with fake stores. `machines.refusals` has Ceph's reason for each OSD
+that may not stop, and `machines.together` says how many may stop at once. `machines.restarted`
+lists the batches of restarted OSDs, and `machines.runs` the playbooks. facts.yml (a "look") gathers
+facts and can ask Ceph which OSDs may stop; `plan.asks` means that this answer is needed.
 """
 
 from datetime import timedelta
@@ -20,10 +25,12 @@ THREE = {"mon": {"count": 3}, "mgr": {"count": 2}}
 
 @pytest.fixture
 def machines():
+    """Return three simulated hosts, store-1 to store-3, with one blank disk each."""
     return room(3, 1)
 
 
 def passes(the_world, count):
+    """Call `reconcile` `count` times, and return the results. Each call runs at most one step."""
     return [reconcile(KEY, the_world) for _ in range(count)]
 
 
@@ -31,6 +38,7 @@ def outdate(machines, *osds):
     """Mark the given OSDs as running with outdated settings."""
     for _, unit in machines.units("osd"):
         if int(unit.id) in osds:
+            # `record` is the config hash with which the daemon was started.
             unit.record = "0000.net"
 
 
@@ -83,6 +91,7 @@ def test_it_is_tried_again_later_and_asked_with_the_look(built, machines):
 
 
 def going_on(built):
+    """Edit the manifest so that an OSD restarts anyway after ten minutes of refusals."""
     built.specs.cluster = cluster(**THREE, continueUpgradeAfterChecksEvenIfNotHealthy=True)
 
 
@@ -92,8 +101,8 @@ def after(built, minutes):
     The caches are cleared first, like in a new orchestrator that knows only the status.
     """
     built.now = lambda: NOW + timedelta(minutes=minutes)
-    for known in (built.cache.facts, built.cache.restarts, built.cache.refused):
-        known.clear()
+    for cache in (built.cache.facts, built.cache.restarts, built.cache.refused):
+        cache.clear()
     return reconcile(KEY, built)
 
 
@@ -121,6 +130,7 @@ def test_the_next_refusal_counts_for_ten_minutes_too(built, machines):
 
 
 def test_a_yes_in_between_ends_the_count(built, machines):
+    """When Ceph lets one OSD stop, the ten minutes begin anew for the others."""
     going_on(built)
     machines.refusals = dict.fromkeys(range(3), WHY)
     after(built, 0)
@@ -133,6 +143,7 @@ def test_a_yes_in_between_ends_the_count(built, machines):
 
 
 def test_new_osds_come_before_the_question(built, machines):
+    """A new disk gets its OSD before Ceph is asked whether other OSDs may stop."""
     machines.refusals = dict.fromkeys(range(3), WHY)
     machines.machines["store-2"].disks.append(Disk("sdz"))
 

@@ -1,4 +1,10 @@
-"""Kubernetes is asked only when a stop is due, and its answer holds whichever operation stops."""
+"""Kubernetes is asked only when a stop is due, and its answer holds whichever operation stops.
+
+The question is whether a daemon could start again after a stop. An "edit" is a function that
+changes the facts of a healthy cluster: `cases.pods` turns the daemons into pods, `cases.restart`
+requests a restart, `cases.daemon` sets fields of a daemon, `cases.may_stop` lets Ceph allow the
+stop of an OSD, and `cases.old_keys` makes keys due for rotation.
+"""
 
 from functools import partial
 
@@ -17,10 +23,13 @@ NEW_KEYS = {
 
 
 def plan_with(edits, refused=(), **fields):
-    """Return the plan, and the daemons about which Kubernetes was asked."""
-    seen, asked = cases.cluster(), []
+    """Return the plan, and the daemons about which Kubernetes was asked.
+
+    `refused` names the daemons that could not start again. `fields` go into the cluster's spec.
+    """
+    cluster_facts, asked = cases.cluster(), []
     for edit in edits:
-        seen = edit(seen)
+        cluster_facts = edit(cluster_facts)
 
     def ask(question):
         asked.extend(question)
@@ -28,16 +37,18 @@ def plan_with(edits, refused=(), **fields):
 
     plan_again = partial(plan_for, facts.spec(mgr={"count": 2}, **fields))
     _, plan = start_checks.plan_with_answers(
-        seen, plan_again(seen), plan_again, ask, all_steps=True
+        cluster_facts, plan_again(cluster_facts), plan_again, ask, all_steps=True
     )
     return plan, asked
 
 
 def stops(plan):
+    """Return the names of the daemons that the plan's steps stop."""
     return [name for step in plan.steps for name in step.stops]
 
 
 def edited(name):
+    """Return an edit that gives the daemon outdated settings, so that it needs an update."""
     return cases.daemon(name, record="earlier.settings", described={"labels.team": "other"})
 
 

@@ -1,4 +1,9 @@
-"""The page is valid HTML, escaped, needs no other files, and is accessible."""
+"""The page is valid HTML, escaped, needs no other files, and is accessible.
+
+`reports.full` is the record of a failed run that fills every section. Its texts contain a given
+word, by default "plain". `reports.HOSTILE` is text that must be escaped, and `reports.KEY` looks
+like a cephx key.
+"""
 
 import itertools
 import re
@@ -20,7 +25,10 @@ CSS = (Path(pages.__file__).parent / "page.css").read_text()
 
 
 class Page(HTMLParser):
-    """A parsed HTML page: its elements with attributes, its texts, and wrongly closed tags."""
+    """A parsed HTML page: its elements with attributes, its texts, and wrongly closed tags.
+
+    `open` has the tags that are not closed yet, and `crossed` the end tags that did not match.
+    """
 
     def __init__(self, text):
         super().__init__()
@@ -44,16 +52,18 @@ class Page(HTMLParser):
             self.texts.append(data)
 
     def named(self, *tags):
+        """Return the attributes of each element that has one of these tags."""
         return [attrs for tag, attrs in self.elements if tag in tags]
 
 
 def made(tmp_path, names=NAMES, word="plain", record=None, status=None):
+    """Return the HTML of the report for the hosts `names`, with `word` in its texts."""
     record = record or reports.full(names, word)
     for run in record.runs:
         reports.write_events(tmp_path, run.run, reports.events(names, word))
-    found = {run.run: tasks.read(tmp_path, run.run, run.playbook) for run in record.runs}
+    tasks_by_run = {run.run: tasks.read(tmp_path, run.run, run.playbook) for run in record.runs}
     status = reports.status(names, word) if status is None else status
-    return pages.page(record, found, status, MADE)
+    return pages.page(record, tasks_by_run, status, MADE)
 
 
 def contrast(one, other):
@@ -63,8 +73,9 @@ def contrast(one, other):
 
 
 def luminance(colour):
+    """Return the WCAG 2 relative luminance of a colour such as #abc or #0a0b0c."""
     digits = colour.removeprefix("#")
-    digits = "".join(2 * one for one in digits) if len(digits) == 3 else digits
+    digits = "".join(2 * digit for digit in digits) if len(digits) == 3 else digits
     parts = [int(digits[n : n + 2], 16) / 255 for n in (0, 2, 4)]
     linear = [p / 12.92 if p <= 0.04045 else ((p + 0.055) / 1.055) ** 2.4 for p in parts]
     return sum(weight * part for weight, part in zip((0.2126, 0.7152, 0.0722), linear, strict=True))
@@ -113,23 +124,23 @@ def test_hostile_names_stay_text(tmp_path):
 
 
 def test_the_page_is_well_formed(tmp_path):
-    found = Page(made(tmp_path))
+    page = Page(made(tmp_path))
 
-    assert (found.open, found.crossed) == ([], [])
+    assert (page.open, page.crossed) == ([], [])
     assert made(tmp_path / "again").startswith("<!DOCTYPE html>")
 
 
 def test_nothing_is_fetched_and_nothing_runs(tmp_path):
     text = made(tmp_path)
-    found = Page(text)
+    page = Page(text)
 
-    assert not found.named("script", "link", "img", "iframe", "object", "embed", "base", "form")
-    attributes = [(name, value) for _, attrs in found.elements for name, value in attrs.items()]
+    assert not page.named("script", "link", "img", "iframe", "object", "embed", "base", "form")
+    attributes = [(name, value) for _, attrs in page.elements for name, value in attrs.items()]
     assert not [name for name, _ in attributes if name.startswith("on") or name == "src"]
     hrefs = [value for name, value in attributes if name == "href"]
     assert all(value.startswith("#") for value in hrefs)
     assert not re.search(r"https?://|//\w|@import|url\(|javascript:", text)
-    policies = [one["content"] for one in found.named("meta") if "http-equiv" in one]
+    policies = [meta["content"] for meta in page.named("meta") if "http-equiv" in meta]
     assert policies == ["default-src 'none'; style-src 'unsafe-inline'"]
 
 
@@ -142,40 +153,42 @@ def test_no_key_reaches_the_page(tmp_path):
 
 
 def test_screen_readers_get_the_same_content(tmp_path):
-    found = Page(made(tmp_path))
+    page = Page(made(tmp_path))
 
-    assert found.named("html") == [{"lang": "en"}]
-    headings = [int(tag[1]) for tag, _ in found.elements if re.fullmatch(r"h\d", tag)]
+    assert page.named("html") == [{"lang": "en"}]
+    headings = [int(tag[1]) for tag, _ in page.elements if re.fullmatch(r"h\d", tag)]
     assert headings[0] == 1
     assert all(after - before <= 1 for before, after in itertools.pairwise(headings))
-    assert len(found.named("table")) == len(found.named("caption"))
-    assert all(one["scope"] == "col" for one in found.named("th"))
-    assert all(one.get("aria-label") or one.get("aria-hidden") for one in found.named("svg"))
-    ids = [attrs["id"] for _, attrs in found.elements if "id" in attrs]
+    assert len(page.named("table")) == len(page.named("caption"))
+    assert all(header["scope"] == "col" for header in page.named("th"))
+    assert all(svg.get("aria-label") or svg.get("aria-hidden") for svg in page.named("svg"))
+    ids = [attrs["id"] for _, attrs in page.elements if "id" in attrs]
     assert len(ids) == len(set(ids))
-    links = {one["href"] for one in found.named("a")}
-    assert {one.removeprefix("#") for one in links if one.startswith("#")} == set(ids)
+    links = {anchor["href"] for anchor in page.named("a")}
+    assert {link.removeprefix("#") for link in links if link.startswith("#")} == set(ids)
 
 
 def test_codes_link_to_their_explanation_on_the_page(tmp_path):
-    found = Page(made(tmp_path))
+    page = Page(made(tmp_path))
 
-    assert {one["href"] for one in found.named("a") if one["href"].startswith("#code-")} == {
+    assert {
+        anchor["href"] for anchor in page.named("a") if anchor["href"].startswith("#code-")
+    } == {
         "#code-devicesskipped",
         "#code-filesystem",
         "#code-nodevices",
     }
-    assert any("It holds a file system" in text for text in found.texts)
-    assert not [text for text in found.texts if "**" in text or "`" in text]
+    assert any("It holds a file system" in text for text in page.texts)
+    assert not [text for text in page.texts if "**" in text or "`" in text]
 
 
 def test_a_code_without_an_explanation_has_no_link(tmp_path):
     record = reports.full(NAMES)
     other = replace(record.blocked[0], code="OfALaterRelease")
-    found = Page(made(tmp_path, record=replace(record, blocked=(other,))))
+    page = Page(made(tmp_path, record=replace(record, blocked=(other,))))
 
-    assert "OfALaterRelease" in {text.strip() for text in found.texts}
-    assert "#code-ofalaterrelease" not in {one["href"] for one in found.named("a")}
+    assert "OfALaterRelease" in {text.strip() for text in page.texts}
+    assert "#code-ofalaterrelease" not in {anchor["href"] for anchor in page.named("a")}
 
 
 def test_every_cell_names_its_column(tmp_path):
@@ -183,17 +196,18 @@ def test_every_cell_names_its_column(tmp_path):
 
     A narrow page shows these names instead of the table header.
     """
-    found = Page(made(tmp_path))
+    page = Page(made(tmp_path))
 
-    assert all(one["data-label"] for one in found.named("td"))
+    assert all(cell["data-label"] for cell in page.named("td"))
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark", "print"])
 def test_texts_and_bars_have_enough_contrast(scheme):
-    sets = [
-        dict(re.findall(r"--([\w-]+): (#\w+)", one)) for one in re.findall(r":root \{[^}]*", CSS)
+    palettes = [
+        dict(re.findall(r"--([\w-]+): (#\w+)", css_rule))
+        for css_rule in re.findall(r":root \{[^}]*", CSS)
     ]
-    colours = dict(zip(("light", "dark", "print"), sets, strict=True))[scheme]
+    colours = dict(zip(("light", "dark", "print"), palettes, strict=True))[scheme]
 
     for ground in (colours["ground"], colours["card"]):
         for name in ("text", "soft", "good", "warn", "bad", "link"):
@@ -214,12 +228,13 @@ def test_a_run_that_found_nothing_to_do_says_so(tmp_path):
 
 
 def test_a_large_cluster_stays_a_page(tmp_path):
+    """The timeline of 200 hosts draws only 60 of them, and counts the rest."""
     names = [f"store-{number}" for number in range(200)]
-    found = Page(made(tmp_path, names))
+    page = Page(made(tmp_path, names))
 
-    lanes = [one for one in found.named("svg") if " task" in one.get("aria-label", "")]
+    lanes = [svg for svg in page.named("svg") if " task" in svg.get("aria-label", "")]
     assert len(lanes) == 60
-    assert "140 more hosts worked less long and are not drawn." in " ".join(found.texts)
+    assert "140 more hosts worked less long and are not drawn." in " ".join(page.texts)
 
 
 def test_a_running_run_looks_different_from_a_killed_one():

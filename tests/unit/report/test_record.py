@@ -1,4 +1,9 @@
-"""The record of a run is read back unchanged, and agrees with what `run` has printed."""
+"""The record of a run is read back unchanged, and agrees with what `run` has printed.
+
+`reports.record()` is the record of a run that has just begun, and `reports.full(hosts)` that of a
+failed run with all fields filled. `document` turns a record into JSON data, and `with_end` adds the
+result; `left` then has the changes that were not made. `fakes.silent` is an unreachable host.
+"""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -65,14 +70,16 @@ def test_the_ending_is_the_one_of_the_exit_code(
 
 
 def test_the_end_adds_what_is_left_and_a_run_without_progress() -> None:
+    """`with_end` adds the remaining changes, and a playbook that failed before any event."""
     failure = Failure(host="localhost", task="", message="ERROR! no module named x")
     outcome = Outcome(ok=False, run="9-osd", playbook="osd.yml", failures=(failure,))
-    found = with_end(reports.record(), Result(plan=Plan(steps=(STEP,)), outcome=outcome), "now")
-    assert found.runs == (PlaybookRun(run="9-osd", playbook="osd.yml"),)
-    assert (found.left, found.failures, found.ended) == (STEP.changes, (failure,), "now")
+    record = with_end(reports.record(), Result(plan=Plan(steps=(STEP,)), outcome=outcome), "now")
+    assert record.runs == (PlaybookRun(run="9-osd", playbook="osd.yml"),)
+    assert (record.left, record.failures, record.ended) == (STEP.changes, (failure,), "now")
 
 
 def test_a_failed_run_leaves_the_hosts_of_an_earlier_look() -> None:
+    """A result without facts keeps the hosts that the record already has."""
     before = reports.full(["store-1"])
     outcome = Outcome(ok=False, run="1", playbook="osd.yml")
     assert with_end(before, Result(plan=Plan(), outcome=outcome), "now").hosts == before.hosts
@@ -98,9 +105,9 @@ def test_hosts_say_what_systemd_and_ceph_say_of_their_daemons() -> None:
     hosts = {"store-a": fakes.host("store-a", daemons=daemons), "store-b": fakes.silent("store-b")}
     facts = Facts(hosts=MappingProxyType(hosts), cluster=cluster)
 
-    seen, silent = host_summaries(facts)
+    reachable, unreachable = host_summaries(facts)
 
-    assert [(one.name, one.running, one.state) for one in seen.daemons] == [
+    assert [(daemon.name, daemon.running, daemon.state) for daemon in reachable.daemons] == [
         ("mon.a", True, "running, in quorum"),
         ("mon.z", False, "failed, not in quorum"),
         ("mgr.a", True, "running, active"),
@@ -109,7 +116,7 @@ def test_hosts_say_what_systemd_and_ceph_say_of_their_daemons() -> None:
         ("osd.4", False, "inactive, down and out"),
         ("osd.99", True, "running"),
     ]
-    assert seen.address == "192.0.2.1"
-    assert silent.error == "connection timed out"
-    (unheard, _) = host_summaries(replace(facts, cluster=None))
-    assert unheard.daemons[0].state == "running"
+    assert reachable.address == "192.0.2.1"
+    assert unreachable.error == "connection timed out"
+    (without_ceph_state, _) = host_summaries(replace(facts, cluster=None))
+    assert without_ceph_state.daemons[0].state == "running"

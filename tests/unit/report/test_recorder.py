@@ -26,6 +26,8 @@ STEP = MgrStep(
 
 
 class ProgressView:
+    """A fake display that collects in `seen` what the recorder passes on."""
+
     def __init__(self) -> None:
         self.seen: list[object] = []
 
@@ -37,22 +39,24 @@ class ProgressView:
 
 
 def progress(run: str, playbook: str = "facts.yml") -> Progress:
+    """Return a progress event of the playbook run with the id `run`."""
     return Progress(run=run, playbook=playbook, kind="task")
 
 
 def recorder() -> tuple[Recorder, ProgressView, list[RunRecord]]:
+    """Return a recorder, its display, and the list of the records that it has written."""
     view, written = ProgressView(), []
     return Recorder(view, written.append, lambda: NOW, lambda: None), view, written
 
 
 def test_each_run_is_noted_once_with_the_changes_of_its_step():
-    one, view, written = recorder()
-    one.begin(cluster())
-    one.on_progress(progress("1-facts"))
-    one.on_progress(progress("1-facts"))
-    one.on_step(Plan(steps=(STEP,)), STEP)
-    one.on_progress(progress("2-mgr", "mgr.yml"))
-    one.on_progress(progress("3-facts"))
+    run_recorder, view, written = recorder()
+    run_recorder.begin(cluster())
+    run_recorder.on_progress(progress("1-facts"))
+    run_recorder.on_progress(progress("1-facts"))
+    run_recorder.on_step(Plan(steps=(STEP,)), STEP)
+    run_recorder.on_progress(progress("2-mgr", "mgr.yml"))
+    run_recorder.on_progress(progress("3-facts"))
 
     runs = [(run.run, run.playbook, run.changes) for run in written[-1].runs]
     assert runs == [
@@ -66,28 +70,29 @@ def test_each_run_is_noted_once_with_the_changes_of_its_step():
 
 
 def test_a_killed_run_leaves_a_record_without_an_end():
-    one, _, written = recorder()
-    one.begin(cluster())
-    one.on_progress(progress("1-facts"))
+    run_recorder, _, written = recorder()
+    run_recorder.begin(cluster())
+    run_recorder.on_progress(progress("1-facts"))
 
     assert (written[-1].ending, written[-1].ended) == (Ending.OPEN, "")
 
 
 def test_the_end_is_noted_and_the_result_given_on():
-    one, _, written = recorder()
-    one.begin(cluster())
+    run_recorder, _, written = recorder()
+    run_recorder.begin(cluster())
     result = Result(plan=Plan())
 
-    assert one.end(result) is result
+    assert run_recorder.end(result) is result
     assert written[-1].ending is Ending.CONVERGED
 
 
 def test_looks_that_are_no_runs_are_not_noted():
-    one, view, written = recorder()
-    one.on_progress(progress("1-facts"))
-    one.begin(cluster())
-    one.end(Result(plan=Plan()))
-    one.on_progress(progress("2-facts"))
+    """Playbooks that run before `begin` or after `end` are displayed, but not recorded."""
+    run_recorder, view, written = recorder()
+    run_recorder.on_progress(progress("1-facts"))
+    run_recorder.begin(cluster())
+    run_recorder.end(Result(plan=Plan()))
+    run_recorder.on_progress(progress("2-facts"))
 
     assert len(written) == 1
     assert written[0].runs == ()
@@ -95,10 +100,11 @@ def test_looks_that_are_no_runs_are_not_noted():
 
 
 def test_a_killed_run_leaves_the_hosts_of_its_last_look():
+    """A record without an end has the hosts of the facts that were gathered last."""
     written = []
     facts = Facts(hosts={"store-a": fakes.host("store-a")})
-    one = Recorder(ProgressView(), written.append, lambda: NOW, lambda: facts)
-    one.begin(cluster())
-    one.on_progress(progress("2-mon", "mon.yml"))
+    run_recorder = Recorder(ProgressView(), written.append, lambda: NOW, lambda: facts)
+    run_recorder.begin(cluster())
+    run_recorder.on_progress(progress("2-mon", "mon.yml"))
 
     assert [host.name for host in written[-1].hosts] == ["store-a"]

@@ -1,4 +1,9 @@
-"""Test the rows and numbers in the sections of the report page."""
+"""Test the rows and numbers in the sections of the report page.
+
+`reports.record` is the record of a run that began at `BEGIN`, and `reports.full(hosts)` one with
+all fields filled. `reports.status(hosts)` has one disk for each host. A span is the time from the
+start of a playbook run to its end.
+"""
 
 from datetime import timedelta
 
@@ -7,11 +12,13 @@ from orchestrator.report.record import PlaybookRun
 from orchestrator.report.tasks import TaskResult, TaskState
 from tests.fakes import reports
 
+# The id of a playbook run contains its start time, here 4 seconds after BEGIN.
 RUN = PlaybookRun(run=reports.ident("mon.yml", 4), playbook="mon.yml")
 BEGIN = reports.BEGIN.timestamp()
 
 
 def task(name, host="store-1", after=5.0, seconds=1.0, state=TaskState.OK):
+    """Return the result of a task that starts `after` seconds after BEGIN."""
     return TaskResult(
         run=RUN.run,
         role="mon",
@@ -24,12 +31,14 @@ def task(name, host="store-1", after=5.0, seconds=1.0, state=TaskState.OK):
 
 
 def test_a_run_goes_from_its_name_to_its_last_task():
+    """A span begins at the time in the run's id, and ends with the last task."""
     (span,) = sections.spans(reports.record(runs=(RUN,)), {RUN.run: [task("x"), task("y")]})
 
     assert (span.name, span.start - BEGIN, span.end - BEGIN) == ("mon", 4.0, 6.0)
 
 
 def test_a_run_of_another_name_goes_from_its_first_task():
+    """If the run's id holds no time, the span begins with the first task."""
     run = PlaybookRun(run="7", playbook="mon.yml")
     (span,) = sections.spans(reports.record(runs=(run,)), {"7": [task("x")]})
 
@@ -63,8 +72,8 @@ def test_the_slowest_come_first_and_are_few():
     tasks = {RUN.run: [task(f"Task {n}", seconds=float(n)) for n in range(40)]}
     rows = sections.run_rows(record, tasks, sections.spans(record, tasks))
 
-    found = [one.task for one in sections.slowest_tasks(rows)]
-    assert found == [f"Task {n}" for n in range(39, 39 - sections.SLOWEST, -1)]
+    slowest = [row.task for row in sections.slowest_tasks(rows)]
+    assert slowest == [f"Task {n}" for n in range(39, 39 - sections.SLOWEST, -1)]
 
 
 def test_the_time_of_a_run_without_an_end_is_up_to_its_last_task():
@@ -91,15 +100,15 @@ def test_results_are_in_the_order_of_the_inventory():
     record = reports.full(["store-2", "store-10"])
     tasks = {"1": [task("x", "store-10"), task("x", "other"), task("x", "store-2")]}
 
-    found = [one.host for one in sections.results_in_host_order(record, tasks)]
-    assert found == ["store-2", "store-10", "other"]
+    hosts = [result.host for result in sections.results_in_host_order(record, tasks)]
+    assert hosts == ["store-2", "store-10", "other"]
 
 
 def test_changed_hosts_are_in_the_order_of_the_inventory():
     record = reports.full(["store-2", "store-10"])
     first = record.runs[0].run
     results = [task("x", name, state=TaskState.CHANGED) for name in ("store-10", "store-2")]
-    found = {first: results}
+    tasks_by_run = {first: results}
 
-    (row, *_) = sections.run_rows(record, found, sections.spans(record, found))
+    (row, *_) = sections.run_rows(record, tasks_by_run, sections.spans(record, tasks_by_run))
     assert row.changed_on == "store-2, store-10"

@@ -1,4 +1,8 @@
-"""Only task names, times and states are read from ansible-runner's files."""
+"""Only task names, times and states are read from ansible-runner's files.
+
+`result(host)` is an ansible-runner event of the task "Make the mon", which starts 1 s after `BEGIN`
+and takes 0.5 s. `reports.KEY` looks like a cephx key.
+"""
 
 from dataclasses import fields
 from pathlib import Path
@@ -11,20 +15,22 @@ from tests.fakes.reports import BEGIN, result
 
 
 def states(found: tuple[TaskResult, ...]) -> list[tuple[str, str]]:
-    return [(one.host, str(one.state)) for one in found]
+    """Return the host and the state of each task result."""
+    return [(task.host, str(task.state)) for task in found]
 
 
 def test_results_are_read_in_their_order(tmp_path: Path) -> None:
     events = [result(f"store-{number}", changed=number == 11) for number in range(12)]
     reports.write_events(tmp_path, "1-mon", events)
-    found = read(tmp_path, "1-mon", "mon.yml")
-    assert [one.host for one in found] == [f"store-{number}" for number in range(12)]
-    assert (found[0].state, found[11].state) == (TaskState.OK, TaskState.CHANGED)
-    assert (found[0].role, found[0].task) == ("mon", "Make the mon")
-    assert (found[0].start - BEGIN.timestamp(), found[0].seconds) == (1.0, 0.5)
+    tasks = read(tmp_path, "1-mon", "mon.yml")
+    assert [task.host for task in tasks] == [f"store-{number}" for number in range(12)]
+    assert (tasks[0].state, tasks[11].state) == (TaskState.OK, TaskState.CHANGED)
+    assert (tasks[0].role, tasks[0].task) == ("mon", "Make the mon")
+    assert (tasks[0].start - BEGIN.timestamp(), tasks[0].seconds) == (1.0, 0.5)
 
 
 def test_states_are_those_that_the_progress_view_has_shown(tmp_path: Path) -> None:
+    """Skipped tasks, argument validation, ignored errors and other events are left out."""
     events = [
         result("a", kind="runner_on_failed", changed=True),
         result("b", kind="runner_on_unreachable"),
@@ -36,20 +42,21 @@ def test_states_are_those_that_the_progress_view_has_shown(tmp_path: Path) -> No
     events.append(result("e", kind="runner_on_failed"))
     events[-1]["event_data"]["ignore_errors"] = True
     reports.write_events(tmp_path, "1-mon", events)
-    found = read(tmp_path, "1-mon", "mon.yml")
-    assert states(found) == [("a", "failed"), ("b", "unreachable")]
+    tasks = read(tmp_path, "1-mon", "mon.yml")
+    assert states(tasks) == [("a", "failed"), ("b", "unreachable")]
 
 
 def test_results_of_tasks_are_never_read(tmp_path: Path) -> None:
+    """What a module returned is never read, because it may hold a secret."""
     secret = f"key = {reports.KEY}"
     events = [
         result("a", stdout=secret, msg=secret),
         result("a", kind="runner_on_failed", msg=secret),
     ]
     reports.write_events(tmp_path, "1-mon", events)
-    found = read(tmp_path, "1-mon", "mon.yml")
-    assert len(found) == 2
-    assert reports.KEY not in repr(found)
+    tasks = read(tmp_path, "1-mon", "mon.yml")
+    assert len(tasks) == 2
+    assert reports.KEY not in repr(tasks)
     names = {field.name for field in fields(TaskResult)}
     assert names == {"run", "role", "task", "host", "start", "seconds", "state"}
 
@@ -77,8 +84,8 @@ def test_a_time_without_a_zone_is_utc(tmp_path: Path) -> None:
     event = result("a", after=0)
     event["event_data"]["start"] = BEGIN.replace(tzinfo=None).isoformat()
     reports.write_events(tmp_path, "1-mon", [event])
-    (found,) = read(tmp_path, "1-mon", "mon.yml")
-    assert found.start == BEGIN.timestamp()
+    (task,) = read(tmp_path, "1-mon", "mon.yml")
+    assert task.start == BEGIN.timestamp()
 
 
 def test_a_run_that_was_rotated_away_has_no_results(tmp_path: Path) -> None:

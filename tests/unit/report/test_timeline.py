@@ -1,4 +1,8 @@
-"""The bars of the timeline are in order, stay within the axis, and are few enough to read."""
+"""The bars of the timeline are in order, stay within the axis, and are few enough to read.
+
+A lane has the bars of one host's tasks. `omitted` counts the lanes or bars that are not drawn. A
+bar's `x` and `width` are thousandths of the axis; a tick's `at` is a percentage of it.
+"""
 
 import pytest
 from hypothesis import given
@@ -21,6 +25,7 @@ RUN = Span(name="mon", start=100.0, end=110.0)
 
 
 def task(host="store-1", start=100.0, seconds=1.0, state=TaskState.OK, name="Do it"):
+    """Return the result of one task on one host."""
     return TaskResult(
         run="1", role="mon", task=name, host=host, start=start, seconds=seconds, state=state
     )
@@ -28,33 +33,33 @@ def task(host="store-1", start=100.0, seconds=1.0, state=TaskState.OK, name="Do 
 
 def test_bars_are_thousandths_of_the_whole_time():
     facts = Span(name="facts", start=95.0, end=100.0)
-    found = timeline([facts, RUN], [task(start=102.5, seconds=3.0, state=TaskState.CHANGED)])
+    chart = timeline([facts, RUN], [task(start=102.5, seconds=3.0, state=TaskState.CHANGED)])
 
-    assert found.seconds == 15.0
-    assert found.runs == (
+    assert chart.seconds == 15.0
+    assert chart.runs == (
         Bar(x=0.0, width=333.3, kind="run", title="facts: 5.0 s"),
         Bar(x=333.3, width=666.7, kind="run", title="mon: 10 s"),
     )
-    assert found.lanes[0].bars == (
+    assert chart.lanes[0].bars == (
         Bar(x=500.0, width=200.0, kind="changed", title="Do it: changed, 3.0 s"),
     )
 
 
 def test_a_lane_has_a_description_in_words():
     states = (TaskState.OK, TaskState.CHANGED, TaskState.FAILED, TaskState.UNREACHABLE)
-    found = timeline([RUN], [task(state=state) for state in states])
+    chart = timeline([RUN], [task(state=state) for state in states])
 
-    assert found.lanes[0].label == "store-1: 4 tasks, 1 changed, 2 failed, 4.0 s of work"
+    assert chart.lanes[0].label == "store-1: 4 tasks, 1 changed, 2 failed, 4.0 s of work"
 
 
 def test_hosts_that_failed_and_the_busiest_are_drawn_and_the_rest_counted():
     many = [task(f"store-{n}", seconds=n / 100) for n in range(MOST_LANES + 40)]
     failed = task("store-0", seconds=0.0, state=TaskState.FAILED)
 
-    found = timeline([RUN], [*many, failed])
+    chart = timeline([RUN], [*many, failed])
 
-    names = [lane.name for lane in found.lanes]
-    assert (len(names), found.omitted) == (MOST_LANES, 40)
+    names = [lane.name for lane in chart.lanes]
+    assert (len(names), chart.omitted) == (MOST_LANES, 40)
     assert names[0] == "store-0"
     assert names[1:] == [f"store-{n}" for n in range(41, MOST_LANES + 40)]
 
@@ -79,27 +84,29 @@ def test_a_crowded_lane_shows_the_most_important_tasks():
 )
 def test_no_bar_leaves_the_axis_or_is_too_thin_to_see(times):
     tasks = [task(start=start, seconds=seconds, state=state) for start, seconds, state in times]
-    found = timeline([RUN], tasks)
+    chart = timeline([RUN], tasks)
 
-    for bar in (bar for lane in found.lanes for bar in lane.bars):
+    for bar in (bar for lane in chart.lanes for bar in lane.bars):
         assert bar.width >= 1.5
         assert bar.x >= 0
+        # The margin allows for rounding `x` and `width` to one decimal.
         assert bar.x + bar.width <= AXIS + 0.11
 
 
 def test_a_run_without_tasks_has_a_timeline():
-    found = timeline([], [])
+    chart = timeline([], [])
 
-    assert (found.runs, found.lanes, found.omitted) == ((), (), 0)
+    assert (chart.runs, chart.lanes, chart.omitted) == ((), (), 0)
 
 
 @given(st.floats(0.001, 1_000_000))
 def test_marks_are_few_and_fit(seconds):
-    found = ticks(seconds)
+    axis_ticks = ticks(seconds)
 
-    assert 1 <= len(found) <= MOST_TICKS + 1
-    assert (found[0].at, found[0].text) == (0, "0")
-    assert all(tick.at <= 92 for tick in found)
+    assert 1 <= len(axis_ticks) <= MOST_TICKS + 1
+    assert (axis_ticks[0].at, axis_ticks[0].text) == (0, "0")
+    # The text of a later tick would not fit.
+    assert all(tick.at <= 92 for tick in axis_ticks)
 
 
 @pytest.mark.parametrize(

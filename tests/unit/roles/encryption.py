@@ -5,8 +5,10 @@ import sys
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.lookup import encryption_program
 
+# Without its last line, the source registers its modules in `sys.modules` and runs no command.
 exec(encryption_program.program().removesuffix("module.main()\n"), {})  # noqa: S102 - our own sources
 
+# `program` is the main module. `plain` is the program for OSDs on PVCs without encryption.
 program, https, stores, luks, plain, azure = (
     sys.modules[f"ceph_osd_{name}"]
     for name in ("encryption", "https", "key_stores", "luks", "on_claims", "azure")
@@ -17,7 +19,10 @@ NAME = f"rook-ceph-osd-encryption-key-{CLAIM}"
 
 
 class Secrets(stores.Secrets):
-    """Secrets in memory. The Secret for the key of `CLAIM` exists and is empty."""
+    """Secrets in memory. The Secret for the key of `CLAIM` exists and is empty.
+
+    `held` maps the name of each Secret to its data, which is not base64-encoded.
+    """
 
     def __init__(self, **given):
         self.held = {NAME: {}, **given}

@@ -1,4 +1,9 @@
-"""An OSD is found by its uuid, even if the kernel has renamed its device."""
+"""An OSD is found by its uuid, even if the kernel has renamed its device.
+
+`FOUR` and `FIVE` are the uuids of two OSDs, and `OTHER` is the fsid of another cluster. The "hint"
+is the device on which the OSD was last seen. `script.ceph` returns the uid and gid of the user
+ceph; the tests replace them with -1, which makes chown change nothing.
+"""
 
 import hashlib
 import importlib.util
@@ -20,6 +25,7 @@ SCRIPT = Path(__file__).parents[3] / "roles" / "osd" / "files" / "ceph_osd_activ
 
 @pytest.fixture
 def script() -> ModuleType:
+    """Load the activation script as a fresh module."""
     spec = importlib.util.spec_from_file_location("ceph_osd_activate", SCRIPT)
     assert spec
     assert spec.loader
@@ -29,6 +35,7 @@ def script() -> ModuleType:
 
 
 def disk(folder: Path, name: str, uuid: str, fsid: str = FSID) -> str:
+    """Write a file with an OSD's BlueStore label, which stands for a disk. Return its path."""
     meta = b"\x09\x00\x00\x00ceph_fsid\x24\x00\x00\x00" + fsid.encode()
     path = folder / name
     path.write_bytes(b"bluestore block device\n" + uuid.encode() + b"\n" + meta + bytes(4096))
@@ -37,6 +44,7 @@ def disk(folder: Path, name: str, uuid: str, fsid: str = FSID) -> str:
 
 @pytest.fixture
 def machine(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return a folder whose files sd* are the only block devices that the script finds."""
     monkeypatch.setattr(
         script, "devices", lambda: sorted(str(path) for path in tmp_path.glob("sd*"))
     )
@@ -89,22 +97,22 @@ def volumes(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
 
     Return a list that collects the commands that are run.
     """
-    mark = tmp_path / "sys" / "dm-0" / "dm" / "uuid"
-    mark.parent.mkdir(parents=True)
-    mark.write_text("LVM-abc\n")
+    dm_uuid = tmp_path / "sys" / "dm-0" / "dm" / "uuid"
+    dm_uuid.parent.mkdir(parents=True)
+    dm_uuid.write_text("LVM-abc\n")
     monkeypatch.setattr(script, "SYS", tmp_path / "sys")
     monkeypatch.setattr(script, "OSDS", tmp_path / "osd")
     tags = {"ceph.osd_fsid": FOUR, "ceph.cluster_fsid": FSID}
-    notes = "/usr/lib/x.py:3: DeprecationWarning: {pkg_resources}\n"
-    listed = (notes + json.dumps({"4": [{"tags": tags}], "oops": []}, indent=4)).encode()
-    ran: list[str] = []
+    warning = "/usr/lib/x.py:3: DeprecationWarning: {pkg_resources}\n"
+    listed = (warning + json.dumps({"4": [{"tags": tags}], "oops": []}, indent=4)).encode()
+    commands: list[str] = []
 
     def run(command: list[str], **_options: object) -> subprocess.CompletedProcess[bytes]:
-        ran.append(" ".join(command))
+        commands.append(" ".join(command))
         return subprocess.CompletedProcess(command, 0, stdout=listed)
 
     monkeypatch.setattr(subprocess, "run", run)
-    return ran
+    return commands
 
 
 def test_an_osd_on_volumes_is_found_by_its_tags(script: ModuleType, volumes: list[str]) -> None:
@@ -116,8 +124,8 @@ def test_an_osd_on_volumes_is_found_by_its_tags(script: ModuleType, volumes: lis
 def test_an_empty_answer_of_ceph_volume_is_an_error(
     script: ModuleType, volumes: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    silent = subprocess.CompletedProcess([], 0, stdout=b"")
-    monkeypatch.setattr(subprocess, "run", lambda _command, **_options: silent)
+    empty_answer = subprocess.CompletedProcess([], 0, stdout=b"")
+    monkeypatch.setattr(subprocess, "run", lambda _command, **_options: empty_answer)
     with pytest.raises(SystemExit, match="ceph-volume lvm list gave no list: nothing"):
         script.on_volumes(FOUR, FSID)
     assert volumes == []
@@ -126,6 +134,7 @@ def test_an_empty_answer_of_ceph_volume_is_an_error(
 def test_volumes_are_not_read_for_an_osd_on_a_disk(
     script: ModuleType, volumes: list[str], machine: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    # `prime` would fill the OSD's folder from the label of the device.
     path, primed = disk(machine, "sde", FOUR), []
     arguments = ["activate", "--id=4", f"--uuid={FOUR}", f"--fsid={FSID}", f"--hint={path}"]
     monkeypatch.setattr(script.sys, "argv", arguments)
@@ -166,16 +175,17 @@ def test_in_a_pod_ceph_is_asked_for_the_key_but_need_not_answer(
 def test_a_pod_alone_says_by_a_digest_which_key_it_has(
     script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, pod: bool, told: str
 ) -> None:
-    word = tmp_path / "termination-log"
-    word.touch()
-    monkeypatch.setattr(script, "LAST_WORD", word)
+    """Only in a pod does `tell` write the digest of the OSD's key to the termination log."""
+    termination_log = tmp_path / "termination-log"
+    termination_log.touch()
+    monkeypatch.setattr(script, "LAST_WORD", termination_log)
     if pod:
         monkeypatch.setenv("ROOK_CEPH_MON_HOST", "[v2:10.96.0.11:3300]")
     script.tell(tmp_path)
-    assert word.read_text() == ""
+    assert termination_log.read_text() == ""
     (tmp_path / "keyring").write_text(f'[osd.4]\n\tkey = {KEY}\n\tcaps mon = "allow"\n')
     script.tell(tmp_path)
-    assert word.read_text() == told
+    assert termination_log.read_text() == told
 
 
 def test_without_volumes_ceph_volume_is_not_asked(
@@ -203,6 +213,7 @@ def test_files_that_ceph_volume_makes_in_memory_are_copied(
 
     Ceph 20 mounts a tmpfs for an encrypted OSD. In this test another folder replaces it.
     """
+    # `memory` stands for the tmpfs, and `below` for the folder that the mount hides.
     folder, below, memory = (tmp_path / name for name in ("ceph-4", "below", "memory"))
     for path in (folder, memory):
         path.mkdir()
@@ -210,17 +221,17 @@ def test_files_that_ceph_volume_makes_in_memory_are_copied(
         (folder / name).write_text("of an older OSD")
     (memory / "keyring").write_text("the key")
     (memory / "block").symlink_to("/dev/mapper/abc")
-    ran = []
+    programs = []
 
     def run(command: list[str], **_options: object) -> None:
-        ran.append(command[0])
+        programs.append(command[0])
         if command[0] == "ceph-volume":
             folder.rename(below)
             memory.rename(folder)
 
     monkeypatch.setattr(subprocess, "run", run)
     script.activate("4", FOUR, folder)
-    assert ran == ["ceph-volume", "umount"]
+    assert programs == ["ceph-volume", "umount"]
     assert (below / "keyring").read_text() == "the key"
     assert (below / "block").readlink() == Path("/dev/mapper/abc")
     assert sorted(path.name for path in below.iterdir()) == ["block", "keyring"]

@@ -1,4 +1,9 @@
-"""Test the program that expands an OSD when the OSD starts."""
+"""Test the program that expands an OSD when the OSD starts.
+
+The "new room" is the space by which a device has grown. "The map" is BlueStore's map of free space.
+`LAST_WORD` is the path of a pod's termination message. `Layers` holds the link to an OSD's device,
+and the sysfs folders of that device, its volume and the disk below.
+"""
 
 import importlib.util
 import json
@@ -13,6 +18,7 @@ GIB, EXTENT = 1 << 30, 4 << 20
 
 @pytest.fixture
 def program():
+    """Load the program as a fresh module, so that a test may replace its functions."""
     spec = importlib.util.spec_from_file_location("ceph_osd_grow", SCRIPT)
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
@@ -23,6 +29,8 @@ class Lvm:
     """A fake volume group of 12 GiB with two volumes of 4 GiB.
 
     The remaining 4 GiB are reserved for a new OSD.
+
+    `disk` is the disk's present size in GiB. The command named in `fails` is interrupted.
     """
 
     def __init__(self, disk):
@@ -33,6 +41,7 @@ class Lvm:
         self.fails = ""
 
     def run(self, name, *words):
+        """Carry out the LVM command `name`, and return a JSON report of the disk and volumes."""
         if name == self.fails:
             raise InterruptedError
         if name == "lvchange":
@@ -45,18 +54,20 @@ class Lvm:
         return json.dumps({"report": [{"pv": [disk], "lv": list(map(self.row, self.volumes))}]})
 
     def row(self, name):
+        """Return the volume's entry in LVM's report."""
         return {
             "lv_path": name,
             "lv_dm_path": f"/dev/mapper/{name}",
             "lv_size": self.volumes[name].size,
             "lv_tags": self.volumes[name].tags,
             "vg_size": self.group,
-            "vg_free": self.group - sum(one.size for one in self.volumes.values()),
+            "vg_free": self.group - sum(volume.size for volume in self.volumes.values()),
             "vg_extent_size": EXTENT,
         }
 
     def sizes(self):
-        return [round(one.size / GIB, 1) for one in self.volumes.values()]
+        """Return the size of each volume in GiB."""
+        return [round(volume.size / GIB, 1) for volume in self.volumes.values()]
 
 
 @pytest.mark.parametrize(("disk", "each"), [(12, 4), (18, 6)])
@@ -82,6 +93,7 @@ def test_the_next_start_continues_after_an_interruption(program, step):
 
 
 def test_a_failure_is_noted_with_the_new_sizes(program, tmp_path, monkeypatch):
+    # sysfs counts sectors of 512 bytes, so this is 2 GiB.
     (tmp_path / "size").write_text("4194304\n")
     program.NOTES, program.links = tmp_path, lambda folder: [folder / "block"]
     program.find_layers = lambda link: program.Layers(link, tmp_path, tmp_path, None)
@@ -90,12 +102,16 @@ def test_a_failure_is_noted_with_the_new_sizes(program, tmp_path, monkeypatch):
     monkeypatch.setattr("sys.argv", ["grow", "3"])
     with pytest.raises(SystemExit, match="no room"):
         program.main()
-    noted = json.loads((tmp_path / "osd.3.sizes").read_text())
-    assert noted == {"sizes": {str(tmp_path): 2 * GIB}, "error": "sh: rc 5: no room"}
+    sizes_file = json.loads((tmp_path / "osd.3.sizes").read_text())
+    assert sizes_file == {"sizes": {str(tmp_path): 2 * GIB}, "error": "sh: rc 5: no room"}
 
 
 class Ceph:
-    """Fake Ceph programs for an OSD whose device has grown from 4 to 6 GiB."""
+    """Fake Ceph programs for an OSD whose device has grown from 4 to 6 GiB.
+
+    `free` has the start and end of each free extent. `expanded` collects the options of each call
+    of bluefs-bdev-expand.
+    """
 
     def __init__(self, version, free):
         self.version, self.free, self.expanded = version, free, []
@@ -113,6 +129,8 @@ class Ceph:
 
 @pytest.fixture
 def grow(program, tmp_path):
+    """Return a function that grows BlueStore from 4 to 6 GiB with the given fake `Ceph`."""
+
     def with_ceph(ceph, *, in_database=False):
         (tmp_path / "block").write_bytes(bytes(90) + b"bfm_size\x0a\0\0\0%d\x06" % (4 * GIB))
         program.run, program.has_map_in_database = ceph.run, lambda _folder: in_database
@@ -164,6 +182,7 @@ def test_an_osd_whose_devices_did_not_grow_starts_no_program(program, tmp_path):
     volume.mkdir(parents=True)
     (tmp_path / "size").write_text(str(4 * GIB // 512))
     (volume / "size").write_text(str((4 * GIB - EXTENT) // 512))
+    # A BlueStore label has the device's size at byte 82.
     (tmp_path / "block").write_bytes(bytes(82) + (4 * GIB - EXTENT).to_bytes(8, "little"))
     started = []
     program.run = lambda *words, **_options: started.append(words)
@@ -182,6 +201,7 @@ def test_an_osd_whose_devices_did_not_grow_starts_no_program(program, tmp_path):
 def test_a_pod_has_the_same_guard_and_starts_all_the_same(  # noqa: PLR0917
     program, tmp_path, monkeypatch, gibibytes, free, expansions, told
 ):
+    """In a pod, an unsafe expansion is skipped and reported, and the program does not fail."""
     with (tmp_path / "block").open("wb") as device:
         device.write(bytes(82) + (4 * GIB).to_bytes(8, "little"))
         device.truncate(gibibytes * GIB)

@@ -1,4 +1,9 @@
-"""Test the clients for Azure Key Vault and IBM Key Protect with fake servers."""
+"""Test the clients for Azure Key Vault and IBM Key Protect with fake servers.
+
+A key store holds the LUKS key of the OSD on the PVC `CLAIM`; `NAME` is the name of that key.
+`Secrets` holds Kubernetes Secrets in memory, and `program.save` writes a key to a store. "Is no
+missing key" means that the store raises an error instead of reading "".
+"""
 
 import datetime as dt
 import json
@@ -18,6 +23,8 @@ PEM, OPEN = serialization.Encoding.PEM, serialization.NoEncryption()
 
 
 class Credential:
+    """An RSA key with a self-signed certificate. `public` is the certificate as PEM."""
+
     def __init__(self):
         self.key = rsa.generate_private_key(65537, 2048)
         name, now = x509.Name.from_rfc4514_string("CN=ceph"), dt.datetime.now(dt.UTC)
@@ -26,6 +33,7 @@ class Credential:
         self.public = self.certificate.public_bytes(PEM)
 
     def private(self, form=serialization.PrivateFormat.PKCS8, encryption=OPEN):
+        """Return the private key as PEM."""
         return self.key.private_bytes(PEM, form, encryption)
 
 
@@ -34,6 +42,7 @@ OURS, OTHER = Credential(), Credential()
 
 @pytest.fixture
 def pair(tmp_path, monkeypatch):
+    """Return a certificate and key for the fake servers, from a CA that the clients trust."""
     authority = certificates.ensure_authority(tmp_path)
     monkeypatch.setenv("SSL_CERT_FILE", str(authority.certificate))
     return certificates.ensure(authority, "server", "cloud", (), ("127.0.0.1",))
@@ -41,6 +50,7 @@ def pair(tmp_path, monkeypatch):
 
 @pytest.fixture
 def vault(pair, monkeypatch):
+    """Yield a fake Azure Key Vault that accepts the login with `OURS`."""
     with key_clouds.serving(key_clouds.Azure(OURS.certificate), pair) as cloud:
         monkeypatch.setattr(azure, "LOGIN_SERVERS", {"azurepubliccloud": cloud.url})
         yield cloud
@@ -48,11 +58,13 @@ def vault(pair, monkeypatch):
 
 @pytest.fixture
 def ibm(pair):
+    """Yield a fake IBM Key Protect."""
     with key_clouds.serving(key_clouds.Ibm(), pair) as cloud:
         yield cloud
 
 
 def in_azure(vault, credential=None, **details):
+    """Return a key store that has logged in to the fake vault, by default with `OURS`."""
     secrets = Secrets(login={"CLIENT_CERT": credential or OURS.private() + OURS.public})
     details = {
         "AZURE_VAULT_URL": f"{vault.url}/",
@@ -65,10 +77,12 @@ def in_azure(vault, credential=None, **details):
 
 
 def ibm_secrets(api_key=f"{key_clouds.API_KEY}\n"):
+    """Return Secrets that hold the API key for IBM."""
     return Secrets(login={"IBM_KP_SERVICE_API_KEY": api_key})
 
 
 def in_ibm(ibm, secrets, instance=key_clouds.INSTANCE):
+    """Return a key store that uses the fake IBM server."""
     urls = {"IBM_KP_BASE_URL": ibm.url, "IBM_KP_TOKEN_URL": f"{ibm.url}/oidc/token"}
     details = {**urls, "IBM_KP_SERVICE_INSTANCE_ID": instance}
     settings = {"provider": "ibmkeyprotect", "details": details, "secret": "login"}
@@ -76,6 +90,7 @@ def in_ibm(ibm, secrets, instance=key_clouds.INSTANCE):
 
 
 def refusal(work):
+    """Return the StoreError of `work` as text, which must not show the secret "precious"."""
     with pytest.raises(https.StoreError) as refused:
         work()
     assert "precious" not in str(refused.value)
@@ -89,7 +104,10 @@ def test_azure_has_each_key_in_rooks_form(vault):
     program.save(store, "first")
     program.save(store, "second")
 
-    assert [json.loads(one) for one in vault.secrets[NAME]] == [{NAME: "first"}, {NAME: "second"}]
+    assert [json.loads(version) for version in vault.secrets[NAME]] == [
+        {NAME: "first"},
+        {NAME: "second"},
+    ]
 
 
 @pytest.mark.parametrize("value", ["precious", '"precious"', '{"other": "precious"}'])
@@ -150,7 +168,7 @@ def test_ibm_has_the_first_key_where_rook_looks_for_it(ibm):
 
     key = program.save(store, program.new_key())
 
-    assert [(one["aliases"], one["payload"]) for one in ibm.keys.values()] == [([CLAIM], key)]
+    assert [(entry["aliases"], entry["payload"]) for entry in ibm.keys.values()] == [([CLAIM], key)]
 
 
 @pytest.mark.parametrize("id_was_saved", [True, False])
@@ -162,7 +180,7 @@ def test_ibm_gets_the_new_key_and_loses_the_old(ibm, id_was_saved):
 
     second = program.save(in_ibm(ibm, secrets), program.new_key())
 
-    assert [(one["name"], one["payload"]) for one in ibm.keys.values()] == [(CLAIM, second)]
+    assert [(entry["name"], entry["payload"]) for entry in ibm.keys.values()] == [(CLAIM, second)]
 
 
 def test_a_rotation_ends_although_ibm_keeps_the_old_key(ibm, capsys):

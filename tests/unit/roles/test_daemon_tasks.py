@@ -29,6 +29,7 @@ class ActionModule(ActionBase):
         return {"missing": task_vars.get("not_ready", [])}
 """
 MON = {"address": "192.0.2.1", "addrs": "[v2:192.0.2.1:3301,v1:192.0.2.1:6790]"}
+# The task files that are run for each role. The name of a case begins with its role.
 FILES = {"mon": ("mkfs", "quorum", "settings"), "mgr": ("modules", "start"), "rgw": ("run",)}
 MANAGED = {"ceph_firewall": "managed"}
 COMMON = {
@@ -53,6 +54,7 @@ CASES: dict[str, dict[str, Any]] = {
 
 
 def copy_collection(target: Path) -> None:
+    """Copy the roles to `target`. Our modules and those in BUILTIN only record their calls."""
     shutil.copytree(ROOT / "roles", target / "roles")
     for path in target.glob("roles/*/tasks/*.yml"):
         builtin = rf"ansible\.builtin\.({'|'.join(BUILTIN)}):"
@@ -67,6 +69,7 @@ def copy_collection(target: Path) -> None:
 
 
 def play(case: str) -> dict[str, Any]:
+    """Return the play that runs the task files of a case on the host of the same name."""
     name = case.partition("_")[0]
     roles = ({"name": f"ceph_orchestrator.ceph.{name}", "tasks_from": file} for file in FILES[name])
     variables = {**COMMON, **CASES[case]}
@@ -77,29 +80,30 @@ def play(case: str) -> dict[str, Any]:
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Run all cases in one playbook, and return the folder with each case's module calls."""
-    made = tmp_path_factory.mktemp("roles")
-    copy_collection(made / "collections/ansible_collections/ceph_orchestrator/ceph")
-    (made / "play.json").write_text(json.dumps([play(case) for case in CASES]))
-    (made / "ansible.cfg").touch()
+    directory = tmp_path_factory.mktemp("roles")
+    copy_collection(directory / "collections/ansible_collections/ceph_orchestrator/ceph")
+    (directory / "play.json").write_text(json.dumps([play(case) for case in CASES]))
+    (directory / "ansible.cfg").touch()
     done = subprocess.run(
         [Path(sys.executable).with_name("ansible-playbook"), "-i", ",".join(CASES), "play.json"],
-        cwd=made,
+        cwd=directory,
         check=False,
         capture_output=True,
         text=True,
         env={
             **os.environ,
-            "ANSIBLE_CONFIG": str(made / "ansible.cfg"),
-            "ANSIBLE_COLLECTIONS_PATH": str(made / "collections"),
+            "ANSIBLE_CONFIG": str(directory / "ansible.cfg"),
+            "ANSIBLE_COLLECTIONS_PATH": str(directory / "collections"),
             "ANSIBLE_COLLECTIONS_SCAN_SYS_PATH": "false",
             "LC_ALL": "C.UTF-8",
         },
     )
     assert "not in quorum: mon.a" in done.stdout, done.stdout + done.stderr
-    return made
+    return directory
 
 
 def calls(folder: Path, case: str, module: str) -> list[dict[str, Any]]:
+    """Return the arguments of each call of `module` in this case."""
     lines = (folder / f"{case}.calls").read_text().splitlines()
     return [arguments for name, arguments in map(json.loads, lines) if name == module]
 
@@ -118,8 +122,8 @@ def test_ports_are_opened_only_if_the_inventory_allows_it(folder, case, opened):
 
 
 def test_ports_are_not_part_of_a_daemons_description(folder):
-    (one,) = calls(folder, "mgr_managed", "ceph_systemd_daemon")
-    assert calls(folder, "mgr_unmanaged", "ceph_systemd_daemon") == [one]
+    (managed_setup,) = calls(folder, "mgr_managed", "ceph_systemd_daemon")
+    assert calls(folder, "mgr_unmanaged", "ceph_systemd_daemon") == [managed_setup]
 
 
 @pytest.mark.parametrize(
@@ -131,7 +135,8 @@ def test_ports_are_not_part_of_a_daemons_description(folder):
     ],
 )
 def test_a_creation_that_failed_leaves_nothing_enabled(folder, case, at_once, later):
-    assert [one["enabled"] for one in calls(folder, case, "ceph_systemd_daemon")] == [at_once]
+    """The mons of a new cluster are enabled at boot only after they have a quorum."""
+    assert [setup["enabled"] for setup in calls(folder, case, "ceph_systemd_daemon")] == [at_once]
     assert calls(folder, case, "systemd_service") == later
 
 

@@ -1,6 +1,9 @@
 """Test which daemons the roles mon and mgr set up for an inventory without `ansible_host`.
 
 The real Ansible runs a copy of the roles, whose modules only record their arguments.
+
+The host `one` already has mon.a and mgr.a, but is left out by --limit. `two` has mon.b and mgr.b,
+`new` has no daemon, and `off` is unreachable. `calls` returns the arguments of a module's calls.
 """
 
 import json
@@ -25,6 +28,7 @@ IDENTITY = {
     "offer": {},
 }
 HOSTS = {"off": {"unreachable": True, "msg": "no route"}, "new": NEW, "two": TWO, "one": ONE}
+# What each fake module returns. A string is Python code that the module evaluates.
 ANSWERS = {
     "ceph_members_info": f"{HOSTS}[task_vars['_daemon_host']]",
     "ceph_identity_info": IDENTITY,
@@ -35,39 +39,40 @@ ANSWERS = {
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
-    made = tmp_path_factory.mktemp("names")
-    collection = made / "collections/ansible_collections/ceph_orchestrator/ceph"
+    """Run both roles, and return the folder with the recorded module calls of each host."""
+    directory = tmp_path_factory.mktemp("names")
+    collection = directory / "collections/ansible_collections/ceph_orchestrator/ceph"
     copy_collection(collection)
     for module, answer in ANSWERS.items():
         action = f"{RECORDER.rpartition('return')[0]}return {answer}\n"
         (collection / f"plugins/action/{module}.py").write_text(action)
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
     group = {"hosts": dict.fromkeys(HOSTS, local)}
-    (made / "hosts.json").write_text(json.dumps({"mons": group, "mgrs": group}))
+    (directory / "hosts.json").write_text(json.dumps({"mons": group, "mgrs": group}))
     plays = [
         {"hosts": f"{role}s", "gather_facts": False, "roles": [f"ceph_orchestrator.ceph.{role}"]}
         for role in ("mon", "mgr")
     ]
-    (made / "play.json").write_text(json.dumps(plays))
-    (made / "ansible.cfg").touch()
+    (directory / "play.json").write_text(json.dumps(plays))
+    (directory / "ansible.cfg").touch()
     program = Path(sys.executable).with_name("ansible-playbook")
     done = subprocess.run(
         [program, "-i", "hosts.json", "--limit", "!one", "play.json"],
-        cwd=made,
+        cwd=directory,
         check=False,
         capture_output=True,
         text=True,
         env={
             **os.environ,
-            "ANSIBLE_CONFIG": str(made / "ansible.cfg"),
-            "ANSIBLE_COLLECTIONS_PATH": str(made / "collections"),
+            "ANSIBLE_CONFIG": str(directory / "ansible.cfg"),
+            "ANSIBLE_COLLECTIONS_PATH": str(directory / "collections"),
             "ANSIBLE_COLLECTIONS_SCAN_SYS_PATH": "false",
             "LC_ALL": "C.UTF-8",
         },
     )
     assert "its mons and mgrs are unknown: no route" in done.stdout, done.stdout + done.stderr
     assert done.stdout.count("failed=0") == 2, done.stdout + done.stderr
-    return made
+    return directory
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,9 @@
 """Test how volumes get their LUKS header and a new key.
 
 The real cryptsetup runs. Files replace the volumes.
+
+`program` is the program for encrypted OSDs, and `plain` the one for other OSDs on PVCs. `OURS` and
+`OTHER` are fsids of clusters, and `uuid(n)` is the uuid of an OSD.
 """
 
 import json
@@ -19,6 +22,8 @@ class CutOffError(Exception):
 
 
 class Store:
+    """A key store in memory, which holds one key."""
+
     key = ""
 
     def read(self):
@@ -30,6 +35,7 @@ class Store:
 
 @pytest.fixture(autouse=True)
 def osd_map(monkeypatch):
+    """Return the list of OSDs that the fake Ceph reports. It is empty at first."""
     osds = []
     monkeypatch.setattr(plain, "ceph", lambda *_words: json.dumps({"osds": osds}))
     return osds
@@ -37,31 +43,38 @@ def osd_map(monkeypatch):
 
 @pytest.fixture(autouse=True)
 def no_pause(monkeypatch):
+    """Skip the wait for a write that reaches the key store late."""
     monkeypatch.setattr(program, "LATE_WRITE_SECONDS", 0)
 
 
 @pytest.fixture
 def volumes(tmp_path):
-    found = [program.Volume(role, f"set1-{role}-0abcde", tmp_path) for role in ("data", "wal")]
-    for one in found:
-        with Path(one.encrypted).open("wb") as file:
+    """Return an OSD's data and WAL volumes, as blank files of 32 MiB."""
+    blank_volumes = [
+        program.Volume(role, f"set1-{role}-0abcde", tmp_path) for role in ("data", "wal")
+    ]
+    for volume in blank_volumes:
+        with Path(volume.encrypted).open("wb") as file:
             file.truncate(32 << 20)
-    return found
+    return blank_volumes
 
 
 @pytest.fixture
 def store(volumes):
-    made = Store()
-    program.encrypt(volumes, made, OURS, uuid(1))
-    return made
+    """Encrypt the volumes, and return the store that has their key."""
+    key_store = Store()
+    program.encrypt(volumes, key_store, OURS, uuid(1))
+    return key_store
 
 
 def opened_by(key, volumes):
-    return [luks.slot_of(one.encrypted, key) is not None for one in volumes]
+    """Return for each volume whether the key opens it."""
+    return [luks.slot_of(volume.encrypted, key) is not None for volume in volumes]
 
 
 def contents(volumes):
-    return [Path(one.encrypted).read_bytes() for one in volumes]
+    """Return the bytes of each volume."""
+    return [Path(volume.encrypted).read_bytes() for volume in volumes]
 
 
 def test_new_volumes_get_the_stored_key_and_rooks_marks(volumes, store):
@@ -84,7 +97,7 @@ def test_nothing_is_written_if_the_store_does_not_keep_the_key(volumes):
 
     with pytest.raises(https.StoreError, match="does not give back the key"):
         program.encrypt(volumes, forgetful, OURS, uuid(1))
-    assert not any(one.strip(b"\0") for one in contents(volumes))
+    assert not any(content.strip(b"\0") for content in contents(volumes))
 
 
 def test_one_used_volume_keeps_all_unwritten(volumes):
@@ -133,13 +146,16 @@ def test_a_wrong_key_in_the_store_removes_no_slot(volumes, store):
 
 @pytest.mark.parametrize("writes", range(1, 6))
 def test_the_stored_key_works_wherever_a_rotation_is_cut_off(volumes, store, monkeypatch, writes):
-    left = [writes]
+    writes_left = [writes]
 
     def counted(function):
+        """Wrap `function` so that CutOffError follows write number `writes`."""
+
         def call(*words, **options):
             result = function(*words, **options)
-            left[0] -= words[0] not in {"luksDump", "open"}
-            if not left[0]:
+            # luksDump and open only read, so they do not count.
+            writes_left[0] -= words[0] not in {"luksDump", "open"}
+            if not writes_left[0]:
                 raise CutOffError
             return result
 
@@ -154,7 +170,7 @@ def test_the_stored_key_works_wherever_a_rotation_is_cut_off(volumes, store, mon
 
     program.rotate(volumes, store)
     assert opened_by(store.key, volumes) == [True, True]
-    assert [len(luks.used_slots(one.encrypted)) for one in volumes] == [1, 1]
+    assert [len(luks.used_slots(volume.encrypted)) for volume in volumes] == [1, 1]
 
 
 def test_the_key_of_a_write_that_arrives_late_is_not_removed(volumes, store, monkeypatch):

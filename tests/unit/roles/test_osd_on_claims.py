@@ -1,6 +1,10 @@
 """Test which volumes the Job for an OSD on PVCs treats as blank.
 
 Files replace the volumes.
+
+`OURS` and `OTHER` are fsids of clusters, and `uuid(n)` is the uuid of an OSD. The Job prepares the
+OSD `uuid(1)`; an "attempt" is what an interrupted Job left of it. `program.content` describes what
+a volume holds, and returns "" for a blank one.
 """
 
 import importlib.util
@@ -21,12 +25,14 @@ GIB = 1 << 30
 
 
 def label(number, fsid=""):
+    """Return the BlueStore label of OSD `number`. Without `fsid`, the OSD is unfinished."""
     start = f"bluestore block device\n{uuid(number)}\n"
     rest = f"ceph_fsid$\0\0\0{fsid}ready\5\0\0\0readywhoami\1\0\0\0{number}" if fsid else ""
     return (start + rest).encode()
 
 
 def volume(path, content):
+    """Write a sparse file of 2 GiB, and return its path. `content` maps offsets to bytes."""
     with path.open("wb") as file:
         file.truncate(2 * GIB)
         for position, data in content.items():

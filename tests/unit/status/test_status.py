@@ -1,4 +1,11 @@
-"""Test the status fields that match Rook's: conditions, phases and messages."""
+"""Test the status fields that match Rook's: conditions, phases and messages.
+
+`summary(facts, condition, previous, now)` builds a CephCluster's status, by default with the
+condition `READY` at the time `NOW`, which is `STAMP` as text. `healthy()` returns the facts of a
+running cluster, and `condition(status, type)` one condition. `MON` is a step that creates mons,
+`BASE` has the fields that each step needs, and `SILENT` is the reason for an unreachable store-c.
+`decisions(storage, *disks)` says which disks become OSDs; the storage spec `ALL` asks for all.
+"""
 
 import json
 from dataclasses import replace
@@ -28,9 +35,9 @@ from tests.fakes.statuses import (
 
 
 def test_a_converged_cluster_has_rooks_whole_status():
-    found = summary(healthy(), cephVersion={"image": "quay.io/ceph/ceph:v20.2.4"})
+    reported = summary(healthy(), cephVersion={"image": "quay.io/ceph/ceph:v20.2.4"})
 
-    assert found == {
+    assert reported == {
         "phase": "Ready",
         "state": "Created",
         "message": "Cluster created successfully",
@@ -79,19 +86,21 @@ def test_a_converged_cluster_has_rooks_whole_status():
         "storage": {"deviceClasses": [], "osd": {"storeType": {"bluestore": 3}}},
         "version": {"image": "quay.io/ceph/ceph:v20.2.4", "version": "20.2.4-0"},
     }
-    json.dumps(found)
+    json.dumps(reported)
 
 
 def restarting(host, *osds):
+    """Return the part of an OSD step that restarts these OSDs on the host."""
     return OsdHost(host=host, crush_location="", record="", restarts=osds)
 
 
 def test_asking_an_image_has_rooks_message():
-    found = summary(None, status.detecting_version_condition())
-    assert (found["phase"], found["state"]) == ("Progressing", "Creating")
-    one = condition(found, "Progressing")
-    assert (one["status"], one["reason"]) == ("True", "ClusterProgressing")
-    assert one["message"] == "Detecting Ceph version"
+    """While the Ceph version of an image is detected, the status has Rook's message."""
+    reported = summary(None, status.detecting_version_condition())
+    assert (reported["phase"], reported["state"]) == ("Progressing", "Creating")
+    progressing = condition(reported, "Progressing")
+    assert (progressing["status"], progressing["reason"]) == ("True", "ClusterProgressing")
+    assert progressing["message"] == "Detecting Ceph version"
 
 
 def test_a_thousand_osds_make_no_long_message():
@@ -131,17 +140,17 @@ def test_interrupted_restarts_are_not_called_progress():
     ],
 )
 def test_each_step_has_rooks_message(step, message):
-    found = summary(None, status.running_step_condition(step))
+    reported = summary(None, status.running_step_condition(step))
 
-    assert (found["phase"], found["state"], found["message"]) == (
+    assert (reported["phase"], reported["state"], reported["message"]) == (
         "Progressing",
         "Creating",
         message,
     )
-    one = condition(found, "Progressing")
-    assert (one["status"], one["reason"]) == ("True", "ClusterProgressing")
-    assert "observedGeneration" not in found
-    assert "ceph" not in found
+    progressing = condition(reported, "Progressing")
+    assert (progressing["status"], progressing["reason"]) == ("True", "ClusterProgressing")
+    assert "observedGeneration" not in reported
+    assert "ceph" not in reported
 
 
 @pytest.mark.parametrize(
@@ -171,10 +180,14 @@ def test_each_step_has_rooks_message(step, message):
     ids=["failed", "canceled", "blocked", "blocked twice"],
 )
 def test_an_error_is_progressing_false_with_the_text(plan, outcome, message):
-    found = summary(healthy(), status.end_of_pass_condition(plan, outcome))
+    reported = summary(healthy(), status.end_of_pass_condition(plan, outcome))
 
-    assert (found["phase"], found["state"], found["message"]) == ("Progressing", "Error", message)
-    assert condition(found, "Progressing")["status"] == "False"
+    assert (reported["phase"], reported["state"], reported["message"]) == (
+        "Progressing",
+        "Error",
+        message,
+    )
+    assert condition(reported, "Progressing")["status"] == "False"
 
 
 def test_a_transient_block_is_progress_and_no_error():
@@ -189,11 +202,12 @@ def test_a_transient_block_is_progress_and_no_error():
 
 
 def test_a_pass_with_steps_left_is_at_the_next_of_them():
-    found = summary(
+    """The status has the message of the next step, although something else is blocked."""
+    reported = summary(
         healthy(), status.end_of_pass_condition(Plan(steps=(MON,), blocked=(SILENT,)), None)
     )
 
-    assert found["message"] == "Configuring Ceph Mons"
+    assert reported["message"] == "Configuring Ceph Mons"
 
 
 def test_a_long_text_is_cut():
@@ -211,16 +225,17 @@ def test_ready_stays_true_while_work_goes_on_and_progressing_goes_when_it_ends()
     done = summary(healthy(), READY, working, NOW + timedelta(seconds=2))
 
     kinds = ["Healthy", "Ready", "UpToDate", "Progressing"]
-    assert [one["type"] for one in working["conditions"]] == kinds
+    assert [entry["type"] for entry in working["conditions"]] == kinds
     assert condition(working, "Ready")["status"] == "True"
     assert working["phase"] == "Progressing"
     assert working["ceph"] == ready["ceph"]
-    assert [one["type"] for one in done["conditions"]] == ["Healthy", "UpToDate", "Ready"]
+    assert [entry["type"] for entry in done["conditions"]] == ["Healthy", "UpToDate", "Ready"]
     assert condition(done, "Ready")["lastTransitionTime"] == STAMP
     assert condition(done, "Ready")["lastHeartbeatTime"] == "2030-01-02T03:04:07Z"
 
 
 def test_a_transition_is_another_status_or_another_message():
+    """`lastTransitionTime` moves only if the condition's status or message changes."""
     first = summary(None, status.running_step_condition(MON))
     same = summary(None, status.running_step_condition(MON), first, NOW + timedelta(minutes=1))
     other = summary(
@@ -246,12 +261,13 @@ def test_conditions_that_rook_keeps_are_kept(kind):
 
 
 def test_the_generation_is_that_of_the_manifest_that_was_reached():
-    wanted = replace(cluster(), generation=7)
+    """`observedGeneration` follows the manifest only when the cluster is ready."""
+    edited_cluster = replace(cluster(), generation=7)
 
     working = status.build_status(
-        wanted, None, status.running_step_condition(MON), {"observedGeneration": 6}, NOW
+        edited_cluster, None, status.running_step_condition(MON), {"observedGeneration": 6}, NOW
     )
-    ready = status.build_status(wanted, healthy(), READY, working, NOW)
+    ready = status.build_status(edited_cluster, healthy(), READY, working, NOW)
 
     assert (working["observedGeneration"], ready["observedGeneration"]) == (6, 7)
 
@@ -274,11 +290,11 @@ def test_a_killed_run_is_known_whatever_its_message_was():
 def test_a_killed_run_is_not_called_progress():
     dead = status.build_status(cluster(), None, status.running_step_condition(MON), {}, NOW)
 
-    told = status.mark_no_active_run(dead, NOW)
+    marked = status.mark_no_active_run(dead, NOW)
 
-    one = condition(told, "Progressing")
-    assert one["status"] == "False"
-    assert told["message"] == (
+    progressing = condition(marked, "Progressing")
+    assert progressing["status"] == "False"
+    assert marked["message"] == (
         "no run is active; `orchestrator run` continues with this: Configuring Ceph Mons"
     )
 
@@ -292,6 +308,7 @@ def test_other_statuses_of_a_killed_run_stay(found):
 
 
 DELETING = replace(cluster(), deleting=True)
+# The condition at the end of a deletion that nothing blocks.
 GONE = status.end_of_pass_condition(Plan(), None, deleting=True)
 
 
@@ -303,25 +320,25 @@ def test_deleting_is_final():
     stale = status.build_status(cluster(), healthy("HEALTH_WARN"), READY, ready, NOW)
     failed = status.build_status(cluster(), None, status.running_step_condition(MON), stale, NOW)
 
-    for found in (begun, ready, stale, failed):
-        assert (found["phase"], found["state"], found["message"]) == (
+    for reported in (begun, ready, stale, failed):
+        assert (reported["phase"], reported["state"], reported["message"]) == (
             "Deleting",
             "Deleting",
             "Deleting the CephCluster",
         )
-        assert condition(found, "Deleting")["reason"] == "ClusterDeleting"
-        assert not {"Ready", "Progressing"} & {one["type"] for one in found["conditions"]}
-        assert "observedGeneration" not in found
+        assert condition(reported, "Deleting")["reason"] == "ClusterDeleting"
+        assert not {"Ready", "Progressing"} & {entry["type"] for entry in reported["conditions"]}
+        assert "observedGeneration" not in reported
     assert stale["ceph"]["health"] == "HEALTH_WARN"
 
 
 def test_a_blocked_deletion_says_why():
     failure = Failure(host="store-a", task="Clear", message="EIO")
     outcome = Outcome(ok=False, run="1", playbook="cleanup.yml", failures=(failure,))
-    held = status.end_of_pass_condition(Plan(blocked=(SILENT,)), None, deleting=True)
+    blocked = status.end_of_pass_condition(Plan(blocked=(SILENT,)), None, deleting=True)
     failed = status.end_of_pass_condition(Plan(steps=(MON,)), outcome, deleting=True)
 
-    assert held.message == "Deleting the CephCluster: store-c: nothing is done: timed out"
+    assert blocked.message == "Deleting the CephCluster: store-c: nothing is done: timed out"
     assert failed.message == "Deleting the CephCluster: store-a: EIO"
     assert GONE.message == "Deleting the CephCluster"
 
@@ -342,12 +359,12 @@ def test_a_blocked_deletion_says_why():
     ids=["converged", "steps left", "blocked", "waiting", "failed"],
 )
 def test_up_to_date_says_whether_the_hosts_are_as_the_manifest_says(plan, outcome, expected):
-    found = summary(
+    reported = summary(
         healthy("HEALTH_WARN"), status.end_of_pass_condition(plan, outcome), summary(healthy())
     )
 
-    one = condition(found, "UpToDate")
-    assert (one["status"], one["reason"]) == expected
+    up_to_date = condition(reported, "UpToDate")
+    assert (up_to_date["status"], up_to_date["reason"]) == expected
 
 
 def test_a_host_with_only_refused_disks_is_not_up_to_date():
@@ -355,33 +372,33 @@ def test_a_host_with_only_refused_disks_is_not_up_to_date():
     refused = decisions(
         {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdc"}]}, *disks
     )
-    found = summary(
+    reported = summary(
         healthy(), status.end_of_pass_condition(Plan(devices=refused), None), summary(healthy())
     )
 
-    one = condition(found, "UpToDate")
-    assert (one["status"], one["reason"]) == ("False", "DisksRefused")
-    assert one["message"].startswith(
+    up_to_date = condition(reported, "UpToDate")
+    assert (up_to_date["status"], up_to_date["reason"]) == ("False", "DisksRefused")
+    assert up_to_date["message"].startswith(
         "store-a: no disk that the manifest asks for is used: /dev/disk/by-id/wwn-sdb: "
     )
-    assert one["message"].endswith(", and 1 more")
-    assert condition(found, "Ready")["message"] == "Cluster created successfully"
+    assert up_to_date["message"].endswith(", and 1 more")
+    assert condition(reported, "Ready")["message"] == "Cluster created successfully"
 
 
 @pytest.mark.parametrize(
     "storage", [ALL, {"useAllNodes": True, "deviceFilter": "^sd"}], ids=["all", "filter"]
 )
 def test_a_refused_disk_does_not_matter_if_others_are_used(storage):
-    found = decisions(storage, facts.disk("sda", filesystem="xfs"), facts.disk("sdb"))
-    ended = status.end_of_pass_condition(Plan(devices=found), None)
+    disk_decisions = decisions(storage, facts.disk("sda", filesystem="xfs"), facts.disk("sdb"))
+    ended = status.end_of_pass_condition(Plan(devices=disk_decisions), None)
     assert ended.cause == "AsDescribed"
 
 
 def test_a_manifest_that_is_not_understood_is_not_up_to_date():
-    found = status.for_invalid_manifest("spec.mon.count: -1", summary(healthy()), NOW)
+    reported = status.for_invalid_manifest("spec.mon.count: -1", summary(healthy()), NOW)
 
-    one = condition(found, "UpToDate")
-    assert (one["status"], one["reason"], one["message"]) == (
+    up_to_date = condition(reported, "UpToDate")
+    assert (up_to_date["status"], up_to_date["reason"], up_to_date["message"]) == (
         "False",
         "ManifestInvalid",
         "spec.mon.count: -1",
@@ -389,13 +406,17 @@ def test_a_manifest_that_is_not_understood_is_not_up_to_date():
 
 
 def test_a_full_osd_is_named_with_its_host_and_the_ways_out():
-    seen = facts.healthy()
+    cluster_facts = facts.healthy()
     check = {"severity": "HEALTH_ERR", "summary": {"message": "1 full osd(s)"}}
     health = {"status": "HEALTH_ERR", "checks": {"OSD_FULL": check}}
-    osds = tuple(replace(osd, full=osd.id == 1, host="store-b") for osd in seen.cluster.osds)
-    seen = replace(seen, cluster=replace(seen.cluster, osds=osds, status={"health": health}))
+    osds = tuple(
+        replace(osd, full=osd.id == 1, host="store-b") for osd in cluster_facts.cluster.osds
+    )
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds, status={"health": health})
+    )
 
-    assert summary(seen)["ceph"]["details"]["OSD_FULL"]["message"] == (
+    assert summary(cluster_facts)["ceph"]["details"]["OSD_FULL"]["message"] == (
         "1 full osd(s): no capacity is left in osd.1 on store-b, "
         "so the pools there take no writes. "
         "Add disks, delete data, or raise spec.storage.fullRatio a little to gain time"

@@ -1,4 +1,11 @@
-"""Test the Ceph section of the status: health, versions and capacity."""
+"""Test the Ceph section of the status: health, versions and capacity.
+
+`summary(facts, condition, previous, now)` builds a CephCluster's status, by default with the
+condition `READY` at the time `NOW`, which is `STAMP` as text. `healthy()` returns the facts of a
+running cluster; its keywords replace what Ceph reports. `condition(status, type)` returns one
+condition. `MON` is a step that creates mons, and `SILENT` the reason for an unreachable host. A
+"look" is one gathering of facts.
+"""
 
 import json
 from dataclasses import replace
@@ -93,15 +100,17 @@ def test_without_health_status_the_error_names_the_field(raw):
 def test_versions_that_cannot_be_read_keep_the_last_ones(versions):
     before = summary(healthy())
 
-    found = summary(healthy(versions=versions), previous=before)
+    reported = summary(healthy(versions=versions), previous=before)
 
-    assert found["version"] == {"version": "20.2.4-0"}
-    assert found["ceph"]["health"] == "HEALTH_OK"
+    assert reported["version"] == {"version": "20.2.4-0"}
+    assert reported["ceph"]["health"] == "HEALTH_OK"
 
 
 def test_a_kind_without_daemons_has_no_versions():
-    found = summary(healthy(versions={"mon": {TENTACLE: 3}, "mds": {}, "overall": {TENTACLE: 3}}))
-    assert set(found["ceph"]["versions"]) == {"mon", "overall"}
+    reported = summary(
+        healthy(versions={"mon": {TENTACLE: 3}, "mds": {}, "overall": {TENTACLE: 3}})
+    )
+    assert set(reported["ceph"]["versions"]) == {"mon", "overall"}
 
 
 def test_muted_checks_are_not_shown():
@@ -109,9 +118,9 @@ def test_muted_checks_are_not_shown():
         "MON_DISK_LOW": {"severity": "HEALTH_WARN", "summary": {"message": "x"}, "muted": True}
     }
 
-    found = summary(healthy(status={"health": {"status": "HEALTH_OK", "checks": checks}}))
+    reported = summary(healthy(status={"health": {"status": "HEALTH_OK", "checks": checks}}))
 
-    assert found["ceph"]["details"] == {}
+    assert reported["ceph"]["details"] == {}
 
 
 def test_health_that_did_not_change_moves_only_the_time_of_the_look():
@@ -126,19 +135,19 @@ def test_health_that_did_not_change_moves_only_the_time_of_the_look():
 
 
 def test_a_thousand_looks_do_not_grow_the_status():
-    wanted, found = cluster(), {}
+    ceph_cluster, reported = cluster(), {}
     looks = [healthy(health) for health in ("HEALTH_OK", "HEALTH_WARN")]
     sizes = []
     for number in range(1000):
         now = NOW + timedelta(minutes=number)
-        found = status.build_status(wanted, looks[number % 2], READY, found, now)
-        sizes.append(len(json.dumps(found)))
+        reported = status.build_status(ceph_cluster, looks[number % 2], READY, reported, now)
+        sizes.append(len(json.dumps(reported)))
 
     assert sizes[-1] == sizes[1]
-    assert [one["type"] for one in found["conditions"]] == ["Healthy", "UpToDate", "Ready"]
-    assert condition(found, "Ready")["lastTransitionTime"] == STAMP
-    assert condition(found, "UpToDate")["lastTransitionTime"] == STAMP
-    assert (found["ceph"]["health"], found["ceph"]["previousHealth"]) == (
+    assert [entry["type"] for entry in reported["conditions"]] == ["Healthy", "UpToDate", "Ready"]
+    assert condition(reported, "Ready")["lastTransitionTime"] == STAMP
+    assert condition(reported, "UpToDate")["lastTransitionTime"] == STAMP
+    assert (reported["ceph"]["health"], reported["ceph"]["previousHealth"]) == (
         "HEALTH_WARN",
         "HEALTH_OK",
     )
@@ -165,11 +174,14 @@ def test_a_look_that_failed_is_urgent_and_the_next_one_clears_it():
 
 def test_health_checks_move_neither_phase_nor_message():
     working = summary(healthy(), status.running_step_condition(MON))
-    seen = summary(healthy("HEALTH_WARN"), status.running_step_condition(MON), working)
+    with_warning = summary(healthy("HEALTH_WARN"), status.running_step_condition(MON), working)
 
-    assert (seen["phase"], seen["message"]) == ("Progressing", "Configuring Ceph Mons")
-    assert seen["conditions"][1:] == working["conditions"][1:]
-    assert condition(seen, "Healthy")["status"] == "False"
+    assert (with_warning["phase"], with_warning["message"]) == (
+        "Progressing",
+        "Configuring Ceph Mons",
+    )
+    assert with_warning["conditions"][1:] == working["conditions"][1:]
+    assert condition(with_warning, "Healthy")["status"] == "False"
 
 
 def test_an_endless_health_detail_is_cut():
@@ -178,9 +190,9 @@ def test_an_endless_health_detail_is_cut():
         for number in range(500)
     }
 
-    found = summary(healthy(status={"health": {"status": "HEALTH_WARN", "checks": checks}}))
+    reported = summary(healthy(status={"health": {"status": "HEALTH_WARN", "checks": checks}}))
 
-    assert len(json.dumps(found)) < 120_000
+    assert len(json.dumps(reported)) < 120_000
 
 
 @pytest.mark.parametrize("df", [{}, {"total_bytes": 0, "total_used_raw_bytes": 0}])
@@ -220,46 +232,50 @@ def test_device_classes_are_those_of_the_osds():
     ],
 )
 def test_the_version_is_major_minor_extra_and_build(text, expected):
-    found = summary(healthy(versions={"mon": {text: 1}}))
+    reported = summary(healthy(versions={"mon": {text: 1}}))
 
-    assert found["version"]["version"] == expected
+    assert reported["version"]["version"] == expected
 
 
 def checks(**codes):
-    found = {name: {"severity": "x", "summary": {"message": text}} for name, text in codes.items()}
-    return {"health": {"status": "HEALTH_WARN", "checks": found}}
+    """Return a `ceph status` with HEALTH_WARN and these health checks, as code=message."""
+    health_checks = {
+        name: {"severity": "x", "summary": {"message": text}} for name, text in codes.items()
+    }
+    return {"health": {"status": "HEALTH_WARN", "checks": health_checks}}
 
 
 def test_healthy_names_the_checks_and_moves_only_with_them():
+    """The condition Healthy has a transition when the codes change, not when their texts do."""
     first = summary(healthy(status=checks(OSD_DOWN="1 osds down", PG_DEGRADED="3/7")))
     later = NOW + timedelta(minutes=1)
     same = summary(healthy(status=checks(PG_DEGRADED="2/7", OSD_DOWN="1")), READY, first, later)
     other = summary(healthy(), READY, same, later)
 
-    one = condition(same, "Healthy")
-    assert (one["status"], one["reason"]) == ("False", "HealthWarning")
-    assert one["message"] == "HEALTH_WARN: OSD_DOWN, PG_DEGRADED"
-    assert one["lastTransitionTime"] == STAMP
+    healthy_condition = condition(same, "Healthy")
+    assert (healthy_condition["status"], healthy_condition["reason"]) == ("False", "HealthWarning")
+    assert healthy_condition["message"] == "HEALTH_WARN: OSD_DOWN, PG_DEGRADED"
+    assert healthy_condition["lastTransitionTime"] == STAMP
     assert condition(other, "Healthy")["status"] == "True"
     assert condition(other, "Healthy")["lastTransitionTime"] == "2030-01-02T03:05:05Z"
 
 
 def test_missing_health_is_unknown():
-    found = summary(replace(healthy(), cluster=None), previous=summary(healthy()))
+    reported = summary(replace(healthy(), cluster=None), previous=summary(healthy()))
 
-    one = condition(found, "Healthy")
-    assert (one["status"], one["reason"]) == ("Unknown", "NotAnswered")
-    assert one["message"] == "no mon in quorum answered"
+    healthy_condition = condition(reported, "Healthy")
+    assert (healthy_condition["status"], healthy_condition["reason"]) == ("Unknown", "NotAnswered")
+    assert healthy_condition["message"] == "no mon in quorum answered"
 
 
 def test_a_timeout_has_its_own_message_and_keeps_the_last_values():
     before = summary(healthy())
     late = healthy(status={}, versions={}, df={}, errors=("status: timed out after 10 s",))
 
-    found = summary(late, previous=before)["ceph"]
+    ceph = summary(late, previous=before)["ceph"]
 
-    assert found["health"] == "HEALTH_ERR"
-    assert found["details"]["error"] == {
+    assert ceph["health"] == "HEALTH_ERR"
+    assert ceph["details"]["error"] == {
         "severity": "Urgent",
         "message": (
             "the output of `ceph status` has no readable health.status "
@@ -267,25 +283,27 @@ def test_a_timeout_has_its_own_message_and_keeps_the_last_values():
         ),
     }
     for kept in ("capacity", "versions", "fsid"):
-        assert found[kept] == before["ceph"][kept]
+        assert ceph[kept] == before["ceph"][kept]
 
 
 def test_the_largest_status_is_far_below_what_etcd_takes():
     long = "x" * 200_000
-    some = {
+    huge_checks = {
         f"{number}{long}": {"severity": long, "summary": {"message": long}} for number in range(90)
     }
     versions = {"mon": {f"{number}{long}": 1 for number in range(500)}}
     osds = tuple(
         Osd(id=number, uuid="", up=True, device_class=f"{number}{long}") for number in range(300)
     )
-    seen = healthy(
-        status={"health": {"status": "HEALTH_WARN", "checks": some}},
+    cluster_facts = healthy(
+        status={"health": {"status": "HEALTH_WARN", "checks": huge_checks}},
         versions=versions,
         osds=osds,
         errors=(long,),
     )
 
-    found = summary(seen, status.end_of_pass_condition(Plan(blocked=(SILENT,) * 5000), None))
+    reported = summary(
+        cluster_facts, status.end_of_pass_condition(Plan(blocked=(SILENT,) * 5000), None)
+    )
 
-    assert len(json.dumps(found)) < 300_000
+    assert len(json.dumps(reported)) < 300_000

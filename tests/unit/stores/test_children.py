@@ -11,6 +11,7 @@ POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
 
 
 def pool(name, **spec):
+    """Return a CephBlockPool as the API server sends it."""
     meta = {"name": name, "namespace": "rook-ceph", "uid": name, "labels": None}
     return {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta, "spec": spec}
 
@@ -32,14 +33,15 @@ class Server:
 
 
 def names(server):
-    return [str(one.key) for one in children.list_valid_resources(server, cluster())]
+    """Return the kind, namespace and name of each valid resource that is read from the server."""
+    return [str(child.key) for child in children.list_valid_resources(server, cluster())]
 
 
 def test_valid_objects_are_read_and_null_is_absent():
-    found = [pool("a", replicated={"size": 3}, quotas=None), pool("b", replicated={"size": -1})]
+    pools = [pool("a", replicated={"size": 3}, quotas=None), pool("b", replicated={"size": -1})]
 
-    assert names(Server(found)) == ["CephBlockPool rook-ceph/a"]
-    (child,) = children.list_valid_resources(Server(found), cluster())
+    assert names(Server(pools)) == ["CephBlockPool rook-ceph/a"]
+    (child,) = children.list_valid_resources(Server(pools), cluster())
     assert (child.uid, child.source) == ("a", "CephBlockPool rook-ceph/a")
 
 

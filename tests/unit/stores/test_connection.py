@@ -1,6 +1,8 @@
 """Test the connection to an API server.
 
 Only one thread at a time may look up resource kinds. Error messages must be clear.
+
+`CONFIG` is a kubeconfig for 127.0.0.1:1, where nothing listens.
 """
 
 import socket
@@ -52,8 +54,8 @@ def test_threads_that_need_a_kind_wait_for_each_other():
     connection = Connection(None)
     connection._dynamic = SimpleNamespace(resources=Discoverer())
     with ThreadPoolExecutor(4) as pool:
-        found = list(pool.map(connection.resource, [NODE, SECRET] * 4))
-    assert found == ["Node v1", "Secret v1"] * 4
+        resources = list(pool.map(connection.resource, [NODE, SECRET] * 4))
+    assert resources == ["Node v1", "Secret v1"] * 4
 
 
 @pytest.mark.parametrize(
@@ -73,10 +75,10 @@ def test_an_invalid_kubeconfig_is_named_with_a_remedy(tmp_path, text, reason):
     with pytest.raises(AccessError) as caught:
         connect(path)
 
-    told = str(caught.value)
-    assert told.startswith(f"cannot use {path}: ")
-    assert reason in told
-    assert told.endswith("; remedy: name one that `kubectl --kubeconfig` takes")
+    message = str(caught.value)
+    assert message.startswith(f"cannot use {path}: ")
+    assert reason in message
+    assert message.endswith("; remedy: name one that `kubectl --kubeconfig` takes")
 
 
 def test_a_server_that_does_not_answer_is_named_in_one_short_sentence(tmp_path):
@@ -139,6 +141,7 @@ def test_an_answer_that_never_comes_is_not_waited_for(silent, monkeypatch):
 
 
 def test_a_limit_that_was_given_counts(silent):
+    """A request's own timeout is used instead of the connection's default."""
     leases = client.CoordinationV1Api(connect(silent).api)
     began = time.monotonic()
     with pytest.raises(MaxRetryError):

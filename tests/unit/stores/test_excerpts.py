@@ -1,4 +1,10 @@
-"""What is kept of an object that is too large."""
+"""What is kept of an object that is too large.
+
+An excerpt is what the operator keeps of an object; its `errors` name the fields that were too
+large. A claim is an ObjectBucketClaim. `bound_by_rook()` returns a bound claim and its related
+objects, by kind. `store_of(objects).found(cluster)` reads the cluster's resources from a fake API
+server with these objects.
+"""
 
 import json
 
@@ -31,6 +37,7 @@ def test_fields_that_are_too_large_only_together_are_refused():
 
 
 def test_our_own_marks_outlive_the_cut():
+    """Of too many annotations and finalizers, those of the orchestrator are kept."""
     claim, ours = new_claim(), {CLUSTER_NAMESPACE: "rook-ceph"}
     claim["metadata"] |= {"annotations": MANY | ours, "finalizers": [*MANY, CLAIM.finalizer]}
     meta = excerpts.of_resource(CLAIM, claim)["metadata"]
@@ -52,7 +59,7 @@ def test_a_status_of_the_wrong_shape_counts_as_none(kind, status):
 
 
 def test_a_full_config_map_does_not_stay_in_the_context_of_its_claim():
-    given = bound_by_rook()
-    given["ConfigMap"]["data"] |= {**MANY, "BUCKET_HOST": "a" * 1_000_000}
-    (claim,) = store_of(given).found(cluster())
+    objects = bound_by_rook()
+    objects["ConfigMap"]["data"] |= {**MANY, "BUCKET_HOST": "a" * 1_000_000}
+    (claim,) = store_of(objects).found(cluster())
     assert len(json.dumps(claim.child.context.config_map)) < 2000

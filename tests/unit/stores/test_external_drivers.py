@@ -8,6 +8,7 @@ from orchestrator.model.facts import MonMember, Setting
 from orchestrator.stores.kubernetes import external_drivers
 from tests.fakes import facts
 
+# The addresses of a mon with both protocols, and of one with only msgr2.
 BOTH = ("v2:192.0.2.2:3300/0", "v1:192.0.2.2:6789/0")
 NEW = ("v2:[2001:db8::1]:3300/0",)
 MSGR2 = {"network": {"connections": {"requireMsgr2": True}}}
@@ -15,6 +16,7 @@ ENCRYPTED = {"network": {"connections": {"encryption": {"enabled": True}}}}
 
 
 def seen(*mons, version="20.2.4"):
+    """Return what the external cluster reports. The addresses are of mon.b, then of mon.a."""
     members = tuple(
         MonMember(name=name, rank=rank, addrs=addrs)
         for rank, (name, addrs) in enumerate(zip("ba", mons, strict=False))
@@ -38,9 +40,9 @@ def seen(*mons, version="20.2.4"):
     ],
 )
 def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, options):
-    cluster, found = facts.cluster(**spec), seen(*mons)
-    assert external_drivers.ceph_connection_spec(cluster, found)["monitors"] == addresses
-    mounting = external_drivers.client_profile_spec(cluster, found)["cephFs"]
+    cluster, ceph_state = facts.cluster(**spec), seen(*mons)
+    assert external_drivers.ceph_connection_spec(cluster, ceph_state)["monitors"] == addresses
+    mounting = external_drivers.client_profile_spec(cluster, ceph_state)["cephFs"]
     assert mounting.get("kernelMountOptions") == options
 
 
@@ -53,12 +55,13 @@ def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, opt
     ],
 )
 def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected):
+    """Read affinity is configured, except for Ceph 20.2.0, where it could lose data."""
     asked = {"enabled": True, "crushLocationLabels": labels}
     cluster = facts.cluster(csi={"readAffinity": asked})
-    found = external_drivers.ceph_connection_spec(cluster, seen(BOTH, version=version))[
+    read_affinity = external_drivers.ceph_connection_spec(cluster, seen(BOTH, version=version))[
         "readAffinity"
     ]
-    assert (found and found["crushLocationLabels"][:2]) == expected
+    assert (read_affinity and read_affinity["crushLocationLabels"][:2]) == expected
 
 
 @pytest.mark.parametrize(
@@ -73,8 +76,10 @@ def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected
 )
 def test_msgr2_without_a_mode_for_rbd_gets_a_warning(spec, section, unanswered, expected):
     option = Setting(section=section, name="rbd_default_map_options", value="ms_mode=crc")
-    found = replace(seen(BOTH), config=(option,), unanswered=unanswered)
-    assert [one.message for one in external_drivers.map_warnings(facts.spec(**spec), found)] == [
+    ceph_state = replace(seen(BOTH), config=(option,), unanswered=unanswered)
+    assert [
+        warning.message for warning in external_drivers.map_warnings(facts.spec(**spec), ceph_state)
+    ] == [
         f"spec.network.connections asks for msgr2, and the external cluster {verb} ms_mode in "
         "rbd_default_map_options, without which nodes cannot map RBD volumes. There, run `ceph "
         f"config set global rbd_default_map_options ms_mode={mode}`, or give each StorageClass "

@@ -1,4 +1,9 @@
-"""Only the user can read the state files on the workstation. Damaged files are reported."""
+"""Only the user can read the state files on the workstation. Damaged files are reported.
+
+A cluster's identity is its fsid, such as `OURS` or `OTHER`. `begin(key, fsid)` chooses the fsid of
+a new cluster, and prefers the given one, which the hosts know. `establish` stores that the mons had
+a quorum, and `remembered` returns what is stored.
+"""
 
 import json
 import os
@@ -23,10 +28,12 @@ ME_IS_ROOT = os.geteuid() == 0
 
 @pytest.fixture
 def home(tmp_path):
+    """Return the workstation's state folder. `home.of(key)` is the folder of one cluster."""
     return files.Home(tmp_path / "state" / "orchestrator")
 
 
 def mode(path):
+    """Return the permission bits of a file."""
     return stat.S_IMODE(path.stat().st_mode)
 
 
@@ -216,17 +223,21 @@ def test_no_key_is_kept(home):
 
 
 def accepted(home, found):
+    """Store the generation of the CephCluster `found`, and return its number."""
     files.store_generation(home, found)
     return files.with_generation(home, found).generation
 
 
 def test_the_generation_grows_with_the_spec_and_with_nothing_else(home):
-    three, one = cluster(mon={"count": 3}), cluster(mon={"count": 1})
+    three_mons, one_mon = cluster(mon={"count": 3}), cluster(mon={"count": 1})
 
-    assert [accepted(home, each) for each in (three, three, one, one, three)] == [1, 1, 2, 2, 3]
+    assert [
+        accepted(home, each) for each in (three_mons, three_mons, one_mon, one_mon, three_mons)
+    ] == [1, 1, 2, 2, 3]
 
 
 def test_a_generation_is_written_only_by_accept(home):
+    """`with_generation` computes the next generation; only `store_generation` writes it."""
     accepted(home, cluster(mon={"count": 1}))
     before = (home.of(KEY) / "generation.json").read_text()
 
@@ -290,6 +301,7 @@ def test_the_manifest_is_found_only_under_its_own_key():
 
 
 def test_an_owner_is_the_home_and_stays_the_same(home):
+    """The id of the lock's owner is created once for a state folder, and then stays."""
     assert files.read_lock_owner(home, KEY).id == ""
 
     mine = files.ensure_lock_owner(home, KEY)
@@ -306,6 +318,7 @@ def test_a_copied_home_is_another_owner(home, tmp_path):
 
 
 def test_whether_a_run_is_at_work_is_asked_without_a_trace(home):
+    """`held` tells whether the lock is taken, and neither creates nor changes a file."""
     lock = files.FileLock(home)
 
     assert not lock.held(KEY)

@@ -1,4 +1,8 @@
-"""The identity of a cluster is in its Secret, or in its status if the Secret is lost."""
+"""The identity of a cluster is in its Secret, or in its status if the Secret is lost.
+
+The identity is the fsid; it is `established` once the mons had a quorum. `remembered` reads it, and
+`begin(key, fsid)` chooses the fsid of a new cluster, preferring the given one.
+"""
 
 import base64
 
@@ -12,6 +16,7 @@ KEY = ClusterKey("rook-ceph", "store")
 OURS = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
 OTHER = Fsid("9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff")
 SECRET = {"data": {"fsid": base64.b64encode(OURS.encode()).decode()}}
+# A CephCluster whose status has an fsid.
 REPORTED = {"metadata": {}, "status": {"ceph": {"fsid": OTHER}}}
 
 

@@ -1,4 +1,9 @@
-"""Test the status that the operator writes to objects, and how it refuses forbidden edits."""
+"""Test the status that the operator writes to objects, and how it refuses forbidden edits.
+
+`VALID` has a valid spec for each kind, and `document` builds an object named "x". A resource's
+`problems` say why it is invalid, and `kind.called` returns its name in Ceph. `child(name)` is a
+CephBlockPool.
+"""
 
 from copy import deepcopy
 from types import SimpleNamespace
@@ -31,18 +36,20 @@ def holding(kind, **spec):
 
 
 def found(store):
+    """Read the store's only object again, and return it as a parsed resource."""
     return store.found(cluster())[0]
 
 
 def put(store, phase=Phase.READY):
+    """Write this phase to the object's status, and return whether the status has changed."""
     return store.put(found(store), State(phase=phase, fields={"info": {}}))
 
 
 @pytest.mark.parametrize(
     ("kind", "field"),
     [
-        *((TENANT, one) for one in ("name", "blockPoolName", "clusterID")),
-        *((GROUP, one) for one in ("name", "filesystemName", "clusterID")),
+        *((TENANT, field) for field in ("name", "blockPoolName", "clusterID")),
+        *((GROUP, field) for field in ("name", "filesystemName", "clusterID")),
         (GROUP, "csiMetadataRadosNamespace"),
         ("CephClient", "secretName"),
     ],
@@ -81,8 +88,8 @@ def test_an_edited_namespace_still_needs_its_pool():
     put(store)
     raw["spec"]["blockPoolName"] = "edited"
     pool = {"metadata": {"namespace": "rook-ceph", "name": "a"}}
-    needing = store.dependents(ChildResource(kind=BLOCK_POOL, raw=pool, child=child("a")))
-    assert needing == {"CephBlockPoolRadosNamespaces": ("x",)}
+    dependents = store.dependents(ChildResource(kind=BLOCK_POOL, raw=pool, child=child("a")))
+    assert dependents == {"CephBlockPoolRadosNamespaces": ("x",)}
 
 
 def test_the_ready_condition_names_fields_without_effect():

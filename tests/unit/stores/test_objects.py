@@ -12,6 +12,7 @@ from orchestrator.stores.kubernetes.connection import Kind
 from orchestrator.stores.kubernetes.objects import ChildResource, Objects
 from tests.unit.kinds.test_states import child
 
+# The CephBlockPool that is deleted, as the API server has it. `child` builds its parsed form.
 RAW = {"metadata": {"namespace": "rook-ceph", "name": "shared"}}
 CLASSES = [{"name": "COLD", "dataPoolName": "shared"}]
 
@@ -43,5 +44,5 @@ def test_objects_that_store_data_in_a_pool_need_it(kind, spec, expected):
         served=lambda _version: (Kind(version, kind),), list=lambda _kind, _namespace: [other]
     )
     store = Objects(connection=connection, now=None, profiles=None)
-    found = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("shared"))
-    assert store.dependents(found) == ({f"{kind}s": ("user",)} if expected else {})
+    pool = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("shared"))
+    assert store.dependents(pool) == ({f"{kind}s": ("user",)} if expected else {})

@@ -1,4 +1,8 @@
-"""The operator's lists come in pages of a limited number of bytes."""
+"""The operator's lists come in pages of a limited number of bytes.
+
+The first page has 64 objects. The limit then grows by a factor of at most 8, up to 500. It is
+divided by 8 after a page that was too large or timed out (504).
+"""
 
 import json
 from types import SimpleNamespace
@@ -18,6 +22,7 @@ class Server:
         self.texts, self.errors, self.sizes = texts, dict(errors), []
 
     def ask(self, limit, _continue):
+        """Answer one list request like urllib3, and note its limit in `sizes`."""
         self.sizes.append(limit)
         if status := self.errors.get(len(self.sizes)):
             raise ApiException(status=status)
@@ -33,6 +38,7 @@ class Server:
         return SimpleNamespace(stream=stream, close=list, release_conn=list)
 
     def read(self):
+        """Read the whole list, check that it is complete, and return each request's limit."""
         items, version = pages.read_list(self.ask, lambda raw: {"number": raw["number"]})
         assert (items, version) == ([{"number": n} for n in range(len(self.texts))], "7")
         return self.sizes

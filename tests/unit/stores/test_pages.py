@@ -29,12 +29,13 @@ class Server:
 
 def test_all_pieces_make_one_list():
     server = Server()
-    found = kube_requests.read_all(server.list)
-    assert found == {"items": NAMES, "metadata": {"resourceVersion": "7"}}
+    whole_list = kube_requests.read_all(server.list)
+    assert whole_list == {"items": NAMES, "metadata": {"resourceVersion": "7"}}
     assert server.asked == [(500, ""), (500, "2"), (500, "4")]
 
 
 def test_where_the_server_forgot_the_place_everything_is_asked_for_at_once():
+    """After an expired continue token (410), the list is requested without a limit."""
     server = Server(error=410)
     assert kube_requests.read_all(server.list)["items"] == NAMES
     assert server.asked == [(500, ""), (500, "2"), (None, "")]

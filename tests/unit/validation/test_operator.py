@@ -1,4 +1,9 @@
-"""`validate --kubernetes` refuses what the operator would, or could not make pods of."""
+"""`validate --kubernetes` refuses what the operator would, or could not make pods of.
+
+`validate(folder, *documents)` runs the command on these manifests. `store()` is a CephObjectStore.
+`BY_SERVER` has manifests that the API server would refuse, and `BY_OPERATOR` those that the
+operator would. The keys of both are words that the error must contain.
+"""
 
 import pytest
 
@@ -31,11 +36,13 @@ OPEN_STORE = store() | {"spec": store()["spec"] | {"allowUsersInNamespaces": ["t
 
 
 def settings(**data):
+    """Return the operator's ConfigMap with these settings."""
     metadata = {"name": "rook-ceph-operator-config", "namespace": "rook-ceph"}
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}
 
 
 def image(tag, **more):
+    """Return a CephCluster with this tag of Ceph's image."""
     return cluster(cephVersion={"image": f"quay.io/ceph/ceph:{tag}", **more})
 
 
@@ -87,5 +94,6 @@ def test_it_is_valid(tmp_path, documents):
 
 
 def test_settings_that_the_files_lack_may_allow_more(tmp_path):
+    """Without the operator's ConfigMap in the files, a field that it may allow is no error."""
     done = validate(tmp_path, store(), BUCKETS, CLAIM)
     assert (done.exit_code, "is not allowed by default" in done.stderr) == (0, True), done.stderr

@@ -1,4 +1,9 @@
-"""For each code that files decide, `validate` says what the plan says on real hosts."""
+"""For each code that files decide, `validate` says what the plan says on real hosts.
+
+A code names a kind of reason, such as PoolImpossible. `codes.NEEDS` says which input decides each
+code. `store()` is a CephObjectStore, `annotated` adds `ceph-orchestrator/` annotations, and
+`patched` merges fields into a manifest. `ROWS` are the manifests that tests/laws runs on clusters.
+"""
 
 from dataclasses import dataclass, field, replace
 
@@ -44,7 +49,10 @@ CLAIM = "objectbucket.io/v1alpha1"
 
 @dataclass(frozen=True)
 class Case:
-    """`secrets` and `hosts` are those of the inventory. `pods` means Kubernetes."""
+    """`secrets` and `hosts` are those of the inventory. `pods` means Kubernetes.
+
+    `validate` must report `code` for `documents`, in the field of its result that `verdict` names.
+    """
 
     code: str
     verdict: str
@@ -55,6 +63,7 @@ class Case:
 
     @property
     def objects(self):
+        """Return the parsed documents, with a default CephCluster unless the first is one."""
         has_cluster = self.documents[:1] and self.documents[0]["kind"] == "CephCluster"
         documents = self.documents if has_cluster else [cluster(), *self.documents]
         return objects(*documents, platform=self.platform)
@@ -71,29 +80,33 @@ class Case:
         return inventory.read(parse_hosts({"_meta": {"hostvars": variables}}), variables)
 
     def judge(self, *, with_inventory=True):
-        given = self.inventory if with_inventory and not self.pods else None
-        return reasons.validate(self.objects, self.platform, given)
+        """Return the result of `validate`, which has `mistakes` and `warnings`."""
+        known_inventory = self.inventory if with_inventory and not self.pods else None
+        return reasons.validate(self.objects, self.platform, known_inventory)
 
     def plan(self):
         """Plan on hosts with disks, addresses and packages."""
         hosts = {}
         for letter, listed in zip("abcdef", self.inventory.hosts, strict=False):
             real = empty_host(letter, ceph_version="20.2.0" if self.pods else "19.2.1")
-            seen = ("binaries", "devices", "addresses", "interfaces", "ceph_version")
-            own = {name: getattr(real, name) for name in seen}
-            hosts[listed.name] = replace(listed, **own, pods=self.pods, mon_services=self.pods)
+            gathered_fields = ("binaries", "devices", "addresses", "interfaces", "ceph_version")
+            gathered = {name: getattr(real, name) for name in gathered_fields}
+            hosts[listed.name] = replace(listed, **gathered, pods=self.pods, mon_services=self.pods)
         return planner.plan(self.objects, Facts(hosts=hosts), planner.Memory())
 
 
 def user(**spec):
+    """Return a CephObjectStoreUser, by default of the store s3."""
     return document("CephObjectStoreUser", "alice", **({"store": "s3"} | spec))
 
 
 def client(name="app", /, **spec):
+    """Return a CephClient."""
     return document("CephClient", name, caps=CAPS, **spec)
 
 
 def claim(**parameters):
+    """Return a StorageClass with these parameters, and an ObjectBucketClaim that uses it."""
     parameters = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph"} | parameters
     bucket_class = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass"} | {
         "metadata": {"name": "buckets"},
@@ -105,6 +118,7 @@ def claim(**parameters):
 
 
 def notified(documents, value="events"):
+    """Label the claim in the result of `claim()`, and add a topic and a notification."""
     labels = {"metadata": {"labels": {"bucket-notification-events": value}}}
     place = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph"}
     return [
@@ -116,28 +130,34 @@ def notified(documents, value="events"):
 
 
 def with_spec(manifest, **spec):
+    """Return the manifest with these fields merged into its spec."""
     return patched(manifest, {"spec": spec})
 
 
 def labelled(*labels):
+    """Return inventory variables that give each of the three hosts its labels."""
     return {name: {"ceph_labels": own} for name, own in zip(NAMES, labels, strict=True)}
 
 
 def image(tag, **spec):
+    """Return a CephCluster with this tag of Ceph's image."""
     return cluster(cephVersion={"image": f"quay.io/ceph/ceph:{tag}"}, **spec)
 
 
 def gateways(name="nvme", **spec):
+    """Return a CephNVMeOFGateway for the pool images."""
     return document(
         "CephNVMeOFGateway", name, **{"instances": 1, "group": "a", "pool": "images"} | spec
     )
 
 
 def group(**spec):
+    """Return a subvolume group of the filesystem files."""
     return document("CephFilesystemSubVolumeGroup", "csi", filesystemName="files", **spec)
 
 
 def namespace():
+    """Return a RADOS namespace in the pool images."""
     return document("CephBlockPoolRadosNamespace", "blue", blockPoolName="images")
 
 
@@ -392,14 +412,15 @@ BEFORE_ANY_PLAN = {"VariableMistyped", "ImageUnusable", "SeveralClusters"}
 
 
 def texts(code, *groups):
+    """Return the host and the message of each reason with this code, from all groups."""
     return {(why.host, why.message) for group in groups for why in group if why.code == code}
 
 
 @pytest.mark.parametrize("case", [*CASES, *ONLY_WITH_INVENTORY], ids=lambda case: case.code)
 def test_validate_and_the_plan_say_the_same(case):
-    plan, said = case.plan(), texts(case.code, getattr(case.judge(), case.verdict))
-    assert said
-    assert said == texts(case.code, plan.blocked, plan.notices)
+    plan, validation_texts = case.plan(), texts(case.code, getattr(case.judge(), case.verdict))
+    assert validation_texts
+    assert validation_texts == texts(case.code, plan.blocked, plan.notices)
 
 
 @pytest.mark.parametrize(
@@ -408,9 +429,9 @@ def test_validate_and_the_plan_say_the_same(case):
     ids=lambda case: case.code,
 )
 def test_what_the_manifests_decide_needs_no_inventory(case):
-    alone, whole = case.judge(with_inventory=False), case.judge()
-    assert texts(case.code, getattr(alone, case.verdict)) == texts(
-        case.code, getattr(whole, case.verdict)
+    without_inventory, with_inventory = case.judge(with_inventory=False), case.judge()
+    assert texts(case.code, getattr(without_inventory, case.verdict)) == texts(
+        case.code, getattr(with_inventory, case.verdict)
     )
 
 

@@ -18,6 +18,7 @@ from orchestrator.validation import variable_names
     ],
 )
 def test_only_a_name_that_is_nearly_known_gets_a_warning(names, meant):
+    """`meant` is the suggested name, or "" if no warning is expected."""
     warnings = variable_names.typos({"store-a": dict.fromkeys(names.split(), "")})
     expected = f"store-a: the variable {names} has no effect; did you mean {meant}?"
     assert [warning.message for warning in warnings] == [expected] * bool(meant)

@@ -1,4 +1,8 @@
-"""A command becomes root behind the relay. A script plays sudo; tests/e2e has the real one."""
+"""A command becomes root behind the relay. A script plays sudo; tests/e2e has the real one.
+
+The relay is the program that starts the command and answers sudo's password prompt. `RIGHT` is the
+correct password. `ASKS` and `IGNORES_THE_ANSWER` are the scripts that play sudo.
+"""
 
 import random
 import subprocess
@@ -19,6 +23,7 @@ CONTENT = random.Random(0).randbytes(300_000)  # noqa: S311 - no secret
 
 @pytest.fixture
 def command():
+    """Yield a function that builds the command line to run `words` behind the script `sudo`."""
     with connections.opened() as opened:
 
         def build(sudo, password, *words, prompt="PROMPT:", terminal=False):
@@ -34,6 +39,7 @@ def command():
 
 
 def run(line, stdin=b""):
+    """Run the command line with this input, and capture its output."""
     return subprocess.run(line, input=stdin, capture_output=True, timeout=60, check=False)
 
 

@@ -12,11 +12,13 @@ OSD = Row(type=DaemonType.OSD, id="0")
 
 
 def node(name, ready):
+    """Return a Node whose condition Ready has the status `ready`."""
     condition = {"type": "Ready", "status": ready, "message": "Kubelet stopped posting status."}
     return {"metadata": {"name": name}, "status": {"conditions": [condition]}}
 
 
 def pod(node_name):
+    """Return a running pod of osd.0 on this node."""
     labels = {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "pod-template-hash": "h"}
     return {
         "metadata": {"name": "pod", "generateName": "rook-ceph-osd-0-h-", "labels": labels},
@@ -27,6 +29,7 @@ def pod(node_name):
 
 @pytest.fixture
 def shell_with_pods_on(monkeypatch):
+    """Return a function that makes a PodShell with a pod on each node. Only "up" is ready."""
     monkeypatch.setattr(pod_shell.shutil, "which", lambda program: program)
 
     def build(*node_names):

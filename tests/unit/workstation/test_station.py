@@ -23,6 +23,7 @@ def test_a_resource_from_the_manifest_keeps_its_stored_key_generation():
 def test_a_run_repeats_its_pass_until_the_daemons_of_a_resource_serve():
     run = Mock()
     run.interruption.event.is_set.return_value = False
+    # Each pass returns the seconds until the next one is due.
     run.object_passes.run.side_effect = [1.0, 10.0, 600.0]  # a second daemon is due, starts, serves
     phases = ("Ready", "Progressing", "Ready")
     run.object_passes.objects.found.side_effect = [

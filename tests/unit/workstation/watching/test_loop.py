@@ -38,7 +38,12 @@ class Station:
 
 @dataclass
 class Scene:
-    """Files, a clock, and a script of what happens during each run. The last run ends the loop."""
+    """Files, a clock, and a script of what happens during each run. The last run ends the loop.
+
+    The manifest holds only the number of mons. Each function in `script` plays one run, and each in
+    `resting` is called during one pause between runs. `started` collects each run's number of mons,
+    `starts` its start time, and `told` the messages that the loop prints.
+    """
 
     manifest: object
     inventory: object
@@ -50,27 +55,31 @@ class Scene:
     starts: list = field(default_factory=list)
 
     def read(self):
+        """Parse the manifest. "bad" is invalid, and "5" describes another cluster."""
         text = self.manifest.read_text()
         if text == "bad":
             raise UnusableError("Error: bad")
-        found = cluster(mon={"count": int(text)})
+        ceph_cluster = cluster(mon={"count": int(text)})
         name = "other" if text == "5" else "test"
-        return replace(found, key=ClusterKey("rook-ceph", name))
+        return replace(ceph_cluster, key=ClusterKey("rook-ceph", name))
 
     def run(self, workstation):
+        """Play the next run of the script."""
         self.started.append(workstation.cluster.spec.mon.count)
         self.starts.append(self.time)
-        found = self.script.pop(0)(self, workstation)
+        result = self.script.pop(0)(self, workstation)
         if not self.script:
             self.watch.signals.ended = signal.SIGTERM
-        return found
+        return result
 
     def pause(self, seconds):
+        """Advance the clock, and call the next function of `resting`."""
         self.time += max(seconds, 0.5)  # else a long rest reads the files ten thousand times
         if self.resting:
             self.resting.pop(0)(self)
 
     def until_ended(self):
+        """Run the loop, and return the number of the signal that ended it."""
         self.watch = Watch(
             manifest=str(self.manifest),
             inventories=(self.inventory,),
@@ -94,22 +103,27 @@ class Scene:
 
 
 def done(_scene, _station):
+    """Play a run that converges."""
     return DONE
 
 
 def blocked(_scene, _station):
+    """Play a run that does not converge: the scene counts only `DONE` itself as converged."""
     return Result(plan=Plan())
 
 
 def refused(_scene, _station):
+    """Play a run that cannot get the lock."""
     raise StoreError("held by another")
 
 
 def unusable(_scene, _station):
+    """Play a run whose inventory is invalid."""
     raise InventoryError("hosts.yml: all.hosts: none")
 
 
 def until_cut_off(workstation):
+    """Wait up to 10 s for the loop to cancel the run, and return the run's result."""
     return CANCELED if workstation.interruption.event.wait(10) else DONE
 
 
@@ -125,6 +139,7 @@ def writes(text, *, inventory=False):
 
 @pytest.fixture
 def scene(tmp_path, monkeypatch):
+    """Return a function that makes a Scene from a script of runs, with one mon at first."""
     monkeypatch.setattr(loop, "POLL_SECONDS", 0.01)
 
     def make(*script, **more):
@@ -137,45 +152,48 @@ def scene(tmp_path, monkeypatch):
 
 
 def test_it_runs_at_once_and_again_after_the_interval(scene):
-    found = scene(done, done)
+    watcher = scene(done, done)
 
-    assert found.until_ended() == signal.SIGTERM
-    assert found.starts == [0.0, pytest.approx(INTERVAL, abs=0.1)]
-    assert found.told == ["converged", "converged"]
+    assert watcher.until_ended() == signal.SIGTERM
+    assert watcher.starts == [0.0, pytest.approx(INTERVAL, abs=0.1)]
+    assert watcher.told == ["converged", "converged"]
 
 
 def test_a_run_that_did_not_converge_is_repeated_sooner(scene):
-    found = scene(blocked, refused, done, done)
-    found.until_ended()
+    watcher = scene(blocked, refused, done, done)
+    watcher.until_ended()
 
-    waits = [after - before for before, after in zip(found.starts, found.starts[1:], strict=False)]
-    assert waits == [pytest.approx(one, abs=0.1) for one in (10, 20, INTERVAL)]
-    assert found.told == ["blocked", "Error: held by another", "converged", "converged"]
+    waits = [
+        after - before for before, after in zip(watcher.starts, watcher.starts[1:], strict=False)
+    ]
+    assert waits == [pytest.approx(seconds, abs=0.1) for seconds in (10, 20, INTERVAL)]
+    assert watcher.told == ["blocked", "Error: held by another", "converged", "converged"]
 
 
 def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(scene):
-    seen = replace(facts.healthy(), outages={"c": Outage(since=None, seconds=597.5)})
-    found = scene(lambda *_: Result(plan=Plan(), facts=seen), done)
-    found.until_ended()
+    # The timeout is 600 s, so 2.5 s of it are left.
+    cluster_facts = replace(facts.healthy(), outages={"c": Outage(since=None, seconds=597.5)})
+    watcher = scene(lambda *_: Result(plan=Plan(), facts=cluster_facts), done)
+    watcher.until_ended()
 
-    assert found.starts == [0.0, pytest.approx(3, abs=0.1)]
+    assert watcher.starts == [0.0, pytest.approx(3, abs=0.1)]
 
 
 def test_it_runs_again_when_the_plan_asks_for_that(scene):
-    found = scene(lambda *_: Result(plan=Plan(again=4)), done)
-    found.until_ended()
+    watcher = scene(lambda *_: Result(plan=Plan(again=4)), done)
+    watcher.until_ended()
 
-    assert found.starts == [0.0, pytest.approx(4, abs=0.1)]
+    assert watcher.starts == [0.0, pytest.approx(4, abs=0.1)]
 
 
 UNUSABLE = "Error: hosts.yml: all.hosts: none"
 
 
 def test_the_same_reason_for_no_run_is_printed_once(scene):
-    found = scene(unusable, unusable, unusable, refused, refused, unusable, done, unusable, done)
-    found.until_ended()
+    watcher = scene(unusable, unusable, unusable, refused, refused, unusable, done, unusable, done)
+    watcher.until_ended()
 
-    assert found.told == [
+    assert watcher.told == [
         UNUSABLE,
         "Error: held by another",
         UNUSABLE,
@@ -190,41 +208,41 @@ def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(scene)
         return lambda scene: scene.inventory.write_text(text)
 
     waits = [lambda _scene: None] * 3
-    found = scene(unusable, unusable, done, resting=[write("1"), *waits, write("2")])
-    found.until_ended()
+    watcher = scene(unusable, unusable, done, resting=[write("1"), *waits, write("2")])
+    watcher.until_ended()
 
-    assert found.told == [UNUSABLE, UNUSABLE, "converged"]
-    assert found.starts[-1] < 10  # sooner than the first retry
+    assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
+    assert watcher.starts[-1] < 10  # sooner than the first retry
 
 
 def test_sighup_repeats_the_reason_for_no_run(scene):
     def ask(scene):
         scene.watch.signals.again = True
 
-    found = scene(unusable, unusable, done, resting=[ask])
-    found.until_ended()
+    watcher = scene(unusable, unusable, done, resting=[ask])
+    watcher.until_ended()
 
-    assert found.told == [UNUSABLE, UNUSABLE, "converged"]
+    assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
 
 
 def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(scene):
-    found = scene(writes("3"), done)
-    found.until_ended()
+    watcher = scene(writes("3"), done)
+    watcher.until_ended()
 
-    assert found.started == [1, 3]
-    assert found.told == [
+    assert watcher.started == [1, 3]
+    assert watcher.told == [
         "the manifest changed; the run for what it said before is cut off",
         "converged",
     ]
-    assert found.starts == [0.0, 0.0]
+    assert watcher.starts == [0.0, 0.0]
 
 
 def test_a_changed_inventory_cuts_the_run_off_too(scene):
-    found = scene(writes("all: {}", inventory=True), done)
-    found.until_ended()
+    watcher = scene(writes("all: {}", inventory=True), done)
+    watcher.until_ended()
 
-    assert found.started == [1, 1]
-    assert "the inventory changed" in found.told[0]
+    assert watcher.started == [1, 1]
+    assert "the inventory changed" in watcher.told[0]
 
 
 def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(scene):
@@ -232,11 +250,11 @@ def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(scene):
         scene.manifest.write_text("1 ")
         return DONE
 
-    found = scene(same, done)
-    found.until_ended()
+    watcher = scene(same, done)
+    watcher.until_ended()
 
-    assert found.told == ["converged", "converged"]
-    assert found.starts[1] < INTERVAL
+    assert watcher.told == ["converged", "converged"]
+    assert watcher.starts[1] < INTERVAL
 
 
 def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(scene):
@@ -250,11 +268,11 @@ def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(scene):
     def mend(scene):
         scene.manifest.write_text("3")
 
-    found = scene(spoil, done, resting=[lambda _scene: None, much_later, much_later, mend])
-    found.until_ended()
+    watcher = scene(spoil, done, resting=[lambda _scene: None, much_later, much_later, mend])
+    watcher.until_ended()
 
-    assert found.started == [1, 3]
-    assert found.told == ["converged", "Error: bad; waiting for a change", "converged"]
+    assert watcher.started == [1, 3]
+    assert watcher.told == ["converged", "Error: bad; waiting for a change", "converged"]
 
 
 def test_a_manifest_of_another_cluster_is_not_run(scene):
@@ -262,14 +280,15 @@ def test_a_manifest_of_another_cluster_is_not_run(scene):
         scene.manifest.write_text("5")
         return DONE
 
-    found = scene(rename, done, resting=[*[lambda _scene: None] * 3, end])
-    found.until_ended()
+    watcher = scene(rename, done, resting=[*[lambda _scene: None] * 3, end])
+    watcher.until_ended()
 
-    assert found.started == [1]
-    assert "is about rook-ceph/other now, and this watches rook-ceph/test" in found.told[1]
+    assert watcher.started == [1]
+    assert "is about rook-ceph/other now, and this watches rook-ceph/test" in watcher.told[1]
 
 
 def end(scene):
+    """End the loop as SIGINT does."""
     scene.watch.signals.ended = signal.SIGINT
 
 
@@ -277,10 +296,10 @@ def test_sighup_runs_again_now(scene):
     def ask(scene):
         scene.watch.signals.again = True
 
-    found = scene(done, done, resting=[ask])
-    found.until_ended()
+    watcher = scene(done, done, resting=[ask])
+    watcher.until_ended()
 
-    assert found.starts[1] < 1
+    assert watcher.starts[1] < 1
 
 
 def test_an_end_cuts_the_run_off(scene):
@@ -288,10 +307,10 @@ def test_an_end_cuts_the_run_off(scene):
         scene.watch.signals.ended = signal.SIGTERM
         return until_cut_off(workstation)
 
-    found = scene(run)
+    watcher = scene(run)
 
-    assert found.until_ended() == signal.SIGTERM
-    assert found.told == ["blocked"]
+    assert watcher.until_ended() == signal.SIGTERM
+    assert watcher.told == ["blocked"]
 
 
 def test_a_signal_that_the_run_took_ends_the_watch(scene):
@@ -299,15 +318,15 @@ def test_a_signal_that_the_run_took_ends_the_watch(scene):
         workstation.interruption.number = signal.SIGINT
         return CANCELED
 
-    found = scene(run, done)
+    watcher = scene(run, done)
 
-    assert found.until_ended() == signal.SIGINT
-    assert found.started == [1]
+    assert watcher.until_ended() == signal.SIGINT
+    assert watcher.started == [1]
 
 
 def test_a_manifest_that_is_bad_from_the_beginning_is_refused(scene):
-    found = scene(done)
-    found.manifest.write_text("bad")
+    watcher = scene(done)
+    watcher.manifest.write_text("bad")
 
     with pytest.raises(UnusableError, match="Error: bad"):
-        found.until_ended()
+        watcher.until_ended()

@@ -1,4 +1,8 @@
-"""Test when the next run is due."""
+"""Test when the next run is due.
+
+`delay(failures, chance)` takes the number of failures in a row, and a random number from 0 to 1 for
+the jitter. 0.5 means no jitter.
+"""
 
 import pytest
 

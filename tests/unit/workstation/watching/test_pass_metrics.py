@@ -13,6 +13,7 @@ from tests.fakes.clusters import cluster
 
 
 def workstation_with(failures=()):
+    """Return a mock workstation whose playbook runs end with these failures."""
     workstation = Mock(cluster=cluster())
     workstation.interruption.event.is_set.return_value = False
     workstation.world.ansible.apply.return_value.failures = failures
@@ -20,6 +21,7 @@ def workstation_with(failures=()):
 
 
 def result_with_exporter():
+    """Return the result of a run in which store-b has the probe exporter."""
     state = facts.healthy()
     host = replace(state.hosts["store-b"], addons=(FoundAddon(name="probe"),))
     return Result(plan=Plan(), facts=facts.changed(state, host))
@@ -29,6 +31,7 @@ def test_a_bad_run_keeps_the_time_of_the_last_good_one():
     metrics, workstation = PassMetrics(interval=300), workstation_with()
 
     def values_after_run(second, **outcome):
+        """Return the time of the last good run, the interval, and 0 if the backup failed."""
         workstation.world.now.return_value = datetime.fromtimestamp(second, UTC)
         metrics.store(workstation, result_with_exporter(), **outcome)
         (variables,) = workstation.world.ansible.apply.call_args.args
