@@ -1,4 +1,10 @@
-"""Reconcile passes are repeated until nothing is left to do, and the loop always ends."""
+"""Reconcile passes are repeated until nothing is left to do, and the loop always ends.
+
+`machines` simulates the hosts and Ansible. Its `runs` lists the playbooks that ran, `broken` names
+the hosts on which they fail, and `cut_after` makes the next one fail after that many operations.
+`room(3, 1)` is three hosts with one blank disk each. `the_world` has all that a reconcile depends
+on. A "look" is a run of facts.yml, and `patience` is the time limit for waiting.
+"""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -53,6 +59,7 @@ def test_a_new_cluster_takes_one_look_and_one_run(the_world, machines):
 
 
 def test_the_waits_of_an_upgrade_do_not_add_up(the_world, monkeypatch):
+    """Each upgrade step starts the timeout again, so many short waits do not exceed it."""
     waiting = Plan(blocked=(Reason(code="UpgradeWaits", message="", transient=True),))
     step = SimpleNamespace(changes=(Change(action=Action.UPGRADE, subject="osd.0", reason=""),))
     results = iter([Result(plan=waiting, step=step), Result(plan=waiting)] * 20)
@@ -85,9 +92,13 @@ def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines)
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
     assert len(machines.osds) == 2
-    assert [str(one) for one in result.outcome.failures] == ["store-3: exit code 1: no space left"]
+    assert [str(failure) for failure in result.outcome.failures] == [
+        "store-3: exit code 1: no space left"
+    ]
     assert result.failed
-    assert [(one.code, one.host) for one in result.plan.blocked] == [("HostFailed", "store-3")]
+    assert [(reason.code, reason.host) for reason in result.plan.blocked] == [
+        ("HostFailed", "store-3")
+    ]
 
 
 def test_later_steps_go_on_without_a_failed_host(the_world, machines):
@@ -118,11 +129,12 @@ def test_a_lasting_block_ends_the_run(the_world, machines):
 
     result = converge(KEY, the_world, naps.patience)
 
-    assert [one.code for one in result.plan.blocked] == ["ClusterStateUnknown"]
+    assert [reason.code for reason in result.plan.blocked] == ["ClusterStateUnknown"]
     assert naps.taken == []
 
 
 def silence(machines, monkeypatch):
+    """Make no host report Ceph's state, as if the mons had no quorum."""
     monkeypatch.setattr(type(machines), "speaker", lambda _self, _names: "")
 
 
@@ -146,7 +158,7 @@ def test_patience_ends(the_world, machines, monkeypatch):
 
     result = converge(KEY, the_world, naps.patience)
 
-    assert [one.code for one in result.plan.blocked] == ["NoQuorum"]
+    assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
     assert naps.taken == [2.0, 2.0, 2.0]
 
 
@@ -188,6 +200,7 @@ def with_a_new_disk(the_world, machines, **config):
 
 
 def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines, monkeypatch):
+    """An option that never stays set is reported, and the new disk still becomes an OSD."""
     with_a_new_disk(the_world, machines, osd_max_scrubs="2", debug_osd="5")
     real = type(machines.store).set
 
@@ -206,8 +219,8 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines,
     again = "its run succeeded, and it is needed again"
     text = "the run succeeded, yet set config osd/osd_max_scrubs is still needed: 2 instead of"
     assert result.failed
-    assert [str(one) for one in result.outcome.failures] == [f"cluster: {text} nothing"]
-    assert [(one.code, one.message) for one in result.plan.blocked] == [
+    assert [str(failure) for failure in result.outcome.failures] == [f"cluster: {text} nothing"]
+    assert [(reason.code, reason.message) for reason in result.plan.blocked] == [
         (
             "StepFailed",
             f"set config osd/osd_max_scrubs was tried in this run: {again}",
@@ -216,6 +229,7 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines,
 
 
 def failing(monkeypatch, machines, *playbooks, message="EINVAL: unrecognized option", causes=()):
+    """Make these playbooks fail on store-2 with this message and these causes."""
     real = type(machines).apply
 
     def apply(self, found, *, check=False):
@@ -241,7 +255,9 @@ def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(
     assert len(machines.osds) == 4
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml"]
     assert result.failed
-    assert [str(one) for one in result.outcome.failures] == ["store-2: EINVAL: unrecognized option"]
+    assert [str(failure) for failure in result.outcome.failures] == [
+        "store-2: EINVAL: unrecognized option"
+    ]
 
 
 def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(
@@ -254,7 +270,7 @@ def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(
     result = converge(KEY, the_world, Naps().patience)
 
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml", "unlock.yml"]
-    assert [one.message for one in result.outcome.failures] == ["no answer", "no answer"]
+    assert [failure.message for failure in result.outcome.failures] == ["no answer", "no answer"]
 
 
 THEIRS = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
@@ -282,12 +298,13 @@ def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(the_world, m
     result = converge(KEY, the_world, Naps(seconds=2.0).patience)
 
     assert machines.runs == ["facts.yml", "facts.yml"]
-    assert [one.code for one in result.plan.blocked] == ["Locked"]
+    assert [reason.code for reason in result.plan.blocked] == ["Locked"]
     assert "root@there is working on this cluster" in result.plan.blocked[0].message
     assert not result.failed
 
 
 def test_slow_looks_count_as_waiting(the_world, machines):
+    """The clock advances 30 s at each reading, so the 120 s end after four pauses of 2 s."""
     machines.lock = dict(THEIRS)
     clock = iter(range(0, 1000, 30))
     naps = Naps(seconds=120.0)
@@ -304,7 +321,7 @@ def test_a_lock_taken_between_look_and_run_is_waited_for(the_world, machines):
     result = converge(KEY, the_world, naps.patience)
 
     assert not machines.fsids
-    assert [one.code for one in result.plan.blocked] == ["Locked"]
+    assert [reason.code for reason in result.plan.blocked] == ["Locked"]
     assert the_world.identities.stored is None  # the other's cluster has another fsid
     the_world.on_step = lambda _plan, _step: None
     machines.lock = None
@@ -327,7 +344,7 @@ def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(
     result = converge(KEY, the_world, Naps(seconds=2.0).patience)
     monkeypatch.undo()
 
-    assert [one.code for one in result.plan.blocked] == ["Locked"]
+    assert [reason.code for reason in result.plan.blocked] == ["Locked"]
     assert machines.lock == THEIRS
     assert the_world.identities.stored is not None  # hosts may have its fsid already
     machines.lock = None
@@ -336,6 +353,7 @@ def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(
 
 
 def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(the_world, machines, monkeypatch):
+    """A canceled run leaves its lock, and the next run of the same owner does not wait for it."""
     machines.cut_after = 2
     apply = type(machines).apply
     cut = lambda self, found: replace(apply(self, found), canceled=True)  # noqa: E731
@@ -374,7 +392,7 @@ def test_a_blocked_run_releases_the_lock(the_world, machines, monkeypatch):
 
     result = converge(KEY, the_world, Naps(seconds=2).patience)
 
-    assert [one.code for one in result.plan.blocked] == ["NoQuorum"]
+    assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
 
@@ -394,6 +412,7 @@ def test_a_run_interrupted_between_steps_releases_the_lock(the_world, machines, 
 
 
 def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
+    """The leading mon is replaced when its host is no longer in the inventory."""
     machines = room(4, 1)
     the_world = world(cluster(mon={"count": 3}), machines)
     converge(KEY, the_world, Naps().patience)

@@ -18,6 +18,8 @@ FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 
 
 class ModuleExit(Exception):  # noqa: N818 - it carries a result, good or bad
+    """Raised in place of `exit_json` and `fail_json`, with the module's result."""
+
     def __init__(self, result: dict[str, Any]) -> None:
         super().__init__(str(result.get("msg", "")))
         self.result = result
@@ -49,6 +51,7 @@ class FakeCluster:
         return answer
 
     def together(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> list[Any]:
+        """Send several commands, and return the answer or the `CephError` of each."""
         return [self._tried(prefix, given) for prefix, given in commands]
 
     def _tried(self, prefix: str, given: Mapping[str, Any]) -> Any:
@@ -58,6 +61,7 @@ class FakeCluster:
             return error
 
     def changes(self) -> list[tuple[str, dict[str, Any]]]:
+        """Return the sent commands as (prefix, arguments), without the most common queries."""
         reads = ("auth get", "config dump", "fsid", "mgr module ls", "mgr stat", "osd tree")
         more = (
             "mon dump",
@@ -73,12 +77,15 @@ class FakeCluster:
 
 
 class Answer:
+    """One of several successive answers to a command. An exception as the value is raised."""
+
     def __init__(self, value: Any) -> None:
         self.value = value
 
 
 @pytest.fixture
 def ceph(monkeypatch: pytest.MonkeyPatch) -> FakeCluster:
+    """Make all modules connect to a fake cluster, and return it."""
     fake = FakeCluster()
 
     @contextmanager
@@ -92,6 +99,8 @@ def ceph(monkeypatch: pytest.MonkeyPatch) -> FakeCluster:
 
 @pytest.fixture
 def run(monkeypatch: pytest.MonkeyPatch) -> Callable[..., dict[str, Any]]:
+    """Return a function that runs a module and returns its result. `check` means check mode."""
+
     def finish(_module: basic.AnsibleModule, **result: Any) -> None:
         raise ModuleExit(result)
 
@@ -113,8 +122,10 @@ def run(monkeypatch: pytest.MonkeyPatch) -> Callable[..., dict[str, Any]]:
 
 
 def lost() -> Answer:
+    """Return an answer that simulates a timeout."""
     return Answer(CephError(errno.ETIMEDOUT, "timed out"))
 
 
 def refusal(number: int, text: str) -> CephError:
+    """Return the error with which Ceph rejects a command. `number` is the errno."""
     return CephError(number, text)

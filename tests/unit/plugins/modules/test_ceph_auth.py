@@ -1,3 +1,11 @@
+"""Test how the module creates, changes and removes Ceph users.
+
+The fakes' `note` is the module's record in the config-key store. It has the former caps of a
+`temporary` user, and under `clients` the `noted` users that the module created. A user with
+`generations` is replaced by numbered users (client.x.1, client.x.2); `renewed` asks for the next
+one if the key has another type. `ciphers` are the key types that the mons must accept.
+"""
+
 import base64
 import errno
 import json
@@ -18,6 +26,8 @@ WANTED = {"mon": "allow profile osd", "mgr": "allow profile osd", "osd": "allow 
 
 
 def known(users: dict[str, dict[str, str]]) -> Callable[..., Any]:
+    """Return a fake `auth get` for these users, which are given as caps by name."""
+
     def get(entity: str) -> Any:
         if entity not in users:
             return CephError(errno.ENOENT, f"failed to find {entity} in keyring")
@@ -89,13 +99,13 @@ BOOTSTRAP = {"entity": "client.bootstrap-osd", "caps": {"mon": "allow r"}, "temp
 
 
 def test_a_user_that_existed_before_gets_its_caps_back(run, ceph) -> None:
-    somebodys = ClusterWithUser(ceph)
+    existing_user = ClusterWithUser(ceph)
     for _ in range(2):  # the first one was cut off
         run(ceph_auth, users=[BOOTSTRAP])
-        assert somebodys.caps == {"mon": "allow r"}
+        assert existing_user.caps == {"mon": "allow r"}
     run(ceph_auth, users=[{"entity": BOOTSTRAP["entity"], "state": "absent"}])
-    assert somebodys.caps == {"mon": "allow profile bootstrap-osd"}
-    assert somebodys.note == {"mutes": [], "secrets": {}, "settings": {}}
+    assert existing_user.caps == {"mon": "allow profile bootstrap-osd"}
+    assert existing_user.note == {"mutes": [], "secrets": {}, "settings": {}}
     assert "auth del" not in [prefix for prefix, _ in ceph.sent]
 
 
@@ -140,17 +150,17 @@ class ClusterWithRecord:
 
 
 def test_a_refused_user_is_named_and_the_others_are_made_and_noted(run, ceph) -> None:
-    there = ClusterWithRecord(ceph)
+    fake_cluster = ClusterWithRecord(ceph)
     names = ("client.bad", "client.new", "client.old")
     users = [{"entity": name, "caps": {"mon": "allow r"}, "noted": True} for name in names]
     result = run(ceph_auth, users=users)
 
     assert (result["failed"], result["msg"]) == (True, "client.bad: bad cap")
     assert result["keys"] == {"client.new": KEY, "client.old": KEY}
-    assert there.note["clients"] == ["client.new"]  # what was right before is not ours
+    assert fake_cluster.note["clients"] == ["client.new"]  # what was right before is not ours
 
     run(ceph_auth, users=[{"entity": "client.new", "state": "absent"}])
-    assert "clients" not in there.note
+    assert "clients" not in fake_cluster.note
 
 
 def test_check_mode_changes_nothing_and_the_diff_has_no_key(run, ceph) -> None:
@@ -168,6 +178,7 @@ def test_check_mode_without_a_cluster(run, ceph, monkeypatch: pytest.MonkeyPatch
 
 
 def typed(number: int) -> str:
+    """Return a cephx key whose header has this key type: 1 is aes, 2 is aes256k."""
     return base64.b64encode(bytes([number, 0]) + bytes(26)).decode()
 
 
@@ -194,31 +205,33 @@ def held(ceph) -> dict[str, str]:
     ceph.answers["auth get"] = get
     ceph.answers["auth get-or-create"] = make
     ceph.answers["auth ls"] = lambda: {
-        "auth_dump": [{"entity": one, "key": key} for one, key in users.items() if one != "mon."]
+        "auth_dump": [{"entity": name, "key": key} for name, key in users.items() if name != "mon."]
     }
     ceph.answers["quorum_status"] = accepting("aes256k")
     return users
 
 
 def accepting(*names: str) -> dict[str, Any]:
+    """Return a `quorum_status` that allows these key types. Without any, it is an older Ceph's."""
     cipher = {"name": "aes256k", "value": 2}
-    listed = [{"name": one} for one in names]
-    own = {"auth_service_cipher": cipher, "auth_preferred_cipher": cipher}
-    return {"monmap": {"auth_allowed_ciphers": listed, **own} if names else {}}
+    listed = [{"name": name} for name in names]
+    default_ciphers = {"auth_service_cipher": cipher, "auth_preferred_cipher": cipher}
+    return {"monmap": {"auth_allowed_ciphers": listed, **default_ciphers} if names else {}}
 
 
 CSI = {"entity": "client.csi-rbd-node", "caps": {"mon": "allow r"}, "generations": True}
 
 
 def writes(ceph) -> list[tuple[str, dict[str, Any]]]:
-    return [one for one in ceph.changes() if one[0] not in ("auth ls", "quorum_status")]
+    """Return the commands that changed something."""
+    return [command for command in ceph.changes() if command[0] not in ("auth ls", "quorum_status")]
 
 
 def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run, ceph, held) -> None:
     user = {**CSI, "key_type": "aes"}
-    found = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])
+    result = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])
 
-    assert found["keys"] == {"client.csi-rbd-node": AES}
+    assert result["keys"] == {"client.csi-rbd-node": AES}
     made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"], "key_type": "aes"}
     assert writes(ceph) == [
         ("mon set", {"name": "auth_allowed_ciphers", "value": "aes,aes256k"}),
@@ -235,9 +248,9 @@ def test_a_key_is_requested_again_if_the_mon_is_not_ready(run, ceph, held, monke
         refusals.pop() if refusals else make(**given)
     )
 
-    found = run(ceph_auth, users=[{**CSI, "key_type": "aes"}], ciphers=["aes", "aes256k"])
+    result = run(ceph_auth, users=[{**CSI, "key_type": "aes"}], ciphers=["aes", "aes256k"])
 
-    assert found["keys"] == {"client.csi-rbd-node": AES}
+    assert result["keys"] == {"client.csi-rbd-node": AES}
 
 
 def test_a_rotation_waits_too_until_the_mon_takes_the_type(monkeypatch):
@@ -269,9 +282,9 @@ def test_a_key_of_another_type_belongs_to_a_new_user(run, held, there, renewed, 
     held |= there
     user = {**CSI, "key_type": "aes", "renewed": renewed}
 
-    (found,) = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])["keys"]
+    (entity,) = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])["keys"]
 
-    assert found.endswith(name)
+    assert entity.endswith(name)
     assert there.items() <= held.items()
 
 
@@ -293,10 +306,10 @@ def test_an_older_ceph_gets_no_types(run, ceph, held) -> None:
 
 
 def test_a_user_is_noted_before_it_is_created(run, ceph) -> None:
-    there = ClusterWithRecord(ceph)
+    fake_cluster = ClusterWithRecord(ceph)
     ceph.answers["auth get-or-create"] = CephError(errno.ETIMEDOUT, "no answer")
     run(ceph_auth, users=[{"entity": "client.new", "caps": WANTED, "noted": True}])
-    assert there.note["clients"] == ["client.new"]
+    assert fake_cluster.note["clients"] == ["client.new"]
 
 
 def test_a_takeover_is_recorded_without_the_key(run, ceph) -> None:

@@ -1,4 +1,8 @@
-"""The module gives back the flag that it has set, and no other."""
+"""The module gives back the flag that it has set, and no other.
+
+The flag is `noautoscale`. The state `held` sets it, and `released` unsets it. The config-key entry
+`NOTE` records that the module set it, and not an admin.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_autoscaler
@@ -9,11 +13,13 @@ RELEASE = [("osd unset", "noautoscale"), ("config-key rm", NOTE)]
 
 
 def prepare(ceph, *, flag, note):
+    """Set whether the fake cluster has the flag `noautoscale` and the entry `NOTE`."""
     ceph.answers["osd dump"] = {"flags_set": ["sortbitwise", *["noautoscale"] * flag]}
     ceph.answers["config-key dump"] = {NOTE: "{}"} if note else {}
 
 
 def changes(ceph):
+    """Return (command, key or flag) for each command that changed something."""
     return [(prefix, given["key"]) for prefix, given in ceph.changes() if "dump" not in prefix]
 
 
@@ -31,6 +37,7 @@ def changes(ceph):
     ],
 )
 def test_the_note_comes_first_and_goes_last(run, ceph, found, state, sent):
+    """`found` says whether (the flag, the note) exist before the run."""
     prepare(ceph, flag=found[0], note=found[1])
     result = run(ceph_autoscaler, state=state)
     assert changes(ceph) == sent

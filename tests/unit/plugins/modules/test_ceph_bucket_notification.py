@@ -1,4 +1,10 @@
-"""Whose topics the module changes."""
+"""Whose topics the module changes.
+
+A tenant is a namespace other than the cluster's, here `team`. `owner` is the RGW user that owns the
+topic, and `take_over` is the annotation that asks to adopt it. `record` is our config-key entry for
+the topic: empty if there is none, `new-7` during its creation, `abc:s-7` if we created it, and
+`taken-abc:s-7` if we adopted it. 7 is the id of the store's metadata pool.
+"""
 
 from unittest.mock import Mock
 
@@ -22,13 +28,15 @@ def changes(monkeypatch):
         store = Mock(topic=lambda _: {"owner": owner}, arn=lambda _: "arn:aws:sns:s::hook")
         monkeypatch.setattr(module.store_events, "StoreEvents", lambda *_: store)
         ceph = Mock(command=lambda _: {"pools": [{"pool_name": "s.rgw.meta", "pool": 7}]})
-        work = module.NotificationWriter(
+        writer = module.NotificationWriter(
             ceph, {"namespace": "rook-ceph", "secrets": {}}, check=False
         )
         topic = {name: option.get("default") for name, option in module._TOPIC.items()}
         topic |= {"name": "hook", "store": "s", "uri": "http://192.0.2.9"}
         topic |= {"namespace": namespace, "take_over": take_over, "state": state}
-        work.apply([topic], state, work.write_topic if state == "present" else work.remove_topic)
+        writer.apply(
+            [topic], state, writer.write_topic if state == "present" else writer.remove_topic
+        )
         return store.write_topic.called or store.remove_topic.called
 
     return run

@@ -15,6 +15,7 @@ DUMP = [
 
 
 def settings(*entries: tuple[str, str, object]) -> list[dict[str, object]]:
+    """Return the module's `settings` for entries of (section, name, value)."""
     return [{"section": section, "name": name, "value": value} for section, name, value in entries]
 
 
@@ -97,9 +98,10 @@ def test_the_name_of_a_mgr_keeps_its_dashes():
     [("mgr/m/x", True, ["true"]), ("mgr/m/x", "", [""]), ("mgr/m/x", 0, []), ("mgr/m/a/x", 9, [])],
 )
 def test_a_running_mgr_is_told_the_default_of_a_removed_option(run, ceph, name, default, told):
+    """`told` lists the values that `config set` must send before the option is removed."""
     option = {"section": "mgr", "name": name}
     ceph.answers["config dump"] = [{**option, "value": "1"}]
     ceph.answers |= {"config help": {"default": default}, "version": {}}
     run(ceph_config, settings=[{**option, "state": "absent"}])
-    assert [given["value"] for verb, given in ceph.changes() if verb == "config set"] == told
+    assert [given["value"] for prefix, given in ceph.changes() if prefix == "config set"] == told
     assert ceph.changes()[-1][0] == "config rm"

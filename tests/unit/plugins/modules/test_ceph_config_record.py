@@ -1,4 +1,10 @@
-"""Test the list of managed settings that the module stores in the cluster."""
+"""Test the list of managed settings that the module stores in the cluster.
+
+This list is the "record", and a setting in it is "ours". It has plain values under `settings`, the
+former values under `replaced`, and under `secrets` the digests of the value that the user has
+`given` and of the one that Ceph has `stored`. The state `released` drops a setting from the record
+and leaves its value. `MARKER` is a password that must not leak.
+"""
 
 import errno
 import json
@@ -14,7 +20,10 @@ MARKER = "hunter2-4711"
 
 
 class Store:
-    """A configuration database and a key-value store."""
+    """A configuration database and a key-value store.
+
+    `told` logs the writes in order: "set NAME", "rm NAME", or "record" for a write of the record.
+    """
 
     def __init__(self, ceph, values=None, record=None) -> None:
         self.ceph = ceph
@@ -53,6 +62,7 @@ class Store:
 
 
 def wanted(name, value, **more):
+    """Return one of the module's `settings`, in the section `osd`."""
     return {"section": "osd", "name": name, "value": value, **more}
 
 
@@ -104,8 +114,8 @@ def test_a_former_secret_is_not_recorded(run, ceph) -> None:
 
 def test_a_released_setting_stays(run, ceph) -> None:
     store = Store(ceph, {("osd", "x"): "9"}, {"settings": {"osd": {"x": "1"}}})
-    left = {"section": "osd", "name": "x", "state": "released"}
-    assert run(ceph_config, record=True, settings=[left])["changed"]
+    released = {"section": "osd", "name": "x", "state": "released"}
+    assert run(ceph_config, record=True, settings=[released])["changed"]
     assert store.values == {("osd", "x"): "9"}
     assert store.record["settings"] == {}
 
@@ -137,25 +147,25 @@ SMTP = "mgr/alerts/smtp_password"
     ids=["goes", "becomes plain", "by its name", "was plain", "was of others"],
 )
 def test_a_former_secret_is_not_shown(run, ceph, check, case) -> None:
-    name, record, wish = case
+    name, record, setting_fields = case
     store = Store(ceph, {("osd", name): MARKER}, record)
-    setting = {"section": "osd", "name": name, **wish}
+    setting = {"section": "osd", "name": name, **setting_fields}
     result = run(ceph_config, record=True, settings=[setting], check=check)
     assert result["changed"]
     assert MARKER not in json.dumps(result)
     assert result["diff"]["before"] == {f"osd {name}": "(secret)"}
     assert "sha256" not in json.dumps(result)
-    assert check or store.values.get(("osd", name)) == wish.get("value")
+    assert check or store.values.get(("osd", name)) == setting_fields.get("value")
 
 
 def test_the_record_has_the_digest_of_the_stored_secret(run, ceph) -> None:
     store = Store(ceph)
     run(ceph_config, record=True, settings=[wanted("x", "4Gi", secret=True)])
-    kept = {"given": owned.digest("4Gi"), "stored": owned.digest("4294967296")}
-    assert store.record["secrets"] == {"osd": {"x": kept}}
-    told = len(store.told)
+    digests = {"given": owned.digest("4Gi"), "stored": owned.digest("4294967296")}
+    assert store.record["secrets"] == {"osd": {"x": digests}}
+    writes_before = len(store.told)
     assert run(ceph_config, record=True, settings=[wanted("x", "4Gi", secret=True)])
-    assert [one for one in store.told[told:] if one != "record"] == []
+    assert [write for write in store.told[writes_before:] if write != "record"] == []
 
 
 def test_a_refused_secret_is_not_in_the_message(run, ceph) -> None:
@@ -203,8 +213,8 @@ def test_after_a_refusal_a_value_of_others_is_still_theirs(run, ceph, secret) ->
 @pytest.mark.parametrize("kind", ["settings", "secrets"])
 def test_after_a_refusal_our_former_value_is_still_ours(run, ceph, kind) -> None:
     digest = owned.digest("7")
-    kept = "7" if kind == "settings" else {"given": digest, "stored": digest}
-    record = {"mutes": [], "secrets": {}, "settings": {}, kind: {"osd": {"x": kept}}}
+    recorded_value = "7" if kind == "settings" else {"given": digest, "stored": digest}
+    record = {"mutes": [], "secrets": {}, "settings": {}, kind: {"osd": {"x": recorded_value}}}
     store = failing(Store(ceph, {("osd", "x"): "7"}, record))
     refused = wanted("x", "1", secret=kind == "secrets")
     run(ceph_config, record=True, settings=[refused])
@@ -239,8 +249,10 @@ def test_an_unknown_option_of_a_mgr_module_is_forced(run, ceph) -> None:
 
 def test_check_mode_writes_no_record(run, ceph) -> None:
     store = Store(ceph, {}, {"settings": {"osd": {"y": "1"}}})
-    left = {"section": "osd", "name": "y", "state": "released"}
-    assert run(ceph_config, check=True, record=True, settings=[wanted("x", "1"), left])["changed"]
+    released = {"section": "osd", "name": "y", "state": "released"}
+    assert run(ceph_config, check=True, record=True, settings=[wanted("x", "1"), released])[
+        "changed"
+    ]
     assert store.told == []
 
 

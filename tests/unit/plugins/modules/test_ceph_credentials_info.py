@@ -27,7 +27,7 @@ def test_the_keys_of_the_named_users_are_read(run, ceph) -> None:
     ceph.answers["auth get"] = [{"entity": "client.app", "key": KEY, "caps": {}}]
     result = run(ceph_credentials_info, users=["client.app"])
     assert (result["changed"], result["credentials"]) == (False, FOUND)
-    assert [one for one in ceph.sent if one[0] == "auth get"] == [
+    assert [command for command in ceph.sent if command[0] == "auth get"] == [
         ("auth get", {"entity": "client.app"})
     ]
 
@@ -49,16 +49,17 @@ class Normal:
 
 
 def test_the_secrets_are_in_the_pipe_or_in_the_result(tmp_path) -> None:
-    taking = type("Taking", (handing_over._HandingOver, Normal), {})
+    """`_HandingOver` is the mixin that moves the credentials from the result to the pipe."""
+    action_class = type("Taking", (handing_over._HandingOver, Normal), {})
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
     reader = os.open(pipe, os.O_RDWR | os.O_NONBLOCK)
     try:
-        assert taking(str(pipe))._execute_module() == {"changed": False}
+        assert action_class(str(pipe))._execute_module() == {"changed": False}
         assert json.loads(os.read(reader, 1000)) == FOUND
     finally:
         os.close(reader)
-    assert taking("")._execute_module()["credentials"] == FOUND
+    assert action_class("")._execute_module()["credentials"] == FOUND
 
 
 def test_a_user_of_an_object_store_has_two_keys(run, ceph, monkeypatch):

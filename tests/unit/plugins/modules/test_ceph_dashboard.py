@@ -45,10 +45,12 @@ def dashboard(ceph):
 
 
 def told(ceph):
+    """Return the prefixes of the commands that changed something."""
     return [prefix for prefix, _ in ceph.changes()]
 
 
 def password(ceph, prefix):
+    """Return the input data of the first command with this prefix: a password or a JSON login."""
     return next(arguments["inbuf"].decode() for name, arguments in ceph.sent if name == prefix)
 
 
@@ -91,13 +93,13 @@ def test_a_random_password_is_stored_before_the_user_gets_it(run, ceph, dashboar
     dashboard(certificate=True)
     result = run(ceph_dashboard)
     assert told(ceph) == ["config-key set", CREATE]
-    made_up = password(ceph, CREATE)
-    assert len(made_up) == 20
+    generated_password = password(ceph, CREATE)
+    assert len(generated_password) == 20
     assert json.loads(password(ceph, "config-key set")) == {
         "username": "admin",
-        "password": made_up,
+        "password": generated_password,
     }
-    assert made_up not in json.dumps(result)
+    assert generated_password not in json.dumps(result)
 
 
 def test_after_a_failure_the_new_user_gets_the_stored_password(run, ceph, dashboard) -> None:

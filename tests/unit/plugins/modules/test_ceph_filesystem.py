@@ -27,6 +27,7 @@ def fs_map(name="files", **values):
 
 @pytest.fixture(autouse=True)
 def dumps(ceph):
+    """Give the fake cluster three pools and the filesystem `files` with an active MDS."""
     pools = [{**REPLICATED, "pool": at, "pool_name": name} for at, name in enumerate(POOLS, 1)]
     ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1)]}
@@ -36,8 +37,11 @@ def dumps(ceph):
 
 
 def sent(ceph):
+    """Return the commands that changed something, except those for subvolume groups."""
     return [
-        one for one in ceph.changes() if not one[0].startswith(("fs dump", "fs subvolumegroup"))
+        command
+        for command in ceph.changes()
+        if not command[0].startswith(("fs dump", "fs subvolumegroup"))
     ]
 
 
@@ -47,6 +51,7 @@ def test_a_filesystem_as_described_is_left_alone(run, ceph):
 
 
 def test_a_lost_answer_does_not_end_the_wait_for_an_mds(run, ceph):
+    """`lost()` is a timeout, after which the module connects again."""
     starting = Answer({"filesystems": [fs_map(standby_count_wanted=1, info={})]})
     ceph.answers["fs dump"] = [starting, starting, lost(), Answer(ceph.answers["fs dump"])]
     assert "failed" not in run(ceph_filesystem, filesystems=[FILES])
@@ -88,7 +93,7 @@ def test_what_differs_is_set(run, ceph):
     info = {rank: {"name": str(rank), "state": "up:active"} for rank in range(2)}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(**{"in": [0, 1], "info": info})]}
     run(ceph_filesystem, filesystems=[{**FILES, "max_mds": 2, "standby_replay": True}])
-    assert [one["var"] for _, one in sent(ceph)] == [
+    assert [arguments["var"] for _, arguments in sent(ceph)] == [
         "allow_standby_replay",
         "max_mds",
         "standby_count_wanted",
@@ -132,8 +137,10 @@ def holding(ceph):
 
     def hold(*names):
         ceph.answers["fs subvolumegroup ls"] = [{"name": "csi"}, {"name": "_index"}]
-        found = [{"name": name} for name in names]
-        ceph.answers["fs subvolume ls"] = lambda **given: found if "group_name" in given else []
+        subvolumes = [{"name": name} for name in names]
+        ceph.answers["fs subvolume ls"] = lambda **given: (
+            subvolumes if "group_name" in given else []
+        )
         ceph.answers["osd crush rule dump"] = []
         for command in ("fs fail", "fs rm", "osd pool delete", "osd crush rule rm"):
             ceph.answers[command] = ""
@@ -153,8 +160,10 @@ def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run, ceph, holdin
 
 def test_an_empty_filesystem_goes_before_its_pools(run, ceph, holding):
     holding()
-    done = run(ceph_filesystem, removed=[GONE])["commands"]
-    assert [one.split(" yes")[0] for one in done if one.startswith(("fs ", "osd pool "))] == [
+    commands = run(ceph_filesystem, removed=[GONE])["commands"]
+    assert [
+        command.split(" yes")[0] for command in commands if command.startswith(("fs ", "osd pool "))
+    ] == [
         "fs fail fs_name=files",
         "fs rm fs_name=files",
         "osd pool delete pool=files-metadata pool2=files-metadata",
@@ -163,6 +172,7 @@ def test_an_empty_filesystem_goes_before_its_pools(run, ceph, holding):
 
 
 def test_without_an_mds_nobody_knows_what_is_in_it(run, ceph, holding):
+    """Without an active MDS, a filesystem is removed only if no MDS has ever served it."""
     holding()
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}
     result = run(ceph_filesystem, removed=[GONE], wait=0)

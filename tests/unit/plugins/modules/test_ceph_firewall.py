@@ -7,10 +7,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_fire
 @pytest.fixture
 def opened(monkeypatch):
     """Report all ports as closed, and return a list that collects the opened ports."""
-    found = []
+    opened_ports = []
     monkeypatch.setattr(ceph_firewall.firewall, "closed_ports", lambda _errors, ports: list(ports))
-    monkeypatch.setattr(ceph_firewall.firewall, "open_ports", found.extend)
-    return found
+    monkeypatch.setattr(ceph_firewall.firewall, "open_ports", opened_ports.extend)
+    return opened_ports
 
 
 @pytest.mark.parametrize(
@@ -23,14 +23,14 @@ def opened(monkeypatch):
     ],
 )
 def test_a_daemon_gets_its_own_ports(run, opened, daemons, ports):
-    found = run(ceph_firewall, daemons=daemons)
-    assert found["opened"] == opened == ports
-    assert found["changed"] == bool(ports)
+    result = run(ceph_firewall, daemons=daemons)
+    assert result["opened"] == opened == ports
+    assert result["changed"] == bool(ports)
 
 
 def test_check_mode_only_shows_the_ports(run, opened):
-    found = run(ceph_firewall, daemons=["osd"], check=True)
-    assert found["diff"]["after"] == "open 6800-7568/tcp\n"
+    result = run(ceph_firewall, daemons=["osd"], check=True)
+    assert result["diff"]["after"] == "open 6800-7568/tcp\n"
     assert opened == []
 
 

@@ -1,3 +1,9 @@
+"""Test how the module mutes and unmutes health checks.
+
+The "record" is a config-key entry whose `mutes` lists the codes that the module has muted. Only
+those mutes are "ours".
+"""
+
 import errno
 import json
 
@@ -8,6 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_heal
 
 
 def muted(ceph, *codes, record=None, sticky=True):
+    """Give the fake cluster mutes for these codes, and this record."""
     ceph.answers["status"] = {
         "health": {"status": "HEALTH_OK", "mutes": [{"code": c, "sticky": sticky} for c in codes]}
     }
@@ -15,6 +22,7 @@ def muted(ceph, *codes, record=None, sticky=True):
 
 
 def told(ceph):
+    """Return the changes in order: a list of codes for a write of the record, or the command."""
     return [
         json.loads(arguments["inbuf"])["mutes"] if "inbuf" in arguments else (prefix, arguments)
         for prefix, arguments in ceph.changes()
@@ -65,19 +73,19 @@ def test_a_refusal_is_reported(run, ceph) -> None:
 
 
 def test_only_mutes_that_were_made_are_ours(run, ceph) -> None:
-    made = []
+    active_mutes = []
 
     def mute(code, sticky):
         if code == "SLOW_OPS":
             raise CephError(errno.EINVAL, "no such check")
-        made.append({"code": code, "sticky": sticky})
+        active_mutes.append({"code": code, "sticky": sticky})
 
     muted(ceph, record={"mutes": ["OSDMAP_FLAGS"]})
     ceph.answers["health mute"] = mute
-    ceph.answers["status"] = lambda: {"health": {"mutes": made}}
+    ceph.answers["status"] = lambda: {"health": {"mutes": active_mutes}}
     result = run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])
     assert (result["msg"], result["muted"]) == ("health SLOW_OPS: no such check", ["OSD_DOWN"])
-    records = [one for one in told(ceph) if isinstance(one, list)]
+    records = [change for change in told(ceph) if isinstance(change, list)]
     assert records == [["OSDMAP_FLAGS", "OSD_DOWN", "SLOW_OPS"], ["OSDMAP_FLAGS", "OSD_DOWN"]]
 
 
@@ -85,10 +93,12 @@ def test_a_mute_that_may_have_been_made_stays_recorded(run, ceph) -> None:
     muted(ceph)
     ceph.answers["health mute"] = CephError(errno.ETIMEDOUT, "no answer")
     run(ceph_health_mute, muted=["OSD_DOWN"])
-    assert [one for one in told(ceph) if isinstance(one, list)] == [["OSD_DOWN"]]
+    assert [change for change in told(ceph) if isinstance(change, list)] == [["OSD_DOWN"]]
 
 
 def test_a_refusal_does_not_hide_a_lost_answer(run, ceph) -> None:
+    """The refused mute leaves the record. The one that timed out may exist, so it stays."""
+
     def mute(code, **_):
         raise CephError(errno.EINVAL if code == "OSD_DOWN" else errno.ETIMEDOUT, code)
 

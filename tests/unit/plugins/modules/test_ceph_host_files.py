@@ -1,4 +1,7 @@
-"""The module removes one cluster's files from a host. Other clusters' files stay."""
+"""The module removes one cluster's files from a host. Other clusters' files stay.
+
+The fixture `record` is the path of the file that lists the lines of ceph.conf that we manage.
+"""
 
 import json
 from pathlib import Path
@@ -60,6 +63,7 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def left(root: Path) -> list[str]:
+    """Return the files that still exist under `root`, as relative paths."""
     return sorted(str(path.relative_to(root)) for path in root.rglob("*") if path.is_file())
 
 
@@ -92,12 +96,12 @@ def test_data_and_keys_are_removed_on_request(run, root) -> None:
 
 
 def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(run, root) -> None:
-    one, two = root / "etc" / "one.keyring", root / "etc" / "two.keyring"
-    one.write_text("[client.a]\nkey = k\n")
-    two.write_text("[client.a]\nkey = k\n[client.b]\nkey = k\n")
-    client_keyrings.RECORD.write_text(json.dumps([str(one), str(two)]))
+    single_user, two_users = root / "etc" / "one.keyring", root / "etc" / "two.keyring"
+    single_user.write_text("[client.a]\nkey = k\n")
+    two_users.write_text("[client.a]\nkey = k\n[client.b]\nkey = k\n")
+    client_keyrings.RECORD.write_text(json.dumps([str(single_user), str(two_users)]))
     run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
-    assert (one.exists(), two.exists()) == (False, True)
+    assert (single_user.exists(), two_users.exists()) == (False, True)
     assert not (root / "records").exists()
 
 

@@ -1,3 +1,9 @@
+"""Test the facts that the module gathers about a host and its cluster.
+
+The two numbers for `observe` are the timeouts for devices and for the cluster. `speaks` asks a host
+to describe the cluster even if its mon does not lead. `asks` is whether the host queries Ceph.
+"""
+
 import json
 from pathlib import Path
 from typing import Any, Self
@@ -42,7 +48,7 @@ DISK = devices.Device(
 
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
-    """Set up a fake host with one mon and one disk.
+    """Set up a fake host with one mon and one disk. Return the mons' states by id, to be filled.
 
     Every file that could contain a key does contain one.
     """
@@ -77,14 +83,14 @@ class Client:
 
 def test_the_result_has_every_documented_field(machine: dict[str, monmap.MonView]) -> None:
     documented = yaml.safe_load(ceph_host_info.RETURN)
-    seen = ceph_host_info.observe(1.0, 1.0)
-    assert set(seen) == set(documented)
-    assert set(seen["host"]) == set(documented["host"]["contains"])
+    facts = ceph_host_info.observe(1.0, 1.0)
+    assert set(facts) == set(documented)
+    assert set(facts["host"]) == set(documented["host"]["contains"])
     sample = documented["host"]["contains"]
-    assert set(seen["host"]["daemons"][0]) == set(sample["daemons"]["sample"][0])
-    assert set(seen["host"]["devices"][0]) == set(sample["devices"]["sample"][0])
-    assert set(seen["host"]["devices"][0]["osd"]) == set(sample["devices"]["sample"][0]["osd"])
-    assert set(seen["host"]["conf"]) == set(sample["conf"]["sample"])
+    assert set(facts["host"]["daemons"][0]) == set(sample["daemons"]["sample"][0])
+    assert set(facts["host"]["devices"][0]) == set(sample["devices"]["sample"][0])
+    assert set(facts["host"]["devices"][0]["osd"]) == set(sample["devices"]["sample"][0]["osd"])
+    assert set(facts["host"]["conf"]) == set(sample["conf"]["sample"])
 
 
 def test_the_sample_of_the_cluster_has_every_section() -> None:
@@ -103,8 +109,8 @@ def test_only_the_leaders_host_describes_the_cluster(
     if view:
         machine["a"] = view
     monkeypatch.setattr(ceph_client, "CephClient", Client)
-    seen = ceph_host_info.observe(1.0, 1.0)
-    assert (seen["cluster"] is not None) is asks
+    facts = ceph_host_info.observe(1.0, 1.0)
+    assert (facts["cluster"] is not None) is asks
 
 
 @pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, True), (LOST, False)])
@@ -171,8 +177,8 @@ def test_volumes_that_ceph_volume_could_not_list_are_unknown(
     programs: list[str],
     error: str,
 ) -> None:
-    sleeping = devices.Device("sdb", "/dev/sdb", "disk", 1, filesystem="LVM2_member")
-    monkeypatch.setattr(devices, "collect", lambda _seconds, _errors: [sleeping])
+    inactive_lvm_disk = devices.Device("sdb", "/dev/sdb", "disk", 1, filesystem="LVM2_member")
+    monkeypatch.setattr(devices, "collect", lambda _seconds, _errors: [inactive_lvm_disk])
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, "", ""))
     monkeypatch.setattr(ceph_install, "programs", lambda _source: programs)
     host = ceph_host_info.observe(1.0, 1.0)["host"]

@@ -1,3 +1,5 @@
+"""Test how the module writes a cluster's identity to a host: its fsid and its first two keys."""
+
 from pathlib import Path
 
 import pytest
@@ -14,6 +16,7 @@ GIVEN = {"fsid": OURS, "mon_key": MON, "admin_key": ADMIN}
 
 @pytest.fixture(autouse=True)
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Move ceph.conf and both keyrings to a temporary folder, and return the folder."""
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(cluster, "ADMIN_KEYRING", str(tmp_path / "admin"))
     monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "mon"))

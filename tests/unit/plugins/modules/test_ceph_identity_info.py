@@ -1,3 +1,9 @@
+"""Test how the module reads a cluster's identity from a host: its fsid and its first two keys.
+
+In the result, `offer` has a new fsid and new values for the missing keys. `formed` says that a mon
+here has been in a quorum. Its monmap's epoch is 0 before the first quorum, and -1 if unreadable.
+"""
+
 from pathlib import Path
 
 import pytest
@@ -18,6 +24,7 @@ KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 
 @pytest.fixture(autouse=True)
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Simulate a host without mons and disks, and return the folder of its conf and keyrings."""
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(cluster, "ADMIN_KEYRING", str(tmp_path / "admin"))
     monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "mon"))
@@ -29,6 +36,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def a_mon(monkeypatch: pytest.MonkeyPatch, fsid: str = OURS, epoch: int = 1, **more: str) -> None:
+    """Give the host the data directory of mon.a, with this fsid and monmap epoch."""
     mon = mon_store.MonStore("a", "/var/lib/ceph/mon/ceph-a", fsid, epoch, ("a",), **more)
     monkeypatch.setattr(mon_store, "observe", lambda: [mon])
 
@@ -90,8 +98,8 @@ def test_an_unreadable_mon_is_accepted_if_the_conf_names_the_cluster(
 ) -> None:
     a_mon(monkeypatch, fsid="", epoch=-1, problem="no space left")
     (host / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
-    found = run(ceph_identity_info, fsid=OURS)
-    assert (found["fsid"], found["formed"]) == (OURS, True)
+    result = run(ceph_identity_info, fsid=OURS)
+    assert (result["fsid"], result["formed"]) == (OURS, True)
     assert run(ceph_identity_info, fsid=OTHER)["msg"].startswith("cluster state unknown")
     assert run(ceph_identity_info)["msg"].startswith("cluster state unknown")
 

@@ -39,12 +39,13 @@ def test_a_damaged_intent_is_named_with_its_remedy(text):
 
 
 def test_a_record_for_some_days_ends_and_is_cleared_away_with_the_next(run, ceph):
-    over = {"ceph-orchestrator/intents/old": '{"expires": 1}'}
-    ceph.answers.update({"config-key get": None, "config-key dump": over})
+    """With `days`, an intent gets an expiry time, and writing it removes the expired intents."""
+    expired = {"ceph-orchestrator/intents/old": '{"expires": 1}'}
+    ceph.answers.update({"config-key get": None, "config-key dump": expired})
     assert run(ceph_intent, intents=DRAIN, days=7)["commands"] == [
         f"ceph config-key set {KEY}",
         "ceph config-key rm ceph-orchestrator/intents/old",
     ]
     written = next(sent[1]["inbuf"] for sent in ceph.sent if sent[0] == "config-key set")
-    (record,) = intents.parse({**over, KEY: written}).values()
+    (record,) = intents.parse({**expired, KEY: written}).values()
     assert set(record) == {"verb", "written", "expires"}

@@ -1,6 +1,11 @@
 """A key changes only once, even if its rotation is repeated.
 
 A key never changes unless its daemon gets the new key.
+
+The module's `state` is the step: `begun` creates pending keys, `told` sends them to the running
+daemons in `live`, and `finished` commits them. `only_hosts` are the hosts that got the key while
+others lack it. `instances` identifies the processes from before a restart, for an OSD by its
+`up_from`. `with_pgs` returns fake maps with one placement group for each given acting set.
 """
 
 import errno
@@ -20,11 +25,13 @@ GIVEN = {"generation": 2, "group": "osd", "users": ["osd.0"]}
 
 @pytest.fixture
 def store():
+    """Return the fake cluster's config-key store."""
     return {}
 
 
 @pytest.fixture
 def user(ceph, store):
+    """Simulate a Ceph user, and return its keys. A new key is the old one with "+" appended."""
     keys = {"key": "k"}
     ceph.answers |= {
         "auth get": [keys],

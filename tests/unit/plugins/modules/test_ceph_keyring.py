@@ -1,3 +1,10 @@
+"""Test how the module writes and removes keyring files.
+
+`noted=True` marks keyrings of applications. The host lists them in an index, from which
+`client_keyrings.collect` reports them. A keyring with a `service` has a record of its own on the
+host, from which an earlier file is restored when the keyring is removed.
+"""
+
 from pathlib import Path
 
 import pytest
@@ -15,11 +22,13 @@ KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 
 @pytest.fixture(autouse=True)
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Map every file owner to the user who runs the tests."""
     status = tmp_path.stat()
     monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (status.st_uid, status.st_gid))
 
 
 def entry(folder: Path, **more: str) -> dict[str, str]:
+    """Return one of the module's `keyrings`: that of mgr.a under `folder`."""
     return {"path": str(folder / "ceph-a" / "keyring"), "entity": "mgr.a", "key": KEY, **more}
 
 
@@ -35,6 +44,7 @@ def test_the_second_run_changes_nothing(run, tmp_path: Path) -> None:
 
 @pytest.fixture
 def record(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return a temporary path for the host's index of application keyrings."""
     monkeypatch.setattr(client_keyrings, "RECORD", tmp_path / "record" / "keyrings.json")
     return tmp_path / "record" / "keyrings.json"
 
@@ -47,8 +57,8 @@ def test_applications_share_a_file_that_the_host_then_reports(run, tmp_path: Pat
     assert run(ceph_keyring, noted=True, keyrings=entries)["changed"] is False
 
     digest = owned.digest(KEY)
-    found = {"path": str(path), "keys": {"client.a": digest, "client.b": digest}}
-    assert client_keyrings.collect() == [found]
+    expected = {"path": str(path), "keys": {"client.a": digest, "client.b": digest}}
+    assert client_keyrings.collect() == [expected]
     assert KEY not in record.read_text()
     path.unlink()
     assert client_keyrings.collect() == [{"path": str(path), "keys": {}}]
@@ -60,10 +70,12 @@ def test_a_shared_file_loses_one_key_and_goes_with_the_last(run, tmp_path: Path,
         {"path": str(path), "entity": name, "key": KEY} for name in ("client.a", "client.b")
     )
     run(ceph_keyring, noted=True, keyrings=[first, last])
-    for entry, left in ((first, ["client.b"]), (last, [])):
+    for entry, remaining_users in ((first, ["client.b"]), (last, [])):
         gone = {**entry, "state": "absent"}
         assert run(ceph_keyring, noted=True, keyrings=[gone])["changed"]
-        assert [list(one["keys"]) for one in client_keyrings.collect()] == [left]
+        assert [list(reported_file["keys"]) for reported_file in client_keyrings.collect()] == [
+            remaining_users
+        ]
         assert run(ceph_keyring, noted=True, keyrings=[gone])["changed"] is False
     assert not path.exists()
 
@@ -136,8 +148,8 @@ def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
 
     assert "SYNTHETIC" not in str(run(ceph_keyring, keyrings=[present]))
     assert keyring.key_of(path.read_text(), "client.crash") == KEY
-    note = records.FOLDER / "keyring.crash.json"
-    assert note.stat().st_mode & 0o777 == 0o600
+    record_file = records.FOLDER / "keyring.crash.json"
+    assert record_file.stat().st_mode & 0o777 == 0o600
     assert run(ceph_keyring, keyrings=[present])["changed"] is False
 
     assert "SYNTHETIC" not in str(run(ceph_keyring, keyrings=[absent]))

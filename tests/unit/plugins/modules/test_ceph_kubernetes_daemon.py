@@ -1,4 +1,9 @@
-"""Test which Deployments of daemons are created, kept, adopted or left alone."""
+"""Test which Deployments of daemons are created, kept, adopted or left alone.
+
+A daemon's `record` is its config hash, and `descriptions` has the settings behind each hash.
+`staying` is the `minAvailable` of a PodDisruptionBudget. In the result, `waiting` names the daemons
+that need new pods but must not stop now. `released` has an earlier release's Deployments.
+"""
 
 import copy
 
@@ -33,11 +38,14 @@ OSD = {
 
 @pytest.fixture
 def server(monkeypatch):
+    """Return an empty fake API server."""
     return api_server.connect(monkeypatch)
 
 
 @pytest.fixture
 def kept(run, server):
+    """Return a function that runs the module for daemons, with more cluster spec fields."""
+
     def call(*daemons, **spec):
         raw = {**RAW, "spec": {**RAW["spec"], **spec}}
         given = {"cluster": raw, "node": "node-1", "fsid": FSID, "wait": 0}
@@ -62,14 +70,14 @@ def test_settings_are_noted_only_with_a_new_hash_and_restart_nothing(kept, run, 
 
 def maintain(server, name):
     """Do what `kubectl rook-ceph maintenance start` does."""
-    own = server.find("Deployment", name)
-    twin = copy.deepcopy(own)
-    twin["metadata"] = {
+    deployment = server.find("Deployment", name)
+    maintenance_copy = copy.deepcopy(deployment)
+    maintenance_copy["metadata"] = {
         "name": f"{name}-maintenance",
-        "labels": {**own["metadata"]["labels"], DO_NOT_RECONCILE: "true"},
+        "labels": {**deployment["metadata"]["labels"], DO_NOT_RECONCILE: "true"},
     }
-    server.put(twin)
-    own["spec"]["replicas"] = 0
+    server.put(maintenance_copy)
+    deployment["spec"]["replicas"] = 0
 
 
 @pytest.mark.parametrize(("daemon", "name"), [(MON, "rook-ceph-mon-a"), (OSD, "rook-ceph-osd-3")])
@@ -77,9 +85,9 @@ def test_a_daemon_under_maintenance_is_not_started(kept, server, daemon, name):
     kept(daemon)
     maintain(server, name)
 
-    found = kept({**daemon, "record": "r2"})
+    result = kept({**daemon, "record": "r2"})
 
-    assert (found["changed"], found["actions"]) == (False, [])
+    assert (result["changed"], result["actions"]) == (False, [])
     assert server.find("Deployment", name)["spec"]["replicas"] == 0
 
 
@@ -89,22 +97,25 @@ def test_a_restart_spares_a_daemon_under_maintenance(kept, run, server):
     labels = server.find("Deployment", "rook-ceph-mon-a")["spec"]["selector"]["matchLabels"]
     server.put({"kind": "Pod", "metadata": {"name": "rook-ceph-mon-a-x", "labels": labels}})
 
-    found = run(ceph_kubernetes_restart, cluster=RAW, daemons=[{"type": "mon", "id": "a"}], wait=0)
+    result = run(ceph_kubernetes_restart, cluster=RAW, daemons=[{"type": "mon", "id": "a"}], wait=0)
 
-    assert found["actions"] == []
+    assert result["actions"] == []
     assert ("Pod", "rook-ceph-mon-a-x") in server.objects
 
 
 def test_deployments_have_version_labels_and_pods_do_not(kept, server):
-    told = {"image": "quay.io/ceph/ceph:v20.2.4", "stdout": "ceph version 20.2.4 (7f79) tentacle"}
+    detected_version = {
+        "image": "quay.io/ceph/ceph:v20.2.4",
+        "stdout": "ceph version 20.2.4 (7f79) tentacle",
+    }
     metadata = {"name": "rook-ceph-detect-version"}
-    server.put({"kind": "ConfigMap", "metadata": metadata, "data": told})
+    server.put({"kind": "ConfigMap", "metadata": metadata, "data": detected_version})
     kept(MON)
-    made = server.find("Deployment", "rook-ceph-mon-a")
-    labels = made["metadata"]["labels"]
+    deployment = server.find("Deployment", "rook-ceph-mon-a")
+    labels = deployment["metadata"]["labels"]
     assert (labels["ceph-version"], labels["rook-version"]) == ("20.2.4-0", "v0.3.0")
     assert not {"ceph-version", "rook-version"} & set(
-        made["spec"]["template"]["metadata"]["labels"]
+        deployment["spec"]["template"]["metadata"]["labels"]
     )
     kept(MON, cephVersion={"image": "quay.io/ceph/ceph:v21"})  # which nobody has asked yet
     assert "ceph-version" not in server.find("Deployment", "rook-ceph-mon-a")["metadata"]["labels"]
@@ -134,9 +145,10 @@ def upgraded(run, monkeypatch):
 
 
 def templates(server):
+    """Return a copy of each Deployment's pod template, by the Deployment's name."""
     return {
-        name: copy.deepcopy(one["spec"]["template"])
-        for (kind, name), one in server.objects.items()
+        name: copy.deepcopy(stored["spec"]["template"])
+        for (kind, name), stored in server.objects.items()
         if kind == "Deployment"
     }
 
@@ -151,22 +163,22 @@ def test_a_newer_release_alone_restarts_no_daemon(upgraded):
         "kubectl.kubernetes.io/restartedAt": "2030-01-02T03:04:05Z"
     }
 
-    found = call(*({**one, "record": "r2"} for one in released.DAEMONS))
+    result = call(*({**daemon, "record": "r2"} for daemon in released.DAEMONS))
 
-    assert found["waiting"] == []
-    assert [one["restarted"] for one in found["daemons"]] == [False, False, False]
+    assert result["waiting"] == []
+    assert [daemon["restarted"] for daemon in result["daemons"]] == [False, False, False]
     assert templates(server) == before
-    notes = server.find("Deployment", "rook-ceph-osd-3")["metadata"]["annotations"]
-    assert notes[kubernetes_cluster.RECORD] == "r2"
+    annotations = server.find("Deployment", "rook-ceph-osd-3")["metadata"]["annotations"]
+    assert annotations[kubernetes_cluster.RECORD] == "r2"
 
 
 def test_the_next_new_pod_also_gets_the_changes_of_the_release(upgraded):
     server, call = upgraded
 
-    found = call(*released.DAEMONS, cephVersion={"image": "quay.io/ceph/ceph:v20.3.0"})
+    result = call(*released.DAEMONS, cephVersion={"image": "quay.io/ceph/ceph:v20.3.0"})
 
-    assert [one["restarted"] for one in found["daemons"]] == [True, True, False]
-    assert found["waiting"] == ["osd.3"]
+    assert [daemon["restarted"] for daemon in result["daemons"]] == [True, True, False]
+    assert result["waiting"] == ["osd.3"]
     mgr = server.find("Deployment", "rook-ceph-mgr-a")["spec"]["template"]["spec"]
     assert mgr["containers"][1]["command"][2] == FILES[1]["content"]
 
@@ -176,10 +188,10 @@ def test_an_equal_amount_in_another_form_restarts_no_daemon(upgraded):
     before = templates(server)
     amounts = {"limits": {"memory": "2048Mi"}, "requests": {"cpu": "0.5"}}
 
-    found = call(*released.DAEMONS, resources=dict.fromkeys(("mon", "mgr", "osd"), amounts))
+    result = call(*released.DAEMONS, resources=dict.fromkeys(("mon", "mgr", "osd"), amounts))
 
-    assert found["waiting"] == []
-    assert [one["restarted"] for one in found["daemons"]] == [False, False, False]
+    assert result["waiting"] == []
+    assert [daemon["restarted"] for daemon in result["daemons"]] == [False, False, False]
     assert templates(server) == before
 
 
@@ -198,11 +210,11 @@ def test_the_budget_of_a_filesystem_comes_and_goes_without_a_new_pod(kept, serve
     assert budget["metadata"]["ownerReferences"][0]["uid"] == "u-7"
     before = templates(server)
 
-    found = kept({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})
+    result = kept({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})
 
     assert ("PodDisruptionBudget", BUDGET) not in server.objects
     assert templates(server) == before
-    assert [one["restarted"] for one in found["daemons"]] == [False]
+    assert [daemon["restarted"] for daemon in result["daemons"]] == [False]
     assert kept({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})["actions"] == []
 
 
@@ -221,6 +233,7 @@ STORE = "rook-ceph-rgw-my-store"
 
 
 def scaled(instances):
+    """Return `GATEWAYS` with this number of instances and a new config hash."""
     gateway = {**GATEWAYS["object"]["gateway"], "instances": instances}
     return {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
 
@@ -233,10 +246,10 @@ def test_gateways_are_made_once_and_scaled_without_a_restart(kept, server):
     ]
     assert kept(GATEWAYS)["actions"] == []
     before = templates(server)
-    found = kept(scaled(3))
-    assert found["actions"] == [f"change Deployment {STORE}-a"]
+    result = kept(scaled(3))
+    assert result["actions"] == [f"change Deployment {STORE}-a"]
     assert server.find("Deployment", f"{STORE}-a")["spec"]["replicas"] == 3
-    assert (templates(server), found["daemons"][0]["restarted"]) == (before, False)
+    assert (templates(server), result["daemons"][0]["restarted"]) == (before, False)
 
 
 def test_a_lost_service_comes_back_and_the_mime_types_are_the_users(kept, server):
@@ -251,8 +264,8 @@ def test_a_lost_service_comes_back_and_the_mime_types_are_the_users(kept, server
 
 def test_gateways_without_their_certificate_are_not_made(kept, server):
     gateway = {**GATEWAYS["object"]["gateway"], "secure_port": 443, "certificate": "web"}
-    found = kept({**GATEWAYS, "object": {**GATEWAYS["object"], "gateway": gateway}})
-    assert "the Secret web of spec.gateway.sslCertificateRef is not there" in found["msg"]
+    result = kept({**GATEWAYS, "object": {**GATEWAYS["object"], "gateway": gateway}})
+    assert "the Secret web of spec.gateway.sslCertificateRef is not there" in result["msg"]
     assert ("Deployment", f"{STORE}-a") not in server.objects
 
 
@@ -261,14 +274,14 @@ def test_the_next_mds_keeps_running_until_the_last_one_is_back(kept, server):
     kept(*both)
     image = {"cephVersion": {"image": "quay.io/ceph/ceph:v20.3.0"}}
 
-    found = kept(*both, **image)  # the new pod of the first never runs here
+    result = kept(*both, **image)  # the new pod of the first never runs here
 
-    assert [one["restarted"] for one in found["daemons"]] == [True, False]
-    assert found["waiting"] == ["mds.files-b"]
+    assert [daemon["restarted"] for daemon in result["daemons"]] == [True, False]
+    assert result["waiting"] == ["mds.files-b"]
     first = server.find("Deployment", "rook-ceph-mds-files-a")
     first["status"] = {"observedGeneration": 9, "updatedReplicas": 1, "replicas": 1}
     first["status"]["availableReplicas"] = 1
-    assert [one["restarted"] for one in kept(*both, **image)["daemons"]] == [False, True]
+    assert [daemon["restarted"] for daemon in kept(*both, **image)["daemons"]] == [False, True]
 
 
 @pytest.fixture(params=[MON, OSD, MDS, GATEWAYS], ids=lambda one: one["type"])

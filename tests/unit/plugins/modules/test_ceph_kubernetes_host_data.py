@@ -13,6 +13,7 @@ THEIRS = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
+    """Return a node's folder with our mon, OSD, logs and crashes, and another namespace's logs."""
     mon(tmp_path, "a", "our-key")
     for name in (f"rook-ceph/{OURS}_u-1", "rook-ceph/log", "rook-ceph/crash", "elsewhere/log"):
         (tmp_path / name).mkdir(parents=True)
@@ -21,23 +22,26 @@ def root(tmp_path: Path) -> Path:
 
 
 def mon(root: Path, name: str, key: str) -> None:
+    """Create the data directory of a mon. Its key shows to which cluster it belongs."""
     data = root / f"mon-{name}" / "data"
     data.mkdir(parents=True)
     (data / "keyring").write_text(f"[mon.]\n\tkey = {key}\n")
 
 
 def removed(root: Path, *, check: bool = False) -> dict:
+    """Remove our cluster's data, and return the result with its `removed` and `kept` paths."""
     parameters = {"root": str(root), "namespace": "rook-ceph", "fsid": OURS, "mon_key": "our-key"}
     return ceph_kubernetes_host_data._remove_cluster_data(parameters, check=check)
 
 
 def left(root: Path) -> set[str]:
+    """Return the folders under `root` that still contain files."""
     return {str(path.parent.relative_to(root)) for path in root.rglob("*") if path.is_file()}
 
 
 def test_all_data_of_the_cluster_is_removed_and_other_namespaces_stay(root: Path) -> None:
-    told = removed(root)
-    assert told["kept"] == []
+    result = removed(root)
+    assert result["kept"] == []
     assert left(root) == {"elsewhere/log"}
     assert not (root / "rook-ceph").exists()
     assert removed(root) == {"changed": False, "removed": [], "kept": []}
@@ -45,9 +49,9 @@ def test_all_data_of_the_cluster_is_removed_and_other_namespaces_stay(root: Path
 
 def test_check_mode_only_lists_the_folders(root: Path) -> None:
     before = left(root)
-    told = removed(root, check=True)
+    result = removed(root, check=True)
     assert left(root) == before
-    assert told == removed(root)
+    assert result == removed(root)
 
 
 def test_a_store_without_a_readable_key_stays_even_if_our_key_is_unknown(root: Path) -> None:
@@ -68,8 +72,8 @@ def test_shared_folders_stay_beside_data_of_another_cluster(root: Path, other: s
         kept = root / "rook-ceph" / f"{THEIRS}_u-9"
         kept.mkdir()
         (kept / "file").touch()
-    told = removed(root)
-    assert told["kept"] == [str(kept)]
+    result = removed(root)
+    assert result["kept"] == [str(kept)]
     shared = {"rook-ceph/log", "rook-ceph/crash", "elsewhere/log"}
     data = kept / "data" if other == "mon" else kept
     assert left(root) == {*shared, str(data.relative_to(root))}

@@ -1,6 +1,9 @@
 """Test how the cluster's identity is written into a namespace.
 
 The objects of a cluster that Rook created stay unchanged.
+
+The identity is the fsid, the first keys and the mons' addresses. `server.served` lists the custom
+resource kinds that the fake API server knows.
 """
 
 import pytest
@@ -28,6 +31,7 @@ MONS = [{"name": "a", "host": "node-1", "address": "192.0.2.1"}]
 
 @pytest.fixture
 def written(run, monkeypatch):
+    """Return a function that runs the module and returns the names of the objects that it wrote."""
     monkeypatch.delenv("CEPH_CONF", raising=False)
     keys = {"mon_key": "bW9u", "admin_key": "YWRtaW4="}
 
@@ -41,16 +45,17 @@ def written(run, monkeypatch):
 
 def as_rook(server):
     """Remove our labels, because Rook's objects don't have them."""
-    for _name, one in sorted(server.objects.items()):
-        if one["kind"] in {"Secret", "ConfigMap"}:
-            del one["metadata"]["labels"]
+    for _name, stored in sorted(server.objects.items()):
+        if stored["kind"] in {"Secret", "ConfigMap"}:
+            del stored["metadata"]["labels"]
 
 
 def versions(server, kind):
+    """Return the resourceVersion of each object of this kind, by name."""
     return {
-        name: one["metadata"]["resourceVersion"]
-        for (found, name), one in server.objects.items()
-        if found == kind
+        name: stored["metadata"]["resourceVersion"]
+        for (stored_kind, name), stored in server.objects.items()
+        if stored_kind == kind
     }
 
 
@@ -70,11 +75,12 @@ def test_a_secret_without_an_owner_becomes_the_clusters(written, monkeypatch):
     del server.find("Secret", MON_SECRET)["metadata"]["ownerReferences"]
 
     assert written() == [f"Secret {MON_SECRET}"]
-    found = server.find("Secret", MON_SECRET)["metadata"]
-    assert found["ownerReferences"] == [kubernetes_cluster.parse(RAW).owner()]
+    metadata = server.find("Secret", MON_SECRET)["metadata"]
+    assert metadata["ownerReferences"] == [kubernetes_cluster.parse(RAW).owner()]
 
 
 def connection(mons):
+    """Return the CephConnection from which the CSI drivers read the mons' addresses."""
     metadata = {"name": "rook-ceph", "namespace": "rook-ceph"}
     return {"kind": "CephConnection", "metadata": metadata, "spec": {"monitors": mons}}
 
@@ -88,17 +94,18 @@ def test_csi_drivers_learn_at_once_of_another_mon(written, run, monkeypatch):
 
     server.put(connection(["192.0.2.1:6789"]))
     written([*MONS, {"name": "b", "host": "node-2", "address": "192.0.2.2"}])
-    found = server.find("CephConnection", "rook-ceph")["spec"]
-    assert found["monitors"] == ["192.0.2.1:6789", "192.0.2.2:6789"]
+    spec = server.find("CephConnection", "rook-ceph")["spec"]
+    assert spec["monitors"] == ["192.0.2.1:6789", "192.0.2.2:6789"]
 
     gone = {"type": "mon", "id": "a", "state": "absent", "data": "delete"}
     given = {"cluster": RAW, "node": "node-1", "fsid": FSID, "wait": 0}
     run(ceph_kubernetes_daemon, daemons=[gone], **given)
-    found = server.find("CephConnection", "rook-ceph")["spec"]
-    assert found["monitors"] == ["192.0.2.2:6789"]
+    spec = server.find("CephConnection", "rook-ceph")["spec"]
+    assert spec["monitors"] == ["192.0.2.2:6789"]
 
 
 def test_a_server_that_refuses_the_drivers_news_does_not_stop_the_mons(written, monkeypatch):
+    """The mons' endpoints are written even if the update of the CephConnection is forbidden."""
     monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
     server = api_server.connect(monkeypatch)
     server.served = frozenset({"CephConnection"})

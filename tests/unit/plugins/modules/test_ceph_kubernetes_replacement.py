@@ -17,6 +17,7 @@ READY = {**IN_PROGRESS, "osd.rook.io/replace-ready-for-swap": "true"}
 
 @pytest.fixture
 def server(monkeypatch):
+    """Return a fake API server with the Deployment of osd.3, whose replacement is requested."""
     metadata = {"name": NAME, "annotations": REQUESTED}
     spec = {"replicas": 1, "selector": {"matchLabels": {"osd": "3"}}}
     return api_server.connect(
@@ -26,6 +27,8 @@ def server(monkeypatch):
 
 @pytest.fixture
 def set_stage(run, server):
+    """Return a function that runs the module to set the stage of an OSD's replacement."""
+
     def call(stage, osd="3", **more):
         osds = [{"id": osd, "stage": stage}]
         return run(ceph_kubernetes_replacement, cluster=RAW, osds=osds, **more)

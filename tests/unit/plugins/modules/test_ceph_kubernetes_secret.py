@@ -20,6 +20,7 @@ WANTED = {
 
 @pytest.fixture
 def kept(run):
+    """Return a function that runs the module for the given Secrets and returns its result."""
     return lambda *secrets: run(ceph_kubernetes_secret, cluster=RAW, secrets=list(secrets))
 
 
@@ -29,6 +30,7 @@ def server(monkeypatch):
 
 
 def theirs(**owner):
+    """Return a Secret that the module did not write. `owner` overrides its owner reference."""
     references = [{"apiVersion": "ceph.rook.io/v1", "controller": True, **OWNER, **owner}]
     metadata = {"name": NAME, "labels": {"team": "a"}, "ownerReferences": references}
     data = {"glance": "b2xk", "old": "b2xk"}
@@ -37,13 +39,13 @@ def theirs(**owner):
 
 def test_a_secret_is_the_same_as_rook_s_and_is_written_once(kept, server):
     assert kept(WANTED)["written"] == [NAME]
-    found = server.find("Secret", NAME)
-    values = {key: base64.b64decode(value).decode() for key, value in found["data"].items()}
+    secret = server.find("Secret", NAME)
+    values = {key: base64.b64decode(value).decode() for key, value in secret["data"].items()}
     assert values == {"glance": "AQ==", "userID": "glance", "userKey": "AQ=="}
-    assert found["type"] == "kubernetes.io/rook"
-    (owner,) = found["metadata"]["ownerReferences"]
+    assert secret["type"] == "kubernetes.io/rook"
+    (owner,) = secret["metadata"]["ownerReferences"]
     assert owner == {"apiVersion": "ceph.rook.io/v1", "controller": True, **OWNER}
-    assert found["metadata"]["annotations"]["cephx-keyring"] == ""
+    assert secret["metadata"]["annotations"]["cephx-keyring"] == ""
 
     assert kept(WANTED)["changed"] is False
 
@@ -51,9 +53,9 @@ def test_a_secret_is_the_same_as_rook_s_and_is_written_once(kept, server):
 def test_an_edited_secret_gets_our_values_alone_and_keeps_its_labels(kept, server):
     server.put(theirs())
     assert kept(WANTED)["written"] == [NAME]
-    found = server.find("Secret", NAME)
-    assert set(found["data"]) == {"glance", "userID", "userKey"}
-    assert found["metadata"]["labels"] == {"team": "a", "rook_cluster": "rook-ceph"}
+    secret = server.find("Secret", NAME)
+    assert set(secret["data"]) == {"glance", "userID", "userKey"}
+    assert secret["metadata"]["labels"] == {"team": "a", "rook_cluster": "rook-ceph"}
 
 
 def test_a_secret_of_somebody_else_stays_and_the_others_are_written(kept, server):

@@ -1,4 +1,8 @@
-"""Test the mon addresses for the Ceph CSI operator, and the crash collectors of nodes."""
+"""Test the mon addresses for the Ceph CSI operator, and the crash collectors of nodes.
+
+`ROOKS` has the specs of the CSI objects that Rook created, by kind. `server.served` lists the
+custom resource kinds that the fake API server knows. A service's `record` is its config hash.
+"""
 
 import json
 from pathlib import Path
@@ -24,21 +28,25 @@ RAW = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec"
 
 
 def endpoints(mons):
-    named = ",".join(f"{name}={one}" for name, one in zip("abc", mons, strict=False))
+    """Return the ConfigMap that gives these addresses to the mons a, b and c."""
+    named = ",".join(f"{name}={address}" for name, address in zip("abc", mons, strict=False))
     metadata = {"name": "rook-ceph-mon-endpoints"}
     return {"kind": "ConfigMap", "metadata": metadata, "data": {"data": named}}
 
 
 @pytest.fixture
 def server(monkeypatch):
+    """Return a fake API server with the mons' endpoints and the CRDs of the CSI operator."""
     monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
-    found = api_server.connect(monkeypatch, endpoints(MONS))
-    found.served = frozenset(ROOKS)
-    return found
+    fake_server = api_server.connect(monkeypatch, endpoints(MONS))
+    fake_server.served = frozenset(ROOKS)
+    return fake_server
 
 
 @pytest.fixture
 def kept(run):
+    """Return a function that sets up the service `csi` for a spec and returns the actions."""
+
     def call(**spec):
         raw = {**RAW, "spec": spec}
         services = [{"name": "csi", "record": "r"}]
@@ -67,14 +75,14 @@ def test_only_the_address_of_a_replaced_mon_changes(kept, server):
     server.put(endpoints([*MONS[:2], "100.112.252.9:6789"]))
     cluster = kubernetes_cluster.parse(RAW)
     api = kubernetes_api.Api("rook-ceph")
-    now = [*MONS[:2], "100.112.252.9:6789"]
-    held = kubernetes_csi_objects.read_existing(api, cluster)
-    assert kubernetes_csi_objects.drift_messages(cluster, now, held) == [
+    new_addresses = [*MONS[:2], "100.112.252.9:6789"]
+    existing = kubernetes_csi_objects.read_existing(api, cluster)
+    assert kubernetes_csi_objects.drift_messages(cluster, new_addresses, existing) == [
         "CephConnection rook-ceph: differs: spec.monitors[2]"
     ]
     assert "change CephConnection rook-ceph" in kept()
     assert server.find("CephConnection", "rook-ceph")["spec"] == {
-        "monitors": now,
+        "monitors": new_addresses,
         "rbdMirrorDaemonCount": 1,
     }
 
@@ -96,7 +104,9 @@ def test_mount_options_come_from_the_manifest(kept, server):
 
 def test_nothing_is_written_without_that_operator(kept, server):
     server.served = frozenset()
-    assert not [one for one in kept() if "CephConnection" in one or "ClientProfile" in one]
+    assert not [
+        action for action in kept() if "CephConnection" in action or "ClientProfile" in action
+    ]
 
 
 def test_drivers_know_how_many_daemons_mirror_images(kept, server):
@@ -116,6 +126,8 @@ def with_image(image):
 
 @pytest.fixture
 def collect_crashes(run, server):
+    """Return a function that adds a node, sets up its crash collector and returns the actions."""
+
     def call(node, image="ceph:v20"):
         server.put({"kind": "Node", "metadata": {"name": node}})
         given = {"cluster": with_image(image), "services": [{"name": "crash", "record": "r"}]}
@@ -125,6 +137,7 @@ def collect_crashes(run, server):
 
 
 def collectors_drift(*ready_nodes, image="ceph:v20"):
+    """Return the differences that the facts of these nodes report for the crash collectors."""
     nodes = {name: {"first": name == ready_nodes[0]} for name in ready_nodes}
     hosts = kubernetes_view.collect({"cluster": with_image(image), "nodes": nodes})["hosts"]
     return [text for host in hosts.values() for text in host["services"][0]["drifted"]]

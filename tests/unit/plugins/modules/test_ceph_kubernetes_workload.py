@@ -1,4 +1,9 @@
-"""Test which objects the module writes, and which it leaves alone."""
+"""Test which objects the module writes, and which it leaves alone.
+
+`GATEWAYS` is a manifest of NVMe-oF gateways, and `A` is the name of the first gateway's objects.
+`DRIVER` is a manifest of the COSI driver. `planned` is the planner's test module, whose `room()`
+returns the facts of a cluster with one node.
+"""
 
 import base64
 import copy
@@ -21,6 +26,8 @@ CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph"}, "spec": {}}
 
 
 class Objects(dict):
+    """A fake Kubernetes API that stores objects by (kind, name)."""
+
     def get(self, kind, name):
         return super().get((kind, name))
 
@@ -36,19 +43,21 @@ class Objects(dict):
 
 @pytest.fixture
 def objects(monkeypatch):
-    found = Objects()
+    """Make the module use an empty fake API, and return it."""
+    fake_api = Objects()
     identity = SimpleNamespace(fsid="fsid", user="client.admin")
     monkeypatch.delenv("POD_NAMESPACE", raising=False)
-    monkeypatch.setattr(api, "Api", lambda _namespace: found)
+    monkeypatch.setattr(api, "Api", lambda _namespace: fake_api)
     monkeypatch.setattr(
         module.kubernetes_client_conf, "load_and_write_conf", lambda _: (identity, 0)
     )
-    return found
+    return fake_api
 
 
 def apply(document, state="present", **spec):
-    found = planned.plan(planned.edited(document, image="image", **spec), on=planned.room())
-    entry = planned.entries(found)[0] | {"state": state}
+    """Plan the manifest with these spec fields, and run the module for the first workload."""
+    plan = planned.plan(planned.edited(document, image="image", **spec), on=planned.room())
+    entry = planned.entries(plan)[0] | {"state": state}
     return module._reconcile({"cluster": CLUSTER, "workloads": [entry]}, check=False)
 
 
@@ -85,8 +94,8 @@ def test_the_settings_of_the_pod_reach_the_deployment(objects):
     assert (metadata["labels"]["team"], metadata["labels"]["app"]) == ("a", "rook-ceph-nvmeof")
     assert (metadata["annotations"]["note"], pod["priorityClassName"]) == ("b", "high")
     assert pod["volumes"][-1]["configMap"]["name"] == "own"
-    found = pod["containers"][0]["livenessProbe"]
-    assert (found["tcpSocket"], found["periodSeconds"]) == ({"port": 4420}, 7)
+    liveness_probe = pod["containers"][0]["livenessProbe"]
+    assert (liveness_probe["tcpSocket"], liveness_probe["periodSeconds"]) == ({"port": 4420}, 7)
 
 
 def test_a_lost_object_and_a_new_key_of_the_admin_are_reported(objects):

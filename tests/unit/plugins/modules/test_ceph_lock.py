@@ -20,6 +20,7 @@ US = {"owner": "root@here", "id": "ours"}
 
 @pytest.fixture
 def file(tmp_path, monkeypatch):
+    """Return a temporary path for the host's lock file."""
     path = tmp_path / "ceph-orchestrator" / "lock"
     monkeypatch.setattr(locks, "FILE", path)
     return path
@@ -28,16 +29,17 @@ def file(tmp_path, monkeypatch):
 @pytest.fixture
 def store(ceph):
     """Give the fake cluster a config-key store, and return the store as a dict."""
-    kept = {}
+    entries = {}
     ceph.answers["config-key dump"] = lambda key: {
-        name: text for name, text in kept.items() if name.startswith(key)
+        name: text for name, text in entries.items() if name.startswith(key)
     }
-    ceph.answers["config-key set"] = lambda key, val: kept.update({key: val})
-    ceph.answers["config-key rm"] = lambda key: kept.pop(key, None)
-    return kept
+    ceph.answers["config-key set"] = lambda key, val: entries.update({key: val})
+    ceph.answers["config-key rm"] = lambda key: entries.pop(key, None)
+    return entries
 
 
 def theirs(seconds=300.0, *, since=0.0, held=True):
+    """Return another owner's lock, taken `since` seconds ago. It is pending unless `held`."""
     return lock_attempts.LockAttempt(
         "root@there", "theirs", seconds, time.time() - since + seconds, held
     )
@@ -48,9 +50,9 @@ def test_a_free_lock_is_taken_on_the_host(run, file):
     result = run(ceph_lock, **US)
 
     assert (result["changed"], result["holder"]) == (True, None)
-    found = lock_attempts.parse_attempt(file.read_text())
-    assert (found.owner, found.id, found.held) == ("root@here", "ours", True)
-    assert found.expires == pytest.approx(time.time() + 300.0, abs=5.0)
+    attempt = lock_attempts.parse_attempt(file.read_text())
+    assert (attempt.owner, attempt.id, attempt.held) == ("root@here", "ours", True)
+    assert attempt.expires == pytest.approx(time.time() + 300.0, abs=5.0)
     assert file.stat().st_mode & 0o777 == 0o600
 
 

@@ -1,3 +1,9 @@
+"""Test how the module enables, disables and restarts mgr modules.
+
+`patience` is a timeout in seconds, and `serves` is the address on which a mgr module must listen. A
+list of `Answer` objects gives successive answers to a command; `lost()` is a timeout.
+"""
+
 import errno
 
 import pytest
@@ -88,6 +94,7 @@ def test_check_mode(run, ceph) -> None:
 
 @pytest.fixture
 def impatient(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Do not wait for a mgr module to move to its new address by itself."""
     monkeypatch.setattr(ceph_mgr_module, "_MOVING_SECONDS", 0)
 
 
@@ -126,13 +133,16 @@ def test_a_module_that_corrects_its_address_is_left_alone(run, ceph) -> None:
 
 
 def test_a_module_is_turned_on_after_the_mgr_noticed_that_it_was_off(run, ceph) -> None:
-    gone, silent = Answer({"available": False}), Answer({"available": True, "active_gid": 2})
+    no_mgr, mgr_without_services = (
+        Answer({"available": False}),
+        Answer({"available": True, "active_gid": 2}),
+    )
     ceph.answers["mgr dump"] = [
         Answer(SERVING),
         Answer(SERVING),
-        gone,
-        gone,
-        silent,
+        no_mgr,
+        no_mgr,
+        mgr_without_services,
         Answer(SERVING),
     ]
     run(ceph_mgr_module, modules=[{"name": "iostat", "restart": True}])

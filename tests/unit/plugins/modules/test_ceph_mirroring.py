@@ -1,6 +1,10 @@
 """Test the safety checks of the mirroring module.
 
 tests/e2e/small/test_mirroring.py shows that mirroring works.
+
+The module stores a "record" for each pool or filesystem that it mirrors; `OURS` is the one of pool
+7. `taken` means that somebody else had enabled the mirroring. A peer that is `kept` stays when it
+is no longer listed. `refusal` returns a Ceph error.
 """
 
 import base64
@@ -56,18 +60,20 @@ class Rbd:
 
 @pytest.fixture(autouse=True)
 def rbd(ceph, monkeypatch):
+    """Give the cluster the pool `images` and the filesystem `files`, and return the fake `rbd`."""
     ceph.answers |= {
         "osd dump": {"pools": [{"pool_name": "images", "pool": 7}]},
         "fs dump": {"filesystems": [{"id": 1, "mdsmap": {"fs_name": "files"}, "mirror_info": {}}]},
         "auth get": [{"key": "k", "caps": {"mds": "allow rwps fsname=files"}}],
     }
-    found = Rbd()
-    monkeypatch.setattr(program, "run", found.run)
-    return found
+    fake_rbd = Rbd()
+    monkeypatch.setattr(program, "run", fake_rbd.run)
+    return fake_rbd
 
 
 @pytest.fixture(autouse=True)
 def records(monkeypatch):
+    """Replace the stored records with a dict, and return it."""
     stored = {}
     monkeypatch.setattr(intents, "read_all", lambda _client: dict(stored))
     monkeypatch.setattr(intents, "put", lambda _client, key, one: stored.update({key: dict(one)}))
@@ -76,11 +82,13 @@ def records(monkeypatch):
 
 
 def token(**fields):
+    """Return a bootstrap token of the peer `west`, with these fields changed."""
     usual = {"fsid": "west", "client_id": "peer", "key": "k", "mon_host": "mon.example"}
     return base64.b64encode(json.dumps(usual | fields).encode()).decode()
 
 
 def with_peer(run, **given):
+    """Run the module to mirror the pool with the peer `west`, whose Secret has the given fields."""
     entry = {"name": IMAGES, "peers": [{"secret": "west", "digest": "new"}]}
     return run(ceph_mirroring, mirrored=[entry], tokens=[{"secret": "west", **given}])
 
@@ -103,16 +111,17 @@ def test_without_images_the_peers_go_first_and_the_record_last(run, rbd, records
     records[f"mirroring/{IMAGES}"] = OURS
     result = run(ceph_mirroring, check=check, mirrored=[{"name": IMAGES, "state": "absent"}])
     words = ["mirror pool peer remove images u", "mirror pool disable images"]
-    assert result["commands"] == [f"rbd {one}" for one in words]
+    assert result["commands"] == [f"rbd {command}" for command in words]
     assert (rbd.changes, bool(records)) == ([] if check else words, check)
 
 
 def test_a_run_that_is_cut_off_has_claimed_its_schedules(run, ceph, rbd, records):
+    """Schedules are recorded before they are added, so they stay ours if the run fails."""
     rbd.info, hourly = {"mode": "disabled"}, {"interval": "1h", "start": "", "path": ""}
     ceph.answers["rbd mirror snapshot schedule list"] = refusal(errno.EPIPE, "gone")
     assert run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])["failed"]
-    found = records[f"mirroring/{IMAGES}"]
-    assert (found["unfinished"], found["taken"], found["schedules"]) == (True, False, [hourly])
+    record = records[f"mirroring/{IMAGES}"]
+    assert (record["unfinished"], record["taken"], record["schedules"]) == (True, False, [hourly])
 
 
 def test_a_command_that_hangs_while_the_mgr_restarts_is_sent_on_a_new_connection(run, ceph):
@@ -212,6 +221,7 @@ def test_a_retention_of_somebody_else_is_not_shortened(run, ceph, records):
 
 
 def test_a_look_at_a_cluster_without_records_asks_nothing(ceph):
+    """Gathering facts sends no command about mirroring if we mirror nothing."""
     assert (mirror_view.query(ceph, {"intents": {}}, 10), ceph.sent) == ({}, [])
 
 

@@ -1,4 +1,8 @@
-"""A mon is removed from the monmap only if a majority and at least two mons remain."""
+"""A mon is removed from the monmap only if a majority and at least two mons remain.
+
+In the result, `outside` names a mon with new addresses that is not in quorum again yet. `lost()` is
+an answer that times out.
+"""
 
 import errno
 import itertools
@@ -23,6 +27,7 @@ def elections(ceph) -> None:
 
 
 def dump(names: str, quorum: str) -> dict[str, object]:
+    """Return a `mon dump`. Each letter of `names` is a mon, and those in `quorum` are in quorum."""
     ranks = {name: rank for rank, name in enumerate(names)}
     return {
         "mons": [
@@ -34,15 +39,18 @@ def dump(names: str, quorum: str) -> dict[str, object]:
 
 
 def changed(ceph) -> list[tuple[str, dict[str, object]]]:
+    """Return the commands that changed something."""
     return [sent for sent in ceph.changes() if sent[0] != "quorum_status"]
 
 
 def addrs(rank: int) -> dict[str, object]:
+    """Return the v2 and v1 addresses of the mon with this rank."""
     both = (("v2", 3300), ("v1", 6789))
     return {"addrvec": [{"type": kind, "addr": f"192.0.2.{rank}:{port}"} for kind, port in both]}
 
 
 def absent(*names: str) -> list[dict[str, str]]:
+    """Return the module's `mons` that remove these mons. The default state is `absent`."""
     return [{"name": name} for name in names]
 
 
@@ -100,6 +108,7 @@ NEW = "[v2:192.0.2.0:3300]"
 
 
 def present(addresses: str) -> list[dict[str, str]]:
+    """Return the module's `mons` that give mon.a these addresses."""
     return [{"name": "a", "state": "present", "addrs": addresses}]
 
 
@@ -185,7 +194,7 @@ def test_a_lost_quorum_is_reported_in_time(run, ceph) -> None:
 
 def test_the_quorum_is_awaited_on_a_new_connection_after_a_lost_answer(run, ceph) -> None:
     ceph.answers["mon dump"] = dump("abcd", "abcd")
-    before, after = ({"election_epoch": one, "quorum_names": list("abc")} for one in (2, 4))
+    before, after = ({"election_epoch": epoch, "quorum_names": list("abc")} for epoch in (2, 4))
     ceph.answers["quorum_status"] = [Answer(before), lost(), Answer(after)]
     assert "failed" not in run(ceph_mon, mons=absent("d"))
     assert ceph.connections == 2

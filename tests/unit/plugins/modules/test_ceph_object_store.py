@@ -34,14 +34,16 @@ class Admin:
         if name == "bad":
             raise HostError("no quorum")
         if noun == "metadata":
-            most = int(argv[4].partition("=")[2])
-            return json.dumps({"keys": self.buckets[:most], "truncated": len(self.buckets) > most})
+            max_entries = int(argv[4].partition("=")[2])
+            return json.dumps(
+                {"keys": self.buckets[:max_entries], "truncated": len(self.buckets) > max_entries}
+            )
         if verb == "list" and not any(self.names.values()):  # as Ceph 16 does
             raise HostError(f"rc 2: failed to list {noun}s: (2) No such file or directory")
         if verb == "list":
             return "a message before it\n" + json.dumps({f"{noun}s": self.names[noun]})
         if (noun, verb) == ("period", "get"):
-            zones = [{"name": one, "id": "7"} for one in self.period]
+            zones = [{"name": zone, "id": "7"} for zone in self.period]
             return json.dumps(
                 {"period_map": {"zonegroups": [{"zones": zones, "master_zone": "7"}]}}
             )
@@ -53,16 +55,17 @@ class Admin:
 
 @pytest.fixture(autouse=True)
 def admin(ceph, monkeypatch) -> Admin:
+    """Give the cluster the store's metadata pool, and return the fake `radosgw-admin`."""
     ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta"}]}
-    found = Admin()
-    monkeypatch.setattr(program, "run", found.run)
-    return found
+    fake_admin = Admin()
+    monkeypatch.setattr(program, "run", fake_admin.run)
+    return fake_admin
 
 
 def test_a_new_store_gets_a_realm_a_zone_group_and_a_zone_of_its_name(run, admin):
     result = run(ceph_object_store, stores=[STORE])
-    assert admin.changes == [f"{one}{FLAGS}" for one in (*NEW, COMMIT)]
-    assert result["commands"] == [f"objects: {one}" for one in (*NEW, COMMIT)]
+    assert admin.changes == [f"{command}{FLAGS}" for command in (*NEW, COMMIT)]
+    assert result["commands"] == [f"objects: {command}" for command in (*NEW, COMMIT)]
 
 
 def test_a_complete_store_is_left_alone(run, admin):
@@ -80,8 +83,10 @@ def test_an_interrupted_creation_is_finished(run, admin):
 
 def test_a_removed_zone_and_its_group_get_their_ids_back(run, admin):
     admin.names["realm"] = admin.period = ["objects"]
-    due = ("zonegroup set", "zone create --zone-id=7 --master", COMMIT)
-    assert run(ceph_object_store, stores=[STORE])["commands"] == [f"objects: {one}" for one in due]
+    expected = ("zonegroup set", "zone create --zone-id=7 --master", COMMIT)
+    assert run(ceph_object_store, stores=[STORE])["commands"] == [
+        f"objects: {command}" for command in expected
+    ]
 
 
 @pytest.mark.parametrize(("realm", "joins"), [("gone", True), ("other", False), ("", False)])
@@ -111,25 +116,27 @@ def test_check_mode(run, admin, monkeypatch):
 
 
 def pool(number, name):
-    kept = {"type": 1, "size": 3, "min_size": 2, "pg_num": 8, "crush_rule": number}
-    return {"pool": number, "pool_name": name, "application_metadata": {"rgw": {}}, **kept}
+    """Return a replicated RGW pool, as `osd dump` lists it."""
+    settings = {"type": 1, "size": 3, "min_size": 2, "pg_num": 8, "crush_rule": number}
+    return {"pool": number, "pool_name": name, "application_metadata": {"rgw": {}}, **settings}
 
 
 @pytest.fixture
 def stores(ceph, admin) -> list[dict]:
     """Set up two complete object stores in the fake cluster, and return their pools."""
     names = [".rgw.root", "objects.rgw.meta", "objects.rgw.buckets.data", "other.rgw.meta"]
-    found = [pool(number, name) for number, name in enumerate(names, start=1)]
-    ceph.answers["osd dump"] = {"pools": found}
+    pools = [pool(number, name) for number, name in enumerate(names, start=1)]
+    ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["osd crush rule dump"] = []
     admin.names = {noun: ["objects", "other"] for noun in admin.names}
-    return found
+    return pools
 
 
 GONE = {"name": "objects", "pools": ["objects.rgw.meta", "objects.rgw.buckets.data"]}
 
 
 def deleted(ceph) -> list[str]:
+    """Return the names of the pools that the module deleted."""
     return [given["pool"] for prefix, given in ceph.sent if prefix == "osd pool delete"]
 
 
@@ -181,6 +188,7 @@ def test_pools_that_are_to_stay_stay(run, ceph, stores, admin):
 
 
 def test_without_its_pools_no_program_runs_that_would_make_them_again(run, ceph, stores, admin):
+    """`radosgw-admin` creates missing pools, so it must not run after they were deleted."""
     stores.clear()
     run(ceph_object_store, removed=[GONE])
     assert (admin.changes, deleted(ceph)) == ([], [])

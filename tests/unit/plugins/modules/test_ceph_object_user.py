@@ -1,6 +1,11 @@
 """The module creates object store users, and changes the settings that differ.
 
 The keys of the users are never shown.
+
+The module stores a "record" for each user in the config-key store. In `5e-3`, 5e is the hash of the
+user's settings and 3 the id of the store's metadata pool; `4d-3` has an older hash. `new-3` marks a
+creation and `unfinished-3` an edit that has not ended. `taken-` marks a user that somebody else
+created. `FOUND` is a user as `radosgw-admin` prints it. Changes of the user `bad` fail.
 """
 
 import json
@@ -34,7 +39,7 @@ def there() -> dict[str, dict]:
 def sent(ceph, there, monkeypatch) -> list[str]:
     """Return a list that collects the `radosgw-admin` calls that change something."""
     ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta", "pool": 3}]}
-    found: list[str] = []
+    changes: list[str] = []
 
     def run(argv, _seconds):
         words = " ".join(argv[1:-3])
@@ -46,13 +51,13 @@ def sent(ceph, there, monkeypatch) -> list[str]:
             if name not in there:
                 raise HostError("rc 22: could not fetch user info: no user info saved")
             return json.dumps(there[name])
-        found.append(words)
+        changes.append(words)
         if "--uid=bad" in words:
             raise HostError(f"rc 5: {json.dumps({'keys': KEYS})}")
         return json.dumps(FOUND)
 
     monkeypatch.setattr(program, "run", run)
-    return found
+    return changes
 
 
 def test_a_new_user_gets_caps_and_limits(run, ceph, sent):
@@ -182,8 +187,9 @@ def test_only_a_user_of_ours_gets_a_new_key(run, ceph, there, record, made):
 def test_a_tenant_takes_over_only_an_ordinary_user_whose_keys_it_has(
     run, ceph, there, monkeypatch, *, secret_key, present, record, taken
 ):
-    held = {"AccessKey": "ACCESS", "SecretKey": secret_key}
-    monkeypatch.setattr(ceph_object_user.given_keys, "in_secret", lambda *_: held)
+    """A tenant is a namespace other than the cluster's. `proof` names its Secret with the keys."""
+    secret_values = {"AccessKey": "ACCESS", "SecretKey": secret_key}
+    monkeypatch.setattr(ceph_object_user.given_keys, "in_secret", lambda *_: secret_values)
     there["alice"], ceph.answers["config-key get"] = FOUND | {"caps": []} | present, record
     result = run(ceph_object_user, users=[ALICE | {"tenant": "shop", "proof": "keys"}])
     assert (not result.get("failed"), bool(ceph.changes())) == (taken, taken)

@@ -1,4 +1,8 @@
-"""Test which devices are prepared, and the module's result."""
+"""Test which devices are prepared, and the module's result.
+
+A `PrepareRecord` marks a preparation that has not ended. The result lists those that remain as
+`unfinished`, and those that were completed or cleaned up as `settled`.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -26,30 +30,34 @@ UUID = "11111111-0000-4000-8000-000000000001"
 
 
 def look(device: str, **fields: Any) -> blank.Inspection:
+    """Return the inspection of a device, by default a blank disk of 100 GiB."""
     return blank.Inspection(device, device, **{"type": "disk", "size": 100 << 30, **fields})
 
 
 def label(fsid: str = FSID, **meta: str) -> bluestore_label.Label:
+    """Return the BlueStore label of osd.0. `ready=""` makes it an unfinished OSD."""
     whole = {"ceph_fsid": fsid, "whoami": "0", "ready": "ready", **meta}
     return bluestore_label.Label(UUID, 1, "main", whole)
 
 
 def entry(path: str, **more: Any) -> dict[str, Any]:
+    """Return one of the module's `devices`."""
     return {"path": path, "device_class": "", **more}
 
 
 def plan(
     looks: list[blank.Inspection], *entries: dict[str, Any], osds: tuple[lvm_list.LvmOsd, ...] = ()
 ) -> ceph_osd.Plan:
-    wanted = list(entries) or [entry(one.path) for one in looks]
-    seen = {one.path: one for one in looks}
-    return ceph_osd.difference(seen, wanted, FSID, allow_loop=False, on_volumes=osds)
+    """Return which devices the module would prepare or refuse. Without `entries` all are wanted."""
+    wanted = list(entries) or [entry(inspection.path) for inspection in looks]
+    inspections = {inspection.path: inspection for inspection in looks}
+    return ceph_osd.difference(inspections, wanted, FSID, allow_loop=False, on_volumes=osds)
 
 
 def test_blank_devices_are_prepared_and_ours_are_left_alone() -> None:
-    found = plan([look("/dev/sdb"), look("/dev/sdc", label=label())])
-    assert [one["path"] for one in found.prepare] == ["/dev/sdb"]
-    assert found.refused == ()
+    planned = plan([look("/dev/sdb"), look("/dev/sdc", label=label())])
+    assert [device["path"] for device in planned.prepare] == ["/dev/sdb"]
+    assert planned.refused == ()
 
 
 @pytest.mark.parametrize(
@@ -65,9 +73,9 @@ def test_all_other_devices_are_refused(
     monkeypatch: pytest.MonkeyPatch, fields: dict[str, Any], words: str
 ) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
-    found = plan([look("/dev/sdb", **fields)])
-    assert found.prepare == ()
-    assert words in found.refused[0][1]
+    planned = plan([look("/dev/sdb", **fields)])
+    assert planned.prepare == ()
+    assert words in planned.refused[0][1]
 
 
 def test_another_device_with_the_same_name_is_refused() -> None:
@@ -77,9 +85,9 @@ def test_another_device_with_the_same_name_is_refused() -> None:
     """
     wanted = entry("/dev/sdb", size=100 << 30)
     assert len(plan([look("/dev/sdb")], wanted).prepare) == 1
-    found = plan([look("/dev/sdb", size=200 << 30)], wanted)
-    assert found.prepare == ()
-    assert "another device has its name now" in found.refused[0][1]
+    planned = plan([look("/dev/sdb", size=200 << 30)], wanted)
+    assert planned.prepare == ()
+    assert "another device has its name now" in planned.refused[0][1]
 
 
 def test_a_device_with_two_names_is_prepared_once() -> None:
@@ -93,6 +101,7 @@ def test_our_unfinished_osd_is_made_again(monkeypatch: pytest.MonkeyPatch) -> No
 
 
 def osd(number: int, fsid: str = FSID) -> lvm_list.LvmOsd:
+    """Return an OSD on an LVM volume on /dev/sdb."""
     return lvm_list.LvmOsd(
         id=number, uuid=f"{UUID[:-1]}{number}", fsid=fsid, path="/dev/x", devices=("/dev/sdb",)
     )
@@ -114,18 +123,20 @@ def test_missing_osds_on_a_shared_device_are_made(
     refused: int,
 ) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
-    seen = look("/dev/sdb", signatures=("LVM2_member",), children=("dm-1",))
-    found = plan([seen], entry("/dev/sdb", osds_per_device=2), osds=osds)
-    assert (len(found.prepare), len(found.refused)) == (prepared, refused)
+    lvm_disk = look("/dev/sdb", signatures=("LVM2_member",), children=("dm-1",))
+    planned = plan([lvm_disk], entry("/dev/sdb", osds_per_device=2), osds=osds)
+    assert (len(planned.prepare), len(planned.refused)) == (prepared, refused)
 
 
 def test_impossible_wishes_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
-    found = plan([look("/dev/sdb")], entry("/dev/sdb", mode="raw", encrypted=True))
-    assert "mode raw does not go with" in found.refused[0][1]
+    planned = plan([look("/dev/sdb")], entry("/dev/sdb", mode="raw", encrypted=True))
+    assert "mode raw does not go with" in planned.refused[0][1]
 
 
 class Host:
+    """A fake host with a blank sdb and an sdc of size 0. `failure` makes preparations fail."""
+
     def __init__(self) -> None:
         self.looks = {"/dev/sdb": look("/dev/sdb"), "/dev/sdc": look("/dev/sdc", size=0)}
         self.records: list[prepare_records.PrepareRecord] = []
@@ -136,12 +147,13 @@ class Host:
         self, entries: list[dict[str, Any]], _parameters: object, _osds: object, lock: int
     ) -> list[osd_prepare.Attempt]:
         assert lock == 7
-        self.prepared += [one["path"] for one in entries]
-        return [osd_prepare.Attempt(one["path"], self.failure) for one in entries]
+        self.prepared += [device["path"] for device in entries]
+        return [osd_prepare.Attempt(device["path"], self.failure) for device in entries]
 
 
 @pytest.fixture
 def host(monkeypatch: pytest.MonkeyPatch) -> Host:
+    """Make the module work on a fake host, and return it. 7 stands for the host's lock."""
     host = Host()
 
     @contextmanager

@@ -11,6 +11,7 @@ TREE = {
 
 
 def wanted(*classes: str) -> list[dict[str, object]]:
+    """Return the module's `osds` that give osd.0, osd.1 and so on these classes."""
     return [{"id": osd_id, "device_class": name} for osd_id, name in enumerate(classes)]
 
 

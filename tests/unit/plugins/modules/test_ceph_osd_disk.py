@@ -1,4 +1,7 @@
-"""The module clears several disks at once. It refuses disks of other owners."""
+"""The module clears several disks at once. It refuses disks of other owners.
+
+`label()` returns a BlueStore label of our cluster `FSID`. `OTHER` is another cluster's fsid.
+"""
 
 import dataclasses
 from typing import Any
@@ -26,7 +29,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
     Return a list that collects the commands and the writes.
     """
     done: list[list[str]] = []
-    looks = {
+    fields_by_path = {
         "/dev/ours": {"label": bluestore_label.parse(label())},
         "/dev/other": {"label": bluestore_label.parse(label(meta={"ceph_fsid": OTHER}))},
         "/dev/blank": {},
@@ -35,7 +38,9 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
 
     def look(path: str) -> Any:
         plain = {"type": "disk", "size": 1 << 30}
-        return ceph_osd_disk.blank.Inspection(path, path, **{**plain, **looks.get(path, {})})
+        return ceph_osd_disk.blank.Inspection(
+            path, path, **{**plain, **fields_by_path.get(path, {})}
+        )
 
     def clear(device: str, owner: Any, way: Any) -> None:
         if device == "/dev/busy":
@@ -44,7 +49,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
 
     monkeypatch.setattr(ceph_osd_disk.blank, "inspect_device", look)
     monkeypatch.setattr(
-        ceph_osd_disk.blank, "inspect_devices", lambda paths: {one: look(one) for one in paths}
+        ceph_osd_disk.blank, "inspect_devices", lambda paths: {path: look(path) for path in paths}
     )
     monkeypatch.setattr(ceph_osd_disk.sanitize, "clear", clear)
     monkeypatch.setattr(ceph_osd_disk.program, "run", lambda argv, _seconds: done.append(argv))
@@ -58,7 +63,7 @@ def test_only_our_disk_is_cleared(run, host) -> None:
     devices = ["/dev/ours", "/dev/other", "/dev/blank", "/dev/busy", "/dev/ours"]
     result = run(ceph_osd_disk, fsid=FSID, devices=devices)
     assert result["cleared"] == ["/dev/ours"]
-    assert [one["path"] for one in result["refused"]] == ["/dev/other", "/dev/busy"]
+    assert [refusal["path"] for refusal in result["refused"]] == ["/dev/other", "/dev/busy"]
     assert OTHER in result["refused"][0]["reason"]
     assert host[0] == ["clear", "/dev/ours", FSID, "quick"]
     assert host[1][:3] == ["udevadm", "trigger", "--settle"]
@@ -73,7 +78,7 @@ def test_check_mode_writes_nothing(run, host) -> None:
 def test_only_volumes_of_the_cluster_are_removed(run, host) -> None:
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0", "u1", "gone"])
     assert result["cleared"] == ["u0"]
-    assert [one["path"] for one in result["refused"]] == ["u1"]
+    assert [refusal["path"] for refusal in result["refused"]] == ["u1"]
     assert host == [["ceph-volume", "lvm", "zap", "--destroy", "--osd-fsid", "u0"]]
 
 

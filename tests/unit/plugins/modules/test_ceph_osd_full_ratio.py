@@ -54,7 +54,7 @@ def test_without_a_cluster_check_mode_uses_cephs_defaults(run, ceph, monkeypatch
 def test_no_ratio_is_ever_above_the_next(wanted, order) -> None:
     kinds = ceph_osd_full_ratio.difference(NOW, wanted)
     assert kinds == order.split()
-    passing = dict(NOW)
+    ratios = dict(NOW)
     for kind in kinds:
-        passing[kind] = wanted[kind]
-        assert passing["nearfull"] <= passing["backfillfull"] <= passing["full"]
+        ratios[kind] = wanted[kind]
+        assert ratios["nearfull"] <= ratios["backfillfull"] <= ratios["full"]

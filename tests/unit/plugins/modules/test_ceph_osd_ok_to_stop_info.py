@@ -1,3 +1,9 @@
+"""Test how the module asks whether OSDs may stop.
+
+`with_pgs` returns fake maps with one placement group for each given acting set, and a `min_size` of
+2. `lost()` is a timeout. In the result, `booted` has the epoch in which each OSD came up.
+"""
+
 import errno
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (

@@ -4,10 +4,12 @@ PLACE = "root=default host=ceph-1"
 
 
 def osd(osd_id: int, weight: str = "", affinity: str = "") -> dict[str, object]:
+    """Return one of the module's `osds`, with an initial weight and a primary affinity."""
     return {"id": osd_id, "initial_weight": weight, "primary_affinity": affinity}
 
 
 def cluster(ceph) -> None:
+    """Give the fake cluster osd.0 with weight 0.5, and osd.1, which is not in the CRUSH map yet."""
     ceph.answers["osd tree"] = {
         "nodes": [{"id": -1, "type": "root"}, {"id": 0, "type": "osd", "crush_weight": 0.5}]
     }

@@ -1,4 +1,8 @@
-"""Test which devices belong to the OSD that is wiped. The real cryptsetup runs on files."""
+"""Test which devices belong to the OSD that is wiped. The real cryptsetup runs on files.
+
+The OSD to wipe has the uuid `a`. `data` says whether its data device is wiped too. A label with the
+id -1 is that of a database or WAL device.
+"""
 
 import contextlib
 import subprocess
@@ -14,6 +18,7 @@ OUR_HEADER = "--subsystem=ceph_fsid=a"
 
 
 def tags(cluster, osd, kind):
+    """Return the LVM tags that ceph-volume gives a volume of an OSD."""
     return [f"ceph.cluster_fsid={cluster}", f"ceph.osd_fsid={osd}", f"ceph.type={kind}"]
 
 
@@ -31,11 +36,11 @@ def test_other_osds_and_clusters_keep_their_volumes(data, more):
 
 @pytest.mark.parametrize(("data", "more"), [(False, []), (True, ["data"])])
 def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(data, more):
-    found = [
+    host_devices = [
         SimpleNamespace(path=path, osd={"id": osd, "uuid": uuid}, holders=())
         for path, osd, uuid in (("db", -1, "a"), ("data", 2, "a"), ("successor", 2, "b"))
     ]
-    assert ceph_osd_wipe.devices_to_wipe(found, {"uuid": "a", "data": data}) == ["db", *more]
+    assert ceph_osd_wipe.devices_to_wipe(host_devices, {"uuid": "a", "data": data}) == ["db", *more]
 
 
 def cryptsetup(*words):
@@ -44,6 +49,7 @@ def cryptsetup(*words):
 
 
 def encrypt(partition, option):
+    """Format the partition with LUKS, with one more option for `luksFormat`."""
     quick = ("--pbkdf=pbkdf2", "--pbkdf-force-iterations=1000")
     cryptsetup("luksFormat", *quick, option, partition.path)
 

@@ -1,6 +1,10 @@
 """The module creates pools with all their settings, and changes the settings that differ.
 
 It never deletes a pool.
+
+`REPLICATED` is the existing pool `images`, and `ANSWERS` has sample answers of Ceph by command. A
+pool is "noted" by a tag with its `owner` in its application metadata. With `record=True` the module
+saves the values that it replaces; `released` names those that it must then forget.
 """
 
 import errno
@@ -34,7 +38,8 @@ def programs(ceph, monkeypatch) -> list[str]:
 
 
 def sent(ceph):
-    return [one for one in ceph.changes() if one[0] not in READS]
+    """Return the commands that changed something, as (prefix, arguments)."""
+    return [command for command in ceph.changes() if command[0] not in READS]
 
 
 def test_a_pool_as_described_is_left_alone(run, ceph, programs):
@@ -110,7 +115,9 @@ def test_commands_for_several_pools_are_sent_together(run, ceph, monkeypatch):
     waves: list[list[str]] = []
     together = ceph.together
     monkeypatch.setattr(
-        ceph, "together", lambda wave: waves.append([one for one, _ in wave]) or together(wave)
+        ceph,
+        "together",
+        lambda wave: waves.append([prefix for prefix, _ in wave]) or together(wave),
     )
     new = {**IMAGES, "application": "rgw"}
     run(ceph_pool, pools=[{**new, "name": name} for name in ("a", "b")])
@@ -138,12 +145,17 @@ def test_an_erasure_coded_pool_never_gets_a_rule_for_copies(run, ceph):
 
 
 def test_a_new_pool_is_noted_as_ours_and_an_existing_one_never(run, ceph):
-    note = {"owner": "CephBlockPool=new"}
-    run(ceph_pool, pools=[{**IMAGES, **note, "name": "new"}])
-    place = {"pool": "new", "app": "rbd", "key": "ceph-orchestrator", "value": note["owner"]}
-    assert sent(ceph)[-2] == ("osd pool application set", place)
+    owner_option = {"owner": "CephBlockPool=new"}
+    run(ceph_pool, pools=[{**IMAGES, **owner_option, "name": "new"}])
+    owner_tag = {
+        "pool": "new",
+        "app": "rbd",
+        "key": "ceph-orchestrator",
+        "value": owner_option["owner"],
+    }
+    assert sent(ceph)[-2] == ("osd pool application set", owner_tag)
     ceph.answers["osd dump"]["pools"] = [{**REPLICATED, "application_metadata": {"rbd": {}}}]
-    assert run(ceph_pool, pools=[{**IMAGES, **note}])["changed"] is False
+    assert run(ceph_pool, pools=[{**IMAGES, **owner_option}])["changed"] is False
 
 
 def test_a_rule_with_steps_of_its_own_needs_crushtool_before_the_pool_is_made(

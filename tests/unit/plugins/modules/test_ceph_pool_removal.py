@@ -1,4 +1,8 @@
-"""Test the deletion of pools, including pools that still have data."""
+"""Test the deletion of pools, including pools that still have data.
+
+`REPLICATED` is the pool `images`, and `ANSWERS` has sample answers of Ceph by command. `emptied`
+names the pools whose images are deleted first.
+"""
 
 import json
 
@@ -18,11 +22,14 @@ READS = ("osd crush rule dump",)
 
 @pytest.fixture
 def answers(ceph, monkeypatch):
-    """Replace the `rbd` program, and return its prepared answers by command line."""
+    """Replace the `rbd` program, and return its prepared answers by command line.
+
+    An entry with only a pool's name has the objects that `rados` lists in that pool.
+    """
     erasure = {**REPLICATED, "pool": 9, "pool_name": "chunks", "type": 3}
     ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED, erasure]}
     ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
-    found = {
+    prepared = {
         "namespace ls --pool images": [],
         "pool stats --pool images": NOTHING,
         "mirror pool info images": {"mode": "disabled"},
@@ -31,18 +38,19 @@ def answers(ceph, monkeypatch):
 
     def run(argv, _seconds):
         if argv[0] == "rados":
-            return "\trbd_info\n" + "".join(f"\t{one}\n" for one in found.get(argv[2], ()))
+            return "\trbd_info\n" + "".join(f"\t{name}\n" for name in prepared.get(argv[2], ()))
         words = " ".join(argv[1:-2] if argv[-2] == "--format" else argv[1:])
-        if isinstance(found[words], HostError):
-            raise found[words]
-        return json.dumps(found[words])
+        if isinstance(prepared[words], HostError):
+            raise prepared[words]
+        return json.dumps(prepared[words])
 
     monkeypatch.setattr(program, "run", run)
-    return found
+    return prepared
 
 
 def sent(ceph):
-    return [one for one in ceph.changes() if one[0] not in READS]
+    """Return the commands that changed something, as (prefix, arguments)."""
+    return [command for command in ceph.changes() if command[0] not in READS]
 
 
 def test_an_empty_pool_goes_with_its_profile_and_its_rule(run, ceph, answers):
@@ -132,4 +140,5 @@ def test_a_snapshot_with_a_clone_keeps_its_image(run, ceph, answers):
 
 
 def test_the_operator_knows_this_code():
+    """The module reports a pool that is not empty with the code that the operator expects."""
     assert ceph_pool.Failure("pool a", ceph_pool.NotEmptyError("images")).code == states.NOT_EMPTY

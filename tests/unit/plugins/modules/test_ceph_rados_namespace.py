@@ -34,14 +34,16 @@ class Rbd:
 
 @pytest.fixture(autouse=True)
 def rbd(ceph, monkeypatch):
+    """Give the cluster the pool `images` with the id 7, and return the fake `rbd` program."""
     ceph.answers["osd dump"] = {"pools": [{"pool_name": "images", "pool": 7}]}
-    found = Rbd()
-    monkeypatch.setattr(program, "run", found.run)
-    return found
+    fake_rbd = Rbd()
+    monkeypatch.setattr(program, "run", fake_rbd.run)
+    return fake_rbd
 
 
 @pytest.fixture(autouse=True)
 def kept(monkeypatch):
+    """Return the module's records by namespace: the pool's id, after `taken-` if it was adopted."""
     records = {}
     monkeypatch.setattr(
         made_objects, "write_record", lambda _c, _k, name, text: records.update({name: text})
@@ -84,16 +86,16 @@ def test_check_mode_changes_nothing(run, rbd, kept):
 
 
 def test_images_are_deleted_first_if_that_is_wanted(run, rbd, monkeypatch):
-    rbd.names, begun = ["team-a"], []
+    rbd.names, emptied = ["team-a"], []
     monkeypatch.setattr(
         ceph_rados_namespace.pool_emptying,
         "start_for_namespace",
-        lambda _client, place: begun.append(place),
+        lambda _client, place: emptied.append(place),
     )
     gone = [{**TEAM, "emptied": True}]
     for check, expected in ((True, []), (False, ["images/team-a"])):
         run(ceph_rados_namespace, check=check, removed=gone)
-        assert begun == expected
+        assert emptied == expected
 
 
 def test_a_namespace_of_others_is_noted_as_taken_over(run, rbd, kept):

@@ -1,3 +1,9 @@
+"""Test how the module waits until mons are in quorum and OSDs are up.
+
+A list of `Answer` objects gives successive answers to a command; `lost()` is a timeout.
+`booted_after` is the epoch after which a restarted OSD must have come up.
+"""
+
 import errno
 from contextlib import nullcontext
 from unittest.mock import Mock
@@ -22,6 +28,7 @@ UP = {"osd": 0, "uuid": "u0", "up": 1, "in": 1}
 
 @pytest.fixture(autouse=True)
 def no_mon_here(ceph, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Simulate a host without a mon, in a cluster whose mon.c is out of quorum."""
     monkeypatch.setattr(mon_store, "local_ids", list)
     ceph.answers["mon dump"] = MONS
 

@@ -1,4 +1,9 @@
-"""Test the last checks before an OSD is destroyed, and which `noout` flags are unset."""
+"""Test the last checks before an OSD is destroyed, and which `noout` flags are unset.
+
+The module runs `orders`, each an action on a stored request such as `REQUEST`. The action `check`
+returns `objections`, the reasons why the OSD must not be destroyed now. `return` ends a host's
+maintenance. `lost()` is a timeout.
+"""
 
 import json
 
@@ -14,6 +19,7 @@ REQUEST = {"id": 2, "uuid": "old", "goal": "remove", "source": "command", "done"
 
 @pytest.fixture
 def maps(ceph):
+    """Simulate a stretched pool with one PG: OSDs 0 and 2 in one site, 1 and 3 in the other."""
     stretched = with_pgs([0, 2, 1, 3], stretched=True)
     ceph.answers |= stretched.answers
     return stretched
@@ -21,6 +27,8 @@ def maps(ceph):
 
 @pytest.fixture
 def order(run, ceph, maps):
+    """Return a function that runs an action for osd.2, with changes to `REQUEST` and `OSD`."""
+
     def send(action, request=(), osd=(), *, check=False):
         stored = json.dumps(REQUEST | dict(request))
         ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/osd/2/old": stored}
@@ -97,6 +105,7 @@ def test_force_counts_the_copies_itself(order, ceph, maps):
 
 
 def begin_maintenance(run, osd):
+    """Request the maintenance of host b with this OSD. Return the error message, or ""."""
     request = {"goal": "maintenance", "host": "b", "osds": [osd], "force": False}
     orders = [{"key": "host/b", "action": "store", "request": request}]
     return run(ceph_retirement, orders=orders).get("msg", "")

@@ -1,6 +1,9 @@
 """The module creates subvolume groups and sets their limits.
 
 It records a group in the cluster only after the group exists.
+
+In the record `r-3`, r is the hash of the group's settings and 3 the filesystem's id. `new-3` marks
+a creation that has not ended, and `taken-` a group that somebody else created.
 """
 
 import errno
@@ -31,10 +34,12 @@ def kept(ceph, monkeypatch) -> list[str]:
 
 
 def sent(ceph):
-    return [one for one in ceph.changes() if one[0] not in (INFO, DUMP, HELD)]
+    """Return the commands that changed something, as (prefix, arguments)."""
+    return [command for command in ceph.changes() if command[0] not in (INFO, DUMP, HELD)]
 
 
 def test_a_new_group_is_made_and_spread(run, ceph, kept):
+    """A new group gets a distributed pin, which spreads its subvolumes over the MDS ranks."""
     run(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "pool": "files-wide", "record": "r"}])
     assert sent(ceph) == [
         ("fs subvolumegroup create", {**PLACE, "size": 5, "pool_layout": "files-wide"}),
@@ -96,7 +101,10 @@ def test_a_group_of_others_is_taken_over_only_if_it_agrees(run, ceph, kept):
     assert "a quota of 7 bytes instead of 5" in result["msg"]
     assert (sent(ceph), kept) == ([], [])
     run(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "record": "r"}])
-    assert ([one for one, _ in sent(ceph)], kept) == (["fs subvolumegroup pin"], ["taken-r-3"])
+    assert ([prefix for prefix, _ in sent(ceph)], kept) == (
+        ["fs subvolumegroup pin"],
+        ["taken-r-3"],
+    )
 
 
 def test_check_mode_shows_how_a_group_of_somebody_else_differs(run, ceph):

@@ -16,7 +16,7 @@ def test_the_text_has_state_and_journal_of_each_daemon(
     monkeypatch.setattr(systemctl, "journal_tail", lambda unit: f"{unit} says no")
     daemons = [{"type": "mgr", "id": "a"}, {"type": "osd", "id": 1}]
     result = run(ceph_systemd_daemon_info, daemons=daemons)
-    assert [one["unit"] for one in result["daemons"]] == list(UNITS)
+    assert [daemon["unit"] for daemon in result["daemons"]] == list(UNITS)
     assert result["text"] == (
         "ceph-mgr@a.service (active, started again 0 times): ceph-mgr@a.service says no; "
         "ceph-osd@1.service (activating, started again 3 times): ceph-osd@1.service says no"

@@ -11,23 +11,27 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
 
 @pytest.fixture
 def commands(monkeypatch):
-    """osd.0 runs, the unit of osd.1 is not loaded, and osd.2 cannot start."""
-    given = []
+    """Return a list that collects the systemctl calls, shortened as in "restart 0".
+
+    osd.0 runs, the unit of osd.1 is not loaded, and osd.2 cannot start.
+    """
+    calls = []
 
     def systemctl(argv, _seconds):
         if argv[1] == "show":
             state = "active" if argv[-1] == "ceph-osd@0.service" else "inactive"
             return f"Id={argv[-1]}\nActiveState={state}\nSubState=running"
-        given.append(" ".join(argv[1:]).replace("ceph-osd@", "").removesuffix(".service"))
-        if given[-1] in {"reset-failed 1", "restart 2"}:
-            raise managed_file.HostError(given[-1])
+        calls.append(" ".join(argv[1:]).replace("ceph-osd@", "").removesuffix(".service"))
+        if calls[-1] in {"reset-failed 1", "restart 2"}:
+            raise managed_file.HostError(calls[-1])
         return ""
 
     monkeypatch.setattr(program, "run", systemctl)
-    return given
+    return calls
 
 
 def osds(numbers):
+    """Return the module's `daemons`, with one OSD for each digit of `numbers`."""
     return [{"type": "osd", "id": number} for number in numbers]
 
 

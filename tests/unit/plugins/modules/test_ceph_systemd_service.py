@@ -9,6 +9,7 @@ CRASH = {"name": "crash", "unit": UNIT, "record": "r"}
 
 @pytest.fixture(autouse=True)
 def host(monkeypatch: pytest.MonkeyPatch) -> dict[str, systemctl.Unit]:
+    """Simulate a host whose crash service is installed but inactive. Return its units by name."""
     units = {UNIT: systemctl.Unit(UNIT, loaded=True, active="inactive")}
     monkeypatch.setattr(systemctl, "show", lambda names: {name: units[name] for name in names})
     monkeypatch.setattr(program, "require", lambda _names: None)

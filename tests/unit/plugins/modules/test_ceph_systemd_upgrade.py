@@ -16,14 +16,14 @@ def calls(monkeypatch):
 
     osd.0 is already upgraded. osd.2 does not come back after its restart.
     """
-    found = []
+    recorded_calls = []
 
     def version(_kind, osd):
-        new = osd == "0" or f"restart ceph-osd@{osd}.service" in found
+        new = osd == "0" or f"restart ceph-osd@{osd}.service" in recorded_calls
         return "20.2.4" if new and osd != "2" else "18.2.7"
 
     def control(verb, units, *_options, **_limits):
-        found.extend(f"{verb} {unit}" for unit in units)
+        recorded_calls.extend(f"{verb} {unit}" for unit in units)
 
     monkeypatch.setattr(running_version, "ask_daemon", version)
     monkeypatch.setattr(supervisor.SUPERVISOR, "version", lambda _errors: "20.2.4")
@@ -32,7 +32,7 @@ def calls(monkeypatch):
     monkeypatch.setattr(systemctl, "wait_running", lambda _units, _seconds: {})
     monkeypatch.setattr(systemctl, "journal_tail", lambda _unit: "bad label")
     monkeypatch.setattr(daemon_upgrade, "_STOP_SECONDS", 0)
-    return found
+    return recorded_calls
 
 
 def test_only_an_old_daemon_restarts_and_only_once(run, calls):
@@ -43,6 +43,7 @@ def test_only_an_old_daemon_restarts_and_only_once(run, calls):
 
 @pytest.mark.parametrize("state", ["auto-restart", "running", "dead"])
 def test_only_ended_starts_nothing_that_systemd_would_not_start(run, calls, monkeypatch, state):
+    """With `only_ended`, the module starts only a unit that waits for its automatic restart."""
     unit = systemctl.Unit("ceph-mgr@a.service", sub=state)
     monkeypatch.setattr(systemctl, "show", lambda _units: {unit.name: unit})
     result = run(ceph_systemd_upgrade, daemons=["mgr.a"], only_ended=True, wait=0)

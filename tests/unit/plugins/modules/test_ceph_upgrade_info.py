@@ -1,3 +1,9 @@
+"""Test how the module waits for upgraded daemons, and until the next OSDs may stop.
+
+The result has `waited` only if the module succeeded. `with_pgs` returns fake maps with one
+placement group for each given acting set.
+"""
+
 import errno
 
 import pytest
@@ -11,6 +17,7 @@ from tests.fakes.pg_maps import with_pgs
 
 
 def answers(version="20.2.4", *, joined=True):
+    """Return Ceph's answers if mon.a, mgr.a and osd.0 have this version and are up (`joined`)."""
     metadata = {"name": "a", "ceph_version_short": version}
     other = {"name": "b", "ceph_version_short": "20.2.4"}
     return {
@@ -57,6 +64,7 @@ def test_no_answer_is_a_failure(run, ceph):
     ],
 )
 def test_the_next_osd_waits_for_consent_from_fresh_reports(run, ceph, epoch, ok, expected):
+    """osd.0 came up in epoch 30. `ok-to-stop` counts only after its PGs have reported since."""
     maps = with_pgs([4, 0, 1])
     maps.osds[0]["up_from"], maps.pgs[0]["reported_epoch"] = 30, epoch
     ceph.answers |= answers() | maps.answers
@@ -64,5 +72,5 @@ def test_the_next_osd_waits_for_consent_from_fresh_reports(run, ceph, epoch, ok,
     assert upgrade_checks.why_next_osds_wait(ceph, ["osd.0"], [1]) == expected
     result = run(ceph_upgrade_info, daemons=["osd.0"], version="20.2.4", next_osds=[1], settle=0)
     assert "waited" in result
-    asked = [given["target"] for prefix, given in ceph.sent if prefix == "flush_pg_stats"]
-    assert asked == (["osd.0", "osd.4"] if expected else [])
+    flushed_osds = [given["target"] for prefix, given in ceph.sent if prefix == "flush_pg_stats"]
+    assert flushed_osds == (["osd.0", "osd.4"] if expected else [])

@@ -1,4 +1,8 @@
-"""Whatever goes wrong with one object of a module's list, the module names it and goes on."""
+"""Whatever goes wrong with one object of a module's list, the module names it and goes on.
+
+`LISTS` has, for each case, a module's name and arguments with the objects `bad` and `good`. `entry`
+returns the description of a daemon.
+"""
 
 import ast
 import errno
@@ -24,6 +28,7 @@ POOLS = [".nfs", ".rgw.root", "images", "s3.rgw.meta"]
 
 
 def named(**more):
+    """Return two objects with these fields: `bad`, which the tests make fail, and `good`."""
     return [{"name": name, **more} for name in ("bad", "good")]
 
 
@@ -36,7 +41,12 @@ LISTS = {
     ),
     "accounts": (
         "ceph_object_user",
-        {"accounts": [{**own, "id": own["name"], "root_user": "r"} for own in named(store="s3")]},
+        {
+            "accounts": [
+                {**account, "id": account["name"], "root_user": "r"}
+                for account in named(store="s3")
+            ]
+        },
     ),
     "stores": ("ceph_object_store", {"stores": named(pools=[])}),
     "forgotten stores": ("ceph_object_store", {"forgotten": ["bad", "good"]}),
@@ -60,12 +70,12 @@ LISTS = {
 @pytest.mark.parametrize("error", ERRORS, ids=lambda error: type(error).__name__)
 @pytest.mark.parametrize("case", LISTS)
 def test_the_next_object_has_its_turn(case, error, ceph, run, monkeypatch):
-    asked = []
+    calls = []
 
     def failing(answer):
         def call(*words, **arguments):
-            asked.append(repr((words, arguments)))
-            if "bad" in asked[-1]:
+            calls.append(repr((words, arguments)))
+            if "bad" in calls[-1]:
                 raise error
             return answer(*words, **arguments)
 
@@ -87,7 +97,7 @@ def test_the_next_object_has_its_turn(case, error, ceph, run, monkeypatch):
     first = run(importlib.import_module(f"{MODULES}.{name}"), **arguments)["failures"][0]
 
     assert ("bad" in first["object"], type(error).__name__ in first["message"]) == (True, True)
-    assert any("good" in words for words in asked)
+    assert any("good" in words for words in calls)
 
 
 def recorder(calls, name, failing, answer=None):
@@ -135,8 +145,12 @@ STEPS = ["files", "check", "begin", "finish", "wait"]
     ],
 )
 def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run, monkeypatch):
+    """A set is the daemons of one store, filesystem or NFS cluster, or all mgrs.
+
+    `case` is the daemon type, the ids that must fail together, and the ids that must succeed.
+    """
     module, calls = importlib.import_module(f"{MODULES}.ceph_systemd_daemon"), []
-    kind, failed, sound = case
+    kind, failed, healthy = case
     setup, unit = module.daemon_setup, SimpleNamespace(running=True)
     monkeypatch.setattr(module.program, "require", lambda _programs: None)
     monkeypatch.setattr(module, "_prepare_runtimes", lambda *_given: [])
@@ -149,20 +163,24 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run, monkey
     for owner, name in zip(owners, STEPS, strict=True):
         monkeypatch.setattr(owner, name, recorder(calls, name, failing, []))
 
-    daemons = [entry(kind, name) for name in (*failed, *sound)]
+    daemons = [entry(kind, name) for name in (*failed, *healthy)]
     result = run(module, daemons=daemons, serve_wait=1, fsid="f")
 
-    assert [cause["object"] for cause in result["failures"]] == [f"{kind}.{x}" for x in failed]
-    assert [daemon["name"] for daemon in result["daemons"]] == [f"{kind}.{x}" for x in sound]
-    assert [name for name, whose in calls if whose == "good" and sound] == STEPS * len(sound)
+    assert [cause["object"] for cause in result["failures"]] == [
+        f"{kind}.{name}" for name in failed
+    ]
+    assert [daemon["name"] for daemon in result["daemons"]] == [
+        f"{kind}.{name}" for name in healthy
+    ]
+    assert [name for name, whose in calls if whose == "good" and healthy] == STEPS * len(healthy)
     assert {name for name, whose in calls if whose == "bad"} == {*STEPS[: STEPS.index(failing)]}
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])
 @pytest.mark.parametrize("answer", [CephError(errno.EIO, "lost"), [], [{}]], ids=repr)
 def test_a_user_that_cannot_be_read_is_left_as_it_is(answer, state, ceph, run):
-    sound = [{"caps": {}, "key": "AQ=="}]
-    ceph.answers["auth get"] = lambda entity: answer if "bad" in entity else sound
+    readable_user = [{"caps": {}, "key": "AQ=="}]
+    ceph.answers["auth get"] = lambda entity: answer if "bad" in entity else readable_user
     ceph.answers["config-key get"] = {"clients": ["client.bad"]}
     users = [{"entity": f"client.{name}", "caps": {"mon": "allow r"}} for name in ("bad", "good")]
     users[0]["state"] = state
@@ -188,7 +206,10 @@ def test_a_keyring_that_cannot_be_written_holds_up_no_other(run, tmp_path, monke
 
 
 def test_no_handler_that_reports_an_object_lists_causes():
-    """The exceptions are a lost connection, and Ceph's no to a request."""
+    """Each `except` that reports a `Failure` must catch `ANY_ERROR`, not selected error types.
+
+    The exceptions are a lost connection, and a request that Ceph refuses.
+    """
     narrow = [
         (path.stem, ast.unparse(node.type))
         for path in sorted((ROOT / "plugins").rglob("*.py"))

@@ -1,4 +1,8 @@
-"""Test that hosts keep the names of their mons and mgrs, whatever happens to the inventory."""
+"""Test that hosts keep the names of their mons and mgrs, whatever happens to the inventory.
+
+An "answer" is what `ceph_members_info` reports for the host named in `item`. `ONE` and `TWO` are
+hosts with the mon and mgr a and b, `NEW` has no daemons, and `OFF` is host one when unreachable.
+"""
 
 import pytest
 from ansible.errors import AnsibleFilterError
@@ -11,23 +15,28 @@ BOTH = [{"id": "a"}, {"id": "b"}]
 
 
 def placed(*answers, **options):
+    """Return the result of the filter `placed_mons` for these hosts."""
     return members.placed_mons(answers, {answer["item"]: "" for answer in answers}, **options)
 
 
 def mons(*answers, **options):
+    """Return the mons and their hosts as text, such as "a:one b:two". An unknown host is empty."""
     return " ".join(f"{mon['name']}:{mon['host']}" for mon in placed(*answers, **options)["mons"])
 
 
 def mgrs(*answers):
+    """Return the mgrs and their hosts as text, such as "a:one b:two"."""
     named = members.placed_mgrs(answers, [answer["item"] for answer in answers])
     return " ".join(sorted(f"{mgr['id']}:{host}" for host in named for mgr in named[host]))
 
 
 def blank(answer):
+    """Return the answer of the same host without any trace of Ceph."""
     return {"item": answer["item"], "addresses": answer["addresses"]}
 
 
 def without_quorum(answer):
+    """Return the answer of the same host if it cannot ask a quorum for the mgrs' users."""
     return {key: value for key, value in answer.items() if key != "mgr_users"}
 
 

@@ -1,3 +1,10 @@
+"""Test how the filter `mon_identity` chooses a cluster's fsid and keys, and what it refuses.
+
+In a host's report, `formed` says that a mon there has been in a quorum, and `offer` has newly
+generated values. `given` has the user's values. `despite` lists the other clusters that may exist
+on the hosts; it is None if the orchestrator has already asked the user.
+"""
+
 from typing import Any
 
 import pytest
@@ -24,7 +31,7 @@ FORMED = {"fsid": OTHER, "formed": True, "mon_key": "mon", "admin_key": "admin"}
 
 
 def identity(report, given=None, hosts="ab", **options):
-    """Host a is blank, b has the report, and c has not answered."""
+    """Run the filter for mons on `hosts`. Host a is blank, b has the report, c is unreachable."""
     answers = [("a", REPORT), ("b", REPORT | report), ("c", {"unreachable": True})]
     return mon_identity(answers, [{"host": host} for host in hosts], given or {}, **options)
 

@@ -1,3 +1,12 @@
+"""Test the filters that sort a host's OSDs into lists for the steps of the role `osd`.
+
+Arguments: `unknown` OSDs are not in the OSD map, `renewed` ones are to be redeployed, `rekeyed`
+ones have a new key, and `kept` has the daemons that were set up so far.
+
+Results: `run` has the OSDs to run, `told` those that get their key at runtime, `forced` those that
+restart although their configuration is unchanged, and `restarted` those that must boot again.
+"""
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils.osd_work import (
     osd_outcome,
@@ -6,6 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils.osd_work im
 
 
 def osd(number, **fields):
+    """Return a running OSD as the host lists it, with these fields changed."""
     unset = dict.fromkeys(("initial_weight", "primary_affinity", "device_class", "new"), "")
     names = {"id": number, "uuid": f"u{number}", "path": f"/dev/d{number}"}
     return {**unset, **names, "running": True, **fields}
@@ -31,9 +41,9 @@ def test_a_purged_osd_does_not_run_although_another_has_its_number():
 
 
 def test_a_renewed_osd_restarts_once_and_must_boot_again():
-    kept = [{"name": "osd.0", "restarted": True}, {"name": "osd.1", "restarted": False}]
+    set_up_daemons = [{"name": "osd.0", "restarted": True}, {"name": "osd.1", "restarted": False}]
     rekeyed = [{"id": 1, "restart": True}]
-    work = osd_work([osd(0), osd(1)], renewed=[0, 1], rekeyed=rekeyed, kept=kept)
+    work = osd_work([osd(0), osd(1)], renewed=[0, 1], rekeyed=rekeyed, kept=set_up_daemons)
     assert (ids(work["forced"]), work["restarted"]) == ([1], ["osd.0", "osd.1"])
 
 

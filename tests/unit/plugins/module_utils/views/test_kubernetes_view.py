@@ -1,4 +1,8 @@
-"""Test the facts of a Kubernetes cluster if Ceph does not answer or librados is missing."""
+"""Test the facts of a Kubernetes cluster if Ceph does not answer or librados is missing.
+
+`NOBODY` means that no OSD waits for a restart. `server.questions` logs the requests to the fake API
+server.
+"""
 
 import errno
 
@@ -27,6 +31,8 @@ NOBODY = cluster_view.Waiting((), 1)
 
 
 def failing(number, message):
+    """Return a Ceph client class that raises this errno and message when it is created."""
+
     class Client:
         def __init__(self, **_settings):
             raise ceph_client.CephError(number, message)
@@ -49,6 +55,7 @@ def test_the_error_without_librados_names_the_package(monkeypatch):
 
 
 def known(**given):
+    """Return a snapshot of a cluster with one mon on node-1, with the given fields."""
     raw = {"metadata": {"name": "c", "namespace": "rook-ceph", **given.pop("metadata", {})}}
     mon = kubernetes_identity.Mon(name="a", address="10.0.0.1", node="node-1")
     return kubernetes_daemons.Snapshot(
@@ -62,22 +69,22 @@ def known(**given):
 def test_services_of_the_namespace_are_reported_with_the_first_node():
     first = kubernetes_view.service_facts(known(), "node-1", first=True)
     once = ["csi", "budgets", "monitors", "pruner"]
-    assert [one["name"] for one in first] == ["crash", "exporter", *once]
+    assert [service["name"] for service in first] == ["crash", "exporter", *once]
     other = kubernetes_view.service_facts(known(), "node-2", first=False)
-    assert [one["name"] for one in other] == ["crash", "exporter"]
+    assert [service["name"] for service in other] == ["crash", "exporter"]
 
 
 def test_a_deleted_cluster_has_only_its_budgets():
-    going = known(metadata={"deletionTimestamp": "2030-01-02T03:04:05Z"})
-    (service,) = kubernetes_view.service_facts(going, "node-1", first=True)
+    deleted_cluster = known(metadata={"deletionTimestamp": "2030-01-02T03:04:05Z"})
+    (service,) = kubernetes_view.service_facts(deleted_cluster, "node-1", first=True)
     assert service["name"] == "budgets"
 
 
 def test_a_node_has_the_version_and_the_programs_of_the_image():
-    found = known(version="20.2.4", programs=("ceph-crash",))
-    told = kubernetes_view.node_facts(found, "node-1", {"first": False}, {})
-    assert told["ceph_version"] == "20.2.4"
-    assert {one["name"]: one["installed"] for one in told["services"]} == {
+    snapshot = known(version="20.2.4", programs=("ceph-crash",))
+    node_facts = kubernetes_view.node_facts(snapshot, "node-1", {"first": False}, {})
+    assert node_facts["ceph_version"] == "20.2.4"
+    assert {service["name"]: service["installed"] for service in node_facts["services"]} == {
         "crash": True,
         "exporter": False,
     }
@@ -104,6 +111,10 @@ def test_secrets_of_other_programs_are_not_read(monkeypatch):
         "rook-ceph-admin-keyring",
         "rook-csi-rbd-node",
     }
-    (listed,) = (one for one in server.questions if (one.verb, one.kind) == ("list", "Secret"))
+    (listed,) = (
+        request
+        for request in server.questions
+        if (request.verb, request.kind) == ("list", "Secret")
+    )
     assert listed.given["field_selector"] == "type=kubernetes.io/rook"
-    assert "sh.helm.release.v1.x" not in {one.name for one in server.questions}
+    assert "sh.helm.release.v1.x" not in {request.name for request in server.questions}
