@@ -53,22 +53,27 @@ def audit(
 ) -> Audit:
     """Run all checks.
 
-    `ask` queries the PGs, and is called only if the CRUSH rules are not enough to decide, or
-    a remedy moves data. Without `advises_hints`, hints get no commands, which saves forecasts.
+    `ask` sends a question to Ceph and returns a forecast of where the PGs would be. It is called
+    only if the CRUSH rules are not enough to decide, or a remedy moves data. Without
+    `advises_hints`, hints get no commands, which saves forecasts.
     """
     evaluator, levels, forecast = (
         LossEvaluator(facts, cluster),
         survival.levels(cluster),
         _NOT_ASKED,
     )
+    # First estimate each loss from the CRUSH rules. A `part` is an OSD or a bucket, and OSDs that
+    # the rules treat alike have one representative.
     losses = {
         level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
         for level in levels
     }
+    # Ask for a forecast if a recovery may not fit, a pool may stop, or the estimate is in `doubt`.
     may_fill = _may_fill(cluster)
     if may_fill or any(
         loss.damage.may_stop or loss.damage.doubt for results in losses.values() for loss in results
     ):
+        # Simulate only the recoveries that may overfill an OSD, or none at all.
         recoveries = {"only_overfull": True} if may_fill else {"healings": 0}
         question = {**evaluator.question_about_each(levels), **recoveries}
         limit = capacity.recovery_limit(cluster)
@@ -119,6 +124,7 @@ def severities(facts: Facts | None) -> dict[str, int]:
     """Return the value of the metric for each check, or nothing if Ceph has not answered."""
     if not (facts and facts.cluster and is_known(facts.cluster)):
         return {}
+    # The findings are reversed, so that the worst one of a check overwrites the others.
     by_check = {
         finding.check.name: finding.severity
         for finding in audit(facts, facts.cluster).findings[::-1]
@@ -127,13 +133,15 @@ def severities(facts: Facts | None) -> dict[str, int]:
 
 
 def is_known(cluster: Cluster) -> bool:
+    """Return whether the cluster has OSDs, and Ceph has listed its pools and filesystems."""
     return bool(cluster.osds and cluster.pools is not None and cluster.filesystems is not None)
 
 
 def _may_fill(cluster: Cluster) -> bool:
     """Return whether a recovery might run out of space.
 
-    That is impossible if all data fits on the smallest OSD.
+    That is impossible if all data fits on the smallest OSD. `osd_usage` is None if the usage was
+    not read because the pools are nearly empty. If it has no sizes, assume that space may run out.
     """
     usage = [osd for osd in (cluster.osd_usage or {}).values() if osd.size]
     if not usage:
@@ -145,6 +153,7 @@ def _may_fill(cluster: Cluster) -> bool:
 def _findings(inputs: CheckInputs, ask: Ask, *, advises_hints: bool) -> Iterator[Finding]:
     """Yield the findings, the worst first. Their remedies get the free capacity in that order."""
     # If we manage the cluster, omit `ceph orch` commands: the user edits the manifest instead.
+    # A daemon has a `record`, the hash of its configuration, only if we have set it up.
     is_ours = any(daemon.record for host in inputs.facts.hosts.values() for daemon in host.daemons)
     allows_cephadm = not is_ours and inputs.cluster.details.has_cephadm is not False
     review = RemedyReview(inputs.cluster, ask, allows_cephadm=allows_cephadm)
@@ -170,7 +179,11 @@ def _findings(inputs: CheckInputs, ask: Ask, *, advises_hints: bool) -> Iterator
 
 
 def _unknown(results: list[LossResult], forecast: Forecast) -> Iterator[str]:
-    """Yield what could not be evaluated. Possible outages and data loss are findings instead."""
+    """Yield what could not be evaluated. Possible outages and data loss are findings instead.
+
+    `healing.unknown` says why the recovery from a loss could not be simulated. `blind_spots` are
+    texts about missing facts that could change a result.
+    """
     if forecast.error and forecast is not _NOT_ASKED:
         yield f"which PGs a loss hits, and whether there is capacity for them: {forecast.error}"
     untried = (result for result in results if result.damage.healing and result.healing.unknown)

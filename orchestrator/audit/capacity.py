@@ -15,7 +15,7 @@ _TREE = "ceph osd df tree"
 _NEARLY_FULL = 0.8
 _UNEQUAL_FACTOR = 1.5
 _FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
-_LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
+_LOST_SHARE_FOR_HINT, _LOST_SHARE_FOR_WARNING = 0.1, 0.2
 _DEFAULT_RATIOS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 _RATIO_MARGIN = 0.05
 """How far below a ratio each OSD must be before it is lowered. A report gives only estimates."""
@@ -26,8 +26,11 @@ def _usage_by_class(cluster: Cluster) -> dict[str, dict[OsdId, OsdUsage]]:
     """Group the OSDs' usage by CRUSH root and device class. The keys are names for messages."""
     usage = cluster.osd_usage or {}
     # The usage of a down OSD is out of date, or 0.
-    known = {osd.id for osd in cluster.osds if osd.up and osd.id in usage and usage[osd.id].size}
-    osds = [osd for osd in rule_places.weighted(cluster) if osd.id in known]
+    measured_ids = {
+        osd.id for osd in cluster.osds if osd.up and osd.id in usage and usage[osd.id].size
+    }
+    # `weighted` lists the OSDs that CRUSH can choose: they are in, and their weight is not 0.
+    osds = [osd for osd in rule_places.weighted(cluster) if osd.id in measured_ids]
     has_several_roots = len({osd.location.get("root") for osd in osds}) > 1
 
     def name(osd: rule_places.Leaf) -> str:
@@ -48,7 +51,7 @@ def _fill(osds: Iterable[OsdUsage]) -> float:
 def nearly_full(inputs: CheckInputs) -> Iterator[Problem]:
     cluster = inputs.cluster
     fills = {name: _fill(usage.values()) for name, usage in _usage_by_class(cluster).items()}
-    if len(fills) == 1:  # the total says the same, and is no estimate
+    if len(fills) == 1:  # with one class, the cluster's total says the same, and is no estimate
         fills = {}
     if total := cluster.df.get("total_bytes"):
         fills = {"all OSDs": cluster.df.get("total_used_raw_bytes", 0) / total, **fills}
@@ -96,7 +99,7 @@ def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
     The ratios must stay in their order. So if one cannot be lowered, the higher ones stay above it.
     """
     fills = _osd_fills(cluster)
-    is_known = bool(fills) or cluster.osd_usage is None  # None: the pools are nearly empty
+    are_fills_known = bool(fills) or cluster.osd_usage is None  # None: the pools are nearly empty
     checks = state.health_checks(cluster)
     is_over_a_ratio = bool(checks.keys() & {"OSD_NEARFULL", "OSD_BACKFILLFULL", "OSD_FULL"})
     # A recovery may need the room, and the OSDs' fill is still changing.
@@ -104,12 +107,16 @@ def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
     lowest_allowed, suggestions = 0.0, []
     for name in names:
         default = _DEFAULT_RATIOS[name]
-        most = default - _RATIO_MARGIN
-        has_room = is_known and max(fills, default=0) < most and not (is_over_a_ratio or is_moving)
+        fill_limit = default - _RATIO_MARGIN
+        has_room = (
+            are_fills_known
+            and max(fills, default=0) < fill_limit
+            and not (is_over_a_ratio or is_moving)
+        )
         # `nearfull` only raises a warning, and stops nothing.
         is_safe = (has_room or name == "nearfull") and default > lowest_allowed
         lowest_allowed = default if is_safe else cluster.full_ratios[name]
-        obstacle = f"have all PGs clean, and all OSDs under {most:.0%} in `ceph osd df`"
+        obstacle = f"have all PGs clean, and all OSDs under {fill_limit:.0%} in `ceph osd df`"
         suggestions.append(
             Remedy(
                 goal=f"a lower ratio {name}",
@@ -129,15 +136,18 @@ def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
     for name, usage in _usage_by_class(cluster).items():
         fills = {osd: usage[osd].used / usage[osd].size for osd in usage}
         fullest = max(fills, key=fills.__getitem__)
-        mean, most = _fill(usage.values()), fills[fullest]
-        if most >= _FILL_FOR_HINT and (lost := 1 - mean / most) >= _LOSS_FOR_HINT:
+        mean, highest_fill = _fill(usage.values()), fills[fullest]
+        if (
+            highest_fill >= _FILL_FOR_HINT
+            and (lost_share := 1 - mean / highest_fill) >= _LOST_SHARE_FOR_HINT
+        ):
             size = sum(osd.size for osd in usage.values())
-            raw = format_bytes(lost * size * cluster.full_ratios.get("full", 1))
+            unusable_text = format_bytes(lost_share * size * cluster.full_ratios.get("full", 1))
             text = (
-                f"osd.{fullest} is {most:.0%} full, {name} {mean:.0%} on "
-                f"average: {raw} of raw capacity cannot be used"
+                f"osd.{fullest} is {highest_fill:.0%} full, {name} {mean:.0%} on "
+                f"average: {unusable_text} of raw capacity cannot be used"
             )
-            is_serious = most >= _FILL_FOR_WARNING and lost >= _LOSS_FOR_WARNING
+            is_serious = highest_fill >= _FILL_FOR_WARNING and lost_share >= _LOST_SHARE_FOR_WARNING
             excess = sum(max(0.0, osd.used - mean * osd.size) for osd in usage.values())
             effect = f"up to {format_bytes(excess)} move, until {name} are near {mean:.0%} full"
             yield Problem(
@@ -169,7 +179,11 @@ def _balance(name: str, effect: str, cluster: Cluster) -> Remedy:
 
 
 def unequal_domains(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the rules whose failure domains differ so much in weight that capacity is lost."""
+    """Yield the rules whose failure domains differ so much in weight that capacity is lost.
+
+    `rules.alike` groups the pools that have the same rule and sizes. A `Take` is one block of a
+    CRUSH rule, from `take` to `emit`. Rules with several blocks are skipped.
+    """
     pools_by_take: dict[rule_places.Take, list[str]] = defaultdict(list)
     for group in (group for group in inputs.evaluator.rules.alike if len(group.takes) == 1):
         for pool in (pool for pool in group.pools if not state.is_mgr_pool(pool.name)):
@@ -181,7 +195,7 @@ def unequal_domains(inputs: CheckInputs) -> Iterator[Problem]:
 def _unequal_domains(
     take: rule_places.Take, pools: Sequence[str], cluster: Cluster
 ) -> Iterator[Problem]:
-    count, level = take.levels[0]
+    count, level = take.levels[0]  # the first `choose` step, such as (3, "host")
     domains_per_pg = min(count, take.copies)
     osds = [osd for osd in rule_places.weighted(cluster) if take.reaches(osd)]
     weights: dict[str, float] = defaultdict(float)
@@ -200,11 +214,11 @@ def _unequal_domains(
     usable = _usable_share(weights, domains_per_pg)
     # CRUSH draws again if it hits a domain twice. With few domains, that favors the light ones.
     has_few_domains = domains_per_pg < len(weights) <= 2 * domains_per_pg
-    if usable <= 1 - _LOSS_FOR_HINT:
+    if usable <= 1 - _LOST_SHARE_FOR_HINT:
         usage = cluster.osd_usage or {}
         measured = [usage[osd.id] for osd in osds if osd.id in usage and usage[osd.id].size]
         is_filling = bool(measured) and _fill(measured) >= _FILL_FOR_WARNING * usable
-        is_serious = is_filling and usable <= 1 - _LOSS_FOR_WARNING
+        is_serious = is_filling and usable <= 1 - _LOST_SHARE_FOR_WARNING
         text = f"{subject}: {names} cannot use {1 - usable:.0%} of the disks"
         yield Problem(Severity.WARNING if is_serious else Severity.HINT, text, [_TREE], affected)
     elif has_few_domains and weights[heaviest] >= _UNEQUAL_FACTOR * weights[lightest]:
@@ -221,6 +235,8 @@ def _usable_share(weights: Mapping[str, float], domains_per_pg: int) -> float:
     descending = sorted(weights.values(), reverse=True)
     if len(descending) < domains_per_pg or not sum(descending):
         return 1.0
+    # Find the most that one domain can be filled with. If the `capped` heaviest domains each hold
+    # one part of every PG, the lighter ones must have room for the remaining parts.
     per_domain = min(
         sum(descending[capped:]) / (domains_per_pg - capped) for capped in range(domains_per_pg)
     )
@@ -232,6 +248,7 @@ def wasteful_pools(inputs: CheckInputs) -> Iterator[Problem]:
     pools = {pool.name: pool for pool in cluster.pools or ()}
     for usage in (usage for usage in cluster.details.pools if usage.name in pools):
         pool = pools[usage.name]
+        # `data_chunks` is `k` of an erasure-coded pool, and 0 for a replicated one.
         expected = usage.data_bytes * pool.size / (pool.data_chunks or 1)
         waste = usage.allocated_bytes - expected
         if waste >= _NOTABLE_WASTE and usage.allocated_bytes >= _WASTEFUL_FACTOR * expected > 0:
@@ -239,6 +256,6 @@ def wasteful_pools(inputs: CheckInputs) -> Iterator[Problem]:
                 f"pool {pool.name} takes {format_bytes(usage.allocated_bytes)} on disk, where its "
                 f"data and redundancy need {format_bytes(expected)}"
             )
-            is_serious = waste >= _LOSS_FOR_HINT * cluster.df.get("total_bytes", 0)
+            is_serious = waste >= _LOST_SHARE_FOR_HINT * cluster.df.get("total_bytes", 0)
             severity = Severity.WARNING if is_serious else Severity.HINT
             yield Problem(severity, text, ["ceph df detail"], [pool.name])

@@ -59,6 +59,8 @@ def _only_in(findings: Sequence[Finding], others: Sequence[Finding]) -> Iterator
         lines = [line for line in finding.evidence if _without_figures(line) not in known_lines]
         names = [name for name in finding.affected if name not in known_names]
         has_more_lines = len(finding.evidence) > sum(len(other.evidence) for other in same_code)
+        # A line can be reworded although it concerns the same things. So new lines alone count
+        # only if there are more lines than before, or the finding has no names to compare.
         if names or (lines and (has_more_lines or not finding.affected)):
             yield Change(
                 code=code,
@@ -73,6 +75,7 @@ def _without_figures(evidence: str) -> str:
 
 
 def _regraded(earlier: Sequence[Finding], today: Sequence[Finding]) -> Iterator[Change]:
+    # The findings are reversed, so that the worst one of a check overwrites the others.
     earlier_severities = {finding.check.name: finding.severity for finding in earlier[::-1]}
     for code, (worst, *_) in grouped(today, lambda finding: finding.check.name).items():
         if (was := earlier_severities.get(code, worst.severity)) != worst.severity:

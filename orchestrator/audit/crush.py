@@ -31,7 +31,10 @@ def untrimmed_maps(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def old_tunables(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield what an old cluster has kept. The forecast cannot predict a change of tunables."""
+    """Yield the old tunables, `straw` buckets and missing `pglog_hardlimit` of an old cluster.
+
+    No command that changes CRUSH is suggested, because we cannot predict how much data it moves.
+    """
     details = inputs.cluster.details
     if old := [
         name for name, best in _TUNABLES.items() if details.tunables.get(name, best) != best
@@ -43,7 +46,7 @@ def old_tunables(inputs: CheckInputs) -> Iterator[Problem]:
         text = f"the algorithm is straw, not straw2, in {names}"
         yield Problem(Severity.HINT, text, ["ceph features"], details.old_buckets)
     if details.osd_map_flags and _HARD_LIMIT not in details.osd_map_flags:
-        is_known = min(upgrades.running_versions(inputs.cluster), default=()) >= (
+        all_support_flag = min(upgrades.running_versions(inputs.cluster), default=()) >= (
             _FIRST_WITH_HARD_LIMIT
         )
         remedy = Remedy(
@@ -51,7 +54,7 @@ def old_tunables(inputs: CheckInputs) -> Iterator[Problem]:
             commands=(remedies.ceph("osd", "set", _HARD_LIMIT),),
             obstacle=(
                 ""
-                if is_known and not state.down_osds(inputs.cluster)
+                if all_support_flag and not state.down_osds(inputs.cluster)
                 else "have all OSDs up, with Ceph 13.2.5 or later"
             ),
         )
@@ -67,6 +70,7 @@ def leftover_reweights(inputs: CheckInputs) -> Iterator[Problem]:
         remedy = Remedy(
             goal="a reweight of 1",
             commands=tuple(remedies.ceph("osd", "reweight", osd, 1) for osd in osds),
+            # From `edits`, the audit predicts whether the data fits after these commands.
             edits=tuple({"osd": osd, "reweight": 1.0} for osd in osds),
             obstacle=remedies.broken_pgs_obstacle(inputs.cluster),
         )
@@ -91,6 +95,9 @@ def pools_with_overlapping_roots(inputs: CheckInputs) -> list[Pool]:
     """Return the pools that Ceph's autoscaler skips, as their root shares OSDs with another.
 
     For the autoscaler, each device class of a root is a root of its own.
+
+    `rules.alike` groups the pools that have the same rule and sizes. A group's `takes` are the
+    blocks of its CRUSH rule, from `take` to `emit`. A block `reaches` the OSDs that it can choose.
     """
     osds = rule_places.weighted(inputs.cluster)
     groups = [group for group in inputs.evaluator.rules.alike if group.takes]

@@ -1,7 +1,8 @@
 """Checks what is broken today. The checks are listed in `table.py`.
 
-The checks of losses skip what is broken already. So each such state must be a finding here, at
-least as severe as the risk that came true.
+The checks in `losses.py` simulate the failure of an OSD, host or rack, and skip what is broken
+already. So each such state must be a finding here, at least as severe as the warning that they
+would have given before it broke.
 """
 
 from collections.abc import Iterator, Mapping
@@ -16,6 +17,7 @@ from orchestrator.shared.wording import join_limited, pluralize
 
 _DETAIL = "ceph health detail"
 _STOPPED_STATES = ("down", "incomplete", "stale", "peered")
+# Codes of Ceph's health checks, grouped by what they report.
 _OF_DAMAGE = (
     *("OBJECT_UNFOUND", "PG_DAMAGED", "OSD_SCRUB_ERRORS"),
     *("MDS_DAMAGE", "MDS_DAMAGED", "MDS_READ_ONLY"),
@@ -46,7 +48,7 @@ def stopped_cluster(inputs: CheckInputs) -> Iterator[Problem]:
     if 2 * len(cluster.quorum_names) <= len(cluster.mons):
         text = f"only {len(cluster.quorum_names)} of {len(cluster.mons)} mons are in the quorum"
         yield Problem(Severity.CRITICAL, text, ["ceph mon stat"])
-    if {"pauserd", "pausewr"} & {*cluster.osd_flags.get("", ())}:
+    if {"pauserd", "pausewr"} & {*cluster.osd_flags.get("", ())}:  # "" is the whole cluster
         text = "pause is set: clients cannot read or write"
         yield Problem(Severity.CRITICAL, text, ["ceph osd unset pause"])
     if full := [osd.id for osd in cluster.osds if osd.full and osd.in_]:
@@ -64,11 +66,20 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
         severity = Severity.WARNING if state.is_mgr_pool(name) else Severity.CRITICAL
         text = f"pool {name} is stopped: {stopped[name]} of {pg_nums[name]} PGs have too few OSDs"
         yield Problem(severity, text, commands, [name])
-    reported, of_mgr = state.count_pgs(cluster, *_STOPPED_STATES), _count_mgr_pgs(cluster)
-    if reported and all(map(state.is_mgr_pool, stopped)) and reported > sum(stopped.values()):
+    reported_stopped_pgs, mgr_pgs = (
+        state.count_pgs(cluster, *_STOPPED_STATES),
+        _count_mgr_pgs(cluster),
+    )
+    # Ceph counts PG states without naming pools. Show its count if the loop above has named no
+    # pool of clients, and has found fewer stopped PGs than Ceph.
+    if (
+        reported_stopped_pgs
+        and all(map(state.is_mgr_pool, stopped))
+        and reported_stopped_pgs > sum(stopped.values())
+    ):
         words = [word for word in _STOPPED_STATES if state.count_pgs(cluster, word)]
-        text = f"Ceph reports {pluralize(reported, 'PG')} as {' or '.join(words)}"
-        has_other_pools = sum(pg_nums.values()) > of_mgr
+        text = f"Ceph reports {pluralize(reported_stopped_pgs, 'PG')} as {' or '.join(words)}"
+        has_other_pools = sum(pg_nums.values()) > mgr_pgs
         severity = Severity.CRITICAL if has_other_pools else Severity.WARNING
         yield Problem(severity, f"{text}, so their clients are stopped", commands)
     elif not stopped:
@@ -102,7 +113,9 @@ def _possibly_stopped_pools(cluster: Cluster) -> Iterator[Problem]:
 def _stopped_pgs_by_pool(inputs: CheckInputs) -> Mapping[str, int]:
     """Count each pool's PGs that are certain to be stopped, because their OSDs are down.
 
-    Without the placement of PGs, that is certain only if too few OSDs are up for any PG.
+    `inputs.today` has these counts if Ceph was asked on which OSDs each PG is. Otherwise it is
+    certain only if fewer OSDs are up than the pool's `min_size`. That does not hold in stretch
+    mode, which has a `tiebreaker` mon, because the mons lower `min_size` there.
     """
     stopped = dict(inputs.today.damage.inactive_pgs)
     cluster = inputs.cluster
@@ -157,7 +170,8 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
     zone_of = {pool.name: pool.name.partition(".rgw.")[0] for pool in pools if ".rgw." in pool.name}
     gateways = mapping_at(cluster.status, "servicemap", "services", "rgw", "daemons")
     served = {text_at(gateways, name, "metadata", "zone_name") for name in gateways} - {""}
-    # A renamed zone keeps its pools' names, so an RGW without pools of its name may use any.
+    # A renamed zone keeps its pools' names. So if an RGW serves a zone without pools of that name,
+    # it may use any pools, and we cannot tell which pools have no RGW.
     are_pools_assigned = served <= {*zone_of.values()} and _knows_gateways(inputs)
     for zone in sorted({*zone_of.values()} - {""}):
         zone_pools = [pool for pool in pools if zone_of.get(pool.name) == zone]
@@ -209,6 +223,7 @@ def missing_replicas(inputs: CheckInputs) -> Iterator[Problem]:
     if absent := [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]:
         text = f"the quorum lacks {join_limited([f'mon.{name}' for name in absent])}"
         yield Problem(Severity.WARNING, text, ["ceph mon stat"])
+    # Skip a health check if a problem above says the same, unless the check is muted.
     explained = {
         "OSD_DOWN": down,
         "OSD_HOST_DOWN": down,

@@ -1,7 +1,18 @@
 """Checks what the loss of a single OSD, host or rack would do.
 
 Each public function is one check of `table.py`. A "part" is an OSD or a CRUSH bucket, and
-`inputs.evaluator` simulates its loss.
+`inputs.evaluator` simulates its loss. `inputs.losses` has the results for each CRUSH level, and
+`inputs.today` the result without any loss. In a result:
+
+- `lost[0]` is the lost part.
+- `damage.inactive_pgs` and `damage.lost_pgs` count, by pool, the PGs that are certain to stop or to
+  lose data. `damage.may_stop` and `damage.may_lose` list the pools for which that is possible.
+- `healing` is Ceph's recovery from the loss. `overfull` lists the OSDs that it would overfill, and
+  `fullest.after` is the utilization of the fullest OSD afterwards.
+
+`evaluator.rules` estimates from the CRUSH rules alone. Its `lacks_copies` is true if PGs are
+undersized today. Its `healing(osds, "").short_pgs` has the pools with too few failure domains left
+without these OSDs.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -78,9 +89,13 @@ def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the services that one loss stops, unless the cause is a stopped pool or lost quorum."""
 
     def services(result: LossResult) -> set[str]:
-        ignoring_pools = inputs.evaluator.verdict(result.lost, Damage())
-        names = {*(f"mds.{name}" for name in ignoring_pools.filesystems), *ignoring_pools.gateways}
-        return names if ignoring_pools.has_quorum else set()
+        # An empty `Damage` says that no PG is harmed, so only the lost daemons count.
+        result_with_healthy_pools = inputs.evaluator.verdict(result.lost, Damage())
+        names = {
+            *(f"mds.{name}" for name in result_with_healthy_pools.filesystems),
+            *result_with_healthy_pools.gateways,
+        }
+        return names if result_with_healthy_pools.has_quorum else set()
 
     for level, names, results in _newly_affected_by_level(inputs, services):
         text = f"{_parts(results)} leaves nothing to stand in for {join_limited(names)}"
@@ -94,13 +109,13 @@ def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
 
 def no_recovery_space(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the losses whose recovery overfills an OSD, for each level that makes it worse."""
-    reported_fill = -1.0
+    highest_reported_fill = -1.0
     for level, all_results in inputs.losses.items():
         overfilling = (result for result in all_results if result.healing.overfull)
         results = sorted(overfilling, key=_highest_fill, reverse=True)
-        if not results or _highest_fill(results[0]) <= reported_fill:
+        if not results or _highest_fill(results[0]) <= highest_reported_fill:
             continue
-        osd, reported_fill = results[0].healing.fullest, _highest_fill(results[0])
+        osd, highest_reported_fill = results[0].healing.fullest, _highest_fill(results[0])
         fill = f"osd.{osd.id} to {osd.after:.0%}" if osd else "OSDs"
         worst = _describe_loss(results[:1], inputs)
         others = join_limited(_affected_names(results[1:]), _MAX_NAMES)
@@ -127,14 +142,15 @@ def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
     wider_levels = [level for level in inputs.losses if level not in {"osd", "host"}]
     for level in ("host", "osd", *wider_levels):
         # The loss of a rack is a fault only of the pools that are meant to survive it.
-        groups = evaluator.rules.alike
+        # `rules.alike` groups the pools with the same rule and sizes; `domain` is a bucket type.
+        pool_groups = evaluator.rules.alike
         concerned = [
-            group for group in groups if level not in wider_levels or group.domain == level
+            group for group in pool_groups if level not in wider_levels or group.domain == level
         ]
         names = {pool.name for group in concerned for pool in group.pools}
         for part in evaluator.representatives(level) if names - reported else ():
-            short = evaluator.rules.healing(part.osds, "").short_pgs.keys()
-            if pools := sorted((short & names) - reported):
+            pools_lacking_domains = evaluator.rules.healing(part.osds, "").short_pgs.keys()
+            if pools := sorted((pools_lacking_domains & names) - reported):
                 reported.update(pools)
                 text = f"without {part}, no place is left for a replica of {_pools(pools)}"
                 yield Problem(Severity.HINT, text, [_TREE], [str(part), *pools])
@@ -154,6 +170,7 @@ def _newly_affected_by_level(
         if names := sorted(set[str]().union(*(affected for _, affected in hits))):
             reported.update(names)
             harmful = [result for result, affected in hits if affected]
+            # Without a forecast, only one of the OSDs of each host, class and state was evaluated.
             are_samples = level == "osd" and len(results) < len(inputs.cluster.osds)
             yield level, names, _with_equivalent_osds(harmful, inputs) if are_samples else harmful
 
@@ -170,8 +187,8 @@ def _with_equivalent_osds(results: Sequence[LossResult], inputs: CheckInputs) ->
 def _severity(level: str, worst: Severity, inputs: CheckInputs) -> Severity:
     """Return `worst`, or a lower severity if no CRUSH rule uses this level as failure domain.
 
-    With fewer than three buckets at the level, it is only a hint: with two racks, one of them must
-    hold the majority.
+    If such a level has fewer than three buckets (`remedies.COPIES`), it is only a hint. Of two
+    racks, one always holds the majority of the mons or replicas, so its loss cannot be harmless.
     """
     if level in {"osd", "host", *inputs.cluster.failure_domains}:
         return worst
@@ -205,6 +222,7 @@ def _pools(names: Sequence[str]) -> str:
 
 
 def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> Sequence[str | Remedy]:
+    # While OSDs are down or PGs are undersized, suggest looking at that instead of changing pools.
     pools = (pool for pool in inputs.cluster.pools or () if pool.name in names)
     if any(osd.in_ and not osd.up for osd in inputs.cluster.osds):
         return ["ceph osd tree down"]

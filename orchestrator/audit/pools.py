@@ -1,7 +1,12 @@
 """Checks the pools and how their data is spread, for `orchestrator audit`.
 
 Each public function is one check of `table.py`. `inputs.evaluator.rules.alike` has groups of pools
-whose CRUSH rules place data in the same way.
+whose CRUSH rules place data in the same way. A group's `domain` is its failure domain, and its
+`takes` are the blocks of its rule, from `take` to `emit`. A block `reaches` the OSDs that it can
+choose.
+
+`pool.data_chunks` is `k` of an erasure-coded pool, and 0 for a replicated one. So
+`pool.data_chunks or 1` is the number of chunks or replicas that are needed to read the data.
 """
 
 from collections.abc import Iterator, Sequence
@@ -18,15 +23,18 @@ _PGS_FOR_EACH_OSD = 100  # mon_target_pg_per_osd
 
 
 def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the pools that can lose data if fewer than three (`remedies.COPIES`) OSDs fail."""
     for pool in inputs.cluster.pools or ():
-        present = redundancy.of_pool(pool, inputs.cluster)
-        if (fatal_losses := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
+        pool_redundancy = redundancy.of_pool(pool, inputs.cluster)
+        if (failures_to_lose_data := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
             has_data = redundancy.has_data(pool, inputs.cluster) and not state.is_mgr_pool(
                 pool.name
             )
-            severity = Severity.CRITICAL if fatal_losses == 1 and has_data else Severity.WARNING
-            shape = f"m={fatal_losses - 1}" if pool.erasure_coded else f"size {pool.size}"
-            text = f"pool {pool.name} has {shape}: {present.loss_text(redundancy.OSD)}"
+            severity = (
+                Severity.CRITICAL if failures_to_lose_data == 1 and has_data else Severity.WARNING
+            )
+            shape = f"m={failures_to_lose_data - 1}" if pool.erasure_coded else f"size {pool.size}"
+            text = f"pool {pool.name} has {shape}: {pool_redundancy.loss_text(redundancy.OSD)}"
             more_copies = list(remedies.more_copies(pool, inputs))
             yield Problem(severity, text, more_copies or [remedies.new_profile(pool, inputs)])
 
@@ -34,7 +42,7 @@ def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
 def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the pools that accept writes without redundancy.
 
-    Skip stretch mode, where the mons set `min_size`.
+    Skip stretch mode, which has a `tiebreaker` mon, because the mons set `min_size` there.
     """
     for pool in () if inputs.cluster.tiebreaker else inputs.cluster.pools or ():
         needed = pool.data_chunks or 1
@@ -65,8 +73,8 @@ def too_many_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     if replicas // osds > (limit := pg_counts.usual_limit(inputs.cluster)):
         text = f"each OSD has {replicas // osds} PGs, and Ceph's default limit is {limit}"
         pools = sorted(inputs.cluster.pools or (), key=lambda pool: -pool.pg_num)
-        fixed = (pool for pool in pools if not remedies.is_autoscaled(pool))
-        commands = [remedies.autoscale(pool, inputs.cluster) for pool in fixed]
+        not_autoscaled = (pool for pool in pools if not remedies.is_autoscaled(pool))
+        commands = [remedies.autoscale(pool, inputs.cluster) for pool in not_autoscaled]
         yield Problem(Severity.WARNING, text, commands or ["ceph osd pool autoscale-status"])
 
 
@@ -80,15 +88,21 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     skipped_by_autoscaler = crush.pools_with_overlapping_roots(inputs)
     for pool_group in inputs.evaluator.rules.alike if total and any(weights.values()) else ():
         pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in pool_group.takes)]
-        size = total * sum(weights.get(osd.id, 0) for osd in pool_osds) / sum(weights.values())
-        for pool in pool_group.pools if size else ():
+        capacity_bytes = (
+            total * sum(weights.get(osd.id, 0) for osd in pool_osds) / sum(weights.values())
+        )
+        for pool in pool_group.pools if capacity_bytes else ():
             ideal = (
-                pool.stored / (pool.data_chunks or 1) / size * len(pool_osds) * _PGS_FOR_EACH_OSD
+                pool.stored
+                / (pool.data_chunks or 1)
+                / capacity_bytes
+                * len(pool_osds)
+                * _PGS_FOR_EACH_OSD
             )
             if ideal > pg_counts.AUTOSCALER_THRESHOLD * pool.pg_num:
-                wanted = 1 << int(ideal).bit_length() - 1
-                has = f"{format_bytes(pool.stored)} in {pluralize(pool.pg_num, 'PG')}"
-                text = f"pool {pool.name} has {has}, and needs {wanted}"
+                wanted = 1 << int(ideal).bit_length() - 1  # rounded down to a power of two
+                usage_text = f"{format_bytes(pool.stored)} in {pluralize(pool.pg_num, 'PG')}"
+                text = f"pool {pool.name} has {usage_text}, and needs {wanted}"
                 is_autoscaled = remedies.is_autoscaled(pool) and pool not in skipped_by_autoscaler
                 severity = Severity.HINT if is_autoscaled else Severity.WARNING
                 yield Problem(severity, text, [remedies.more_pgs(pool, wanted, inputs)])

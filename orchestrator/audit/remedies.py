@@ -1,7 +1,10 @@
 """Builds the remedies that change a pool, each with what must come first in this cluster.
 
-This file knows what Ceph refuses, and what stops clients at once. `remedy_review.py` asks the
-forecast whether the data fits.
+This file knows what Ceph refuses, and what stops clients at once. It gives such a reason as the
+`obstacle` of a remedy, whose commands are then not shown. A remedy's `edits` describe its changes
+of Ceph's maps, from which `remedy_review.py` predicts whether the data fits.
+
+`pool.data_chunks` is `k` of an erasure-coded pool, and 0 for a replicated one.
 """
 
 import re
@@ -26,6 +29,7 @@ _DEFAULT_PLACE = {"root": "default", "failure-domain": "host", "device-class": "
 """The `crush-` settings that an erasure code profile has if it names none."""
 _MOST_PGS = 65_536  # mon_max_pool_pg_num
 _WAITING_FOR_OSDS = frozenset({"active", "undersized", "degraded"})
+"""The state of a PG that only waits for its down OSDs, and is not being recovered elsewhere."""
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9_.-]")
 
 
@@ -65,12 +69,13 @@ def _rule_pg_limit_obstacle(pool: Pool, added_replicas: int, inputs: CheckInputs
     """
     cluster = inputs.cluster
     ids = {osd.id for osd in state.osds_of(pool, cluster, inputs.evaluator)}
-    of_rule = replace(
+    cluster_of_rule = replace(
         cluster,
         osds=tuple(osd for osd in cluster.osds if osd.id in ids),
         pools=tuple(other for other in cluster.pools or () if other.rule == pool.rule),
     )
-    excess = placement_groups.Budget(of_rule).excess("that", added_replicas)
+    # `excess` has a reason if the limit is passed. Its text begins "with that each OSD would have".
+    excess = placement_groups.Budget(cluster_of_rule).excess("that", added_replicas)
     return excess[0].message if excess else ""
 
 
@@ -78,6 +83,8 @@ def _min_size_obstacle(pool: Pool, min_size: int, cluster: Cluster) -> str:
     """Return what must come first if some PG may have fewer whole replicas than `min_size` now."""
     if min_size <= pool.min_size:
         return ""
+    # Estimate from the CRUSH rule whether the pool would stop with the new `min_size`.
+    # `damage(())` assumes no further failure. `damage_today` is set if PGs are damaged already.
     rules = survival.Rules(replace(cluster, pools=(replace(pool, min_size=min_size),)))
     down = state.down_osds(cluster)
     # Down OSDs explain missing replicas, unless some are being restored elsewhere.
@@ -138,6 +145,8 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
     than the pool if there are too few failure domains for as many.
     """
     cluster, goal = inputs.cluster, f"a safer profile for pool {pool.name}"
+    # `rules.alike` groups the pools with the same rule and sizes. `takes` are the rule's blocks
+    # from `take` to `emit`, and their `levels` are the `choose` steps, such as (3, "host").
     takes = next(group.takes for group in inputs.evaluator.rules.alike if pool in group.pools)
     if not takes:
         return Remedy(goal=goal, commands=(), obstacle="find out where its CRUSH rule places data")
@@ -178,9 +187,11 @@ def wider_level(pool: Pool, inputs: CheckInputs) -> str:
     """Return a wider CRUSH bucket type over which the pool could spread its copies, or ""."""
     rule = redundancy.find_rule(pool.rule, inputs.cluster)
     spread = redundancy.spread_of(rule)
+    # Only a complex rule has `steps`, and only a pool with LRC or SHEC has `sure_chunks`.
     if rule is None or spread is None or rule.steps or pool.sure_chunks:
         return ""  # a custom rule: don't suggest replacing it
     osds, all_levels = rule_places.weighted(inputs.cluster), redundancy.LEVELS
+    # The keys of `inputs.losses` are this cluster's levels. Try those above the failure domain.
     for level in (
         level
         for level in inputs.losses
@@ -189,7 +200,7 @@ def wider_level(pool: Pool, inputs: CheckInputs) -> str:
         take = rule_places.Take(
             root=rule.root, device_class=rule.device_class, levels=((pool.size, level),), copies=0
         )
-        if take.places(osds) == pool.size > 1:
+        if take.places(osds) == pool.size > 1:  # such a rule finds a bucket for each copy
             return level
     return ""
 
@@ -243,7 +254,10 @@ def survive(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
 
 
 def pg_log_obstacle(cluster: Cluster) -> str:
-    """Return the upgrade that must come before any PG splits or merges, or ""."""
+    """Return the upgrade that must come before any PG splits or merges, or "".
+
+    In the versions of `PG_LOG_DUPS`, a split or merge can run OSDs out of memory.
+    """
     for version in upgrades.running_versions(cluster):
         for fault in (fault for fault in known_versions.PG_LOG_DUPS if version in fault):
             fixed, running = map(releases.format_version, (fault.fixed, version))

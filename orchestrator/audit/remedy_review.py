@@ -1,4 +1,9 @@
-"""Decides which remedies may be printed, with the same forecast and PG limit as a plan."""
+"""Decides which remedies may be printed, with the same forecast and PG limit as a plan.
+
+A remedy's `goal` is its name, and its `obstacle` says what must be done before it is safe. It has
+`edits`, changes of Ceph's maps, if it moves data. `ask` returns a forecast of where the data would
+be after such edits. The forecast's `harms` say, by goal, why a remedy should not be applied.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -60,6 +65,7 @@ class RemedyReview:
         for remedy in remedies:
             if remedy.goal in self._approved or not remedy.added_pg_replicas:
                 continue
+            # `excess` has a reason if `mon_max_pg_per_osd` is passed. "that" is a word in its text.
             if excess := budget.excess("that", added + remedy.added_pg_replicas):
                 obstacles[remedy.goal] = excess[0].message
             else:
@@ -75,6 +81,8 @@ class RemedyReview:
             return dict.fromkeys(moving, f"find out whether the data fits ({alone.error})")
         obstacles = {goal: f"add disks, or {harm}" for goal, harm in alone.harms.items()}
         together = self._approved | {remedy.goal: remedy for remedy in _without(moving, obstacles)}
+        # Forecast again with the remedies of earlier findings, unless they add nothing to the
+        # first forecast, or no new remedy has passed it.
         if self._approved.keys() - moving.keys() and together.keys() - self._approved.keys():
             obstacles |= {
                 goal: f"add disks, or with the other findings' commands {harm}"

@@ -24,6 +24,8 @@ _FLAGS = {
     "norebalance": "data does not move to new OSDs",
     "nosnaptrim": "deleted snapshots still use capacity",
     "noautoscale": "pools keep their number of PGs",
+    # `UNCHECKED` maps `noscrub`, `nodeep-scrub` and `csum_type` to two things: the value with which
+    # a pool turns off that check of its data, and a text about the risk.
     **{name: text for name, (_, text) in redundancy.UNCHECKED.items() if name.startswith("no")},
 }
 _MILD_FLAGS = frozenset({"noin", "noautoscale"})
@@ -37,6 +39,7 @@ _INSECURE_CHECKS = {
     insecure_keys.KEYS: "ceph health detail",
     insecure_keys.TICKETS: f"ceph mon set auth_service_cipher {insecure_keys.SECURE}",
 }
+"""For each of Ceph's health checks about insecure cephx: the command to suggest."""
 _INSECURE_OPTIONS = {
     **{f"auth_{who}_required": ("none", "cephx") for who in ("cluster", "service", "client")},
     "cephx_sign_messages": ("false", "true"),
@@ -46,7 +49,10 @@ _INSECURE_OPTIONS = {
 
 
 def flags(inputs: CheckInputs) -> Iterator[Problem]:
-    """Yield the flags that were left on, except those of a running maintenance or upgrade."""
+    """Yield the flags that were left on, except those of a running maintenance or upgrade.
+
+    `who` is the OSD, bucket or device class that has the flag, or "" for the whole cluster.
+    """
     planned = {
         (request.bucket, "noout")
         for request in decommissioning.host_requests(inputs.facts)
@@ -74,11 +80,14 @@ def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
     command = ceph("osd", "unset-group", flag, who) if who else ceph("osd", "unset", flag)
     down = [osd for osd in cluster.osds if osd.in_ and not osd.up and flag == "noout"]
     leaves = [rule_places.leaf(osd, cluster) for osd in down]
-    held_in = [leaf for leaf in leaves if who in {"", leaf.device_class, *leaf.location.values()}]
+    kept_in_by_flag = [
+        leaf for leaf in leaves if who in {"", leaf.device_class, *leaf.location.values()}
+    ]
     return Remedy(
         goal=f"unsetting {flag}{who and ' for '}{who}",
         commands=("ceph osd pool unset noautoscale" if flag == "noautoscale" else command,),
-        edits=tuple({"osd": leaf.id, "reweight": 0} for leaf in held_in),
+        # From `edits`, the audit predicts whether the data fits once these OSDs are out.
+        edits=tuple({"osd": leaf.id, "reweight": 0} for leaf in kept_in_by_flag),
         obstacle=pg_log_obstacle(cluster) if flag == "noautoscale" else "",
     )
 
@@ -86,7 +95,9 @@ def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
 def memory(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the hosts with too little memory for their OSDs.
 
-    If the options are unknown, Ceph's default target is assumed, and exceeding it is only a hint.
+    If `ceph config dump` was not read, Ceph's default target is assumed, and exceeding it is only a
+    hint. `demand` has the `osd_memory_target` of each OSD of a host. It `is_tight` if they leave
+    too little memory for the operating system, a mon and a mgr.
     """
     cluster = inputs.cluster
     is_assumed = "config" in cluster.unanswered
@@ -114,7 +125,8 @@ def memory(inputs: CheckInputs) -> Iterator[Problem]:
 def insecure_cephx(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the insecure versions, cephx options and health checks. Muted checks count too."""
     cluster = inputs.cluster
-    # Only mended mons list ciphers. That also covers a distribution's backport of the fix.
+    # Only mons with the fix for forged tickets list their ciphers. If they do, the version is not
+    # checked, because a distribution may have backported the fix.
     for version in () if cluster.ciphers else upgrades.running_versions(cluster):
         for fault in (fault for fault in known_versions.FORGED_TICKETS if version in fault):
             text = upgrades.describe_fault(version, fault)

@@ -61,7 +61,7 @@ def pgs_by_state(cluster: Cluster) -> Counter[frozenset[str]]:
     for entry in items_at(mapping_at(cluster.status, "pgmap"), "pgs_by_state", dict):
         words = frozenset(text_at(entry, "state_name").split("+"))
         counts[words] += int(number_at(entry, "count") or 0)
-    return +counts
+    return +counts  # without the states that no PG has
 
 
 def count_pgs(cluster: Cluster, *words: str) -> int:
@@ -82,7 +82,11 @@ def dead_osds(cluster: Cluster) -> list[OsdId]:
 
 
 def osds_of(pool: Pool, cluster: Cluster, evaluator: LossEvaluator) -> list[rule_places.Leaf]:
-    """Return the OSDs that the pool's CRUSH rule can choose."""
+    """Return the OSDs that the pool's CRUSH rule can choose.
+
+    `rules.alike` groups the pools that have the same rule and sizes. A group's `takes` are the
+    blocks of its rule, from `take` to `emit`.
+    """
     takes = next(group.takes for group in evaluator.rules.alike if pool in group.pools)
     return [osd for osd in rule_places.weighted(cluster) if any(t.reaches(osd) for t in takes)]
 

@@ -38,16 +38,21 @@ def upgrade(cluster: Cluster) -> Remedy:
 def _target(oldest: Version, newest: Version, cluster: Cluster) -> Version:
     """Return the last version of the release to take next.
 
-    An upgrade that has begun is finished first. FileStore limits the release.
+    An upgrade that has begun is finished first, and a supported release is kept. Otherwise go as
+    far as one upgrade can, but not beyond `DEFAULT`, the release of a new cluster. FileStore limits
+    the release too. A version is a tuple such as (18, 2, 4). `CHECKED_ON` is the day as of which
+    our table `RELEASES` is complete.
     """
     major = newest[0]
     if major not in RELEASES:
         return newest
     is_outdated = RELEASES[major].end_of_life <= known_versions.CHECKED_ON
+    # A development version has another minor number than its release's stable ones.
     is_development = newest > RELEASES[major].latest and newest[1] != RELEASES[major].latest[1]
     if oldest[0] == major and (is_outdated or is_development):
         required = releases.major_version(cluster.required_osd_release) or major
         next_major = min(min(required, major) + known_versions.LONGEST_JUMP, known_versions.DEFAULT)
+        # Stop one release earlier if this jump is known to be unsafe, as from 16 to 18.
         next_major -= (major, next_major) in known_versions.BAD_JUMPS
         if _filestore_osds(cluster) and major < known_versions.LAST_WITH_FILESTORE:
             next_major = min(next_major, known_versions.LAST_WITH_FILESTORE)
@@ -72,6 +77,7 @@ def _obstacles(target: Version, cluster: Cluster) -> Iterator[str]:
 def _repair_before_upgrade(cluster: Cluster) -> str:
     if down := state.down_osds(cluster):
         return f"bring back or remove {state.list_osds(down)}"
+    # The codes of the health checks that also hold back the orchestrator's own upgrades.
     blocking = {*health_checks.OF_CLUSTER, *health_checks.OF_FILESYSTEMS}
     codes = [
         check.code

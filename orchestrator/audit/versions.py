@@ -19,6 +19,7 @@ _SERIOUS_FAULTS = (
 
 
 def faulty_version(inputs: CheckInputs) -> Iterator[Problem]:
+    """Yield the known bugs of the running versions. A `fault` contains the versions with a bug."""
     for version in upgrades.running_versions(inputs.cluster):
         for fault in (*_SERIOUS_FAULTS, known_versions.SLOW_ACTIVATION):
             if version in fault:
@@ -31,18 +32,22 @@ def faulty_version(inputs: CheckInputs) -> Iterator[Problem]:
 def _osds_with_elastic_shared_blobs(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the OSDs that a faulty version has created. An upgrade does not cure them.
 
-    An OSD does not record whether the faulty feature was turned off when it was created.
+    The bug is in BlueStore's elastic shared blobs, and only OSDs of erasure-coded pools are
+    reported. `osd_faults.OPTION` names the option that turns the feature off. An OSD does not
+    record whether it was off when the OSD was created.
     """
     cluster, fault = inputs.cluster, known_versions.ELASTIC_SHARED_BLOBS
-    coded_pools = [pool for pool in cluster.pools or () if pool.erasure_coded]
-    with_chunks = {
-        osd.id for pool in coded_pools for osd in state.osds_of(pool, cluster, inputs.evaluator)
+    ec_pools = [pool for pool in cluster.pools or () if pool.erasure_coded]
+    osds_of_ec_pools = {
+        osd.id for pool in ec_pools for osd in state.osds_of(pool, cluster, inputs.evaluator)
     }
     running = releases.count_daemons_by_version(cluster, "osd")
-    runs_fault = any(version in fault for version in running)
-    creators = {osd.id: releases.parse_version(osd.created_by) for osd in cluster.details.osds}
-    faulty = [osd for osd in sorted(with_chunks) if creators.get(osd) in fault]
-    is_off = any(
+    runs_faulty_version = any(version in fault for version in running)
+    creating_versions = {
+        osd.id: releases.parse_version(osd.created_by) for osd in cluster.details.osds
+    }
+    faulty = [osd for osd in sorted(osds_of_ec_pools) if creating_versions.get(osd) in fault]
+    is_feature_off = any(
         option.name == osd_faults.OPTION and option_values.are_equivalent(option.value, "false")
         for option in cluster.config
     )
@@ -52,9 +57,9 @@ def _osds_with_elastic_shared_blobs(inputs: CheckInputs) -> Iterator[Problem]:
             f"{osd_faults.OPTION} was off then, such an OSD {fault.effect}, also after an "
             f"upgrade, until it is created again ({fault.source})"
         )
-        severity = Severity.HINT if is_off else Severity.WARNING
+        severity = Severity.HINT if is_feature_off else Severity.WARNING
         yield Problem(severity, text, [], state.osd_names(faulty))
-    if runs_fault and coded_pools and not is_off:
+    if runs_faulty_version and ec_pools and not is_feature_off:
         version = min(version for version in running if version in fault)
         text = f"each OSD that is created by {upgrades.describe_fault(version, fault)}"
         yield Problem(Severity.WARNING, text, [ceph("config", "set", "osd", osd_faults.OPTION, 0)])
@@ -62,6 +67,7 @@ def _osds_with_elastic_shared_blobs(inputs: CheckInputs) -> Iterator[Problem]:
 
 def end_of_life(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the releases that get no more fixes. A planned end may move, so it is only a hint."""
+    # The later of two days: when our table of releases was checked, and when the report was made.
     today = max(known_versions.CHECKED_ON.isoformat(), inputs.cluster.details.date)
     for major in sorted({version[0] for version in upgrades.running_versions(inputs.cluster)}):
         release = known_versions.RELEASES.get(major)
@@ -98,6 +104,7 @@ def mixed_versions(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def unfinished_upgrade(inputs: CheckInputs) -> Iterator[Problem]:
+    # This is "" unless all OSDs and mons run one release that is newer than the required one.
     release = osd_release.release_to_require(inputs.cluster)
     if releases.major_version(release):
         text = f"all OSDs run {release}, but only {inputs.cluster.required_osd_release} is required"

@@ -3,7 +3,9 @@
 It changes nothing.
 
 A `source` has the facts of a cluster, from its hosts or from a report file. `ask` is its function
-that computes a `Forecast`: where the data would be after a change.
+that computes a `Forecast`: where the data would be after a change. `edits` describe such a change
+of Ceph's maps. A "part" is an OSD or a CRUSH bucket, and "healing" is Ceph's recovery from its
+loss. `pace` is the cluster's recovery rate in bytes per second.
 """
 
 from __future__ import annotations
@@ -82,6 +84,7 @@ def what_if(  # noqa: PLR0913 - one for each option
 
     if sum(map(bool, (lose, levels, moves))) > 1:
         raise click.UsageError("use only one of --lose, --level and --move")
+    # `named` is the command's argument: a report file or a host. `ssh_words` is --ssh-common-args.
     with sources.opened(named, ssh_words, target) as source:
         if source.lacks:
             prefix = "not known: " if named else ""
@@ -112,6 +115,7 @@ def what_if(  # noqa: PLR0913 - one for each option
 
 
 def _exit_code(losses: Sequence[LossResult], *, must_heal: bool) -> int:
+    """Return one of `EXIT_CODES`: CONVERGED is 0, FAILED is 1, and BLOCKED is 3."""
     if any(loss.stops or (must_heal and loss.cannot_heal) for loss in losses):
         return ending.BLOCKED
     is_sure = all(loss.survives and (loss.can_heal or not must_heal) for loss in losses)
@@ -140,6 +144,7 @@ def _write_html_page(
 ) -> None:
     from orchestrator.console import what_if_answers
 
+    # The forecast for all losses of a level lacks the OSDs' fills, so ask about the worst alone.
     predicted = (
         predicted if predicted.osds else _evaluate_loss(evaluator, worst.lost, source.ask)[1]
     )
@@ -174,12 +179,15 @@ def _evaluate_loss(
 def _worst_loss_per_level(
     evaluator: LossEvaluator, levels: Sequence[str], ask: Ask
 ) -> Iterator[tuple[LossResult, Forecast]]:
-    known = dict.fromkeys(part.level for part in evaluator.parts.values())
-    if unknown := [level for level in levels if level not in known]:
-        raise click.UsageError(f"the cluster has no level {unknown[0]}; it has {', '.join(known)}")
+    known_levels = dict.fromkeys(part.level for part in evaluator.parts.values())
+    if unknown := [level for level in levels if level not in known_levels]:
+        raise click.UsageError(
+            f"the cluster has no level {unknown[0]}; it has {', '.join(known_levels)}"
+        )
     predicted = ask(evaluator.question_about_each(levels))
     _fail_if_error(predicted.error if predicted.transient else "")
     for level in levels:
+        # The forecast does not simulate each recovery. If the worst loss has none, ask about it.
         worst = evaluator.each(level, predicted)[0]
         yield (
             (worst, predicted)
@@ -194,6 +202,7 @@ def _show_moves(
     from orchestrator.console import documents, forecasts
 
     predicted = forecast(source.ask, edits, source.facts.pace)
+    # A bucket is written as `root default`. An OSD's `place` lists its buckets from the root down.
     host_locations = source.cluster.crush_hosts.values()
     known_buckets = {" ".join(pair) for location in host_locations for pair in location.items()}
     unknown_roots = sorted({osd.place[0] for osd in predicted.osds} - known_buckets)
@@ -201,6 +210,7 @@ def _show_moves(
         *predicted.harms.values(),
         *(f"{root} would be outside all roots in use" for root in unknown_roots),
     ]
+    # `harms` say why the move should not be made. `estimate` says why the figures are not exact.
     warnings = [*harms, *filter(None, [predicted.estimate])]
     if output == "text":
         echo(

@@ -22,7 +22,7 @@ EXIT_CODES = """
 Exit codes: 0 no finding above a hint, 1 the cluster cannot be asked,
 2 wrong usage or no report, 3 a warning, 4 a critical finding.
 """
-_BY_SEVERITY = {"warning": 3, "critical": 4}
+_EXIT_CODE_BY_SEVERITY = {"warning": 3, "critical": 4}
 
 
 @click.command(epilog=EXIT_CODES)
@@ -69,34 +69,40 @@ def audit(  # noqa: PLR0913 - one for each option
     from orchestrator.cli.audit import report_files, since
     from orchestrator.console import audit_history
 
-    codes = _known_codes([code for text in accept for code in text.split(",")])
+    accepted_codes = _known_codes([code for text in accept for code in text.split(",")])
+    # `named` is the command's argument: a report file, `-` for standard input, or a host.
     if named == str(earlier_path) == "-":
         raise click.UsageError("only one report can be piped in; give the other as a file")
     earlier = since.read(earlier_path) if earlier_path else None
+    # `ssh_words` is --ssh-common-args, and `target` has the options -f, -i and --kubeconfig.
     with sources.opened(named, ssh_words, target, by_kubectl=True) as opened:
         if earlier:
             since.require_comparable(earlier, opened)
         source = sources.with_details(opened)
+        # Hints get their commands only with --all (`whole`), --report (`page`), JSON or YAML.
         shows_hints = whole or bool(page) or output != "text"
         audited = checks.audit(source.facts, source.cluster, source.ask, advises_hints=shows_hints)
-    shown = audit_history.DatedAuditReport(
+    audit_report = audit_history.DatedAuditReport(
         facts=source.facts,
         cluster=source.cluster,
-        findings=[finding for finding in audited.findings if finding.check.name not in codes],
-        accepted=[finding for finding in audited.findings if finding.check.name in codes],
+        findings=[
+            finding for finding in audited.findings if finding.check.name not in accepted_codes
+        ],
+        accepted=[finding for finding in audited.findings if finding.check.name in accepted_codes],
+        # `source.lacks` has texts about the facts that this source does not provide.
         unknown=[*audited.unknown, *(["; ".join(source.lacks)] if source.lacks else [])],
         reported_at=report_files.made_at(source.report or {}),
         history=since.history(earlier, source, audited.findings) if earlier else None,
     )
     if output == "text":
-        echo(audit_history.text(shown, whole=whole))
+        echo(audit_history.text(audit_report, whole=whole))
     else:
         from orchestrator.console import documents
 
-        echo(documents.dumps(audit_history.document(shown), output))
+        echo(documents.dumps(audit_history.document(audit_report), output))
     if page:
-        report.write_audit(page, shown)
-    sys.exit(_BY_SEVERITY.get(shown.severity, 0))
+        report.write_audit(page, audit_report)
+    sys.exit(_EXIT_CODE_BY_SEVERITY.get(audit_report.severity, 0))
 
 
 def _known_codes(codes: Sequence[str]) -> set[str]:
@@ -104,8 +110,8 @@ def _known_codes(codes: Sequence[str]) -> set[str]:
 
     names = [check.name for check in CHECKS]
     if unknown := [code for code in codes if code not in names]:
-        alike = difflib.get_close_matches(unknown[0], names) or names
+        similar_names = difflib.get_close_matches(unknown[0], names) or names
         raise click.UsageError(
-            f"--accept {unknown[0]}: there is no such code; write one of {', '.join(alike)}"
+            f"--accept {unknown[0]}: there is no such code; write one of {', '.join(similar_names)}"
         )
     return set(codes)

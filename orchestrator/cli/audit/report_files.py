@@ -28,6 +28,7 @@ _CHECKSUM_LINE = re.compile(r"report \d{1,10}\r?\n")
 """Ceph prints this to stderr. With `2>&1` it can land anywhere, even inside a word."""
 
 _NO_NUMBER = re.compile(r'(?<=":) ?-?(?:inf|nan)\b')  # some releases print these
+# A field by which the JSON output of another command is recognized, and that command.
 _OTHER_COMMANDS = {
     "pgmap": "status",
     "osd_xinfo": "osd dump",
@@ -54,15 +55,15 @@ def read(path: Path) -> Json:
 
 def _newest(reports: Sequence[tuple[str, Json]], name: str) -> Json:
     members = join_limited(list(dict.fromkeys(member for member, _ in reports)))
-    several = f"{name} has {len(reports)} reports" + (f" ({members})" if members != name else "")
+    summary = f"{name} has {len(reports)} reports" + (f" ({members})" if members != name else "")
     clusters = {text_at(report, "monmap", "fsid") for _, report in reports}
     by_time = {time: report for _, report in reports if (time := made_at(report))}
     if len(clusters) > 1:
-        raise UnreadableError(f"{several}, of {len(clusters)} clusters; give each on its own")
+        raise UnreadableError(f"{summary}, of {len(clusters)} clusters; give each on its own")
     if len(by_time) < len(reports):
-        raise UnreadableError(f"{several}, and their times give no order; give each on its own")
+        raise UnreadableError(f"{summary}, and their times give no order; give each on its own")
     ending.print_to_stderr(
-        f"Warning: {several}; only the newest is judged, of {max(by_time):%Y-%m-%d %H:%M:%S} UTC"
+        f"Warning: {summary}; only the newest is judged, of {max(by_time):%Y-%m-%d %H:%M:%S} UTC"
     )
     return by_time[max(by_time)]
 
@@ -95,8 +96,10 @@ def _reports_in(text: str, name: str) -> Iterator[Json]:
 def _first_object(text: str, name: str) -> tuple[Json, str]:
     """Return the first report in a text, or else its first JSON object, and the text after it."""
     beginning = _BEGINNING.search(text)
+    # `FIRST_FIELD` is "cluster_fingerprint", which Ceph prints first. If it occurs earlier without
+    # a brace before it, that is a report whose fields a program has sorted. Begin with that one.
     if beginning and text.find(bundles.FIRST_FIELD, 0, beginning.start()) >= 0:
-        beginning = None  # a program has sorted the fields of an earlier report
+        beginning = None
     try:
         return _decoded_with_rest(text[beginning.start() if beginning else text.index("{") :])
     except (ValueError, RecursionError) as error:
@@ -108,32 +111,34 @@ def _validated(report: Json, name: str) -> Json:
     """Return the report in today's format, or raise UnreadableError if that is not possible."""
     if "cluster_fingerprint" not in report and "osdmap_first_committed" not in report:
         for field in (field for field in _OTHER_COMMANDS if field in report):
-            what = f"is the output of `ceph {_OTHER_COMMANDS[field]}`"
-            raise UnreadableError(f"{name} {what}; {_REMEDY}")
+            message_start = f"is the output of `ceph {_OTHER_COMMANDS[field]}`"
+            raise UnreadableError(f"{name} {message_start}; {_REMEDY}")
     version = text_at(report, "version").partition("-")[0]
     digits = version.partition(".")[0][:3]
     major = int(digits) if digits.isdecimal() else old_reports.CURRENT_FORMAT
-    what = (
+    message_start = (
         f"{name} is a report of Ceph {version}, and" if version else f"{name} is no report, as it"
     )
     if major < old_reports.OLDEST:
-        raise UnreadableError(f"{what} only Ceph {old_reports.OLDEST} and newer are known")
-    _require(report, _SECTIONS, what)
+        raise UnreadableError(f"{message_start} only Ceph {old_reports.OLDEST} and newer are known")
+    _require(report, _SECTIONS, message_start)
     if not report["monmap"]:
-        raise UnreadableError(f"{what} has an empty monmap; {_REMEDY}")
+        raise UnreadableError(f"{message_start} has an empty monmap; {_REMEDY}")
     if major < old_reports.CURRENT_FORMAT:
         try:
             report = old_reports.converted(report)
         except (AttributeError, LookupError, TypeError, ValueError) as error:
             why = f"{type(error).__name__}: {error}"
-            raise UnreadableError(f"{what} is not understood ({why}); {_REMEDY}") from error
-    _require(report, _STATISTICS, what)
+            raise UnreadableError(
+                f"{message_start} is not understood ({why}); {_REMEDY}"
+            ) from error
+    _require(report, _STATISTICS, message_start)
     return report
 
 
-def _require(report: Json, sections: Sequence[str], what: str) -> None:
+def _require(report: Json, sections: Sequence[str], message_start: str) -> None:
     if missing := [section for section in sections if section not in report]:
-        raise UnreadableError(f"{what} has no {missing[0]}; {_REMEDY}")
+        raise UnreadableError(f"{message_start} has no {missing[0]}; {_REMEDY}")
 
 
 def _decoded_with_rest(text: str) -> tuple[Any, str]:
@@ -154,11 +159,17 @@ def _describe_parse_error(text: str, error: Exception, *, is_report: bool) -> st
 
 
 def split_answers(printed: str, name: str) -> Json:
-    """Split the output of ask_ceph.sh by command, and parse each part. Skip unparsable parts."""
+    """Split the output of ask_ceph.sh by command, and parse each part. Skip unparsable parts.
+
+    The script runs several Ceph commands, and prints a line such as `#ceph pg ls` before each
+    output. The output of `pg ls` stays text.
+    """
     _, *parts = _HEADING.split(printed)
-    given = dict(zip(parts[::2], parts[1::2], strict=True))
-    answers: Json = {"report": next(_reports_in(given.pop("report", ""), f"the report of {name}"))}
-    for command, text in given.items():
+    output_by_command = dict(zip(parts[::2], parts[1::2], strict=True))
+    answers: Json = {
+        "report": next(_reports_in(output_by_command.pop("report", ""), f"the report of {name}"))
+    }
+    for command, text in output_by_command.items():
         with suppress(ValueError):
             answers[command] = text if command == "pg ls" else _decoded_with_rest(text.lstrip())[0]
     return answers

@@ -25,8 +25,10 @@ def history(earlier: sources.Source, today: sources.Source, findings: Sequence[F
     """Compare today's `findings` and usage with those of an earlier report."""
     earlier_usage, usage = _usage(earlier), _usage(today)
     if today.has_more_than_report and today.report:
-        # What a report alone cannot show would always seem new.
+        # Today's audit has also used other Ceph commands. What only they show would always seem
+        # new, so audit today's report alone for the comparison.
         findings = _findings(sources.of_report(today.name, today.report))
+    # A forecast without any changes (`edits`) tells how full each OSD is now.
     osds, full_ratio = today.ask({"edits": []}).osds, today.cluster.full_ratios["full"]
     return History(
         changes=changes.compare(_findings(earlier), findings),

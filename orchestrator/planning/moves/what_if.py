@@ -2,6 +2,16 @@
 
 The commands `status`, `what-if` and `audit` use this. If Ceph was asked which OSDs each PG is on,
 the effect on the PGs is computed from that. Otherwise it is estimated from the pools' CRUSH rules.
+
+A `Damage` is that effect. Its `inactive_pgs` and `lost_pgs` count, by pool, the PGs that are
+certain to stop or to lose data. `may_stop` and `may_lose` list the pools for which that is
+possible. `doubt` says why harm cannot be ruled out for any pool.
+
+A `Healing` is Ceph's recovery after the loss. `short_pgs` counts, by pool, the PGs that would still
+lack replicas, and `overfull` lists the OSDs that would get too full. `held_by` says why Ceph would
+not begin by itself, and `unknown` why the recovery could not be predicted.
+
+`Cluster.unanswered` names the facts that could not be read.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -26,7 +36,7 @@ Ask = Callable[[Mapping[str, Any]], Forecast]
 OTHER_SERVICES = "other services"
 """In `Cluster.unanswered`, this says that the NFS servers and proxies could not be listed."""
 
-_WITH_CLIENTS = frozenset({"nfs", "haproxy", "iscsi", "nvmeof", "smb"})
+_CLIENT_FACING_DAEMON_TYPES = frozenset({"nfs", "haproxy", "iscsi", "nvmeof", "smb"})
 
 
 class UnknownPartError(Exception):
@@ -156,7 +166,10 @@ class _Stopped(NamedTuple):
 
 
 class _Server(NamedTuple):
-    """A daemon other than an OSD. Daemons with the same `set_name` can replace each other."""
+    """A daemon other than an OSD. Daemons with the same `set_name` can replace each other.
+
+    `set_name` is a service such as `mds.myfs`. `serves` says whether the daemon does its work now.
+    """
 
     type: str
     id: str
@@ -166,10 +179,11 @@ class _Server(NamedTuple):
 
 
 def _servers(facts: Facts) -> Iterator[_Server]:
+    # `roster.rows` lists Ceph's own daemons, and `roster.addons` others, such as NFS and HAProxy.
     for row in (row for row in roster.rows(facts) if row.type is not DaemonType.OSD):
         yield _Server(row.type, row.id, row.set_name, row.host, bool(row.serves))
     for addon in roster.addons(facts):
-        if addon.type not in _WITH_CLIENTS or not addon.host:
+        if addon.type not in _CLIENT_FACING_DAEMON_TYPES or not addon.host:
             continue
         service = facts.hosts[HostName(addon.host)].containers.services.get(addon.name)
         serves = addon.state == "running" and addon.serves is not False
@@ -212,7 +226,7 @@ class LossEvaluator:
             yield Part(level="osd", name=f"osd.{osd}", item=f"osd.{osd}", osds=frozenset({osd}))
         cluster, hosts = self._cluster, self._facts.hosts
         locations = {name: survival.location(host, cluster) for name, host in hosts.items()}
-        running = {
+        osds_by_host = {
             name: {
                 OsdId(int(osd.id)) for osd in host.daemons_of(DaemonType.OSD) if is_whole(osd.id)
             }
@@ -222,12 +236,16 @@ class LossEvaluator:
             ((pair, osd) for osd in self._leaves.values() for pair in osd.location.items()),
             lambda entry: entry[0],
         )
-        located, unplaced = set().union(*running.values()), self._unplaced(locations)
-        buckets = {place["host"] for place in locations.values()}
-        unseen = {
+        osds_on_known_hosts, hosts_outside_crush = (
+            set().union(*osds_by_host.values()),
+            self._unplaced(locations),
+        )
+        known_host_buckets = {place["host"] for place in locations.values()}
+        # These OSDs are up, on hosts for which no facts were gathered.
+        osds_on_unseen_hosts = {
             osd.id
             for osd in cluster.osds
-            if osd.up and osd.id not in located and osd.host not in buckets
+            if osd.up and osd.id not in osds_on_known_hosts and osd.host not in known_host_buckets
         }
         crush_locations = ({**above, "host": name} for name, above in cluster.crush_hosts.items())
         all_buckets = {
@@ -240,16 +258,23 @@ class LossEvaluator:
                 name for name in locations if locations[name].get(level) == item
             )
             osds = {osd.id for _, osd in osds_by_bucket.get((level, item), ())}
-            osds_on_hosts = {osd for name in bucket_hosts for osd in running[name]}
+            osds_on_hosts = {osd for name in bucket_hosts for osd in osds_by_host[name]}
             yield Part(
                 level=level,
                 name=min(bucket_hosts) if level == "host" and bucket_hosts else item,
                 item=item,
                 osds=frozenset((osds | osds_on_hosts) & self._leaves.keys()),
                 hosts=bucket_hosts,
-                possible_hosts=frozenset(name for name in unplaced if level not in locations[name]),
+                possible_hosts=frozenset(
+                    name for name in hosts_outside_crush if level not in locations[name]
+                ),
                 unseen=tuple(
-                    sorted({self._leaves[osd_id].location["host"] for osd_id in osds & unseen})
+                    sorted(
+                        {
+                            self._leaves[osd_id].location["host"]
+                            for osd_id in osds & osds_on_unseen_hosts
+                        }
+                    )
                 ),
             )
 
@@ -270,8 +295,8 @@ class LossEvaluator:
         if matches := [part for part in candidates if name in {part.name, part.item}]:
             return matches[0]
         examples = {part.level: part for part in self.parts.values()}
-        known = candidates if level and candidates else examples.values()
-        names = join_limited(list(map(str, known)))
+        suggestions = candidates if level and candidates else examples.values()
+        names = join_limited(list(map(str, suggestions)))
         raise UnknownPartError(f"the cluster has no {text}; name one such as {names}")
 
     def items(self, part: Part) -> list[str]:
@@ -294,6 +319,7 @@ class LossEvaluator:
         what = (
             {"osd": int(part.item[len("osd.") :])} if part.level == "osd" else {"bucket": part.item}
         )
+        # `key` names the change. With `forced`, the forecast includes it even if it is harmful.
         return {"key": "move", "forced": True, **what, "location": location}
 
     def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[LossResult, Forecast]:
@@ -304,7 +330,10 @@ class LossEvaluator:
         return self._from_pg_placement(parts, forecast.losses[0], forecast.estimate), forecast
 
     def question_about_each(self, levels: Sequence[str]) -> dict[str, Any]:
-        """Return the query that simulates the loss of each part of these levels."""
+        """Return the query that simulates the loss of each part of these levels.
+
+        `groups` lists the CRUSH items that fail together, for the parts that consist of several.
+        """
         groups = {
             level: {
                 part.item: items
@@ -317,13 +346,13 @@ class LossEvaluator:
 
     def each(self, level: str, forecast: Forecast) -> list[LossResult]:
         """Evaluate each part of a level, the worst first, by the reply to `question_about_each`."""
-        known = {damage.name: damage for damage in forecast.losses}
+        damage_by_item = {damage.name: damage for damage in forecast.losses}
 
         def evaluate(part: Part) -> LossResult:
             if forecast.error:
                 return self.by_rules([part], forecast.error)
             return self._from_pg_placement(
-                [part], known.get(part.item, Damage()), forecast.estimate
+                [part], damage_by_item.get(part.item, Damage()), forecast.estimate
             )
 
         parts = self.representatives(level) if forecast.error else self._of_level(level)
@@ -362,6 +391,10 @@ class LossEvaluator:
     def _from_pg_placement(
         self, parts: Sequence[Part], damage: Damage, estimate: str
     ) -> LossResult:
+        """Evaluate a loss from a forecast. `estimate` says why that is not exact, or is "".
+
+        `rules.damage_today` describes damage that PGs have already, which makes it uncertain too.
+        """
         if damage.healing and damage.healing.unknown:
             osds = {osd for part in parts for osd in part.osds}
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
@@ -422,17 +455,20 @@ class LossEvaluator:
             groups = pluralize(damage.recovering_pgs, "PG")
             yield f"which replicas are whole, with {groups} in recovery"
         if OTHER_SERVICES in self._cluster.unanswered and ".nfs" in self._pools:
+            # One text if any lost part has hosts; the set removes the repetitions.
             yield from {"where the NFS servers are" for part in lost if part.hosts}
 
     def _surviving_servers(self, lost: Sequence[Part]) -> Iterator[_Server]:
         hosts = {host for part in lost for host in part.hosts}
         has_unreachable = not all(self._facts.hosts[host].reachable for host in hosts)
         for server in self._servers:
+            # A daemon whose host is unknown is assumed to be on an unreachable host.
             is_lost = server.host in hosts if server.host else has_unreachable
             if server.serves and (self._is_rescheduled(server) or not is_lost):
                 yield server
 
     def _is_rescheduled(self, server: _Server) -> bool:
+        """Return whether Kubernetes would start the daemon again on another node."""
         return self._facts.platform.places_daemons and server.type != DaemonType.MON
 
     def _may_be_lost(self, server: _Server, lost: Sequence[Part]) -> bool:
@@ -443,6 +479,7 @@ class LossEvaluator:
         return any(server.host is None or server.host in part.possible_hosts for part in buckets)
 
     def _stopped(self, survivors: Sequence[_Server], pools: Collection[str]) -> _Stopped:
+        """Return what stops, given the stopped `pools`. Without a quorum, all pools stop."""
         mons = sum(server.type == DaemonType.MON for server in survivors)
         pools = pools if 2 * mons > len(self._cluster.mons) else self._pools.keys()
         filesystems = tuple(self._filesystems(survivors, pools))
@@ -452,21 +489,28 @@ class LossEvaluator:
     def _filesystems(self, survivors: Sequence[_Server], pools: Collection[str]) -> Iterator[str]:
         """Yield the filesystems that lose a pool, or have too few standbys for their lost MDS."""
         all_filesystems = self._cluster.filesystems or ()
-        alive = {
+        service_by_mds = {
             server.id: server.set_name for server in survivors if server.type == DaemonType.MDS
         }
-        free = alive.keys() - {name for filesystem in all_filesystems for name in filesystem.active}
+        free_standbys = service_by_mds.keys() - {
+            name for filesystem in all_filesystems for name in filesystem.active
+        }
         for filesystem in all_filesystems:
             states = filesystem.mds_states or {}
-            vacant = filesystem.ranks - len(alive.keys() & filesystem.active)
-            dedicated = sorted(name for name in free if alive[name] == f"mds.{filesystem.name}")
-            others = sorted(
-                name for name in free - {*dedicated} if "replay" not in states.get(name, "")
+            vacant_ranks = filesystem.ranks - len(service_by_mds.keys() & filesystem.active)
+            dedicated = sorted(
+                name for name in free_standbys if service_by_mds[name] == f"mds.{filesystem.name}"
             )
-            standbys = [*dedicated, *others][: max(0, vacant)]
-            free -= {*standbys}
+            # An MDS in standby-replay follows one rank, and cannot take over another filesystem.
+            others = sorted(
+                name
+                for name in free_standbys - {*dedicated}
+                if "replay" not in states.get(name, "")
+            )
+            standbys = [*dedicated, *others][: max(0, vacant_ranks)]
+            free_standbys -= {*standbys}
             own_pools = {filesystem.metadata_pool, *filesystem.data_pools}
-            if len(standbys) < vacant or not own_pools.isdisjoint(pools):
+            if len(standbys) < vacant_ranks or not own_pools.isdisjoint(pools):
                 yield filesystem.name
 
     def _gateways(
@@ -474,13 +518,16 @@ class LossEvaluator:
     ) -> Iterator[str]:
         """Yield the RGW, NFS and other gateway services that lose all daemons, or their data."""
         servers = (
-            server for server in self._servers if server.type in {DaemonType.RGW, *_WITH_CLIENTS}
+            server
+            for server in self._servers
+            if server.type in {DaemonType.RGW, *_CLIENT_FACING_DAEMON_TYPES}
         )
         rgw_pools = {name for name, pool in self._pools.items() if "rgw" in pool.applications}
-        staying = {server.set_name for server in survivors}
+        surviving_services = {server.set_name for server in survivors}
         for service in grouped(servers, lambda server: server.set_name):
             kind, _, name = service.partition(".")
-            # Pools with other names may belong to any store, and an export to any filesystem.
+            # If no pool is named after an object store, it may use any RGW pool. An NFS server may
+            # export any filesystem.
             lacks_data = False
             if kind == "rgw":
                 named_pools = {pool for pool in rgw_pools if pool.startswith(f"{name}.rgw.")}
@@ -488,5 +535,5 @@ class LossEvaluator:
                 lacks_data = not store_pools.isdisjoint(pools)
             elif kind == "nfs":
                 lacks_data = bool(filesystems) or ".nfs" in pools
-            if lacks_data or service not in staying:
+            if lacks_data or service not in surviving_services:
                 yield service

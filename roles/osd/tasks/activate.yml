@@ -1,12 +1,13 @@
 ---
-# `_osd_work` sorts this host's OSDs into lists, such as `stopped`, and `run` for all that must run. The filters
-# `filled` and `daemon_descriptions` copy a template for each OSD of a list, with that OSD's values.
+# `_osd_work` sorts this host's OSDs into lists. `stopped` existed before and do not run, `run` are all that must run,
+# `weighted` have an initial weight or a primary affinity, and `forced` restart without a changed configuration.
+# The filters `filled` and `daemon_descriptions` copy a template for each OSD of a list, with that OSD's values.
 
 # If an OSD was purged but its disk was not cleared, the disk still looks like an OSD, even with the same number.
 - name: Check which stopped OSDs the cluster still has
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
-    # `booting` adds a field that the template needs. Here it means that any boot of the OSD counts.
+    # The template needs `booted_after`, the epoch after which the OSD must have booted. `booting` sets it to -1: any.
     osds: "{{ _osd_work.stopped | ceph_orchestrator.ceph.booting | ceph_orchestrator.ceph.filled(_osd_wait_template) }}"
     wait: 0
     fail: false
@@ -23,7 +24,8 @@
   delegate_to: "{{ _cluster_quorum_host }}"
   when: _osd_work.weighted | length > 0 and _osd_fsid | length > 0
 
-# This comes right before the restart, because the cluster's state may change at any time.
+# This comes right before the restart, because the cluster's state may change at any time. `_osd_restarts` lists the
+# OSDs to restart on all hosts of the play.
 - name: Ask whether OSDs may be restarted
   ansible.builtin.import_tasks: consent.yml
   when: _osd_restarts | length > 0
@@ -54,6 +56,7 @@
   vars:
     daemon_instances: "{{ _osd_work.forced | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
 
+# `_osd_awaited` has the OSDs that must run. A restarted one counts as up only after a new boot.
 - name: Wait until the OSDs are up
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"

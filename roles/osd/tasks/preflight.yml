@@ -8,7 +8,8 @@
   when: ceph_fsid is not defined
 
 # In check mode the module only reports which devices are blank and which hold OSDs. A caller that lists only blank
-# devices turns `osd_look_first` off. The scan then runs only if there is nothing to prepare.
+# devices turns `osd_look_first` off, to skip this scan. `_osd_any_blank` is then true if any host lists a device. If
+# none does, no OSD is prepared, and this scan is the only source for the host's existing OSDs.
 - name: Check the devices
   ceph_orchestrator.ceph.ceph_osd:
     fsid: "{{ _osd_fsid }}"

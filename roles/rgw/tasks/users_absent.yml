@@ -1,5 +1,6 @@
 ---
-# `filled` turns the lists into entries with `state: absent`.
+# The filter `filled` copies a template from vars/main.yml for each entry of a list, with that entry's values. For the
+# RGW `a`, the result is `{entity: client.rgw.a, state: absent}`.
 - name: Remove the options of removed RGWs
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
@@ -15,6 +16,7 @@
         users: "{{ rgw_removed | ceph_orchestrator.ceph.filled(_rgw_absent_user) }}"
       delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
+  # `no_log` also hides the error message, so show it here.
   rescue:
     - name: Report why the users were not removed
       ansible.builtin.fail:
