@@ -129,7 +129,7 @@ def test_the_operator_may(server: Path, verb: str, what: str):
         ("deletecollection", "persistentvolumeclaims"),
         ("list", "endpoints"),
         ("watch", "clientprofiles.csi.ceph.io"),
-        ("create", "prometheusrules.monitoring.coreos.com"),
+        ("list", "prometheusrules.monitoring.coreos.com"),
         ("create", "daemonsets.apps"),
     ],
 )
