@@ -86,6 +86,6 @@ def test_each_role_and_each_deletion_has_its_turn_after_a_failure(tmp_path: Path
         check=False,
     ).stdout
 
-    tasks = ("Keep the realms and zones", "absent.yml for a, b", "Keep the users of the object")
+    tasks = ("update the realms and zones", "absent.yml for a, b", "remove the users of the object")
     assert [task in output for task in tasks] == [True] * 3, output
     assert "undefined" not in output
