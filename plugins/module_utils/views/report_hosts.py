@@ -136,7 +136,7 @@ class Hosts:
         An unknown address counts as a separate host, named `guess` or else by the address. In
         Kubernetes the result is "" instead, because there the address may belong to a Service.
         """
-        in_kubernetes = any(host["pods"] for host in self.found.values())
+        in_kubernetes = any(host.get("pods") for host in self.found.values())
         if address not in self._host_by_address and not in_kubernetes:
             self._host_by_address[address] = guess or address
         return self._host_by_address.get(address, "")
