@@ -23,6 +23,7 @@ from orchestrator.kinds.nfs import access as nfs_access
 from orchestrator.kinds.object_stores import OBJECT_STORE, planning
 from orchestrator.kinds.object_stores.rgw import addresses, served
 from orchestrator.kinds.object_stores.s3_users import secrets
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests, certificates
 from orchestrator.model.daemons.directive import Directive, Suspension
 from orchestrator.model.facts import DaemonType, Dashboard, FoundAddon, HeldPort, Setting
@@ -304,3 +305,11 @@ def test_the_date_in_pods_is_noted_only_after_their_rollout(state, is_noted):
 
     dates = certificates.expiries(replace(view, cluster=replace(view.cluster, intents=intents)))
     assert dates == ({"web": certificates.read(NEW).expires} if is_noted else {})
+
+
+@pytest.mark.parametrize("names", ["s3.internal, s3.example.com", "s3.internal"])
+def test_an_advertised_endpoint_stays_if_the_user_sets_the_dns_names(names):
+    gateway = {"port": 80, "rgwCommandFlags": {"rgw_dns_name": names}}
+    spec = ObjectStoreSpec.model_validate({"gateway": gateway, "hosting": ADVERTISED})
+    pods = replace(facts.gateway_pods("objects"), described={"rgw_dns_name": names})
+    assert served._is_advertised_endpoint_served(spec, {"http": 80}, pods)

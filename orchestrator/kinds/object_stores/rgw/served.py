@@ -140,6 +140,8 @@ def _is_advertised_endpoint_served(
     scheme = "https" if endpoint.use_tls else "http"
     wanted_port = spec.gateway.secure_port if endpoint.use_tls else options.http_port(spec)
     lacks_port = endpoint.port == wanted_port and served_ports.get(scheme) != wanted_port
+    if "rgw_dns_name" in options.given_options(spec):
+        return not lacks_port  # the user has chosen the names, and no rollout will add this one
     # If `rgw_dns_name` is set, a gateway treats any other host name as the name of a bucket.
     dns_names = str(gateway.described.get("rgw_dns_name", endpoint.dns_name)).split(",")
     return not lacks_port and endpoint.dns_name in dns_names
