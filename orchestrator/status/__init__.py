@@ -563,8 +563,8 @@ def _storage(cluster: Cluster) -> dict[str, Any]:
 def _version(cluster: CephCluster, facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
     """Return `status.version`: the mons' Ceph version, and the image in the spec.
 
-    The previous image is reported while no host has the version that the mons run, because the
-    mons have then not been upgraded to the new image yet.
+    The previous image is reported until a mon runs the version that the hosts have. From then on it
+    must not be: the operator falls back to the reported image, and mons cannot be downgraded.
     """
     versions = facts.cluster.versions if facts.cluster else {}
     text = str(_search("mon_version", {"versions": versions}) or "")
@@ -572,6 +572,7 @@ def _version(cluster: CephCluster, facts: Facts, previous: Mapping[str, Any]) ->
     version = f"{match[1]}-{match[2] or 0}" if match else previous.get("version", "")
     installed = {host.ceph_version for host in facts.hosts.values()}
     image = cluster.spec.ceph_version.image
-    if image and version.partition("-")[0] not in installed:
+    of_all_mons = re.findall(r"ceph version (\d+\.\d+\.\d+)", " ".join(versions.get("mon") or ()))
+    if image and installed.isdisjoint(of_all_mons or [version.partition("-")[0]]):
         image = previous.get("image", image)
     return {**({"image": image} if image else {}), "version": version}

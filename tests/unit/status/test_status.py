@@ -10,6 +10,7 @@ running cluster, and `condition(status, type)` one condition. `MON` is a step th
 import json
 from dataclasses import replace
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 
@@ -427,3 +428,15 @@ def test_a_lost_quorum_is_said_before_the_errors_of_hosts():
     plan = Plan(blocked=(SILENT, Reason(code="NoQuorum", message="no quorum")))
 
     assert status.end_of_pass_condition(plan, None).message.startswith("no quorum; store-c")
+
+
+@pytest.mark.parametrize(
+    ("of_mons", "image"),
+    [(["20.2.3"], "old"), (["20.2.3", "20.2.4"], "new"), (["20.2.4"], "new")],
+)
+def test_the_new_image_is_reported_as_soon_as_one_mon_runs_it(of_mons, image):
+    versions = {"mon": {f"ceph version {version} (0123) tentacle": 1 for version in of_mons}}
+    host = facts.host("store-a", ceph_version="20.2.4")
+    gathered = facts.changed(facts.empty(), host, cluster=facts.view(versions=versions))
+    wanted = SimpleNamespace(spec=facts.spec(cephVersion={"image": "new"}))
+    assert status._version(wanted, gathered, {"image": "old"})["image"] == image
