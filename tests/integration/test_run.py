@@ -480,7 +480,8 @@ import gc, sys
 
 def inherited(_value):
     (found,) = (one for one in gc.get_objects() if type(one).__name__ == "Templates")
-    ahead = {id(part) for code in found._code_by_template.values() if code for part in code.co_consts}
+    compiled = found._code_by_template.values()
+    ahead = {id(part) for code in compiled if code for part in code.co_consts}
     frame = sys._getframe()
     while frame.f_code.co_filename != "<template>":
         frame = frame.f_back
