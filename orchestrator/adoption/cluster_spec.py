@@ -11,6 +11,7 @@ from orchestrator.adoption import storage
 from orchestrator.adoption.documents import Document, Fields, parse, without_empty
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.mons import endpoints
 from orchestrator.planning.config import config
@@ -59,7 +60,7 @@ def _image(facts: Facts, version: str) -> str:
 
 def running_versions(cluster: Cluster) -> set[str]:
     """Return the Ceph versions that the daemons run, such as 20.2.4."""
-    texts = " ".join(cluster.versions.get("overall") or ())
+    texts = " ".join(mapping_at(cluster.versions, "overall"))
     return set(re.findall(r"ceph version (\d+\.\d+\.\d+)", texts))
 
 

@@ -572,7 +572,7 @@ def _version(cluster: CephCluster, facts: Facts, previous: Mapping[str, Any]) ->
     version = f"{match[1]}-{match[2] or 0}" if match else previous.get("version", "")
     installed = {host.ceph_version for host in facts.hosts.values()}
     image = cluster.spec.ceph_version.image
-    of_all_mons = re.findall(r"ceph version (\d+\.\d+\.\d+)", " ".join(versions.get("mon") or ()))
+    of_all_mons = re.findall(r"ceph version (\d+\.\d+\.\d+)", " ".join(mapping_at(versions, "mon")))
     if image and installed.isdisjoint(of_all_mons or [version.partition("-")[0]]):
         image = previous.get("image", image)
     return {**({"image": image} if image else {}), "version": version}

@@ -9,6 +9,7 @@ from typing import Any
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Cluster, Host
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades.known_versions import READ_AFFINITY as FAULT
@@ -27,7 +28,7 @@ def remove_if_unsafe(cluster: Mapping[str, Any], version: str) -> dict[str, Any]
 
 def is_unsafe(cluster: Cluster) -> bool:
     """Return whether any daemon runs Ceph 20.2.0, where read affinity can cause data loss."""
-    running = (text for versions in cluster.versions.values() for text in versions)
+    running = (text for kind in cluster.versions for text in mapping_at(cluster.versions, kind))
     return any(parse_version(text) in FAULT for text in running)
 
 
