@@ -117,7 +117,7 @@ class PvcReconciler:
             if kubernetes_osd_encryption.needs_secret(job) and not self._key_secret(names["data"]):
                 self._create(kubernetes_osd_encryption.empty_secret(self._cluster, names["data"]))
             # The Job runs a Python program, whose source is passed to this module as an option.
-            program = self._encryption if job.get("key_store") else self._program
+            program = self._encryption_program if job.get("key_store") else self._program
             self._create(kubernetes_claim_job.job(self._cluster, job, data, self._fsid, program))
 
     def note(self, request: Mapping[str, Any]) -> None:
