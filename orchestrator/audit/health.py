@@ -11,7 +11,6 @@ from orchestrator.audit import state
 from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.audit.remedies import ceph
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
-from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.shared.wording import join_limited, pluralize
 
@@ -258,10 +257,9 @@ def other_health_checks(inputs: CheckInputs) -> Iterator[Problem]:
 
 def _is_serious(check: state.HealthCheck) -> bool:
     """Return whether a warning of Ceph is serious, by its code or by its figures."""
-    first_word = check.message.partition(" ")[0]
-    crashes = int(first_word) if check.code == "RECENT_CRASH" and is_whole(first_word) else 0
+    has_many_crashes = check.code == "RECENT_CRASH" and check.affected >= _MANY_CRASHES
     is_stuck = check.blocked_seconds >= _LONG_BLOCK_SECONDS
-    return check.code in _SERIOUS or is_stuck or crashes >= _MANY_CRASHES
+    return check.code in _SERIOUS or is_stuck or has_many_crashes
 
 
 def dead_osds(inputs: CheckInputs) -> Iterator[Problem]:

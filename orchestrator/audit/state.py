@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from orchestrator.model.disks import rule_places
 from orchestrator.model.facts import Cluster, Pool
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.formats.raw import items_at, mapping_at, number_at, text_at
 from orchestrator.model.names import OsdId
 from orchestrator.planning.moves.what_if import LossEvaluator
@@ -20,6 +21,7 @@ _MGR_POOLS = frozenset({".mgr", "device_health_metrics"})
 class HealthCheck(NamedTuple):
     """One of Ceph's health checks that is raised now.
 
+    `affected` is the number that its summary begins with, as in "40 daemons have crashed", or 0.
     `blocked_seconds` is the longest time for which its messages say that a request has waited.
     """
 
@@ -27,6 +29,7 @@ class HealthCheck(NamedTuple):
     is_error: bool
     is_muted: bool
     message: str
+    affected: int
     blocked_seconds: int
 
     def __str__(self) -> str:
@@ -43,10 +46,17 @@ def health_checks(cluster: Cluster) -> dict[str, HealthCheck]:
             is_error=text_at(checks, code, "severity") == "HEALTH_ERR",
             is_muted=code in muted_codes or bool(mapping_at(checks, code).get("muted")),
             message=text_at(checks, code, "summary", "message") or "raised",
+            affected=_leading_number(text_at(checks, code, "summary", "message")),
             blocked_seconds=_blocked_seconds(mapping_at(checks, code)),
         )
         for code in checks
     }
+
+
+def _leading_number(summary: str) -> int:
+    """Read the count from the summary's text, because Ceph 14 has no field for it."""
+    first_word = summary.partition(" ")[0]
+    return int(first_word) if is_whole(first_word) else 0
 
 
 def _blocked_seconds(check: Mapping[str, Any]) -> int:
