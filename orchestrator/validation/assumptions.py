@@ -46,11 +46,9 @@ def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
         for name in value.replace(",", " ").split()
     )
     names = dict.fromkeys((*(f"assumed-{number}" for number in range(_ASSUMED_HOST_COUNT)), *named))
-    is_kubernetes = platform.places_daemons
+    has_pods = platform.places_daemons
     # In Kubernetes, daemons run in pods, and each new mon gets the address of its own Service.
-    return [
-        Host(name=HostName(name), pods=is_kubernetes, mon_services=is_kubernetes) for name in names
-    ]
+    return [Host(name=HostName(name), pods=has_pods, mon_services=has_pods) for name in names]
 
 
 def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:

@@ -107,7 +107,7 @@ def with_requests(facts: Facts, added: Iterable[Request], removed: Iterable[str]
     - `added`: the requests to add or replace
     - `removed`: the keys of the requests to delete
 
-    `cluster.intents` holds the stored documents from which `facts.requests` is parsed.
+    `Cluster.intents` holds the stored documents from which `facts.requests` is parsed.
     """
     documents = facts.requests.documents_after(added, removed)
     return replace(
