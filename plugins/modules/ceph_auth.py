@@ -164,7 +164,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import cephx_keys, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
-from ..module_utils.cluster import cluster, key_rotation, made_objects
+from ..module_utils.cluster import cluster, key_rotation, managed_resources
 from ..module_utils.common.failure import ANY_ERROR, Failure, describe
 from ..module_utils.shared.stored import TAKEN_PREFIX
 
@@ -266,14 +266,14 @@ def difference(
 
 
 def record_original_caps(
-    record: owned.Owned, current: Mapping[str, User], users: Sequence[Mapping[str, Any]]
-) -> owned.Owned:
+    record: owned.OwnedConfig, current: Mapping[str, User], users: Sequence[Mapping[str, Any]]
+) -> owned.OwnedConfig:
     """Save the current caps of users who are about to get temporary caps.
 
     Return an updated copy of the ownership record, which lists the users that we created or
     changed.
     """
-    updated = owned.Owned(record.document())
+    updated = owned.OwnedConfig(record.document())
     for user in users:
         entity, temporary = user["entity"], user["temporary"] and user["state"] == "present"
         if temporary and entity in current and current[entity].caps != _caps(user):
@@ -282,14 +282,14 @@ def record_original_caps(
 
 
 def without_released_users(
-    record: owned.Owned, users: Sequence[Mapping[str, Any]], refused: Collection[str] = ()
-) -> owned.Owned:
+    record: owned.OwnedConfig, users: Sequence[Mapping[str, Any]], refused: Collection[str] = ()
+) -> owned.OwnedConfig:
     """Return a copy of the ownership record without the users that we no longer manage.
 
     Drop the users with `state: absent`: they were removed or got their original caps back. Also
     drop the users that Ceph refused to create.
     """
-    updated = owned.Owned(record.document())
+    updated = owned.OwnedConfig(record.document())
     updated.clients.difference_update(refused)
     for user in users:
         if user["state"] == "absent":
@@ -335,7 +335,7 @@ def _retry_new_key_type(client: CephClient, change: Change, error: CephError) ->
         return error
     prefix, given = _command(change)
     try:
-        cephx_keys.with_retries(partial(client.command, prefix, **given))
+        cephx_keys.retry_while_type_refused(partial(client.command, prefix, **given))
     except CephError as last:
         return last
     return None
@@ -411,7 +411,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 def _change_users(
     client: CephClient,
     users: Sequence[Mapping[str, Any]],
-    record: owned.Owned,
+    record: owned.OwnedConfig,
     current: dict[str, User],
     errors: Errors,
 ) -> dict[str, User]:
@@ -477,9 +477,9 @@ def _record_adoption(
     entity = user["entity"]
     if user["taken_over"]:
         text = f"{TAKEN_PREFIX}{owned.digest(current[entity].key)}"
-        made_objects.write_record(client, "CephClient", entity, text)
+        managed_resources.write_record(client, "CephClient", entity, text)
     if user["noted"] and user["state"] == "absent":
-        made_objects.delete_record(client, "CephClient", entity)
+        managed_resources.delete_record(client, "CephClient", entity)
 
 
 def _allow_ciphers(client: CephClient, ciphers: Sequence[str]) -> None:
@@ -487,7 +487,9 @@ def _allow_ciphers(client: CephClient, ciphers: Sequence[str]) -> None:
         client.command("mon set", name="auth_allowed_ciphers", value=",".join(ciphers))
 
 
-def _read_ownership_record(client: CephClient, users: Sequence[Mapping[str, Any]]) -> owned.Owned:
+def _read_ownership_record(
+    client: CephClient, users: Sequence[Mapping[str, Any]]
+) -> owned.OwnedConfig:
     """Read the ownership record from Ceph. It lists the users that we created or changed.
 
     The record is only needed for users with the option `temporary`, `noted` or `state: absent`.
@@ -495,7 +497,7 @@ def _read_ownership_record(client: CephClient, users: Sequence[Mapping[str, Any]
     most runs check only the users of daemons.
     """
     matters = any(user["temporary"] or user["noted"] or user["state"] == "absent" for user in users)
-    return owned.read(client) if matters else owned.Owned()
+    return owned.read(client) if matters else owned.OwnedConfig()
 
 
 def main() -> None:

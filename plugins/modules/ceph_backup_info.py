@@ -83,7 +83,7 @@ def _install_age_if_missing() -> bool:
         if not installation.manager_name():
             raise
         try:
-            installation.add(["age"])
+            installation.install_from_host_repositories(["age"])
         except HostError as error:
             raise HostError(f"{missing}; that was tried, and failed: {error}") from error
         return True
@@ -97,7 +97,7 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
         raise CephError(errno.ENOPKG, str(error)) from error
     with cluster.connect(module.params) as client:
         files, summary = backup_archive.collect(client)
-        recorded = backup_archive.is_recorded(client, summary)
+        recorded = backup_archive.matches_last_backup(client, summary)
     try:
         archive = backup_archive.encrypt(backup_archive.pack(files), module.params["recipients"])
     except HostError as error:

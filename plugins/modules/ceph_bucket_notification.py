@@ -168,7 +168,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import config_keys
-from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster import cluster, commands, managed_resources
 from ..module_utils.cluster.rgw import object_stores
 from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.common.managed_file import HostError
@@ -273,7 +273,7 @@ class NotificationWriter:
         if not self._check:
             if existing:
                 self._store(topic).remove_topic(existing)
-            made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
+            managed_resources.delete_record(self._ceph, TOPIC, _record_name(topic))
         return bool(existing)
 
     def _belongs_to_tenant(self, topic: Entry) -> bool:
@@ -297,7 +297,7 @@ class NotificationWriter:
     def _begin_takeover(self, topic: Entry, existing: Entry, differing: Sequence[str]) -> None:
         """Delete our stale record. Raise HostError if a tenant may not take over this topic."""
         if not self._check:
-            made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
+            managed_resources.delete_record(self._ceph, TOPIC, _record_name(topic))
         if not self._belongs_to_tenant(topic):
             return
         if store_events.owner_of(existing) not in {"", RGW_ADMIN_USER}:
@@ -356,7 +356,7 @@ class NotificationWriter:
         if not self._check:
             if ours:
                 self._store(entry).remove_notification(owner, bucket, name)
-            made_objects.delete_record(self._ceph, NOTIFICATION, _record_name(entry))
+            managed_resources.delete_record(self._ceph, NOTIFICATION, _record_name(entry))
         return ours
 
     def _exists_already(self, entry: Entry) -> bool:
@@ -371,19 +371,19 @@ class NotificationWriter:
         return entry["record"] in self._record_text(NOTIFICATION, entry)
 
     def _record_text(self, kind: str, entry: Entry) -> str:
-        key = f"{made_objects.PREFIX}{kind}/{_record_name(entry)}"
+        key = f"{managed_resources.PREFIX}{kind}/{_record_name(entry)}"
         return str(config_keys.get(self._ceph, key) or "").strip('"')
 
     def _check_ownership(
         self, kind: str, entry: Entry, *, exists: bool, differing: Sequence[str]
-    ) -> made_objects.OwnerMark:
+    ) -> managed_resources.OwnerMark:
         """Return the entry's record, after checking that we may manage the object.
 
         Raise an error if somebody else created the object and it differs from the entry, unless the
         entry has `take_over`. If the object does not exist, write the record with NEW_MARK.
         """
         name, pool = _record_name(entry), self._pool(entry)
-        record = made_objects.OwnerMark(self._ceph, kind, name, pool, check=self._check)
+        record = managed_resources.OwnerMark(self._ceph, kind, name, pool, check=self._check)
         record.claim(exists=exists, differences=() if entry["take_over"] else differing)
         return record
 
@@ -391,11 +391,11 @@ class NotificationWriter:
         """Return the topic's URI, with the user and password from the Secrets in `login_from`."""
         sources = topic["login_from"].items()
         login = {part: self._secret_value(topic["namespace"], source) for part, source in sources}
-        return topics.with_login(topic["uri"], login.get("user"), login.get("password"))
+        return topics.add_login_to_uri(topic["uri"], login.get("user"), login.get("password"))
 
     def _secret_value(self, namespace: str, source: Entry) -> str:
         # On hosts the cluster has no namespace, and neither have its Secrets.
-        return given_keys.value(source, namespace if self._namespace else "", self._secrets)
+        return given_keys.secret_value(source, namespace if self._namespace else "", self._secrets)
 
     def _pool(self, entry: Entry) -> int:
         """Return the id of the object store's metadata pool, or 0 if the pool does not exist."""

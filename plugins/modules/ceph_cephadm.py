@@ -97,7 +97,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given = module.params
     with cluster.connect(given) as client:
         actions = [] if module.check_mode else _STEPS[given["state"]](client, given)
-        return {"changed": bool(actions), "actions": actions, **hand_back.login(client)}
+        return {"changed": bool(actions), "actions": actions, **hand_back.ssh_user_and_key(client)}
 
 
 def main() -> None:

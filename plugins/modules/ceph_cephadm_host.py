@@ -98,21 +98,24 @@ def _use_host_conf() -> list[str]:
     if why := next(container_confs.conflicts(), ""):
         raise managed_file.HostError(why)
     if not records.recorded_daemons():  # we manage no daemon here yet, so save the original state
-        for file in adoption.record_files():
+        for file in adoption.original_state_files():
             managed_file.write(file)
-    return container_confs.join()
+    return container_confs.merge_and_link()
 
 
 def _run_step(given: Mapping[str, Any]) -> list[str]:
     if given["state"] == "pinned":
-        return prometheus.pin(given["mgrs"], given["active_mgr"])
+        return prometheus.freeze_targets(given["mgrs"], given["active_mgr"])
     if given["state"] == "joined":
         return _use_host_conf()
     if given["state"] == "parted":
         # Also write each daemon's service to its `unit.meta`, or cephadm might remove the daemon.
-        return [*container_confs.split_into_copies(), *hosts.name_services(given["services"])]
+        return [*container_confs.split_into_copies(), *hosts.write_service_names(given["services"])]
     # The state is `open`. `unpin` undoes the state `pinned`.
-    return [*hosts.authorize(given["user"], given["public_key"]), *prometheus.unpin()]
+    return [
+        *hosts.authorize_ssh_key(given["user"], given["public_key"]),
+        *prometheus.restore_target_discovery(),
+    ]
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -124,7 +127,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         )
     actions = [] if module.check_mode else _run_step(given)
     # `settings` are the options that daemons would lose when cephadm rewrites their config files.
-    settings = hosts.file_options() if given["state"] == "parted" else {}
+    settings = hosts.options_only_in_conf() if given["state"] == "parted" else {}
     return {"changed": bool(actions), "actions": actions, "settings": settings}
 
 

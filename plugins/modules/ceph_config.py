@@ -1,7 +1,7 @@
 """Manages the given options in the mons' configuration database. Other options do not change.
 
 If the module's parameter `record` is true, we also keep a list of the options that we manage. In
-the code, `record` is that list (`owned.Owned`). `record.keep` and `record.keep_secret` add an
+the code, `record` is that list (`owned.OwnedConfig`). `record.keep` and `record.keep_secret` add an
 option to it, and `record.forget` drops one. None of these changes an option in Ceph.
 """
 
@@ -181,7 +181,7 @@ def parse_settings(entries: Sequence[Mapping[str, Any]]) -> Changes:
     }
 
 
-def mark_secrets_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
+def mark_secrets_hidden(settings: Mapping[Setting, Wanted], record: owned.OwnedConfig) -> Changes:
     """Return the settings, with each secret option marked as hidden in the output.
 
     An option is secret if its name suggests so, or if we set it as a secret earlier.
@@ -256,7 +256,7 @@ def _set(client: CephClient, setting: Setting, value: str) -> None:
 
 
 def record_planned_changes(
-    record: owned.Owned,
+    record: owned.OwnedConfig,
     settings: Mapping[Setting, Wanted],
     changes: Changes,
     current: Mapping[Setting, str],
@@ -276,7 +276,9 @@ def record_planned_changes(
 
 
 def record_applied_changes(
-    record: owned.Owned, settings: Mapping[Setting, Wanted], stored_values: Mapping[Setting, str]
+    record: owned.OwnedConfig,
+    settings: Mapping[Setting, Wanted],
+    stored_values: Mapping[Setting, str],
 ) -> None:
     """Update our list of managed Ceph options after the changes were applied.
 
@@ -293,8 +295,8 @@ def record_applied_changes(
 
 
 def roll_back_refused(
-    record: owned.Owned,
-    old_record: owned.Owned,
+    record: owned.OwnedConfig,
+    old_record: owned.OwnedConfig,
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
@@ -331,11 +333,13 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return result({}, {}, record_changed=False)
     if module.check_mode and cluster.lacks_connection_files():
         return result(
-            {}, difference({}, mark_secrets_hidden(settings, owned.Owned())), record_changed=False
+            {},
+            difference({}, mark_secrets_hidden(settings, owned.OwnedConfig())),
+            record_changed=False,
         )
     with cluster.connect(module.params) as client:
         current = observe(client)
-        record = owned.read(client) if module.params["record"] else owned.Owned()
+        record = owned.read(client) if module.params["record"] else owned.OwnedConfig()
         settings = mark_secrets_hidden(settings, record)
         changes = difference(current, settings)
         if module.check_mode:
@@ -354,7 +358,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 def _apply_and_record(
     client: CephClient,
-    old_record: owned.Owned,
+    old_record: owned.OwnedConfig,
     current: Mapping[Setting, str],
     settings: Mapping[Setting, Wanted],
     changes: Changes,
@@ -366,10 +370,10 @@ def _apply_and_record(
     - whether the list needed a correction, for example to drop an option
     - the error for each option that could not be changed
     """
-    record = owned.Owned(old_record.document())
+    record = owned.OwnedConfig(old_record.document())
     record_planned_changes(record, settings, changes, current)
     owned.write(client, old_record, record)
-    planned_record = owned.Owned(record.document())
+    planned_record = owned.OwnedConfig(record.document())
     failures = apply(client, changes)
     roll_back_refused(record, old_record, current, failures)
     # Failed removals are included: `record_applied_changes` checks whether the option is gone.

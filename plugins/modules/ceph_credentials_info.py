@@ -149,7 +149,9 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
         credentials = read_cephx_keys(client, module.params["users"])
         credentials.update(realm_keys.by_realm(client, module.params["realms"]))
         for peer in module.params["peer_tokens"]:
-            if token := mirror_tokens.read_own(client, peer["filesystem"], peer["namespace"]):
+            if token := mirror_tokens.read_local_token(
+                client, peer["filesystem"], peer["namespace"]
+            ):
                 credentials[peer["name"]] = {"token": token}
     for user in module.params["object_users"]:
         keys = _s3_keys_by_user(user, lenient=module.params["lenient"])

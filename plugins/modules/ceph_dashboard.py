@@ -136,7 +136,9 @@ def observe(client: CephClient, username: str) -> DashboardState:
     return DashboardState(
         certificate=any(config_keys.exists(client, key) for key in keys),
         users=frozenset(map(str, accounts.get("users") or ())),
-        password=config_view.given_password(login) if login.get("username") == username else "",
+        password=config_view.password_as_in_secret(login)
+        if login.get("username") == username
+        else "",
     )
 
 

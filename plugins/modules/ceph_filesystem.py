@@ -127,7 +127,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import failed_modules
 from ..module_utils.ceph.ceph_client import CephError, read_until
-from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster import cluster, commands, managed_resources
 from ..module_utils.cluster.cephfs import filesystem_removal, filesystems
 from ..module_utils.cluster.pool import pools
 from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
@@ -206,7 +206,7 @@ def _ensure_filesystem(
             # Note in the mons that we adopted the filesystem with this id, as in `taken-3`.
             text = f"{TAKEN_PREFIX}{existing[wanted['name']]['id']}"
             if deadline is not None:
-                made_objects.write_record(client, "CephFilesystem", wanted["name"], text)
+                managed_resources.write_record(client, "CephFilesystem", wanted["name"], text)
             command_log.append(f"take over filesystem {wanted['name']}")
         for command in filesystems.commands(wanted, existing.get(wanted["name"])):
             if deadline is not None:

@@ -103,10 +103,10 @@ def apply(
 
 
 def updated_record(
-    old_record: owned.Owned, added_codes: Collection[str], removed_codes: Collection[str]
-) -> owned.Owned:
+    old_record: owned.OwnedConfig, added_codes: Collection[str], removed_codes: Collection[str]
+) -> owned.OwnedConfig:
     """Return a copy of our stored list of muted codes, with codes added and removed."""
-    after = owned.Owned(old_record.document())
+    after = owned.OwnedConfig(old_record.document())
     after.mutes = (after.mutes | set(added_codes)) - set(removed_codes)
     return after
 

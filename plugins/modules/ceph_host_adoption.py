@@ -92,8 +92,8 @@ def _adopt(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
     The parameter `running` maps daemons to options, which are set in the running processes.
     Return the descriptions of the actions, and the diff.
     """
-    diff = _write(module, adoption.record_files())
-    diff += _write(module, adoption.files_without(module.params["options"]))
+    diff = _write(module, adoption.original_state_files())
+    diff += _write(module, adoption.files_after_option_move(module.params["options"]))
     actions = [f"write {entry['after_header']}" for entry in diff]
     for daemon, options in module.params["running"].items():
         current_options = running_options.collect([daemon]).get(daemon, {})
@@ -101,7 +101,7 @@ def _adopt(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
             if current_options.get(name, {}).get("value") != str(value):
                 actions.append(f"set {name} of {daemon}")
                 if not module.check_mode:
-                    running_options.change(daemon, name, str(value))
+                    running_options.set_at_runtime(daemon, name, str(value))
     return actions, diff
 
 

@@ -146,9 +146,11 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
     text = managed_file.read(cluster.CONF)
     set_aside_data_dirs = layout.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
     folders = [Path(daemon.data_dir) for daemon in daemons] + sorted(set_aside_data_dirs)
-    folders += container_setup.shared_paths(fsid, without={daemon.data_dir for daemon in daemons})
+    folders += container_setup.deletable_shared_paths(
+        fsid, without={daemon.data_dir for daemon in daemons}
+    )
     are_tools_in_use = any(_SYSTEMD.glob(_DROP_INS))
-    tools = (*map(str, container_setup.shortcuts()), *file_paths.TOOLS)
+    tools = (*map(str, container_setup.command_symlinks()), *file_paths.TOOLS)
     return State(
         conf=text,
         whose=ceph_conf.parse(text).get("global", {}).get("fsid", "").lower(),
@@ -170,7 +172,7 @@ def _keyrings() -> list[str]:
     - the files of bucket claims, and the notes of an unfinished recovery
     - the two files in which we saved the host's state before we adopted the host
     """
-    records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
+    records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_copy_path())
     state_files = map(
         str, (*records, file_paths.RECOVERY, file_paths.CEPHADM_STATE, *bucket_files.paths())
     )

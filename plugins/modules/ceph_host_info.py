@@ -725,7 +725,7 @@ def observe(
     device_timeout: float,
     cluster_timeout: float,
     secret_digests: Mapping[str, Any] | None = None,
-    restart_queue: questions.Waiting = questions.NONE_WAITING,
+    restart_queue: questions.ExtraQueries = questions.NONE_WAITING,
     *,
     speaks: bool = False,
 ) -> dict[str, Any]:
@@ -770,7 +770,7 @@ def observe(
         "mon_ports": [] if _has_mon(daemons) else listeners.collect(),
         "held_ports": [port.result() for port in held_ports],
         "system": system.collect(disks, errors),
-        "firewalls": firewall.running(),
+        "firewalls": firewall.running_firewalls(),
         "closed_ports": firewall.closed_ranges(errors),
         "devices": [device.result() for device in disks],
         "osds_lvm": [osd.result() for osd in lvm_osds],
@@ -833,7 +833,7 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "interfaces": addresses.interface_names(host_addresses),
         "reached_at": addresses.connection_address(host_addresses),
         "boot_id": addresses.boot_id(),
-        "boot_ticks": boots.ticks(),
+        "boot_ticks": boots.pid1_start_ticks(),
         "wants_reboot": boots.wants_reboot(),
         "ceph_version": "" if packages["unfinished"] else programs.version(errors),
         "packages": packages,
@@ -854,7 +854,7 @@ def _cluster(
     views: dict[str, monmap.MonView],
     timeout: float,
     secret_digests: Mapping[str, Any],
-    restart_queue: questions.Waiting,
+    restart_queue: questions.ExtraQueries,
 ) -> dict[str, Any] | None:
     """Query the cluster through the first mon in `views`, which has each mon's own status by id."""
     if not views:
@@ -901,7 +901,7 @@ def main() -> None:
     )
     params = module.params
     layout.CALLER.runtime = params["runtime"] or ""
-    restart_queue = questions.Waiting(
+    restart_queue = questions.ExtraQueries(
         params["restarting_osds"],
         params["restarting_at_once"],
         grown=params["grown_osds"],
@@ -909,7 +909,9 @@ def main() -> None:
         question=params["question"],
     )
     query = params["package_query"]
-    available_packages = installation.offers(query, params["package_repository"]) if query else None
+    available_packages = (
+        installation.available_versions(query, params["package_repository"]) if query else None
+    )
     # End this process after the timeout, because the caller has stopped waiting by then. Otherwise
     # each fact gathering would leave one more hanging process on the host.
     signal.alarm(max(0, params["timeout"]))

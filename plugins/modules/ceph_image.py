@@ -8,8 +8,9 @@ The option `state` is one of these:
 - `pruned`: remove former images
 
 The host's state file names the image in use (field `image`) and the one pulled last (`pulled`).
-Its field `packages` says that the host has switched back to packages. `host_image.record()` reads
-this file, `images.store()` updates its fields, and `image_view.RECORD` is its path.
+Its field `packages` says that the host has switched back to packages.
+`host_image.read_state_file()` reads this file, `images.update_state_file()` updates its fields, and
+`image_view.RECORD` is its path.
 """
 
 from __future__ import annotations
@@ -101,20 +102,20 @@ from ..module_utils.systemd import systemctl
 
 def _install(module: AnsibleModule) -> list[str]:
     """Install the packages that containers need, and start Docker if the host uses it."""
-    names = images.lacking_packages()
+    names = images.missing_packages()
     if names and not (module.params["install"] and installation.manager_name()):
         raise HostError(f"install {', '.join(names)} on this host, whose packages are not managed")
     if names and not module.check_mode:
-        installation.add(names)
-        if more := images.lacking_packages():
-            installation.add(more)
+        installation.install_from_host_repositories(names)
+        if more := images.missing_packages():
+            installation.install_from_host_repositories(more)
     if layout.engine() == layout.DOCKER and not module.check_mode:
         systemctl.run("start", ["docker.service"])
     return [f"install {name}" for name in names]
 
 
 def _pull_and_select(module: AnsibleModule) -> list[str]:
-    parameters, state_before = module.params, host_image.record()
+    parameters, state_before = module.params, host_image.read_state_file()
     name, should_use = parameters["name"], parameters["state"] == "used"
     if bool(parameters["username"]) != bool(parameters["password"]):
         raise HostError("ceph_secrets.registry needs the keys username and password")
@@ -134,10 +135,10 @@ def _pull_and_select(module: AnsibleModule) -> list[str]:
             managed_file.make_folder(folder, "root", 0o755)
         container_setup.install_commands()  # wrappers that run `ceph` and others from the image
         container_setup.mask_packaged_rule()  # the packages' udev rule for OSD volumes
-        images.use(image)
+        images.set_host_image(image)
     elif image != state_before.get("image"):
-        images.store(pulled=image)
-    if host_image.record() != state_before:
+        images.update_state_file(pulled=image)
+    if host_image.read_state_file() != state_before:
         actions.append(f"{'use' if should_use else 'pull'} {image['digest']}")
     return actions
 
@@ -147,18 +148,18 @@ def _switch_to_packages(module: AnsibleModule) -> list[str]:
         return []
     if not module.check_mode:
         # Remove the links to the command wrappers, and unmask the packages' udev rule.
-        for link in (*container_setup.shortcuts(), *container_setup.rule_masks()):
+        for link in (*container_setup.command_symlinks(), *container_setup.rule_masks()):
             link.unlink()
-        images.store(packages=True)
+        images.update_state_file(packages=True)
     return ["use the packages"]
 
 
 def _prune(module: AnsibleModule) -> list[str]:
-    actions = [f"remove {name}" for name in images.unused()]
+    actions = [f"remove {name}" for name in images.unused_images()]
     if actions and not module.check_mode:
         images.remove_unused()
         # On a host that is back on packages and has no container left, remove the setup for them.
-        if host_image.record().get("packages") and not layout.containers():
+        if host_image.read_state_file().get("packages") and not layout.containers():
             for path in (*container_setup.unit_paths(layout.conf_fsid()), image_view.RECORD):
                 path.unlink(missing_ok=True)
     return actions

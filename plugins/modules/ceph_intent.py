@@ -55,7 +55,7 @@ from ..module_utils.cluster import cluster, commands, intents
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     days = module.params["days"]
-    times = intents.lifetime(days) if days else {}
+    times = intents.expiry_fields(days) if days else {}
     wanted = {name: {**intent, **times} for name, intent in module.params["intents"].items()}
     if module.check_mode and cluster.lacks_connection_files():
         return _result(list(wanted), [])
@@ -64,7 +64,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         written = [name for name in wanted if stored[name] != wanted[name]]
         removed = [name for name in module.params["removed"] if stored[name] is not None]
         if days and wanted:  # this parses all entries, so it fails if any entry is invalid
-            removed += [name for name in intents.expired(client) if name not in stored]
+            removed += [name for name in intents.expired_names(client) if name not in stored]
         if not module.check_mode:
             for name in written:
                 intents.put(client, name, wanted[name])

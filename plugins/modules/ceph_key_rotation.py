@@ -139,7 +139,7 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
     with cluster.connect(given) as client:
         if given["cipher"]:
             key_rotation.prefer_type(client, given["cipher"])
-        instances = restart_checks.instances(client, daemon) if daemon else set()
+        instances = restart_checks.process_ids(client, daemon) if daemon else set()
         keys = key_rotation.begin(client, given["group"], given["users"], given["generation"])
         if _must_keep_mon_key(given):
             keys = {_MON_USER: key_rotation.active_key(client, _MON_USER)}
@@ -171,7 +171,7 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
         with cluster.connect(given) as client:
             _commit(client, given)
     if given["restarted"]:
-        restart_checks.wait_until_back(given, given["restarted"], given["instances"])
+        restart_checks.wait_for_new_process(given, given["restarted"], given["instances"])
     with cluster.connect(given) as client:
         _record_progress(client, given)
     return {}

@@ -138,7 +138,9 @@ def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
 
 def _replaces_key(entry: dict[str, Any]) -> bool:
     """Return whether a daemon that has read the old keyring must restart to get the new key."""
-    return keyring.outdates_daemon(managed_file.read(entry["path"]), entry["entity"], entry["key"])
+    return keyring.needs_restart_for_key(
+        managed_file.read(entry["path"]), entry["entity"], entry["key"]
+    )
 
 
 def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
@@ -291,7 +293,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     entries = [
-        {**entry, "path": layout.on_host(entry["path"])} for entry in module.params["keyrings"]
+        {**entry, "path": layout.to_host_path(entry["path"])} for entry in module.params["keyrings"]
     ]
     empty = [entry["path"] for entry in entries if entry["state"] == "present" and not entry["key"]]
     if empty and not module.check_mode:

@@ -119,7 +119,7 @@ class Keyrings:
             has_key = keyring.key_of(stored.get("keyring", ""), entity) == key
         if has_key:
             return False
-        if keyring.outdates_daemon(stored.get("keyring", ""), entity, key):
+        if keyring.needs_restart_for_key(stored.get("keyring", ""), entity, key):
             self.rekeyed.append(entity)
         # The Secret is owned by the daemon's resource (`object`), such as a CephFilesystem.
         cluster = self._cluster.for_daemon({"type": "", "object": entry.get("object")})

@@ -311,7 +311,7 @@ def _recording(
     after = {name: int(on) for name, on in changes.items() if name not in _ALWAYS_MANAGED_MODULES}
     before = {name: 1 - state for name, state in after.items()}
     released = [entry["name"] for entry in wanted if entry["released"]]
-    return earlier_values.recording(client, "mgr-modules", before, after, released)
+    return earlier_values.saving_original_values(client, "mgr-modules", before, after, released)
 
 
 def _change_modules(

@@ -183,7 +183,7 @@ class MirroringSetup:
     def __init__(self, session: mirror_steps.Session, parameters: Entry) -> None:
         self._session, self._client, self._parameters = session, session.client, parameters
         # The id of each existing pool and filesystem, by names such as `pool/images`.
-        self._ids = mirror_records.ids(
+        self._ids = mirror_records.pool_and_filesystem_ids(
             self._client.command("osd dump"), self._client.command("fs dump")
         )
         self._records = mirror_records.mirroring_entries(intents.read_all(self._client))
@@ -236,7 +236,8 @@ class MirroringSetup:
         mirroring = mirroring_class(self._session, name_in_ceph, record)
         if state == "present" and self._exists(name):
             mirroring.turn_on(
-                self._with_tokens_and_defaults(entry), self._ids[mirror_records.parent(name)]
+                self._with_tokens_and_defaults(entry),
+                self._ids[mirror_records.without_namespace(name)],
             )
         elif state == "present":
             self._session.do(f"turn on the mirroring of {name}", _refuse_missing)
@@ -251,7 +252,9 @@ class MirroringSetup:
 
     def _exists(self, name: str) -> bool:
         __, pool, *namespace = name.split("/")
-        if mirror_records.parent(name) not in self._ids:  # the pool or filesystem is missing
+        if (
+            mirror_records.without_namespace(name) not in self._ids
+        ):  # the pool or filesystem is missing
             return False
         return not namespace or namespace[0] in pool_removal.namespaces(pool)
 

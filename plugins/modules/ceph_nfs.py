@@ -94,7 +94,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import config_keys
 from ..module_utils.ceph.ceph_client import CephError
-from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster import cluster, commands, managed_resources
 from ..module_utils.cluster.cephfs import dead_sessions, export_changes
 from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.nfs import rados_objects
@@ -140,9 +140,11 @@ def _request_restart_for_new_pool(client: CephClient, name: str, pool_id: int) -
     That is the case if the cluster's record ends with another pool id. The request is a `REMOUNT`
     record: the orchestrator restarts the servers when its value changes.
     """
-    record = str(config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{name}") or "").strip('"')
+    record = str(config_keys.get(client, f"{managed_resources.PREFIX}{KIND}/{name}") or "").strip(
+        '"'
+    )
     if record and record.rpartition("-")[2] != str(pool_id):
-        made_objects.write_record(client, export_changes.REMOUNT, name, f"pool-{pool_id}")
+        managed_resources.write_record(client, export_changes.REMOUNT, name, f"pool-{pool_id}")
 
 
 class _Task:
@@ -173,10 +175,12 @@ class _Task:
             if not check:
                 _request_restart_for_new_pool(client, name, pool_id)
             # Write the cluster's record, and then one for each server that names its cluster.
-            made_objects.OwnerMark(client, KIND, name, pool_id, check=check).write(wanted["record"])
+            managed_resources.OwnerMark(client, KIND, name, pool_id, check=check).write(
+                wanted["record"]
+            )
             if not check:
                 for server in wanted["servers"]:
-                    made_objects.write_record(client, SERVER, server, name)
+                    managed_resources.write_record(client, SERVER, server, name)
 
     def remove(self, given: Mapping[str, Any]) -> None:
         client, check = self._client, self._check
@@ -187,13 +191,13 @@ class _Task:
                 if has_pool:
                     self.done += client.call(removal)
                 if not check:
-                    made_objects.delete_record(client, SERVER, server)
+                    managed_resources.delete_record(client, SERVER, server)
         if check:
             return
         for name in given["former_clusters"]:
             with self._isolate_errors(f"NFS cluster {name}"):
-                made_objects.delete_record(client, export_changes.REMOUNT, name)
-                made_objects.delete_record(client, KIND, name)
+                managed_resources.delete_record(client, export_changes.REMOUNT, name)
+                managed_resources.delete_record(client, KIND, name)
 
     @contextmanager
     def _isolate_errors(self, name: str) -> Iterator[None]:

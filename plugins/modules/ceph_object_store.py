@@ -158,7 +158,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster import cluster, commands, managed_resources
 from ..module_utils.cluster.pool import pools
 from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
 from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError, collect_failure
@@ -323,7 +323,7 @@ def _remove_store(
             command_log.append(command.shown)
         if not check:
             gateway_options.forget(client, name)
-            made_objects.delete_record(client, STORE_LAYOUT, name)
+            managed_resources.delete_record(client, STORE_LAYOUT, name)
     except ANY_ERROR as error:
         yield Failure(f"object store {name}", error)
 

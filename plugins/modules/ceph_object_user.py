@@ -219,7 +219,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster import cluster, commands, managed_resources
 from ..module_utils.cluster.pool import pool_removal
 from ..module_utils.cluster.rgw import object_stores, object_users
 from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
@@ -293,7 +293,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 failures.append(
                     Failure(f"user {user['name']} of object store {user['store']}", error)
                 )
-                if isinstance(error, made_objects.ForeignError):
+                if isinstance(error, managed_resources.NotOursError):
                     foreign.append({"name": user["name"], "store": user["store"]})
         failures += [
             failure
@@ -323,14 +323,18 @@ def _reconcile_account(
         if not (check or absent):
             yield Failure(subject, "there is no such object store")
         return
-    record = made_objects.OwnerMark(client, accounts.KIND, key, pool_id, check=check)
+    record = managed_resources.OwnerMark(client, accounts.KIND, key, pool_id, check=check)
     # In check mode the removed users still exist, but must not block the account's removal.
     leaving = [user["name"] for user in module.params["removed"]] if check else []
     try:
-        pending = accounts.removal(account, leaving) if absent else accounts.plan(account, record)
+        pending = (
+            accounts.removal_commands(account, leaving)
+            if absent
+            else accounts.setup_commands(account, record)
+        )
         _run(account, pending, command_log, check=check)
         if absent and not check:
-            made_objects.delete_record(client, accounts.KIND, key)
+            managed_resources.delete_record(client, accounts.KIND, key)
         elif account.get("record"):
             record.write(account["record"])
             _mark_as_syncing(client, account, check=check)
@@ -358,11 +362,11 @@ def _ensure_user(
         return
     existing = None if pool_id is None else _read_user(user)
     if existing and user["account_id"] not in {"", existing.get("account_id")}:
-        raise made_objects.ForeignError(
+        raise managed_resources.NotOursError(
             "it exists outside this account. A move into an account cannot be undone, so do it "
             "with radosgw-admin, or choose another name"
         )
-    record = made_objects.OwnerMark(client, KIND, f"{store}/{name}", pool_id or 0, check=check)
+    record = managed_resources.OwnerMark(client, KIND, f"{store}/{name}", pool_id or 0, check=check)
     if user["record"]:
         _check_ownership(client, record, user, existing, check=check)
     pending = list(object_users.commands(user, existing))
@@ -388,12 +392,12 @@ def _ensure_user(
 
 
 def _lacks_keys(user: Mapping[str, Any], existing: Mapping[str, Any] | None) -> bool:
-    return bool(user["keys"]) and user["keys"] != given_keys.of_user(existing or {})
+    return bool(user["keys"]) and user["keys"] != given_keys.active_keys(existing or {})
 
 
 def _check_ownership(
     client: CephClient,
-    record: made_objects.OwnerMark,
+    record: managed_resources.OwnerMark,
     user: Mapping[str, Any],
     existing: Mapping[str, Any] | None,
     *,
@@ -403,11 +407,11 @@ def _check_ownership(
     if existing and user["proof"]:
         stored_hash = record.read().rpartition("-")[0]  # the text is `HASH-POOL_ID`
         if stored_hash in ("", NEW_MARK):  # we never finished creating or adopting this user
-            tenant_users.check(user, existing)
+            tenant_users.check_takeover(user, existing)
     # Store which tenant owns the user, in a second config-key entry. That entry is valid only
     # together with the record.
     if not check:
-        tenant_users.note(client, user)
+        tenant_users.record_tenant(client, user)
     differing = []
     if existing and not user["take_over"]:
         differing = object_users.differences(user, existing)
@@ -423,7 +427,7 @@ def _mark_as_syncing(client: CephClient, entry: Mapping[str, Any], *, check: boo
     """
     if not check and user_commands.goes_to_master(entry):
         now = str(int(time.time()))
-        made_objects.write_record(client, object_users.SENT_TO_MASTER, entry["store"], now)
+        managed_resources.write_record(client, object_users.SENT_TO_MASTER, entry["store"], now)
 
 
 def _remove_user(
@@ -449,8 +453,10 @@ def _remove_user(
                 return
             _run(user, [("user", "rm", f"--uid={name}")], command_log, check=check)
         if not check:
-            made_objects.delete_record(client, KIND, f"{store}/{name}")
-            tenant_users.note(client, user)  # `user` has no tenant here, so this deletes that entry
+            managed_resources.delete_record(client, KIND, f"{store}/{name}")
+            tenant_users.record_tenant(
+                client, user
+            )  # `user` has no tenant here, so this deletes that entry
     except ANY_ERROR as error:
         yield Failure(f"user {name} of object store {store}", error)
 

@@ -111,7 +111,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             # no longer manage, are deleted.
             managed = wanted if module.params["record"] else {}
             released = module.params["released"]
-            with earlier_values.recording(client, "full-ratios", current, managed, released):
+            with earlier_values.saving_original_values(
+                client, "full-ratios", current, managed, released
+            ):
                 apply(client, kinds, wanted)
     return result(current, kinds, wanted)
 

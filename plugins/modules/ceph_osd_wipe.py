@@ -121,10 +121,10 @@ def encrypted_partitions(
     whether it is a DB or a data device.
     """
     return {
-        device.path: [child.path for child in osd_partitions.opened(device, disks)]
+        device.path: [child.path for child in osd_partitions.open_crypt_devices(device, disks)]
         for device in disks
         if device.is_partition and device.filesystem == osd_partitions.LUKS
-        if osd_partitions.opened(device, disks) or links & set(device.links)
+        if osd_partitions.open_crypt_devices(device, disks) or links & set(device.links)
         if osd_partitions.still_belongs_to_osd(device, disks, uuid)
     }
 

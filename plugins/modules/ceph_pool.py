@@ -175,7 +175,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephError
-from ..module_utils.cluster import cluster, commands, earlier_values, made_objects
+from ..module_utils.cluster import cluster, commands, earlier_values, managed_resources
 from ..module_utils.cluster.pool import (
     crush_text,
     pool_emptying,
@@ -271,7 +271,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         has_owned_pools = any(pool["owner"] for pool in wanted)
         # Config-key entries mark the pools whose creation an interrupted run has begun.
         creations_begun = (
-            client.command("config-key dump", key=made_objects.NEW_POOL) if has_owned_pools else ()
+            client.command("config-key dump", key=managed_resources.NEW_POOL)
+            if has_owned_pools
+            else ()
         )
         pending: dict[str, list[commands.Command]] = {}
         failures: list[Failure] = []

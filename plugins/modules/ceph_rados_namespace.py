@@ -80,7 +80,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster import cluster, commands, managed_resources
 from ..module_utils.cluster.pool import pool_emptying, pool_removal
 from ..module_utils.common import program
 from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
@@ -119,7 +119,7 @@ class Namespaces:
             self._run("create", pool, name)
             return
         key, exists = f"{pool}/{name}", name in _namespace_names(pool)
-        record = made_objects.OwnerMark(
+        record = managed_resources.OwnerMark(
             self._client, KIND, key, self._pools[pool], check=self._check
         )
         record.claim(exists=exists)  # for a new namespace, this stores that we are creating it
@@ -139,7 +139,7 @@ class Namespaces:
                 raise NotEmptyError(left)
             self._run("remove", pool, name)
         if not self._check:
-            made_objects.delete_record(self._client, KIND, f"{pool}/{name}")
+            managed_resources.delete_record(self._client, KIND, f"{pool}/{name}")
 
     def _run(self, verb: str, pool: str, name: str) -> None:
         if not self._check:
@@ -148,7 +148,7 @@ class Namespaces:
 
 
 def _rbd_command(verb: str, pool: str, name: str) -> list[str]:
-    return ["rbd", "namespace", verb, *pool_removal.place_options(pool, name)]
+    return ["rbd", "namespace", verb, *pool_removal.pool_and_namespace_options(pool, name)]
 
 
 def _format_command(verb: str, pool: str, name: str) -> str:
@@ -156,7 +156,14 @@ def _format_command(verb: str, pool: str, name: str) -> str:
 
 
 def _namespace_names(pool: str) -> set[str]:
-    words = ["rbd", "namespace", "ls", *pool_removal.place_options(pool), "--format", "json"]
+    words = [
+        "rbd",
+        "namespace",
+        "ls",
+        *pool_removal.pool_and_namespace_options(pool),
+        "--format",
+        "json",
+    ]
     return {str(entry["name"]) for entry in json.loads(program.run(words, _SECONDS) or "[]")}
 
 

@@ -262,9 +262,9 @@ def _wait_for_peering(client: CephClient, osds: list[int], seconds: float) -> fl
     """
     began = time.monotonic()
     with contextlib.suppress(CephError):  # only a mgr knows placement groups
-        upgrade_checks.ask_for_reports(client, [f"osd.{osd}" for osd in osds])
+        upgrade_checks.request_pg_reports(client, [f"osd.{osd}" for osd in osds])
         readiness.wait_until_ready(
-            lambda: ProbeResult(upgrade_checks.still_peering(client, osds), {}), seconds
+            lambda: ProbeResult(upgrade_checks.peering_pgs(client, osds), {}), seconds
         )
     return time.monotonic() - began
 

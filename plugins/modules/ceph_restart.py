@@ -87,7 +87,7 @@ def _begin(params: Mapping[str, Any], daemon: str) -> list[str]:
     if not daemon.startswith(_TYPES_IN_CEPH_MAPS):
         return []
     with cluster.connect(params) as client:
-        before = restart_checks.instances(client, daemon)
+        before = restart_checks.process_ids(client, daemon)
         is_requested = f"restart/{daemon}" in intents.read_all(client)
     if before and (params["osds_need_consent"] or not daemon.startswith("osd.")):
         try:
@@ -101,7 +101,7 @@ def _begin(params: Mapping[str, Any], daemon: str) -> list[str]:
 def _finish(params: Mapping[str, Any], daemon: str) -> None:
     """Wait for a new process of a mon, mgr or OSD. Then delete the stored restart request."""
     if daemon.startswith(_TYPES_IN_CEPH_MAPS):
-        restart_checks.wait_until_back(params, daemon, params["instances"])
+        restart_checks.wait_for_new_process(params, daemon, params["instances"])
     with cluster.connect(params) as client:
         intents.remove(client, f"restart/{daemon}")
 

@@ -126,7 +126,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephError
-from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster import cluster, commands, managed_resources
 from ..module_utils.cluster.cephfs import subvolume_groups
 from ..module_utils.cluster.pool import pool_removal
 from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
@@ -222,7 +222,7 @@ def _ensure_group(
         )
         name = f"{group['filesystem']}/{group['name']}"
         filesystem_id = filesystem_ids.get(group["filesystem"], 0)
-        owner_mark = made_objects.OwnerMark(client, KIND, name, filesystem_id, check=check)
+        owner_mark = managed_resources.OwnerMark(client, KIND, name, filesystem_id, check=check)
         if group["record"] and not group["ours"]:
             differing = list(subvolume_groups.differences(group, existing)) if existing else []
             # This raises an error if somebody else created the group and it differs.
@@ -268,7 +268,7 @@ def _remove_group(
                 client.command(removal.prefix, target="mgr", **group_arguments)
             command_log.append(removal.shown)
         if not check:
-            made_objects.delete_record(client, KIND, f"{filesystem}/{name}")
+            managed_resources.delete_record(client, KIND, f"{filesystem}/{name}")
     except ANY_ERROR as error:
         yield Failure(f"group {name} of filesystem {filesystem}", error)
 

@@ -181,8 +181,8 @@ from ..module_utils.daemon import (
     daemon_description,
     daemon_setup,
     daemon_upgrade,
-    given_files,
     removal,
+    secret_files,
     serving_setup,
 )
 from ..module_utils.shared import daemon_types
@@ -239,30 +239,33 @@ def _with_location(entry: dict[str, Any], params: dict[str, Any]) -> Mapping[str
     if entry["state"] == "absent":
         return _with_location_for_removal(cast("DaemonRemoval", entry))
     moves = f"{kind}.{name}" in params["renewed"]
-    return daemon_description.with_host_paths(
-        entry, container_setup.place_for(kind, name, fsid, moves=moves)
+    return daemon_description.translate_to_host_paths(
+        entry, container_setup.target_place(kind, name, fsid, moves=moves)
     )
 
 
 def _with_location_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
-    place = layout.of(entry["type"], entry["id"])
+    place = layout.find_daemon(entry["type"], entry["id"])
     # Rename the folder. Otherwise cephadm would list it, and the next OSD with this id would reuse
     # its start script.
     if place.fsid and entry["type"] == "osd" and entry["data"] == removal.KEEP:
         entry = {**entry, "data": removal.ASIDE}
-    return daemon_description.with_host_paths(entry, place)
+    return daemon_description.translate_to_host_paths(entry, place)
 
 
 def _prepare_runtimes(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:
     """Move daemons between packages and containers, and give containers their scripts."""
-    # `layout.of` is the place where a daemon is now, and `daemon.place` where it should be.
-    moving = [daemon for daemon in daemons if daemon.place != layout.of(daemon.type, daemon.id)]
+    # `layout.find_daemon` is the place where a daemon is now, and `daemon.place` where it should
+    # be.
+    moving = [
+        daemon for daemon in daemons if daemon.place != layout.find_daemon(daemon.type, daemon.id)
+    ]
     serving_setup.check_certificates(moving)
     for daemon in moving:
         conversion.check(daemon)
     places = [daemon.place for daemon in daemons]
     actions = [f"put {daemon.name} into {daemon.data_dir}" for daemon in moving]
-    actions += [f"write {file.path}" for file in container_setup.lacking_files(places)]
+    actions += [f"write {file.path}" for file in container_setup.missing_files(places)]
     if not module.check_mode:
         for daemon in daemons:
             if daemon in moving:
@@ -300,7 +303,7 @@ class _DaemonGroup:
             if entry["state"] == "absent":
                 self._absent.append(daemon_description.parse(entry))
             else:
-                daemon_files = given_files.files(entry, params["secrets"])
+                daemon_files = secret_files.files(entry, params["secrets"])
                 self._wanted.append(daemon_description.parse(entry, [*files, *daemon_files]))
 
     def remove(self) -> None:
@@ -379,11 +382,11 @@ def _start_daemons(
     # `described`, so that a later plan can show what has changed.
     descriptions = module.params["descriptions"]
     all_daemons = []
-    for daemon in map(daemon_setup.fill_from_record, wanted_daemons):
+    for daemon in map(daemon_setup.fill_from_state_file, wanted_daemons):
         stored = records.read(daemon.type, daemon.id)
         described = stored.description_for(daemon.record, descriptions)
         all_daemons.append(replace(daemon, described=described))
-    waiting = daemon_setup.with_postponed_restart(all_daemons)  # they may not restart now
+    waiting = daemon_setup.daemons_with_postponed_restart(all_daemons)  # they may not restart now
     daemons = [daemon for daemon in all_daemons if daemon not in waiting]
     program.require(sorted({daemon.program for daemon in daemons}))
     conf = daemon_setup.Conf(module.params["conf"], module.params["conf_defaults"])

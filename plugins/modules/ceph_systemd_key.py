@@ -66,7 +66,7 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
     if user in ("mon.", "client.admin"):
         shared = [ETC / "ceph.client.admin.keyring", ETC / "ceph.mon.keyring"]
         # `cephadm shell` uses this copy of the admin keyring.
-        shared.append(layout.DATA / layout.fsid() / "config" / shared[0].name)
+        shared.append(layout.DATA / layout.container_cluster_fsid() / "config" / shared[0].name)
         return _keyrings_with_new_key(
             [*shared, *(mon.folder / "keyring" for mon in layout.daemons_with_data_folder("mon"))],
             user,
@@ -88,7 +88,7 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
 
 def _daemon_files(user: str, key: str) -> list[ManagedFile]:
     kind, daemon_id = daemon_types.of_entity(user)
-    folder = layout.of(kind.name, daemon_id).folder
+    folder = layout.find_daemon(kind.name, daemon_id).folder
     files = _keyrings_with_new_key([folder / "keyring"], user, key)
     if not files:
         raise HostError(f"{folder}/keyring has no key of {user}, so it cannot get a new one")

@@ -145,7 +145,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         entry["program"] for entry in entries if entry["state"] == "present" and entry["program"]
     }
     program.require(sorted(required_programs))
-    services = [container_services.for_containers(service) for service in services]
+    services = [container_services.adapt_to_containers(service) for service in services]
     uses_containers = container_setup.uses_containers()
     for service in services:
         # On a host with containers, the crash collector runs in a container of its own.

@@ -102,7 +102,7 @@ class _NextOsds:
     def why_waiting(self, client: CephClient) -> str:
         reason = upgrade_checks.why_next_osds_wait(client, self._restarted, self._osds)
         if reason and time.monotonic() >= self._next_request:
-            upgrade_checks.ask_for_reports(client, self._restarted)
+            upgrade_checks.request_pg_reports(client, self._restarted)
             self._next_request = time.monotonic() + _SECONDS_BETWEEN_REPORTS
         return reason
 
@@ -111,7 +111,9 @@ def _wait_for_daemons(module: AnsibleModule) -> dict[str, Any]:
     given, start = module.params, time.monotonic()
     daemons, version, next_osds = given["daemons"], given["version"], given["next_osds"]
     problem = _wait(
-        given, lambda client: upgrade_checks.why_not_back(client, daemons, version), given["wait"]
+        given,
+        lambda client: upgrade_checks.why_not_rejoined(client, daemons, version),
+        given["wait"],
     )
     waited = time.monotonic() - start
     if problem:

@@ -1,7 +1,8 @@
 """Each writer of a file or a command gets all awkward values, and its reader gets them back.
 
 `awkward` has values that need quoting or escaping. `STEERING` are those with control characters.
-`wanted.render` fills in a template for an add-on, and `lasting.create` creates a claim's bucket.
+`wanted.render` fills in a template for an add-on, and `permanent_settings.create` creates a claim's
+bucket.
 """
 
 import configparser
@@ -13,7 +14,9 @@ from xml.etree import ElementTree as ET
 
 import pytest
 import yaml
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import lasting
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import (
+    permanent_settings,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
     pool_removal,
 )
@@ -53,7 +56,7 @@ def setting_of_unit(text, name):
 
 def test_units_of_daemons_services_and_addons():
     for value in EVERY:
-        step = daemon_description.Step(("/bin/a", value), creates="")
+        step = daemon_description.SetupCommand(("/bin/a", value), creates="")
         daemon = daemon_description.Daemon(
             "osd", "1", "", "", "", before_start=(step,), environment=(("A", value),)
         )
@@ -82,7 +85,7 @@ def words_of_bash(script, words):
 
 
 def test_scripts_of_containers_and_files_of_buckets():
-    additions = container_unit.additions(Place("rgw", "a", "f"), EVERY, (), ())
+    additions = container_unit.unit_more_file(Place("rgw", "a", "f"), EVERY, (), ())
     assert words_of_bash(additions.content, '"${options[@]}"') == list(EVERY)
     variables = {f"V{number}": value for number, value in enumerate(EVERY)}
     names = " ".join(f'"${name}"' for name in variables)
@@ -104,7 +107,10 @@ def test_labels_of_prometheus():
 
 
 def test_a_name_with_a_dash_is_no_option_of_rbd():
-    assert shlex.join(pool_removal.place_options("-v", "--help")) == "--pool=-v --namespace=--help"
+    assert (
+        shlex.join(pool_removal.pool_and_namespace_options("-v", "--help"))
+        == "--pool=-v --namespace=--help"
+    )
 
 
 def test_a_virtual_address_has_no_zone():
@@ -115,7 +121,7 @@ def test_a_virtual_address_has_no_zone():
 def test_the_placement_of_a_bucket_in_xml():
     for value in awkward.PRINTABLE:
         store = Mock()
-        lasting.create(store, {}, "a", {"bucketPlacement": value})
+        permanent_settings.create(store, {}, "a", {"bucketPlacement": value})
         body = store.s3().bucket.call_args.kwargs["body"]
         assert ET.fromstring(body).findtext("LocationConstraint") == f":{value}"  # noqa: S314
 

@@ -45,7 +45,7 @@ None of these actions changes the bucket's settings.
 """
 
 
-def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
+def add_grant(policy: Policy, bucket: str, user: str) -> Policy:
     """Return the policy with an added statement that gives the user access to the bucket.
 
     If the policy already has a statement for this purpose, nothing changes. For example, a
@@ -63,12 +63,12 @@ def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
     return {"Version": "2012-10-17", **policy, "Statement": [*_statements(policy), statement]}
 
 
-def without_grant(policy: Policy, user: str) -> Policy:
+def remove_grant(policy: Policy, user: str) -> Policy:
     remaining = [statement for statement in _statements(policy) if not _is_grant(statement, user)]
     return policy if remaining == _statements(policy) else {**policy, "Statement": remaining}
 
 
-def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
+def replace_keeping_grants(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
     """Build a new bucket policy from `text`, but keep the access of other bucket claims.
 
     Each of these claims has a statement in the old `policy`. The statement's `Sid` is the

@@ -6,8 +6,8 @@ means that a setup has finished, and `file` is the digest of the claim's environ
 `BucketEntries` keeps the bindings in the mons' config-key store.
 
 `Store.change` runs a `radosgw-admin` command, and `Store.note` adds a line to the reported changes.
-The module `lasting` handles the settings that cannot be undone: the bucket's placement, storage
-class, versioning and object lock.
+The module `permanent_settings` handles the settings that cannot be undone: the bucket's placement,
+storage class, versioning and object lock.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from ..cluster.rgw import object_stores, object_users
 from ..common.managed_file import HostError
 from ..host import bucket_files
 from ..s3 import access
-from . import lasting, policies
+from . import permanent_settings, policies
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -70,7 +70,7 @@ class Provisioning:
                 "its owner. Choose another bucketName, or use a StorageClass that names the bucket"
             )
         if owner is not None:
-            lasting.check_place(self._store, self._bucket, self._entry["config"])
+            permanent_settings.check_placement(self._store, self._bucket, self._entry["config"])
         return user, owner
 
     def _belongs_to_claim(self, owner: str) -> bool:
@@ -97,7 +97,7 @@ class Provisioning:
         user = self._ensure_user_has_key(existing_user) if existing_user else self._create_user()
         has_grant = existing_user and self._binding["ready"] and not self._entry.get("grant_again")
         if owner is None:
-            lasting.create(self._store, user, self._bucket, self._entry["config"])
+            permanent_settings.create(self._store, user, self._bucket, self._entry["config"])
         elif owner != self._user and not has_grant:
             self._grant(owner)
         self._configure(user, changed)
@@ -125,7 +125,7 @@ class Provisioning:
         owner_info = self._store.user(owner)
         if owner_info is None:
             raise HostError(f"bucket {self._bucket} belongs to no user who could grant access")
-        change = partial(policies.with_grant, bucket=self._bucket, user=self._user)
+        change = partial(policies.add_grant, bucket=self._bucket, user=self._user)
         if policies.update(self._store.s3(owner_info), self._bucket, change):
             self._store.note(f"grant {self._user} access to bucket {self._bucket}")
 
@@ -141,7 +141,7 @@ class Provisioning:
                     self._set_policy(user, undo)
                 if "bucketLifecycle" in changed:
                     self._set_lifecycle(user)
-                lasting.set_versioning_and_lock(
+                permanent_settings.set_versioning_and_lock(
                     self._store, user, self._bucket, self._entry["config"], changed
                 )
                 undo.pop_all()
@@ -155,7 +155,9 @@ class Provisioning:
         # Other claims may have been granted access to this bucket. Their users keep that access.
         guests = self._records.guests(self._binding["store"], self._bucket)
         old_policy = policies.read(s3, self._bucket)
-        if policies.update(s3, self._bucket, partial(policies.replaced, text=text, guests=guests)):
+        if policies.update(
+            s3, self._bucket, partial(policies.replace_keeping_grants, text=text, guests=guests)
+        ):
             undo.callback(policies.update, s3, self._bucket, lambda _refused: old_policy)
             self._store.note(f"set the policy of bucket {self._bucket}")
 
@@ -181,7 +183,7 @@ class Provisioning:
         if not self._binding["host"]:
             endpoint = self._store.endpoint()
             self._binding.update(host=endpoint.host, port=str(endpoint.port))
-        key_pair = access.keys_in(user)
+        key_pair = access.first_active_keys(user)
         file_digest = bucket_files.digest(self._binding, key_pair.access, key_pair.secret)
         ready_fields = {"ready": True, "config": self._entry["digests"], "file": file_digest}
         self._records.write({**self._binding, **ready_fields})

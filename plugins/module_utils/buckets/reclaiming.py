@@ -77,7 +77,7 @@ def _revoke(store: Store, bucket: str, owner: str, user: str) -> None:
     owner_info = store.user(owner)
     if not owner_info or not owner_info.get("keys"):
         return  # nobody can edit the policy; without its user, the statement allows nothing
-    if policies.update(store.s3(owner_info), bucket, partial(policies.without_grant, user=user)):
+    if policies.update(store.s3(owner_info), bucket, partial(policies.remove_grant, user=user)):
         store.note(f"revoke the access of {user} to bucket {bucket}")
 
 

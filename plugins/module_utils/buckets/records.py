@@ -11,14 +11,14 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
-from ..cluster import made_objects
+from ..cluster import managed_resources
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from ..ceph.ceph_client import CephClient
 
-_CLAIMS = f"{made_objects.PREFIX}ObjectBucketClaim/"
+_CLAIMS = f"{managed_resources.PREFIX}ObjectBucketClaim/"
 
 
 class BucketEntries:
@@ -32,7 +32,7 @@ class BucketEntries:
         self._ceph = ceph
         bucket_path = f"{claim.partition('/')[0]}/{binding['store']}/{binding['bucket']}"
         self._claim_key = f"{_CLAIMS}{claim}"
-        self._retained_key = f"{made_objects.PREFIX}RetainedBucket/{bucket_path}"
+        self._retained_key = f"{managed_resources.PREFIX}RetainedBucket/{bucket_path}"
 
     def write(self, binding: Mapping[str, Any]) -> None:
         """Store the claim's binding, if it has changed."""

@@ -134,7 +134,7 @@ class Store:
         self._done.append(f"{self.name}: {change}")
 
     def s3(self, user: Mapping[str, Any]) -> client.Client:
-        return client.Client(self.endpoint(), access.keys_in(user))
+        return client.Client(self.endpoint(), access.first_active_keys(user))
 
     def _query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
         return object_stores.parse_json(self._run(words))

@@ -207,7 +207,9 @@ class CephClient:
     def _has_taken_effect(self, prefix: str, given: Mapping[str, Any], error: CephError) -> bool:
         """Return whether a command failed only because librados has sent it twice."""
         try:
-            return repeated_commands.is_done(self._query_or_none, prefix, given, error.errno)
+            return repeated_commands.has_taken_effect(
+                self._query_or_none, prefix, given, error.errno
+            )
         except (CephError, KeyError, TypeError):
             return False  # without proof, the command's own error stands
 

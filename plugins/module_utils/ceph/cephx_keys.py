@@ -124,7 +124,7 @@ def types_to_accept(
     ]
 
 
-def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's answer
+def retry_while_type_refused(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's answer
     """Call a function that creates a key. Retry for up to 30 s if the mons refuse the key type.
 
     After a key type is allowed, the mons still refuse it for a few seconds.

@@ -27,7 +27,7 @@ def describe_settings(
     `ownership_record` lists the options that we set, and says which of them are secret.
     A value also counts as secret if `secrets` has its digest, or its `SECTION/NAME`.
     """
-    names = owned.Owned(ownership_record).secret_names()
+    names = owned.OwnedConfig(ownership_record).secret_names()
     return [_describe_setting(setting, names, secrets) for setting in dump]
 
 
@@ -63,7 +63,7 @@ def normalize_record(written: object) -> dict[str, Any]:
 
     The result may be empty.
     """
-    return owned.Owned(written).document()
+    return owned.OwnedConfig(written).document()
 
 
 def login_entry(username: str, password: str) -> dict[str, str]:
@@ -79,7 +79,7 @@ def login_entry(username: str, password: str) -> dict[str, str]:
     return entry
 
 
-def given_password(login: Mapping[str, Any]) -> str:
+def password_as_in_secret(login: Mapping[str, Any]) -> str:
     """Return the password of a `login_entry` as its Secret has it.
 
     An older entry may have the line break inside `password`. It is dropped here, so that the entry
@@ -111,7 +111,7 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
         "certificate": bool(dashboard_state["certificate"]),
         **chain_facts,
         "users": sorted(str(name) for name in accounts.get("users") or ()),
-        "password": owned.digest(given_password(login)) if login.get("password") else "",
+        "password": owned.digest(password_as_in_secret(login)) if login.get("password") else "",
     }
 
 

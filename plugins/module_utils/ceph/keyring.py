@@ -67,7 +67,7 @@ def render(entity: str, key: str, caps: Mapping[str, str] | None = None) -> str:
     return "\n".join(lines) + "\n"
 
 
-def outdates_daemon(text: str, entity: str, key: str) -> bool:
+def needs_restart_for_key(text: str, entity: str, key: str) -> bool:
     """Return whether a daemon that has read this keyring must restart to log in with `key`."""
     if not key or not entity.startswith(_NEED_RESTART_FOR_NEW_KEY):
         return False

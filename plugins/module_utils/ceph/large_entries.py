@@ -52,7 +52,7 @@ def get(client: CephClient, key: str) -> Any:  # noqa: ANN401 - JSON
     if not _is_index(document):
         return document
     # One dump has the index and its parts from the same moment.
-    text = joined(client.command("config-key dump", key=key)).get(key)
+    text = join_parts(client.command("config-key dump", key=key)).get(key)
     return text if text in (None, _DAMAGED) else json.loads(str(text))
 
 
@@ -63,7 +63,7 @@ def remove(client: CephClient, key: str) -> None:
         _remove_parts(client, key)
 
 
-def joined(dump: Mapping[str, str]) -> dict[str, str]:
+def join_parts(dump: Mapping[str, str]) -> dict[str, str]:
     """Return the answer of `config-key dump` with each large document whole, and without parts.
 
     If somebody has removed a part, the document is returned as a text that is no JSON.

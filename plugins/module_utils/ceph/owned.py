@@ -28,7 +28,7 @@ def digest(value: str) -> str:
     return DIGEST_PREFIX + hashlib.sha256(value.encode("utf-8", "replace")).hexdigest()
 
 
-class Owned:
+class OwnedConfig:
     """The record of what we set in a cluster.
 
     - `settings`: the values that we set, by section and name
@@ -90,7 +90,7 @@ class Owned:
             if section in table and not table[section]:
                 del table[section]
 
-    def take_back(self, section: str, name: str, old_record: Owned) -> None:
+    def take_back(self, section: str, name: str, old_record: OwnedConfig) -> None:
         """Make this record say the same about one setting as the earlier copy `old_record`.
 
         This changes only the record, and nothing in Ceph.
@@ -123,11 +123,11 @@ def _sections(json_value: object) -> dict[str, dict[str, Any]]:
     }
 
 
-def read(client: CephClient) -> Owned:
-    return Owned(large_entries.get(client, KEY))
+def read(client: CephClient) -> OwnedConfig:
+    return OwnedConfig(large_entries.get(client, KEY))
 
 
-def write(client: CephClient, before: Owned, after: Owned) -> None:
+def write(client: CephClient, before: OwnedConfig, after: OwnedConfig) -> None:
     """Store the new list of managed settings (`after`), if it differs from `before`.
 
     The list is stored in Ceph's config-key store.

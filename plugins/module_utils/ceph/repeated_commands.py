@@ -20,7 +20,7 @@ _REMOVALS = ("fs subvolumegroup rm", "rbd task add trash remove")
 """For these commands, ENOENT already shows that the object was removed."""
 
 
-def is_done(ask: Ask, prefix: str, arguments: Given, error_number: int) -> bool:
+def has_taken_effect(ask: Ask, prefix: str, arguments: Given, error_number: int) -> bool:
     """Return whether Ceph is already in the state that the failed command should produce.
 
     `ask` sends a query, and returns None if Ceph answers ENOENT.

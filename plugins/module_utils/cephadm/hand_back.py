@@ -3,10 +3,11 @@
 cephadm remains paused until it has discovered every daemon and has a service spec for each.
 
 `configure`, `enable` and `resume` are the steps, in this order. Each returns the commands that it
-ran. `take_over.wait` repeats a function, each time with a new connection, until it returns "".
+ran. `take_over.wait_while_blocked` repeats a function, each time with a new connection, until it
+returns "".
 
-`parameters` are the options of the Ansible module `ceph_cephadm`. `state.stored` returns cephadm's
-own entries in the config-key store, and `state.document` parses one of them as JSON.
+`parameters` are the options of the Ansible module `ceph_cephadm`. `state.read_config_keys` returns
+cephadm's own entries in the config-key store, and `state.parse_entry` parses one of them as JSON.
 
 `intents` are our own entries there. The entry `CEPHADM_INTENT` describes cephadm as it was when we
 took the cluster over, for example whether it was `paused`. It is {} if cephadm never managed the
@@ -28,7 +29,7 @@ from ..common import host_image
 from ..daemon import readiness
 from ..shared.stored import CEPHADM_INTENT
 from . import state, take_over
-from .take_over import orch
+from .take_over import run_orch_command
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -49,7 +50,7 @@ def configure(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
 def enable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     """Enable cephadm's mgr module in the paused state, and select it as the orchestrator."""
     earlier_mgr_map = client.command("mgr dump")
-    if not state.is_on(earlier_mgr_map):
+    if not state.is_module_enabled(earlier_mgr_map):
         if CEPHADM_INTENT not in intents.read_all(client):
             intents.put(client, CEPHADM_INTENT, {})
         _forget_former_hosts(client, parameters["hosts"])
@@ -58,19 +59,19 @@ def enable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
         take_over.wait_for_new_mgrs(parameters, earlier_mgr_map)
 
     def select_backend(new_client: CephClient) -> str:
-        orch(new_client, "set backend", module_name=state.MODULE)
+        run_orch_command(new_client, "set backend", module_name=state.MODULE)
         if not config_keys.exists(new_client, f"{state.PREFIX}ssh_identity_key"):
             new_client.command("cephadm generate-key", target="mgr")
-        orch(new_client, "pause")
+        run_orch_command(new_client, "pause")
         return ""
 
-    take_over.wait(parameters, select_backend)
+    take_over.wait_while_blocked(parameters, select_backend)
     return ["ceph mgr module enable cephadm", "ceph orch set backend cephadm"]
 
 
-def login(client: CephClient) -> dict[str, str]:
+def ssh_user_and_key(client: CephClient) -> dict[str, str]:
     """Return the user and the public key with which cephadm logs in to hosts."""
-    keys = state.stored(client)
+    keys = state.read_config_keys(client)
     return {"user": keys.get("ssh_user") or "root", "public_key": keys.get("ssh_identity_pub", "")}
 
 
@@ -91,7 +92,7 @@ def _set_image(client: CephClient) -> None:
 
     A value that is another name (alias) of the same image is left as it is.
     """
-    stored = host_image.record()
+    stored = host_image.read_state_file()
     image_names = (host_image.name(), *stored.get("aliases", ()))
     present = {
         option["section"]: option["value"]
@@ -111,8 +112,8 @@ def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
 
     `orch host rm --offline` is not used: it would purge the OSDs whose ids such a host once had.
     """
-    keys = state.stored(client)
-    inventory = state.document(keys, "inventory")
+    keys = state.read_config_keys(client)
+    inventory = state.parse_entry(keys, "inventory")
     names = _cephadm_host_names(inventory, hosts).values()
     if inventory.keys() - names:
         config_keys.put(
@@ -131,8 +132,8 @@ def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
 
     If cephadm was already paused when we took the cluster over, it stays paused.
     """
-    keys = state.stored(client)
-    inventory = state.document(keys, "inventory")
+    keys = state.read_config_keys(client)
+    inventory = state.parse_entry(keys, "inventory")
     names = _cephadm_host_names(inventory, parameters["hosts"])
     actions = [
         action
@@ -142,26 +143,30 @@ def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     expected_daemons = {
         (names[host], name) for host, daemons in parameters["daemons"].items() for name in daemons
     }
-    take_over.wait(
+    take_over.wait_while_blocked(
         parameters, lambda new_client: _describe_daemon_mismatch(new_client, expected_daemons)
     )
     takeover = intents.read_all(client).get(CEPHADM_INTENT, {})
-    daemons = [daemon for daemon in orch(client, "ps") if daemon["daemon_type"] != "agent"]
+    daemons = [
+        daemon for daemon in run_orch_command(client, "ps") if daemon["daemon_type"] != "agent"
+    ]
     stored_specs = state.specs(keys)
     for name, spec in _changed_specs(daemons, stored_specs, parameters):
-        orch(client, "apply", inbuf=json.dumps(spec).encode(), format="plain")
+        run_orch_command(client, "apply", inbuf=json.dumps(spec).encode(), format="plain")
         actions.append(f"ceph orch apply: {name}")
     services_with_daemons = {daemon["service_name"] for daemon in daemons}
     empty_services = stored_specs.keys() - services_with_daemons
     # `changed_services` has the services whose stored spec no longer fits their daemons.
     for name in sorted(empty_services & set(parameters["changed_services"])):
-        orch(client, "rm", service_name=name)
+        run_orch_command(client, "rm", service_name=name)
     # If cephadm never managed this cluster, make it put the admin keyring on the admin hosts.
-    if not takeover and not state.document(keys, "client_keyrings"):
-        orch(client, "client-keyring set", entity="client.admin", placement="label:_admin")
+    if not takeover and not state.parse_entry(keys, "client_keyrings"):
+        run_orch_command(
+            client, "client-keyring set", entity="client.admin", placement="label:_admin"
+        )
     _clear_strays(client)
     if not takeover.get("paused"):
-        orch(client, "resume")
+        run_orch_command(client, "resume")
         actions.append("ceph orch resume")
     return actions
 
@@ -176,7 +181,7 @@ def _clear_strays(client: CephClient) -> None:
         codes = [
             code for code in client.command("health")["checks"] if code.startswith("CEPHADM_STRAY")
         ]
-        orch(client, "ps", refresh=bool(codes))
+        run_orch_command(client, "ps", refresh=bool(codes))
         time.sleep(_REFRESH_SECONDS if codes else 0)
         return readiness.ProbeResult(codes, {})
 
@@ -195,7 +200,9 @@ def _add_host(
     """Add a host to cephadm. If cephadm knows it already, check that it can use the host."""
     try:
         if name not in inventory:
-            orch(client, "host add", hostname=name, addr=host["address"], labels=host["labels"])
+            run_orch_command(
+                client, "host add", hostname=name, addr=host["address"], labels=host["labels"]
+            )
             return [f"ceph orch host add {name} {host['address']}"]
         client.command("cephadm check-host", target="mgr", host=name)
     except CephError as error:
@@ -208,10 +215,12 @@ def _add_host(
 
 
 def _describe_daemon_mismatch(client: CephClient, wanted: set[tuple[str, str]]) -> str:
-    reported = {(daemon["hostname"], daemon["daemon_name"]) for daemon in orch(client, "ps")}
+    reported = {
+        (daemon["hostname"], daemon["daemon_name"]) for daemon in run_orch_command(client, "ps")
+    }
     if reported == wanted:
         return ""
-    orch(client, "ps", refresh=True)
+    run_orch_command(client, "ps", refresh=True)
     time.sleep(_REFRESH_SECONDS)
     names = ", ".join(f"{name} on {host}" for host, name in sorted(reported ^ wanted)[:8])
     return f"cephadm stays paused, because `ceph orch ps` is wrong about {names}"

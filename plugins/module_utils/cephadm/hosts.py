@@ -21,49 +21,57 @@ if TYPE_CHECKING:
 _ONLY_FOR_FILES = ("keyring", "admin_socket", "public_addrv", "mon_initial_members", "log_file")
 
 
-def file_options() -> dict[str, dict[str, str]]:
+def options_only_in_conf() -> dict[str, dict[str, str]]:
     """Return the options that daemons would lose when cephadm rewrites their `config` files.
 
     These are the options that we added to the host's ceph.conf, by daemon. Options that make sense
     only in a file (`_ONLY_FOR_FILES`) are left out.
     """
-    conf_text, options = layout.text_of(layout.CONF), {}
+    conf_text, options = layout.read_text_or_empty(layout.CONF), {}
     for daemon in layout.daemons_with_data_folder():
         entity = daemon_types.by_name(daemon.type).entity(daemon.id)
         # Compare with the config that the daemon had before us. For a container that we created,
         # there was none. For any other daemon, it was ceph.conf without our lines.
-        original = "" if container_unit.is_ours(daemon) else conf_record.revert_our_lines(conf_text)
-        now = container_confs.options_for(entity, conf_text).items()
-        before = container_confs.options_for(entity, original).items()
+        original = (
+            ""
+            if container_unit.has_our_start_script(daemon)
+            else conf_record.revert_our_lines(conf_text)
+        )
+        now = container_confs.effective_options(entity, conf_text).items()
+        before = container_confs.effective_options(entity, original).items()
         options[entity] = {
             name: value for name, value in now - before if name not in _ONLY_FOR_FILES
         }
     return options
 
 
-def name_services(services: Mapping[str, str]) -> list[str]:
+def write_service_names(services: Mapping[str, str]) -> list[str]:
     """Write each daemon's service name to its `unit.meta`.
 
     cephadm would remove a daemon whose service has no spec.
     """
     actions = []
     for daemon in layout.containers():
-        if (wanted := services.get(daemon.name)) and wanted != container_facts.service_of(daemon):
-            meta = container_unit.meta_of(daemon)
-            file = container_unit.file(daemon, "meta", json.dumps({**meta, "service_name": wanted}))
+        if (wanted := services.get(daemon.name)) and wanted != container_facts.cephadm_service_name(
+            daemon
+        ):
+            meta = container_unit.read_unit_meta(daemon)
+            file = container_unit.unit_file(
+                daemon, "meta", json.dumps({**meta, "service_name": wanted})
+            )
             managed_file.write(file)
             actions.append(f"write {file.path}")
     return actions
 
 
-def authorize(user: str, key: str) -> list[str]:
+def authorize_ssh_key(user: str, key: str) -> list[str]:
     """Add cephadm's public SSH key to the user's `authorized_keys`. Return the actions."""
     try:
         account = pwd.getpwnam(user)
     except KeyError:
         raise HostError(f"cephadm logs in as {user}; create that user here, with sudo") from None
     path = Path(account.pw_dir, ".ssh/authorized_keys")
-    text = layout.text_of(path)
+    text = layout.read_text_or_empty(path)
     if not key or key.split()[1] in text.split():  # the key's base64 part is there already
         return []
     if path.parent.is_symlink() or path.is_symlink():  # root must not follow a user's link

@@ -46,7 +46,7 @@ def _targets(server: layout.Place, service: str) -> Path:
 def facts() -> dict[str, Any]:
     """Return the mgr addresses in the saved targets as `scraped_mgrs`, or {} if none are saved."""
     for server in _servers():
-        if text := layout.text_of(_targets(server, _MGRS)):
+        if text := layout.read_text_or_empty(_targets(server, _MGRS)):
             return {
                 "scraped_mgrs": [
                     target for group in json.loads(text) for target in group["targets"]
@@ -55,14 +55,14 @@ def facts() -> dict[str, Any]:
     return {}
 
 
-def pin(mgrs: Sequence[str], active: str) -> list[str]:
+def freeze_targets(mgrs: Sequence[str], active: str) -> list[str]:
     """Save the scrape targets to files, and point Prometheus at these files.
 
     cephadm lists only the active mgr. We list all `mgrs`, because any of them may become active.
     """
     actions = []
     for server in _servers():
-        old_conf = layout.text_of(_conf(server))
+        old_conf = layout.read_text_or_empty(_conf(server))
         new_files = {
             _targets(server, service): _fetch_targets(url, active)
             for __, url, service in _HTTP_DISCOVERY.findall(old_conf)
@@ -77,13 +77,13 @@ def pin(mgrs: Sequence[str], active: str) -> list[str]:
     return actions
 
 
-def unpin() -> list[str]:
+def restore_target_discovery() -> list[str]:
     """Restore cephadm's `prometheus.yml` from our copy, and delete the saved targets."""
     actions = []
     for server in _servers():
         copy = _conf(server).with_suffix(".cephadm")
         if copy.exists():
-            actions += _write(server, {_conf(server): layout.text_of(copy)})
+            actions += _write(server, {_conf(server): layout.read_text_or_empty(copy)})
         for path in (*copy.parent.glob("targets-*.json"), copy):
             path.unlink(missing_ok=True)
     return actions

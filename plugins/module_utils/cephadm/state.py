@@ -35,23 +35,23 @@ _FIELDS_THAT_ARE_NOT_SETTINGS = (
 )
 
 
-def is_on(mgr_dump: Mapping[str, Any] | None) -> bool:
+def is_module_enabled(mgr_dump: Mapping[str, Any] | None) -> bool:
     return MODULE in (mgr_dump or {}).get("modules", ())
 
 
-def stored(client: CephClient) -> dict[str, str]:
+def read_config_keys(client: CephClient) -> dict[str, str]:
     """Return all of cephadm's entries in the config-key store. Many contain secrets."""
     dump = client.command("config-key dump", key=PREFIX)
     return {key.removeprefix(PREFIX): text for key, text in dump.items()}
 
 
-def current(client: CephClient) -> dict[str, str]:
-    """Return cephadm's entries like `stored`, but with the current queue of OSD removals.
+def read_with_live_removal_queue(client: CephClient) -> dict[str, str]:
+    """Return cephadm's entries like `read_config_keys`, but with the current queue of OSD removals.
 
     The mgr module writes that queue to the store only in the next round of its background loop. So
     the stored queue may be outdated, and we ask the module itself if it is running.
     """
-    keys = stored(client)
+    keys = read_config_keys(client)
     with suppress(CephError):
         if client.command("mgr stat")["available"]:
             queue = client.command("orch osd rm status", target="mgr")
@@ -59,14 +59,14 @@ def current(client: CephClient) -> dict[str, str]:
     return keys
 
 
-def document(keys: Mapping[str, str], name: str) -> Any:  # noqa: ANN401 - JSON
+def parse_entry(keys: Mapping[str, str], name: str) -> Any:  # noqa: ANN401 - JSON
     """Return the parsed JSON of the entry `name`, or an empty dict if it is missing or empty."""
     return json.loads(keys.get(name) or "null") or {}
 
 
 def specs(keys: Mapping[str, str]) -> dict[str, dict[str, Any]]:
     names = (key.removeprefix("spec.") for key in keys if key.startswith("spec."))
-    return {name: document(keys, f"spec.{name}")["spec"] for name in names}
+    return {name: parse_entry(keys, f"spec.{name}")["spec"] for name in names}
 
 
 def describe(client: CephClient) -> dict[str, Any]:
@@ -74,8 +74,8 @@ def describe(client: CephClient) -> dict[str, Any]:
 
     Only the names of settings are included, because their values may be secret.
     """
-    keys = current(client)
-    hosts = document(keys, "inventory")
+    keys = read_with_live_removal_queue(client)
+    hosts = parse_entry(keys, "inventory")
     return {
         "hosts": {
             name: {"address": host.get("addr", ""), "labels": host.get("labels", [])}
@@ -99,20 +99,20 @@ def _service(spec: Mapping[str, Any]) -> dict[str, Any]:
 def takeover_blockers(
     keys: Mapping[str, str], options: Sequence[Mapping[str, Any]]
 ) -> Iterator[str]:
-    if document(keys, "upgrade_state"):
+    if parse_entry(keys, "upgrade_state"):
         yield "an upgrade is under way; let it end, or run `ceph orch upgrade stop`"
-    for osd in document(keys, "osd_remove_queue"):
+    for osd in parse_entry(keys, "osd_remove_queue"):
         number = osd["osd_id"]
         yield f"osd.{number} is being removed; wait, or run `ceph orch osd rm stop {number}`"
     for name in specs(keys):
-        if document(keys, f"spec.{name}").get("deleted"):
+        if parse_entry(keys, f"spec.{name}").get("deleted"):
             yield f"the service {name} is being removed; wait until `ceph orch ls` lacks it"
         if name == "mgmt-gateway":
             yield "mgmt-gateway needs the module; run `ceph orch rm mgmt-gateway`"
-    for name, host in document(keys, "inventory").items():
+    for name, host in parse_entry(keys, "inventory").items():
         if host.get("status") == "maintenance":
             yield f"{name} is in maintenance; run `ceph orch host maintenance exit {quote(name)}`"
-        scheduled = document(keys, f"host.{name}").get("scheduled_daemon_actions") or {}
+        scheduled = parse_entry(keys, f"host.{name}").get("scheduled_daemon_actions") or {}
         for daemon, action in scheduled.items():
             yield f"{daemon} waits for its {action}; wait, after `ceph orch resume` if it is paused"
     yield from _features_needing_module(options)

@@ -29,9 +29,12 @@ def pause(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
 
     Raise CephError if cephadm is busy with something that must end first.
     """
-    if not state.is_on(client.command("mgr dump")):
+    if not state.is_module_enabled(client.command("mgr dump")):
         return []
-    cephadm_entries, options = state.current(client), client.command("config dump")
+    cephadm_entries, options = (
+        state.read_with_live_removal_queue(client),
+        client.command("config dump"),
+    )
     if blocker := next(state.takeover_blockers(cephadm_entries, options), ""):
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {blocker}")
     # An intent is a note of ours in the mons' config-key store. If this one exists, an earlier run
@@ -41,23 +44,24 @@ def pause(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
         managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
         takeover = {
             "paused": cephadm_entries.get("pause") == "true",
-            "daemons": without_osds(parameters["daemons"]),
+            "daemons": drop_osds(parameters["daemons"]),
         }
         intents.put(client, CEPHADM_INTENT, takeover)
-    # `ceph orch pause` works only if cephadm is the orchestrator backend. `wait` retries it.
+    # `ceph orch pause` works only if cephadm is the orchestrator backend. `wait_while_blocked`
+    # retries it.
     if any(
         (option["name"], option["value"]) == (state.BACKEND, state.MODULE) for option in options
     ):
-        wait(parameters, _send_pause)
+        wait_while_blocked(parameters, _send_pause)
     return [f"write {CEPHADM_STATE}", "ceph orch pause"]
 
 
 def _send_pause(client: CephClient) -> str:
-    orch(client, "pause")
+    run_orch_command(client, "pause")
     return ""  # nothing more to wait for
 
 
-def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
+def drop_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     """Drop the OSDs from `daemons`, which has cephadm's service name by host and daemon name."""
     return {
         host: {name: service for name, service in services.items() if not name.startswith("osd.")}
@@ -68,7 +72,7 @@ def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str
 def disable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     """Unset the orchestrator backend, disable the mgr module cephadm, and wait for the mgrs."""
     before = client.command("mgr dump")
-    if not state.is_on(before):
+    if not state.is_module_enabled(before):
         return []
     client.command("config rm", who="mgr", name=state.BACKEND)
     client.command("mgr module disable", module=state.MODULE)
@@ -88,14 +92,14 @@ def wait_for_new_mgrs(parameters: Mapping[str, Any], before: Mapping[str, Any]) 
             else "a mgr is not back"
         )
 
-    wait(parameters, blocker)
+    wait_while_blocked(parameters, blocker)
 
 
-def orch(client: CephClient, words: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
+def run_orch_command(client: CephClient, words: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
     return client.command(f"orch {words}", target="mgr", **arguments)
 
 
-def wait(parameters: Mapping[str, Any], blocker: Callable[[CephClient], str]) -> None:
+def wait_while_blocked(parameters: Mapping[str, Any], blocker: Callable[[CephClient], str]) -> None:
     """Call `blocker` with a new connection each time, until it returns "" instead of a reason.
 
     Raise CephError with the last reason after the time limit, which is the parameter `wait`.

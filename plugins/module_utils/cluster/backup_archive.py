@@ -102,7 +102,7 @@ def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
     ).hexdigest()
 
 
-def is_recorded(client: CephClient, summary: Mapping[str, Any]) -> bool:
+def matches_last_backup(client: CephClient, summary: Mapping[str, Any]) -> bool:
     """Return whether the last backup that is recorded in the mons has the same content."""
     return summary["digest"] in intents.dump(client).get(intents.PREFIX + RECORD, "")
 
@@ -134,7 +134,7 @@ def pack(files: Mapping[str, bytes]) -> bytes:
     return packed.getvalue()
 
 
-def from_text(text: str) -> dict[str, bytes]:
+def unpack_base64(text: str) -> dict[str, bytes]:
     """Return the files of a decrypted archive, which is given in base64."""
     with tarfile.open(fileobj=io.BytesIO(base64.b64decode(text))) as archive:
         return {

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephClient, CephError
 from ..common import layout
-from ..mon import own_mon
+from ..mon import local_mon
 from ..shared.well_known import COMMAND_SECONDS
 
 if TYPE_CHECKING:
@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
     from ansible.module_utils.basic import AnsibleModule
 
-CONF = own_mon.CONF
-ADMIN_KEYRING = own_mon.ADMIN_KEYRING
+CONF = local_mon.CONF
+ADMIN_KEYRING = local_mon.ADMIN_KEYRING
 MON_KEYRING = "/etc/ceph/ceph.mon.keyring"
 
 
@@ -63,10 +63,12 @@ def _connect(stack: ExitStack, timeout: float) -> CephClient:
     """
     try:
         return stack.enter_context(
-            CephClient(timeout=timeout, **own_mon.fallback_client_arguments())
+            CephClient(timeout=timeout, **local_mon.fallback_client_arguments())
         )
     except CephError as error:
-        fallback = own_mon.as_mon() if error.errno in (errno.EACCES, errno.EPERM) else {}
+        fallback = (
+            local_mon.mon_user_arguments() if error.errno in (errno.EACCES, errno.EPERM) else {}
+        )
         if not fallback:
             raise
         return stack.enter_context(CephClient(timeout=timeout, **fallback))

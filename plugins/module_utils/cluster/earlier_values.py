@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 PREFIX = f"{intents.PREFIX}{EARLIER_VALUES}"
 
 
-def with_changes(
+def record_before_change(
     record: EarlierRecord, current: Mapping[str, object], wanted: Mapping[str, object]
 ) -> dict[str, Any]:
     """Return the record that must be stored before the settings get the `wanted` values.
@@ -49,7 +49,7 @@ def with_changes(
     return {**record, "values": values} if values else dict(record)
 
 
-def without(record: EarlierRecord, names: Collection[str]) -> dict[str, Any]:
+def drop_settings(record: EarlierRecord, names: Collection[str]) -> dict[str, Any]:
     """Return the record without the settings in `names`."""
     values = {name: entry for name, entry in record.get("values", {}).items() if name not in names}
     return {**record, "values": values} if "values" in record else dict(record)
@@ -77,7 +77,7 @@ def write(
 
 
 @contextmanager
-def recording(
+def saving_original_values(
     client: CephClient,
     scope: str,
     current: Mapping[str, object],
@@ -92,7 +92,11 @@ def recording(
         yield
         return
     stored = read(client)
-    record_during_change = with_changes(stored.get(scope, {}), current, wanted)
+    record_during_change = record_before_change(stored.get(scope, {}), current, wanted)
     write(client, stored, {scope: record_during_change})
     yield
-    write(client, {scope: record_during_change}, {scope: without(record_during_change, released)})
+    write(
+        client,
+        {scope: record_during_change},
+        {scope: drop_settings(record_during_change, released)},
+    )

@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 
-def commands(client: CephClient, leaving: Collection[str]) -> Iterator[Command]:
+def failover_commands(client: CephClient, leaving: Collection[str]) -> Iterator[Command]:
     """Yield the commands that fail over the active mgr and MDS daemons among `leaving`.
 
     A daemon without a standby stays active. Daemons that are failed come back as standbys.

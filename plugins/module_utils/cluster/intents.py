@@ -35,7 +35,7 @@ def get(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
     return large_entries.get(client, f"{PREFIX}{name}")
 
 
-def lifetime(days: int) -> dict[str, Any]:
+def expiry_fields(days: int) -> dict[str, Any]:
     """Return the fields that make a stored request expire after `days`."""
     return {
         "written": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
@@ -43,7 +43,7 @@ def lifetime(days: int) -> dict[str, Any]:
     }
 
 
-def expired(client: CephClient) -> list[str]:
+def expired_names(client: CephClient) -> list[str]:
     return [name for name, intent in _parse_all(dump(client)).items() if _has_expired(intent)]
 
 
@@ -70,7 +70,7 @@ def parse(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
 def _parse_all(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
     return {
         key[len(PREFIX) :]: _parse_one(key, text)
-        for key, text in large_entries.joined(dumped).items()
+        for key, text in large_entries.join_parts(dumped).items()
         if key.startswith(PREFIX)
     }
 

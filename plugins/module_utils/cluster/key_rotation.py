@@ -125,7 +125,9 @@ def rotate_client(client: CephClient, user: str, key_type: str) -> None:
     # Releases with several key types use `auth rotate`. On the others, commit a pending key.
     if cephx_keys.accepted_types(_monmap(client)):
         wanted = key_type or cephx_keys.type_of(active_key(client, user))
-        cephx_keys.with_retries(lambda: client.command("auth rotate", entity=user, key_type=wanted))
+        cephx_keys.retry_while_type_refused(
+            lambda: client.command("auth rotate", entity=user, key_type=wanted)
+        )
     else:
         _pending_key(client, user)
         commit(client, user, live=False)
@@ -161,7 +163,9 @@ def active_key(client: CephClient, user: str) -> str:
 
 
 def _pending_key(client: CephClient, user: str) -> str:
-    cephx_keys.with_retries(lambda: client.command("auth get-or-create-pending", entity=user))
+    cephx_keys.retry_while_type_refused(
+        lambda: client.command("auth get-or-create-pending", entity=user)
+    )
     # Read the key separately, because the answer to the command above can be empty.
     key = client.command("auth get", entity=user)[0].get("pending_key")
     if not key:

@@ -28,11 +28,11 @@ def wait_until_stoppable(parameters: Mapping[str, Any], daemon: str) -> None:
     _wait(parameters, f"{daemon} may not restart", lambda client: objection(client, daemon))
 
 
-def wait_until_back(parameters: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
-    """Wait until Ceph lists a new process of the daemon. `before` has its earlier `instances`."""
+def wait_for_new_process(parameters: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
+    """Wait until Ceph lists a new process of the daemon. `before` has its earlier `process_ids`."""
 
     def why_not(client: CephClient) -> str:
-        new = instances(client, daemon) - set(before)
+        new = process_ids(client, daemon) - set(before)
         return "" if new else "Ceph lists no new process of it; read its log"
 
     _wait(parameters, f"{daemon} is not back after its restart", why_not)
@@ -85,7 +85,7 @@ def objection(client: CephClient, daemon: str) -> str:
     return ""  # with one or two mons, no restart can leave a majority
 
 
-def instances(client: CephClient, daemon: str) -> set[str]:
+def process_ids(client: CephClient, daemon: str) -> set[str]:
     """Return an id for each running process of the daemon, as Ceph reports it.
 
     The id is a gid or an epoch. It changes when the daemon restarts.

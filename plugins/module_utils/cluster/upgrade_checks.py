@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 _OK_TO_STOP_SECONDS = 1.0
 
 
-def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> str:
+def why_not_rejoined(client: CephClient, daemons: Sequence[str], version: str) -> str:
     """Check that the daemons have rejoined the cluster with the Ceph version `version`.
 
     Return "" if all have rejoined. Otherwise return a message about the first missing daemon.
@@ -39,7 +39,7 @@ def _first_unlisted(client: CephClient, daemons: Sequence[str]) -> str:
     up = pg_copies.boot_epochs(client.command("osd dump")) if _osd_ids(daemons) else {}
     for daemon in daemons:
         kind, __, name = daemon.partition(".")
-        is_listed = int(name) in up if kind == "osd" else restart_checks.instances(client, daemon)
+        is_listed = int(name) in up if kind == "osd" else restart_checks.process_ids(client, daemon)
         if not is_listed:
             return daemon
     return ""
@@ -71,32 +71,34 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
     return stoppable.check_until_ok(client, osds, 1, _OK_TO_STOP_SECONDS, osd_map)[-1]["reason"]
 
 
-def still_peering(client: CephClient, osds: Sequence[int]) -> list[str]:
+def peering_pgs(client: CephClient, osds: Sequence[int]) -> list[str]:
     """Return the placement groups that have not finished peering since these OSDs came up."""
     up_since = pg_copies.boot_epochs(client.command("osd dump"))
     return [
         pg["pgid"]
         for osd in up_since.keys() & osds
-        for pg in stoppable.reports_of(client, osd)
+        for pg in stoppable.read_pg_reports(client, osd)
         if int(pg["reported_epoch"]) < up_since[osd]
         or {"peering", "activating", "stale"} & set(pg["state"].split("+"))
     ]
 
 
-def ask_for_reports(client: CephClient, restarted: Sequence[str]) -> None:
+def request_pg_reports(client: CephClient, restarted: Sequence[str]) -> None:
     """Make the placement groups of restarted OSDs report their state immediately.
 
     Normally a report takes up to 5 seconds. If an OSD refuses the command, the error is
     ignored, and the caller only waits longer.
     """
     osds = _osd_ids(restarted)
-    primaries = {pg["acting_primary"] for osd in osds for pg in stoppable.reports_of(client, osd)}
+    primaries = {
+        pg["acting_primary"] for osd in osds for pg in stoppable.read_pg_reports(client, osd)
+    }
     targets = sorted(osd for osd in {*osds, *primaries} if osd >= 0)
     client.together([("flush_pg_stats", {"target": f"osd.{osd}"}) for osd in targets])
 
 
 def _has_reported_since(client: CephClient, osd: int, epoch: int) -> bool:
-    return all(int(pg["reported_epoch"]) >= epoch for pg in stoppable.reports_of(client, osd))
+    return all(int(pg["reported_epoch"]) >= epoch for pg in stoppable.read_pg_reports(client, osd))
 
 
 def _osd_ids(daemons: Sequence[str]) -> list[int]:

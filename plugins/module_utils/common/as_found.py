@@ -38,7 +38,7 @@ def record_path() -> Path:
     return FOLDER / "host.json"
 
 
-def conf_path() -> Path:
+def conf_copy_path() -> Path:
     return FOLDER / "ceph.conf"
 
 

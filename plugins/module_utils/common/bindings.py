@@ -28,7 +28,7 @@ _START = (
 
 def start(work: Work) -> child.Child:
     """Run `work` in a child process. It gets a channel, which is a socket to this process."""
-    image = host_image.root()
+    image = host_image.mounted_root()
     if image is None:
         return child.Child(work)
     return child.Child(partial(_exec_image_python, image, pickle.dumps(work, child.PROTOCOL)))

@@ -95,7 +95,7 @@ class Lrc(Code):
         return missing
 
 
-def of_pool(pool: Mapping[str, Any], osd_map: Mapping[str, Any]) -> Code:
+def code_of_pool(pool: Mapping[str, Any], osd_map: Mapping[str, Any]) -> Code:
     profile = osd_map.get("erasure_code_profiles", {}).get(pool.get("erasure_code_profile"), {})
     size, data = int(pool["size"]), int(profile.get("k", 0))
     if profile.get("plugin") == "shec":

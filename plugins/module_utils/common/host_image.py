@@ -1,9 +1,9 @@
 """Finds the container image that provides Ceph's programs on a host without Ceph packages.
 
-Such programs run on the host, with the image's files mounted (see `image_view`). `record()` returns
-the state file that the module `ceph_image` writes on the host. Its key `image` has the `digest` of
-the image that we chose, and the `uid` and `gid` of the user `ceph` in it. Its key `packages` is
-true if the host uses packages nevertheless.
+Such programs run on the host, with the image's files mounted (see `image_view`).
+`read_state_file()` returns the state file that the module `ceph_image` writes on the host. Its key
+`image` has the `digest` of the image that we chose, and the `uid` and `gid` of the user `ceph` in
+it. Its key `packages` is true if the host uses packages nevertheless.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ _FROM_IMAGE_IF_MISSING = ("cryptsetup",)
 _STARTS_CONTAINER = re.compile(r"^ExecStart=.*\b(?:podman|docker|ceph-[a-z]+-run)\b", re.MULTILINE)
 _NAMED_IMAGE = re.compile(r"CONTAINER_IMAGE=(\S+)")
 _CANNOT_RUN = 126  # the exit code of a shell for a command that it cannot execute
-record = image_view.record
+read_state_file = image_view.record
 
 
 def name() -> str:
@@ -47,7 +47,7 @@ def name() -> str:
     If we have not chosen an image yet, as before an adoption, use the image of the existing
     daemons.
     """
-    state_file = record()
+    state_file = read_state_file()
     if "image" in state_file:
         return "" if state_file.get("packages") else str(state_file["image"]["digest"])
     ceph_containers = (
@@ -66,11 +66,11 @@ def ceph_ansible_unit(kind: str) -> str:
 
     That unit has the same name as the package's unit. Return "" if the unit starts no container.
     """
-    text = layout.text_of(layout.UNITS / daemon_types.by_name(kind).template)
+    text = layout.read_text_or_empty(layout.UNITS / daemon_types.by_name(kind).template)
     if not _STARTS_CONTAINER.search(text):
         return ""
     scripts = (word for word in text.replace("=", " ").split() if word.endswith("-run.sh"))
-    return text + "".join(layout.text_of(Path(script)) for script in scripts)
+    return text + "".join(layout.read_text_or_empty(Path(script)) for script in scripts)
 
 
 def is_ceph_ansible_container(place: layout.Place) -> bool:
@@ -82,7 +82,7 @@ def is_ceph_ansible_container(place: layout.Place) -> bool:
     return not place.fsid and bool(ceph_ansible_unit(place.type))
 
 
-def root() -> Path | None:
+def mounted_root() -> Path | None:
     """Return the folder with the image's files, or None if the host has no image."""
     with suppress(OSError):
         if image := name():
@@ -90,12 +90,12 @@ def root() -> Path | None:
     return None
 
 
-def root_with(program: str) -> Path | None:
+def root_for_program(program: str) -> Path | None:
     """Return the folder with the image's files if this program comes from the image, or None."""
     host_lacks_it = program in _FROM_IMAGE_IF_MISSING and not shutil.which(
         program, path="/usr/sbin:/sbin"
     )
-    return root() if host_lacks_it or program.startswith(_CEPH_PROGRAM_PREFIXES) else None
+    return mounted_root() if host_lacks_it or program.startswith(_CEPH_PROGRAM_PREFIXES) else None
 
 
 def has_program(image: Path, program: str) -> bool:
@@ -104,10 +104,10 @@ def has_program(image: Path, program: str) -> bool:
 
 def start_options(program: str, environment: Mapping[str, str]) -> dict[str, Any]:
     """Return the `subprocess` arguments to start a program from the image or from the host."""
-    return options_for(root_with(program), environment)
+    return subprocess_options(root_for_program(program), environment)
 
 
-def options_for(image: Path | None, environment: Mapping[str, str]) -> dict[str, Any]:
+def subprocess_options(image: Path | None, environment: Mapping[str, str]) -> dict[str, Any]:
     if image is None:
         return {"env": environment}
     return {"env": {**environment, **image_view.ENVIRONMENT}, "preexec_fn": partial(_enter, image)}
@@ -122,13 +122,13 @@ def _enter(image: Path) -> None:
         os._exit(_CANNOT_RUN)
 
 
-def ids_in(image: Path) -> tuple[int, int]:
+def ceph_uid_gid_in(image: Path) -> tuple[int, int]:
     """Return the uid and gid of `ceph` in the image. Like cephadm, read them from /var/lib/ceph."""
     home = (image / "var/lib/ceph").stat()
     return home.st_uid, home.st_gid
 
 
-def ids(owner: str, path: str | Path = "") -> tuple[int, int]:
+def uid_gid_for_file(owner: str, path: str | Path = "") -> tuple[int, int]:
     """Return the uid and gid that `owner` has for the file at `path`, or raise KeyError.
 
     The image and the packages may have different ids for `ceph`.
@@ -136,10 +136,10 @@ def ids(owner: str, path: str | Path = "") -> tuple[int, int]:
     if owner != "ceph" or not _is_read_in_container(path):
         with suppress(KeyError):
             return pwd.getpwnam(owner).pw_uid, grp.getgrnam(owner).gr_gid
-    if owner == "ceph" and (stored_image := record().get("image")):
+    if owner == "ceph" and (stored_image := read_state_file().get("image")):
         return stored_image["uid"], stored_image["gid"]
-    if owner == "ceph" and (image := root()):
-        return ids_in(image)
+    if owner == "ceph" and (image := mounted_root()):
+        return ceph_uid_gid_in(image)
     return pwd.getpwnam(owner).pw_uid, grp.getgrnam(owner).gr_gid
 
 

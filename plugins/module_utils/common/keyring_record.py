@@ -36,8 +36,8 @@ class Entry:
     before: str | None = None
 
 
-def path_of(service: str) -> Path:
-    return records.path_of(KIND, service)
+def record_path(service: str) -> Path:
+    return records.state_file_path(KIND, service)
 
 
 def build_record_file(
@@ -59,7 +59,7 @@ def build_record_file(
         return None
     document = {path: asdict(entry) for path, entry in entries.items()}
     text = json.dumps(document, indent=1, sort_keys=True) + "\n"
-    return managed_file.ManagedFile(str(path_of(service)), text, _MODE)
+    return managed_file.ManagedFile(str(record_path(service)), text, _MODE)
 
 
 def content_after_removal(service: str, path: str) -> str | None:
@@ -82,7 +82,9 @@ def _entry(
     """Return the entry to store for a keyring that we are about to write, or None for no entry."""
     exists, text = Path(file.path).exists(), managed_file.read(file.path)
     # An early version has set up the service, and wrote no record of its keyrings.
-    predates_record = exists and not previous_entry and records.path_of("service", service).exists()
+    predates_record = (
+        exists and not previous_entry and records.state_file_path("service", service).exists()
+    )
     if predates_record or (previous_entry and text == file.content):
         return previous_entry
     if text == file.content:
@@ -102,7 +104,7 @@ def _read(service: str) -> dict[str, Entry] | None:
     Return None if the file cannot be read.
     """
     try:
-        document = json.loads(path_of(service).read_bytes())
+        document = json.loads(record_path(service).read_bytes())
         return {
             str(path): Entry(entry["wrote"], entry["before"]) for path, entry in document.items()
         }

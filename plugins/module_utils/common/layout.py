@@ -90,20 +90,20 @@ class Place:
     @property
     def image(self) -> str:
         """The image that a container gets at its next start."""
-        return text_of(self.folder / "unit.image").strip() if self.fsid else ""
+        return read_text_or_empty(self.folder / "unit.image").strip() if self.fsid else ""
 
 
-def text_of(path: Path) -> str:
+def read_text_or_empty(path: Path) -> str:
     with suppress(OSError):
         return path.read_text("utf-8", "replace")
     return ""
 
 
 def conf_fsid() -> str:
-    return ceph_conf.parse(text_of(CONF)).get("global", {}).get("fsid", "").lower()
+    return ceph_conf.parse(read_text_or_empty(CONF)).get("global", {}).get("fsid", "").lower()
 
 
-def fsid() -> str:
+def container_cluster_fsid() -> str:
     """Return the fsid of this host's cluster if it has cephadm's folder, and otherwise ""."""
     fsid_folders = [path.name for path in DATA.glob("*-*") if FSID.fullmatch(path.name)]
     if not fsid_folders:
@@ -128,7 +128,7 @@ def accepts_containers() -> bool:
 
 def engines_in_use() -> Iterator[str]:
     """Yield the engine of each container."""
-    scripts = (text_of(place.folder / "unit.run") for place in containers())
+    scripts = (read_text_or_empty(place.folder / "unit.run") for place in containers())
     return (name for script in scripts for name in ENGINES if f"{name} run " in script)
 
 
@@ -138,9 +138,9 @@ def engine() -> str:
     return next(engines_in_use(), configured or PODMAN)
 
 
-def of(kind: str, daemon_id: str) -> Place:
+def find_daemon(kind: str, daemon_id: str) -> Place:
     """Return the current location of a daemon: as a container, or as a packaged daemon."""
-    container, packaged = Place(kind, daemon_id, fsid()), Place(kind, daemon_id)
+    container, packaged = Place(kind, daemon_id, container_cluster_fsid()), Place(kind, daemon_id)
     if not container.fsid:
         return packaged
     if container.folder.exists():
@@ -152,7 +152,7 @@ def of(kind: str, daemon_id: str) -> Place:
 
 def containers() -> list[Place]:
     """List all containers of the cluster, including those that we do not manage."""
-    cluster_fsid = fsid()
+    cluster_fsid = container_cluster_fsid()
     folders = sorted((DATA / cluster_fsid).glob("[a-z]*.*")) if cluster_fsid else ()
     return [_parse_cephadm_name(folder.name, cluster_fsid) for folder in folders if folder.is_dir()]
 
@@ -170,7 +170,8 @@ def is_managed(container: Place) -> bool:
     write for each daemon that we set up.
     """
     return (
-        container.type in _SAME_AS_CEPHADM or records.path_of(container.type, container.id).exists()
+        container.type in _SAME_AS_CEPHADM
+        or records.state_file_path(container.type, container.id).exists()
     )
 
 
@@ -197,14 +198,18 @@ def parse_unit_name(unit: str) -> tuple[str, str] | None:
     if not match:
         return daemon_types.parse_unit_name(unit)
     place = _parse_cephadm_name(match[2], match[1])
-    return (place.type, place.id) if place.fsid == fsid() and is_managed(place) else None
+    return (
+        (place.type, place.id)
+        if place.fsid == container_cluster_fsid() and is_managed(place)
+        else None
+    )
 
 
-def on_host(path: str) -> str:
+def to_host_path(path: str) -> str:
     """Translate `path`, a file in a daemon's folder as the daemon sees it, to the host's path."""
     for kind in daemon_types.TYPES.values():
         if daemon_id := daemon_types.extract_id(str(Path(path).parent), f"{DATA}/{kind.folders}"):
-            return str(of(kind.name, daemon_id).folder / Path(path).name)
+            return str(find_daemon(kind.name, daemon_id).folder / Path(path).name)
     return path
 
 
@@ -212,7 +217,7 @@ def is_container_path(path: str | Path) -> bool:
     return any(FSID.fullmatch(part) for part in Path(path).parts)
 
 
-def removed_folder(cluster: str) -> Path:
+def removed_daemons_folder(cluster: str) -> Path:
     """Return the folder under which the data of removed daemons is kept, in subfolders by type.
 
     `cluster` is the fsid for containers, and "" for daemons from packages.

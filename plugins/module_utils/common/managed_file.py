@@ -142,7 +142,7 @@ def uid_and_gid(owner: str, path: str | Path = "") -> tuple[int, int]:
     Raise HostError if either does not exist. Ceph's packages create the user `ceph`.
     """
     try:
-        return host_image.ids(owner, path)
+        return host_image.uid_gid_for_file(owner, path)
     except KeyError:
         raise HostError(f"there is no user {owner} here: install the package ceph-common") from None
 

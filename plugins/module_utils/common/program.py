@@ -68,7 +68,7 @@ class ProgramError(HostError):
 def require(programs: Iterable[str]) -> None:
     """Check that the programs are installed. Raise a HostError that names all missing ones."""
     missing = [name for name in programs if not _is_present(name)]
-    if missing and host_image.root_with(missing[0]):
+    if missing and host_image.root_for_program(missing[0]):
         raise HostError(f"the image {host_image.name()} lacks {', '.join(missing)}")
     if missing:
         packages = sorted({_PACKAGES.get(name, name) for name in missing})
@@ -79,7 +79,7 @@ def require(programs: Iterable[str]) -> None:
 
 
 def _is_present(name: str) -> bool:
-    image = host_image.root_with(name)
+    image = host_image.root_for_program(name)
     return host_image.has_program(image, name) if image else bool(shutil.which(name, path=_PATH))
 
 

@@ -61,7 +61,7 @@ class SetupRecord:
         return [self.damage, *changed_files] if self.damage else changed_files
 
 
-def path_of(kind: str, daemon_id: str) -> Path:
+def state_file_path(kind: str, daemon_id: str) -> Path:
     return FOLDER / f"{kind}.{daemon_id}.json"
 
 
@@ -72,7 +72,7 @@ def recorded_daemons() -> set[tuple[str, str]]:
 
 
 def read(kind: str, daemon_id: str) -> SetupRecord:
-    path = path_of(kind, daemon_id)
+    path = state_file_path(kind, daemon_id)
     try:
         return _parse_record(json.loads(path.read_bytes()))
     except FileNotFoundError:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     Sections = Mapping[str, Mapping[str, str]]
 
 
-def restored(original: str, current: str, *added: Sections) -> str:
+def restore_original_layout(original: str, current: str, *added: Sections) -> str:
     """Return the text of a ceph.conf with the current options in the original layout.
 
     - `original`: the original text, saved when the host was adopted

@@ -43,7 +43,7 @@ class Addon:
     - `free_address`: a virtual IP that no machine may have yet
 
     The add-on's state file on the host has the config hash and the digests of the files that we
-    wrote last. `records.read` and `found_addons.stored` both read that file.
+    wrote last. `records.read` and `found_addons.read_state_file` both read that file.
     """
 
     entry: Mapping[str, Any]
@@ -98,7 +98,7 @@ class Addon:
         _refuse_used_address(self.entry["free_address"])
         self._install()
         self.open_firewall()
-        previous_state = found_addons.stored(self.name)
+        previous_state = found_addons.read_state_file(self.name)
         changed = managed_file.outdated_files(self.files())
         self._write_or_roll_back(changed)
         # Store a placeholder instead of the config hash until the program has loaded its files.
@@ -120,7 +120,7 @@ class Addon:
 
     def _install(self) -> None:
         names = self.entry["packages"] if installation.manager_name() else ()
-        to_install = installation.lacking_of(names) if names else ()
+        to_install = installation.missing_packages(names) if names else ()
         if to_install:
             if not self.given["install"]:
                 raise HostError(
@@ -170,7 +170,7 @@ class Addon:
         def probe() -> readiness.ProbeResult:
             active = systemctl.show([self.unit])[self.unit].active
             why = (
-                found_addons.problem(self.entry["probe"])
+                found_addons.probe_url(self.entry["probe"])
                 if active == "active"
                 else f"it is {active}"
             )
@@ -198,7 +198,7 @@ class Addon:
             "files": files,
             "described": self.given["descriptions"].get(config_hash),
         }
-        path = records.path_of(found_addons.KIND, self.name)
+        path = records.state_file_path(found_addons.KIND, self.name)
         managed_file.write(ManagedFile(str(path), json.dumps(content, indent=1), 0o600))
 
 
@@ -226,7 +226,7 @@ def remove(name: str) -> None:
     unit = found_addons.unit(name)
     if systemctl.show([unit])[unit].loaded:
         systemctl.run("disable", [unit], "--now", seconds=2 * _SECONDS)
-    for path in found_addons.stored(name).get("files", ()):
+    for path in found_addons.read_state_file(name).get("files", ()):
         managed_file.remove(Path(path))
     systemctl.run("daemon-reload")
-    records.path_of(found_addons.KIND, name).unlink()
+    records.state_file_path(found_addons.KIND, name).unlink()

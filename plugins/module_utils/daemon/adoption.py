@@ -37,7 +37,7 @@ def facts(errors: list[str]) -> dict[str, Any]:
     try:
         record = as_found.read() or as_found.HostAsFound()
         section["moved"] = record.moved
-        section["dependent_osds"] = dependent_osds(record)
+        section["dependent_osds"] = osds_needing_drop_in(record)
         section["other_units"] = _other_units()
         section["start_commands"] = _drop_ins_with_start_commands()
     except (OSError, managed_file.HostError) as error:
@@ -45,7 +45,7 @@ def facts(errors: list[str]) -> dict[str, Any]:
     return section
 
 
-def record_files() -> list[managed_file.ManagedFile]:
+def original_state_files() -> list[managed_file.ManagedFile]:
     """Return the files that save the host's state before adoption, or [] if already saved.
 
     One file is a copy of ceph.conf. The other lists the daemons, keyrings and enabled units.
@@ -58,17 +58,19 @@ def record_files() -> list[managed_file.ManagedFile]:
     )
     # Compared with an empty record, every OSD that has our drop-in counts as created by us. An
     # earlier `orchestrator release` leaves the drop-ins of such OSDs in place.
-    created_by_us = dependent_osds(as_found.HostAsFound())
+    created_by_us = osds_needing_drop_in(as_found.HostAsFound())
     record = as_found.HostAsFound(
-        daemons={name: uuid for name, uuid in daemons().items() if name not in created_by_us},
+        daemons={name: uuid for name, uuid in daemon_uuids().items() if name not in created_by_us},
         keyrings=sorted(map(str, keyrings)),
-        links=links(),
+        links=boot_links(),
     )
     text = managed_file.read(cluster.CONF)
-    return [managed_file.ManagedFile(str(as_found.conf_path()), text, 0o600), record.file()]
+    return [managed_file.ManagedFile(str(as_found.conf_copy_path()), text, 0o600), record.file()]
 
 
-def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.ManagedFile]:
+def files_after_option_move(
+    moved: Mapping[str, Mapping[str, str]],
+) -> list[managed_file.ManagedFile]:
     """Return the files to write after options have moved from ceph.conf to the mons.
 
     `moved` has these options, by section. The result has two files:
@@ -96,23 +98,23 @@ def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.M
     ]
 
 
-def daemons() -> dict[str, str]:
+def daemon_uuids() -> dict[str, str]:
     """Return the daemons that have a data folder on this host, as a dict of name to uuid.
 
     Only OSDs have a uuid. Other daemons get "".
     """
     return {
-        f"{place.type}.{place.id}": layout.text_of(place.folder / "fsid").strip()
+        f"{place.type}.{place.id}": layout.read_text_or_empty(place.folder / "fsid").strip()
         for place in layout.daemons_with_data_folder()
     }
 
 
-def links() -> list[str]:
+def boot_links() -> list[str]:
     """List the systemd symlinks that enable Ceph's units at boot."""
     return sorted(map(str, unit_states.ETC.glob("*.wants/ceph*")))
 
 
-def dependent_osds(record: as_found.HostAsFound) -> list[str]:
+def osds_needing_drop_in(record: as_found.HostAsFound) -> list[str]:
     """List the OSDs that need our systemd drop-in to start.
 
     There are two cases:
@@ -123,10 +125,12 @@ def dependent_osds(record: as_found.HostAsFound) -> list[str]:
     The OSDs in containers that we created are listed too. `record` is the host before adoption.
     """
     own_containers = [
-        osd.name for osd in layout.daemons_with_data_folder("osd") if container_unit.is_ours(osd)
+        osd.name
+        for osd in layout.daemons_with_data_folder("osd")
+        if container_unit.has_our_start_script(osd)
     ]
     packaged_osds = []
-    for name, uuid in daemons().items():
+    for name, uuid in daemon_uuids().items():
         kind, __, number = name.partition(".")
         drop_in = unit_states.ETC / f"ceph-osd@{number}.service.d" / DROP_IN
         if kind != "osd" or not drop_in.exists():

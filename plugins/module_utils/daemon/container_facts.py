@@ -36,15 +36,15 @@ def collect() -> dict[str, Any]:
     - `own_confs`: whether any container has its own copy of ceph.conf
     - `obstacles`: what blocks a takeover
 
-    `host_image.record()` reads our state file. `host_image.root()` is the folder with the image's
-    files.
+    `host_image.read_state_file()` reads our state file. `host_image.mounted_root()` is the folder
+    with the image's files.
     """
-    saved_images, places = host_image.record(), layout.containers()
+    saved_images, places = host_image.read_state_file(), layout.containers()
     if not layout.accepts_containers():
         return {}
     image = _image_if_on_host(saved_images.get("image"))
     # If we have not chosen an image yet, as before an adoption, describe that of the daemons.
-    if "image" not in saved_images and (root := host_image.root()):
+    if "image" not in saved_images and (root := host_image.mounted_root()):
         image = images.describe(host_image.name(), host_image.name(), root)
     return {
         "engine": next(layout.engines_in_use(), ""),
@@ -53,12 +53,12 @@ def collect() -> dict[str, Any]:
         "has_commands": Path(image_view.PROGRAM).exists(),
         "image": image,
         "pulled": _image_if_on_host(saved_images.get("pulled")),
-        "unused": images.unused(),
-        "services": {place.name: service_of(place) for place in places},
+        "unused": images.unused_images(),
+        "services": {place.name: cephadm_service_name(place) for place in places},
         "others": _states(
             [place for place in places if place.type != "crash" and not layout.is_managed(place)]
         ),
-        "made_here": [place.name for place in places if container_unit.is_ours(place)],
+        "made_here": [place.name for place in places if container_unit.has_our_start_script(place)],
         "own_confs": any(container_confs.is_copy(place.folder / "config") for place in places),
         "obstacles": list(dict.fromkeys(_blockers())),
     }
@@ -89,8 +89,8 @@ def _image_if_on_host(image: dict[str, Any] | None) -> dict[str, Any] | None:
     return None
 
 
-def service_of(place: layout.Place) -> str:
-    return str(container_unit.meta_of(place).get("service_name") or "")
+def cephadm_service_name(place: layout.Place) -> str:
+    return str(container_unit.read_unit_meta(place).get("service_name") or "")
 
 
 def _blockers() -> Iterator[str]:
@@ -102,7 +102,7 @@ def _blockers() -> Iterator[str]:
         )
     elif "docker run " in "".join(map(host_image.ceph_ansible_unit, daemon_types.TYPES)):
         yield "Docker runs its daemons; first run docker-to-podman.yml of ceph-ansible"
-    elif (root := host_image.root()) and not container_setup.uses_containers():
+    elif (root := host_image.mounted_root()) and not container_setup.uses_containers():
         try:
             images.check_python(host_image.name(), root)
         except HostError as error:
@@ -117,7 +117,7 @@ def drift(place: layout.Place) -> list[str]:
     """
     wrong_paths = [] if (place.folder / "config").is_symlink() else [f"{place.folder}/config"]
     try:
-        wrong_paths += (file.path for file in container_setup.lacking_files([place]))
+        wrong_paths += (file.path for file in container_setup.missing_files([place]))
     except HostError as error:
         return [str(error)]
     return [f"{path}: {'changed' if Path(path).exists() else 'missing'}" for path in wrong_paths]
@@ -139,4 +139,4 @@ def why_outdated(place: layout.Place, unit: Unit) -> str:
 def programs() -> Programs:
     """Return the lookup for Ceph's programs: on the host, or in the image if it uses containers."""
     packaged = layout.CALLER.runtime == "packages" or not layout.accepts_containers()
-    return Programs(None if packaged else host_image.root())
+    return Programs(None if packaged else host_image.mounted_root())

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from .service_setup import Service
 
 
-def collector() -> layout.Place:
+def crash_collector_place() -> layout.Place:
     """Return the crash collector's container, or where it would be created."""
     default_place = layout.Place("crash", os.uname().nodename.partition(".")[0], layout.conf_fsid())
     return next((place for place in layout.containers() if place.type == "crash"), default_place)
@@ -27,7 +27,7 @@ def collector() -> layout.Place:
 
 def facts(errors: list[str]) -> list[dict[str, Any]]:
     """Return the facts about the host's services, including the crash collector's container."""
-    place = collector()
+    place = crash_collector_place()
     # The host is configured for containers, and has a Ceph image.
     if layout.accepts_containers() and host_image.name():
         services = found_services.collect(errors, place.unit)
@@ -50,13 +50,13 @@ def facts(errors: list[str]) -> list[dict[str, Any]]:
     return services
 
 
-def for_containers(service: Service) -> Service:
+def adapt_to_containers(service: Service) -> Service:
     """Return the service with the unit and log paths for containers, if the host uses them."""
     if not container_setup.uses_containers():
         return service
     if service.name == "crash":
         # With `as_found`, a removal would leave the unit on if it was on before our setup.
-        return replace(service, unit=collector().unit, folders=(), as_found=False)
+        return replace(service, unit=crash_collector_place().unit, folders=(), as_found=False)
     # Adapt the logrotate configuration: containers log to a folder named after the fsid.
     logs = f"/var/log/ceph/{layout.conf_fsid()}/"
     files = (
@@ -73,7 +73,7 @@ def for_containers(service: Service) -> Service:
 
 def prepare_collector() -> None:
     """Set up the crash collector's container, and disable the package's unit."""
-    place = collector()
+    place = crash_collector_place()
     container_setup.ensure([place])
     if container_setup.has_old_image(place):
         systemctl.run("stop", [place.unit])
@@ -83,7 +83,7 @@ def prepare_collector() -> None:
 
 
 def remove_collector() -> None:
-    place = collector()
+    place = crash_collector_place()
     if place.image:
         systemctl.run("disable", [place.unit], "--now")
         for folder in (layout.UNITS / f"{place.unit}.d", place.folder):

@@ -2,8 +2,9 @@
 
 A `Place` identifies a daemon and gives its paths. Its `fsid` is set only for a container.
 
-`host_image.record()` reads the host's state file. There, `image` is the Ceph image chosen for
-the host, `aliases` are other names of it, and `packages` is true if the host uses packages instead.
+`host_image.read_state_file()` reads the host's state file. There, `image` is the Ceph image chosen
+for the host, `aliases` are other names of it, and `packages` is true if the host uses packages
+instead.
 """
 
 from __future__ import annotations
@@ -35,16 +36,16 @@ _RULE_MASK = Path("/etc/udev/rules.d", _PACKAGED_RULE.name)
 
 def uses_containers() -> bool:
     """Return whether new daemons on this host are deployed as containers."""
-    saved_images = host_image.record()
+    saved_images = host_image.read_state_file()
     return "image" in saved_images and not saved_images.get("packages")
 
 
-def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> Place:
+def target_place(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> Place:
     """Return where a daemon should run: in a container, or from packages.
 
     An existing daemon is converted to the host's current runtime only if `moves` is true.
     """
-    current = layout.of(kind, daemon_id)
+    current = layout.find_daemon(kind, daemon_id)
     wanted = Place(kind, daemon_id, fsid if uses_containers() else "")
     if current == wanted or moves:
         return wanted
@@ -55,28 +56,34 @@ def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> P
 def _is_set_up(packaged: Place) -> bool:
     """Return whether the daemon is set up from packages: enabled, running, or configured by us."""
     unit = systemctl.show([packaged.unit])[packaged.unit]
-    return unit.enabled or unit.running or records.path_of(packaged.type, packaged.id).exists()
+    return (
+        unit.enabled or unit.running or records.state_file_path(packaged.type, packaged.id).exists()
+    )
 
 
-def lacking_files(places: Sequence[Place]) -> list[ManagedFile]:
+def missing_files(places: Sequence[Place]) -> list[ManagedFile]:
     """Return the files that the containers lack. Files from cephadm or an admin are preserved."""
-    files = (file for place in places if place.fsid for file in _lacking_files(place))
+    files = (file for place in places if place.fsid for file in _missing_files(place))
     return list(dict.fromkeys(files))
 
 
-def _lacking_files(place: Place) -> Iterator[ManagedFile]:
-    image = place.image or host_image.record().get("image", {}).get("digest") or host_image.name()
+def _missing_files(place: Place) -> Iterator[ManagedFile]:
+    image = (
+        place.image
+        or host_image.read_state_file().get("image", {}).get("digest")
+        or host_image.name()
+    )
     uid_gid = managed_file.uid_and_gid("ceph", place.folder)
     files = (
         *container_unit.cluster_files(place.fsid),
         *([container_unit.osd_sysctl(place.fsid)] if place.type == "osd" else []),
         *container_unit.daemon_files(place, image, uid_gid),
     )
-    yield from (file for file in files if not layout.text_of(Path(file.path)))
+    yield from (file for file in files if not layout.read_text_or_empty(Path(file.path)))
     # A start script from cephadm lacks the line (HOOK) that loads our settings. Add that line.
-    if (script := container_unit.script_of(place)) and container_unit.HOOK not in script:
+    if (script := container_unit.read_start_script(place)) and container_unit.HOOK not in script:
         try:
-            yield container_unit.file(place, "run", container_unit.with_hook(script))
+            yield container_unit.unit_file(place, "run", container_unit.add_hook(script))
         except HostError as error:
             raise HostError(f"{place.folder}: {error}; delete that file to get a new one") from None
 
@@ -88,8 +95,8 @@ def ensure(places: Sequence[Place]) -> None:
             make_cluster_folders(place.fsid)
             managed_file.make_folder(str(place.folder), "ceph", 0o700)
             if not os.path.lexists(place.folder / "config"):
-                container_confs.link(place.folder / "config")
-    files = lacking_files(places)
+                container_confs.link_to_host_conf(place.folder / "config")
+    files = missing_files(places)
     has_units = any(file.path.startswith(str(layout.UNITS)) for file in files)
     if has_units and not systemctl.show([_ROOT_TARGET])[_ROOT_TARGET].loaded:
         files.insert(0, ManagedFile(f"{layout.UNITS}/{_ROOT_TARGET}", container_unit.ROOT_TARGET))
@@ -113,7 +120,7 @@ def make_cluster_folders(fsid: str) -> None:
 def has_old_image(place: Place) -> bool:
     if not place.image or not uses_containers():
         return False
-    saved_images = host_image.record()
+    saved_images = host_image.read_state_file()
     return place.image not in (saved_images["image"]["digest"], *saved_images.get("aliases", ()))
 
 
@@ -123,8 +130,8 @@ def switch_to_host_image(place: Place) -> None:
     if not has_old_image(place):
         return
     for name in ("run", "poststop", "image"):
-        text = layout.text_of(place.folder / f"unit.{name}")
-        managed_file.write(container_unit.file(place, name, text.replace(old, new)))
+        text = layout.read_text_or_empty(place.folder / f"unit.{name}")
+        managed_file.write(container_unit.unit_file(place, name, text.replace(old, new)))
 
 
 def install_commands() -> None:
@@ -149,12 +156,16 @@ def mask_packaged_rule() -> None:
     may differ from that in the image.
     """
     if _PACKAGED_RULE.exists() and not _RULE_MASK.exists():
-        managed_file.write(ManagedFile(str(_RULE_MASK), container_unit.MARK))
+        managed_file.write(ManagedFile(str(_RULE_MASK), container_unit.FILE_HEADER))
 
 
 def rule_masks() -> list[Path]:
     """Return the path of the udev rule's mask if we wrote it: it then has only our marker line."""
-    return [_RULE_MASK] if layout.text_of(_RULE_MASK).strip() == container_unit.MARK.strip() else []
+    return (
+        [_RULE_MASK]
+        if layout.read_text_or_empty(_RULE_MASK).strip() == container_unit.FILE_HEADER.strip()
+        else []
+    )
 
 
 def _stable_python_path() -> str:
@@ -163,7 +174,7 @@ def _stable_python_path() -> str:
     return str(usual) if usual.exists() and usual.samefile(sys.executable) else sys.executable
 
 
-def shortcuts() -> list[Path]:
+def command_symlinks() -> list[Path]:
     """List the symlinks to the wrapper `in-image`, such as /usr/local/bin/ceph."""
     folders = (_BIN, Path(image_view.PROGRAM).parent)
     links = (folder / name for folder in folders for name in COMMANDS)
@@ -176,7 +187,7 @@ def unit_paths(fsid: str) -> list[Path]:
     return [*links, *rule_masks(), *(Path(file.path) for file in files)]
 
 
-def shared_paths(fsid: str, without: Collection[str]) -> list[Path]:
+def deletable_shared_paths(fsid: str, without: Collection[str]) -> list[Path]:
     """List the paths that the cluster's containers share, if they can be deleted.
 
     Return [] if any container remains, not counting those whose folders are in `without`. A

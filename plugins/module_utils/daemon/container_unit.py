@@ -8,7 +8,7 @@ A `Place` identifies one daemon. Its data is in `place.folder` on the host, whic
 mounts at `place.inside`. `place.fsid` is empty if the daemon runs from packages.
 
 `unit.more` may set two bash arrays: `options` for the container engine, and `arguments` for the
-daemon. The files that we write begin with `MARK`, if their format allows a comment.
+daemon. The files that we write begin with `FILE_HEADER`, if their format allows a comment.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
     from ..common.layout import Place
 
-MARK = "# Written by ceph_orchestrator.ceph.\n"
+FILE_HEADER = "# Written by ceph_orchestrator.ceph.\n"
 ORCH_MODULE = f"/{MGR_MODULES}/ceph_orchestrator"
 HOOK = '[ ! -e "${0%/*}/unit.more" ] || . "${0%/*}/unit.more"\n'
 _RUN_WITH_OPTIONS = ' run "${options[@]}" '
@@ -76,7 +76,9 @@ Before=ceph.target
 [Install]
 WantedBy=multi-user.target ceph.target
 """
-ROOT_TARGET = f"{MARK}[Unit]\nDescription=All of Ceph\n\n[Install]\nWantedBy=multi-user.target\n"
+ROOT_TARGET = (
+    f"{FILE_HEADER}[Unit]\nDescription=All of Ceph\n\n[Install]\nWantedBy=multi-user.target\n"
+)
 _LOGROTATE = """\
 /var/log/ceph/{fsid}/*.log {{
     daily
@@ -100,47 +102,49 @@ def cluster_files(fsid: str) -> list[ManagedFile]:
         f"/etc/logrotate.d/ceph-{fsid}": _LOGROTATE,
     }
     values = {"fsid": fsid, "home": layout.DATA / fsid, **_UNIT_SETTINGS_BY_ENGINE[layout.engine()]}
-    return [ManagedFile(path, MARK + text.format(**values)) for path, text in texts.items()]
+    return [ManagedFile(path, FILE_HEADER + text.format(**values)) for path, text in texts.items()]
 
 
 def osd_sysctl(fsid: str) -> ManagedFile:
-    text = f"{MARK}fs.aio-max-nr = 2097152\nkernel.pid_max = 4194304\n"
+    text = f"{FILE_HEADER}fs.aio-max-nr = 2097152\nkernel.pid_max = 4194304\n"
     return ManagedFile(f"/etc/sysctl.d/90-ceph-{fsid}-osd.conf", text)
 
 
-def script_of(place: Place) -> str:
-    return layout.text_of(place.folder / "unit.run") if place.fsid else ""
+def read_start_script(place: Place) -> str:
+    return layout.read_text_or_empty(place.folder / "unit.run") if place.fsid else ""
 
 
-def meta_of(place: Place) -> dict[str, Any]:
+def read_unit_meta(place: Place) -> dict[str, Any]:
     with suppress(ValueError, TypeError):
-        return dict(json.loads(layout.text_of(place.folder / "unit.meta")))
+        return dict(json.loads(layout.read_text_or_empty(place.folder / "unit.meta")))
     return {}
 
 
-def is_ours(place: Place) -> bool:
+def has_our_start_script(place: Place) -> bool:
     """Return whether we wrote the daemon's start script, and not cephadm."""
-    return script_of(place).startswith(MARK)
+    return read_start_script(place).startswith(FILE_HEADER)
 
 
-def file(place: Place, name: str, text: str) -> ManagedFile:
+def unit_file(place: Place, name: str, text: str) -> ManagedFile:
     """Return the file `unit.<name>` in the daemon's folder."""
     return ManagedFile(f"{place.folder}/unit.{name}", text, 0o600, keep=True)
 
 
 def daemon_files(place: Place, image: str, uid_gid: tuple[int, int]) -> list[ManagedFile]:
     engine, name = layout.engine(), shlex.quote(place.container)
-    stop = f"{MARK}podman stop --ignore {name} > /dev/null\n"
+    stop = f"{FILE_HEADER}podman stop --ignore {name} > /dev/null\n"
     if engine == layout.DOCKER:
-        stop = f"{MARK}! docker inspect {name} &> /dev/null || docker stop {name} > /dev/null\n"
+        stop = (
+            f"{FILE_HEADER}! docker inspect {name} &> /dev/null || docker stop {name} > /dev/null\n"
+        )
     texts = {
         "image": f"{image}\n",
         "meta": json.dumps({"service_name": _service_name(place), "ports": []}) + "\n",
         **dict.fromkeys(("created", "configured"), "cephadm reads the time of this file.\n"),
         **dict.fromkeys(("stop", "poststop"), stop),
-        "run": with_hook(_start_script(place, image, uid_gid, engine)),
+        "run": add_hook(_start_script(place, image, uid_gid, engine)),
     }
-    return [file(place, name, text) for name, text in texts.items()]
+    return [unit_file(place, name, text) for name, text in texts.items()]
 
 
 def _service_name(place: Place) -> str:
@@ -164,7 +168,7 @@ def _start_script(place: Place, image: str, uid_gid: tuple[int, int], engine: st
         sources = shlex.join(volume.partition(":")[0] for volume in _volumes(place))
         prepare = f"ls -dL {sources} > /dev/null\ndocker rm --force {name} &> /dev/null || true"
     return (
-        f"{MARK}set -e\n"
+        f"{FILE_HEADER}set -e\n"
         f"mkdir -p -m 0770 {place.sockets}\nchown {uid_gid[0]}:{uid_gid[1]} {place.sockets}\n"
         f'{prepare}\n{run} "${{arguments[@]}}"\n'
     )
@@ -172,7 +176,7 @@ def _start_script(place: Place, image: str, uid_gid: tuple[int, int], engine: st
 
 def _extra_arguments(place: Place, field: str) -> Iterator[str]:
     """Yield the extra arguments from the daemon's cephadm spec, as stored in `unit.meta`."""
-    for entry in meta_of(place).get(field) or ():
+    for entry in read_unit_meta(place).get(field) or ():
         extra = entry if isinstance(entry, dict) else {"argument": entry, "split": True}
         yield from extra["argument"].split() if extra.get("split") else [extra["argument"]]
 
@@ -228,7 +232,7 @@ def _arguments(place: Place, engine: str) -> Iterator[str]:
                 yield f"--default-{log}-to-{destination}={json.dumps(destination == sink)}"
 
 
-def with_hook(script: str) -> str:
+def add_hook(script: str) -> str:
     """Return the start script, changed to source `unit.more` and use the options set there."""
     if HOOK in script:
         return script
@@ -238,11 +242,11 @@ def with_hook(script: str) -> str:
     return f"{head}\n{HOOK}{last.replace(' run ', _RUN_WITH_OPTIONS, 1)}\n"
 
 
-def without_hook(script: str) -> str:
+def remove_hook(script: str) -> str:
     return script.replace(HOOK, "").replace(_RUN_WITH_OPTIONS, " run ")
 
 
-def in_image(place: Place, command: Sequence[str]) -> str:
+def shell_line_in_image(place: Place, command: Sequence[str]) -> str:
     """Return a shell line that runs a command in the daemon's image, with its folder mounted.
 
     `image_view.PROGRAM` is our wrapper `in-image`, which starts the container. A command from the
@@ -257,8 +261,8 @@ def in_image(place: Place, command: Sequence[str]) -> str:
 
 def osd_lines(place: Place, activation: Iterable[Sequence[str]]) -> Iterator[str]:
     """Yield the lines of `unit.more` that prepare an OSD before its container starts."""
-    if is_ours(place) or not script_of(place):
-        yield from (in_image(place, command) for command in activation)
+    if has_our_start_script(place) or not read_start_script(place):
+        yield from (shell_line_in_image(place, command) for command in activation)
     else:
         # cephadm's script has activated the OSD, and has written the key from the disk's label to
         # `keyring`. That key may be outdated, so copy `keyring.<OSD's uuid>` over it, if it exists.
@@ -266,10 +270,10 @@ def osd_lines(place: Place, activation: Iterable[Sequence[str]]) -> Iterator[str
         yield '[ ! -e "$own" ] || cp -p "$own" "$key"'
     # `ceph-osd-grow` expands the OSD if its device has grown. It is in the folder of `in-image`.
     grow = image_view.PROGRAM.replace("in-image", "ceph-osd-grow")
-    yield f"{in_image(place, (grow, place.id))} || true"
+    yield f"{shell_line_in_image(place, (grow, place.id))} || true"
 
 
-def additions(
+def unit_more_file(
     place: Place, options: Iterable[str], host_files: Iterable[str], lines: Iterable[str]
 ) -> ManagedFile:
     """Return the file `unit.more`. It mounts each existing file of `host_files` read-only."""
@@ -278,4 +282,4 @@ def additions(
         for path in host_files
     )
     all_lines = (f"options=({shlex.join(options)})", *mounts, *lines)
-    return file(place, "more", MARK + "".join(f"{line}\n" for line in all_lines))
+    return unit_file(place, "more", FILE_HEADER + "".join(f"{line}\n" for line in all_lines))

@@ -4,8 +4,8 @@ The location of the data folder decides which kind a daemon is, and the folder m
 rename. After an interruption, the daemon is therefore stopped but intact, and the next run starts
 it.
 
-`daemon.place` and `layout.of()` give a daemon's desired and current paths. Their `fsid` is set
-only for a container.
+`daemon.place` and `layout.find_daemon()` give a daemon's desired and current paths. Their `fsid` is
+set only for a container.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ def check(daemon: Daemon) -> None:
         raise HostError(
             f"{daemon.name} was left as it is: systemd knows no {daemon.unit}; install its package"
         )
-    old, new = layout.of(daemon.type, daemon.id).folder, daemon.place.folder
+    old, new = layout.find_daemon(daemon.type, daemon.id).folder, daemon.place.folder
     new_parent = next(path for path in new.parents if path.exists())
     has_data_on_disk = old.exists() and not mounts.is_tmpfs(str(old))
     if has_data_on_disk and (
@@ -57,7 +57,7 @@ def check(daemon: Daemon) -> None:
 
 def move(daemon: Daemon) -> None:
     """Stop the daemon, remove its old unit files, and move its data folder to the new path."""
-    old, new = layout.of(daemon.type, daemon.id), daemon.place
+    old, new = layout.find_daemon(daemon.type, daemon.id), daemon.place
     # Remove the daemon at its old place, but keep its data and the file that records its setup.
     # A tmpfs is unmounted further down, so that its keyrings can be saved first.
     former = [replace(daemon, fsid=old.fsid, data_dir=str(old.folder), settings=(), data="keep")]
@@ -104,11 +104,12 @@ def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
 def fix_folder_owner(daemon: Daemon) -> None:
     """Correct the owner of the daemon's folder. The uid of `ceph` may differ in the image.
 
-    This is needed only on a host for which we have chosen an image (`host_image.record()`).
+    This is needed only on a host for which we have chosen an image
+    (`host_image.read_state_file()`).
     """
     folder = Path(daemon.data_dir)
     if (
-        not host_image.record()
+        not host_image.read_state_file()
         or not folder.is_dir()
         or host_image.is_ceph_ansible_container(daemon.place)
     ):

@@ -23,7 +23,7 @@ from ..nfs import host_server
 from ..shared import arguments, daemon_types
 from ..shared.well_known import RGW_MOUNTS
 from ..systemd import systemctl
-from . import container_unit, given_files
+from . import container_unit, secret_files
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -35,7 +35,7 @@ LIMITS = {
     "memory_limit": {"type": "int", "default": 0},
     "cpu_limit": {"type": "int", "default": 0},
 }
-"""The Ansible argument spec for memory and CPU limits. `limits()` reads these arguments."""
+"""The Ansible argument spec for memory and CPU limits. `systemd_limits()` reads these arguments."""
 
 START_TIMEOUT = "TimeoutStartSec=10000"
 """systemd's start timeout for a daemon. Ceph's own units for logical volumes use the same value.
@@ -55,7 +55,7 @@ StartLimitBurst=100
 
 
 @dataclass(frozen=True)
-class Step:
+class SetupCommand:
     """A setup command that is skipped if the path `creates` exists, as in Ansible.
 
     If `staging` is set, the command writes its files into that temporary folder. After the command
@@ -90,8 +90,8 @@ class Daemon:
     program: str
     data_dir: str
     owner: str = "ceph"
-    init: tuple[Step, ...] = ()
-    before_start: tuple[Step, ...] = ()
+    init: tuple[SetupCommand, ...] = ()
+    before_start: tuple[SetupCommand, ...] = ()
     files: tuple[ManagedFile, ...] = ()
     environment: tuple[tuple[str, str], ...] = ()
     settings: tuple[tuple[str, str], ...] = ()
@@ -168,16 +168,18 @@ class Daemon:
         options += self._docker_limits()
         commands = [step.argv for step in self.before_start]
         lines = container_unit.osd_lines(self.place, commands) if commands else self.start_lines
-        return container_unit.additions(self.place, options, self._host_files(), lines)
+        return container_unit.unit_more_file(self.place, options, self._host_files(), lines)
 
     def _host_files(self) -> list[str]:
         """List the host's files that the daemon reads, such as a certificate in an option."""
         files_by_type = {"mgr": [container_unit.ORCH_MODULE], "nfs": host_server.KERBEROS_FILES}
-        options = container_confs.options_for(self.entity, layout.text_of(layout.CONF))
+        options = container_confs.effective_options(
+            self.entity, layout.read_text_or_empty(layout.CONF)
+        )
         words = re.split(r"[\s=,]", " ".join({**options, **dict(self.settings)}.values()))
         # Leave out the paths that the start script already has: the container engine refuses a
         # second mount at the same path.
-        script = container_unit.script_of(self.place)
+        script = container_unit.read_start_script(self.place)
         named_in_options = {
             word for word in words if word.startswith(_HOST_FOLDERS) and word not in script
         }
@@ -190,7 +192,7 @@ class Daemon:
 
     def _container_settings(self) -> list[str]:
         # The container exits with 143 when SIGTERM stops its daemon. That is not a failure.
-        lines = ["SuccessExitStatus=143", *limits(dict(self.resources))]
+        lines = ["SuccessExitStatus=143", *systemd_limits(dict(self.resources))]
         # Also stop the container directly, because unit.stop is missing if the daemon's folder was
         # deleted.
         is_docker = layout.engine() == layout.DOCKER
@@ -205,7 +207,7 @@ class Daemon:
             "Environment=" + arguments.in_unit(f"{name}={value}")
             for name, value in self.environment
         ]
-        lines += limits(dict(self.resources))
+        lines += systemd_limits(dict(self.resources))
         if self.mounts:
             lines.append(f"TemporaryFileSystem={RGW_MOUNTS}")
             lines += [
@@ -239,7 +241,7 @@ class Daemon:
         return ManagedFile(self.record_path, text, 0o600 if secret else 0o644, secret=secret)
 
 
-def limits(resources: Mapping[str, str]) -> list[str]:
+def systemd_limits(resources: Mapping[str, str]) -> list[str]:
     """Return systemd's settings that limit the memory and the CPU of a daemon.
 
     `memory_limit` is in bytes, and `cpu_limit` is in thousandths of a CPU. The limits apply to the
@@ -252,7 +254,7 @@ def limits(resources: Mapping[str, str]) -> list[str]:
     ]
 
 
-def with_host_paths(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
+def translate_to_host_paths(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
     """Translate the paths in a description from the daemon's view to the host's view.
 
     For a container, `data_dir` becomes the daemon's folder on the host, also in the commands.
@@ -287,7 +289,7 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         environment=sorted_pairs(entry["environment"]),
         settings=sorted_pairs(entry["settings"]),
         resources=tuple(pair for pair in sorted_pairs(entry.get("resources")) if pair[1] != "0"),
-        mounts=sorted_pairs(given_files.mounts(entry)),
+        mounts=sorted_pairs(secret_files.mounts(entry)),
         data=entry["data"],
         restart=entry.get("restart", True),
         restart_on=entry.get("restart_on", ""),
@@ -301,10 +303,10 @@ def parse_file(entry: Mapping[str, Any]) -> ManagedFile:
     return ManagedFile(entry["path"], entry["content"], int(entry["mode"], 8))
 
 
-def _step(step: Mapping[str, Any]) -> Step:
+def _step(step: Mapping[str, Any]) -> SetupCommand:
     argv = tuple(str(word) for word in step["argv"])
     staging = str(PurePosixPath(step["staging"])) if step["staging"] else ""
-    return Step(argv, step["creates"], staging)
+    return SetupCommand(argv, step["creates"], staging)
 
 
 def sorted_pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - what a record held

@@ -1,9 +1,9 @@
 """Sets up daemons as systemd units: reads the host's state, computes changes, and applies them.
 
-Each daemon has a JSON state file on the host, which names such as `records` and `_read_record` call
-its record. The file has two hashes from the last setup. The field `record` is the orchestrator's
-hash of the daemon's configuration. The field `process` covers the settings that take effect only
-after a restart.
+Each daemon has a JSON state file on the host, which names such as `records` and `_read_state_file`
+call its record. The file has two hashes from the last setup. The field `record` is the
+orchestrator's hash of the daemon's configuration. The field `process` covers the settings that take
+effect only after a restart.
 
 Some fields of a `Daemon`:
 
@@ -33,7 +33,7 @@ from . import (
     container_setup,
     container_unit,
     daemon_description,
-    given_files,
+    secret_files,
     serving,
     serving_setup,
 )
@@ -72,7 +72,7 @@ class Changes:
 
     files: list[ManagedFile] = field(default_factory=list)
     folders: list[daemon_description.Daemon] = field(default_factory=list)
-    steps: list[tuple[daemon_description.Daemon, daemon_description.Step]] = field(
+    steps: list[tuple[daemon_description.Daemon, daemon_description.SetupCommand]] = field(
         default_factory=list
     )
     reload: bool = False
@@ -110,11 +110,11 @@ def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
     return State(
         units=units,
         stuck=serving_setup.stuck_units(
-            [daemon for daemon in daemons if daemon.restart and _recorded_process(daemon)], units
+            [daemon for daemon in daemons if daemon.restart and _saved_restart_hash(daemon)], units
         ),
         files=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
         records=managed_file.outdated_files([daemon.record_file() for daemon in daemons]),
-        processes={daemon.name: _recorded_process(daemon) for daemon in daemons},
+        processes={daemon.name: _saved_restart_hash(daemon) for daemon in daemons},
         missing=frozenset(path for path in paths if not os.path.lexists(path)),
     )
 
@@ -137,17 +137,17 @@ def _former_options(daemon: daemon_description.Daemon) -> list[str]:
     if daemon.type != "rgw" or not daemon.settings:
         return []
     try:
-        former = dict(ast.literal_eval(_read_record(daemon).get("restart_on", "")))
+        former = dict(ast.literal_eval(_read_state_file(daemon).get("restart_on", "")))
     except (SyntaxError, TypeError, ValueError):
         return []
     return sorted(former.keys() - {name for name, value in daemon.settings if value})
 
 
-def _recorded_process(daemon: daemon_description.Daemon) -> str:
-    return str(_read_record(daemon).get("process", ""))
+def _saved_restart_hash(daemon: daemon_description.Daemon) -> str:
+    return str(_read_state_file(daemon).get("process", ""))
 
 
-def _read_record(daemon: daemon_description.Daemon) -> dict[str, Any]:
+def _read_state_file(daemon: daemon_description.Daemon) -> dict[str, Any]:
     try:
         record = json.loads(managed_file.read(daemon.record_path))
     except ValueError:
@@ -155,7 +155,7 @@ def _read_record(daemon: daemon_description.Daemon) -> dict[str, Any]:
     return record if isinstance(record, dict) else {}
 
 
-def with_postponed_restart(
+def daemons_with_postponed_restart(
     daemons: Sequence[daemon_description.Daemon],
 ) -> list[daemon_description.Daemon]:
     """Return the daemons that need a restart but must not be restarted now.
@@ -166,13 +166,13 @@ def with_postponed_restart(
     changed = [
         daemon
         for daemon in daemons
-        if not daemon.restart and _recorded_process(daemon) not in ("", daemon.process)
+        if not daemon.restart and _saved_restart_hash(daemon) not in ("", daemon.process)
     ]
     units = systemctl.show([daemon.unit for daemon in changed])
     return [daemon for daemon in changed if units[daemon.unit].running]
 
 
-def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
+def fill_from_state_file(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
     """Fill in a daemon's missing settings with the values from its last setup.
 
     This is for an admin who runs the Ansible role by hand and omits some settings. In a run by the
@@ -181,7 +181,7 @@ def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Da
     If the admin's settings match the saved ones, `record` is restored too. If they differ, `record`
     stays empty. This tells the orchestrator that the daemon was changed by hand.
     """
-    stored = _read_record(daemon)
+    stored = _read_state_file(daemon)
     if daemon.record or not stored.get("record"):
         return daemon
     saved_settings = {
@@ -278,16 +278,16 @@ def finish(
             managed_file.write(file)
     # Delete the files from Secrets that a started or restarted daemon no longer needs.
     for daemon in changes.starting(daemons):
-        given_files.remove_others(daemon.data_dir, daemon.files)
+        secret_files.remove_unwanted(daemon.data_dir, daemon.files)
 
 
-def _run_step(daemon: daemon_description.Daemon, step: daemon_description.Step) -> None:
+def _run_step(daemon: daemon_description.Daemon, step: daemon_description.SetupCommand) -> None:
     """Run a setup command. If it has a staging folder, then move its files into place.
 
     The file `step.creates` is moved last, so that an interrupted step runs again.
     """
     command = (
-        ("bash", "-c", container_unit.in_image(daemon.place, step.argv))
+        ("bash", "-c", container_unit.shell_line_in_image(daemon.place, step.argv))
         if daemon.fsid
         else step.argv
     )
@@ -305,7 +305,7 @@ def _run_step(daemon: daemon_description.Daemon, step: daemon_description.Step) 
     Path(step.staging).rmdir()
 
 
-def _is_step_marker(path: Path, step: daemon_description.Step) -> bool:
+def _is_step_marker(path: Path, step: daemon_description.SetupCommand) -> bool:
     return path.name == Path(step.creates).name
 
 

@@ -14,7 +14,7 @@ from ..shared.rgw_frontends import Endpoint
 TYPES = ("rgw", "nfs")
 
 
-def configured(kind: str, daemon_id: str, data_dir: str) -> list[Endpoint]:
+def configured_endpoints(kind: str, daemon_id: str, data_dir: str) -> list[Endpoint]:
     """Return the endpoints in the daemon's config files, which apply from its next start."""
     if kind == "nfs":
         text = managed_file.read(f"{data_dir}/ganesha.conf")

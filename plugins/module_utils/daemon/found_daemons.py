@@ -111,7 +111,7 @@ _SUBCLASSES: dict[str, type[Daemon]] = {
 
 
 def data_dir(kind: str, daemon_id: str) -> Path:
-    return layout.of(kind, daemon_id).folder
+    return layout.find_daemon(kind, daemon_id).folder
 
 
 def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]:
@@ -202,8 +202,13 @@ def removed_with_kept_data() -> list[dict[str, str]]:
     removed = {
         (daemon_type.name, daemon_id, match[2] or "")
         for daemon_type in daemon_types.TYPES.values()
-        for cluster in ("", layout.fsid())  # "" for packaged daemons, the fsid for containers
-        for folder in (layout.removed_folder(cluster) / daemon_type.folder).glob(f"{ASIDE_PREFIX}*")
+        for cluster in (
+            "",
+            layout.container_cluster_fsid(),
+        )  # "" for packaged daemons, the fsid for containers
+        for folder in (layout.removed_daemons_folder(cluster) / daemon_type.folder).glob(
+            f"{ASIDE_PREFIX}*"
+        )
         if (match := _REMOVED_FOLDER_NAME.fullmatch(folder.name))
         and (daemon_id := daemon_types.extract_id(match[1], daemon_type.data(daemon_types.ANY)))
     }
@@ -240,7 +245,7 @@ def _all_identities(
 
 
 def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | None) -> Daemon:
-    place, record = layout.of(kind, daemon_id), records.read(kind, daemon_id)
+    place, record = layout.find_daemon(kind, daemon_id), records.read(kind, daemon_id)
     folder = place.folder
     fallback_unit = unit_states.Unit(
         active=_UNKNOWN if states is None else "inactive", enabled=False
@@ -267,7 +272,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         daemon.data = daemon.keyring = True  # only its container sees the folder's content
     daemon.outdated = container_facts.why_outdated(place, unit)
     if unit.active == "active":
-        daemon.cannot_start = next_start.lasting_obstacle(place.unit, unit.properties)
+        daemon.cannot_start = next_start.unrepairable_start_blocker(place.unit, unit.properties)
     if isinstance(daemon, (Mon, Server)):
         daemon.running_seconds = unit.running_seconds()
     if isinstance(daemon, Osd):
@@ -275,7 +280,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         key = keyring.key_of(_read_text(folder / "keyring"), f"osd.{daemon_id}")
         daemon.key_digest = owned.digest(key) if key else ""
         daemon.changed_at = record.unit_changed_at()
-        daemon.grown, daemon.growth_error = osd_sizes.compare(daemon_id)
+        daemon.grown, daemon.growth_error = osd_sizes.check_growth(daemon_id)
     return daemon
 
 
@@ -338,7 +343,7 @@ def reserved_ports(
     open_ports = {(listener.daemon, listener.port) for listener in listening}
     for daemon in (daemon for daemon in daemons if daemon.enabled or daemon.active == "active"):
         name, folder = f"{daemon.type}.{daemon.id}", str(data_dir(daemon.type, daemon.id))
-        for port, address, _tls in endpoints.configured(daemon.type, daemon.id, folder):
+        for port, address, _tls in endpoints.configured_endpoints(daemon.type, daemon.id, folder):
             if (name, port) not in open_ports:
                 yield listeners.HeldPort(port, address, daemon=name, listens=False)
 

@@ -111,7 +111,7 @@ def restart_stuck_election_once(mon_id: str) -> None:
 
 def _call_election(mon_id: str) -> None:
     with contextlib.suppress(CephError):
-        path = str(monmap.socket_of(mon_id))
+        path = str(monmap.admin_socket_path(mon_id))
         admin_socket.send_command(path, {"prefix": "quorum enter"}, _SOCKET_SECONDS)
 
 

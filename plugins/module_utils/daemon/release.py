@@ -60,13 +60,13 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     original_state = as_found.read()
     # These OSDs cannot start without our drop-in. The `shortcuts` are our symlinks, such as
     # /usr/local/bin/ceph, that run Ceph's commands in the container image.
-    dependent_osds = adoption.dependent_osds(original_state or as_found.HostAsFound())
+    dependent_osds = adoption.osds_needing_drop_in(original_state or as_found.HostAsFound())
     files, remove = (
         [],
-        [*container_setup.shortcuts(), *_unit_files(dependent_osds), *_service_files()],
+        [*container_setup.command_symlinks(), *_unit_files(dependent_osds), *_service_files()],
     )
     if original_state:
-        new_daemons = adoption.daemons().keys() - original_state.daemons.keys()
+        new_daemons = adoption.daemon_uuids().keys() - original_state.daemons.keys()
         files = managed_file.outdated_files(
             [_restored_conf(new_daemons, returning, mons_changed=mons_changed)]
         )
@@ -77,21 +77,29 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     # Undo our additions to the start scripts (`unit.run`) of cephadm's containers: mainly a hook
     # that sources our settings from `unit.more`. `is_ours` means that we wrote `unit.run`.
     for container in layout.containers():
-        if (script := container_unit.script_of(container)) and not container_unit.is_ours(
-            container
-        ):
-            original = container_unit.file(container, "run", container_unit.without_hook(script))
+        if (
+            script := container_unit.read_start_script(container)
+        ) and not container_unit.has_our_start_script(container):
+            original = container_unit.unit_file(
+                container, "run", container_unit.remove_hook(script)
+            )
             files += managed_file.outdated_files([original])
             remove.append(container.folder / "unit.more")
     # The copy of ceph.conf from the adoption is empty if the host had none. Remove ours then,
     # unless the admin keyring stays.
-    had_no_conf = as_found.conf_path().exists() and not layout.text_of(as_found.conf_path())
+    had_no_conf = as_found.conf_copy_path().exists() and not layout.read_text_or_empty(
+        as_found.conf_copy_path()
+    )
     if layout.containers() and original_state and had_no_conf:
         admin_keyring = Path(cluster.ADMIN_KEYRING)
         keeps_admin_keyring = admin_keyring.exists() and admin_keyring not in remove
         if not keeps_admin_keyring:
             remove.append(Path(cluster.CONF))
-    forget = [*sorted(records.FOLDER.glob("*.json")), as_found.conf_path(), as_found.record_path()]
+    forget = [
+        *sorted(records.FOLDER.glob("*.json")),
+        as_found.conf_copy_path(),
+        as_found.record_path(),
+    ]
     return Changes(
         files=files,
         stop=list(_services_started_by_us()),
@@ -143,8 +151,10 @@ def _restored_conf(
         }
         for section, options in ceph_conf.parse(text).items()
     }
-    original_text = managed_file.read(str(as_found.conf_path())) or without_our_lines
-    restored = conf_restore.restored(original_text, without_our_lines, returning, needed)
+    original_text = managed_file.read(str(as_found.conf_copy_path())) or without_our_lines
+    restored = conf_restore.restore_original_layout(
+        original_text, without_our_lines, returning, needed
+    )
     return managed_file.ManagedFile(cluster.CONF, restored if text else original_text, keep=True)
 
 
@@ -203,7 +213,8 @@ def _added_keyrings(
 
 def _runs_our_crash_collector() -> bool:
     return any(
-        place.type == "crash" and container_unit.is_ours(place) for place in layout.containers()
+        place.type == "crash" and container_unit.has_our_start_script(place)
+        for place in layout.containers()
     )
 
 
@@ -223,8 +234,10 @@ def _added_links(
     targets = []
     if not new_daemons:
         targets = ["ceph.target", *(kind.target for kind in daemon_types.TYPES.values())]
-    independent_daemons = original_state.daemons.keys() - adoption.dependent_osds(original_state)
-    for link in map(Path, sorted({*adoption.links()} - {*original_state.links})):
+    independent_daemons = original_state.daemons.keys() - adoption.osds_needing_drop_in(
+        original_state
+    )
+    for link in map(Path, sorted({*adoption.boot_links()} - {*original_state.links})):
         if link.name in targets or _daemon_of(link.name) in independent_daemons:
             yield link
 

@@ -232,14 +232,14 @@ def _verify_stopped(units: Sequence[str]) -> None:
     )
 
 
-def aside_path(path: Path, fsid: str) -> Path:
+def path_for_removed_data(path: Path, fsid: str) -> Path:
     """Return an unused path for the data of a removed daemon, such as `removed-ceph-a-<fsid>-1`."""
     if layout.is_container_path(path):  # if left in place, cephadm would treat it as a daemon
         # The path is /var/lib/ceph/<fsid>/mon.a. Move it to the cluster's folder for removed
         # daemons, under the name that it has inside the container: mon/ceph-a.
         kind, __, daemon_id = path.name.partition(".")
         packaged_path = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)
-        path = layout.removed_folder(path.parent.name) / packaged_path
+        path = layout.removed_daemons_folder(path.parent.name) / packaged_path
         path.parent.mkdir(parents=True, exist_ok=True)
     name = f"{ASIDE_PREFIX}{path.name}-{fsid}" if fsid else f"{ASIDE_PREFIX}{path.name}"
     number = 1
@@ -250,7 +250,7 @@ def aside_path(path: Path, fsid: str) -> Path:
 
 def _rename_data_folder(path: Path, fsid: str) -> None:
     try:
-        path.rename(aside_path(path, fsid))
+        path.rename(path_for_removed_data(path, fsid))
     except OSError as error:
         raise HostError(f"{path}: cannot be put aside: {error.strerror}") from None
 

@@ -37,7 +37,7 @@ def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
         if time.monotonic() > until:
             break
         try:
-            options[name] = parse(ask(name, {"prefix": "config diff"})["diff"])
+            options[name] = parse(ask_admin_socket(name, {"prefix": "config diff"})["diff"])
         except (managed_file.HostError, KeyError, TypeError):
             continue
     return options
@@ -52,10 +52,10 @@ def parse(diff: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
     }
 
 
-def change(daemon: str, name: str, value: str) -> None:
+def set_at_runtime(daemon: str, name: str, value: str) -> None:
     """Set a Ceph option in a running daemon. The value lasts until the daemon restarts."""
     try:
-        ask(daemon, {"prefix": "config set", "var": name, "val": [value]})
+        ask_admin_socket(daemon, {"prefix": "config set", "var": name, "val": [value]})
     except managed_file.HostError as error:
         problem = f"{daemon} does not accept {name} = {value} while it runs; restart it ({error})"
         raise managed_file.HostError(problem) from error
@@ -66,14 +66,14 @@ def _value_or_digest(name: str, value: object) -> str:
     return owned.digest(text) if redact.is_secret(name) or redact.redact(text) != text else text
 
 
-def ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
+def ask_admin_socket(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     """Send a command to the daemon's admin socket. Return the answer or raise HostError.
 
     An RGW can have several socket files: the file name contains the process id, and files of
     dead processes may remain. So we try each file until the daemon answers.
     """
     problem = "no admin socket"
-    for path in sockets(daemon):
+    for path in admin_sockets(daemon):
         try:
             return admin_socket.send_command(str(path), command, _SECONDS / 2)
         except ceph_client.CephError as error:  # noqa: PERF203 - usually there is one
@@ -81,8 +81,8 @@ def ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     raise managed_file.HostError(problem)
 
 
-def sockets(daemon: str) -> list[Path]:
+def admin_sockets(daemon: str) -> list[Path]:
     kind, __, daemon_id = daemon.partition(".")
     stem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}"
-    folder = layout.of(kind, daemon_id).sockets
+    folder = layout.find_daemon(kind, daemon_id).sockets
     return [*folder.glob(f"{stem}.asok"), *folder.glob(f"{stem}.[0-9]*.[0-9]*.asok")]

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from ..host import found_addons
 from ..shared import certificates, probes
-from . import endpoints, found_daemons, given_files
+from . import endpoints, found_daemons, secret_files
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -38,12 +38,14 @@ def _listeners(name: str, ports: Sequence[HeldPort]) -> list[tuple[str, int]]:
     kind, __, daemon_id = name.partition(".")
     if kind == "rgw":
         # The TLS ports in the gateway's `rgw_frontends`. Only NFS needs the third argument.
-        tls_ports = {port for port, __, tls in endpoints.configured(kind, daemon_id, "") if tls}
+        tls_ports = {
+            port for port, __, tls in endpoints.configured_endpoints(kind, daemon_id, "") if tls
+        }
         own_ports = (port for port in ports if port.daemon == name and port.port in tls_ports)
         return [(port.address or "127.0.0.1", port.port) for port in own_ports]
     # A proxy is an "add-on", a service that is no Ceph daemon. We keep a JSON state file for each.
     # Its field `probe` is a URL at which the proxy answers.
-    state_file = found_addons.stored(name)
+    state_file = found_addons.read_state_file(name)
     address = urlsplit(state_file.get("probe", "")).hostname
     # A proxy's state file lists its plain HTTP port first, and then its TLS port.
     return [(address, port) for port in state_file.get("ports", [])[1:] if address]
@@ -53,7 +55,7 @@ def _paths(daemons: Iterable[found_daemons.Daemon]) -> Iterator[tuple[str, Path]
     """Yield the name of each gateway and proxy, with the path of its certificate file."""
     for daemon in (daemon for daemon in daemons if daemon.type == "rgw"):
         folder = found_daemons.data_dir(daemon.type, daemon.id)
-        yield f"rgw.{daemon.id}", given_files.certificate_path(folder)
+        yield f"rgw.{daemon.id}", secret_files.certificate_path(folder)
     for name in found_addons.names():
-        files = map(Path, found_addons.stored(name).get("files", ()))
+        files = map(Path, found_addons.read_state_file(name).get("files", ()))
         yield from ((name, path) for path in files if path.name == "certificate.pem")

@@ -69,16 +69,16 @@ class Service:
 
     @property
     def record_path(self) -> str:
-        return str(records.path_of(KIND, self.name))
+        return str(records.state_file_path(KIND, self.name))
 
     @property
     def record_paths(self) -> tuple[str, ...]:
         """The paths of the two files that record our setup of the service and of its keyring."""
-        return self.record_path, str(keyring_record.path_of(self.name))
+        return self.record_path, str(keyring_record.record_path(self.name))
 
     def units(self) -> tuple[ManagedFile, ...]:
         """Return the unit files to write: our service and timer, or a drop-in with the limits."""
-        limits = "".join(f"{line}\n" for line in daemon_description.limits(self.resources))
+        limits = "".join(f"{line}\n" for line in daemon_description.systemd_limits(self.resources))
         if self.unit:
             text = f"{_HEAD}[Service]\n{limits}"
             return (ManagedFile(self.drop_in, text),) if limits else ()

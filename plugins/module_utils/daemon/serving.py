@@ -83,7 +83,7 @@ def may_listen(process: Process, listening: Sequence[HeldPort]) -> bool:
 
 def _has_moved_socket(process: Process) -> bool:
     """Return whether the admin socket seems to be at a custom path, where we cannot probe it."""
-    if running_options.sockets(process.name):
+    if running_options.admin_sockets(process.name):
         return False
     entity = daemon_types.by_name(process.type).entity(process.id)
     sections = ceph_conf.parse(managed_file.read(cluster.CONF))
@@ -123,7 +123,7 @@ def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:
         answer = _query_admin_socket(process, prefix="config get", var=rgw_frontends.OPTION)
         if rgw_frontends.OPTION in answer:
             return rgw_frontends.parse(answer[rgw_frontends.OPTION])
-    return endpoints.configured(process.type, process.id, process.data_dir)
+    return endpoints.configured_endpoints(process.type, process.id, process.data_dir)
 
 
 def _as_bound(
@@ -161,14 +161,14 @@ def _is_stuck(process: Process, own_ports: Sequence[HeldPort]) -> bool:
 
 
 def _journal_of_start(process: Process) -> str:
-    unit = layout.of(process.type, process.id).unit
+    unit = layout.find_daemon(process.type, process.id).unit
     began = time.time() - process.seconds
     return systemctl.journal_tail(unit, since=began, until=began + START_SECONDS, most=5000)
 
 
 def _query_admin_socket(process: Process, **command: str) -> dict[str, Any]:
     try:
-        answer = running_options.ask(process.name, command)
+        answer = running_options.ask_admin_socket(process.name, command)
     except HostError:
         return {}
     return answer if isinstance(answer, dict) else {}

@@ -242,6 +242,6 @@ def _is_in_use(device: str) -> bool:
             return True
         raise
     try:
-        return device_lock.is_held(descriptor)
+        return device_lock.is_locked_by_others(descriptor)
     finally:
         os.close(descriptor)

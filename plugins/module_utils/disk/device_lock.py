@@ -50,7 +50,7 @@ def _lock(descriptor: int, device: str) -> None:
         raise HostError(f"{device}: cannot be locked: {error.strerror}") from None
 
 
-def is_held(descriptor: int) -> bool:
+def is_locked_by_others(descriptor: int) -> bool:
     """Return whether another process holds BlueStore's locks on the open device."""
     answer = fcntl.fcntl(descriptor, _GETLK, _whole_device_lock())
     if _FLOCK.unpack(answer)[0] != fcntl.F_UNLCK:
@@ -68,7 +68,7 @@ def has_running_osd(device: str) -> bool:
     with contextlib.suppress(FileNotFoundError):
         descriptor = os.open(device, os.O_RDONLY | os.O_CLOEXEC)
         try:
-            return is_held(descriptor)
+            return is_locked_by_others(descriptor)
         finally:
             os.close(descriptor)
     return False

@@ -24,7 +24,7 @@ _WORKERS = 8
 _TIMEOUT_SHARE = 0.8
 
 
-class Head(NamedTuple):
+class DeviceContents(NamedTuple):
     """The data found on one device: its BlueStore label, or else other signs of use.
 
     If there is no label, `content` has the signatures (such as ext4), and `copies` describes
@@ -126,7 +126,7 @@ def _is_visibly_in_use(device: Device) -> bool:
     return bool(device.filesystem or device.partition_table or in_use)
 
 
-def _inspect_device(path: str, probe_signatures: bool, timeout: float) -> Head:  # noqa: FBT001 - for the child alone
+def _inspect_device(path: str, probe_signatures: bool, timeout: float) -> DeviceContents:  # noqa: FBT001 - for the child alone
     """Read a device's label or signatures.
 
     If the BlueStore label is damaged, also ask ceph-volume, within the same time limit.
@@ -148,11 +148,11 @@ def _ask_ceph_volume(path: str, timeout: float) -> str:
         return str(error)
 
 
-def _read_head(path: str, probe_signatures: bool) -> Head:  # noqa: FBT001 - for the child alone
+def _read_head(path: str, probe_signatures: bool) -> DeviceContents:  # noqa: FBT001 - for the child alone
     label = bluestore_label.read(path)
     if label or not probe_signatures:
-        return Head(label)
-    return Head(
+        return DeviceContents(label)
+    return DeviceContents(
         None, probe.read_signatures(path), tuple(str(copy) for copy in label_copies.find(path))
     )
 

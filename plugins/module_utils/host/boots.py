@@ -9,7 +9,7 @@ from pathlib import Path
 _ROOT = Path("/")
 
 
-def ticks() -> str:
+def pid1_start_ticks() -> str:
     """Return the start time of PID 1. It identifies a boot even if the host is a container."""
     with suppress(OSError, IndexError):
         return (_ROOT / "proc/1/stat").read_text().rpartition(")")[2].split()[19]

@@ -48,7 +48,7 @@ def conf_facts(errors: list[str]) -> dict[str, Any]:
     except OSError as error:
         errors.append(f"{CONF}: {error.strerror}")
         return {**_conf({}, present=True), "crush_location": None}
-    whole = container_confs.merged(text) if layout.accepts_containers() else text
+    whole = container_confs.merged_conf(text) if layout.accepts_containers() else text
     present = bool(whole) or CONF.exists()
     return {**_conf(ceph_conf.parse(whole), present=present), "ours": _our_share_of_conf(text)}
 

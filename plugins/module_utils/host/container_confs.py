@@ -20,7 +20,7 @@ _SHARED = ("fsid", "mon_host")
 
 
 def paths() -> list[Path]:
-    cephadm_shell_conf = layout.DATA / layout.fsid() / "config/ceph.conf"
+    cephadm_shell_conf = layout.DATA / layout.container_cluster_fsid() / "config/ceph.conf"
     return [*(daemon.folder / "config" for daemon in layout.containers()), cephadm_shell_conf]
 
 
@@ -34,12 +34,14 @@ def _copies() -> Iterator[tuple[Path, str]]:
         if is_copy(path := daemon.folder / "config"):
             entity = daemon_types.by_name(daemon.type).entity(daemon.id)
             if not layout.is_managed(daemon):  # cephadm may name its user differently
-                keyring_users = ceph_conf.parse(layout.text_of(daemon.folder / "keyring"))
+                keyring_users = ceph_conf.parse(
+                    layout.read_text_or_empty(daemon.folder / "keyring")
+                )
                 entity = next(iter(keyring_users), entity)
             yield path, entity
 
 
-def options_for(entity: str, text: str) -> dict[str, str]:
+def effective_options(entity: str, text: str) -> dict[str, str]:
     """Return the options that a daemon gets from a ceph.conf, except `fsid` and `mon_host`."""
     sections = ceph_conf.parse(text)
     return {
@@ -50,10 +52,10 @@ def options_for(entity: str, text: str) -> dict[str, str]:
     }
 
 
-def merged(text: str) -> str:
+def merged_conf(text: str) -> str:
     """Return the host's ceph.conf, extended by the options in the containers' copies."""
     for path, entity in _copies():
-        copy = layout.text_of(path)
+        copy = layout.read_text_or_empty(path)
         copy_global = ceph_conf.parse(copy).get("global", {})
         host_global = ceph_conf.parse(text).get("global", {})
         missing_globals = {
@@ -61,7 +63,9 @@ def merged(text: str) -> str:
             for name in _SHARED
             if name in copy_global and name not in host_global
         }
-        differing_options = options_for(entity, copy).items() - options_for(entity, text).items()
+        differing_options = (
+            effective_options(entity, copy).items() - effective_options(entity, text).items()
+        )
         additions = {"global": missing_globals, entity: dict(sorted(differing_options))}
         text = ceph_conf.edit(
             text, {section: options for section, options in additions.items() if options}
@@ -71,10 +75,10 @@ def merged(text: str) -> str:
 
 def conflicts() -> Iterator[str]:
     """Yield the reasons against merging: it would change a daemon's options or expose a secret."""
-    shared = layout.text_of(layout.CONF)
+    shared = layout.read_text_or_empty(layout.CONF)
     for path, entity in _copies():
-        own_options = options_for(entity, layout.text_of(path))
-        if names := ", ".join(sorted(options_for(entity, shared).keys() - own_options)):
+        own_options = effective_options(entity, layout.read_text_or_empty(path))
+        if names := ", ".join(sorted(effective_options(entity, shared).keys() - own_options)):
             yield (
                 f"{entity} would get {names} from {layout.CONF}; move that to a section such "
                 f"as [client.admin], or add it to {path}"
@@ -83,18 +87,18 @@ def conflicts() -> Iterator[str]:
             yield f"all users could read {names} of {path}; move that to `ceph config`"
 
 
-def join() -> list[str]:
+def merge_and_link() -> list[str]:
     """Merge the copies into ceph.conf, and replace them with symlinks. Return the actions."""
-    copies = list(filter(is_copy, paths())) if layout.fsid() else []
+    copies = list(filter(is_copy, paths())) if layout.container_cluster_fsid() else []
     if copies:
-        text = merged(managed_file.read(str(layout.CONF)))
+        text = merged_conf(managed_file.read(str(layout.CONF)))
         managed_file.write(managed_file.ManagedFile(str(layout.CONF), text, keep=True))
     for path in copies:
-        link(path)
+        link_to_host_conf(path)
     return [f"link {path}" for path in copies]
 
 
-def link(path: Path) -> None:
+def link_to_host_conf(path: Path) -> None:
     new = path.with_name(f"{path.name}-link")
     new.unlink(missing_ok=True)
     new.symlink_to(layout.CONF)
@@ -103,7 +107,10 @@ def link(path: Path) -> None:
 
 def split_into_copies() -> list[str]:
     """Replace the symlinks with copies again, because cephadm overwrites the host's ceph.conf."""
-    links, text = [path for path in paths() if path.is_symlink()], layout.text_of(layout.CONF)
+    links, text = (
+        [path for path in paths() if path.is_symlink()],
+        layout.read_text_or_empty(layout.CONF),
+    )
     for path in links:
         managed_file.write(managed_file.ManagedFile(str(path), text, 0o600, "ceph"))
     return [f"write {path}" for path in links]

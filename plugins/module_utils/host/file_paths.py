@@ -28,7 +28,7 @@ def crash_dumps() -> list[str]:
     Posted dumps are in the folder `posted`. That folder belongs to Ceph and is not listed itself.
     """
     # Packaged daemons use /var/lib/ceph/crash, and containers use /var/lib/ceph/FSID/crash.
-    folders = {layout.DATA / fsid / "crash" for fsid in ("", layout.fsid())}
+    folders = {layout.DATA / fsid / "crash" for fsid in ("", layout.container_cluster_fsid())}
     paths = (
         path for folder in folders for path in (*folder.glob("*"), *folder.glob(f"{POSTED}/*"))
     )

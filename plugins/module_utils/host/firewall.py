@@ -37,7 +37,7 @@ def is_running() -> bool:
     return _FIREWALLD_RUNNING_MARKER.is_symlink()
 
 
-def running() -> list[str]:
+def running_firewalls() -> list[str]:
     """Return the names of the host's firewalls."""
     return [name for name, runs in (("firewalld", is_running()), ("ufw", ufw.is_enabled())) if runs]
 
@@ -62,9 +62,9 @@ def closed_ranges(errors: list[str]) -> list[str]:
 def _read_active_zones(errors: list[str]) -> list[list[str]]:
     """List the ports and services of each active zone. Without a firewall there is no zone."""
     zones: list[list[str]] = []
-    for name in running():
+    for name in running_firewalls():
         try:
-            zones += [ufw.allowed()] if name == "ufw" else _zones().values()
+            zones += [ufw.open_port_ranges()] if name == "ufw" else _zones().values()
         except managed_file.HostError as error:  # noqa: PERF203 - the call takes far longer
             errors.append(f"{name}: {error}")
     return zones
@@ -84,11 +84,11 @@ def open_ports(ports: Sequence[str]) -> None:
 
 def _open_in_ufw(ports: Sequence[str]) -> None:
     """Open the ports in ufw. Raise HostError if an earlier `deny` rule still blocks them."""
-    before = ufw.allowed()
+    before = ufw.open_port_ranges()
     lacking = [port for port in ports if not _is_open(port, before)]
     for port in lacking:
         ufw.allow(port)
-    after = ufw.allowed() if lacking else before
+    after = ufw.open_port_ranges() if lacking else before
     if denied := [port for port in lacking if not _is_open(port, after)]:
         raise managed_file.HostError(
             f"an earlier rule of ufw denies {', '.join(denied)}; find it with "

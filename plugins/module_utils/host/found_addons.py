@@ -26,10 +26,10 @@ def names() -> list[str]:
     return sorted(path.stem.partition(".")[2] for path in records.FOLDER.glob(f"{KIND}.*.json"))
 
 
-def stored(name: str) -> dict[str, Any]:
+def read_state_file(name: str) -> dict[str, Any]:
     """Return the content of the add-on's state file, or {} if it cannot be read."""
     with suppress(OSError, ValueError, TypeError):
-        return {**json.loads(records.path_of(KIND, name).read_bytes())}
+        return {**json.loads(records.state_file_path(KIND, name).read_bytes())}
     return {}
 
 
@@ -50,7 +50,7 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
     `record` is the hash of the settings that we applied, and `described` has these settings.
     `drifted` lists the files that have changed or disappeared since.
     """
-    record, state_file = records.read(KIND, name), stored(name)
+    record, state_file = records.read(KIND, name), read_state_file(name)
     return {
         "name": name,
         "active": state.active,
@@ -62,7 +62,7 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
         "drifted": [*record.drifted(), *missing_programs(name)],
         "peers": state_file.get("peers", {}),
         "ports": state_file.get("ports", []),
-        "not_serving": problem(state_file.get("probe", "")) if state.active == "active" else "",
+        "not_serving": probe_url(state_file.get("probe", "")) if state.active == "active" else "",
     }
 
 
@@ -77,7 +77,7 @@ def missing_programs(name: str) -> list[str]:
     return []
 
 
-def problem(url: str) -> str:
+def probe_url(url: str) -> str:
     """Probe the server at `url`. Return the problem, or "" if the server works."""
     if not url:
         return ""

@@ -97,7 +97,7 @@ def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
     wanted = {f"socket:[{inode}]": inode for inode in inodes}
     owners: dict[str, tuple[str, str]] = {}
     # The processes of these containers are not in the cgroup of their unit.
-    units = {pid: unit for unit, pids in unit_states.in_docker().items() for pid in pids}
+    units = {pid: unit for unit, pids in unit_states.docker_pids_by_unit().items() for pid in pids}
     for process in PROC.glob("[0-9]*"):
         with contextlib.suppress(OSError):  # the process has ended
             program = (process / "comm").read_text("utf-8", "replace").strip()

@@ -66,7 +66,7 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
     daemons_by_fsid = _cephadm_daemons()
     # If we run containers on this host, our own cluster has cephadm's layout too. Leave it out.
-    own_fsid = layout.fsid() if layout.accepts_containers() else ""
+    own_fsid = layout.container_cluster_fsid() if layout.accepts_containers() else ""
     for link in unit_states.ETC.glob("*.wants/ceph-*@*.service"):
         _add_cephadm_unit(daemons_by_fsid, link.name)
     daemons_by_fsid.pop(own_fsid, None)

@@ -25,7 +25,7 @@ def is_enabled() -> bool:
     return "enabled=yes" in text.replace('"', "").lower().splitlines()
 
 
-def allowed() -> list[str]:
+def open_port_ranges() -> list[str]:
     return parse(program.run(["ufw", "status", "verbose"], _SECONDS))
 
 

@@ -44,7 +44,7 @@ def observe() -> list[MonStore]:
 
 
 def _inspect_store(mon_id: str) -> MonStore:
-    path = str(layout.of("mon", mon_id).folder)
+    path = str(layout.find_daemon("mon", mon_id).folder)
     try:
         view = read_monmap(mon_id)
     except CephError as error:

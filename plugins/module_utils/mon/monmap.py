@@ -100,14 +100,14 @@ def ip_of(address: str) -> str:
     return match.group(1) if match else address
 
 
-def socket_of(mon_id: str) -> Path:
-    return layout.of("mon", mon_id).sockets / f"ceph-mon.{mon_id}.asok"
+def admin_socket_path(mon_id: str) -> Path:
+    return layout.find_daemon("mon", mon_id).sockets / f"ceph-mon.{mon_id}.asok"
 
 
 def read_from_socket(mon_id: str) -> MonView:
     """Read `mon_status` from a mon's admin socket. Raise CephError if the mon does not answer."""
     status = admin_socket.send_command(
-        str(socket_of(mon_id)), {"prefix": "mon_status"}, _SOCKET_TIMEOUT_SECONDS
+        str(admin_socket_path(mon_id)), {"prefix": "mon_status"}, _SOCKET_TIMEOUT_SECONDS
     )
     try:
         return parse_status(status)
@@ -158,12 +158,14 @@ def _member(mon: dict[str, Any]) -> Member:
 def read_from_store(mon_id: str) -> MonView:
     """Read the monmap from a stopped mon's store. Raise CephError if this fails."""
     try:
-        user, group = host_image.ids(_USER, layout.of("mon", mon_id).folder)
+        user, group = host_image.uid_gid_for_file(_USER, layout.find_daemon("mon", mon_id).folder)
     except KeyError as error:
         raise CephError(errno.ENOENT, f"no user {_USER} on this host") from error
-    mon_paths = layout.of("mon", mon_id)  # its `fsid` is set only if the mon is in a container
+    mon_paths = layout.find_daemon(
+        "mon", mon_id
+    )  # its `fsid` is set only if the mon is in a container
     # The state file about the host's Ceph image. It has `packages` if the host returns to packages.
-    if image_state := host_image.record():
+    if image_state := host_image.read_state_file():
         has_other_owner = mon_paths.folder.stat().st_uid != user
         is_leaving_container = mon_paths.fsid and image_state.get("packages")
         if has_other_owner or is_leaving_container:
@@ -182,8 +184,8 @@ def read_from_store(mon_id: str) -> MonView:
 
 def _extract(mon_id: str, target: Path) -> None:
     """Write the monmap of a stopped mon to the file `target`. Raise CephError if that fails."""
-    mon_paths = layout.of("mon", mon_id)
-    uid, gid = host_image.ids(_USER, mon_paths.folder)
+    mon_paths = layout.find_daemon("mon", mon_id)
+    uid, gid = host_image.uid_gid_for_file(_USER, mon_paths.folder)
     # With an image, pass numbers, because the name `ceph` may stand for another user there.
     user, group = (str(uid), str(gid)) if host_image.name() else (_USER, _USER)
     arguments = ["--id", mon_id, "--setuser", user, "--setgroup", group]

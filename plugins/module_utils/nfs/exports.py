@@ -27,7 +27,7 @@ _NFS_VERSION = 4
 _DIRECTORY_SETTINGS = ("filesystem", "path")
 
 
-def document(export: Mapping[str, Any]) -> dict[str, Any]:
+def to_apply_format(export: Mapping[str, Any]) -> dict[str, Any]:
     """Return an NFS export in the JSON format of `ceph nfs export apply`.
 
     The command `ceph nfs export create cephfs` would create the same export.
@@ -47,7 +47,7 @@ def document(export: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def as_document(listed: Mapping[str, Any]) -> Mapping[str, Any]:
+def listing_to_apply_format(listed: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return an entry of `nfs export ls` in a form that `nfs export apply` accepts.
 
     Older mgrs list a single security type as a string, but accept only a list as input.

@@ -12,7 +12,7 @@ def cluster_of(server_id: str) -> str:
     return server_id.rpartition(".")[0]
 
 
-def common_object(cluster: str) -> str:
+def index_object_name(cluster: str) -> str:
     """Return the name of the RADOS object that lists the exports. `ceph nfs` expects this name."""
     return f"conf-nfs.{cluster}"
 
@@ -21,7 +21,7 @@ def url(cluster: str, name: str) -> str:
     return f"rados://{POOL}/{cluster}/{name}"
 
 
-def node_of(server_id: str, role: str) -> str:
+def node_id(server_id: str, role: str) -> str:
     """Return the node id that identifies a server to the MDS and in the NFS recovery data."""
     return f"{cluster_of(server_id)}.{ACTIVE}" if role == ACTIVE else server_id
 
@@ -38,8 +38,8 @@ def render(server_id: str, port: int, role: str = "") -> str:
     Each node has its own grace database, so that no server waits for the grace period of a dead
     server.
     """
-    cluster, node = cluster_of(server_id), node_of(server_id, role)
-    exports = url(cluster, common_object(cluster))
+    cluster, node = cluster_of(server_id), node_id(server_id, role)
+    exports = url(cluster, index_object_name(cluster))
     login = {"ceph_conf": f'"{_CEPH_CONF}"', "userid": f'"nfs-ganesha.{server_id}"'}
     grace_database = {"nodeid": f'"{node}"', "pool": f'"{POOL}"', "namespace": f'"{cluster}"'}
     if role:

@@ -44,7 +44,7 @@ class Namespace:
         import rados  # noqa: PLC0415 - only in the child process
 
         self._rados, self._cluster, self._check = rados, cluster, check
-        self._index_name = ganesha_conf.common_object(cluster)
+        self._index_name = ganesha_conf.index_object_name(cluster)
         self._pool = connection.open_ioctx(ganesha_conf.POOL)
         self._pool.set_namespace(cluster)
         self.actions: list[str] = []
@@ -214,6 +214,12 @@ def remove_server(connection: Any, server: str, *, check: bool) -> list[str]:  #
     return objects.actions
 
 
-def do(work: Callable[[Namespace], Any], cluster: str, connection: Any, *, check: bool) -> Any:  # noqa: ANN401
+def run_in_namespace(
+    work: Callable[[Namespace], Any],
+    cluster: str,
+    connection: Any,  # noqa: ANN401 - rados.Rados
+    *,
+    check: bool,
+) -> Any:  # noqa: ANN401 - what `work` returns
     """Run `work` on the RADOS objects of an NFS cluster, and return its result."""
     return work(Namespace(connection, cluster, check=check))

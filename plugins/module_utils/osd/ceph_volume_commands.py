@@ -64,13 +64,13 @@ def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str
     return ""
 
 
-def raw(settings: PrepareSettings) -> list[str]:
+def raw_prepare_arguments(settings: PrepareSettings) -> list[str]:
     """Return the `ceph-volume raw prepare` arguments for the one OSD on a device."""
     command = ["raw", "prepare", "--bluestore", "--data", settings.device]
     return command + _device_class_arguments(settings) + _id_arguments(settings, 0)
 
 
-def volume(
+def lvm_prepare_arguments(
     settings: PrepareSettings, number: int, uuid: str, volumes: Mapping[str, str]
 ) -> list[str]:
     """Return the `ceph-volume lvm prepare` arguments for one new OSD on a device.

@@ -99,6 +99,6 @@ def _folder_uuid(osd: Mapping[str, Any]) -> str:
 
     Two disks may hold OSDs with the same id. The uuid shows which of these OSDs uses the folder.
     """
-    if host_image.is_ceph_ansible_container(layout.of("osd", str(osd["id"]))):
+    if host_image.is_ceph_ansible_container(layout.find_daemon("osd", str(osd["id"]))):
         return str(osd["uuid"])  # only its container sees the folder's content
-    return managed_file.read(str(layout.of("osd", str(osd["id"])).folder / "fsid")).strip()
+    return managed_file.read(str(layout.find_daemon("osd", str(osd["id"])).folder / "fsid")).strip()

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 LUKS = "crypto_LUKS"
 
 
-def opened(partition: Device, devices: Sequence[Device]) -> list[Device]:
+def open_crypt_devices(partition: Device, devices: Sequence[Device]) -> list[Device]:
     """Return the dm-crypt devices of an encrypted partition."""
     return [device for device in devices if device.parent == partition.name]
 
@@ -29,7 +29,7 @@ def has_database_label(partition: Device, devices: Sequence[Device], uuid: str) 
     # The label of a DB or WAL has the OSD's uuid but no id, which is reported as -1.
     return all(
         device.osd and device.osd["uuid"] == uuid and device.osd["id"] < 0 and not device.holders
-        for device in opened(partition, devices) or [partition]
+        for device in open_crypt_devices(partition, devices) or [partition]
     )
 
 
@@ -42,7 +42,7 @@ def still_belongs_to_osd(partition: Device, devices: Sequence[Device], uuid: str
     """
     if partition.error:
         return False
-    if partition.filesystem == LUKS and not opened(partition, devices):
+    if partition.filesystem == LUKS and not open_crypt_devices(partition, devices):
         return probe.read_luks_subsystem(partition.path) == f"ceph_fsid={uuid}"
     return has_database_label(partition, devices, uuid)
 

@@ -205,13 +205,14 @@ def _command(
 ) -> list[str]:
     """Create the logical volumes that one OSD needs, and return ceph-volume's arguments."""
     if plan.mode == "raw":
-        return ceph_volume_commands.raw(plan.settings)
+        return ceph_volume_commands.raw_prepare_arguments(plan.settings)
     osd_uuid = str(uuid.uuid4())
     # A share is the part of a device that one volume of the OSD gets, such as its data or its DB.
     volumes = {
-        share.kind: osd_volumes.provide(share, osd_uuid, record.output) for share in plan.shares
+        share.kind: osd_volumes.ensure_volume(share, osd_uuid, record.output)
+        for share in plan.shares
     }
-    return ceph_volume_commands.volume(plan.settings, number, osd_uuid, volumes)
+    return ceph_volume_commands.lvm_prepare_arguments(plan.settings, number, osd_uuid, volumes)
 
 
 def _describe_missing_osds(

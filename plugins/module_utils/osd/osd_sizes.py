@@ -16,7 +16,7 @@ MIN_GROWTH_BYTES = 128 << 20
 _SECTOR = 512
 
 
-def compare(osd_id: str) -> tuple[bool, str]:
+def check_growth(osd_id: str) -> tuple[bool, str]:
     """Compare the sizes of an OSD's devices with their sizes at the OSD's last start.
 
     Return a pair. The first value is true if a device has grown. The second value is the

@@ -31,7 +31,7 @@ _FIELDS = "pv_name,vg_name,vg_extent_size,pv_pe_count,pv_pe_alloc_count"
 
 
 @dataclass(frozen=True)
-class Share:
+class DeviceShare:
     """The part of a device that each new OSD gets.
 
     - `kind`: `block`, `db` or `wal`
@@ -48,7 +48,7 @@ class Share:
 
 
 @dataclass(frozen=True)
-class Group:
+class VolumeGroup:
     """The LVM volume group on a device.
 
     `total` and `free` are numbers of LVM extents. They count only the extents on this device.
@@ -60,17 +60,17 @@ class Group:
     free: int
 
 
-def find_group(device: str) -> Group | None:
+def find_group(device: str) -> VolumeGroup | None:
     options = ["--reportformat", "json", "--units", "b", "--nosuffix", "--options", _FIELDS]
     for row in json.loads(program.run(["pvs", *options], _SECONDS))["report"][0]["pv"]:
         if row["vg_name"] and blank.resolve(row["pv_name"]) == blank.resolve(device):
             total = int(row["pv_pe_count"])
             free = total - int(row["pv_pe_alloc_count"])
-            return Group(row["vg_name"], int(row["vg_extent_size"]), total, free)
+            return VolumeGroup(row["vg_name"], int(row["vg_extent_size"]), total, free)
     return None
 
 
-def check_room(share: Share, device_size: int, count: int) -> None:
+def check_room(share: DeviceShare, device_size: int, count: int) -> None:
     """Raise HostError if the device has no room for `count` more volumes."""
     if share.volume:
         return
@@ -83,7 +83,7 @@ def check_room(share: Share, device_size: int, count: int) -> None:
         raise HostError(f"it has {free // _MIB} MiB free, and the new volumes need {needed}")
 
 
-def provide(share: Share, osd_uuid: str, output: Path) -> str:
+def ensure_volume(share: DeviceShare, osd_uuid: str, output: Path) -> str:
     """Create a logical volume for one OSD, and return its name as `vg/lv`.
 
     If the device is already a logical volume, create nothing and return the device's name.
@@ -100,7 +100,7 @@ def provide(share: Share, osd_uuid: str, output: Path) -> str:
     return f"{group.name}/{name}"
 
 
-def _create_group(device: str, output: Path) -> Group:
+def _create_group(device: str, output: Path) -> VolumeGroup:
     _run(["vgcreate", "--yes", f"ceph-{uuid.uuid4()}", device], output)
     group = find_group(device)
     if group is None:

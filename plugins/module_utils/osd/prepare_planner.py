@@ -44,7 +44,7 @@ class Plan:
     settings: ceph_volume_commands.PrepareSettings
     environment: Mapping[str, str]
     inspections: tuple[blank.Inspection, ...] = ()
-    shares: tuple[osd_volumes.Share, ...] = ()
+    shares: tuple[osd_volumes.DeviceShare, ...] = ()
 
 
 def list_lvm_osds() -> list[lvm_list.LvmOsd]:
@@ -140,7 +140,7 @@ class PreparePlanner:
         entry: Mapping[str, Any],
         inspection: blank.Inspection,
         osds: Sequence[lvm_list.LvmOsd],
-    ) -> tuple[int, osd_volumes.Share]:
+    ) -> tuple[int, osd_volumes.DeviceShare]:
         """Check the data device. Return the number of OSDs to create, and the space for each."""
         existing = osds_on_device(osds, inspection.device, self.fsid)
         if existing:
@@ -157,7 +157,7 @@ class PreparePlanner:
         inspection: blank.Inspection,
         osds: Sequence[lvm_list.LvmOsd],
         count: int,
-    ) -> osd_volumes.Share:
+    ) -> osd_volumes.DeviceShare:
         """Check a metadata or WAL device, and return the space that each new OSD gets on it.
 
         `count` is the number of new OSDs.
@@ -224,9 +224,9 @@ class PreparePlanner:
 
 def _checked_share(
     kind: str, inspection: blank.Inspection, count: int, *, slots: int, size: int = 0
-) -> osd_volumes.Share:
+) -> osd_volumes.DeviceShare:
     volume = volume_name(inspection.device) if inspection.type == "lvm" else ""
-    share = osd_volumes.Share(kind, blank.mapper_path(inspection.device), slots, size, volume)
+    share = osd_volumes.DeviceShare(kind, blank.mapper_path(inspection.device), slots, size, volume)
     osd_volumes.check_room(share, inspection.size, count)
     return share
 

@@ -39,7 +39,7 @@ _SETTLE_SECONDS = 1.0
 _UDEV_SECONDS = 10.0
 
 
-class Map(Protocol):
+class OsdMapAccess(Protocol):
     """The operations on Ceph's OSD map that the cleanup needs."""
 
     def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
@@ -49,7 +49,7 @@ class Map(Protocol):
         """Remove the OSD with `osd purge-new`. Ceph refuses if the OSD has ever been up."""
 
 
-def recover_attempt(record: prepare_records.PrepareRecord, osd_map: Map) -> str:
+def recover_attempt(record: prepare_records.PrepareRecord, osd_map: OsdMapAccess) -> str:
     """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
@@ -73,7 +73,9 @@ def recover_attempt(record: prepare_records.PrepareRecord, osd_map: Map) -> str:
     return cleanup.why
 
 
-def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_cleanup.OsdInMap]:
+def _read_osd_map(
+    uuids: Collection[str], osd_map: OsdMapAccess
+) -> dict[str, prepare_cleanup.OsdInMap]:
     """Return all OSDs in the OSD map, by uuid.
 
     If an expected OSD is missing, the map may be stale. It is then read again after one second.
@@ -214,7 +216,9 @@ def _processes(uuids: Collection[str]) -> Iterator[str]:
                 yield f"{os.path.basename(words[0])} ({path.parent.name})"  # noqa: PTH119
 
 
-def recover(fsid: str, osd_map: Map, records: Sequence[prepare_records.PrepareRecord]) -> list[str]:
+def recover(
+    fsid: str, osd_map: OsdMapAccess, records: Sequence[prepare_records.PrepareRecord]
+) -> list[str]:
     """Complete or clean up each recorded OSD preparation of the given cluster.
 
     Return one message for each, with the outcome or the error. An error does not stop the rest.

@@ -1,8 +1,8 @@
 """Pulls Ceph's image, checks that it can be used, and removes images that are no longer used.
 
-The host's state file (`host_image.record()`) has `image` (in use), `pulled` (downloaded but not yet
-in use), `aliases` (other names of the image in use), `known` (images that we may remove once they
-are unused) and `packages` (set if the host has switched to packages).
+The host's state file (`host_image.read_state_file()`) has `image` (in use), `pulled` (downloaded
+but not yet in use), `aliases` (other names of the image in use), `known` (images that we may remove
+once they are unused) and `packages` (set if the host has switched to packages).
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ _REMEDY = "name another image in spec.cephVersion.image"
 _USABLE_PYTHON = "import sys, rados; sys.exit(sys.version_info < (3, 9))"
 
 
-def lacking_packages() -> list[str]:
+def missing_packages() -> list[str]:
     """List the packages that this host lacks for containers.
 
     ceph-volume uses the host's LVM. Debian's container engines only recommend the other packages.
@@ -80,10 +80,10 @@ def pull(name: str, digest: str, login: Mapping[str, str], seconds: float) -> di
     details_before_pull = _inspect(source)
     if is_tag_only or not details_before_pull:
         _download(source, login, seconds)
-    details, host_state = _inspect(source), host_image.record()
+    details, host_state = _inspect(source), host_image.read_state_file()
     pinned = source if "@" in source else f"{repository(source)}@{_digest(source, details)}"
     if details["Id"] != details_before_pull.get("Id"):
-        store(known=sorted({*host_state.get("known", ()), pinned}))
+        update_state_file(known=sorted({*host_state.get("known", ()), pinned}))
     machine = os.uname().machine
     wanted = _PROCESSORS.get(machine, machine)
     if details["Architecture"] != wanted:
@@ -146,7 +146,7 @@ def _inspect(name: str) -> dict[str, Any]:
 
 def describe(name: str, digest: str, root: Path) -> dict[str, Any]:
     version = Programs(root).version([])
-    uid, gid = host_image.ids_in(root) if version else (0, 0)
+    uid, gid = host_image.ceph_uid_gid_in(root) if version else (0, 0)
     return {"name": name, "digest": digest, "version": version, "uid": uid, "gid": gid}
 
 
@@ -170,7 +170,7 @@ def check_python(name: str, root: Path) -> None:
 
 def _failure(root: Path, *command: str) -> str:
     """Run a command from the image at `root`. Return its error text, or "" on success."""
-    options = host_image.options_for(root, program.environment_with({}))
+    options = host_image.subprocess_options(root, program.environment_with({}))
     try:
         done = subprocess.run(
             command, capture_output=True, text=True, timeout=_SECONDS, check=False, **options
@@ -180,9 +180,9 @@ def _failure(root: Path, *command: str) -> str:
     return str(done.stderr.strip() or f"exit code {done.returncode}") if done.returncode else ""
 
 
-def use(image: Mapping[str, Any]) -> None:
+def set_host_image(image: Mapping[str, Any]) -> None:
     """Make `image` the host's image. Containers that run it under another name need no restart."""
-    host_state, image_id = host_image.record(), _inspect(image["digest"])["Id"]
+    host_state, image_id = host_image.read_state_file(), _inspect(image["digest"])["Id"]
     # A `place` describes one daemon's folder and container, including the image that it uses.
     names = {place.image for place in layout.containers() if place.image}
     # When we adopt a host and keep its image, all its containers count as running that image.
@@ -190,19 +190,21 @@ def use(image: Mapping[str, Any]) -> None:
     aliases = [name for name in names if is_take_over or _inspect(name).get("Id") == image_id]
     former_images = {place.image for place in layout.daemons_with_data_folder() if place.image}
     known = sorted({*host_state.get("known", ()), *former_images, image["digest"]})
-    store(image=image, pulled=None, packages=None, aliases=sorted(aliases), known=known)
+    update_state_file(image=image, pulled=None, packages=None, aliases=sorted(aliases), known=known)
 
 
-def store(**fields: object) -> None:
+def update_state_file(**fields: object) -> None:
     """Update fields of the host's state file for images. An empty value deletes its field."""
     fields["engine"] = layout.engine().replace(layout.PODMAN, "")  # the default is not stored
-    state = {name: value for name, value in {**host_image.record(), **fields}.items() if value}
+    state = {
+        name: value for name, value in {**host_image.read_state_file(), **fields}.items() if value
+    }
     text = json.dumps(state, indent=1, sort_keys=True) + "\n"
     managed_file.write(managed_file.ManagedFile(str(image_view.RECORD), text))
 
 
 def _images_in_use() -> set[str]:
-    host_state, containers = host_image.record(), layout.containers()
+    host_state, containers = host_image.read_state_file(), layout.containers()
     switched_to_packages = host_state.get("packages") and not containers
     images = {container.image for container in containers}
     if not switched_to_packages:
@@ -212,13 +214,13 @@ def _images_in_use() -> set[str]:
     return images - {""}
 
 
-def unused() -> list[str]:
+def unused_images() -> list[str]:
     """List the Ceph images that this host used for the cluster earlier and no longer needs."""
-    return sorted({*host_image.record().get("known", ())} - _images_in_use())
+    return sorted({*host_image.read_state_file().get("known", ())} - _images_in_use())
 
 
 def remove_unused() -> None:
-    needed_ids, to_remove = {_inspect(name).get("Id") for name in _images_in_use()}, unused()
+    needed_ids, to_remove = {_inspect(name).get("Id") for name in _images_in_use()}, unused_images()
     for name in to_remove:
         details = _inspect(name)
         if details and details["Id"] not in needed_ids:
@@ -227,4 +229,8 @@ def remove_unused() -> None:
                 image_view.unmount(name, layout.engine())
             with suppress(HostError):  # somebody else's container still uses the image
                 program.run([layout.engine(), "rmi", *tags, details["Id"]], _SECONDS)
-    store(known=[name for name in host_image.record().get("known", ()) if name not in to_remove])
+    update_state_file(
+        known=[
+            name for name in host_image.read_state_file().get("known", ()) if name not in to_remove
+        ]
+    )

@@ -49,8 +49,8 @@ def facts() -> dict[str, Any]:
     - `manager`: the name of the package manager
     - `ours`: whether we have installed packages on this host
     - `unfinished`: set if an installation did not finish
-    - `offers`: the available versions. Always None here, because reading the repositories is
-      slow.
+    - `offers`: the available versions. Always None here, because reading the
+      repositories is slow.
     """
     return {
         "manager": manager_name(),
@@ -65,7 +65,7 @@ def manager_name() -> str:
     return next((name for name, program in programs.items() if shutil.which(program)), "")
 
 
-def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
+def available_versions(query: Mapping[str, Any], source: object) -> dict[str, Any]:
     """Return the available and installed versions of Ceph's packages, and any error text.
 
     This refreshes the repository metadata. If the query has `resolve`, also simulate installing
@@ -229,12 +229,12 @@ def ensure(
     return {"changed": True, "packages": after, "diff": {"before": before, "after": after}}
 
 
-def lacking_of(names: Sequence[str]) -> list[str]:
+def missing_packages(names: Sequence[str]) -> list[str]:
     with locked_package_manager(None, "", _QUERY_SECONDS) as manager:
         return sorted(set(names) - set(manager.installed_of(names)))
 
 
-def add(names: Sequence[str]) -> None:
+def install_from_host_repositories(names: Sequence[str]) -> None:
     """Install packages from the host's own repositories."""
     with locked_package_manager(None, "", _QUERY_SECONDS) as manager:
         manager.refresh()

@@ -21,7 +21,7 @@ _ONE = 0x10000  # the weight 1.0 in CRUSH's fixed-point format
 _STRAW2_BIT = 1 << 5
 
 
-def with_item(crush: Json, item: int, weight: int, location: Mapping[str, str]) -> Json:
+def place_item(crush: Json, item: int, weight: int, location: Mapping[str, str]) -> Json:
     """Give an OSD or bucket a weight, and move it to `location` unless that is empty."""
     tree = _Tree(crush)
     if item >= 0 and item not in tree.classes:
@@ -33,7 +33,7 @@ def with_item(crush: Json, item: int, weight: int, location: Mapping[str, str]) 
     return tree.dump()
 
 
-def with_classes(crush: Json, changed: Mapping[int, str], order: Sequence[str]) -> Json:
+def set_device_classes(crush: Json, changed: Mapping[int, str], order: Sequence[str]) -> Json:
     """Give the OSDs in `changed` other device classes.
 
     `order` lists the cluster's classes. It determines the ids of new shadow buckets.
@@ -44,7 +44,7 @@ def with_classes(crush: Json, changed: Mapping[int, str], order: Sequence[str]) 
     return tree.dump()
 
 
-def with_rule(crush: Json, name: str, steps: Sequence[str]) -> Json:
+def add_rule(crush: Json, name: str, steps: Sequence[str]) -> Json:
     """Add a rule. Its steps are written as in crushtool's text, without the word `step`."""
     ids = {bucket["name"]: bucket["id"] for bucket in crush["buckets"]}
     rule_id = 1 + max((rule["rule_id"] for rule in crush["rules"]), default=-1)

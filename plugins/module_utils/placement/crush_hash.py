@@ -50,7 +50,7 @@ def hash_of(*numbers: int) -> int:
     return _hash_lanes([number & _MASK for number in numbers], 1)
 
 
-def hashes_with(numbers: Sequence[int], second: int) -> list[int]:
+def hash_each(numbers: Sequence[int], second: int) -> list[int]:
     """Return `hash_of(number, second)` for each number."""
     ones = int.from_bytes(_lane(1) * len(numbers), "little")
     packed = int.from_bytes(b"".join(map(_lane, numbers)), "little")

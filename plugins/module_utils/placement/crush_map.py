@@ -134,7 +134,7 @@ class CrushMap:
         return self._edited("--move", name, *_location_arguments(location))
 
     def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
-        return from_text(crush_text.with_rule(self._text(), name, steps))
+        return from_text(crush_text.text_with_rule(self._text(), name, steps))
 
     def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
         """Return the map with other device classes for these OSDs.

@@ -60,19 +60,21 @@ class DumpedCrush(CrushMap):
 
     def with_osd(self, osd: int, weight: float, location: Mapping[str, str]) -> CrushMap:
         return DumpedCrush(
-            crush_edits.with_item(self.dump, osd, int(weight * ONE), location), self._reweights
+            crush_edits.place_item(self.dump, osd, int(weight * ONE), location), self._reweights
         )
 
     def with_bucket_at(self, name: str, location: Mapping[str, str]) -> CrushMap:
         return DumpedCrush(
-            crush_edits.with_item(self.dump, self.ids[name], 0, location), self._reweights
+            crush_edits.place_item(self.dump, self.ids[name], 0, location), self._reweights
         )
 
     def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
-        return DumpedCrush(crush_edits.with_classes(self.dump, changed, order), self._reweights)
+        return DumpedCrush(
+            crush_edits.set_device_classes(self.dump, changed, order), self._reweights
+        )
 
     def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
-        edited = DumpedCrush(crush_edits.with_rule(self.dump, name, steps), self._reweights)
+        edited = DumpedCrush(crush_edits.add_rule(self.dump, name, steps), self._reweights)
         # Share the cache: the buckets are unchanged, and each cache key includes the rule's steps.
         edited._mapped = self._mapped
         return edited
@@ -182,7 +184,7 @@ class DumpedCrush(CrushMap):
 def _inputs(pool: Json, seeds: range) -> Sequence[int]:
     """Return the number that CRUSH gets for each PG of a pool."""
     if "hashpspool" in pool["flags_names"]:
-        return crush_hash.hashes_with(seeds, pool["pool"])
+        return crush_hash.hash_each(seeds, pool["pool"])
     return [seed + pool["pool"] for seed in seeds]
 
 

@@ -12,7 +12,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
-from .future import Future
+from .future import SimulatedMaps
 from .maps import HOLE
 
 if TYPE_CHECKING:
@@ -69,7 +69,7 @@ class Forecast:
 
     def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
         maps = _with_split_pools(maps, edits)
-        self._maps, self._future = maps, Future(maps, edits)
+        self._maps, self._future = maps, SimulatedMaps(maps, edits)
         current: Places = {pool: [pg.up for pg in maps.pools[pool].pgs] for pool in maps.pools}
         self.places = current
         if edits:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
 
 
-class Future:
+class SimulatedMaps:
     """A simulation of the cluster's maps after the edits. The cluster itself is not changed."""
 
     def __init__(self, maps: Maps, edits: Iterable[Json] = ()) -> None:

@@ -59,7 +59,8 @@ class Losses:
         # How many more replicas each PG can lose before `_damage` has to examine it.
         self._spare_replicas: dict[tuple[int, int], int] = {}
         self._codes = {
-            pool: erasure_codes.of_pool(maps.pools[pool].entry, maps.dump) for pool in maps.pools
+            pool: erasure_codes.code_of_pool(maps.pools[pool].entry, maps.dump)
+            for pool in maps.pools
         }
         # For each stretch pool, the site (such as the datacenter bucket) of each OSD.
         self._sites = {

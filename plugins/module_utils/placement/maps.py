@@ -132,7 +132,7 @@ def read(client: CephClient) -> Maps:
         pool_pgs = [pgs.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
         if raw_bytes_by_pool.get(number) and any(pg.state == UNKNOWN.state for pg in pool_pgs):
             raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
-        data_chunks = erasure_codes.of_pool(entry, dump).data
+        data_chunks = erasure_codes.code_of_pool(entry, dump).data
         raw_bytes = raw_bytes_by_pool.get(number, 0) if all_osds_report_per_pool else 0
         pools[number] = Pool(entry, data_chunks, pool_pgs, raw_bytes)
     return Maps(

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 class MoveState:
     """The stored state of a move. The names of its fields are the stored keys.
 
-    Sets of numbers are stored as bitmaps (`packed`), to keep the entry small.
+    Sets of numbers are stored as bitmaps (`to_bitmap`), to keep the entry small.
 
     - `share`: the largest fraction of objects that may be misplaced
     - `hours`: the daily time window in which data may move
@@ -49,16 +49,16 @@ class MoveState:
     most_bytes: int = 0
 
 
-def packed(numbers: Iterable[int]) -> str:
+def to_bitmap(numbers: Iterable[int]) -> str:
     """Encode a set of numbers as a bitmap in hex."""
     return f"{sum(1 << number for number in set(numbers)):x}"
 
 
-def unpacked(text: str) -> set[int]:
+def from_bitmap(text: str) -> set[int]:
     return {number for number, bit in enumerate(f"{int(text, 16):b}"[::-1]) if bit == "1"}
 
 
-def is_within(hours: str, now: datetime) -> bool:
+def is_in_time_window(hours: str, now: datetime) -> bool:
     """Return whether `now` is in the daily time window.
 
     `hours` is empty, or such as `22:00-06:00 Europe/Berlin`.

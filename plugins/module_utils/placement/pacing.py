@@ -11,7 +11,7 @@ from .maps import HOLE, pg_name
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
 
-    from .future import Future
+    from .future import SimulatedMaps
 
     Seeds = Mapping[int, Collection[int]]
 
@@ -43,8 +43,8 @@ class PgRemap:
 class Pacing:
     """Lists the remaps that turn the `present` mapping of PGs into the final mapping `end`.
 
-    Both mappings are simulations of the cluster's maps (`Future`). Their `places` lists the OSDs of
-    each PG. We hold a PG back, or move it, with a `pg-upmap` entry: "our upmap".
+    Both mappings are simulations of the cluster's maps (`SimulatedMaps`). Their `places` lists the
+    OSDs of each PG. We hold a PG back, or move it, with a `pg-upmap` entry: "our upmap".
 
     By pool, `sent` has the numbers (seeds) of the PGs that have our upmap, and `refused` those
     whose upmap the mons rejected. The results are:
@@ -54,14 +54,21 @@ class Pacing:
     - `bytes`, `recovered_bytes`: what remains to be written, and to be read for that
     """
 
-    def __init__(self, present: Future, end: Future, sent: Seeds, refused: Seeds) -> None:
+    def __init__(
+        self, present: SimulatedMaps, end: SimulatedMaps, sent: Seeds, refused: Seeds
+    ) -> None:
         self.waiting: list[PgRemap] = []
         self.moving = self.bytes = self.recovered_bytes = self._misplaced = self._replicas = 0
         for pool in present.pools:
             self._add_pool(pool, present, end, sent.get(pool, ()), refused.get(pool, ()))
 
     def _add_pool(
-        self, number: int, now: Future, end: Future, sent: Collection[int], refused: Collection[int]
+        self,
+        number: int,
+        now: SimulatedMaps,
+        end: SimulatedMaps,
+        sent: Collection[int],
+        refused: Collection[int],
     ) -> None:
         pool, swaps = now.maps.pools[number], upmaps.pg_upmap_items(now.maps.dump, number)
         # Each PG's OSDs now, now without our upmap, and at the end without our upmap.
@@ -88,7 +95,7 @@ class Pacing:
                 # Ceph applies `pg-upmap-items` pairs after our upmap. So keep only the pairs that
                 # would not change the goal.
                 harmless_swaps = [
-                    swap for swap in swaps.get(seed, ()) if upmaps.swapped(goal, [swap]) == goal
+                    swap for swap in swaps.get(seed, ()) if upmaps.apply_swaps(goal, [swap]) == goal
                 ]
                 is_stuck = "degraded" in pg.state and "toofull" in pg.state
                 needs_no_upmap = not pool.arrivals(without_upmap, goal)
@@ -127,7 +134,7 @@ def _count_osds(places: Sequence[int]) -> int:
     return len(places) - places.count(HOLE)
 
 
-def pinning_upmaps(before: Future, after: Future) -> Iterator[PgRemap]:
+def pinning_upmaps(before: SimulatedMaps, after: SimulatedMaps) -> Iterator[PgRemap]:
     """Yield the upmaps that pin each PG to its current OSDs, unless it would gain a replica."""
     for number, pool in before.maps.pools.items():
         for seed, (old, new) in enumerate(zip(before.places(number), after.places(number))):

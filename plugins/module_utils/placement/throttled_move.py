@@ -21,8 +21,8 @@ from ..cluster import commands, intents
 from ..shared.stored import MOVE_INTENT, MOVE_REQUEST
 from . import maps, move_state, upmaps
 from .crush_map import ONE
-from .future import Future
-from .move_state import MoveState, packed, unpacked
+from .future import SimulatedMaps
+from .move_state import MoveState, from_bitmap, to_bitmap
 from .pacing import Pacing, pinning_upmaps
 
 if TYPE_CHECKING:
@@ -58,10 +58,10 @@ class Move:
     - `has_flag`: whether we have set `norebalance`
     - `share`, `hours`: the largest fraction of misplaced objects, and the daily time window
 
-    Sets of OSD ids and of PG numbers ("seeds") are stored as bitmaps; `packed` encodes them.
+    Sets of OSD ids and of PG numbers ("seeds") are stored as bitmaps; `to_bitmap` encodes them.
 
     `requested_state` is what the user has asked for, such as `pause` or `undo`. An "edit" is a
-    change of one OSD's `weight` or `reweight`. `Future` simulates the PGs' OSDs after edits.
+    change of one OSD's `weight` or `reweight`. `SimulatedMaps` simulates the PGs' OSDs after edits.
     """
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
@@ -73,7 +73,7 @@ class Move:
         self.record = (
             MoveState(**deepcopy(self._saved))
             if self._saved
-            else MoveState(known=packed(self.maps.osds))
+            else MoveState(known=to_bitmap(self.maps.osds))
         )
         self.requested_state = stored.get(MOVE_REQUEST, {}).get("wish", "") if self._saved else ""
         self._has_requested_state = MOVE_REQUEST in stored
@@ -104,14 +104,14 @@ class Move:
         removed = {
             osd for osd, request in self._osd_requests.items() if request["goal"] == "remove"
         }
-        known = unpacked(record.known) & osds.keys()
+        known = from_bitmap(record.known) & osds.keys()
         known -= {osd for osd in removed if not osds[osd]["in"]}  # their ids will be reused
         new = osds.keys() - known - self._osd_requests.keys()
         for osd in new & self.maps.sizes.keys() & weights.keys():
             known.add(osd)
             # Use the size in TiB, as an OSD does for its own initial weight.
             record.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
-        record.known = packed(known)
+        record.known = to_bitmap(known)
         # Forget what is no longer pending. A target weight is kept only while the OSD is in the
         # CRUSH map with next to no weight; `weights` counts in units of 1/ONE.
         record.weights = {
@@ -212,13 +212,17 @@ class Move:
         target_edits = (
             _zero_weight_edits(self.record.entered) if self.requested_state == "undo" else additions
         )
-        present = Future(self.maps)
+        present = SimulatedMaps(self.maps)
         final = (
-            Future(self.maps, [*target_edits, *removals]) if target_edits or removals else present
+            SimulatedMaps(self.maps, [*target_edits, *removals])
+            if target_edits or removals
+            else present
         )
         # `Pacing` lists the remaps that lead from the present mapping of PGs to the final one.
         pacing = Pacing(present, final, self.sent, _seeds(self.record.refused))
-        is_in_time_window = move_state.is_within(self.record.hours, datetime.now(timezone.utc))
+        is_in_time_window = move_state.is_in_time_window(
+            self.record.hours, datetime.now(timezone.utc)
+        )
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
         # A remapped PG may have fewer replicas for a while. So pause if a host is about to stop for
         # maintenance, because the PG could not lose another replica.
@@ -247,7 +251,7 @@ class Move:
         elif remaps:
             self._dispatch(remaps)
         elif not (pacing.waiting or pacing.moving):
-            self._apply(removals, Future(self.maps, removals) if target_edits else final)
+            self._apply(removals, SimulatedMaps(self.maps, removals) if target_edits else final)
             self._finish()
         elif not self._check:
             self._save()
@@ -269,8 +273,10 @@ class Move:
         already_weighted = {
             osd: field for osd, field in record.entering.items() if osd not in addition_ids
         }
-        after = Future(self.maps, additions)
-        pins = list(pinning_upmaps(Future(self.maps, _zero_weight_edits(already_weighted)), after))
+        after = SimulatedMaps(self.maps, additions)
+        pins = list(
+            pinning_upmaps(SimulatedMaps(self.maps, _zero_weight_edits(already_weighted)), after)
+        )
         for edit in additions:
             record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
         # The state is complete before the first command. So it need not be written again while
@@ -311,7 +317,7 @@ class Move:
             )
             self._save()
 
-    def _apply(self, edits: Sequence[Json], after: Future) -> None:
+    def _apply(self, edits: Sequence[Json], after: SimulatedMaps) -> None:
         """Make the edits in the cluster. `after` is their simulation, with the new CRUSH map."""
         if after.crush.compiled != self.maps.crush.compiled:  # all weights in one epoch
             version = self.maps.dump["crush_version"]
@@ -432,10 +438,10 @@ def _upmap(kind: str, name: str, osds: Sequence[int] | None) -> tuple[str, Json]
 
 
 def _seeds(stored: Mapping[str, str]) -> dict[int, set[int]]:
-    return {int(pool): unpacked(text) for pool, text in stored.items()}
+    return {int(pool): from_bitmap(text) for pool, text in stored.items()}
 
 
 def _add_pgs(stored: dict[str, str], remaps: Sequence[PgRemap]) -> None:
     for pool in {remap.pool for remap in remaps}:
         new = (remap.seed for remap in remaps if remap.pool == pool)
-        stored[str(pool)] = packed((*unpacked(stored.get(str(pool), "0")), *new))
+        stored[str(pool)] = to_bitmap((*from_bitmap(stored.get(str(pool), "0")), *new))

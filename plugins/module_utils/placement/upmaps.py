@@ -42,7 +42,7 @@ def _of_pool(entries: Sequence[Json], pool: int) -> dict[int, Json]:
     }
 
 
-def swapped(places: Sequence[int], swaps: Pairs) -> list[int]:
+def apply_swaps(places: Sequence[int], swaps: Pairs) -> list[int]:
     result = list(places)
     for old, new in swaps:
         if old in result and new not in result:
@@ -82,7 +82,7 @@ class Validator:
         if full_upmap and (len(full_upmap) != self._size or self._out.intersection(full_upmap)):
             return raw
         valid_swaps = [(old, new) for old, new in swaps if old in raw and new not in self._out]
-        places = swapped(full_upmap or raw, valid_swaps)
+        places = apply_swaps(full_upmap or raw, valid_swaps)
         return places if self._allows([osd for osd in places if osd != HOLE]) else raw
 
     def _allows(self, osds: Sequence[int]) -> bool:

@@ -43,7 +43,7 @@ def scratch_folder(parent: Path | None = None) -> Iterator[Path]:
     if parent is None:
         # Only a container has an fsid in its paths.
         has_packaged_mon = any(not mon.fsid for mon in layout.daemons_with_data_folder("mon"))
-        container_folder = "" if has_packaged_mon else layout.fsid()
+        container_folder = "" if has_packaged_mon else layout.container_cluster_fsid()
         parent = layout.DATA / (container_folder or "mon")
     if not parent.is_dir():
         parent = Path("/var/lib")
@@ -67,7 +67,7 @@ def osds(fsid: str) -> list[dict[str, Any]]:
     return osd_listing.collect({"fsid": fsid, "devices": []}, ())
 
 
-def osd_with(fsid: str, uuid: str) -> dict[str, Any]:
+def find_osd(fsid: str, uuid: str) -> dict[str, Any]:
     for osd in osds(fsid):
         if osd["uuid"] == uuid:
             return osd
@@ -84,7 +84,7 @@ def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[s
 
     def read(osd: Mapping[str, Any]) -> dict[str, Any]:
         return osd_maps.describe(
-            osd, passphrases.get(osd["uuid"], ""), layout.of("osd", str(osd["id"])).sockets
+            osd, passphrases.get(osd["uuid"], ""), layout.find_daemon("osd", str(osd["id"])).sockets
         )
 
     with ThreadPoolExecutor(_DISKS_AT_ONCE) as pool:

@@ -63,7 +63,7 @@ class Steps:
     def export(self) -> None:
         """Write the OSD maps of one OSD to an archive."""
         uuid = self.params["osd"]
-        osd = host_state.osd_with(self.params["fsid"], uuid)
+        osd = host_state.find_osd(self.params["fsid"], uuid)
         passphrase = self.params["passphrases"].get(uuid, "")
         managed_file.make_folder(str(host_state.MAPS.parent), "root", 0o755)
         osd_maps.export(osd, passphrase, self.scratch, host_state.MAPS)
@@ -77,7 +77,7 @@ class Steps:
         _stop([SUPERVISOR.unit("mon", name)])
         program.run(["cp", "--archive", f"{folder}/.", str(copy)], stores.SECONDS)
         stores.chown_and_sync(copy)
-        saved = copy.rename(removal.aside_path(folder, self.params["fsid"]))
+        saved = copy.rename(removal.path_for_removed_data(folder, self.params["fsid"]))
         self.notes.append(f"the store of mon.{name} was copied to {saved}")
         self._write_state_file(self.notes)
         try:
@@ -90,13 +90,13 @@ class Steps:
         """Build a new mon store from the exported OSD maps, and start a mon with it."""
         params, name = self.params, self.params["mon"]
         # The mon's data folder depends on whether it runs in a container or from packages.
-        folder = container_setup.place_for("mon", name, params["fsid"]).folder
+        folder = container_setup.target_place("mon", name, params["fsid"]).folder
         new_store = self.scratch / "new"
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
         # The sources are a backup or the old store, and the keys that were found on the hosts.
-        sources = rebuild.sources_from(params, folder, self.scratch)
-        users_by_name, notes = rebuild.complete(
+        sources = rebuild.collect_sources(params, folder, self.scratch)
+        users_by_name, notes = rebuild.build_store(
             host_state.MAPS, new_store, name, params["addrs"], sources
         )
         stores.chown_and_sync(new_store)
@@ -159,7 +159,7 @@ class Steps:
         _stop([unit])
         systemctl.run("disable", [unit])
         if folder.exists():
-            saved = folder.rename(removal.aside_path(folder, self.params["fsid"]))
+            saved = folder.rename(removal.path_for_removed_data(folder, self.params["fsid"]))
             self.notes.append(f"the folder of mon.{name} is now {saved}")
 
     def _start_mon(self) -> None:
@@ -167,10 +167,12 @@ class Steps:
         self._point_conf_at_mon()
         unit, began = SUPERVISOR.unit("mon", name), time.time()
         # If the mon runs in a container, create its missing folders, units and scripts.
-        container_setup.ensure([layout.of("mon", name)])
+        container_setup.ensure([layout.find_daemon("mon", name)])
         systemctl.restart([unit])
         systemctl.run("enable", [unit])
-        if not _wait(lambda: private_mon.leads(monmap.socket_of(name)), self.params["wait"]):
+        if not _wait(
+            lambda: private_mon.is_leader(monmap.admin_socket_path(name)), self.params["wait"]
+        ):
             raise HostError(f"mon.{name} has no quorum: {systemctl.journal_tail(unit, began)}")
 
     def _point_conf_at_mon(self) -> None:

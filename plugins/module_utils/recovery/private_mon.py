@@ -35,7 +35,7 @@ def free_address() -> str:
 
 
 @contextmanager
-def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
+def run_temporary_mon(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
     """Run a mon on the store in `folder`, and yield a client for it.
 
     The store's monmap must contain only `addrs`. The mon is killed when this process exits.
@@ -53,7 +53,7 @@ def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
         )
     try:
         in_time = polling.wait_until(
-            lambda: leads(asok) or mon.poll() is not None, _SECONDS, _PAUSE
+            lambda: is_leader(asok) or mon.poll() is not None, _SECONDS, _PAUSE
         )
         if not in_time or mon.poll() is not None:
             last_lines = program.last_output_lines(log.read_text(errors="replace"))
@@ -65,7 +65,7 @@ def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
         mon.wait()
 
 
-def leads(asok: Path) -> bool:
+def is_leader(asok: Path) -> bool:
     with suppress(CephError):
         status = admin_socket.send_command(str(asok), {"prefix": "mon_status"})
         return bool(status["state"] == "leader")

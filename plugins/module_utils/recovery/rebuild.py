@@ -55,9 +55,9 @@ class Sources:
         return json.loads(self.backup.get(f"{name}.json", b"{}"))
 
 
-def sources_from(parameters: Mapping[str, Any], old_store: Path, scratch: Path) -> Sources:
+def collect_sources(parameters: Mapping[str, Any], old_store: Path, scratch: Path) -> Sources:
     """Collect the sources from the options of the module `ceph_recovery`."""
-    backup = backup_archive.from_text(parameters["backup"]) if parameters["backup"] else {}
+    backup = backup_archive.unpack_base64(parameters["backup"]) if parameters["backup"] else {}
     if parameters["from_store"]:
         backup = _backup_of(old_store, parameters["mon"], scratch / "old")
     host_users = [user for text in parameters["keys"] for user in json.loads(text)]
@@ -78,11 +78,11 @@ def _backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
     addrs = private_mon.free_address()
     # Make the copy a cluster of one mon, and run that mon at a private address to read its data.
     stores.reduce_to_one(scratch, name, addrs)
-    with private_mon.running(scratch, name, addrs) as client:
+    with private_mon.run_temporary_mon(scratch, name, addrs) as client:
         return backup_archive.collect(client)[0]
 
 
-def complete(
+def build_store(
     maps: Path, folder: Path, name: str, addrs: str, sources: Sources
 ) -> tuple[Mapping[str, Mapping[str, Any]], list[str]]:
     """Build the store of a single mon in a new folder.
@@ -99,7 +99,7 @@ def complete(
     private_address = private_mon.free_address()
     _make_startable(folder, ["--addv", name, private_address], users_by_name, sources)
     notes = list(_notes_on_differences(osdmap, users_by_name, sources))
-    with private_mon.running(folder, name, private_address) as client:
+    with private_mon.run_temporary_mon(folder, name, private_address) as client:
         for module in sources.saved("modules"):
             _enable_module(client, module)
         for entity in cephx_keys.read_all_keys(client).keys() - users_by_name.keys():
@@ -108,7 +108,7 @@ def complete(
     # Advance the FS map's epoch beyond any that the lost mons used. The OSDs would drop the writes
     # of an MDS that reused an old epoch.
     stores.skip_fsmap_epochs(folder)
-    with private_mon.running(folder, name, private_address) as client:
+    with private_mon.run_temporary_mon(folder, name, private_address) as client:
         saved = sources.saved("filesystems").get("filesystems", [])
         notes += filesystems.restore(client, osdmap["pools"], saved, sources.several_ranks)
         notes += _restore_config_keys(client, sources)

@@ -31,10 +31,10 @@ _EVERY_ADDRESS = ("", "0.0.0.0", "[::]")  # noqa: S104 - compared, not bound
 
 def user_keys(store: Mapping[str, Any], user: str) -> signing.Keys:
     """Read a user's keys. The fields `store`, `realm` and `zonegroup` select the object store."""
-    return keys_in(object_stores.query_for_user(store, ("user", "info", f"--uid={user}")))
+    return first_active_keys(object_stores.query_for_user(store, ("user", "info", f"--uid={user}")))
 
 
-def keys_in(user_info: Mapping[str, Any]) -> signing.Keys:
+def first_active_keys(user_info: Mapping[str, Any]) -> signing.Keys:
     """Return the first active key pair in the output of `radosgw-admin user info` or `create`."""
     for key in user_info.get("keys") or ():
         # A name with a colon is a subuser's.
@@ -109,10 +109,10 @@ def _probe(endpoint: Endpoint) -> str:
 
 
 def _endpoints_in_service_map(ceph: CephClient, zone: str) -> list[Endpoint]:
-    return in_service_map(ceph.command("service dump", target="mgr"), zone)
+    return endpoints_in_service_map(ceph.command("service dump", target="mgr"), zone)
 
 
-def in_service_map(dump: Mapping[str, Any], zone: str) -> list[Endpoint]:
+def endpoints_in_service_map(dump: Mapping[str, Any], zone: str) -> list[Endpoint]:
     """List the endpoints of a zone's gateways in `ceph service dump`, with HTTPS first."""
     daemons = ((dump.get("services") or {}).get("rgw") or {}).get("daemons") or {}
     endpoints = (

@@ -14,16 +14,16 @@ if TYPE_CHECKING:
     Raw = Mapping[str, Any]
 
 
-def in_secret(namespace: str, name: str) -> Mapping[str, str]:
+def read_secret(namespace: str, name: str) -> Mapping[str, str]:
     return kubernetes_identity.secret_values(kubernetes_api.Api(namespace).get("Secret", name))
 
 
-def value(source: Raw, namespace: str, secrets: Raw) -> str:
+def secret_value(source: Raw, namespace: str, secrets: Raw) -> str:
     """Return the value of the Secret `source["name"]` at `source["key"]`.
 
     In Kubernetes, read the Secret from `namespace`. On hosts, take it from `secrets`.
     """
-    values = in_secret(namespace, source["name"]) if namespace else secrets.get(source["name"])
+    values = read_secret(namespace, source["name"]) if namespace else secrets.get(source["name"])
     if not values or values.get(source["key"]) in (None, ""):
         raise HostError(f"the Secret {source['name']} has no value for {source['key']}")
     return str(values[source["key"]])
@@ -36,7 +36,7 @@ def read(user: Raw, secrets: Raw) -> dict[str, str]:
     """
 
     def read_key(source: Raw) -> str:
-        text = value(source, user["namespace"], secrets)
+        text = secret_value(source, user["namespace"], secrets)
         if text.split() != [text]:
             place = f"{source['key']} of the Secret {source['name']}"
             raise HostError(f"{place} has a space or a line break, which clients drop; remove it")
@@ -45,7 +45,7 @@ def read(user: Raw, secrets: Raw) -> dict[str, str]:
     return {read_key(pair["access"]): read_key(pair["secret"]) for pair in user["keys_from"]}
 
 
-def of_user(info: Raw) -> dict[str, str]:
+def active_keys(info: Raw) -> dict[str, str]:
     """Map each active access key in RGW's description of a user (`info`) to its secret key."""
     active = (key for key in info.get("keys") or () if key.get("active", True))
     return {key["access_key"]: key["secret_key"] for key in active}

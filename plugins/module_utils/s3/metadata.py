@@ -33,7 +33,7 @@ def zone_id(data: bytes) -> str:
     return Reader(data).structure(1).text()
 
 
-def zone_places(data: bytes, name: str) -> dict[str, Place]:
+def zone_pools(data: bytes, name: str) -> dict[str, Place]:
     """Decode RGWZoneParams, and return the pools for the zone's users, buckets, topics etc."""
     zone = Reader(data).structure(18)
     buckets, _control, _gc, log, *_others, users = (_place(zone) for __ in range(10))

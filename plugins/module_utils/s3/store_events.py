@@ -40,7 +40,7 @@ def _require_passwords_over_http(sns: client.Client) -> None:
     name = f"ceph-orchestrator-trial-{uuid.uuid4().hex}"  # a fixed name could be somebody's
     attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
     try:
-        answer = sns.sns("CreateTopic", topics.creation(name, attributes))
+        answer = sns.sns("CreateTopic", topics.create_topic_parameters(name, attributes))
     except client.S3Error as error:
         if error.code == "InvalidArgument":
             raise HostError(_NEEDS_HTTPS) from None
@@ -84,7 +84,7 @@ class StoreEvents:
         has_password = "@" in attributes["push-endpoint"].split("/")[2]
         if has_password and not sns.endpoint.tls:
             _require_passwords_over_http(sns)
-        answer = sns.sns("CreateTopic", topics.creation(name, attributes))
+        answer = sns.sns("CreateTopic", topics.create_topic_parameters(name, attributes))
         self._arns[name] = answer.findtext(".//TopicArn") or ""
 
     def remove_topic(self, existing: Mapping[str, Any]) -> None:
@@ -122,7 +122,9 @@ class StoreEvents:
             if object_users.UNKNOWN not in str(error):
                 raise
         about = (f"--uid={RGW_ADMIN_USER}", "--display-name=RGW Admin Ops User", f"--caps={_CAPS}")
-        return access.keys_in(object_stores.query_for_user(self._store, ("user", "create", *about)))
+        return access.first_active_keys(
+            object_stores.query_for_user(self._store, ("user", "create", *about))
+        )
 
     def _as_user(self, user: str) -> client.Client:
         if user not in self._keys:

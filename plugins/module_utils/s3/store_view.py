@@ -16,7 +16,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import ceph_client, owned
-from ..cluster import made_objects, sampling
+from ..cluster import managed_resources, sampling
 from ..cluster.rgw import object_users
 from ..common.failure import ANY_ERROR, Failure, report
 from ..host import bucket_files
@@ -68,7 +68,7 @@ def query(
     """
     try:
         pools = {pool["pool_name"] for pool in answers["osd dump"]["pools"]}
-        stores = _by_store(made_objects.parse_records(made), claimed)
+        stores = _by_store(managed_resources.parse_records(made), claimed)
         unavailable = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
     except (AttributeError, KeyError, TypeError):
         return {"error": "the mons did not answer"}
@@ -87,11 +87,11 @@ def query(
         return {"error": error.message}
 
 
-def without_other_claims(made: object, only: Iterable[str] | None) -> object:
+def filter_bucket_claims(made: object, only: Iterable[str] | None) -> object:
     """Drop the config-key entries of bucket claims not in `only`. If it is None, drop nothing."""
     if only is None or not isinstance(made, dict):
         return made
-    prefix = f"{made_objects.PREFIX}ObjectBucketClaim/"
+    prefix = f"{managed_resources.PREFIX}ObjectBucketClaim/"
     wanted_keys = {f"{prefix}{claim}" for claim in only}
     return {
         key: text for key, text in made.items() if key in wanted_keys or not key.startswith(prefix)
@@ -206,7 +206,7 @@ def _read_store(
             "accounts": {} if recorded.awaits_sync else section("accounts", zone.account),
             "buckets": section("buckets", zone.bucket),
             "topics": {
-                name: topics.without_secrets(topic) if topic else topic
+                name: topics.setting_digests(topic) if topic else topic
                 for name, topic in section("topics", zone.topic).items()
             },
             "revoked": [

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
-from ..cluster import made_objects
+from ..cluster import managed_resources
 from ..cluster.rgw import object_users
 from . import given_keys
 
@@ -18,7 +18,7 @@ KIND = "UserNamespace"
 """The kind of our config-key entries. The entry `UserNamespace/STORE/USER` holds the namespace."""
 
 
-def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
+def check_takeover(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
     """Raise ForeignError unless a tenant may take over this existing user.
 
     It must be an ordinary user whose keys are already in the tenant's Secret, which is the case if
@@ -28,21 +28,23 @@ def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
     of that Secret. `present` is RGW's description of the existing user. An ordinary user is in no
     account, is no admin or system user, and has the default `op_mask`: read, write, delete.
     """
-    secret = given_keys.in_secret(user["tenant"], user["proof"])
+    secret = given_keys.read_secret(user["tenant"], user["proof"])
     pair = secret.get("AccessKey"), secret.get("SecretKey")
     main_keys = [key for key in present["keys"] if key["user"] == user["name"]]  # not a subuser's
     is_privileged = any(present.get(flag) in (True, "true") for flag in ("admin", "system"))
     is_not_ordinary = (
         present.get("account_id") or present["op_mask"] != object_users.EVERY or is_privileged
     )
-    if is_not_ordinary or pair not in given_keys.of_user({"keys": main_keys}).items():
-        raise made_objects.ForeignError("it exists and is somebody else's. Choose another name")
+    if is_not_ordinary or pair not in given_keys.active_keys({"keys": main_keys}).items():
+        raise managed_resources.NotOursError(
+            "it exists and is somebody else's. Choose another name"
+        )
 
 
-def note(client: CephClient, user: Mapping[str, Any]) -> None:
+def record_tenant(client: CephClient, user: Mapping[str, Any]) -> None:
     """Store which tenant owns the user, or delete that entry if it has no tenant."""
     name = f"{user['store']}/{user['name']}"
     if user.get("tenant"):
-        made_objects.write_record(client, KIND, name, user["tenant"])
-    elif config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{name}") not in (None, ""):
-        made_objects.delete_record(client, KIND, name)
+        managed_resources.write_record(client, KIND, name, user["tenant"])
+    elif config_keys.get(client, f"{managed_resources.PREFIX}{KIND}/{name}") not in (None, ""):
+        managed_resources.delete_record(client, KIND, name)

@@ -26,7 +26,7 @@ _DEFAULTS = {
 _PLAIN_IN_LOGIN = "$&+,;="
 
 
-def with_login(uri: str, user: str | None, password: str | None) -> str:
+def add_login_to_uri(uri: str, user: str | None, password: str | None) -> str:
     """Return the URI with the given user name and password.
 
     If `user` or `password` is None, that part of the URI is not changed.
@@ -50,7 +50,7 @@ def attributes(topic: Mapping[str, Any], endpoint: str) -> dict[str, str]:
     }
 
 
-def creation(name: str, wanted: Mapping[str, str]) -> dict[str, str]:
+def create_topic_parameters(name: str, wanted: Mapping[str, str]) -> dict[str, str]:
     """Return the parameters for the SNS request `CreateTopic`.
 
     This request also replaces the settings of an existing topic.
@@ -72,7 +72,7 @@ def differences(wanted: Mapping[str, str], existing: Mapping[str, Any]) -> list[
     return [*changed, *(["Policy"] if existing.get("policy") else [])]
 
 
-def without_secrets(existing: Mapping[str, Any]) -> dict[str, str]:
+def setting_digests(existing: Mapping[str, Any]) -> dict[str, str]:
     """Return the topic's settings that a manifest can specify, each as a digest."""
     present = _current_attributes(existing)
     texts = {name: present.get(name, "") for name in (*_DEFAULTS, "amqp-exchange", "persistent")}

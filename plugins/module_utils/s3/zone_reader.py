@@ -90,7 +90,7 @@ class ZoneReader:
         )
         if not data:
             raise LookupError(f"Ceph has no zone {zone}")
-        self._pools, self._places = pools, metadata.zone_places(data, zone)
+        self._pools, self._places = pools, metadata.zone_pools(data, zone)
         self._data = data
 
     def layout(self) -> dict[str, str]:

@@ -19,7 +19,7 @@ from . import user_commands
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-    from ..cluster import made_objects
+    from ..cluster import managed_resources
 
     Raw = Mapping[str, Any]
     Words = tuple[str, ...]
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 KIND = "CephObjectStoreAccount"
 
 
-def plan(account: Raw, record: made_objects.OwnerMark) -> list[Words]:
+def setup_commands(account: Raw, record: managed_resources.OwnerMark) -> list[Words]:
     """List the commands that create or update the account.
 
     Raise ForeignError if somebody else created the account and it differs from the manifest, unless
@@ -71,7 +71,7 @@ def _commands(account: Raw, existing: Raw | None, root: Raw | None) -> Iterator[
         yield ("user", "modify", uid, display_name_option)
 
 
-def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
+def removal_commands(account: Raw, leaving: Collection[str]) -> list[Words]:
     """List the commands that remove the account. Raise HostError if it has buckets or users.
 
     The root user and the users in `leaving` cause no error. The same Ansible task removes them,

@@ -13,7 +13,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, cast
 
 from ..ceph import config_keys
-from ..cluster import cluster, made_objects
+from ..cluster import cluster, managed_resources
 from ..common.managed_file import HostError
 from ..kubernetes import api as kubernetes_api
 from ..kubernetes.clients.record_secret import RecordSecret
@@ -52,7 +52,7 @@ def save_connection(
     of these settings, by which the planner sees that they are stored.
     """
     credentials = {
-        use: given_keys.value(source, "", secrets) for use, source in store["login"].items()
+        use: given_keys.secret_value(source, "", secrets) for use, source in store["login"].items()
     }
     # Keep only the certificates, because the value may also contain a private key.
     trusted = "\n".join(access.CERTIFICATE.findall(credentials.get("trusted", "")))
@@ -60,12 +60,12 @@ def save_connection(
     _working_client(connection)
     if not check:
         config_keys.put(ceph, f"{_PREFIX}{store['name']}", connection)
-        made_objects.write_record(ceph, EXTERNAL_STORE, store["name"], store["record"])
+        managed_resources.write_record(ceph, EXTERNAL_STORE, store["name"], store["record"])
 
 
 def forget(ceph: CephClient, store: str) -> None:
     ceph.command("config-key rm", key=f"{_PREFIX}{store}")
-    made_objects.delete_record(ceph, EXTERNAL_STORE, store)
+    managed_resources.delete_record(ceph, EXTERNAL_STORE, store)
 
 
 @cache

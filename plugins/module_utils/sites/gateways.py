@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 _TRY_SECONDS = 10.0
 
 
-def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
+def connect_to_zone(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
     """Return a client for a zone in the period. Raise S3Error if none of its endpoints works.
 
     The endpoints are probed in parallel, so an unreachable site costs only one timeout.
@@ -35,7 +35,7 @@ def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
     raise S3Error(f"zone {zone['name']} {details or 'has no endpoint'}")
 
 
-def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[str]) -> None:
+def check_new_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[str]) -> None:
     """Raise S3Error if the zone is reachable at its current endpoints, but not at the new ones.
 
     `zone` is the zone's own configuration, with its system key. The current endpoints are in the
@@ -50,11 +50,11 @@ def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[s
     if is_only_zone or keeps_an_endpoint:
         return
     try:
-        working = reach(zone_in_period, keys, _TRY_SECONDS).endpoint.url
+        working = connect_to_zone(zone_in_period, keys, _TRY_SECONDS).endpoint.url
     except S3Error:
         return  # it is unreachable already, so the change cannot make it worse
     try:
-        reach({**zone_in_period, "endpoints": endpoints}, keys, _TRY_SECONDS)
+        connect_to_zone({**zone_in_period, "endpoints": endpoints}, keys, _TRY_SECONDS)
     except S3Error as error:
         raise S3Error(
             f"it keeps the endpoint {working}, because {error}. Correct spec.customEndpoints. If "

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     Raw = Mapping[str, Any]
 
 
-def in_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
+def apply_to_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
     """Return the zone's JSON with the pools and placement targets from `layout`.
 
     Raise HostError if the zone is in use (`used`) and the new pools would make its data
@@ -66,7 +66,7 @@ def _refuse_move(existing: str, wanted: str) -> None:
         )
 
 
-def in_group(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
+def apply_to_zonegroup(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
     """Return the zone group's JSON with the placement targets from `layout` added.
 
     The default placement is taken from `layout` only if `zone` is the group's master zone.

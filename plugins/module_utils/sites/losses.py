@@ -58,7 +58,7 @@ def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], l
     peers, problems = [], []
     for peer in Period(admin.find("period", "get") or {}).peers(admin.zonegroup, admin.zone):
         try:
-            peers.append(gateways.reach(peer, keys, _PROBE_SECONDS))
+            peers.append(gateways.connect_to_zone(peer, keys, _PROBE_SECONDS))
         except HostError as error:  # noqa: PERF203 - other peers may have the objects
             problems.append(str(error))
     return peers, problems

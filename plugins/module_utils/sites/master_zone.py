@@ -35,7 +35,7 @@ class MasterZone:
             raise client.S3Error(text, error.status) from None
 
 
-def reach(urls: Sequence[str], keys: Keys, remedy: str = _REMEDY) -> MasterZone:
+def connect(urls: Sequence[str], keys: Keys, remedy: str = _REMEDY) -> MasterZone:
     """Return a client for the master zone, at the first URL that accepts a connection."""
     problems = []
     for url in dict.fromkeys(urls):

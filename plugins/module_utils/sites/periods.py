@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     Raw = Mapping[str, Any]
 
 
-def member(group: Raw | None, zone: str) -> Raw | None:
+def find_zone(group: Raw | None, zone: str) -> Raw | None:
     """Return the entry of a zone in a zone group."""
     return next(
         (entry for entry in (group or {}).get("zones") or () if entry["name"] == zone), None
@@ -66,8 +66,8 @@ class Period:
 
         `zone` can be the master of its zone group, or of the whole realm.
         """
-        group = next((candidate for candidate in self.groups if member(candidate, zone)), {})
-        is_group_master = (member(group, zone) or {}).get("id", "") == group.get("master_zone")
+        group = next((candidate for candidate in self.groups if find_zone(candidate, zone)), {})
+        is_group_master = (find_zone(group, zone) or {}).get("id", "") == group.get("master_zone")
         if self.is_master(zone):
             zones = self.zones
         elif is_group_master:

@@ -46,7 +46,7 @@ def as_document(keys: Keys) -> dict[str, str]:
     return {"access_key": keys.access, "secret_key": keys.secret}
 
 
-def in_use(admin: Admin) -> Keys | None:
+def read_from_zone(admin: Admin) -> Keys | None:
     """Return the keys that the realm uses: the system key of its first zone in this cluster."""
     local_zones = admin.names("zone")
     if not local_zones:
@@ -58,32 +58,34 @@ def in_use(admin: Admin) -> Keys | None:
     return None
 
 
-def stored(client: CephClient, realm: str) -> Keys | None:
+def read_from_mons(client: CephClient, realm: str) -> Keys | None:
     return parse(config_keys.get(client, f"{_PREFIX}{realm}"))
 
 
-def current(client: CephClient, admin: Admin) -> Keys | None:
+def read_current(client: CephClient, admin: Admin) -> Keys | None:
     """Return the realm's keys.
 
     Read them from a zone of the realm if possible, because somebody may have changed them there.
     Otherwise use the copy in the mons' config-key store.
     """
-    return in_use(admin) or stored(client, admin.realm)
+    return read_from_zone(admin) or read_from_mons(client, admin.realm)
 
 
 def by_realm(client: CephClient, realms: Sequence[str]) -> dict[str, dict[str, str]]:
     """Map the name of each realm to its keys. Skip realms whose keys are not stored in the mons."""
     try:
         keys_by_realm = {
-            name: current(client, Admin(name)) for name in realms if stored(client, name)
+            name: read_current(client, Admin(name))
+            for name in realms
+            if read_from_mons(client, name)
         }
     except HostError as error:
         raise CephError(errno.EIO, str(error)) from error
     return {name: as_document(keys) for name, keys in keys_by_realm.items() if keys}
 
 
-def store(client: CephClient, admin: Admin, keys: Keys) -> None:
-    if stored(client, admin.realm) != keys:
+def save_in_mons(client: CephClient, admin: Admin, keys: Keys) -> None:
+    if read_from_mons(client, admin.realm) != keys:
         if not admin.check:
             config_keys.put(client, f"{_PREFIX}{admin.realm}", as_document(keys))
         admin.note("config-key set", f"{_PREFIX}{admin.realm}")
@@ -101,7 +103,7 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
     if keys in map(parse, existing_keys):
         return
     if not user:
-        if has_owner(admin, admin.query("zone", "get"), keys):
+        if is_access_key_taken(admin, admin.query("zone", "get"), keys):
             return
         admin.change("user", "create", f"--uid={uid}", f"--display-name={uid}", "--system")
         if admin.check:
@@ -113,13 +115,13 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
     admin.change("metadata", "put", f"user:{uid}", document={**user, "data": data})
 
 
-def has_owner(admin: Admin, zone: Mapping[str, Any], keys: Keys) -> bool:
+def is_access_key_taken(admin: Admin, zone: Mapping[str, Any], keys: Keys) -> bool:
     """Return whether an RGW user already has this access key.
 
     For example, another tool may have created the realm's system user under a different name.
     The zone's `user_keys_pool` has one RADOS object for each access key, named after that key.
     """
     pool, __, namespace = zone["user_keys_pool"].partition(":")
-    pool_options = pool_removal.place_options(pool, namespace)
+    pool_options = pool_removal.pool_and_namespace_options(pool, namespace)
     listed = program.run(["rados", *pool_options, "ls"], admin.seconds)
     return keys.access in listed.splitlines()

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
-from ..cluster import made_objects
+from ..cluster import managed_resources
 from ..common.failure import ANY_ERROR
 from ..shared.stored import RGW_ROOT_POOL
 from . import periods, realm_keys, sources
@@ -33,10 +33,10 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
     there, whose key ends with `<kind>/<name>`.
     """
     try:
-        record_keys = (key.partition("/") for key in made_objects.parse_records(records))
+        record_keys = (key.partition("/") for key in managed_resources.parse_records(records))
         names = [name for kind, __, name in record_keys if kind == REALM]
         pools = {pool["pool_name"] for pool in (osd_map or {})["pools"]}
-        keys = {name: realm_keys.stored(client, name) for name in names}
+        keys = {name: realm_keys.read_from_mons(client, name) for name in names}
     except (CephError, *_MALFORMED_ANSWER):
         return {}
     if RGW_ROOT_POOL not in pools:
@@ -92,7 +92,7 @@ def _zone(
     """
     zone = admin.query("zone", "get")
     system_keys = realm_keys.parse(zone.get("system_key"))
-    member = periods.member(period.group(admin.zonegroup), admin.zone) or {}
+    member = periods.find_zone(period.group(admin.zonegroup), admin.zone) or {}
     facts = {
         "checked": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
         "endpoints": member["endpoints"],
@@ -107,7 +107,9 @@ def _zone(
     needed_pools = (zone[field] for field in ("control_pool", "log_pool", "user_keys_pool"))
     if system_keys is None or any(entry.partition(":")[0] not in pools for entry in needed_pools):
         return facts  # `sync status` would create the missing pools
-    lacks_user = period.is_master(admin.zone) and not realm_keys.has_owner(admin, zone, system_keys)
+    lacks_user = period.is_master(admin.zone) and not realm_keys.is_access_key_taken(
+        admin, zone, system_keys
+    )
     return {
         **facts,
         "lacks_user": lacks_user,

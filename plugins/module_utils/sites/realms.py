@@ -42,10 +42,10 @@ def ensure_realm(
     recorder, existing = SiteRecorder(records, REALM, entry), admin.find("realm", "get")
     was_deleted = not existing and recorder.was_finished
     if was_deleted:
-        is_restored = restoring.realm(admin, records.groups_of(admin.realm))
+        is_restored = restoring.restore_realm(admin, records.groups_of(admin.realm))
         existing = admin.find("realm", "get") if is_restored else existing
-    keys_in_use = realm_keys.in_use(admin) if existing else None
-    keys = given_keys or keys_in_use or realm_keys.stored(records.client, admin.realm)
+    keys_in_use = realm_keys.read_from_zone(admin) if existing else None
+    keys = given_keys or keys_in_use or realm_keys.read_from_mons(records.client, admin.realm)
     is_promoted = entry["pull"] and existing and recorder.was_finished and _was_promoted(admin)
     # After a failover to this cluster, the master at `spec.pull` may be gone for good.
     master = None if is_promoted else _master_to_pull(entry, keys, existing)
@@ -64,7 +64,7 @@ def ensure_realm(
         admin.change("realm", "create")
     if must_become_default:
         admin.change("realm", "default")
-    realm_keys.store(records.client, admin, keys or realm_keys.generate())
+    realm_keys.save_in_mons(records.client, admin, keys or realm_keys.generate())
     recorder.finish()
 
 
@@ -88,7 +88,7 @@ def _master_to_pull(
     if keys is None:
         raise HostError("it cannot be pulled without its keys")
     remedy = "Check host and port in spec.pull.endpoint, and that an RGW runs there"
-    master = master_zone.reach([entry["pull"]], keys, remedy)
+    master = master_zone.connect([entry["pull"]], keys, remedy)
     remote_realm = pulling.fetch_realm(master, entry["name"])
     if existing and remote_realm["id"] != existing.get("id"):
         raise HostError(
@@ -117,7 +117,7 @@ def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -
     recorder, existing = SiteRecorder(records, GROUP, entry), admin.find("zonegroup", "get")
     was_deleted = not existing and recorder.was_finished
     if was_deleted:
-        is_restored = restoring.group(admin)
+        is_restored = restoring.restore_zonegroup(admin)
         existing = admin.find("zonegroup", "get") if is_restored else existing
     if existing and existing["realm_id"] != realm["id"]:
         raise HostError(f"a zone group of this name exists outside the realm {admin.realm}")

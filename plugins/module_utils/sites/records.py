@@ -20,7 +20,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
-from ..cluster import made_objects
+from ..cluster import managed_resources
 from ..shared.stored import NEW_MARK, TAKEN_PREFIX, ZONE_STORE
 
 if TYPE_CHECKING:
@@ -45,7 +45,7 @@ class SiteEntries:
 
     def text(self, kind: str, name: str) -> str:
         """Return a record without the pool id at its end, or "" if it is missing or invalid."""
-        stored = config_keys.get(self.client, f"{made_objects.PREFIX}{kind}/{name}")
+        stored = config_keys.get(self.client, f"{managed_resources.PREFIX}{kind}/{name}")
         text, __, root = str(stored or "").strip('"').rpartition("-")
         return text if root == str(self.root) else ""
 
@@ -56,7 +56,7 @@ class SiteEntries:
 
     def forget(self, kind: str, name: str) -> None:
         if not self.check:
-            made_objects.delete_record(self.client, kind, name)
+            managed_resources.delete_record(self.client, kind, name)
 
     def stores_of(self, zone: str) -> list[str]:
         return self._children(ZONE_STORE, zone)
@@ -66,7 +66,7 @@ class SiteEntries:
 
     def _children(self, kind: str, parent: str) -> list[str]:
         """Return the names of the resources of this kind whose record has `parent` as last part."""
-        entries = made_objects.parse_records(made_objects.dump_records(self.client))
+        entries = managed_resources.parse_records(managed_resources.dump_records(self.client))
         return [
             key.partition("/")[2]
             for key, text in entries.items()
@@ -83,7 +83,7 @@ class SiteRecorder:
 
     def __init__(self, records: SiteEntries, kind: str, entry: Mapping[str, Any]) -> None:
         name, self._entry = entry["name"], entry
-        self._record = made_objects.OwnerMark(
+        self._record = managed_resources.OwnerMark(
             records.client, kind, name, records.root, check=records.check
         )
         settings_hash = records.text(kind, name).removeprefix(TAKEN_PREFIX).partition("/")[0]

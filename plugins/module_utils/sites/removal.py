@@ -86,14 +86,14 @@ def _remove_from_period(admin: Admin, zone: Raw) -> None:
     Do nothing for the last zone of a realm.
     """
     period, keys = Period(admin.query("period", "get")), realm_keys.parse(zone.get("system_key"))
-    member = periods.member(period.group(admin.zonegroup), admin.zone)
+    member = periods.find_zone(period.group(admin.zonegroup), admin.zone)
     if not member or period.is_master(admin.zone):
         return
     if keys:
         # Pull the newest period, because the master refuses a commit that is based on an older one.
-        zones.refresh(admin, period, keys)
+        zones.pull_newest_period(admin, period, keys)
         refuse_if_needed(admin, {}, buckets=False)  # it may have been promoted
-    if periods.member(Period(admin.query("period", "get")).group(admin.zonegroup), admin.zone):
+    if periods.find_zone(Period(admin.query("period", "get")).group(admin.zonegroup), admin.zone):
         _commit_without_zone(admin)
 
 
@@ -104,7 +104,7 @@ def _commit_without_zone(admin: Admin) -> None:
     back before we commit. The reason is that `radosgw-admin` can commit only while the zone is
     in the local zone group.
     """
-    if periods.member(admin.query("zonegroup", "get"), admin.zone):
+    if periods.find_zone(admin.query("zonegroup", "get"), admin.zone):
         admin.change("zonegroup", "remove")
     admin.change("period", "update")
     admin.change("zonegroup", "add")

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from .admin import Admin
 
 
-def realm(admin: Admin, groups: Sequence[str]) -> bool:
+def restore_realm(admin: Admin, groups: Sequence[str]) -> bool:
     """Restore the realm from its newest period. Return whether there was one.
 
     A period has only its realm's id, not the name. So the id is read from the realm's zone groups,
@@ -53,20 +53,20 @@ def realm(admin: Admin, groups: Sequence[str]) -> bool:
     return True
 
 
-def group(admin: Admin) -> bool:
+def restore_zonegroup(admin: Admin) -> bool:
     committed = periods.Period(admin.query("period", "get")).group(admin.zonegroup)
     if committed:
         admin.change("zonegroup", "set", document=committed)
     return bool(committed)
 
 
-def zone(admin: Admin) -> bool:
+def restore_zone(admin: Admin) -> bool:
     """Restore the zone with its former id. Return whether the period has it.
 
     The zone gets Ceph's default pools and no keys. The caller must set both.
     """
     committed = periods.Period(admin.query("period", "get")).group(admin.zonegroup)
-    member = periods.member(committed, admin.zone)
+    member = periods.find_zone(committed, admin.zone)
     if member:
         # `zone delete` removed the zone from its group, and may have promoted another zone to
         # master. So restore the group first.

@@ -40,7 +40,7 @@ def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str,
     if not sources:
         return []
     zones = {zone["name"]: zone for zone, __ in sources}
-    zones[admin.zone] = periods.member(period.group(admin.zonegroup), admin.zone) or {}
+    zones[admin.zone] = periods.find_zone(period.group(admin.zonegroup), admin.zone) or {}
     with ThreadPoolExecutor(len(zones)) as threads:
         answers = dict(zip(zones, threads.map(lambda zone: _probe(zone, keys), zones.values())))
     local_gateway = answers.pop(admin.zone)
@@ -66,7 +66,7 @@ def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str,
 def _probe(zone: Raw, keys: Keys) -> Client | str:
     """Return a client for the zone, or an error message if the zone is unreachable."""
     try:
-        return replace(gateways.reach(zone, keys, _PROBE_SECONDS), seconds=_PROBE_SECONDS)
+        return replace(gateways.connect_to_zone(zone, keys, _PROBE_SECONDS), seconds=_PROBE_SECONDS)
     except HostError as error:
         return str(error)
 

@@ -45,8 +45,8 @@ def ensure(
     used = zone["domain_root"].partition(":")[0] in pools
     # `in_zone` and `in_group` return the JSON of the zone and the zone group with the layout in it.
     wanted = {
-        "zone": layouts.in_zone(zone, layout, used=used),
-        "zonegroup": layouts.in_group(group, layout, admin.zone),
+        "zone": layouts.apply_to_zone(zone, layout, used=used),
+        "zonegroup": layouts.apply_to_zonegroup(group, layout, admin.zone),
     }
     if commands or recorder.unfinished or wanted != {"zone": zone, "zonegroup": group}:
         recorder.begin()

@@ -166,4 +166,4 @@ def _other_master(realm: str, zonegroup: str, zone: str) -> master_zone.MasterZo
     keys = realm_keys.parse(admin.query("zone", "get").get("system_key"))
     if keys is None:
         raise HostError(f"zone {zone} has no keys with which it could ask the master zone")
-    return master_zone.reach(period.master.get("endpoints", ()), keys)
+    return master_zone.connect(period.master.get("endpoints", ()), keys)

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..cluster import made_objects
+from ..cluster import managed_resources
 from ..cluster.rgw import gateway_options, object_users
 from ..common.failure import Failure, collect_failure
 from ..shared.stored import RGW_ROOT_POOL, ZONE_STORE
@@ -43,7 +43,7 @@ def record_and_check_stores(
         with collect_failure(f"object store {name}", failures):
             gateway_options.forget(client, name)
             for kind in (ZONE_STORE, object_users.SENT_TO_MASTER):
-                made_objects.delete_record(client, kind, name)
+                managed_resources.delete_record(client, kind, name)
     wanted = [store for store in parameters["stores"] if store["zone"]]
     removed = [store for store in parameters["removed"] if store["zone"]]
     pools = removal.read_pools(client) if wanted or removed else {}
@@ -53,7 +53,7 @@ def record_and_check_stores(
     for store in wanted:
         with collect_failure(f"object store {store['name']}", failures):
             if site_entries.text(ZONE, store["zone"]):  # we manage the zone
-                record = made_objects.OwnerMark(
+                record = managed_resources.OwnerMark(
                     client, ZONE_STORE, store["name"], site_entries.root, check=check
                 )
                 record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))

@@ -52,14 +52,14 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys 
     period = Period(admin.query("period", "get"))
     _refuse_name_conflict(admin, period, zone, group)
     keys = user_keys or realm_keys.parse((zone or {}).get("system_key"))
-    keys = keys or realm_keys.current(records.client, admin)
+    keys = keys or realm_keys.read_current(records.client, admin)
     if keys is None:
         raise HostError(f"its realm {admin.realm} has no keys")
     differences = list(_differences(entry, zone or {}, period.group(admin.zonegroup), keys))
     if zone:
         recorder.claim(exists=True, differences=differences)
     if zone and entry["try_endpoints"]:
-        gateways.try_endpoints(period, zone, entry["endpoints"])
+        gateways.check_new_endpoints(period, zone, entry["endpoints"])
     if zone and period.is_master(admin.zone):
         realm_keys.ensure_system_user(admin, keys)  # before the zone signs with new keys
     if differences or recorder.unfinished:
@@ -73,8 +73,8 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys 
 
 def _restore(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys | None) -> bool:
     """Restore a deleted zone with its former id, keys and pools. Return whether that worked."""
-    keys = user_keys or realm_keys.current(records.client, admin)
-    if keys is None or not restoring.zone(admin):
+    keys = user_keys or realm_keys.read_current(records.client, admin)
+    if keys is None or not restoring.restore_zone(admin):
         return False
     _configure(admin, entry["layout"], keys, used=False)
     return True
@@ -96,17 +96,17 @@ def _refuse_name_conflict(admin: Admin, period: Period, zone: Raw | None, group:
     if zone and zone.get("realm_id") != group["realm_id"]:
         raise HostError(f"a zone of this name exists outside the realm {admin.realm}")
     for other in period.groups:
-        zone_in_group = periods.member(other, admin.zone)
+        zone_in_group = periods.find_zone(other, admin.zone)
         if zone_in_group and other["name"] != admin.zonegroup:
             raise HostError(f"the realm has it in the zone group {other['name']}, where it stays")
-    zone_in_group = periods.member(group, admin.zone)
+    zone_in_group = periods.find_zone(group, admin.zone)
     if zone_in_group and zone_in_group["id"] != (zone or {}).get("id"):
         raise HostError("another cluster has a zone of this name. Choose another name")
 
 
 def _differences(entry: Raw, zone: Raw, committed_group: Raw, keys: Keys) -> Iterator[str]:
     """Describe what the manifest wants and the zone lacks."""
-    zone_in_group = periods.member(committed_group, entry["name"])
+    zone_in_group = periods.find_zone(committed_group, entry["name"])
     if not zone_in_group or zone_in_group["id"] != zone.get("id"):
         yield f"a place in the zone group {entry['zonegroup']}"
     elif _needs_endpoints(zone_in_group, entry["endpoints"]):
@@ -121,8 +121,8 @@ def _differences(entry: Raw, zone: Raw, committed_group: Raw, keys: Keys) -> Ite
 def _lacks_layout(entry: Raw, zone: Raw, group: Raw) -> bool:
     layout = entry["layout"]
     changed = (
-        layouts.in_zone(zone, layout, used=True),
-        layouts.in_group(group, layout, zone["name"]),
+        layouts.apply_to_zone(zone, layout, used=True),
+        layouts.apply_to_zonegroup(group, layout, zone["name"]),
     )
     return changed != (zone, group)
 
@@ -140,7 +140,7 @@ def _newest_group(  # noqa: PLR0913, PLR0917 - as for _apply
 ) -> Raw:
     """Return the zone group as the master zone has it."""
     if period.master and not _is_realm_master(admin, group):
-        refresh(admin, period, keys, entry["pull"])
+        pull_newest_period(admin, period, keys, entry["pull"])
         group = admin.query("zonegroup", "get")
         _refuse_name_conflict(admin, period, zone, group)
     return group
@@ -171,21 +171,21 @@ def _configure(admin: Admin, layout: Raw, keys: Keys, *, used: bool) -> None:
     """
     zone = admin.query("zone", "get")
     wanted = {
-        **layouts.in_zone(zone, layout, used=used),
+        **layouts.apply_to_zone(zone, layout, used=used),
         "system_key": realm_keys.as_document(keys),
     }
     if wanted != zone:
         admin.change("zone", "set", document=wanted)
     group = admin.query("zonegroup", "get") if layout else None
     if group:
-        wanted_group = layouts.in_group(group, layout, admin.zone)
+        wanted_group = layouts.apply_to_zonegroup(group, layout, admin.zone)
         if wanted_group != group:
             admin.change("zonegroup", "set", document=wanted_group)
 
 
 def _is_group_master(zone: str, group: Raw) -> bool:
     """Return whether the zone is the master of the zone group, or becomes its master."""
-    zone_in_group = periods.member(group, zone) or {}
+    zone_in_group = periods.find_zone(group, zone) or {}
     return not group["zones"] or group["master_zone"] == zone_in_group.get("id")
 
 
@@ -193,14 +193,14 @@ def _is_realm_master(admin: Admin, group: Raw) -> bool:
     return periods.is_master(group) and _is_group_master(admin.zone, group)
 
 
-def refresh(admin: Admin, period: Period, keys: Keys, other_url: str = "") -> None:
+def pull_newest_period(admin: Admin, period: Period, keys: Keys, other_url: str = "") -> None:
     """Pull the newest period from the master zone, if that zone is in another cluster.
 
     The master zone refuses a commit that is based on an older period.
     """
     if period.master.get("name") not in admin.names("zone"):
         urls = [*period.master.get("endpoints", ()), *filter(None, [other_url])]
-        pulling.pull(admin, master_zone.reach(urls, keys))
+        pulling.pull(admin, master_zone.connect(urls, keys))
 
 
 def _join(admin: Admin, group: Raw, endpoints: Sequence[str], *, exists: bool) -> None:
@@ -208,7 +208,7 @@ def _join(admin: Admin, group: Raw, endpoints: Sequence[str], *, exists: bool) -
 
     If this zone is the group's master, the zone group gets the same endpoints.
     """
-    zone_in_group = periods.member(group, admin.zone)
+    zone_in_group = periods.find_zone(group, admin.zone)
     is_master = _is_group_master(admin.zone, group)
     endpoint_options = [f"--endpoints={','.join(endpoints)}"] if endpoints else []
     if not zone_in_group:

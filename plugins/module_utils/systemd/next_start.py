@@ -24,7 +24,7 @@ _ENGINE_FOLDERS = {layout.PODMAN: "/var/lib/containers", layout.DOCKER: "/var/li
 _SECONDS = 30.0
 
 
-def lasting_obstacle(unit: str, properties: Mapping[str, str]) -> str:
+def unrepairable_start_blocker(unit: str, properties: Mapping[str, str]) -> str:
     """Return why the unit could not start and how to fix that, or "". This starts no program.
 
     It reports only causes that `orchestrator run` cannot repair.
@@ -34,13 +34,17 @@ def lasting_obstacle(unit: str, properties: Mapping[str, str]) -> str:
     return next(chain(_unit_obstacles(unit, properties), _filesystem_obstacles(unit)), "")
 
 
-def obstacle(unit: str, properties: Mapping[str, str]) -> str:
-    """Like `lasting_obstacle`, but also report a missing keyring or image.
+def start_blocker(unit: str, properties: Mapping[str, str]) -> str:
+    """Like `unrepairable_start_blocker`, but also report a missing keyring or image.
 
     `orchestrator run` may restore these two.
     """
     place = _place(unit)
-    return lasting_obstacle(unit, properties) or (place and _missing_keyring_or_image(place)) or ""
+    return (
+        unrepairable_start_blocker(unit, properties)
+        or (place and _missing_keyring_or_image(place))
+        or ""
+    )
 
 
 def _place(unit: str) -> layout.Place | None:
@@ -51,7 +55,9 @@ def _place(unit: str) -> layout.Place | None:
     identity = layout.parse_unit_name(unit)
     if identity is None:
         return None
-    return layout.of(*identity) if layout.is_container_unit(unit) else layout.Place(*identity)
+    return (
+        layout.find_daemon(*identity) if layout.is_container_unit(unit) else layout.Place(*identity)
+    )
 
 
 def _unit_obstacles(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
@@ -104,7 +110,7 @@ def _mon_critical_percent(place: layout.Place) -> int:
 
     Only ceph.conf can change it, because the mon checks this before it opens its store.
     """
-    sections = ceph_conf.parse(layout.text_of(layout.CONF))
+    sections = ceph_conf.parse(layout.read_text_or_empty(layout.CONF))
     for section in (place.name, "mon", "global"):
         if (value := sections.get(section, {}).get("mon_data_avail_crit", "")).isdecimal():
             return int(value)

@@ -31,7 +31,7 @@ class Units:
     """Finds and controls the systemd units of daemons, whether from packages or containers."""
 
     def unit(self, kind: str, daemon_id: str) -> str:
-        return layout.of(kind, daemon_id).unit
+        return layout.find_daemon(kind, daemon_id).unit
 
     def running(self, kind: str, ids: Iterable[str]) -> set[str]:
         """Return the ids of the running daemons. Without systemd, as in a pod, the set is empty."""
@@ -52,7 +52,7 @@ class Units:
 
     def version(self, errors: list[str]) -> str:
         """Return the installed Ceph version, which a daemon runs after it is upgraded."""
-        return Programs(host_image.root()).version(errors)
+        return Programs(host_image.mounted_root()).version(errors)
 
 
 @dataclass(frozen=True)

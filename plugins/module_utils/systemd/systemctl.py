@@ -122,7 +122,7 @@ def restart(units: Sequence[str], *, wait: bool = True, seconds: float = _SECOND
 def require_next_start(units: Sequence[str]) -> None:
     """Raise HostError if one of the units runs, and could not start again."""
     for name, unit in show(units).items():
-        if unit.running and (why := next_start.obstacle(name, unit.properties)):
+        if unit.running and (why := next_start.start_blocker(name, unit.properties)):
             raise HostError(f"{name} keeps running, because it could not start again: {why}")
 
 

@@ -76,14 +76,18 @@ class Unit:
         """
         if layout.is_container_unit(self.name) and (pids := _in_docker_once().get(self.name)):
             return pids
-        cgroup = layout.text_of(Path(f"/proc/{self.pid}/cgroup")).strip().rpartition("0::/")[2]
+        cgroup = (
+            layout.read_text_or_empty(Path(f"/proc/{self.pid}/cgroup"))
+            .strip()
+            .rpartition("0::/")[2]
+        )
         container_pid_files = Path("/sys/fs/cgroup", cgroup).parent.glob(
             "libpod-payload-*/**/cgroup.procs"
         )
-        return " ".join(map(layout.text_of, container_pid_files)).split() or [self.pid]
+        return " ".join(map(layout.read_text_or_empty, container_pid_files)).split() or [self.pid]
 
 
-def in_docker() -> dict[str, list[str]]:
+def docker_pids_by_unit() -> dict[str, list[str]]:
     """Map each unit to the process ids of its Docker container.
 
     They are not in the unit's cgroup, which contains only Docker's client.
@@ -98,11 +102,11 @@ def in_docker() -> dict[str, list[str]]:
     return {}
 
 
-_in_docker_once = functools.cache(in_docker)
+_in_docker_once = functools.cache(docker_pids_by_unit)
 
 
 def _children(pid: str) -> list[str]:
-    return layout.text_of(Path(f"/proc/{pid}/task/{pid}/children")).split()
+    return layout.read_text_or_empty(Path(f"/proc/{pid}/task/{pid}/children")).split()
 
 
 def enabled_names() -> set[str]:
@@ -114,7 +118,7 @@ def enabled_names() -> set[str]:
 def show(names: Iterable[str]) -> dict[str, Unit]:
     """Return the states of the given units, and of all Ceph units that systemd has loaded."""
     patterns = [kind.unit(daemon_types.ANY) for kind in daemon_types.TYPES.values()]
-    if fsid := layout.fsid():  # this host has containers
+    if fsid := layout.container_cluster_fsid():  # this host has containers
         patterns.append(f"ceph-{fsid}@*.service")
     return parse(_run_systemctl_show([*sorted(names), *patterns]))
 

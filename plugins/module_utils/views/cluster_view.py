@@ -24,7 +24,7 @@ from ..ceph import (
     owned,
 )
 from ..cephadm import state as cephadm
-from ..cluster import intents, locks, made_objects, sampling
+from ..cluster import intents, locks, managed_resources, sampling
 from ..cluster.cephfs import file_view, filesystems
 from ..cluster.mirroring import mirror_view
 from ..cluster.osds import decommission_checks, grown_osds, osd_usage, spare_osds, stoppable
@@ -32,10 +32,10 @@ from ..cluster.pool import pools, rados_namespaces
 from ..cluster.rgw import gateway_options, zone_peers
 from ..common.crush_rules import named_steps
 from ..common.failure import ANY_ERROR, describe
-from ..mon import own_mon
+from ..mon import local_mon
 from ..s3 import store_view
 from ..sites import realm_view
-from .questions import NONE_WAITING, Waiting
+from .questions import NONE_WAITING, ExtraQueries
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -95,7 +95,7 @@ def collect(
     timeout: float,
     keyrings: Sequence[tuple[str, str]],
     secret_digests: Collection[str] = (),
-    restart_queue: Waiting = NONE_WAITING,
+    restart_queue: ExtraQueries = NONE_WAITING,
 ) -> dict[str, Any]:
     """Gather facts about the cluster. The result also lists the errors that occurred.
 
@@ -112,7 +112,7 @@ def collect(
     answers: dict[str, Any] = {}
     stoppable_osds: list[OkToStopFacts] = []
     placement_facts: dict[str, Any] = {}
-    mons = own_mon.fallback_mon_host()
+    mons = local_mon.fallback_mon_host()
     for name, keyring in keyrings:
         try:
             with ceph_client.CephClient(
@@ -140,7 +140,7 @@ def collect(
                 break
     ok_to_stop = {"ok_to_stop": stoppable_osds} if restart_queue.osds else {}
     return {
-        **from_mon(mon_view),
+        **quorum_facts(mon_view),
         **build_sections(answers, errors, secret_digests),
         **ok_to_stop,
         **placement_facts,
@@ -196,7 +196,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
         for command in _COMMANDS
     }
     questions[config_dump.COMMAND] = partial(config_dump.read_options, client)
-    questions[MADE] = partial(made_objects.dump_records, client)
+    questions[MADE] = partial(managed_resources.dump_records, client)
     questions[INTENTS] = partial(intents.dump, client)
     questions[OWNED] = partial(large_entries.get, client, owned.KEY)
     questions["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
@@ -207,7 +207,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
         client, answers.get(INTENTS), answers.get("osd dump"), answers.get("mgr dump")
     )
     questions[CEPHADM] = lambda: (
-        cephadm.describe(client) if cephadm.is_on(answers.get("mgr dump")) else None
+        cephadm.describe(client) if cephadm.is_module_enabled(answers.get("mgr dump")) else None
     )
     if grown:
         questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
@@ -232,14 +232,14 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     if USAGE not in answers and "df" in answers:  # unknown usage must not look like empty pools
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
     if MADE in answers:  # this needs no mgr, and has its own timeout
-        records = store_view.without_other_claims(answers[MADE], only_claims)
+        records = store_view.filter_bucket_claims(answers[MADE], only_claims)
         answers[STORES] = store_view.query(client, answers, records, claimed, thorough=thorough)
         seconds = max(timeout, until - time.monotonic())
         answers[REALMS] = realm_view.query(client, answers[MADE], answers.get("osd dump"), seconds)
     return answers
 
 
-def from_mon(view: MonView) -> QuorumFacts:
+def quorum_facts(view: MonView) -> QuorumFacts:
     mons = [_mon(member) for member in view.members]
     quorum: QuorumFacts = {"fsid": view.fsid, "quorum_names": view.quorum_names, "mons": mons}
     if view.ciphers:
@@ -263,7 +263,7 @@ def build_sections(
     """
     object_records = answers.get(MADE)
     secret_option_digests = (
-        gateway_options.hidden(made_objects.parse_records(object_records))
+        gateway_options.secret_options(managed_resources.parse_records(object_records))
         if isinstance(object_records, dict)
         else ()
     )
@@ -550,5 +550,5 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "mirroring": ((MIRRORING,), pass_through),
     "files": ((FILES,), pass_through),
     "object_stores": ((STORES,), pass_through),
-    "made": ((MADE,), made_objects.parse_records),
+    "made": ((MADE,), managed_resources.parse_records),
 }

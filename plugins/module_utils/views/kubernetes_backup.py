@@ -71,7 +71,7 @@ def _connect_and_work(parameters: Mapping[str, Any]) -> dict[str, Any]:
             file = backup_folder.save_if_changed(folder, archive, summary, parameters["recipients"])
         except OSError as error:
             return {"error": f"cannot write {folder}: {error.strerror}"}
-        if file or not backup_archive.is_recorded(client, summary):
+        if file or not backup_archive.matches_last_backup(client, summary):
             intents.put(client, backup_archive.RECORD, summary)
         return {"file": file}
 

@@ -16,7 +16,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import ceph_client
-from ..cluster import made_objects
+from ..cluster import managed_resources
 from ..kubernetes import api as kubernetes_api
 from ..kubernetes import budgets as kubernetes_budgets
 from ..kubernetes import cluster as kubernetes_cluster
@@ -239,7 +239,10 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     if ceph_facts and cluster.section("external").get("enable"):
         # `made` has our records of the resources that we created. For an external cluster, they
         # are in a Secret instead of the mons' config-key store.
-        ceph_facts = {**ceph_facts, "made": made_objects.parse_records(RecordSecret(api).records)}
+        ceph_facts = {
+            **ceph_facts,
+            "made": managed_resources.parse_records(RecordSecret(api).records),
+        }
         ceph_facts.pop("object_stores", None)  # its zones need not have the names of our stores
     objects = Objects(cluster, api)
     # From here on, "claims" are the PersistentVolumeClaims of mons and OSDs.
@@ -326,7 +329,7 @@ def _query_cluster(
         }
         answer = in_pod.call(parameters["pod"], "views.kubernetes_view", pod_parameters)
         return identity, mon_map, CephAnswer(answer["cluster"], answer["monmap_age"])
-    query_options = questions.Waiting(
+    query_options = questions.ExtraQueries(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
         grown=bool(parameters.get("grown_osds")),
@@ -431,7 +434,7 @@ def _with_orphans(report: Object, snapshot: kubernetes_daemons.Snapshot, node: s
 
 
 def query_ceph(
-    user: str, timeout: float, waiting: questions.Waiting, hidden: Sequence[str] = ()
+    user: str, timeout: float, waiting: questions.ExtraQueries, hidden: Sequence[str] = ()
 ) -> CephAnswer:
     """Query Ceph for the cluster state. The result is empty if there is no quorum or no answer.
 

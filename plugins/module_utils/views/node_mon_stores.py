@@ -84,7 +84,7 @@ def keys(mon: str) -> dict[str, Any]:
     with _scratch_copy(mon) as copy:
         address = private_mon.free_address()
         stores.reduce_to_one(copy, mon, address)
-        with private_mon.running(copy, mon, address) as client:
+        with private_mon.run_temporary_mon(copy, mon, address) as client:
             by_user = cephx_keys.read_all_keys(client)
     return {"mon_key": by_user["mon."], "admin_key": by_user["client.admin"]}
 

@@ -42,7 +42,7 @@ def osds(fsid: str, passphrases: Mapping[str, str], on_claims: Sequence[int]) ->
 def export(fsid: str, uuid: str, passphrase: str) -> dict[str, Any]:
     """Write the maps of the OSD `uuid` to a file. Return the offset of each piece, for `give`."""
     with host_state.scratch_folder(ROOT) as scratch:
-        osd_maps.export(host_state.osd_with(fsid, uuid), passphrase, scratch, _MAPS)
+        osd_maps.export(host_state.find_osd(fsid, uuid), passphrase, scratch, _MAPS)
     return {"starts": list(range(0, _MAPS.stat().st_size, _PIECE_BYTES))}
 
 
@@ -66,9 +66,9 @@ def build(mon: str, addrs: str, copy: str, given: Mapping[str, Any]) -> dict[str
     """
     data = ROOT / f"mon-{mon}" / "data"
     with host_state.scratch_folder(ROOT) as scratch:
-        sources = rebuild.sources_from({**given, "mon": mon}, data, scratch)
+        sources = rebuild.collect_sources({**given, "mon": mon}, data, scratch)
         new = scratch / "new"
-        notes = rebuild.complete(_MAPS, new, mon, addrs, sources)[1]
+        notes = rebuild.build_store(_MAPS, new, mon, addrs, sources)[1]
         stores.chown_and_sync(new)
         data.parent.mkdir(exist_ok=True)
         if data.exists():

@@ -10,7 +10,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class Waiting:
+class ExtraQueries:
     """The OSDs that wait for a restart, and options for the queries about OSDs.
 
     - `osds`: the ids of the waiting OSDs, to check with `ok-to-stop`
@@ -31,4 +31,4 @@ class Waiting:
     only_claims: Sequence[str] | None = None
 
 
-NONE_WAITING = Waiting()
+NONE_WAITING = ExtraQueries()

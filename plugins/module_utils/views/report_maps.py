@@ -15,7 +15,7 @@ from ..common import erasure_codes
 from ..common.managed_file import HostError
 from ..placement import maps
 from ..placement.crush_map import ONE
-from ..placement.future import Future
+from ..placement.future import SimulatedMaps
 from ..placement.maps import HOLE, Maps, Pg, Pool
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ def read(answers: Json, crush: CrushMap) -> Maps:
     # The `data` of a pool's erasure code is its number of data chunks, and 0 if it is replicated.
     pools = {
         pool["pool"]: Pool(
-            pool, erasure_codes.of_pool(pool, dump).data, (), raw_bytes_by_pool[pool["pool"]]
+            pool, erasure_codes.code_of_pool(pool, dump).data, (), raw_bytes_by_pool[pool["pool"]]
         )
         for pool in dump["pools"]
     }
@@ -60,7 +60,9 @@ def read(answers: Json, crush: CrushMap) -> Maps:
         maps_without_pgs,
         pools={pool_id: replace(pools[pool_id], pgs=pgs[pool_id]) for pool_id in pools},
     )
-    return replace(with_pgs, used=measured(answers) or _estimate_used_bytes(with_pgs, report))
+    return replace(
+        with_pgs, used=measured_used_bytes(answers) or _estimate_used_bytes(with_pgs, report)
+    )
 
 
 def raw_bytes(report: Json) -> int:
@@ -86,7 +88,7 @@ def _raw_bytes_by_pool(report: Json) -> Counter[int]:
     replicated_bytes = {
         pool["pool"]: stored_bytes(stats[pool["pool"]])
         * pool["size"]
-        // (erasure_codes.of_pool(pool, report["osdmap"]).data or 1)
+        // (erasure_codes.code_of_pool(pool, report["osdmap"]).data or 1)
         for pool in report["osdmap"]["pools"]
         if pool["pool"] in stats
     }
@@ -154,7 +156,7 @@ def _bytes_per_weight(
     return _USUAL_BYTES_PER_WEIGHT * (1 if abs(scale - 1) < _SIZE_TOLERANCE else scale)
 
 
-def measured(answers: Json) -> dict[int, int]:
+def measured_used_bytes(answers: Json) -> dict[int, int]:
     """Return the used bytes of each OSD from `osd df`, or {} if that output is missing."""
     nodes = answers.get("osd df", {}).get("nodes", ())
     return {node["id"]: node["kb_used"] << 10 for node in nodes if node["kb"]}
@@ -172,10 +174,11 @@ def _compute_pgs(
 
     Assume that each PG has an equal share of its pool's data, and that any PG may be recovering.
     """
-    # `Future` simulates the maps. Its `places` are the OSDs that each PG maps to, even if down.
-    future, pgs = Future(maps_without_pgs), {}
+    # `SimulatedMaps` simulates the maps. Its `places` are the OSDs that each PG maps to, even if
+    # down.
+    future, pgs = SimulatedMaps(maps_without_pgs), {}
     pg_temp = {entry["pgid"]: entry["osds"] for entry in maps_without_pgs.dump["pg_temp"]}
-    state = "recovering" if recovering(report) else "active"
+    state = "recovering" if recovering_pg_count(report) else "active"
     for number, pool in maps_without_pgs.pools.items():
         size = stored_bytes(stats[number]) // pool.entry["pg_num"] if number in stats else 0
         up = [_alive(osds, pool, future) for osds in future.places(number)]
@@ -188,11 +191,11 @@ def _compute_pgs(
     return pgs
 
 
-def recovering(report: Json) -> int:
+def recovering_pg_count(report: Json) -> int:
     return sum(entry["num"] for entry in report["num_pg_by_state"] if "recover" in entry["state"])
 
 
-def _alive(osds: list[int], pool: Pool, future: Future) -> list[int]:
+def _alive(osds: list[int], pool: Pool, future: SimulatedMaps) -> list[int]:
     """Drop the OSDs that are down from a PG's list. An erasure-coded pool gets holes there."""
     if future.down.isdisjoint(osds):
         return osds
@@ -200,7 +203,7 @@ def _alive(osds: list[int], pool: Pool, future: Future) -> list[int]:
     return shards if pool.data_chunks else future.up_osds(osds)
 
 
-def contradiction(cluster_maps: Maps, report: Json) -> str:
+def pg_count_mismatch(cluster_maps: Maps, report: Json) -> str:
     """Say how the computed PGs differ from the report's count of PGs for each OSD, if they do."""
     pgs = (pg for pool in cluster_maps.pools.values() for pg in pool.pgs)
     computed = Counter(osd for pg in pgs for osd in pg.acting)

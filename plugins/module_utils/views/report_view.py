@@ -49,7 +49,7 @@ class Report:
     def facts(self) -> dict[str, Any]:
         errors: list[str] = []
         sections = cluster_view.build_sections(self._as_answers(), errors)
-        mons = cluster_view.from_mon(monmap.parse_status(dict(self._report)))
+        mons = cluster_view.quorum_facts(monmap.parse_status(dict(self._report)))
         conf = {"conf": {"sections": {"global": self._local_options()}}}
         hosts = {
             name: {**host, **conf} for name, host in report_hosts.Hosts(self._answers).found.items()
@@ -76,7 +76,7 @@ class Report:
             # Without `pg ls`, the simulation assumes that any PG may be recovering. The report has
             # the total number of such PGs, so use that as an upper limit.
             for loss in answer["losses"]:
-                reported = report_maps.recovering(self._report)
+                reported = report_maps.recovering_pg_count(self._report)
                 loss["recovering_pgs"] = min(loss["recovering_pgs"], reported)
         return {**answer, "estimate": self.estimate}
 
@@ -95,7 +95,7 @@ class Report:
         is_listed = bool(self._answers.get("pg ls"))
         if is_listed or "num_pg_by_osd" not in self._report or isinstance(self._maps, HostError):
             return ""
-        return report_maps.contradiction(self._maps, self._report)
+        return report_maps.pg_count_mismatch(self._maps, self._report)
 
     @cached_property
     def _maps(self) -> Maps | HostError:
@@ -159,7 +159,7 @@ class Report:
         """Return each OSD's size and use: None while the pools are nearly empty, {} if unknown."""
         raw = report_maps.raw_bytes(self._report)
         # `measured` is empty without the output of `osd df`. Then the maps give an estimate.
-        used = report_maps.measured(self._answers)
+        used = report_maps.measured_used_bytes(self._answers)
         if not used and raw < NEARLY_EMPTY * (self._report["osd_sum"]["kb"] << 10):
             return None
         if not used and not isinstance(self._maps, HostError):

@@ -27,7 +27,7 @@ from ...common.failure import ANY_ERROR, Failure, describe
 from ...nfs import exports, ganesha_conf, rados_objects
 from ...shared.nfs_root import ROOT, Root
 from ...shared.stored import NFS_EXPORT, TAKEN_PREFIX
-from .. import made_objects
+from .. import managed_resources
 from . import file_trees
 
 if TYPE_CHECKING:
@@ -55,7 +55,7 @@ class Exports:
         self._filesystem_ids = {
             filesystem["mdsmap"]["fs_name"]: int(filesystem["id"]) for filesystem in fs_maps
         }
-        self._records = made_objects.parse_records(made_objects.dump_records(client))
+        self._records = managed_resources.parse_records(managed_resources.dump_records(client))
         self._in_pool, self._in_mgr = self._read_pool(), self._list_exports_in_mgr()
         self._last_id = max(self._ids(), default=0)
         self._has_replaced_export = self._awaits_restart = False
@@ -92,11 +92,11 @@ class Exports:
         The export is updated in place if it still serves the same directory. Otherwise it is
         recreated.
         """
-        path, wanted = export["pseudo_path"], exports.document(export)
+        path, wanted = export["pseudo_path"], exports.to_apply_format(export)
         export_in_pool = self._in_pool.get(path)
         differing = exports.differences(export_in_pool, wanted) if export_in_pool else []
         name = f"{self._cluster}{path}"
-        owner_mark = made_objects.OwnerMark(
+        owner_mark = managed_resources.OwnerMark(
             self._client, NFS_EXPORT, name, self._pool_id, check=self._check
         )
         # This raises if somebody else created the export and we would change it.
@@ -194,7 +194,7 @@ class Exports:
             self._delete(path)
         if not self._check:
             for kind in (ROOT, NFS_EXPORT):
-                made_objects.delete_record(self._client, kind, f"{self._cluster}{path}")
+                managed_resources.delete_record(self._client, kind, f"{self._cluster}{path}")
 
     # Directories
 
@@ -266,7 +266,9 @@ class Exports:
         exports_in_pool = self._read_pool() if waiting else {}
         unloaded: list[Export] = []
         for name in sorted({export["filesystem"] for export in waiting}):
-            mounts = self._client.call(partial(file_trees.describe, filesystem=name))["mounts"]
+            mounts = self._client.call(partial(file_trees.describe_filesystem, filesystem=name))[
+                "mounts"
+            ]
             for export in (export for export in waiting if export["filesystem"] == name):
                 user = exports_in_pool.get(export["pseudo_path"], {}).get("user")
                 if mounts is not None and mounts.get(user, 0) < export["servers"]:
@@ -288,7 +290,9 @@ class Exports:
             if error.errno != errno.ENOENT or (self._pool_id and not self._check):
                 raise
             return {}  # the NFS cluster is not prepared yet, or its pool is gone
-        return {export["pseudo"]: exports.as_document(export) for export in listed or ()}
+        return {
+            export["pseudo"]: exports.listing_to_apply_format(export) for export in listed or ()
+        }
 
     def _apply(self, document: Export) -> None:
         self._send("nfs export apply", document["pseudo"], inbuf=json.dumps(document).encode())
@@ -312,8 +316,10 @@ class Exports:
 
     def _store_record(self, kind: str, name: str, text: str) -> None:
         if not self._check and self._records.get(f"{kind}/{name}") != text:
-            made_objects.write_record(self._client, kind, name, text)
+            managed_resources.write_record(self._client, kind, name, text)
 
     def _with_objects(self, work: Callable[[rados_objects.Namespace], Any]) -> Any:  # noqa: ANN401 - what `work` returns
         """Run `work` on this NFS cluster's RADOS objects, in a child process."""
-        return self._client.call(partial(rados_objects.do, work, self._cluster, check=self._check))
+        return self._client.call(
+            partial(rados_objects.run_in_namespace, work, self._cluster, check=self._check)
+        )

@@ -19,7 +19,7 @@ _PINS = {
 }
 
 
-def describe(
+def describe_filesystem(
     connection: Any,  # noqa: ANN401 - rados.Rados
     filesystem: str,
     paths: Collection[str] = (),

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError
 from ...nfs import exports, ganesha_conf, rados_objects
-from .. import made_objects
+from .. import managed_resources
 from . import file_trees
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ class _FactGatherer:
     def __init__(self, client: CephClient, answers: Mapping[str, Any], seconds: float) -> None:
         self._client, self._answers = client, answers
         # These config-key entries mark what we manage. Their keys look like `CephNFS/<name>`.
-        self._records = made_objects.parse_records(answers["made objects"])
+        self._records = managed_resources.parse_records(answers["made objects"])
         is_outage = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
         self._until = time.monotonic() + (_SECONDS_IN_OUTAGE if is_outage else seconds)
 
@@ -62,7 +62,9 @@ class _FactGatherer:
                 section["tree_errors"][name] = "it lacks an active MDS"
                 continue
             try:
-                read = partial(file_trees.describe, filesystem=name, paths=paths, groups=groups)
+                read = partial(
+                    file_trees.describe_filesystem, filesystem=name, paths=paths, groups=groups
+                )
                 section["trees"][name] = self._call(read)
             except CephError as error:
                 section["tree_errors"][name] = error.message

@@ -36,7 +36,7 @@ class PeerError(HostError):
         return PeerError, (self.code, str(self))
 
 
-def binding(name: str) -> Any:  # noqa: ANN401 - the bindings have no types
+def import_binding(name: str) -> Any:  # noqa: ANN401 - the bindings have no types
     """Import and return one of Ceph's Python bindings: `rados`, `rbd` or `cephfs`."""
     try:
         return importlib.import_module(name)
@@ -47,8 +47,8 @@ def binding(name: str) -> Any:  # noqa: ANN401 - the bindings have no types
 
 
 @contextmanager
-def own_cluster() -> Iterator[Any]:
-    rados, conf = binding("rados"), os.environ.get("CEPH_CONF") or cluster.CONF
+def connect_locally() -> Iterator[Any]:
+    rados, conf = import_binding("rados"), os.environ.get("CEPH_CONF") or cluster.CONF
     try:
         with rados.Rados(name="client.admin", conffile=conf) as connection:
             yield connection
@@ -57,7 +57,7 @@ def own_cluster() -> Iterator[Any]:
 
 
 @contextmanager
-def peer_cluster(access: Mapping[str, str], knock_seconds: float = 3.0) -> Iterator[Any]:
+def connect_to_peer(access: Mapping[str, str], knock_seconds: float = 3.0) -> Iterator[Any]:
     """Connect to a peer. Raise PeerError if it is unreachable or refuses the credentials.
 
     `knock_seconds` limits the first test, whether a mon accepts a TCP connection.
@@ -66,7 +66,7 @@ def peer_cluster(access: Mapping[str, str], knock_seconds: float = 3.0) -> Itera
     if not mirror_tokens.is_reachable(mons, knock_seconds):
         text = f"no mon of the peer answers at {mons}. Check the peer, the network and the token"
         raise PeerError(UNREACHABLE, text)
-    rados, remedy = binding("rados"), "Copy the token again from the peer"
+    rados, remedy = import_binding("rados"), "Copy the token again from the peer"
     settings = {"mon_host": mons, "key": access["key"]}
     try:
         with rados.Rados(name=access["user"], conf=settings) as connection:
@@ -78,8 +78,8 @@ def peer_cluster(access: Mapping[str, str], knock_seconds: float = 3.0) -> Itera
 
 
 @contextmanager
-def mounted(connection: Any, filesystem: str) -> Iterator[Any]:  # noqa: ANN401 - no types
-    cephfs = binding("cephfs")
+def mount_filesystem(connection: Any, filesystem: str) -> Iterator[Any]:  # noqa: ANN401 - no types
+    cephfs = import_binding("cephfs")
     mount = cephfs.LibCephFS(rados_inst=connection)
     try:
         for option, value in _AS_ROOT.items():
@@ -93,7 +93,7 @@ def mounted(connection: Any, filesystem: str) -> Iterator[Any]:  # noqa: ANN401 
         mount.shutdown()
 
 
-def peer_filesystem(connection: Any, name: str) -> dict[str, Any]:  # noqa: ANN401 - no types
+def require_peer_filesystem(connection: Any, name: str) -> dict[str, Any]:  # noqa: ANN401 - no types
     """Return the filesystem from the peer's `fs dump`. Raise PeerError if it cannot be mounted."""
     command = json.dumps({"prefix": "fs dump", "format": "json"})
     failed, output, _why = connection.mon_command(command, b"")
@@ -108,9 +108,9 @@ def peer_filesystem(connection: Any, name: str) -> dict[str, Any]:  # noqa: ANN4
 
 
 @contextmanager
-def peer_pool(connection: Any, name: str) -> Iterator[Any]:  # noqa: ANN401 - no types
+def open_peer_pool(connection: Any, name: str) -> Iterator[Any]:  # noqa: ANN401 - no types
     """Open the peer's pool. Raise PeerError unless it is mirrored."""
-    rbd = binding("rbd")
+    rbd = import_binding("rbd")
     if not connection.pool_exists(name):
         raise PeerError(MISSING, f"the peer has no pool {name}. It needs one with the same name")
     with connection.open_ioctx(name) as pool:
@@ -122,7 +122,7 @@ def peer_pool(connection: Any, name: str) -> Iterator[Any]:  # noqa: ANN401 - no
             raise PeerError(REFUSED, f"the token does not open the peer's pool ({error})") from None
 
 
-def call(work: Callable[[], None], seconds: float = 60.0) -> None:
+def run_in_child(work: Callable[[], None], seconds: float = 60.0) -> None:
     """Run `work` in a child process, and raise HostError if it times out."""
     try:
         bindings.call(work, seconds)

@@ -40,7 +40,7 @@ _STATES = (
 """The mirror states of an image, indexed by librbd's state numbers."""
 
 
-def run_together(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
+def run_probes(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
     """Run the probes in parallel child processes, and return their results.
 
     A probe that fails or takes over five seconds gives a dict with `problem` and `message`. A slow
@@ -75,30 +75,30 @@ def _result_or_problem(probe: Probe) -> Entry:
         return {"problem": NO_ANSWER, "message": redact.redact(str(error))}
 
 
-def pools_at_peer(access: Entry, pools: Sequence[str]) -> Entry:
+def probe_peer_pools(access: Entry, pools: Sequence[str]) -> Entry:
     """Check the pools at the peer. Return `{"each": {pool: problem}}`, with {} for no problem."""
-    with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
+    with mirror_access.connect_to_peer(access, _CONNECT_SECONDS) as peer:
 
         def try_pool(name: str) -> Entry:
-            with mirror_access.peer_pool(peer, name):
+            with mirror_access.open_peer_pool(peer, name):
                 return {}
 
         return {"each": {name: _result_or_problem(partial(try_pool, name)) for name in pools}}
 
 
-def images(places: Sequence[str]) -> Entry:
+def probe_images(places: Sequence[str]) -> Entry:
     """Return the mirror state of the images, as `{"each": {place: {"groups": [...]}}}`.
 
     A place is a pool or `pool/namespace`. We read one status list for each place, because `rbd
     mirror pool status --verbose` would open every image.
     """
-    with mirror_access.own_cluster() as connection:
+    with mirror_access.connect_locally() as connection:
 
         def read(place: str) -> Entry:
             name, __, namespace = place.partition("/")
             with connection.open_ioctx(name) as pool:
                 pool.set_namespace(namespace)
-                listed = mirror_access.binding("rbd").RBD().mirror_image_status_list(pool)
+                listed = mirror_access.import_binding("rbd").RBD().mirror_image_status_list(pool)
                 return {"groups": group_images(list(listed))}
 
         return {"each": {place: _result_or_problem(partial(read, place)) for place in places}}
@@ -138,28 +138,33 @@ def _copied_until(site: Entry) -> str:
     with suppress(ValueError, KeyError, TypeError):
         progress = json.loads(site["description"].partition(", ")[2])
         if "local_snapshot_timestamp" in progress:
-            return stamp(progress["local_snapshot_timestamp"])
+            return format_time(progress["local_snapshot_timestamp"])
         if progress["entries_behind_primary"] == 0:
             return f"{site['last_update']:%Y-%m-%dT%H:%M:%SZ}"
     return ""
 
 
-def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
+def probe_directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
     """Compare the snapshots of each directory with those at the peer."""
-    with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
-        mirror_access.peer_filesystem(peer, access["filesystem"])  # raises if the peer lacks it
+    with mirror_access.connect_to_peer(access, _CONNECT_SECONDS) as peer:
+        mirror_access.require_peer_filesystem(
+            peer, access["filesystem"]
+        )  # raises if the peer lacks it
         # Mount one filesystem at a time, so that a hanging peer cannot block our local mount.
-        with mirror_access.own_cluster() as own, mirror_access.mounted(own, filesystem) as mount:
-            own_identity = mirror_source.identity(own.get_fsid(), mount.get_fscid())
+        with (
+            mirror_access.connect_locally() as own,
+            mirror_access.mount_filesystem(own, filesystem) as mount,
+        ):
+            own_identity = mirror_source.filesystem_identity(own.get_fsid(), mount.get_fscid())
             local_snapshots = {path: _snapshot_times(mount, path) for path in paths}
             missing = [
                 path
                 for path in paths
                 if not local_snapshots[path] and _is_directory_missing(mount, path)
             ]
-        with mirror_access.mounted(peer, access["filesystem"]) as mount:
+        with mirror_access.mount_filesystem(peer, access["filesystem"]) as mount:
             # An xattr on the root of the peer's filesystem says of which filesystem it is a copy.
-            if mirror_source.source_of(mount) != own_identity:
+            if mirror_source.read_source(mount) != own_identity:
                 text = "the peer's filesystem was made anew, or is no longer the copy of this one"
                 raise mirror_access.PeerError(UNMARKED, text)
             copies = [_compare(mount, path, local_snapshots[path]) for path in paths]
@@ -167,7 +172,7 @@ def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
 
 
 def _is_directory_missing(mount: Any, path: str) -> bool:  # noqa: ANN401 - no types
-    cephfs = mirror_access.binding("cephfs")
+    cephfs = mirror_access.import_binding("cephfs")
     try:
         mount.closedir(mount.opendir(path))
     except (cephfs.ObjectNotFound, cephfs.NotDirectory):
@@ -188,15 +193,15 @@ def _compare(peer_mount: Any, path: str, local_snapshots: Mapping[bytes, float])
     replicated = [name for name in local_snapshots.keys() & peer_snapshots if name not in foreign]
     copied = max((local_snapshots[name] for name in replicated), default=0)
     last_write = 0.0
-    with suppress(mirror_access.binding("cephfs").ObjectNotFound):
+    with suppress(mirror_access.import_binding("cephfs").ObjectNotFound):
         last_write = float(peer_mount.getxattr(path, "ceph.dir.rctime"))
     return {
         "path": path,
-        "copied": stamp(copied),
-        "waiting": stamp(
+        "copied": format_time(copied),
+        "waiting": format_time(
             min((when for when in local_snapshots.values() if when > copied), default=0)
         ),
-        "written": stamp(min(last_write, time.time())),
+        "written": format_time(min(last_write, time.time())),
         "foreign": child.decode_output(min(foreign, default=b"")),
     }
 
@@ -210,7 +215,7 @@ def _snapshot_times(mount: Any, path: str) -> dict[bytes, float]:  # noqa: ANN40
 def _snapshots(mount: Any, path: str) -> list[bytes]:  # noqa: ANN401 - no types
     """Return the paths of a directory's snapshots, without inherited ones (named `_...`)."""
     folder = f"{path.rstrip('/')}/{mount.conf_get('client_snapdir')}/".encode()
-    cephfs = mirror_access.binding("cephfs")
+    cephfs = mirror_access.import_binding("cephfs")
     try:
         handle = mount.opendir(folder)
     except (cephfs.ObjectNotFound, cephfs.NotDirectory):
@@ -220,5 +225,5 @@ def _snapshots(mount: Any, path: str) -> list[bytes]:  # noqa: ANN401 - no types
     return [folder + name for name in names if name not in (b".", b"..") and name[:1] != b"_"]
 
 
-def stamp(seconds: float) -> str:
+def format_time(seconds: float) -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(seconds)) if seconds else ""

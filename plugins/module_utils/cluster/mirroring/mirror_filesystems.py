@@ -49,7 +49,7 @@ def peers_in(fs_dump: Entry, name: str) -> dict[str, Entry] | None:
     }
 
 
-def accesses(client: CephClient, name: str, peers: Mapping[str, Entry]) -> dict[str, Entry]:
+def peer_credentials(client: CephClient, name: str, peers: Mapping[str, Entry]) -> dict[str, Entry]:
     """Map each peer's uuid to its secret credentials. Skip peers for which Ceph has no key."""
     stored = {uuid: config_keys.get(client, f"{PEER_KEYS}/{name}/{uuid}") or {} for uuid in peers}
     return {
@@ -164,7 +164,7 @@ class _Peers(mirror_steps.Peers):
         return peers_in(self.session.client.command("fs dump"), self.name) or {}
 
     def _accesses(self) -> dict[str, Entry]:
-        return accesses(self.session.client, self.name, self._listed())
+        return peer_credentials(self.session.client, self.name, self._listed())
 
     def _by_site(self) -> dict[str, str]:
         """Map each peer's site, in the form `USER@CLUSTER/FILESYSTEM`, to the peer's uuid."""
@@ -175,7 +175,7 @@ class _Peers(mirror_steps.Peers):
 
     def try_token(self, token: Mapping[str, str]) -> None:
         """Test a token by marking the peer's filesystem as our mirror target."""
-        mirror_access.call(partial(mirror_source.mark, self.name, token))
+        mirror_access.run_in_child(partial(mirror_source.mark_as_target, self.name, token))
 
     def remove(self, uuid: str) -> None:
         """Remove a peer: through the mons if they store its key, and otherwise through the mgr."""
@@ -200,9 +200,13 @@ class _Peers(mirror_steps.Peers):
         client = self.session.client
         client.command("fs mirror peer_remove", fs_name=self.name, uuid=uuid)
         client.command("config-key rm", key=f"{PEER_KEYS}/{self.name}/{uuid}")
-        own_identity = mirror_source.identity(cluster.fsid_of(client), self.record.values["id"])
+        own_identity = mirror_source.filesystem_identity(
+            cluster.fsid_of(client), self.record.values["id"]
+        )
         with suppress(HostError):  # if the mark remains, the next source reports it
-            mirror_access.call(partial(mirror_source.unmark, own_identity, access), _UNMARK_SECONDS)
+            mirror_access.run_in_child(
+                partial(mirror_source.remove_target_mark, own_identity, access), _UNMARK_SECONDS
+            )
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
         """Add the peer that the token describes, and return the peer's uuid.

@@ -52,7 +52,7 @@ def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
     return dict(json.loads(program.run(words, seconds)))
 
 
-def accesses(client: CephClient, pool_id: int, peers: Sequence[Entry]) -> dict[str, Entry]:
+def peer_credentials(client: CephClient, pool_id: int, peers: Sequence[Entry]) -> dict[str, Entry]:
     """Map each peer's uuid to its secret credentials. Skip tx-only peers and those without keys."""
     stored = (
         (peer, config_keys.get(client, f"rbd/mirror/peer/{pool_id}/{peer['uuid']}") or {})
@@ -81,7 +81,7 @@ def _has_other_remote(place: str, wanted: Entry, info: Entry) -> bool:
     )
 
 
-def own_schedules(place: str, listing: Entry) -> list[Entry]:
+def direct_schedules(place: str, listing: Entry) -> list[Entry]:
     """Return the snapshot schedules that are set directly on a pool or RADOS namespace.
 
     `listing` comes from the mgr. It also contains the schedules of single images.
@@ -201,7 +201,7 @@ class Mirroring:
     def _add_schedules(self, wanted: Sequence[Entry], added_before: Sequence[Entry]) -> None:
         """Add the wanted schedules, except those that we added before and that Ceph still has."""
         listing = self._session.ask_mgr(f"{SCHEDULE} list", level_spec="") if wanted else {}
-        missing = missing_schedules(wanted, own_schedules(self._place, listing))
+        missing = missing_schedules(wanted, direct_schedules(self._place, listing))
         for schedule in wanted:
             if schedule in missing or schedule not in added_before:
                 self._change_schedule("add", schedule)
@@ -276,14 +276,14 @@ class _Peers(mirror_steps.Peers):
 
     def usable_uuids(self) -> list[str]:
         """Return the peers whose credentials Ceph has. The record's `id` is the pool's id."""
-        return list(accesses(self.session.client, self.record.values["id"], self._listed()))
+        return list(peer_credentials(self.session.client, self.record.values["id"], self._listed()))
 
     def try_token(self, token: Mapping[str, str]) -> None:
         own_sites = {
             cluster.fsid_of(self.session.client),
             query(self.name, "info").get("site_name", ""),
         }
-        mirror_access.call(partial(_try_token, self.name, token, own_sites))
+        mirror_access.run_in_child(partial(_try_token, self.name, token, own_sites))
 
     def _listed(self) -> list[Entry]:
         return list(query(self.name, "info").get("peers") or ())
@@ -322,8 +322,11 @@ def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None
     We run them in advance, because the real import is possible only after the old peer is removed.
     """
     access = {**token, "user": f"client.{token['client_id']}"}
-    with mirror_access.peer_cluster(access) as peer, mirror_access.peer_pool(peer, name) as pool:
-        first = next(iter(mirror_access.binding("rbd").RBD().mirror_peer_list(pool)), None)
+    with (
+        mirror_access.connect_to_peer(access) as peer,
+        mirror_access.open_peer_pool(peer, name) as pool,
+    ):
+        first = next(iter(mirror_access.import_binding("rbd").RBD().mirror_peer_list(pool)), None)
     if token["direction"] == "rx-tx" and first and first["site_name"] not in own_sites:
         raise HostError(
             f"the peer's pool has another peer, {first['site_name']}. If that one is gone, run "
@@ -335,9 +338,9 @@ def _non_primary_images(pool: str) -> Iterator[str]:
     """Yield the images of a pool and its namespaces that are mirrored and not primary."""
     for place in (pool, *(f"{pool}/{namespace}" for namespace in pool_removal.namespaces(pool))):
         if query(place, "info")["mode"] not in (DISABLED, INIT_ONLY):
-            listed = pool_removal.rbd("mirror", "pool", "status", "--verbose", place)["images"]
+            listed = pool_removal.run_rbd("mirror", "pool", "status", "--verbose", place)["images"]
             for image in (f"{place}/{status['name']}" for status in listed):
-                if not pool_removal.rbd("info", image)["mirroring"]["primary"]:
+                if not pool_removal.run_rbd("info", image)["mirroring"]["primary"]:
                     yield image
 
 

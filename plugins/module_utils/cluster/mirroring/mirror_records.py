@@ -22,7 +22,9 @@ LISTS = ("schedules", "retention", "directories")
 _SETTINGS = ("mode", "remote_namespace", "cluster_namespace")
 
 
-def ids(osd_dump: Mapping[str, Any], fs_dump: Mapping[str, Any]) -> dict[str, int]:
+def pool_and_filesystem_ids(
+    osd_dump: Mapping[str, Any], fs_dump: Mapping[str, Any]
+) -> dict[str, int]:
     """Map names such as `pool/images` and `filesystem/files` to their ids."""
     pools = {f"{POOL}/{pool['pool_name']}": int(pool["pool"]) for pool in osd_dump["pools"]}
     return pools | {
@@ -30,7 +32,7 @@ def ids(osd_dump: Mapping[str, Any], fs_dump: Mapping[str, Any]) -> dict[str, in
     }
 
 
-def parent(name: str) -> str:
+def without_namespace(name: str) -> str:
     """Return `pool/images` for the namespace `pool/images/team`. Other names stay the same."""
     return "/".join(name.split("/")[:2])
 
@@ -48,7 +50,10 @@ def is_current(name: str, record: Mapping[str, Any], known_ids: Mapping[str, int
 
     Return False if they were stored for an earlier pool or filesystem with the same name.
     """
-    return parent(name) in known_ids and record.get("id") == known_ids[parent(name)]
+    return (
+        without_namespace(name) in known_ids
+        and record.get("id") == known_ids[without_namespace(name)]
+    )
 
 
 class MirrorRecord:

@@ -24,34 +24,34 @@ if TYPE_CHECKING:
 _MARK = "ceph.mirror.info"
 
 
-def identity(fsid: str, filesystem_id: int) -> str:
+def filesystem_identity(fsid: str, filesystem_id: int) -> str:
     return f"cluster_id={fsid} fs_id={filesystem_id}"
 
 
-def source_of(mount: Any) -> str:  # noqa: ANN401 - no types
+def read_source(mount: Any) -> str:  # noqa: ANN401 - no types
     """Return the identity of the source that mirrors to the mounted filesystem `mount`, or ""."""
     try:
         return str(mount.getxattr("/", _MARK).decode())
-    except mirror_access.binding("cephfs").NoData:
+    except mirror_access.import_binding("cephfs").NoData:
         return ""
 
 
-def mark(filesystem: str, access: Mapping[str, str]) -> None:
+def mark_as_target(filesystem: str, access: Mapping[str, str]) -> None:
     """Mark the peer's filesystem as the mirror target of `filesystem`, or raise HostError."""
-    with mirror_access.peer_cluster(access) as remote, mirror_access.own_cluster() as local:
-        peer_fs_map = mirror_access.peer_filesystem(remote, access["filesystem"])
-        peer_identity = identity(remote.get_fsid(), peer_fs_map["id"])
-        with mirror_access.mounted(local, filesystem) as local_fs:
-            own_identity = identity(local.get_fsid(), local_fs.get_fscid())
+    with mirror_access.connect_to_peer(access) as remote, mirror_access.connect_locally() as local:
+        peer_fs_map = mirror_access.require_peer_filesystem(remote, access["filesystem"])
+        peer_identity = filesystem_identity(remote.get_fsid(), peer_fs_map["id"])
+        with mirror_access.mount_filesystem(local, filesystem) as local_fs:
+            own_identity = filesystem_identity(local.get_fsid(), local_fs.get_fscid())
             if peer_identity == own_identity:
                 raise HostError("the token is this filesystem's own. Use the peer's")
-            if source_of(local_fs) == peer_identity:
+            if read_source(local_fs) == peer_identity:
                 # The direction is being reversed: remove the peer's old mark from our filesystem.
                 # The peer could not remove it itself if it had lost access to us.
                 _refuse_if_peer_mirrors_to_us(peer_fs_map, filesystem)
                 local_fs.removexattr("/", _MARK)
-        with mirror_access.mounted(remote, access["filesystem"]) as peer_fs:
-            source = source_of(peer_fs)
+        with mirror_access.mount_filesystem(remote, access["filesystem"]) as peer_fs:
+            source = read_source(peer_fs)
             if source not in ("", own_identity):
                 raise HostError(
                     f"the peer is the copy of another filesystem ({source}). If that one sends no "
@@ -69,13 +69,13 @@ def _refuse_if_peer_mirrors_to_us(peer: Mapping[str, Any], filesystem: str) -> N
         )
 
 
-def unmark(own_identity: str, access: Mapping[str, str]) -> None:
+def remove_target_mark(own_identity: str, access: Mapping[str, str]) -> None:
     """Remove our mark from the peer's filesystem, so that it accepts another source.
 
     A mark that another source has set is not removed.
     """
-    with mirror_access.peer_cluster(access) as remote:
-        mirror_access.peer_filesystem(remote, access["filesystem"])
-        with mirror_access.mounted(remote, access["filesystem"]) as peer_fs:
-            if source_of(peer_fs) == own_identity:
+    with mirror_access.connect_to_peer(access) as remote:
+        mirror_access.require_peer_filesystem(remote, access["filesystem"])
+        with mirror_access.mount_filesystem(remote, access["filesystem"]) as peer_fs:
+            if read_source(peer_fs) == own_identity:
                 peer_fs.removexattr("/", _MARK)

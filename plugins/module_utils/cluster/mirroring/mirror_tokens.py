@@ -55,7 +55,7 @@ def _addresses(mon: Mapping[str, Any]) -> str:
     return f"[{','.join(listed)}]"
 
 
-def read_own(client: CephClient, filesystem: str = "", namespace: str = "") -> str:
+def read_local_token(client: CephClient, filesystem: str = "", namespace: str = "") -> str:
     """Return this cluster's bootstrap token, or "" if the token's Ceph user does not exist."""
     user = _find_user(client, FS_MIRROR_USER if filesystem else RBD_PEER_USER)
     return build(client.command("mon dump"), user["key"], filesystem, namespace) if user else ""
@@ -105,7 +105,7 @@ def create_pool_user(client: CephClient, key_type: str) -> None:
         client.command("quorum_status")["monmap"]
     )
     key_type_argument: dict[str, Any] = {"key_type": key_type} if can_choose_type else {}
-    cephx_keys.with_retries(
+    cephx_keys.retry_while_type_refused(
         lambda: client.command(
             "auth get-or-create", entity=RBD_PEER_USER, caps=_POOL_CAPS, **key_type_argument
         )

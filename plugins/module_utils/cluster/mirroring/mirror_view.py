@@ -52,7 +52,11 @@ def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
     try:
         # `intents` has the JSON documents that we keep in the config-key store.
         stored = mirror_records.mirroring_entries(intents.parse(answers["intents"]))
-        ids = mirror_records.ids(answers["osd dump"], answers["fs dump"]) if stored else {}
+        ids = (
+            mirror_records.pool_and_filesystem_ids(answers["osd dump"], answers["fs dump"])
+            if stored
+            else {}
+        )
         records = {
             name: record
             for name, record in stored.items()
@@ -92,7 +96,7 @@ class _FactGatherer:
                     else partial(self._filesystem, ceph_name)
                 )
                 token = self._token_digest("" if name in rbd_queries else ceph_name, record)
-                checked = mirror_copies.stamp(time.time())
+                checked = mirror_copies.format_time(time.time())
                 states[name] = {"checked": checked, "token": token, **_or_error(read, record)}
         self._probes.run_and_store_in(states)
         return states
@@ -133,13 +137,15 @@ class _FactGatherer:
         listing = {}
         if "rbd_support" not in failed_modules.load_errors(self._answers["mgr dump"]):
             listing = self._ask_mgr(f"{mirror_pools.SCHEDULE} list", level_spec="")
-        schedules = mirror_pools.own_schedules(place, listing)
+        schedules = mirror_pools.direct_schedules(place, listing)
         missing = mirror_pools.missing_schedules(record.get("schedules") or (), schedules)
         drifted = [
             *(mirror_pools.differences(place, record, info) if "mode" in record else ()),
             *(f"the schedule {schedule['interval']} is missing" for schedule in missing),
         ]
-        accesses = mirror_pools.accesses(self._client, record["id"], info.get("peers") or ())
+        accesses = mirror_pools.peer_credentials(
+            self._client, record["id"], info.get("peers") or ()
+        )
         self._probes.add_pool_probes(place, accesses, has_images=bool(summary.get("states")))
         return {
             "drifted": drifted,
@@ -169,7 +175,7 @@ class _FactGatherer:
             *self._missing_caps(name),
         ]
         daemons = self._ask_mgr(f"{mirror_filesystems.MIRROR} daemon status")
-        accesses = mirror_filesystems.accesses(self._client, name, peers)
+        accesses = mirror_filesystems.peer_credentials(self._client, name, peers)
         self._probes.add_filesystem_probes(name, directories, accesses)
         return {
             "drifted": drifted,
@@ -217,16 +223,18 @@ class _ReplicationProbes:
         self, name: str, paths: Sequence[str], accesses: Mapping[str, Entry]
     ) -> None:
         for uuid, access in accesses.items():
-            self._filesystems[name, uuid] = partial(mirror_copies.directories, name, paths, access)
+            self._filesystems[name, uuid] = partial(
+                mirror_copies.probe_directories, name, paths, access
+            )
 
     def run_and_store_in(self, states: Mapping[str, dict[str, Any]]) -> None:
         """Run all probes, and add their results to `states` as `peers` and `copies`."""
         probes: dict[Any, mirror_copies.Probe] = dict(self._filesystems)
         for access, pools in self._peer_pools.items():
-            probes[access] = partial(mirror_copies.pools_at_peer, dict(access), list(pools))
+            probes[access] = partial(mirror_copies.probe_peer_pools, dict(access), list(pools))
         if self._places:
-            probes["images"] = partial(mirror_copies.images, self._places)
-        answers = mirror_copies.run_together(probes)
+            probes["images"] = partial(mirror_copies.probe_images, self._places)
+        answers = mirror_copies.run_probes(probes)
         for name, uuid in self._filesystems:
             state = states[f"{mirror_records.FILESYSTEM}/{name}"]
             state.setdefault("peers", {})[uuid] = answers[name, uuid]

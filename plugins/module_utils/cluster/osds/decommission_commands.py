@@ -160,7 +160,7 @@ class DecommissionCommand:
 
     def hand_over(self) -> None:
         """Fail over the host's active mgr and MDS daemons to standbys on other hosts."""
-        for command in hand_over.commands(self._client, self._users):
+        for command in hand_over.failover_commands(self._client, self._users):
             self._send(command.prefix, **command.arguments)
 
     def return_host(self) -> None:

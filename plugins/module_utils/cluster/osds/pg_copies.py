@@ -27,7 +27,7 @@ _NO_ITEM = 2**31 - 1
 _MAY_LACK_OBJECTS = frozenset(("degraded", "recovering", "recovery_wait"))
 
 
-class Danger(Enum):
+class StopRisk(Enum):
     """Why a PG blocks stopping an OSD. In a message, the value follows the names of the PGs."""
 
     UNKNOWN = "of unknown state"
@@ -53,14 +53,14 @@ def boot_epochs(osd_map: Mapping[str, Any]) -> dict[int, int]:
     return {osd["osd"]: osd["up_from"] for osd in osd_map["osds"] if osd["up"]}
 
 
-class Copies:
+class PgCopies:
     """Tracks which OSDs have a copy of each PG. It covers only the PGs passed to `add`."""
 
     def __init__(self, osd_map: Mapping[str, Any], crush: failure_domains.Crush) -> None:
         self.up_since = boot_epochs(osd_map)
         self._pools = {pool["pool"]: pool for pool in osd_map["pools"]}
         self._codes = {
-            pool["pool"]: erasure_codes.of_pool(pool, osd_map) for pool in osd_map["pools"]
+            pool["pool"]: erasure_codes.code_of_pool(pool, osd_map) for pool in osd_map["pools"]
         }
         self._crush = crush
         self._pgs_by_osd: dict[int, dict[str, _PlacementGroup]] = defaultdict(dict)
@@ -77,34 +77,34 @@ class Copies:
         pools = {pg.pool for pg in self._pgs_by_osd[osd].values()} & self._pools.keys()
         return self._crush.domain(osd, {self._pools[pool]["crush_rule"] for pool in pools})
 
-    def dangers(self, osd: int, stopping: Collection[int]) -> dict[str, Danger]:
+    def dangers(self, osd: int, stopping: Collection[int]) -> dict[str, StopRisk]:
         """Return the PGs that make it unsafe to stop `osd` together with the OSDs in `stopping`."""
         stopped = {osd, *stopping}
         groups = self._pgs_by_osd[osd].items()
         return {name: danger for name, pg in groups if (danger := self._danger(pg, stopped))}
 
-    def _danger(self, pg: _PlacementGroup, stopped: Collection[int]) -> Danger | None:
+    def _danger(self, pg: _PlacementGroup, stopped: Collection[int]) -> StopRisk | None:
         if pg.pool not in self._pools:
-            return Danger.NO_POOL
+            return StopRisk.NO_POOL
         if pg.states & {"stale", "unknown"}:
-            return Danger.UNKNOWN
+            return StopRisk.UNKNOWN
         if "active" not in pg.states:
-            return Danger.INACTIVE
+            return StopRisk.INACTIVE
         pool = self._pools[pg.pool]
         remaining_copies = [osd for osd in pg.copies if osd in self.up_since and osd not in stopped]
         # A report can be seconds old. An OSD that has restarted since may have missed writes.
         current_copies = [osd for osd in remaining_copies if self.up_since[osd] <= pg.epoch]
         if self._shortage(pool, current_copies):
-            return self._shortage(pool, remaining_copies) or Danger.OLD_REPORT
+            return self._shortage(pool, remaining_copies) or StopRisk.OLD_REPORT
         return None
 
-    def _shortage(self, pool: Mapping[str, Any], copies: Collection[int]) -> Danger | None:
+    def _shortage(self, pool: Mapping[str, Any], copies: Collection[int]) -> StopRisk | None:
         """Return why a PG of the pool would be inactive with only these `copies`, or None."""
         shards_to_decode = self._codes[pool["pool"]].enough
         if len(copies) < max(pool["min_size"], shards_to_decode):
-            return Danger.TOO_FEW_COPIES
+            return StopRisk.TOO_FEW_COPIES
         if pool.get("peering_crush_bucket_count") and not self._spans_sites(pool, copies):
-            return Danger.TOO_FEW_SITES
+            return StopRisk.TOO_FEW_SITES
         return None
 
     def _spans_sites(self, pool: Mapping[str, Any], copies: Collection[int]) -> bool:

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any
 from ...ceph.ceph_client import CephError, decode_output
 from .. import intents
 from . import failure_domains
-from .pg_copies import Copies, Danger
+from .pg_copies import PgCopies, StopRisk
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -32,15 +32,15 @@ _MAX_UNDERSIZED_PGS = 5000
 
 _NO_ANSWER = (CephError, AttributeError, KeyError, TypeError, ValueError)
 _CEPHS_DANGERS = {
-    "unknown_pgs": Danger.UNKNOWN,
-    "bad_no_pool_pgs": Danger.NO_POOL,
-    "bad_already_inactive": Danger.INACTIVE,
-    "bad_become_inactive": Danger.TOO_FEW_COPIES,
+    "unknown_pgs": StopRisk.UNKNOWN,
+    "bad_no_pool_pgs": StopRisk.NO_POOL,
+    "bad_already_inactive": StopRisk.INACTIVE,
+    "bad_become_inactive": StopRisk.TOO_FEW_COPIES,
 }
 
 
 @dataclass(frozen=True)
-class Answer:
+class OkToStopResult:
     """Whether an OSD may stop.
 
     - `osds`: all OSDs that may stop together, including `osd`
@@ -75,7 +75,7 @@ def check_until_ok(
     Return one result for each OSD that was checked. If a batch was found, it is in the last result.
     The search ends early after the timeout, or if Ceph does not answer.
     """
-    answers: dict[int, Answer] = {}
+    answers: dict[int, OkToStopResult] = {}
     deadline = time.monotonic() + timeout
     if not osds:
         return []
@@ -88,7 +88,7 @@ def check_until_ok(
     return [answer.result() for answer in answers.values()]
 
 
-def check_osds(client: CephClient, osds: Sequence[int]) -> Answer:
+def check_osds(client: CephClient, osds: Sequence[int]) -> OkToStopResult:
     """Check whether exactly these OSDs may stop together.
 
     Running OSDs on a host in maintenance count as stopping too, because that host may be shut down
@@ -107,7 +107,7 @@ def check_osds(client: CephClient, osds: Sequence[int]) -> Answer:
     return answer
 
 
-def reports_of(client: CephClient, osd: int) -> list[dict[str, Any]]:
+def read_pg_reports(client: CephClient, osd: int) -> list[dict[str, Any]]:
     """Return the last report of each PG that this OSD serves. The OSD must be up."""
     return _reports(client.command("pg ls-by-osd", target="mgr", osd=osd))
 
@@ -126,21 +126,23 @@ class _Check:
         self._client = client
         osd_map = osd_map or client.command("osd dump")
         tree, rules = client.command("osd tree"), client.command("osd crush rule dump")
-        # `Copies` tracks which OSDs have a copy of each PG. `up_since` has the OSDs that are up.
-        self._copies = Copies(osd_map, failure_domains.Crush(tree, rules))
+        # `PgCopies` tracks which OSDs have a copy of each PG. `up_since` has the OSDs that are up.
+        self._copies = PgCopies(osd_map, failure_domains.Crush(tree, rules))
         self._osds_with_unread_pgs = set(self._copies.up_since)
 
     def is_up(self, osd: int) -> bool:
         return osd in self._copies.up_since
 
-    def check_copies_and_ask_ceph(self, osds: Sequence[int]) -> Answer:
-        dangers: dict[str, Danger] = {}
+    def check_copies_and_ask_ceph(self, osds: Sequence[int]) -> OkToStopResult:
+        dangers: dict[str, StopRisk] = {}
         for osd in osds:
             self._read_pgs_of(osd)
             dangers.update(self._copies.dangers(osd, osds))
         return _negative_answer(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
 
-    def search(self, waiting: Sequence[int], max_osds: int, deadline: float) -> Iterator[Answer]:
+    def search(
+        self, waiting: Sequence[int], max_osds: int, deadline: float
+    ) -> Iterator[OkToStopResult]:
         """Yield an answer for each OSD in `waiting`, until a batch may stop or the time is up."""
         self._read_undersized()
         for index, osd in enumerate(waiting):
@@ -172,12 +174,12 @@ class _Check:
                     batch, domain = [*batch, osd], common_domain
         return batch
 
-    def _ask_ok_to_stop(self, batch: Sequence[int]) -> Answer:
+    def _ask_ok_to_stop(self, batch: Sequence[int]) -> OkToStopResult:
         """Run `osd ok-to-stop` for the batch. If Ceph says no, try its first OSD alone."""
         answer = _ask_ceph(self._client, batch)
         return answer if answer.ok or len(batch) == 1 else _ask_ceph(self._client, batch[:1])
 
-    def _dangers(self, osd: int, stopping: Sequence[int]) -> dict[str, Danger]:
+    def _dangers(self, osd: int, stopping: Sequence[int]) -> dict[str, StopRisk]:
         """Return the PGs that make it unsafe to stop `osd` together with `stopping`.
 
         Skip reading the OSD's PGs if a PG that was read earlier already blocks the stop.
@@ -188,7 +190,7 @@ class _Check:
 
     def _read_pgs_of(self, osd: int) -> None:
         if osd in self._osds_with_unread_pgs:
-            self._copies.add(reports_of(self._client, osd))
+            self._copies.add(read_pg_reports(self._client, osd))
             self._osds_with_unread_pgs.remove(osd)
 
     def _read_undersized(self) -> None:
@@ -219,7 +221,7 @@ def _osds_in_maintenance(client: CephClient) -> list[int]:
     return sorted({osd for host in hosts for osd in host.get("osds", ())})
 
 
-def _ask_ceph(client: CephClient, osds: Sequence[int]) -> Answer:
+def _ask_ceph(client: CephClient, osds: Sequence[int]) -> OkToStopResult:
     """Run `osd ok-to-stop`. If Ceph refuses, the answer names the PGs that are in danger."""
     try:
         report = client.command("osd ok-to-stop", target="mgr", ids=[str(osd) for osd in osds])
@@ -228,10 +230,10 @@ def _ask_ceph(client: CephClient, osds: Sequence[int]) -> Answer:
             raise
         report = decode_output(error.output.encode())
         if not isinstance(report, dict):
-            return Answer(osds[0], ok=False, reason=error.message)
+            return OkToStopResult(osds[0], ok=False, reason=error.message)
     else:
         if report["ok_to_stop"] is True and set(osds) <= set(report["osds"]):
-            return Answer(osds[0], ok=True, osds=tuple(osds))
+            return OkToStopResult(osds[0], ok=True, osds=tuple(osds))
     # A PG can be in two of Ceph's lists. In reverse order, the earlier and more telling one wins.
     listed = reversed(_CEPHS_DANGERS.items())
     return _negative_answer(
@@ -239,16 +241,16 @@ def _ask_ceph(client: CephClient, osds: Sequence[int]) -> Answer:
     )
 
 
-def _negative_answer(osd: int, dangers: Mapping[str, Danger]) -> Answer:
-    for danger in Danger:
+def _negative_answer(osd: int, dangers: Mapping[str, StopRisk]) -> OkToStopResult:
+    for danger in StopRisk:
         if pgs := [pg for pg in dangers if dangers[pg] is danger]:
             more = f" and {len(pgs) - _MAX_PGS_SHOWN} more" if len(pgs) > _MAX_PGS_SHOWN else ""
             reason = f"pg {', '.join(pgs[:_MAX_PGS_SHOWN])}{more} {danger.value}"
-            return Answer(osd, ok=False, reason=reason)
-    return Answer(osd, ok=False, reason="Ceph says that it is not ok to stop")
+            return OkToStopResult(osd, ok=False, reason=reason)
+    return OkToStopResult(osd, ok=False, reason="Ceph says that it is not ok to stop")
 
 
-def _unanswered(osd: int, error: Exception) -> Answer:
+def _unanswered(osd: int, error: Exception) -> OkToStopResult:
     malformed = f"Ceph's answer is not understood ({type(error).__name__}: {error})"
     reason = error.message if isinstance(error, CephError) else malformed
-    return Answer(osd, ok=False, reason=reason, answered=False)
+    return OkToStopResult(osd, ok=False, reason=reason, answered=False)

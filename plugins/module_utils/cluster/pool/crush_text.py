@@ -27,7 +27,7 @@ _ID = re.compile(r"^[ \t]*(?:id|ruleset) (\d+)$", re.MULTILINE)
 _WORDS = re.compile(r"[\w. -]+", re.ASCII)
 
 
-def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
+def text_with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     """Add a rule to the text of a CRUSH map.
 
     In Ceph 16 and older, rules also have `min_size` and `max_size`. We add these two fields if the
@@ -51,7 +51,7 @@ def _check_words(*parts: str) -> None:
             )
 
 
-def with_root(text: str, name: str, root: str) -> str:
+def text_with_root(text: str, name: str, root: str) -> str:
     """Change a rule's root in the text of a CRUSH map. Its id and its pools do not change."""
     _check_words(root)
     before, heading, rest = text.partition(f"\nrule {name} {{")
@@ -63,7 +63,7 @@ def with_root(text: str, name: str, root: str) -> str:
 def add_rule(client: CephClient, name: str, steps: Sequence[str]) -> None:
     _edit_map(
         client,
-        lambda text: with_rule(text, name, steps),
+        lambda text: text_with_rule(text, name, steps),
         lambda: name in client.command("osd crush rule ls"),
     )
 
@@ -73,7 +73,7 @@ def set_root(client: CephClient, name: str, root: str) -> None:
         steps = client.command("osd crush rule dump", name=name)["steps"]
         return any(step.get("item_name") == root for step in steps)
 
-    _edit_map(client, lambda text: with_root(text, name, root), is_done)
+    _edit_map(client, lambda text: text_with_root(text, name, root), is_done)
 
 
 def _edit_map(client: CephClient, edit: Callable[[str], str], is_done: Callable[[], bool]) -> None:

@@ -33,30 +33,30 @@ def start_for_namespace(client: CephClient, namespace_path: str) -> None:
     HostError if mirroring is enabled there.
     """
     if (
-        pool_removal.rbd("mirror", "pool", "info", namespace_path).get("mode", "disabled")
+        pool_removal.run_rbd("mirror", "pool", "info", namespace_path).get("mode", "disabled")
         != "disabled"
     ):
         raise HostError(
             f"{namespace_path} is mirrored, and its copies would go too: end the mirroring first"
         )
-    for name in pool_removal.rbd("ls", namespace_path):
+    for name in pool_removal.run_rbd("ls", namespace_path):
         image = f"{namespace_path}/{name}"
         _blocklist_watchers(client, image)
         _delete_snapshots(image)
         program.run(["rbd", "trash", "mv", image], _SECONDS)
-    for trashed in pool_removal.rbd("trash", "ls", namespace_path):
+    for trashed in pool_removal.run_rbd("trash", "ls", namespace_path):
         spec = f"{namespace_path}/{trashed['id']}"
         client.command("rbd task add trash remove", target="mgr", image_id_spec=spec)
 
 
 def _blocklist_watchers(client: CephClient, image: str) -> None:
-    for watcher in pool_removal.rbd("status", image).get("watchers") or ():
+    for watcher in pool_removal.run_rbd("status", image).get("watchers") or ():
         values = {"blocklistop": "add", "addr": watcher["address"], "expire": _BLOCKED_SECONDS}
         client.command("osd blocklist", **values)
 
 
 def _delete_snapshots(image: str) -> None:
-    for snapshot in pool_removal.rbd("snap", "ls", image):
+    for snapshot in pool_removal.run_rbd("snap", "ls", image):
         if str(snapshot.get("protected")) == "true":
             program.run(["rbd", "snap", "unprotect", f"{image}@{snapshot['name']}"], _SECONDS)
         program.run(["rbd", "snap", "rm", "--no-progress", f"{image}@{snapshot['name']}"], _SECONDS)

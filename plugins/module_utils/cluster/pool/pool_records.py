@@ -48,7 +48,7 @@ def before_changes(
         if existing_pool:
             record = _valid_record(stored, existing_pool)
             current_settings = {**_settings(existing_pool), "crush_rule": existing_pool["rule"]}
-        records[_scope(pool["name"])] = earlier_values.with_changes(
+        records[_scope(pool["name"])] = earlier_values.record_before_change(
             record, current_settings, _settings(pool)
         )
     return records
@@ -64,7 +64,7 @@ def after_changes(stored: Records, done: Iterable[Pool], existing: Mapping[str, 
     released = {pool["name"]: pool["released"] for pool in done}
     return {
         _scope(name): {
-            **earlier_values.without(_valid_record(stored, pool), released.get(name, ())),
+            **earlier_values.drop_settings(_valid_record(stored, pool), released.get(name, ())),
             "id": pool["id"],
         }
         for name, pool in existing.items()

@@ -14,7 +14,7 @@ from ...shared import arguments
 from ...shared.stored import DEFAULT_RULE
 from ...shared.wording import pluralize
 from ..commands import Command
-from ..made_objects import NEW_POOL
+from ..managed_resources import NEW_POOL
 from . import pool_records
 
 if TYPE_CHECKING:
@@ -52,7 +52,7 @@ def commands(
         yield Command("osd crush rule rm", {"name": name})
 
 
-def place_options(pool: str, namespace: str | None = None) -> tuple[str, ...]:
+def pool_and_namespace_options(pool: str, namespace: str | None = None) -> tuple[str, ...]:
     """Return the options with which `rbd` and `rados` select a pool, or a namespace in it."""
     inner = () if namespace is None else arguments.option("--namespace", namespace)
     return (*arguments.option("--pool", pool), *inner)
@@ -63,18 +63,21 @@ def describe_images(pool: str) -> str:
 
     Return "" if there are none.
     """
-    inner = (place_options(pool, name) for name in namespaces(pool))
-    places = [place_options(pool), *inner]
+    inner = (pool_and_namespace_options(pool, name) for name in namespaces(pool))
+    places = [pool_and_namespace_options(pool), *inner]
     return ", ".join(text for place in places for text in _describe_rbd_contents(place))
 
 
 def namespace_contents(pool: str, name: str) -> str:
     """Describe the images, snapshots and trash in a RADOS namespace. Return "" if it is empty."""
-    return ", ".join(_describe_rbd_contents(place_options(pool, name)))
+    return ", ".join(_describe_rbd_contents(pool_and_namespace_options(pool, name)))
 
 
 def namespaces(pool: str) -> list[str]:
-    return [str(namespace["name"]) for namespace in rbd("namespace", "ls", *place_options(pool))]
+    return [
+        str(namespace["name"])
+        for namespace in run_rbd("namespace", "ls", *pool_and_namespace_options(pool))
+    ]
 
 
 def describe_remaining_objects(pool: str) -> str:
@@ -83,7 +86,9 @@ def describe_remaining_objects(pool: str) -> str:
     These objects may belong to another application. Or an RBD image in another pool may use this
     pool as its data pool. Return "" if no data is left.
     """
-    lines = program.run(["rados", *place_options(pool), "ls", "--all"], _SECONDS).splitlines()
+    lines = program.run(
+        ["rados", *pool_and_namespace_options(pool), "ls", "--all"], _SECONDS
+    ).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
     # Check for image data first, so that we never advise a `rados purge` that would destroy it.
     if count := sum(name.startswith(_DATA) for name in listed):
@@ -99,14 +104,14 @@ def describe_remaining_objects(pool: str) -> str:
 
 
 def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:
-    stats = rbd("pool", "stats", *pool_arguments)
+    stats = run_rbd("pool", "stats", *pool_arguments)
     images, trash = stats["images"], stats["trash"]
     within = f" in namespace {pool_arguments[-1]}" if "--namespace" in pool_arguments else ""
     if images["count"]:
-        names = [str(image) for image in rbd("ls", *pool_arguments)]
+        names = [str(image) for image in run_rbd("ls", *pool_arguments)]
         yield f"{pluralize(images['count'], 'image')}{within} ({abbreviate_names(names)})"
     if trash["count"]:
-        names = [str(image["name"]) for image in rbd("trash", "ls", *pool_arguments)]
+        names = [str(image["name"]) for image in run_rbd("trash", "ls", *pool_arguments)]
         trashed = pluralize(trash["count"], "image")
         yield f"{trashed} in the trash{within} ({abbreviate_names(names)})"
     if images["snap_count"] + trash["snap_count"]:
@@ -119,6 +124,6 @@ def abbreviate_names(names: list[str]) -> str:
     return " ".join([*names[:NAMED], *more])
 
 
-def rbd(*words: str) -> Any:  # noqa: ANN401 - JSON
+def run_rbd(*words: str) -> Any:  # noqa: ANN401 - JSON
     """Run `rbd` and return its parsed JSON output."""
     return json.loads(program.run(["rbd", *words, "--format", "json"], _SECONDS) or "[]")

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...shared import config_value, pool_parameters
 from ..commands import Command
-from ..made_objects import NEW_POOL
+from ..managed_resources import NEW_POOL
 from .pools import OWNER
 
 if TYPE_CHECKING:

@@ -73,7 +73,7 @@ def _data_chunks(pool: Mapping[str, Any], dump: Mapping[str, Any]) -> dict[str, 
     `sure_chunks` is how many chunks always suffice to read the data. It is given only if it exceeds
     `data_chunks`, as with LRC and SHEC.
     """
-    code = erasure_codes.of_pool(pool, dump)
+    code = erasure_codes.code_of_pool(pool, dump)
     if code.enough > code.data > 0:
         return {"data_chunks": code.data, "sure_chunks": code.enough}
     return {"data_chunks": code.data} if code.data else {}

@@ -7,12 +7,12 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ...ceph import ceph_client
-from .. import made_objects
+from .. import managed_resources
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-_RECORD_PREFIX = f"{made_objects.PREFIX}CephBlockPoolRadosNamespace/"
+_RECORD_PREFIX = f"{managed_resources.PREFIX}CephBlockPoolRadosNamespace/"
 _OBJECT, _KEY_PREFIX = "rbd_namespace", "name_"
 """The RADOS object and omap key prefix under which librbd lists a pool's namespaces.
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ...ceph import config_keys
-from .. import commands, made_objects
+from .. import commands, managed_resources
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -34,7 +34,7 @@ def remove_stale_options(
 
     `kind` selects the list: `KIND` or `SECRETS`. With `check`, nothing is changed (check mode).
     """
-    record = config_keys.get(client, f"{made_objects.PREFIX}{kind}/{store}")
+    record = config_keys.get(client, f"{managed_resources.PREFIX}{kind}/{store}")
     recorded = set(str(record or "").strip('"').split())
     for option in sorted(recorded - set(options)):
         section, __, name = option.partition("/")
@@ -43,17 +43,17 @@ def remove_stale_options(
             client.command(command.prefix, **command.arguments)
         yield command.shown
     if recorded != set(options) and not check:
-        made_objects.write_record(client, kind, store, " ".join(sorted(options)))
+        managed_resources.write_record(client, kind, store, " ".join(sorted(options)))
 
 
 def forget(client: CephClient, store: str) -> None:
     """Unset the secret options of a deleted object store, and delete both of its option lists."""
     list(remove_stale_options(client, store, (), check=False, kind=SECRETS))
     for kind in (KIND, SECRETS):
-        made_objects.delete_record(client, kind, store)
+        managed_resources.delete_record(client, kind, store)
 
 
-def hidden(records: Mapping[str, str]) -> set[str]:
+def secret_options(records: Mapping[str, str]) -> set[str]:
     """Return the secret options of all stores. `records` maps `<kind>/<store>` to a list."""
     texts = (text for key, text in records.items() if key.startswith(f"{SECRETS}/"))
     return {option for text in texts for option in text.split()}

@@ -59,7 +59,7 @@ def buckets_from_rados(pool: str, namespace: str) -> list[str]:
 
     `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.
     """
-    place = pool_removal.place_options(pool, namespace)
+    place = pool_removal.pool_and_namespace_options(pool, namespace)
     listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
     return [name for name in listed if not name.startswith(".bucket.meta.")]
 

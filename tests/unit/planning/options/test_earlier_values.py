@@ -1,16 +1,16 @@
 """A setting that leaves the manifest goes back if we have set it. The modules write the records.
 
-`with_changes(record, current, wanted)` returns the record that an Ansible module stores before it
-changes settings: their values from before, and the values that we set. `RAISED` records that we
-raised the full ratio from 0.95 to 0.98. To "release" a setting is to stop managing it. `present` is
-the value that Ceph has now.
+`record_before_change(record, current, wanted)` returns the record that an Ansible module stores
+before it changes settings: their values from before, and the values that we set. `RAISED` records
+that we raised the full ratio from 0.95 to 0.98. To "release" a setting is to stop managing it.
+`present` is the value that Ceph has now.
 """
 
 from dataclasses import replace
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.earlier_values import (
-    with_changes,
+    record_before_change,
 )
 
 from orchestrator.model.facts import OsdUsage
@@ -18,7 +18,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 USUAL = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
-RAISED = with_changes({}, USUAL, {"full": 0.98})
+RAISED = record_before_change({}, USUAL, {"full": 0.98})
 BACK = "set full ratio of OSDs: 0.95 instead of 0.98: the manifest no longer sets it"
 STAYS = "the manifest no longer sets it, and it stays as it is"
 
@@ -40,10 +40,15 @@ def lines(plan):
     [
         pytest.param(RAISED, 0.98, [BACK], id="ours"),
         pytest.param(
-            with_changes(RAISED, {"full": 0.98}, {"full": 0.99}), 0.98, [BACK], id="failed edit"
+            record_before_change(RAISED, {"full": 0.98}, {"full": 0.99}),
+            0.98,
+            [BACK],
+            id="failed edit",
         ),
         pytest.param(RAISED, 0.97, [f"release full ratio of OSDs: {STAYS}"], id="changed by hand"),
-        pytest.param(with_changes({}, {"full": 0.98}, {"full": 0.98}), 0.98, [], id="adopted"),
+        pytest.param(
+            record_before_change({}, {"full": 0.98}, {"full": 0.98}), 0.98, [], id="adopted"
+        ),
     ],
 )
 def test_a_dropped_ratio(record, present, expected):
@@ -73,7 +78,7 @@ def test_a_dropped_mgr_module(name, ours, present, action):
     enabled = ("prometheus", *[name] * present)
     modules = replace(known, enabled=enabled, available=("prometheus", name))
     plan = planned(
-        "mgr-modules", with_changes({}, {name: 1 - ours}, {name: ours}), mgr_modules=modules
+        "mgr-modules", record_before_change({}, {name: 1 - ours}, {name: ours}), mgr_modules=modules
     )
     assert [line.partition(":")[0] for line in lines(plan)] == [f"{action} mgr module {name}"]
     assert plan.first.modules[0].released

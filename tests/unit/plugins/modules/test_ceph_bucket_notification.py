@@ -23,8 +23,8 @@ def changes(monkeypatch):
     def run(state, namespace, owner, record, *, take_over=False):
         records = {"hook": record}
         monkeypatch.setattr(module.config_keys, "get", lambda *_: records.get("hook"))
-        monkeypatch.setattr(module.made_objects, "write_record", Mock())
-        monkeypatch.setattr(module.made_objects, "delete_record", lambda *_: records.clear())
+        monkeypatch.setattr(module.managed_resources, "write_record", Mock())
+        monkeypatch.setattr(module.managed_resources, "delete_record", lambda *_: records.clear())
         store = Mock(topic=lambda _: {"owner": owner}, arn=lambda _: "arn:aws:sns:s::hook")
         monkeypatch.setattr(module.store_events, "StoreEvents", lambda *_: store)
         ceph = Mock(command=lambda _: {"pools": [{"pool_name": "s.rgw.meta", "pool": 7}]})

@@ -258,4 +258,4 @@ def test_check_mode_writes_no_record(run, ceph) -> None:
 
 @pytest.mark.parametrize("damaged", ["text", [], {"settings": [1], "mutes": 3, "secrets": "x"}])
 def test_a_damaged_record_counts_as_empty(damaged) -> None:
-    assert owned.Owned(damaged).document() == {"mutes": [], "secrets": {}, "settings": {}}
+    assert owned.OwnedConfig(damaged).document() == {"mutes": [], "secrets": {}, "settings": {}}

@@ -177,7 +177,7 @@ def test_records_of_interrupted_preparations_stay_with_the_data(run, root) -> No
 
 @pytest.mark.parametrize("owner", [FSID, OTHER])
 def test_crashes_of_containers_go_only_with_their_own_cluster(run, root, monkeypatch, owner):
-    monkeypatch.setattr(layout, "fsid", lambda: owner)
+    monkeypatch.setattr(layout, "container_cluster_fsid", lambda: owner)
     (root / "etc/ceph.conf").unlink()
     (root / "data/osd/ceph-7/ceph_fsid").unlink()
     dump, daemon = root / "data" / owner / "crash/2030_z", root / "data" / owner / "mgr.x"

@@ -95,7 +95,7 @@ def test_the_result_has_every_documented_field(machine: dict[str, monmap.MonView
 
 def test_the_sample_of_the_cluster_has_every_section() -> None:
     sample = yaml.safe_load(ceph_host_info.RETURN)["cluster"]["sample"]
-    sections = {*cluster_view._SECTIONS, *cluster_view.from_mon(LEADER), "ok_to_stop", "errors"}
+    sections = {*cluster_view._SECTIONS, *cluster_view.quorum_facts(LEADER), "ok_to_stop", "errors"}
     assert set(sample) == sections | {"forecast", "move"}
 
 

@@ -182,7 +182,7 @@ def test_a_keyring_of_a_service_that_was_set_up_without_a_record_goes(
     path.write_text(keyring.render("client.crash", KEY))
     path.chmod(0o600)
     records.FOLDER.mkdir()
-    records.path_of("service", "crash").write_text('{"record": "r", "files": {}}')
+    records.state_file_path("service", "crash").write_text('{"record": "r", "files": {}}')
 
     assert run(ceph_keyring, keyrings=[{**crash, "key": KEY}])["changed"] is False
     assert run(ceph_keyring, keyrings=[{**crash, "state": "absent"}])["removed"] == [str(path)]

@@ -189,7 +189,7 @@ def test_a_tenant_takes_over_only_an_ordinary_user_whose_keys_it_has(
 ):
     """A tenant is a namespace other than the cluster's. `proof` names its Secret with the keys."""
     secret_values = {"AccessKey": "ACCESS", "SecretKey": secret_key}
-    monkeypatch.setattr(ceph_object_user.given_keys, "in_secret", lambda *_: secret_values)
+    monkeypatch.setattr(ceph_object_user.given_keys, "read_secret", lambda *_: secret_values)
     there["alice"], ceph.answers["config-key get"] = FOUND | {"caps": []} | present, record
     result = run(ceph_object_user, users=[ALICE | {"tenant": "shop", "proof": "keys"}])
     assert (not result.get("failed"), bool(ceph.changes())) == (taken, taken)

@@ -3,7 +3,9 @@
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    managed_resources,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_rados_namespace
 
@@ -46,9 +48,11 @@ def kept(monkeypatch):
     """Return the module's records by namespace: the pool's id, after `taken-` if it was adopted."""
     records = {}
     monkeypatch.setattr(
-        made_objects, "write_record", lambda _c, _k, name, text: records.update({name: text})
+        managed_resources, "write_record", lambda _c, _k, name, text: records.update({name: text})
     )
-    monkeypatch.setattr(made_objects, "delete_record", lambda _c, _k, name: records.pop(name, None))
+    monkeypatch.setattr(
+        managed_resources, "delete_record", lambda _c, _k, name: records.pop(name, None)
+    )
     return records
 
 

@@ -12,7 +12,9 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    managed_resources,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_subvolume_group
 
 TEAM = {"name": "team-a", "filesystem": "files"}
@@ -28,7 +30,7 @@ def kept(ceph, monkeypatch) -> list[str]:
     ceph.answers[INFO] = CephError(errno.ENOENT, "no such group")
     records: list[str] = []
     monkeypatch.setattr(
-        made_objects, "write_record", lambda _client, *words: records.append(words[-1])
+        managed_resources, "write_record", lambda _client, *words: records.append(words[-1])
     )
     return records
 
@@ -78,7 +80,7 @@ def test_a_removed_group_goes_with_our_record(run, ceph):
     assert run(ceph_subvolume_group, check=True, removed=[TEAM])["changed"]
     assert sent(ceph) == []
     assert run(ceph_subvolume_group, removed=[TEAM])["changed"]
-    key = f"{made_objects.PREFIX}CephFilesystemSubVolumeGroup/files/team-a"
+    key = f"{managed_resources.PREFIX}CephFilesystemSubVolumeGroup/files/team-a"
     assert sent(ceph) == [("fs subvolumegroup rm", PLACE), ("config-key rm", {"key": key})]
 
 

@@ -45,7 +45,7 @@ def test_only_a_working_new_process_counts(run, ceph, daemon, *, version, joined
 def test_each_round_of_a_wait_reads_the_osd_map_once(ceph):
     ceph.answers |= answers() | with_pgs(osds_per_host=12).answers
     restarted = [f"osd.{osd}" for osd in range(12)]
-    assert upgrade_checks.why_not_back(ceph, restarted, "20.2.4") == ""
+    assert upgrade_checks.why_not_rejoined(ceph, restarted, "20.2.4") == ""
     assert upgrade_checks.why_next_osds_wait(ceph, restarted, [12]) == ""
     assert [prefix for prefix, _ in ceph.sent].count("osd dump") == 2
 

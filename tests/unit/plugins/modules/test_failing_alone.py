@@ -159,7 +159,7 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run, monkey
         setup, "observe", lambda *_: SimpleNamespace(units=defaultdict(lambda: unit))
     )
     monkeypatch.setattr(setup, "difference", lambda *_given, **_named: setup.Changes())
-    owners = (module.given_files, setup, setup, setup, module.serving_setup)
+    owners = (module.secret_files, setup, setup, setup, module.serving_setup)
     for owner, name in zip(owners, STEPS, strict=True):
         monkeypatch.setattr(owner, name, recorder(calls, name, failing, []))
 

@@ -68,13 +68,13 @@ def test_only_its_own_bucket_goes_with_a_claim(binding, owner, expected):
 def test_a_grant_comes_and_goes_beside_the_owners_statements():
     """A grant is the policy statement that gives a claim's user access. Its Sid is the user."""
     theirs = {"Version": "2008-10-17", "Statement": [{"Sid": "mine", "Effect": "Deny"}]}
-    shared = policies.with_grant(theirs, "b", "obc-guest")
+    shared = policies.add_grant(theirs, "b", "obc-guest")
     assert [statement["Sid"] for statement in shared["Statement"]] == ["mine", "obc-guest"]
-    assert policies.with_grant(shared, "b", "obc-guest") == shared
-    assert policies.without_grant(shared, "obc-guest") == theirs
-    assert [statement["Sid"] for statement in policies.replaced(shared, "")["Statement"]] == [
-        "obc-guest"
-    ]
+    assert policies.add_grant(shared, "b", "obc-guest") == shared
+    assert policies.remove_grant(shared, "obc-guest") == theirs
+    assert [
+        statement["Sid"] for statement in policies.replace_keeping_grants(shared, "")["Statement"]
+    ] == ["obc-guest"]
 
 
 def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
@@ -85,9 +85,9 @@ def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
     ceph = Mock(**{"command.return_value": dict(enumerate(map(json.dumps, claims)))})
     policy = {}
     for user in ("alice", "bob", "ceph-user-Xy12"):
-        policy = policies.with_grant(policy, "b", user)
+        policy = policies.add_grant(policy, "b", user)
 
-    after = policies.replaced(
+    after = policies.replace_keeping_grants(
         policy, "", records.BucketEntries(ceph, "ns/name", own).guests("s", "b")
     )
 

@@ -1,15 +1,15 @@
 """Test the requests for placement, versioning and object lock, and that no locked version goes.
 
-`lasting` applies a bucket's permanent settings. Its functions take the store, the S3 user (`{}`
-here), the bucket's name and the claim's config. `changed` lists the config keys to apply. BINDING
-links a claim to its own bucket, which is to be deleted with the claim.
+`permanent_settings` applies a bucket's permanent settings. Its functions take the store, the S3
+user (`{}` here), the bucket's name and the claim's config. `changed` lists the config keys to
+apply. BINDING links a claim to its own bucket, which is to be deleted with the claim.
 """
 
 from unittest.mock import Mock, call
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import (
-    lasting,
+    permanent_settings,
     reclaiming,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.store import Store
@@ -33,17 +33,17 @@ def store(*, locked=False):
 
 def test_a_plain_claim_sends_one_plain_request():
     plain = store()
-    lasting.check_place(plain, "b", {})
-    lasting.set_versioning_and_lock(plain, {}, "b", {}, ["maxSize"])
+    permanent_settings.check_placement(plain, "b", {})
+    permanent_settings.set_versioning_and_lock(plain, {}, "b", {}, ["maxSize"])
     assert plain.mock_calls == []
-    lasting.create(plain, {}, "b", {"bucketPlacement": ""})
+    permanent_settings.create(plain, {}, "b", {"bucketPlacement": ""})
     assert plain.s3().bucket.mock_calls == [call("PUT", "b", body=b"", headers={})]
 
 
 def test_a_bucket_is_made_with_its_placement_and_its_lock():
     object_store = store()
     config = {"bucketPlacement": "archive", "bucketStorageClass": "COLD", LOCK: "Enabled"}
-    lasting.create(object_store, {}, "b", config)
+    permanent_settings.create(object_store, {}, "b", config)
     assert object_store.s3().bucket.call_args.kwargs == {
         "body": b"<CreateBucketConfiguration><LocationConstraint>:archive</LocationConstraint>"
         b"</CreateBucketConfiguration>",
@@ -65,7 +65,7 @@ def test_a_bucket_is_made_with_its_placement_and_its_lock():
 def test_the_lock_is_written_only_when_it_is_asked_for(locked, config, changed, rule):
     """`rule` is the retention XML in the expected request. None means that none is sent."""
     object_store = store(locked=locked)
-    lasting.set_versioning_and_lock(object_store, {}, "b", config, changed)
+    permanent_settings.set_versioning_and_lock(object_store, {}, "b", config, changed)
     sent = [] if rule is None else [call("PUT", "b", {"object-lock": ""}, ON.format(rule).encode())]
     assert object_store.s3().bucket.mock_calls == sent
 
@@ -76,17 +76,17 @@ def test_a_refused_lock_has_a_remedy():
     with pytest.raises(
         HostError, match=r"Versioning: Enabled, and Ceph 18\.2\.8, 19\.2\.3 or newer"
     ):
-        lasting.set_versioning_and_lock(object_store, {}, "b", {LOCK: "Enabled"}, [LOCK])
+        permanent_settings.set_versioning_and_lock(object_store, {}, "b", {LOCK: "Enabled"}, [LOCK])
 
 
 def test_a_bucket_in_another_class_is_refused():
     object_store = Store(Mock(), {"store": "s"}, "", [])
     object_store._query = Mock(return_value={"placement_rule": "archive"})
-    lasting.check_place(
+    permanent_settings.check_placement(
         object_store, "b", {"bucketPlacement": "archive", "bucketStorageClass": "STANDARD"}
     )
     with pytest.raises(HostError, match="bucketStorageClass is COLD, but bucket b has STANDARD"):
-        lasting.check_place(object_store, "b", {"bucketStorageClass": "COLD"})
+        permanent_settings.check_placement(object_store, "b", {"bucketStorageClass": "COLD"})
 
 
 @pytest.mark.parametrize(

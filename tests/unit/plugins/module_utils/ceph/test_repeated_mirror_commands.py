@@ -12,4 +12,4 @@ def test_a_directory_that_is_being_removed_is_not_mirrored(error, done):
         return {"state": "mapped"}
 
     given = {"fs_name": "f", "path": "/a"}
-    assert repeated_commands.is_done(ask, "fs snapshot mirror add", given, error) is done
+    assert repeated_commands.has_taken_effect(ask, "fs snapshot mirror add", given, error) is done

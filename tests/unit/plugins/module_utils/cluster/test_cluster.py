@@ -44,7 +44,7 @@ def test_a_host_with_an_old_admin_key_connects_as_its_mon(monkeypatch: pytest.Mo
         return Client(timeout)
 
     monkeypatch.setattr(cluster, "CephClient", only_mons)
-    monkeypatch.setattr(cluster.own_mon, "as_mon", lambda: {"name": "mon."})
+    monkeypatch.setattr(cluster.local_mon, "mon_user_arguments", lambda: {"name": "mon."})
     with cluster.connect({"fsid": OURS, "timeout": 3.0}) as connected:
         assert connected.timeout == 3.0
 

@@ -13,7 +13,7 @@ SHEC = {"plugin": "shec", "k": "4", "m": "3", "c": "2"}
 def code(profile, size):
     """Return the code of a pool with this profile and `size` shards. `{}` means replication."""
     pool = {"size": size, "erasure_code_profile": "p"}
-    return erasure_codes.of_pool(pool, {"erasure_code_profiles": {"p": profile}})
+    return erasure_codes.code_of_pool(pool, {"erasure_code_profiles": {"p": profile}})
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ away. BACK is that option, which `orchestrator release` puts back.
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf.conf_restore import (
-    restored,
+    restore_original_layout,
 )
 
 COPY = "# ours\n[global]\nmon host = a\n\n[osd]\nosd max scrubs = 2  ; why\nx = 1"
@@ -15,18 +15,18 @@ BACK = {"osd": {"osd_max_scrubs": "2"}}
 
 
 def test_moved_lines_return_byte_for_byte():
-    assert restored(COPY, MOVED, BACK) == COPY
+    assert restore_original_layout(COPY, MOVED, BACK) == COPY
 
 
 def test_new_mons_and_changed_options_stay():
-    assert restored(COPY, MOVED, {"global": {"mon_host": "b"}}) == MOVED.replace(
+    assert restore_original_layout(COPY, MOVED, {"global": {"mon_host": "b"}}) == MOVED.replace(
         "mon host = a", "mon_host = b"
     )
 
 
 @pytest.mark.parametrize("added", ['y = " a b"\n', "# a later thought\n", "[mds]\nz = 3\n"])
 def test_later_edits_stay_and_a_second_release_changes_nothing(added):
-    text = restored(COPY, MOVED + added, BACK)
+    text = restore_original_layout(COPY, MOVED + added, BACK)
     assert added in text
     assert "scrubs = 2" in text
-    assert restored(COPY, text, BACK) == text
+    assert restore_original_layout(COPY, text, BACK) == text

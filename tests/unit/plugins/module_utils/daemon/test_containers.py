@@ -49,7 +49,7 @@ def test_a_host_has_daemons_of_both_runtimes(osd):
     (layout.DATA / "osd/ceph-3").mkdir(parents=True)
     units = [osd.unit, f"ceph-{FSID}@osd.2.service", "ceph-osd@3.service"]
     assert [place.unit for place in layout.daemons_with_data_folder()] == units
-    assert layout.on_host(f"{osd.inside}/keyring") == f"{osd.folder}/keyring"
+    assert layout.to_host_path(f"{osd.inside}/keyring") == f"{osd.folder}/keyring"
 
 
 def test_containers_of_another_cluster_are_not_ours(osd):
@@ -61,11 +61,11 @@ def test_containers_of_another_cluster_are_not_ours(osd):
 def test_an_option_of_one_container_stays_its_own(osd):
     """`join` merges the containers' config files into one ceph.conf."""
     (osd.folder / "config").write_text(f"{CONF}[osd]\ncrush location = host=fast\n")
-    container_confs.join()
+    container_confs.merge_and_link()
     text = (osd.folder / "config").read_text()
     assert text == layout.CONF.read_text()
-    assert container_confs.options_for("osd.1", text) == {"crush_location": "host=fast"}
-    assert container_confs.options_for("osd.2", text) == {}
+    assert container_confs.effective_options("osd.1", text) == {"crush_location": "host=fast"}
+    assert container_confs.effective_options("osd.2", text) == {}
 
 
 @pytest.mark.usefixtures("osd")
@@ -111,10 +111,10 @@ def test_the_layers_of_an_image_in_docker(root, layers):
 
 
 def test_cephadms_script_gets_additions_as_plain_text_and_comes_back(osd):
-    hooked = container_unit.with_hook(SCRIPT)
-    assert container_unit.without_hook(hooked) == SCRIPT
+    hooked = container_unit.add_hook(SCRIPT)
+    assert container_unit.remove_hook(hooked) == SCRIPT
     (osd.folder / "unit.run").write_text('podman() { printf "%s|" "$@"; echo; }\n' + hooked)
-    more = container_unit.additions(osd, ["--env=A=$(b) 'c"], ["/usr", "/no/such file"], ())
+    more = container_unit.unit_more_file(osd, ["--env=A=$(b) 'c"], ["/usr", "/no/such file"], ())
     (osd.folder / "unit.more").write_text(more.content)
     assert subprocess.check_output(["bash", osd.folder / "unit.run"], text=True).splitlines() == [
         "run|--name|activate|image|",
@@ -165,8 +165,8 @@ def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, m
     monkeypatch.setattr(conversion.container_setup, "make_cluster_folders", lambda _fsid: None)
     for fsid in ("", FSID):
         conversion.move(daemon_description.Daemon("osd", "1", "", "", "", fsid=fsid))
-        assert layout.of("osd", "1").fsid == fsid
-    assert container_facts.service_of(osd) == "osd.fast"
+        assert layout.find_daemon("osd", "1").fsid == fsid
+    assert container_facts.cephadm_service_name(osd) == "osd.fast"
     assert (
         " -e TZ=UTC '--label=a b' image "
         in container_unit.daemon_files(osd, "image", (1, 1))[-1].content
@@ -178,11 +178,15 @@ def test_a_container_of_ceph_ansible_keeps_its_user_after_the_mon_has_moved(monk
     """The user ceph has the uid 167 in the image, and 64045 on the host."""
     layout.UNITS.mkdir()
     (layout.UNITS / "ceph-mgr@.service").write_text("ExecStart=/usr/bin/podman run image")
-    monkeypatch.setattr(images.host_image, "record", lambda: {"image": {"uid": 167, "gid": 167}})
+    monkeypatch.setattr(
+        images.host_image, "read_state_file", lambda: {"image": {"uid": 167, "gid": 167}}
+    )
     monkeypatch.setattr("pwd.getpwnam", lambda _name: SimpleNamespace(pw_uid=64045))
     monkeypatch.setattr("grp.getgrnam", lambda _name: SimpleNamespace(gr_gid=64045))
     folders = (layout.Place(kind, "a").folder for kind in ("mgr", "mds"))
-    assert [images.host_image.ids("ceph", folder / "keyring")[0] for folder in folders] == [
+    assert [
+        images.host_image.uid_gid_for_file("ceph", folder / "keyring")[0] for folder in folders
+    ] == [
         167,
         64045,
     ]

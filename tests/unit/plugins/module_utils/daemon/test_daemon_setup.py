@@ -55,14 +55,14 @@ def test_a_record_is_kept_if_none_is_given(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     if noted is not None:
         (tmp_path / "mgr.a.json").write_text(json.dumps(noted))
-    assert daemon_setup.fill_from_record(described(given)).record == expected
+    assert daemon_setup.fill_from_state_file(described(given)).record == expected
 
 
 def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     daemon = dataclasses.replace(described("r.n"), restart_on="public=192.0.2.0/24")
     (tmp_path / "mgr.a.json").write_text(daemon.record_file().content)
-    assert daemon_setup.fill_from_record(described("")) == daemon
+    assert daemon_setup.fill_from_state_file(described("")) == daemon
 
 
 @pytest.mark.parametrize(
@@ -76,7 +76,7 @@ def test_a_run_by_hand_keeps_limits_and_environment(
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 0, "cpu_limit": 0, **given}}
     )
-    filled = daemon_setup.fill_from_record(by_hand)
+    filled = daemon_setup.fill_from_state_file(by_hand)
     assert (filled.record, dict(filled.resources)["memory_limit"]) == (record, limit)
     assert filled.process == limited.process
     assert filled.drop_in() == limited.drop_in()
@@ -88,7 +88,7 @@ def test_other_limits_drop_the_record(
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 1 << 30, "cpu_limit": 0}}
     )
-    filled = daemon_setup.fill_from_record(by_hand)
+    filled = daemon_setup.fill_from_state_file(by_hand)
     assert (filled.record, dict(filled.resources)) == ("", {"memory_limit": str(1 << 30)})
     assert filled.environment == limited.environment
 
@@ -99,7 +99,7 @@ def test_settings_made_by_hand_can_be_removed_by_hand(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     limited = daemon_description.parse({**ENTRY, "resources": {"memory_limit": 1 << 30}})
     (tmp_path / "mgr.a.json").write_text(limited.record_file().content)
-    assert daemon_setup.fill_from_record(described("")).resources == ()
+    assert daemon_setup.fill_from_state_file(described("")).resources == ()
 
 
 def unit(active: str = "active") -> daemon_setup.systemctl.Unit:
@@ -171,7 +171,7 @@ def test_only_a_change_that_needs_a_restart_restarts() -> None:
 
 def with_init(folder: Path, script: str) -> daemon_description.Daemon:
     """Return a daemon whose init step runs `script`, which must create store.db in `.mkfs`."""
-    step = daemon_description.Step(
+    step = daemon_description.SetupCommand(
         ("sh", "-c", script), str(folder / "store.db"), str(folder / ".mkfs")
     )
     return dataclasses.replace(described(""), data_dir=str(folder), init=(step,))
@@ -213,7 +213,7 @@ def test_an_interrupted_step_runs_again(tmp_path: Path) -> None:
 
 
 def test_commands_before_a_start_run_at_once_for_a_running_daemon(tmp_path: Path) -> None:
-    step = daemon_description.Step(("true",), str(tmp_path / "keyring"))
+    step = daemon_description.SetupCommand(("true",), str(tmp_path / "keyring"))
     daemon = dataclasses.replace(described(""), before_start=(step,))
     missing = frozenset({step.creates})
     running = daemon_setup.difference(state(daemon, missing=missing), [daemon])
@@ -254,7 +254,7 @@ def test_a_running_daemon_that_must_not_be_restarted_waits(
 ) -> None:
     noted(tmp_path, monkeypatch, active)
     daemon = dataclasses.replace(described("new"), restart=restart)
-    assert daemon_setup.with_postponed_restart([daemon]) == ([daemon] if waits else [])
+    assert daemon_setup.daemons_with_postponed_restart([daemon]) == ([daemon] if waits else [])
 
 
 def test_a_daemon_without_a_record_does_not_wait(
@@ -262,7 +262,9 @@ def test_a_daemon_without_a_record_does_not_wait(
 ) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     assert (
-        daemon_setup.with_postponed_restart([dataclasses.replace(described("new"), restart=False)])
+        daemon_setup.daemons_with_postponed_restart(
+            [dataclasses.replace(described("new"), restart=False)]
+        )
         == []
     )
 

@@ -2,7 +2,7 @@
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import given_files
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import secret_files
 
 from lab.kubernetes import certificates
 
@@ -17,7 +17,7 @@ def test_a_certificate_needs_its_own_key_and_shows_in_no_diff(tmp_path):
     def files(key):
         """Return the gateway's files for a Secret with its own certificate and this key."""
         secret = {"certificate": own.certificate.read_text(), "key": key.read_text()}
-        return given_files.files(GATEWAY | {"given_files": TLS}, {"tls": secret})
+        return secret_files.files(GATEWAY | {"given_files": TLS}, {"tls": secret})
 
     assert [file.mode for file in files(own.key)] == [0o400, 0o400]
     assert managed_file.diff(files(own.key)) == []
@@ -28,4 +28,4 @@ def test_a_certificate_needs_its_own_key_and_shows_in_no_diff(tmp_path):
 def test_a_missing_folder_of_the_host_stops_no_gateway(tmp_path):
     entry = GATEWAY | {"given_files": {}, "mounts": {"/var/rgw/a": str(tmp_path / "lost")}}
     with pytest.raises(managed_file.HostError, match="was left as it is: this host lacks"):
-        given_files.files(entry, {})
+        secret_files.files(entry, {})

@@ -80,7 +80,7 @@ def told(tmp_path, monkeypatch):
     ):
         monkeypatch.setattr(*place)
     write(FOUND)
-    for step in (adoption.record_files, lambda: adoption.files_without(OPTIONS)):
+    for step in (adoption.original_state_files, lambda: adoption.files_after_option_move(OPTIONS)):
         for file in step():
             managed_file.write(file)
     managed_file.write(managed_file.conf_file(cluster.CONF, {"global": {"mon_host": "[v2:a]"}}))
@@ -115,7 +115,7 @@ def test_an_interrupted_release_continues(removals, monkeypatch):
 def test_an_osd_that_was_replaced_or_got_a_new_key_can_still_start(name):
     write({f"data/osd/ceph-0/{name}": "second"})
     give_back()
-    for file in adoption.record_files():  # a second adoption must not count it as found
+    for file in adoption.original_state_files():  # a second adoption must not count it as found
         managed_file.write(file)
     give_back()
     assert files().keys() >= {path for path in ADDED if path.startswith(("units", "tools"))}
@@ -128,6 +128,6 @@ def test_a_damaged_record_stops_the_release():
 
 
 def test_without_the_copy_our_lines_are_still_taken_back():
-    as_found.conf_path().unlink()
+    as_found.conf_copy_path().unlink()
     give_back()
     assert files()["etc/ceph.conf"] == "[global]\nmon host = a\n\n[osd]\nosd_max_scrubs = 2\n"

@@ -12,7 +12,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    given_files,
+    secret_files,
     served_certificates,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import HeldPort
@@ -44,11 +44,11 @@ def tls_port(tmp_path):
 def test_the_file_counts_only_while_the_gateway_is_down(
     listens, served, tls_port, tmp_path, monkeypatch
 ):
-    given_files.certificate_path(tmp_path).write_text(IN_FILE["tls.crt"])
+    secret_files.certificate_path(tmp_path).write_text(IN_FILE["tls.crt"])
     monkeypatch.setattr(served_certificates.found_daemons, "data_dir", lambda *_: tmp_path)
     monkeypatch.setattr(served_certificates.found_addons, "names", list)
     monkeypatch.setattr(
-        served_certificates.endpoints, "configured", lambda *_: [(tls_port, "", True)]
+        served_certificates.endpoints, "configured_endpoints", lambda *_: [(tls_port, "", True)]
     )
     ports = [HeldPort(tls_port, "", daemon="rgw.s3.a")] if listens else []
 
@@ -58,4 +58,4 @@ def test_the_file_counts_only_while_the_gateway_is_down(
 
 
 def test_a_weak_key_is_named_as_the_cause():
-    assert "too weak" in given_files._tls_problem(*pem.secret(89, bits=1024).values())
+    assert "too weak" in secret_files._tls_problem(*pem.secret(89, bits=1024).values())

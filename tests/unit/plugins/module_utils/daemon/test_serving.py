@@ -71,7 +71,7 @@ def test_only_the_answer_of_an_nfs_server_counts(accept_state, serves):
 )
 def test_the_port_of_another_gateway_does_not_count(monkeypatch, seconds, journal, stuck):
     monkeypatch.setattr(
-        serving.running_options, "ask", lambda *_: {"rgw_frontends": "beast port=80"}
+        serving.running_options, "ask_admin_socket", lambda *_: {"rgw_frontends": "beast port=80"}
     )
     monkeypatch.setattr(serving.systemctl, "journal_tail", lambda *_, **__: journal)
     other = HeldPort(80, "", "radosgw", "rgw.old.a")

@@ -309,7 +309,9 @@ def test_the_device_is_opened_exclusively_and_an_osds_lock_is_checked(
 
     monkeypatch.setattr(os, "open", opened)
     monkeypatch.setattr(os, "close", lambda _descriptor: None)
-    monkeypatch.setattr(device_lock, "is_held", lambda descriptor: descriptor == 77 and locked)
+    monkeypatch.setattr(
+        device_lock, "is_locked_by_others", lambda descriptor: descriptor == 77 and locked
+    )
     assert blank._is_in_use("/dev/sdb") is busy
     assert flags[0] & os.O_EXCL
 

@@ -74,7 +74,7 @@ class Machine:
         """Return or raise the entry of `heads`. Log the path, and whether it is probed."""
         self.read.append(path)
         self.probed[path] = probe_it
-        head = self.heads.get(path, devices.Head())
+        head = self.heads.get(path, devices.DeviceContents())
         if isinstance(head, Exception):
             raise head
         return head
@@ -101,7 +101,7 @@ def test_partitions_of_an_osds_disk_are_not_read(machine: Machine, fstype: str |
         node("sdg", fstype=fstype, children=phantoms),
         node("sdh", pttype="gpt", children=[node("sdh1", type="part", pttype="gpt")]),
     ]
-    machine.heads["/dev/sdg"] = devices.Head(LABEL)
+    machine.heads["/dev/sdg"] = devices.DeviceContents(LABEL)
     by_name = machine.collect()
     assert machine.read == ["/dev/sdg", "/dev/sdh", "/dev/sdh1"]
     assert by_name["sdg"].osd == {
@@ -122,7 +122,7 @@ def test_partitions_of_an_osds_disk_are_not_read(machine: Machine, fstype: str |
 def test_an_unfinished_label_names_no_osd(machine: Machine) -> None:
     machine.nodes = [node("sda")]
     cut = bluestore_label.Label(LABEL.osd_uuid, LABEL.size, "main", {"whoami": "4"})
-    machine.heads["/dev/sda"] = devices.Head(cut)
+    machine.heads["/dev/sda"] = devices.DeviceContents(cut)
     osd = machine.collect()["sda"].osd
     assert osd
     assert (osd["id"], osd["uuid"]) == (-1, LABEL.osd_uuid)
@@ -179,7 +179,7 @@ def test_devices_that_are_no_disks_are_listed_but_not_read(machine: Machine) -> 
 def test_a_broken_device_costs_only_its_own_entry(machine: Machine) -> None:
     machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
     machine.heads["/dev/sda"] = OSError(5, "Input/output error")
-    machine.heads["/dev/sdb"] = devices.Head(LABEL)
+    machine.heads["/dev/sdb"] = devices.DeviceContents(LABEL)
     by_name = machine.collect()
     assert "Input/output error" in by_name["sda"].error
     assert by_name["sda1"].error.startswith("not looked at: /dev/sda: ")
@@ -208,7 +208,7 @@ def test_a_failed_path_of_a_multipath_disk_does_not_hide_the_disk(machine: Machi
         node("sdb", fstype="mpath_member", children=[mpath]),
     ]
     machine.heads["/dev/sda"] = OSError(5, "Input/output error")
-    machine.heads["/dev/mapper/mpatha"] = devices.Head(LABEL)
+    machine.heads["/dev/mapper/mpatha"] = devices.DeviceContents(LABEL)
     by_name = machine.collect()
     assert list(by_name) == ["sda", "dm-0", "sdb"]
     assert by_name["dm-0"].osd
@@ -217,7 +217,7 @@ def test_a_failed_path_of_a_multipath_disk_does_not_hide_the_disk(machine: Machi
 
 def test_a_device_without_known_content_is_probed(machine: Machine) -> None:
     machine.nodes = [node("sda"), node("sdb", fstype="ext4"), node("sdc", mountpoints=["/x"])]
-    machine.heads["/dev/sda"] = devices.Head(
+    machine.heads["/dev/sda"] = devices.DeviceContents(
         content=probe.Content("crypto_LUKS", "gpt", ("crypto_LUKS", "gpt"))
     )
     by_name = machine.collect()
@@ -228,7 +228,7 @@ def test_a_device_without_known_content_is_probed(machine: Machine) -> None:
 
 def test_a_copy_of_the_label_shows_an_osd_with_an_overwritten_start(machine: Machine) -> None:
     machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
-    machine.heads["/dev/sdb"] = devices.Head(copies=("a copy at 1 GiB names osd.4",))
+    machine.heads["/dev/sdb"] = devices.DeviceContents(copies=("a copy at 1 GiB names osd.4",))
     machine.heads["/dev/sda"] = machine.heads["/dev/sdb"]
     by_name = machine.collect()
     assert by_name["sdb"].error == "holds an OSD whose head is damaged: a copy at 1 GiB names osd.4"

@@ -196,7 +196,7 @@ def ufw(monkeypatch, tmp_path):
 
 def test_ufw_gets_a_rule_for_each_closed_port(ufw):
     asked = ["80/tcp", "3300/tcp", "6800-6900/tcp"]
-    assert (firewall.running(), firewall.closed_ports([], asked)) == (["ufw"], asked[1:])
+    assert (firewall.running_firewalls(), firewall.closed_ports([], asked)) == (["ufw"], asked[1:])
     firewall.open_ports(asked)
     firewall.allow_protocol("vrrp", ["192.0.2.2"])
     assert ufw == ["3300/tcp", "6800:6900/tcp", "from 192.0.2.2"]

@@ -73,7 +73,7 @@ def test_processes_are_not_read_without_a_listener(
 def test_a_daemon_in_docker_owns_its_port(proc: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     fsid = "0a1b2c3d-1111-4222-8333-444455556666"
     unit = f"ceph-{fsid}@rgw.s3.a.service"
-    monkeypatch.setattr(listeners.layout, "fsid", lambda: fsid)
-    monkeypatch.setattr(listeners.unit_states, "in_docker", lambda: {unit: ["49", "50"]})
+    monkeypatch.setattr(listeners.layout, "container_cluster_fsid", lambda: fsid)
+    monkeypatch.setattr(listeners.unit_states, "docker_pids_by_unit", lambda: {unit: ["49", "50"]})
     process(proc, 50, "radosgw", "/system.slice/docker-f459.scope", "00")
     assert [held.daemon for held in listeners.held_ports()] == ["rgw.s3.a", ""]

@@ -8,8 +8,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
     layout,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import (
+    local_mon,
     monmap,
-    own_mon,
 )
 
 WHOLE = "[global]\nfsid = 0a1b2c3d-1111-4222-8333-444455556666\nmon_host = 10.1.2.1\n"
@@ -28,8 +28,8 @@ MONS = "[v2:10.1.2.1:3300,v1:10.1.2.1:6789],[v2:[fd00::2]:3300]"
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Set up a fake host with a mon in quorum, a complete ceph.conf and the admin key."""
     monkeypatch.delenv("CEPH_CONF", raising=False)
-    monkeypatch.setattr(own_mon, "CONF", str(tmp_path / "ceph.conf"))
-    monkeypatch.setattr(own_mon, "ADMIN_KEYRING", str(tmp_path / "admin.keyring"))
+    monkeypatch.setattr(local_mon, "CONF", str(tmp_path / "ceph.conf"))
+    monkeypatch.setattr(local_mon, "ADMIN_KEYRING", str(tmp_path / "admin.keyring"))
     (tmp_path / "mon").symlink_to(tmp_path)
     monkeypatch.setattr(layout, "DATA", tmp_path)
     monkeypatch.setattr(monmap, "read_from_socket", lambda _mon_id: VIEW)
@@ -42,7 +42,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_complete_files_need_no_replacement(host: Path) -> None:
     assert host.exists()
-    assert own_mon.fallback_client_arguments() == {}
+    assert local_mon.fallback_client_arguments() == {}
 
 
 @pytest.mark.parametrize("text", ["", "[global]\nmon_host =\n", "[osd]\ndebug_osd = 1\n", None])
@@ -51,12 +51,12 @@ def test_a_mon_gives_the_addresses_that_ceph_conf_lacks(host: Path, text: str | 
         (host / "ceph.conf").unlink()
     else:
         (host / "ceph.conf").write_text(text)
-    assert own_mon.fallback_client_arguments() == {"mon_host": MONS}
+    assert local_mon.fallback_client_arguments() == {"mon_host": MONS}
 
 
 def test_the_mons_own_key_replaces_a_lost_one(host: Path) -> None:
     (host / "admin.keyring").unlink()
-    assert own_mon.fallback_client_arguments() == {
+    assert local_mon.fallback_client_arguments() == {
         "name": "mon.",
         "keyring": str(host / "mon" / "ceph-a" / "keyring"),
     }
@@ -67,13 +67,13 @@ def test_a_mon_that_is_stopped_or_has_no_quorum_gives_no_addresses(
 ) -> None:
     (host / "ceph.conf").write_text("")
     monkeypatch.setattr(monmap, "read_from_socket", lambda _mon_id: monmap.MonView(state="probing"))
-    assert own_mon.fallback_client_arguments() == {}
+    assert local_mon.fallback_client_arguments() == {}
 
     def silent(_mon_id: str) -> monmap.MonView:
         raise CephError(111, "connection refused")
 
     monkeypatch.setattr(monmap, "read_from_socket", silent)
-    assert own_mon.fallback_client_arguments() == {}
+    assert local_mon.fallback_client_arguments() == {}
 
 
 def test_a_configuration_in_ceph_conf_variable_is_kept(
@@ -81,4 +81,4 @@ def test_a_configuration_in_ceph_conf_variable_is_kept(
 ) -> None:
     (host / "ceph.conf").write_text("")
     monkeypatch.setenv("CEPH_CONF", "/elsewhere")
-    assert own_mon.fallback_client_arguments() == {}
+    assert local_mon.fallback_client_arguments() == {}

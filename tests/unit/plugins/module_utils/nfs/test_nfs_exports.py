@@ -1,7 +1,8 @@
 """Test how an NFS export that Ceph lists is compared with an export in the manifest.
 
-`exports.document` converts a manifest's export to Ceph's JSON format. `BLOCK` is an export as the
-mgr stores it. `has_caps` and `has_key` say whether its Ceph user has enough caps, and the same key.
+`exports.to_apply_format` converts a manifest's export to Ceph's JSON format. `BLOCK` is an export
+as the mgr stores it. `has_caps` and `has_key` say whether its Ceph user has enough caps, and the
+same key.
 """
 
 import pytest
@@ -43,7 +44,7 @@ LISTED = {
 )
 def test_differences_are_named(change, told, moves):
     """`told` has the expected messages. `moves` says whether another directory is exported."""
-    wanted = exports.document(WANTED | change)
+    wanted = exports.to_apply_format(WANTED | change)
 
     assert (exports.differences(LISTED, wanted), exports.changes_directory(LISTED, wanted)) == (
         told,
@@ -52,7 +53,7 @@ def test_differences_are_named(change, told, moves):
 
 
 def test_with_clients_nobody_else_has_access():
-    document = exports.document(WANTED | {"clients": ["192.0.2.7"], "squash": "root"})
+    document = exports.to_apply_format(WANTED | {"clients": ["192.0.2.7"], "squash": "root"})
 
     assert document["access_type"] == "none"
     assert document["clients"] == [
@@ -91,7 +92,7 @@ def test_the_user_must_be_able_to_do_what_the_export_allows(access, cap, suffice
 @pytest.mark.parametrize(("key", "has_key"), [("AQ/x==", True), ("other", False)])
 def test_a_block_of_the_mgr_is_read_without_its_key(key, has_key):
     rights = {"clients": ["192.0.2.0/24", "*.example.com"], "read_only": True, "squash": "root"}
-    wanted = exports.document(WANTED | rights | {"security_types": ["sys", "krb5"]})
+    wanted = exports.to_apply_format(WANTED | rights | {"security_types": ["sys", "krb5"]})
 
     stored = exports.parse([BLOCK, "} ; { x"], auth_list(key))["/files"]
 

@@ -33,7 +33,7 @@ def resolve(path: str) -> str:
     ],
 )
 def test_raw(order: Order, expected: str) -> None:
-    assert ceph_volume_commands.raw(order) == expected.split()
+    assert ceph_volume_commands.raw_prepare_arguments(order) == expected.split()
 
 
 PREPARE = "lvm prepare --bluestore --osd-fsid U --data a/b"
@@ -56,7 +56,9 @@ PREPARE = "lvm prepare --bluestore --osd-fsid U --data a/b"
 def test_volume(order: Order, number: int, more: dict[str, str], expected: str) -> None:
     """`number` is the OSD's index on the device. It selects the id to reuse from `osd_ids`."""
     volumes = {"block": "a/b", **more}
-    assert ceph_volume_commands.volume(order, number, "U", volumes) == expected.split()
+    assert (
+        ceph_volume_commands.lvm_prepare_arguments(order, number, "U", volumes) == expected.split()
+    )
 
 
 @pytest.mark.parametrize(

@@ -48,7 +48,7 @@ PARAMETERS: dict[str, Any] = {
     "cleaner_key": "AQCLEANER",
 }
 Order = ceph_volume_commands.PrepareSettings
-SHARE = osd_volumes.Share("block", "/dev/sdb", 2)
+SHARE = osd_volumes.DeviceShare("block", "/dev/sdb", 2)
 MADE = bluestore_label.parse(label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"}))
 
 
@@ -192,7 +192,7 @@ def test_with_lvm_all_wanted_osds_must_be_found(
         id=3, uuid=UUID, fsid=FSID, path="/dev/vg/lv", devices=("/dev/sdb",)
     )
     plan = prepare_planner.Plan("volume", 2, Order("/dev/sdb"), {}, (host.look,), (SHARE,))
-    monkeypatch.setattr(osd_volumes, "provide", lambda _share, uuid, _output: f"vg/{uuid}")
+    monkeypatch.setattr(osd_volumes, "ensure_volume", lambda _share, uuid, _output: f"vg/{uuid}")
     monkeypatch.setattr(prepare_planner.PreparePlanner, "plan", lambda *_arguments: plan)
     monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [osd] * count)
     (attempt,) = host.run()

@@ -21,11 +21,11 @@ def test_a_device_has_grown_from_128_mib_on(tmp_path, megabytes, grown):
     (tmp_path / "size").write_text(f"{megabytes * 2048}\n")
     saved = {"sizes": {str(tmp_path): 1 << 30}, "error": "lvextend: rc 5"}
     (tmp_path / "osd.3.sizes").write_text(json.dumps(saved))
-    assert osd_sizes.compare("3") == (grown, "lvextend: rc 5")
+    assert osd_sizes.check_growth("3") == (grown, "lvextend: rc 5")
 
 
 @pytest.mark.parametrize("text", [None, "", "{}", '{"sizes": {"/does/not/exist": 1}}'])
 def test_without_sizes_to_compare_nothing_has_grown(tmp_path, text):
     if text is not None:
         (tmp_path / "osd.3.sizes").write_text(text)
-    assert osd_sizes.compare("3") == (False, "")
+    assert osd_sizes.check_growth("3") == (False, "")

@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
     prepare_records,
 )
 
-Share = osd_volumes.Share
+Share = osd_volumes.DeviceShare
 OSD = "11111111-0000-4000-8000-000000000001"
 RECORD = prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", "volume")
 
@@ -64,12 +64,12 @@ def lvm(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Lvm:
 def test_two_volumes_share_a_disk(lvm: Lvm, share: Share, extents: list[int]) -> None:
     osd_volumes.check_room(share, 6 << 30, 2)
     for _turn in range(2):
-        osd_volumes.provide(share, OSD, RECORD.output)
+        osd_volumes.ensure_volume(share, OSD, RECORD.output)
     assert lvm.extents == extents
 
 
 def test_the_record_finds_what_was_created(lvm: Lvm) -> None:
-    name = osd_volumes.provide(Share("db", "/dev/sdb"), OSD, RECORD.output)
+    name = osd_volumes.ensure_volume(Share("db", "/dev/sdb"), OSD, RECORD.output)
     assert name == f"{lvm.group}/osd-db-{OSD}"
     assert (RECORD.groups(), RECORD.volumes()) == ((lvm.group,), (name,))
 
@@ -77,5 +77,5 @@ def test_the_record_finds_what_was_created(lvm: Lvm) -> None:
 def test_a_volume_of_the_admin_is_used_as_it_is(lvm: Lvm) -> None:
     share = Share("db", "/dev/mapper/a-b", size=1 << 40, volume="a/b")
     osd_volumes.check_room(share, 1 << 30, 1)
-    assert osd_volumes.provide(share, OSD, RECORD.output) == "a/b"
+    assert osd_volumes.ensure_volume(share, OSD, RECORD.output) == "a/b"
     assert (lvm.group, RECORD.volumes()) == ("", ())

@@ -23,7 +23,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
 FAST = "/dev/nvme0n1"
-Share = osd_volumes.Share
+Share = osd_volumes.DeviceShare
 
 
 class Host:
@@ -32,7 +32,7 @@ class Host:
     def __init__(self) -> None:
         self.looks: dict[str, blank.Inspection] = {}
         self.osds: list[lvm_list.LvmOsd] = []
-        self.groups: dict[str, osd_volumes.Group] = {}
+        self.groups: dict[str, osd_volumes.VolumeGroup] = {}
 
     def add(self, device: str, **fields: Any) -> blank.Inspection:
         """Add or replace a device. By default it is a blank disk of 100 GiB."""
@@ -129,7 +129,7 @@ def test_only_missing_osds_are_made(host: Host) -> None:
 def test_a_full_metadata_device_is_refused_with_a_remedy(host: Host) -> None:
     host.add(FAST, children=("dm-2",), signatures=("LVM2_member",))
     host.osd(1, "/dev/sdc", FAST)
-    host.groups[FAST] = osd_volumes.Group("ceph-a", 4 << 20, total=1000, free=100)
+    host.groups[FAST] = osd_volumes.VolumeGroup("ceph-a", 4 << 20, total=1000, free=100)
     with pytest.raises(HostError, match=r"400 MiB free.* 1 x 2000 MiB; set a smaller databaseSize"):
         host.plan({"path": "/dev/sdb", "metadata_device": LINK})
     plan = host.plan({"path": "/dev/sdb", "metadata_device": LINK, "database_size_mb": 400})

@@ -14,6 +14,8 @@ def test_what_is_neither_offered_nor_installed_is_missing(monkeypatch):
     monkeypatch.setattr(installation, "locked_package_manager", lambda *_: nullcontext(manager))
     others = ["haproxy", "keepalived", "prometheus"]
 
-    found = installation.offers({"names": [], "others": others, "release": "", "resolve": ""}, None)
+    found = installation.available_versions(
+        {"names": [], "others": others, "release": "", "resolve": ""}, None
+    )
 
     assert (found["missing"], found["versions"]) == (["prometheus"], {})

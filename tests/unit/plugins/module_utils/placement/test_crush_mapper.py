@@ -110,7 +110,7 @@ def random_case(seed):
     }
     if is_modern:
         classes = {osd: "ssd" if osd % 3 == 1 else "hdd" for osd in range(osds)}
-        dump = crush_edits.with_classes(dump, classes, ["hdd", "ssd"])
+        dump = crush_edits.set_device_classes(dump, classes, ["hdd", "ssd"])
     if seed % 4 == 0:
         dump["choose_args"] = {"-1": random_weight_set(rng, dump["buckets"])}
     mode = rng.choice(["firstn", "indep"])
@@ -123,7 +123,7 @@ def random_case(seed):
     flags = "hashpspool" if seed % 5 else ""
     pool = {"pool": seed + 1, "crush_rule": 0, "size": rng.randint(2, 6), "flags_names": flags}
     reweights = {osd: rng.choice([0, 0.25, 0.875]) for osd in rng.sample(range(osds), osds // 5)}
-    return crush_edits.with_rule(dump, "random", steps), pool, reweights
+    return crush_edits.add_rule(dump, "random", steps), pool, reweights
 
 
 def edited(crush, edit):

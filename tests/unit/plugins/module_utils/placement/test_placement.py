@@ -7,8 +7,9 @@ A fake replaces CRUSH, so that the tests cover only what is computed from its pl
   `harms` has a message for the `key` of each harmful edit.
 - `Losses.together` simulates that OSDs or buckets fail at once. `held_by` names the option that
   keeps Ceph from healing. `may_stop` and `may_lose` list pools for which the outcome is unknown.
-- `Pacing` lists the PG remaps between two simulated mappings (`Future`). `next_remaps(share)`
-  chooses those to start, so that at most that share of the objects is misplaced.
+- `Pacing` lists the PG remaps between two simulated mappings (`SimulatedMaps`).
+  `next_remaps(share)` chooses those to start, so that at most that share of the objects is
+  misplaced.
 """
 
 from datetime import UTC, datetime
@@ -26,7 +27,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.c
     ONE,
     CrushMap,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.future import Future
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.future import (
+    SimulatedMaps,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.pacing import Pacing
 
 DRAIN = {"key": "drain", "osd": 0, "reweight": 0}
@@ -129,7 +132,10 @@ def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
 )
 def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(found, share, sent):
     """`found` has the cluster's maps, and `sent` is the number of PGs that start to move."""
-    assert len(Pacing(Future(found), Future(found, [DRAIN]), {}, {}).next_remaps(share)) == sent
+    assert (
+        len(Pacing(SimulatedMaps(found), SimulatedMaps(found, [DRAIN]), {}, {}).next_remaps(share))
+        == sent
+    )
 
 
 @pytest.mark.parametrize(
@@ -137,7 +143,7 @@ def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(found, share, sent)
     [("", True), ("22:00-06:00", True), ("06:00-22:00", False), ("08:00-09:00 Asia/Tokyo", True)],
 )
 def test_hours_may_span_midnight(hours, is_time):
-    assert move_state.is_within(hours, datetime(2030, 1, 1, 23, 30, tzinfo=UTC)) == is_time
+    assert move_state.is_in_time_window(hours, datetime(2030, 1, 1, 23, 30, tzinfo=UTC)) == is_time
 
 
 def test_only_clients_before_luminous_are_too_old():
@@ -168,7 +174,9 @@ def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
 
 def test_a_pg_that_peers_and_waits_counts_once():
     cluster_maps = cluster(state="peering")
-    pacing = Pacing(Future(cluster_maps), Future(cluster_maps, [DRAIN]), {1: range(10)}, {})
+    pacing = Pacing(
+        SimulatedMaps(cluster_maps), SimulatedMaps(cluster_maps, [DRAIN]), {1: range(10)}, {}
+    )
     assert (len(pacing.waiting), pacing.moving) == (10, 0)
 
 

@@ -7,7 +7,7 @@ def urls(frontend, address="192.0.2.7:0/123", zone="objects"):
     metadata = {"zone_name": zone, "hostname": "one", "frontend_config#0": frontend}
     daemons = {"summary": "", "4711": {"addr": address, "metadata": metadata}}
     dump = {"services": {"rgw": {"daemons": daemons}}}
-    return [endpoint.url for endpoint in access.in_service_map(dump, "objects")]
+    return [endpoint.url for endpoint in access.endpoints_in_service_map(dump, "objects")]
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_gateways_of_other_stores_are_left_out():
 
 def test_a_user_without_keys_is_named():
     with pytest.raises(client.S3Error, match="user alice has no S3 keys"):
-        access.keys_in({"user_id": "alice", "keys": []})
+        access.first_active_keys({"user_id": "alice", "keys": []})
 
 
 def test_only_the_first_request_waits_for_a_dead_gateway(monkeypatch):

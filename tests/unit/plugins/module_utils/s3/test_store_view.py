@@ -165,5 +165,5 @@ def test_the_places_of_a_zone_are_read(places):
 def test_only_the_records_of_other_claims_are_left_out():
     names = ("ObjectBucketClaim/a/one", "ObjectBucketClaim/a/two", "CephObjectStoreUser/s/alice")
     made = {f"ceph-orchestrator/made/{name}": name for name in names}
-    assert store_view.without_other_claims(made, None) == made
-    assert list(store_view.without_other_claims(made, ["a/two"]).values()) == list(names[1:])
+    assert store_view.filter_bucket_claims(made, None) == made
+    assert list(store_view.filter_bucket_claims(made, ["a/two"]).values()) == list(names[1:])

@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import t
     ],
 )
 def test_a_login_goes_into_the_uri(uri, user, password, expected):
-    assert topics.with_login(uri, user, password) == expected
+    assert topics.add_login_to_uri(uri, user, password) == expected
 
 
 def test_differences_have_names_and_no_values():

@@ -1,7 +1,7 @@
 """A zone in shared pools gets Rook's names. The location of its data never changes.
 
-`NEW` is the JSON of a zone with pools of its own. `layouts.in_zone` applies a layout to such JSON.
-Its `used` says that the zone is in use.
+`NEW` is the JSON of a zone with pools of its own. `layouts.apply_to_zone` applies a layout to such
+JSON. Its `used` says that the zone is in use.
 """
 
 import pytest
@@ -37,22 +37,22 @@ def data_pools(zone):
 
 
 def test_a_used_zone_gets_another_placement_and_keeps_one_that_left_the_manifest():
-    zone = layouts.in_zone(NEW, layout(), used=False)
+    zone = layouts.apply_to_zone(NEW, layout(), used=False)
     assert (zone["domain_root"], "dedup_pool" in zone) == ("m:paris.meta.root", False)
-    zone = layouts.in_zone(zone, layout(poolPlacements=(COLD,)), used=True)
+    zone = layouts.apply_to_zone(zone, layout(poolPlacements=(COLD,)), used=True)
     assert data_pools(zone) == {
         "cold": "slow:paris.cold.data",
         "default-placement": "d:paris.buckets.data",
     }
-    assert layouts.in_zone(zone, layout(), used=True) == zone
+    assert layouts.apply_to_zone(zone, layout(), used=True) == zone
 
 
 @pytest.mark.parametrize("after", [{}, layout(metadataPoolName="n"), layout(dataPoolName="e")])
 def test_a_used_zone_does_not_move_to_other_pools(after):
     with pytest.raises(HostError, match="would not find it"):
-        layouts.in_zone(layouts.in_zone(NEW, layout(), used=False), after, used=True)
+        layouts.apply_to_zone(layouts.apply_to_zone(NEW, layout(), used=False), after, used=True)
 
 
 def test_a_used_zone_with_its_own_pools_does_not_move_to_shared_ones():
     with pytest.raises(HostError, match=r"it has data in paris\.rgw\.meta:root"):
-        layouts.in_zone(NEW, layout(), used=True)
+        layouts.apply_to_zone(NEW, layout(), used=True)

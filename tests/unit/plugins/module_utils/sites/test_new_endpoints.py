@@ -27,7 +27,7 @@ def edit(old, new, peers):
     period = Period({"period_map": {"zonegroups": [{"zones": zones}]}})
     zone = {"id": "1", "system_key": {"access_key": "a", "secret_key": "s"}}
     try:
-        gateways.try_endpoints(period, zone, [f"http://{host}" for host in new])
+        gateways.check_new_endpoints(period, zone, [f"http://{host}" for host in new])
     except S3Error as error:
         return str(error)
     return "accepted"

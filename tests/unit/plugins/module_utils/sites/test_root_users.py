@@ -27,7 +27,7 @@ def removal(monkeypatch, local_user):
 
     monkeypatch.setattr(user_commands, "query", lambda _, words: OF_MASTER.get(words[:2], []))
     monkeypatch.setattr(object_stores, "query_for_user", here)
-    return accounts.removal(ACCOUNT, ())
+    return accounts.removal_commands(ACCOUNT, ())
 
 
 def test_the_local_copy_tells_whose_root_user_it_is(monkeypatch):

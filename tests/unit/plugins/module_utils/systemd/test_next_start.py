@@ -1,6 +1,6 @@
 """What keeps a running unit from starting again.
 
-`next_start.obstacle` returns the reason, or nothing if the unit can start. `SOUND` has the
+`next_start.start_blocker` returns the reason, or nothing if the unit can start. `SOUND` has the
 properties of a healthy unit. The fake host's `inspect_code` is the exit code of the check for the
 container's image.
 """
@@ -88,7 +88,7 @@ def remove(path):
 )
 def test_each_cause_is_named(host, name, damage, expected):
     damage(host)
-    why = next_start.obstacle(name, host.unit)
+    why = next_start.start_blocker(name, host.unit)
     assert expected in why if expected else not why
 
 

@@ -507,7 +507,7 @@ def test_types_of_keys_and_accepted_types_are_shown() -> None:
     assert user.pop("key_digest") == owned.digest(key)
     assert user == {"entity": "client.x", "caps": {}, "key_type": "aes256k"}
     status = {"monmap": {"auth_allowed_ciphers": [{"name": "aes", "value": 1}]}}
-    assert cluster_view.from_mon(monmap.parse_status(status))["ciphers"] == ["aes"]
+    assert cluster_view.quorum_facts(monmap.parse_status(status))["ciphers"] == ["aes"]
 
 
 def test_objects_that_we_made_are_known_by_their_records() -> None:

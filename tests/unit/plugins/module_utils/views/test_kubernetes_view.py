@@ -27,7 +27,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views impor
 
 from tests.fakes import api_server
 
-NOBODY = cluster_view.Waiting((), 1)
+NOBODY = cluster_view.ExtraQueries((), 1)
 
 
 def failing(number, message):

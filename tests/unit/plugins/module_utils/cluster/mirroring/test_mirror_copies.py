@@ -39,5 +39,5 @@ def test_a_journal_has_a_time_only_when_it_has_caught_up():
 def test_a_peer_that_hangs_costs_no_other_answer(monkeypatch):
     monkeypatch.setattr(mirror_copies, "_SECONDS", 2)
     monkeypatch.setattr(mirror_copies, "_LIFE_SECONDS", 3)
-    answers = mirror_copies.run_together({"off": signal.pause, "on": dict})
+    answers = mirror_copies.run_probes({"off": signal.pause, "on": dict})
     assert (answers["off"]["problem"], answers["on"]) == ("silent", {})

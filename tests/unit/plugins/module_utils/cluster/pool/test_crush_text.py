@@ -36,7 +36,7 @@ def test_a_rule_gets_a_free_number_and_the_rest_stays(sizes):
         f"rule fast {{\n\tid 5\n\ttype replicated\n{sizes}\tstep take default class ssd\n"
         "\tstep chooseleaf firstn 1 type host\n\tstep emit\n}\n\n"
     )
-    new_text = crush_text.with_rule(text, "fast", STEPS)
+    new_text = crush_text.text_with_rule(text, "fast", STEPS)
     assert new_text.replace(rule, "") == text.replace("}\n\n# end", "}\n# end")
     assert new_text.endswith(f"{rule}# end crush map\n")
 
@@ -44,7 +44,7 @@ def test_a_rule_gets_a_free_number_and_the_rest_stays(sizes):
 @pytest.mark.parametrize("words", ["take default\n}", "take a;b", ""])
 def test_words_that_could_be_more_than_a_step_are_refused(words):
     with pytest.raises(HostError, match="cannot stand in a CRUSH rule"):
-        crush_text.with_rule(MAP.format(sizes=""), "fast", [words])
+        crush_text.text_with_rule(MAP.format(sizes=""), "fast", [words])
 
 
 def test_a_refused_map_is_no_failure_if_ceph_has_the_rule(monkeypatch):

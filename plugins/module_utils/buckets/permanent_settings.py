@@ -42,7 +42,7 @@ def create(store: Store, user: User, bucket: str, config: Config) -> None:
     store.note(f"create bucket {bucket}")
 
 
-def check_place(store: Store, bucket: str, config: Config) -> None:
+def check_placement(store: Store, bucket: str, config: Config) -> None:
     """Raise HostError if the bucket's placement or storage class differs from the OBC's."""
     asked = {key: config[key] for key in _PLACEMENT_FIELDS if config.get(key)}
     placement = store.placement(bucket) if asked else {}

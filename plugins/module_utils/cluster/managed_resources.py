@@ -27,7 +27,7 @@ The pool's name follows the prefix. The entry's value says which resource owns t
 """
 
 
-class ForeignError(HostError):
+class NotOursError(HostError):
     """A resource that somebody else created differs from its manifest."""
 
 
@@ -64,7 +64,7 @@ class OwnerMark:
             return
         text = self.read()
         if differences and not text:
-            raise ForeignError(
+            raise NotOursError(
                 "it exists already and was not created here, and the manifest would change it "
                 f"({', '.join(differences)}). Make the manifest agree, or add the annotation "
                 "`ceph-orchestrator/take-over: yes-change-its-settings`"

@@ -86,7 +86,7 @@ def _tls_problem(certificate: str, key: str) -> str:
     return ""
 
 
-def remove_others(data_dir: str, wanted: Sequence[ManagedFile]) -> None:
+def remove_unwanted(data_dir: str, wanted: Sequence[ManagedFile]) -> None:
     """Delete the daemon's files from secrets that are not in `wanted`."""
     for path in set(Path(data_dir).glob(f"{_PREFIX}*")) - {Path(file.path) for file in wanted}:
         path.unlink()

@@ -31,7 +31,7 @@ def fallback_client_arguments() -> dict[str, str]:
     return arguments
 
 
-def as_mon() -> dict[str, str]:
+def mon_user_arguments() -> dict[str, str]:
     """Return the `CephClient` arguments to connect as `mon.`, with a local mon's keyring.
 
     Return {} if this host has no such keyring, or if CEPH_CONF is set, as in a pod.
@@ -72,5 +72,7 @@ def _mon_host() -> str:
 
 def _keyring() -> str:
     """Return the path of a local mon's keyring, or "" if there is none."""
-    known = (layout.of("mon", mon_id).folder / "keyring" for mon_id in mon_store.local_ids())
+    known = (
+        layout.find_daemon("mon", mon_id).folder / "keyring" for mon_id in mon_store.local_ids()
+    )
     return next((str(path) for path in known if path.exists()), "")
