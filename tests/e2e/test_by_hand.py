@@ -17,7 +17,7 @@ import pytest
 from tests.e2e.site import ROOT, Site, checked, thrown_away
 from tests.e2e.web import answer, served
 from tests.packaging.conftest import BIN, Environment, call, environment
-from tests.packaging.test_collection import OLDEST
+from tests.packaging.test_floors import FLOORS
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -55,7 +55,7 @@ class Alone:
 def alone(lone: Site, tmp_path_factory: pytest.TempPathFactory) -> Alone:
     """Install the collection beside the oldest supported ansible-core."""
     core = environment(tmp_path_factory.mktemp("oldest"))
-    core.install(f"ansible-core=={OLDEST}")
+    core.install(f"ansible-core=={FLOORS['ansible-core']}")
     return Alone(core, lone)
 
 
