@@ -9,7 +9,7 @@ import random
 import time
 
 from tests import collection
-from tests.fakes.pg_maps import NONE, Maps
+from tests.fakes.pg_maps import NO_OSD, FakeMaps
 
 HOSTS, OSDS_PER_HOST = 50, 20
 POOLS = ((80_000, 3, 2), (20_000, 6, 5))
@@ -25,7 +25,7 @@ STOPPABLE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.clu
 class _Recording:
     """Keeps each answer as JSON, so that only the first round pays for making it up."""
 
-    def __init__(self, maps: Maps) -> None:
+    def __init__(self, maps: FakeMaps) -> None:
         self._maps = maps
         self._texts: dict[str, str] = {}
 
@@ -39,8 +39,8 @@ class _Recording:
         return json.loads(self._texts[question])
 
 
-def _maps(down: int | None) -> Maps:
-    maps, chance = Maps(HOSTS, OSDS_PER_HOST), random.Random(0)  # noqa: S311 - it only places copies
+def _maps(down: int | None) -> FakeMaps:
+    maps, chance = FakeMaps(HOSTS, OSDS_PER_HOST), random.Random(0)  # noqa: S311 - it only places copies
     for osd in maps.osds:
         osd["up"] = osd["osd"] != down
     for count, size, min_size in POOLS:
@@ -48,7 +48,7 @@ def _maps(down: int | None) -> Maps:
         for _ in range(count):
             osds = [chance.choice(host) for host in chance.sample(maps.hosts, size)]
             state = "active+undersized" if down in osds else "active+clean"
-            maps.add_pg([NONE if osd == down else osd for osd in osds], state)
+            maps.add_pg([NO_OSD if osd == down else osd for osd in osds], state)
     return maps
 
 
@@ -57,10 +57,10 @@ def seconds() -> float:
     return max(_fastest_round(_maps(down)) for down in (None, 0))
 
 
-def _fastest_round(maps: Maps) -> float:
+def _fastest_round(maps: FakeMaps) -> float:
     collection.register()
     stoppable = importlib.import_module(STOPPABLE)  # it has this name only now
-    held = {osd for pg in maps.pgs if NONE in pg["acting"] for osd in pg["acting"]}
+    held = {osd for pg in maps.pgs if NO_OSD in pg["acting"] for osd in pg["acting"]}
     worst_order = sorted(range(HOSTS * OSDS_PER_HOST), key=lambda osd: osd not in held)
     client = _Recording(maps)
     times = []

@@ -11,8 +11,12 @@ PRINTABLE = (
 
 LINE_BREAKS = ("a\n[global]\nb = c", "a\rb", "a\r\nb", "a\n")
 
-STEERING = (
+TERMINAL_CONTROLS = (
     *("a\x1b[2K\x1b[1Ab", "a\x1b]8;;https://example.com\x1b\\b", "a\x07b", "a\x08b", "a\x7fb"),
     *("a\x9b2Kb", "a\x85b", "a\x0bb", "a\x0cb", "a\u2028b", "a\u202eb", "a\u2066b"),
 )
 """Values that move a terminal's cursor, or change the order of what it shows."""
+
+
+# Former names, until the last tests that use them are renamed.
+STEERING = TERMINAL_CONTROLS

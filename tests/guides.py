@@ -10,7 +10,7 @@ from tests.contract.paths import ROOT
 _YAML_BLOCK = re.compile(r"^```yaml\n(.*?)^```", re.DOTALL | re.MULTILINE)
 
 
-def manifests(page: str) -> list[dict[str, Any]]:
+def manifests_in_page(page: str) -> list[dict[str, Any]]:
     """Return all complete manifests in the YAML blocks of a page in docs/, in order."""
     blocks = _YAML_BLOCK.findall((ROOT / "docs" / page).read_text(encoding="utf-8"))
     documents = (

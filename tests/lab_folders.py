@@ -7,5 +7,5 @@ OWNER = "TEST_LAB_OWNER"
 """Keeps apart the labs of jobs that use the same fixture. It is short, for the paths of sockets."""
 
 
-def of(name: str) -> Path:
+def folder_for(name: str) -> Path:
     return Path(__file__).resolve().parents[1] / f".lab-{os.environ.get(OWNER, 'test')}-{name}"

@@ -7,7 +7,7 @@ from tests.waiting import eventually
 SECONDS = 60.0
 
 
-def meet(folder: Path, name: str, count: int) -> None:
+def wait_for_all_processes(folder: Path, name: str, count: int) -> None:
     """Wait until `count` processes have called this function with the same empty folder."""
     (folder / name).touch()
     eventually(lambda: len(list(folder.iterdir())) == count, SECONDS, pause=0.02)

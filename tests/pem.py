@@ -8,13 +8,15 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 
-def secret(days: int, *names: str, subject: str = "CN=ceph", bits: int = 2048) -> dict[str, str]:
-    """Return a certificate and its key. It is valid for 90 days, of which `days` are left.
+def make_tls_secret(
+    days_left: int, *names: str, subject: str = "CN=ceph", bits: int = 2048
+) -> dict[str, str]:
+    """Return a certificate and its key. It is valid for 90 days, of which `days_left` are left.
 
     `names` are its alternative names: DNS names, or addresses such as `IP:192.0.2.1`.
     """
     key, name = rsa.generate_private_key(65537, bits), x509.Name.from_rfc4514_string(subject)
-    end, pem = datetime.now(UTC) + timedelta(days, hours=12), serialization.Encoding.PEM
+    end, pem = datetime.now(UTC) + timedelta(days_left, hours=12), serialization.Encoding.PEM
     draft = x509.CertificateBuilder(name, name, key.public_key(), 1, end - timedelta(90), end)
     listed = [
         x509.IPAddress(ip_address(text[3:])) if text.startswith("IP:") else x509.DNSName(text)
@@ -29,3 +31,7 @@ def secret(days: int, *names: str, subject: str = "CN=ceph", bits: int = 2048) -
         "tls.crt": draft.sign(key, hashes.SHA256()).public_bytes(pem).decode(),
         "tls.key": private.decode(),
     }
+
+
+# Former names, until the last tests that use them are renamed.
+secret = make_tls_secret

@@ -1,6 +1,6 @@
 """Manifests in the shapes that Rook's users have.
 
-`guides.manifests` returns the manifests in a page of docs/. The `STORED_` objects come from
+`guides.manifests_in_page` returns the manifests in a page of docs/. The `STORED_` objects come from
 fakes/rook_stored.yaml.
 """
 
@@ -25,7 +25,7 @@ STORED_CLUSTER, *STORED_CHILDREN = sorted(
 )
 
 
-def clusters() -> dict[str, dict[str, Any]]:
+def clusters_by_shape() -> dict[str, dict[str, Any]]:
     """Return a CephCluster of each shape, by the shape's name."""
     specs = yaml.safe_load((FAKES / "rook_styles.yaml").read_text())
     return {
@@ -37,7 +37,7 @@ def clusters() -> dict[str, dict[str, Any]]:
     }
 
 
-def for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
+def completed_for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
     """Return the cluster with its missing spec fields taken from one of our own examples.
 
     These fields are the options that a cluster on one small machine needs. The image is always the
@@ -50,7 +50,7 @@ def for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
 
 def on_claims(*, portable: bool) -> dict[str, Any]:
     """Return the guide's cluster on claims. Portable OSDs are prepared in different zones."""
-    cluster = guides.manifests("osds-on-pvcs.md")[0]
+    cluster = guides.manifests_in_page("osds-on-pvcs.md")[0]
     cluster["spec"] |= USUAL
     if portable:
         spread = {
@@ -67,15 +67,15 @@ def on_claims(*, portable: bool) -> dict[str, Any]:
 
 def _stretched_cluster() -> dict[str, Any]:
     """Return the guide's stretch cluster. Its tiebreaker may run on a control plane's node."""
-    cluster = guides.manifests("stretch.md")[0]
+    cluster = guides.manifests_in_page("stretch.md")[0]
     toleration = {"key": "node-role.kubernetes.io/control-plane", "operator": "Exists"}
     cluster["spec"] |= {**USUAL, "placement": {"arbiter": {"tolerations": [toleration]}}}
     return cluster
 
 
-def stretched(own_example: Path) -> list[dict[str, Any]]:
+def stretch_manifests(own_example: Path) -> list[dict[str, Any]]:
     """Return a stretch cluster for a lab, the mgr's pool, and the pool `images`."""
-    cluster, images = _stretched_cluster(), guides.manifests("stretch.md")[1]
+    cluster, images = _stretched_cluster(), guides.manifests_in_page("stretch.md")[1]
     cluster["spec"]["storage"]["devices"] = [DISK]  # `useAllDevices` takes no loop device
     copies = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "host"}
     mgr_pool = {
@@ -83,4 +83,4 @@ def stretched(own_example: Path) -> list[dict[str, Any]]:
         "metadata": {**images["metadata"], "name": "builtin-mgr"},
         "spec": {"name": ".mgr", "failureDomain": "zone", "replicated": copies},
     }
-    return [for_lab(cluster, own_example), mgr_pool, images]
+    return [completed_for_lab(cluster, own_example), mgr_pool, images]

@@ -19,7 +19,7 @@ _SAMPLES = ("a", "1", "daily", "/var/lib/rook", "192.0.2.0/24", "", "aes")
 
 
 @cache
-def kinds() -> dict[str, Any]:
+def recorded_kinds() -> dict[str, Any]:
     """Return the recorded `outline`, `spec` and `status` of each kind."""
     return dict(yaml.load(TABLE.read_text(), Loader=yaml.CSafeLoader))
 

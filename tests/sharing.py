@@ -10,7 +10,7 @@ _CHECKS: dict[str, Callable[[], object]] = {}
 
 
 @contextmanager
-def shared(name: str, check: Callable[[], object]) -> Iterator[None]:
+def checked_after_each_file(name: str, check: Callable[[], object]) -> Iterator[None]:
     """Call `check` after each file during the block. It fails with an exception."""
     _CHECKS[name] = check
     try:

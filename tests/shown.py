@@ -16,7 +16,7 @@ from handbook.shown import Block, Command, missing
 END = "\x01"
 
 
-def run(blocks: list[Block], folder: Path, **environment: str) -> None:
+def run_documented_commands(blocks: list[Block], folder: Path, **environment: str) -> None:
     """Run all commands in one shell that starts in `folder`.
 
     Each command must print the output that the documentation shows.
@@ -27,7 +27,7 @@ def run(blocks: list[Block], folder: Path, **environment: str) -> None:
     done = subprocess.run(
         ["bash", "-c", script],
         cwd=folder,
-        env={**os.environ, "COLUMNS": "140", "PATH": path(), **environment},
+        env={**os.environ, "COLUMNS": "140", "PATH": venv_path(), **environment},
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
@@ -39,18 +39,18 @@ def run(blocks: list[Block], folder: Path, **environment: str) -> None:
     outputs, codes = parts[::2], [int(code) for code in parts[1::2]]
     assert len(codes) == len(commands), done.stdout
     for command, output, code in zip(commands, outputs, codes, strict=True):
-        assert code in allowed(command), f"{command.text}: exit code {code}\n{output}"
+        assert code in allowed_exit_codes(command), f"{command.text}: exit code {code}\n{output}"
         assert not missing(command, output), (
             f"{command.text} did not print: {missing(command, output)}\nbut:\n{output}"
         )
 
 
-def path() -> str:
+def venv_path() -> str:
     """Return a PATH that begins with the programs of this Python environment."""
     return f"{Path(sys.executable).parent}:{os.environ['PATH']}"
 
 
-def allowed(command: Command) -> set[int]:
+def allowed_exit_codes(command: Command) -> set[int]:
     """Return the allowed exit codes of a command. A plan with changes exits with 10."""
     plans = re.match(r"orchestrator (plan|release .*--check)", command.text)
     return {0, 10} if plans else {0}

@@ -6,29 +6,29 @@ from typing import TypeVar
 
 T = TypeVar("T")
 
-PATIENCE_SECONDS = 120.0  # of a busy machine; only what fails waits so long
+TIMEOUT_SECONDS = 120.0  # of a busy machine; only what fails waits so long
 LONGEST_PAUSE = 3.0
 
 
 def eventually(
-    look: Callable[[], T],
-    seconds: float = PATIENCE_SECONDS,
+    probe: Callable[[], T],
+    seconds: float = TIMEOUT_SECONDS,
     *,
     good: Callable[[T], object] = bool,
-    tell: Callable[[T], object] = repr,
+    describe: Callable[[T], object] = repr,
     pause: float = 0.03,
 ) -> T:
-    """Call `look` until `good` accepts its result, and return that result.
+    """Call `probe` until `good` accepts its result, and return that result.
 
-    Fail after `seconds`. `tell` turns the last result into the failure message.
+    Fail after `seconds`. `describe` turns the last result into the failure message.
 
     Between two calls, sleep as long as the last one took, but at most `LONGEST_PAUSE` and at least
     `pause` seconds.
     """
     end = (began := time.monotonic()) + seconds
-    while not good(result := look()):
+    while not good(result := probe()):
         now = time.monotonic()
-        assert now < end, f"not within {seconds:g} s: {tell(result)}"
+        assert now < end, f"not within {seconds:g} s: {describe(result)}"
         # A look that starts programs must leave the processor to what it waits for.
         time.sleep(max(pause, min(now - began, LONGEST_PAUSE)))
         began = time.monotonic()

@@ -38,7 +38,7 @@ with rados.Rados(rados_id=user, conffile="/etc/ceph/ceph.conf", conf=conf) as cl
 
 
 @dataclass(frozen=True, slots=True)
-class Belongings:
+class StoredData:
     """An object and an image in the pool `images`, and a file in the filesystem `files`."""
 
     shell: Shell

@@ -11,7 +11,7 @@ import pytest
 from botocore.config import Config
 from botocore.exceptions import ClientError
 
-SEVEN = {
+CLAIM_VARIABLE_NAMES = {
     "AWS_ACCESS_KEY_ID",
     "AWS_SECRET_ACCESS_KEY",
     "BUCKET_HOST",
@@ -22,7 +22,9 @@ SEVEN = {
 }
 
 
-def claim(name: str, of_class: str, namespace: str = "default", **spec: Any) -> dict[str, Any]:
+def claim_manifest(
+    name: str, of_class: str, namespace: str = "default", **spec: Any
+) -> dict[str, Any]:
     """Return an ObjectBucketClaim of the StorageClass `of_class`."""
     return {
         "apiVersion": "objectbucket.io/v1alpha1",
@@ -37,7 +39,7 @@ def storage_class(model: Mapping[str, Any], name: str, **fields: Any) -> dict[st
     return {**model, "metadata": {"name": name}, **fields}
 
 
-def variables(text: str) -> dict[str, str]:
+def parse_env_file(text: str) -> dict[str, str]:
     """Parse the `NAME=value` lines of a claim's environment file."""
     return {
         name: value
@@ -45,7 +47,7 @@ def variables(text: str) -> dict[str, str]:
     }
 
 
-def refusal(request: Callable[..., object], **arguments: Any) -> str:
+def s3_error_code(request: Callable[..., object], **arguments: Any) -> str:
     """Send a request that the gateway must refuse, and return the S3 error code."""
     with pytest.raises(ClientError) as caught:
         request(**arguments)
@@ -53,7 +55,7 @@ def refusal(request: Callable[..., object], **arguments: Any) -> str:
 
 
 @dataclass(frozen=True)
-class Application:
+class BucketClient:
     """An S3 client for the bucket that a claim's environment variables name."""
 
     variables: Mapping[str, str]

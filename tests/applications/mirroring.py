@@ -9,14 +9,16 @@ from typing import Any, Protocol
 from lab.proc import LabError
 from tests import guides
 from tests.contract.paths import ROOT
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import Documents, SmallCluster
 from tests.waiting import eventually
 
-POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests("mirroring.md")[2:]
-DISK, DIRECTORY = "vms/disk", "/work"
+POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests_in_page(
+    "mirroring.md"
+)[2:]
+IMAGE, DIRECTORY = "vms/disk", "/work"
 # Options that make the mirror daemons notice changes sooner.
-QUICK = {
+SHORT_INTERVALS = {
     "rbd_mirror_pool_replayers_refresh_interval": "2",
     "rbd_mirror_image_state_check_interval": "2",
     "cephfs_mirror_directory_scan_interval": "1",
@@ -24,7 +26,8 @@ QUICK = {
 
 # The bindings are compiled for the Python of Ceph's own programs, which may not be `python3`.
 _PYTHON = "$(sed -n '1s/^#!//p' /usr/bin/ceph)"
-# Preambles of the programs that `Data` runs on a host. They define `disk`, or `fs` and `names`.
+# Preambles of the programs that `MirroredData` runs on a host. They define `disk`, or `fs` and
+# `names`.
 _WITH_DISK = """
 import rados, rbd
 cluster = rados.Rados(conffile=""); cluster.connect()
@@ -41,7 +44,7 @@ def names(path):
 """
 
 
-def from_guide(command: str) -> str:
+def command_from_guide(command: str) -> str:
     """Return the command, after checking that the guide still contains it."""
     assert command in (ROOT / "docs/mirroring.md").read_text(encoding="utf-8")
     return command
@@ -57,12 +60,12 @@ def guide_blocks(heading: str) -> list[list[tuple[str, str]]]:
 
 def peer_token(cluster: SmallCluster, name: str, documents: Documents) -> str:
     """Return the token with which a peer mirrors the resource `name`, such as `KIND/NAME`."""
-    return checked(
+    return assert_succeeded(
         cluster.orchestrator("credentials", name, "--peer-token", documents=documents)
     ).strip()
 
 
-def until(condition: Callable[[], object]) -> None:
+def retry_until(condition: Callable[[], object]) -> None:
     """Wait for a condition. A command that fails counts as "not yet"."""
 
     def look() -> object:
@@ -86,7 +89,7 @@ def set_client_options(cluster: Shell, options: Mapping[str, str]) -> None:
 
 
 @dataclass(frozen=True, slots=True)
-class Data:
+class MirroredData:
     """The test's RBD image and CephFS directory in one cluster.
 
     A write returns when Ceph has acknowledged it.

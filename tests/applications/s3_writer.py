@@ -12,7 +12,7 @@ from tests.waiting import eventually
 
 
 @contextmanager
-def writing(login, patience=60.0):
+def background_writes(login, patience=60.0):
     """Write during the block. Yield two growing lists: times of successful writes, and errors.
 
     `login` is the JSON of `orchestrator credentials`. `patience` is the timeout in seconds.
@@ -43,7 +43,7 @@ def writing(login, patience=60.0):
         eventually(lambda: times, 60)
         yield times, errors
         count = len(times)
-        eventually(lambda: len(times) > count + 20, 60, tell=lambda _: errors[-3:])
+        eventually(lambda: len(times) > count + 20, 60, describe=lambda _: errors[-3:])
     finally:
         stop.set()
         writer.join()

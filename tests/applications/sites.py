@@ -13,7 +13,7 @@ from tests.waiting import eventually
 PAGE = "multisite.md"
 # The guide has a realm, a zone group, a zone, a store and a user for each site, in this order.
 _PER_SITE = 5
-QUICK = {
+FAST_SYNC_OPTIONS = {
     "rgw_data_log_num_shards": "2",
     "rgw_data_sync_poll_interval": "1",
     "rgw_md_log_max_shards": "2",
@@ -23,26 +23,26 @@ QUICK = {
 """Options for a faster sync. By default, a change takes up to 20 s to reach the other zone."""
 
 
-def first_site() -> list[dict[str, Any]]:
-    return guides.manifests(PAGE)[:_PER_SITE]
+def first_site_manifests() -> list[dict[str, Any]]:
+    return guides.manifests_in_page(PAGE)[:_PER_SITE]
 
 
-def second_site(master_url: str) -> list[dict[str, Any]]:
+def second_site_manifests(master_url: str) -> list[dict[str, Any]]:
     """Return the second site's manifests. Its realm is pulled from `master_url`."""
-    manifests = guides.manifests(PAGE)[_PER_SITE : 2 * _PER_SITE]
+    manifests = guides.manifests_in_page(PAGE)[_PER_SITE : 2 * _PER_SITE]
     manifests[0]["spec"]["pull"]["endpoint"] = master_url
     return manifests
 
 
-def account(store: str) -> list[dict[str, Any]]:
+def account_manifests(store: str) -> list[dict[str, Any]]:
     """Return the manifests of the account and its user from the object store guide."""
-    manifests = guides.manifests("object-stores.md")[2:4]
+    manifests = guides.manifests_in_page("object-stores.md")[2:4]
     for manifest in manifests:
         manifest["spec"]["store"] = store
     return manifests
 
 
-def s3(url: str, access_key: str, secret_key: str) -> Any:
+def s3_client(url: str, access_key: str, secret_key: str) -> Any:
     config = Config(
         read_timeout=20, retries={"total_max_attempts": 1}, s3={"addressing_style": "path"}
     )
@@ -50,7 +50,7 @@ def s3(url: str, access_key: str, secret_key: str) -> Any:
     return boto3.client("s3", endpoint_url=url, region_name="us-east-1", config=config, **keys)
 
 
-def once_synced(request: Callable[[], Any], seconds: float = 180) -> Any:
+def retry_until_synced(request: Callable[[], Any], seconds: float = 180) -> Any:
     """Repeat a request until the gateway accepts it."""
 
     def attempt() -> Any:
@@ -64,7 +64,7 @@ def once_synced(request: Callable[[], Any], seconds: float = 180) -> Any:
     )
 
 
-def text_of(client: Any, key: str) -> bytes:
+def read_when_synced(client: Any, key: str) -> bytes:
     """Wait until the object can be read from the bucket `photos`, and return its content."""
-    response = once_synced(lambda: client.get_object(Bucket="photos", Key=key))
+    response = retry_until_synced(lambda: client.get_object(Bucket="photos", Key=key))
     return bytes(response["Body"].read())

@@ -15,9 +15,9 @@ from tests.waiting import eventually
 
 PYTHON = "$(sed --quiet '1s/^#! *//p' /usr/bin/ceph)"  # this one has Ceph's libraries
 HERE = Path(__file__).parent
-RESOURCES = HERE / "resources.yaml"
+RESOURCES_FILE = HERE / "resources.yaml"
 # `files_client.py write` creates this file after its first write, and stops when it is deleted.
-MARK = "/tmp/writing"  # noqa: S108 - on a throw-away host
+WRITING_MARKER = "/tmp/writing"  # noqa: S108 - on a throw-away host
 
 Shell = Callable[[str], str]
 """Runs a script on a machine that has Ceph's programs and the admin's key."""
@@ -42,7 +42,7 @@ def active_mds(shell: Shell) -> dict[str, Any]:
     return next((mds for mds in daemons if mds["state"] == "up:active"), {})
 
 
-def files(shell: Shell, *words: str) -> str:
+def run_files_client(shell: Shell, *words: str) -> str:
     """Run `files_client.py` with these arguments, and return its output."""
     return shell(f"{PYTHON} -c {quote((HERE / 'files_client.py').read_text())} {' '.join(words)}")
 
@@ -50,9 +50,9 @@ def files(shell: Shell, *words: str) -> str:
 def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) -> str:
     """Kill the active MDS while a client writes. Return the number of acknowledged files."""
     with ThreadPoolExecutor() as pool:
-        writer = pool.submit(files, shell, "write", MARK)
+        writer = pool.submit(run_files_client, shell, "write", WRITING_MARKER)
         try:
-            eventually(lambda: writer.done() or shell(f"ls {MARK} || true"), pause=1)
+            eventually(lambda: writer.done() or shell(f"ls {WRITING_MARKER} || true"), pause=1)
             assert not writer.done(), writer.result()
             killed_mds = active_mds(shell)
             kill(killed_mds["name"])
@@ -60,13 +60,13 @@ def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) 
                 lambda: active_mds(shell).get("gid") not in {None, killed_mds["gid"]}, pause=2
             )
         finally:
-            shell(f"rm -f {MARK}")
+            shell(f"rm -f {WRITING_MARKER}")
     assert int(writer.result()) > 1
     return writer.result()
 
 
 @dataclass(frozen=True)
-class S3:
+class S3Client:
     """Runs `s3_client.py` for the bucket `photos`. `within` is a prefix for its command line."""
 
     url: str
@@ -94,7 +94,7 @@ class S3:
         return [*self.within, sys.executable, str(HERE / "s3_client.py"), self.url, "photos", verb]
 
 
-def leftovers(shell: Shell) -> list[str]:
+def leftovers_in_ceph(shell: Shell) -> list[str]:
     """Return the leftovers of the resources: pools, CRUSH rules, filesystems, users, options."""
     listed = shell(
         """set -e; ceph osd pool ls; ceph osd crush rule ls; ceph fs ls --format json

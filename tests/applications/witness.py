@@ -60,7 +60,7 @@ def remove_pool_and_user(shell: Shell) -> None:
 
 
 @contextmanager
-def writing(shell: Shell, pool: str = POOL) -> Iterator[Witness]:
+def verified_writes(shell: Shell, pool: str = POOL) -> Iterator[Witness]:
     """Write during the block. Fail afterwards if an acknowledged write is lost.
 
     The pool must exist, and the machine of `shell` must stay up.

@@ -37,7 +37,7 @@ def every_use():
     sources = {path: (ROOT / path).read_text() for path in _files("*.py")}
     for path, source in sources.items():
         if re.search(r"\bre\b|\bmatching\(|\bMatching\(", source):
-            yield from in_python(path, source, sources.values())
+            yield from uses_in_python(path, source, sources.values())
     for path in (*_files("*.yml"), *_files("*.j2")):
         yield from in_jinja(path, (ROOT / path).read_text())
 
@@ -54,7 +54,7 @@ def in_jinja(path, source):
         yield Use(path, line, use[0], pattern and pattern.replace("\\\\", "\\"), method or WORST)
 
 
-def in_python(path, source, all_sources=()):
+def uses_in_python(path, source, all_sources=()):
     assert not re.search(r"from re import|import re as", source), f"{path}: write `import re`"
     nodes = list(ast.walk(ast.parse(source)))
     names = {node.value: node.targets[0] for node in nodes if isinstance(node, ast.Assign)}
@@ -110,7 +110,7 @@ class _WithoutEscapes(ast.NodeTransformer):
 def _value(node, path):
     """Evaluate an expression, if need be with its module's globals. None if it needs more."""
     expression = ast.unparse(_WithoutEscapes().visit(node))
-    for names in (lambda: {"re": re}, lambda: dict(vars(module(path)))):
+    for names in (lambda: {"re": re}, lambda: dict(vars(import_source(path)))):
         try:
             return eval(expression, names())  # noqa: S307 - our own sources
         except (NameError, ImportError):
@@ -118,6 +118,6 @@ def _value(node, path):
     return None
 
 
-def module(path):
+def import_source(path):
     collection = "ansible_collections.ceph_orchestrator.ceph." if path.startswith("plugins") else ""
     return importlib.import_module(collection + path.removesuffix(".py").replace("/", "."))

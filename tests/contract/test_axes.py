@@ -15,17 +15,17 @@ SOURCES = {str(path.relative_to(PACKAGE)): path.read_text() for path in PACKAGE.
 QUESTIONS = [name for name, member in vars(Platform).items() if isinstance(member, property)]
 
 
-def files_with(pattern):
+def files_matching(pattern):
     """Return the source files of the package that match the regular expression."""
     return {name for name, text in SOURCES.items() if re.search(pattern, text)}
 
 
 def test_no_flag_stands_for_the_platform():
-    assert files_with(r"\b(in_kubernetes|is_kubernetes|containerized)\b") == set()
+    assert files_matching(r"\b(in_kubernetes|is_kubernetes|containerized)\b") == set()
 
 
 def test_no_rule_asks_whether_a_host_has_pods():
-    reading = files_with(r"\._?pods\b(?!\(| import)")
+    reading = files_matching(r"\._?pods\b(?!\(| import)")
 
     assert reading == {
         "model/facts/__init__.py",
@@ -35,7 +35,7 @@ def test_no_rule_asks_whether_a_host_has_pods():
 
 
 def test_no_rule_of_the_plan_asks_which_platform_it_is_on():
-    comparing = files_with(r"(\bis|\bis not|[=!]=|\bcase) Platform\.|\.platform (is|in|[=!]=) ")
+    comparing = files_matching(r"(\bis|\bis not|[=!]=|\bcase) Platform\.|\.platform (is|in|[=!]=) ")
 
     # Which fields a manifest may have is listed for each platform.
     assert {name for name in comparing if "model/manifest/" not in name} == {"model/platform.py"}
@@ -43,7 +43,7 @@ def test_no_rule_of_the_plan_asks_which_platform_it_is_on():
 
 @pytest.mark.parametrize("question", QUESTIONS)
 def test_some_rule_asks_each_question(question):
-    assert files_with(rf"platform\.{question}\b")
+    assert files_matching(rf"platform\.{question}\b")
 
 
 @pytest.mark.parametrize(
@@ -60,10 +60,10 @@ def test_one_file_knows_units_and_installed_programs(knowledge):
     our_own_unit = "workstation/watching/systemd.py"
     on_a_host = "workstation/shells/programs/log.py"
 
-    (path,) = files_with(knowledge) - {our_own_unit, on_a_host}
+    (path,) = files_matching(knowledge) - {our_own_unit, on_a_host}
 
     assert path in {"model/daemons/supervisor.py", "model/daemons/supervised.py"}
 
 
 def test_commands_for_pods_name_their_namespace():
-    assert files_with(r"kubectl (logs|get pods) ") == set()
+    assert files_matching(r"kubectl (logs|get pods) ") == set()

@@ -26,7 +26,7 @@ def objects(texts: Iterable[str]) -> Objects:
     return {(body["kind"], body["metadata"]["name"]): body for body in bodies}
 
 
-def plain() -> Objects:
+def plain_deploy_objects() -> Objects:
     """Return the objects of deploy/ except the Namespace, which Helm creates with an option."""
     listed = yaml.safe_load((ROOT / "deploy" / "kustomization.yaml").read_text())["resources"]
     by_key = objects((ROOT / "deploy" / name).read_text() for name in listed)
@@ -40,7 +40,7 @@ def rendered(values: Mapping[str, Any] | None = None, namespace: str = "rook-cep
     return objects(chart.render(dict(values or {}), name="any", namespace=namespace).values())
 
 
-def operator(values: Mapping[str, Any]) -> dict[str, Any]:
+def operator_pod_spec(values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the spec of the operator's pod, as rendered with these values."""
     return rendered(values)[OPERATOR]["spec"]["template"]["spec"]
 
@@ -59,7 +59,7 @@ def test_an_uninstall_leaves_the_accounts_of_the_daemons_and_the_policies():
 
 
 def test_it_renders_the_same_objects():
-    expected = plain()
+    expected = plain_deploy_objects()
     crds = {name: expected.pop(name) for name in tuple(expected) if name[0] == CRD}
     from_chart = rendered({"serveCOSI": True, "admissionPolicy": True})
     for body in filter(is_kept, from_chart.values()):
@@ -70,7 +70,7 @@ def test_it_renders_the_same_objects():
 
 
 def test_another_operator_has_ended_before_this_one_begins():
-    assert plain()[OPERATOR]["spec"]["strategy"] == {"type": "Recreate"}
+    assert plain_deploy_objects()[OPERATOR]["spec"]["strategy"] == {"type": "Recreate"}
 
 
 def test_helm_finds_nothing_wrong_with_it():
@@ -82,7 +82,7 @@ def test_helm_finds_nothing_wrong_with_it():
 def test_its_version_is_the_packages():
     chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
     assert (chart["version"], chart["appVersion"]) == (__version__, __version__)
-    image = plain()[OPERATOR]["spec"]["template"]["spec"]["containers"][0]["image"]
+    image = plain_deploy_objects()[OPERATOR]["spec"]["template"]["spec"]["containers"][0]["image"]
     assert image == f"localhost/ceph-orchestrator:{__version__}"
 
 
@@ -106,7 +106,7 @@ def test_values_reach_the_operator_s_pod():
         "affinity": {"nodeAffinity": {}},
         "podAnnotations": {"note": "mine"},
     }
-    spec = operator(values)
+    spec = operator_pod_spec(values)
     assert spec["containers"][0]["image"] == "registry.example/operator:1.2"
     assert spec["imagePullSecrets"] == [{"name": "pull"}]
     assert spec["nodeSelector"] == {"role": "storage"}
@@ -186,7 +186,7 @@ def test_one_value_gives_the_setting_and_the_rights_for_all_namespaces():
 
 def test_a_volume_for_backups_is_mounted():
     source = {"nfs": {"server": "nas.example.com", "path": "/ceph"}}
-    pod = operator({"backupVolume": source})
+    pod = operator_pod_spec({"backupVolume": source})
     assert {"name": "backups", **source} in pod["volumes"]
     assert {"name": "backups", "mountPath": "/backups"} in pod["containers"][0]["volumeMounts"]
 

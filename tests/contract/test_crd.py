@@ -44,7 +44,7 @@ def part(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
 @pytest.fixture
 def rooks(kind: Kind) -> Mapping[str, Any]:
     """The summary of Rook's CRD for the kind."""
-    return rook_fields.kinds()[kind.name]
+    return rook_fields.recorded_kinds()[kind.name]
 
 
 def test_the_committed_files_are_what_the_models_say():

@@ -48,7 +48,7 @@ def fragment_text(name: str) -> Any:
     return yaml.safe_load(getattr(fragment, "".join(parts).upper() or "DOCUMENTATION"))
 
 
-def taken(name: str, monkeypatch: pytest.MonkeyPatch) -> Mapping[str, Any]:
+def ansible_module_arguments(name: str, monkeypatch: pytest.MonkeyPatch) -> Mapping[str, Any]:
     """Return the arguments that a module passes to AnsibleModule, without running it further."""
     module = importlib.import_module(f"{PLUGINS}.modules.{name}")
 
@@ -74,7 +74,7 @@ def plain(options: Mapping[str, Any], inner: str) -> dict[str, Any]:
 
 @pytest.mark.parametrize("name", NAMES)
 def test_options_are_the_documented_ones(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    arguments = taken(name, monkeypatch)
+    arguments = ansible_module_arguments(name, monkeypatch)
     options = documented(name, "options")
     assert plain(arguments["argument_spec"], "options") == plain(options, "suboptions")
 
@@ -83,7 +83,7 @@ def test_options_are_the_documented_ones(name: str, monkeypatch: pytest.MonkeyPa
 def test_every_module_has_check_mode_and_says_so(
     name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert taken(name, monkeypatch)["supports_check_mode"] is True
+    assert ansible_module_arguments(name, monkeypatch)["supports_check_mode"] is True
     attributes = documented(name, "attributes")
     assert attributes["check_mode"]["support"] == "full"
     assert attributes["diff_mode"]["support"] in ("full", "none")

@@ -1,17 +1,18 @@
 """Only known settings pass from the operator's ConfigMap into its environment.
 
-`plain()` has the objects of deploy/. `operator(values)` is the operator's pod spec from the chart.
+`plain_deploy_objects()` has the objects of deploy/. `operator_pod_spec(values)` is the operator's
+pod spec from the chart.
 """
 
 import re
 
 from orchestrator.model.operator_settings import IN_CONFIG_MAP
 from tests.contract.paths import ROOT
-from tests.contract.test_chart import OPERATOR, operator, plain
+from tests.contract.test_chart import OPERATOR, operator_pod_spec, plain_deploy_objects
 
 
 def test_the_deployment_takes_the_known_keys_and_no_other():
-    (container,) = plain()[OPERATOR]["spec"]["template"]["spec"]["containers"]
+    (container,) = plain_deploy_objects()[OPERATOR]["spec"]["template"]["spec"]["containers"]
     sources = {
         variable["name"]: variable["valueFrom"]["configMapKeyRef"]
         for variable in container["env"]
@@ -31,5 +32,5 @@ def test_each_documented_setting_passes():
 
 
 def test_the_chart_writes_other_variables_into_the_deployment():
-    (container,) = operator({"config": {"HTTPS_PROXY": "http://proxy:3128"}})["containers"]
+    (container,) = operator_pod_spec({"config": {"HTTPS_PROXY": "http://proxy:3128"}})["containers"]
     assert container["env"][-1] == {"name": "HTTPS_PROXY", "value": "http://proxy:3128"}

@@ -30,7 +30,8 @@ COMPUTED = {
     },
     CONF_RECORD: {
         "pattern.replace('*', '.+')": [
-            section.replace("*", ".+") for section in pattern_uses.module(CONF_RECORD).WRITTEN
+            section.replace("*", ".+")
+            for section in pattern_uses.import_source(CONF_RECORD).WRITTEN
         ]
     },
     "plugins/module_utils/packages/repository.py": {
@@ -85,6 +86,6 @@ def test_a_slow_pattern_is_told_from_its_quick_twin(method, slow, quick):
 
 def test_a_pattern_is_checked_as_it_is_used():
     source = "_A = re.compile('a', re.I)\n_A.match(x)\n_B = re.compile('b')\nf(_B)\nre.sub(x, y, z)"
-    uses = pattern_uses.in_python("nowhere.py", source)
+    uses = pattern_uses.uses_in_python("nowhere.py", source)
     # `use[3:]` is the pattern, the method and the flags. 2 is `re.I`.
     assert [use[3:] for use in uses] == [("a", "match", 2), ("b", "findall", 0), (None, "sub", 0)]

@@ -1,6 +1,6 @@
 """Planners propose: none changes the facts or rewrites the plan."""
 
-from tests.contract.test_axes import files_with
+from tests.contract.test_axes import files_matching
 
 # The folders and files that hold planners.
 ROOMS = ("planning/", "kinds/", "addons/", "reconcile/planner.py", "reconcile/views.py")
@@ -8,7 +8,7 @@ ROOMS = ("planning/", "kinds/", "addons/", "reconcile/planner.py", "reconcile/vi
 
 def planners_with(pattern):
     """Return the planners' source files that match the regular expression."""
-    return {name for name in files_with(pattern) if name.startswith(ROOMS)}
+    return {name for name in files_matching(pattern) if name.startswith(ROOMS)}
 
 
 def test_no_planner_changes_the_facts():

@@ -17,7 +17,7 @@ CODE = re.compile(r"[A-Z][a-z]+(?:[A-Z][a-z]+)*")
 FIELDS = frozenset({"code", "CODE", "refusal"})
 
 
-def of_source() -> set[str]:
+def codes_in_sources() -> set[str]:
     """Return all reason codes in the package's sources."""
     return {code for path in SOURCES.rglob("*.py") for code in of_file(path)}
 
@@ -57,7 +57,7 @@ def of_page() -> list[str]:
 
 
 def test_the_page_explains_every_code_of_the_source_and_no_other() -> None:
-    assert set(of_page()) == of_source(), "handbook/reason_codes.py says how to add a code"
+    assert set(of_page()) == codes_in_sources(), "handbook/reason_codes.py says how to add a code"
 
 
 def test_no_code_is_explained_twice() -> None:
@@ -75,7 +75,7 @@ def test_every_code_is_explained_in_words() -> None:
 
 def test_the_search_finds_codes_in_every_form() -> None:
     everywhere = {"HostUnreachable", "HostnameMismatch", "NoDevices", "Mounted", "Unfinished"}
-    assert everywhere <= of_source()
+    assert everywhere <= codes_in_sources()
 
 
 def test_the_reference_names_every_reason_of_the_condition_up_to_date() -> None:
@@ -128,5 +128,5 @@ def test_a_link_leads_to_the_site_if_one_is_served(monkeypatch):
 
 def test_every_code_has_an_explanation_to_show():
     by_code = explanations()
-    assert of_source() <= set(by_code)
+    assert codes_in_sources() <= set(by_code)
     assert by_code["NoQuorum"][-1].startswith("What to do: ")

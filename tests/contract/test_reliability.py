@@ -12,12 +12,12 @@ from tests.faults import results, table
 
 
 def test_only_a_case_that_ends_without_an_error_has_passed(tmp_path: Path) -> None:
-    with results.recorded("killed-create", tmp_path) as result:
+    with results.recording("killed-create", tmp_path) as result:
         result.kills, result.acknowledged = ["one", "two"], 7
-    with pytest.raises(TimeoutError), results.recorded("partition", tmp_path):
+    with pytest.raises(TimeoutError), results.recording("partition", tmp_path):
         raise TimeoutError
 
-    text = table.table(results.stored(tmp_path))
+    text = table.render_table(results.load_results(tmp_path))
 
     assert "in a creation | passed, 2 kills | 7 | 0 |" in text
     assert "| a partition | **failed** |" in text

@@ -11,7 +11,7 @@ import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from tests.contract.paths import ROOT
-from tests.packaging.conftest import BIN
+from tests.packaging.conftest import VENV_BIN
 from tests.privileges import needs_root
 
 ROLES = ROOT / "roles"
@@ -73,7 +73,7 @@ def played(folder: Path, plays: list[dict[str, Any]]) -> subprocess.CompletedPro
     (folder / "hosts.yml").write_text(yaml.safe_dump({name: {"hosts": HOST} for name in GROUPS}))
     words = ("--tags", "none", "-i", str(folder / "hosts.yml"), str(folder / "examples.yml"))
     return subprocess.run(
-        [str(BIN / "ansible-playbook"), *words, "--extra-vars", "my_ceph_cluster={}"],
+        [str(VENV_BIN / "ansible-playbook"), *words, "--extra-vars", "my_ceph_cluster={}"],
         cwd=ROOT,
         capture_output=True,
         text=True,

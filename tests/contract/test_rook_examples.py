@@ -20,7 +20,7 @@ from tests import rook_examples, rook_fields
 
 INT32 = 2**31
 
-CLUSTERS = rook_examples.clusters()
+CLUSTERS = rook_examples.clusters_by_shape()
 
 
 @dataclass(frozen=True)
@@ -57,7 +57,7 @@ def schema_at(path: tuple[str, ...]) -> Mapping[str, Any]:
     return schema
 
 
-SCHEMA = rook_fields.kinds()["CephCluster"]["spec"]
+SCHEMA = rook_fields.recorded_kinds()["CephCluster"]["spec"]
 LEAVES = list(leaves(SCHEMA))
 each_leaf = pytest.mark.parametrize("leaf", LEAVES, ids=str)
 

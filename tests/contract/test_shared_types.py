@@ -16,7 +16,7 @@ from orchestrator.planning import requested_restarts
 from orchestrator.planning.decommissioning import work
 from orchestrator.shared import gate_facts, removal_arguments
 from tests.contract.paths import ROOT
-from tests.contract.test_modules import taken
+from tests.contract.test_modules import ansible_module_arguments
 
 # (Shared type, module, parameter). The type describes the suboptions of that parameter, or with ""
 # the module's own options. A type in `SOME_OPTIONS` has only some of them.
@@ -32,7 +32,7 @@ SOME_OPTIONS = [(removal_arguments.DaemonRemoval, "ceph_systemd_daemon", "daemon
 
 def options_of(module, parameter, monkeypatch):
     """Return the argument spec of a module, or the suboptions of one of its parameters."""
-    spec = taken(module, monkeypatch)["argument_spec"]
+    spec = ansible_module_arguments(module, monkeypatch)["argument_spec"]
     return spec[parameter]["options"] if parameter else spec
 
 

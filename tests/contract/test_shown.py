@@ -1,8 +1,9 @@
 """Commands in the documentation exist. Those that need no hosts are run here.
 
-A `Block` is a code block of commands. Its `run` comes from the comment `<!-- run: ... -->` above
-it: `here` (no hosts needed), `lab`, `nodes` (Kubernetes) or `no, REASON`. `Command.prints` is the
-documented output, in which `…` is any text. `missing` returns the first line that was not printed.
+A `Block` is a code block of commands. Its `run_documented_commands` comes from the comment
+`<!-- run: ... -->` above it: `here` (no hosts needed), `lab`, `nodes` (Kubernetes) or `no, REASON`.
+`Command.prints` is the documented output, in which `…` is any text. `missing` returns the first
+line that was not printed.
 """
 
 import re
@@ -53,7 +54,7 @@ HERE = [block for block in BLOCKS if block.run == "here"]
 
 @pytest.mark.parametrize("block", HERE, ids=name)
 def test_commands_that_need_no_hosts_work(block: Block, tmp_path: Path) -> None:
-    shown.run([block], ROOT, XDG_STATE_HOME=str(tmp_path))
+    shown.run_documented_commands([block], ROOT, XDG_STATE_HOME=str(tmp_path))
 
 
 @pytest.mark.parametrize(
@@ -157,8 +158,10 @@ def test_a_failed_command_or_other_output_is_reported(tmp_path: Path) -> None:
     def block(*commands: Command) -> list[Block]:
         return [Block(page="p", line=1, run="here", commands=commands)]
 
-    shown.run(block(Command(text="cd /"), Command(text="pwd", prints=("/",))), tmp_path)
+    shown.run_documented_commands(
+        block(Command(text="cd /"), Command(text="pwd", prints=("/",))), tmp_path
+    )
     with pytest.raises(AssertionError, match="false: exit code 1"):
-        shown.run(block(Command(text="false")), tmp_path)
+        shown.run_documented_commands(block(Command(text="false")), tmp_path)
     with pytest.raises(AssertionError, match="echo a did not print: b"):
-        shown.run(block(Command(text="echo a", prints=("b",))), tmp_path)
+        shown.run_documented_commands(block(Command(text="echo a", prints=("b",))), tmp_path)

@@ -2,11 +2,11 @@
 
 from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.stored_requests.rows import Prefix
-from tests.contract.test_axes import files_with
+from tests.contract.test_axes import files_matching
 
 
 def test_the_raw_documents_are_read_only_to_parse_them():
-    assert files_with(r"(?<!`Cluster)\.intents\b") == {"model/facts/cluster.py"}
+    assert files_matching(r"(?<!`Cluster)\.intents\b") == {"model/facts/cluster.py"}
 
 
 def test_no_key_belongs_to_two_rows():

@@ -11,7 +11,7 @@ from itertools import chain
 import pytest
 
 from tests.contract.paths import ROOT
-from tests.laws.trial import parameters
+from tests.laws.trial import law_parameters
 from tests.tiers import parts, table
 
 FILES = {str(path.relative_to(ROOT)): path.read_text() for path in ROOT.glob("tests/**/test_*.py")}
@@ -67,6 +67,6 @@ def test_each_file_with_real_or_long_tests_is_in_a_part():
     ("platform", "folder"), [("hosts", "e2e/small"), ("kubernetes", "kubernetes")]
 )
 def test_each_case_of_the_laws_is_in_one_part(platform, folder):
-    for case in parameters(platform):
+    for case in law_parameters(platform):
         test = f"tests/{folder}/test_laws.py::test_law[{case.id}]"
         assert sum(parts.has(name, test) for name in parts.PARTS) == 1, test

@@ -1,6 +1,7 @@
 """One lab and one cluster for each release of Ceph, shared by every test of that release.
 
-`thrown_away` creates a temporary lab. `sharing.shared` checks the cluster after each test file.
+`temporary_lab` creates a temporary lab. `sharing.checked_after_each_file` checks the cluster after
+each test file.
 """
 
 from collections.abc import Iterator
@@ -10,7 +11,7 @@ import pytest
 
 from tests import sharing
 from tests.e2e import runtime
-from tests.e2e.site import Done, Site, checked, thrown_away
+from tests.e2e.site import CommandResult, Site, assert_succeeded, temporary_lab
 
 RELEASES = ("20",) if runtime.PODMAN else ("20", "16")
 LONG_ON_16 = (
@@ -38,15 +39,17 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 @pytest.fixture(scope="session", params=RELEASES, ids=lambda major: f"ceph{major}")
 def site(request: pytest.FixtureRequest) -> Iterator[Site]:
     """Three hosts with two disks each, empty."""
-    with thrown_away(request.param, "--hosts", "3", ceph=request.param) as lab:
+    with temporary_lab(request.param, "--hosts", "3", ceph=request.param) as lab:
         yield lab
 
 
 @pytest.fixture(scope="session")
-def built(site: Site) -> Iterator[Done]:
+def initial_run(site: Site) -> Iterator[CommandResult]:
     """The first run of `orchestrator run` on the empty hosts of `site`."""
     done = site.orchestrator("run", "--output", "plain")
-    checked(done)
+    assert_succeeded(done)
     (site.folder / "first-runs").write_text(" ".join(site.runs()))  # later runs rotate them away
-    with sharing.shared(f"the cluster of Ceph {site.ceph_major}", site.assert_sound):
+    with sharing.checked_after_each_file(
+        f"the cluster of Ceph {site.ceph_major}", site.assert_healthy_and_converged
+    ):
         yield done

@@ -24,7 +24,7 @@ def at(path: Path, offset: int, data: bytes) -> None:
         file.write(data)
 
 
-def same(one: Path, other: Path) -> bool:
+def have_same_bytes(one: Path, other: Path) -> bool:
     """Return whether two files have the same bytes. Skip parts that are holes in both."""
     with one.open("rb") as first, other.open("rb") as second:
         size = os.fstat(first.fileno()).st_size
@@ -32,11 +32,13 @@ def same(one: Path, other: Path) -> bool:
             return False
         return all(
             os.pread(first.fileno(), CHUNK, at) == os.pread(second.fileno(), CHUNK, at)
-            for at in sorted({*written(first.fileno(), size), *written(second.fileno(), size)})
+            for at in sorted(
+                {*written_chunks(first.fileno(), size), *written_chunks(second.fileno(), size)}
+            )
         )
 
 
-def written(descriptor: int, size: int) -> Iterator[int]:
+def written_chunks(descriptor: int, size: int) -> Iterator[int]:
     """Return the positions of chunks that have data."""
     position = 0
     while position < size:
@@ -50,7 +52,7 @@ def written(descriptor: int, size: int) -> Iterator[int]:
         position += CHUNK
 
 
-def filesystem(path: Path) -> None:
+def write_ext2_superblock(path: Path) -> None:
     """Write an ext2 superblock."""
     block = bytearray(1024)
     struct.pack_into("<IIIIIIIIIII", block, 0, 128, 512, 0, 400, 117, 1, 0, 0, 8192, 8192, 128)
@@ -157,7 +159,7 @@ def luks(path: Path) -> None:
     at(path, 0, bytes(header))
 
 
-def foreign_osd(path: Path) -> None:
+def write_foreign_osd_label(path: Path) -> None:
     """Write the label of another cluster's osd.0."""
     osd = uuid.UUID("99999999-0000-4000-8000-000000000009")
     meta = {"ceph_fsid": OTHER_FSID, "whoami": "0", "osd_key": "", "ready": "ready"}
@@ -181,7 +183,7 @@ def crc32c(data: bytes) -> int:
 
 def damaged_osd(path: Path) -> None:
     """Write an OSD's label with a wrong checksum. The disk still holds an OSD."""
-    foreign_osd(path)
+    write_foreign_osd_label(path)
     at(path, 80, b"\xff")
 
 
@@ -220,14 +222,14 @@ AT_THE_END: dict[str, Writer] = {
 
 # Writers for disks that are not empty or cannot be read, by what they hold.
 HELD: dict[str, Writer] = {
-    "filesystem": filesystem,
+    "filesystem": write_ext2_superblock,
     "partition table": partition_table,
     "lvm": lvm,
     "raid": raid,
     "raid at its end": raid_at_its_end,
     "zfs": zfs,
     "luks": luks,
-    "foreign osd": foreign_osd,
+    "foreign osd": write_foreign_osd_label,
     "damaged osd": damaged_osd,
     "nameless": nameless,
     "mounted": mounted,

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from random import Random
 
-from tests.e2e.site import BIN, Site, call
+from tests.e2e.site import VENV_BIN, Site, run_command
 
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGKILL)
 HUNG_SECONDS = 300
@@ -33,9 +33,9 @@ class Process:
         return _started(self.pid) == self.started
 
 
-def begin(site: Site, wanted: Path, *words: str, state: str = "state") -> subprocess.Popen[str]:
+def start_run(site: Site, wanted: Path, *words: str, state: str = "state") -> subprocess.Popen[str]:
     """Start `orchestrator run` with the manifest `wanted`, and return without waiting."""
-    command = [str(BIN / "orchestrator"), "run", "-f", str(wanted), "-i", str(site.inventory)]
+    command = [str(VENV_BIN / "orchestrator"), "run", "-f", str(wanted), "-i", str(site.inventory)]
     return subprocess.Popen(
         [*command, *words],
         env={**os.environ, "XDG_STATE_HOME": str(site.folder / state)},
@@ -46,7 +46,7 @@ def begin(site: Site, wanted: Path, *words: str, state: str = "state") -> subpro
     )
 
 
-def processes(site: Site, state: str = "state") -> tuple[Process, ...]:
+def run_processes(site: Site, state: str = "state") -> tuple[Process, ...]:
     """Return the local processes of the site's runs, except open ssh connections."""
     home = f"XDG_STATE_HOME={site.folder / state}\0".encode()
     matching = []
@@ -70,15 +70,15 @@ def _started(pid: int) -> int:
     return 0 if fields[0] == "Z" else int(fields[19])
 
 
-def end_all(found: Iterable[Process]) -> None:
+def kill_all(pids: Iterable[Process]) -> None:
     """Kill all processes of a killed run, as if its workstation had lost power."""
-    for process in found:
+    for process in pids:
         with suppress(ProcessLookupError):
             os.kill(process.pid, signal.SIGKILL)
 
 
 @dataclass(slots=True)
-class Cutter:
+class RunKiller:
     """Kills runs one after the other, and checks what each leaves behind.
 
     `cuts` describes each kill so far. `left` has the processes that outlived the last one.
@@ -101,7 +101,7 @@ class Cutter:
     def _cut(self, wanted: Path, lines: int) -> bool:
         """Start a run, and signal it after this many lines. Return False if it succeeded."""
         chosen_signal = self.chance.choice(SIGNALS)
-        run = begin(self.site, wanted, "--output", "json")
+        run = start_run(self.site, wanted, "--output", "json")
         text = self._read(run, lines)
         time.sleep(self.chance.uniform(0.0, 0.4))  # into what that line begins
         if run.poll() is None:
@@ -133,12 +133,12 @@ class Cutter:
 
     def _look(self, wanted: Path, number: signal.Signals) -> None:
         """Check that only SIGKILL leaves processes, and that the status shows no running work."""
-        self.left = processes(self.site)
+        self.left = run_processes(self.site)
         if number is not signal.SIGKILL:
             assert self.left == (), number
         # Without -i, `status` shows the stored state and does not contact the hosts.
-        command = [str(BIN / "orchestrator"), "status", "-f", str(wanted), "-o", "json"]
-        status = call(command, env=self.site.environment())
+        command = [str(VENV_BIN / "orchestrator"), "status", "-f", str(wanted), "-o", "json"]
+        status = run_command(command, env=self.site.environment())
         if status.code:  # killed before it knew anything
             assert "nothing is known about" in status.err, status.text
             return

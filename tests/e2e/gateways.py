@@ -6,7 +6,7 @@ from typing import Any
 
 import yaml
 
-from tests.e2e.site import Done, Site
+from tests.e2e.site import CommandResult, Site
 
 HOSTS = ("ceph-1", "ceph-2")
 PEM = "/etc/ceph/gateway.pem"
@@ -37,7 +37,7 @@ class TwoGateways:
         frontends = f"beast port={self.port} ssl_port=9443 ssl_certificate={PEM}"
         return {"rgwCommandFlags": {"rgw_frontends": frontends}}
 
-    def call(self, verb: str, *words: str, name: str = "objects", **gateway: Any) -> Done:
+    def call(self, verb: str, *words: str, name: str = "objects", **gateway: Any) -> CommandResult:
         """Call the orchestrator with another name of the store, or other fields of `gateway`."""
         documents = list(filter(None, yaml.safe_load_all(self.manifest.read_text())))
         store = next(document for document in documents if document["kind"] == "CephObjectStore")

@@ -28,7 +28,7 @@ def user_with_password(site: Site) -> Iterator[None]:
         site.ssh(HOST, f"userdel --force --remove {USER}")  # its connections stay for a while
 
 
-def address(site: Site, host: str = HOST) -> str:
+def host_address(site: Site, host: str = HOST) -> str:
     return str(yaml.safe_load(site.inventory.read_text())["all"]["hosts"][host]["ansible_host"])
 
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import yaml
 
-from tests.e2e.site import Done, Site, checked
+from tests.e2e.site import CommandResult, Site, assert_succeeded
 from tests.waiting import eventually
 
 WARNING = "MDS_CACHE_OVERSIZED"
@@ -13,7 +13,7 @@ WARNING = "MDS_CACHE_OVERSIZED"
 def change_beside_a_warning(site: Site, manifest: Path) -> None:
     """Check that a rank is added despite the warning, but removed only after it is muted."""
 
-    def ask(verb: str, active_count: int) -> Done:
+    def ask(verb: str, active_count: int) -> CommandResult:
         """Run `orchestrator VERB` with this number of active MDS in the manifest."""
         documents = [document for document in yaml.safe_load_all(manifest.read_text()) if document]
         (files,) = (document for document in documents if document["kind"] == "CephFilesystem")
@@ -29,12 +29,12 @@ def change_beside_a_warning(site: Site, manifest: Path) -> None:
     try:
         eventually(lambda: site.ceph("health")["checks"], good=lambda codes: WARNING in codes)
         assert "EPERM" in site.ssh("ceph-1", "ceph fs set files max_mds 2 2>&1 || true")
-        checked(ask("run", 2))
+        assert_succeeded(ask("run", 2))
         assert ranks() == [0, 1]
 
         assert f"not go from 2 to 1 active MDS while Ceph reports {WARNING}" in ask("plan", 1).out
         site.ssh("ceph-1", f"ceph health mute {WARNING} --sticky")
-        checked(ask("run", 1))
+        assert_succeeded(ask("run", 1))
         assert ranks() == [0]
     finally:
         site.ssh(

@@ -1,7 +1,8 @@
 """Sets up the two clusters of docs/mirroring.md, and reads their state of replication.
 
-`east` sends and `west` receives. `RECEIVING` and `SENDING` are their manifests. `SENDING_BACK` is
-for `west` after the switch. `Data(cluster)` reads and writes the mirrored image and directory.
+`east` sends and `west` receives. `RECEIVER_MANIFESTS` and `SENDER_MANIFESTS` are their manifests.
+`SEND_BACK_MANIFESTS` is for `west` after the switch. `MirroredData(cluster)` reads and writes the
+mirrored image and directory.
 """
 
 import json
@@ -13,28 +14,28 @@ from typing import Any
 
 from tests import guides
 from tests.applications.mirroring import (
-    DISK,
     FILESYSTEM,
+    IMAGE,
     NAMESPACE,
     POOL,
-    QUICK,
     SENDING_FILESYSTEM,
     SENDING_POOL,
-    Data,
+    SHORT_INTERVALS,
+    MirroredData,
     peer_token,
     set_client_options,
 )
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import Documents, SmallCluster
 from tests.waiting import eventually
 
-DAEMONS = guides.manifests("mirroring.md")[:2]
-RECEIVING = [*DAEMONS, POOL, NAMESPACE, FILESYSTEM]
-SENDING = [*DAEMONS, SENDING_POOL, NAMESPACE, SENDING_FILESYSTEM]
-SENDING_BACK = [*DAEMONS, POOL, NAMESPACE, deepcopy(SENDING_FILESYSTEM)]
-SENDING_BACK[-1]["spec"]["mirroring"]["peers"]["secretNames"] = ["east-projects"]
+MIRROR_DAEMONS = guides.manifests_in_page("mirroring.md")[:2]
+RECEIVER_MANIFESTS = [*MIRROR_DAEMONS, POOL, NAMESPACE, FILESYSTEM]
+SENDER_MANIFESTS = [*MIRROR_DAEMONS, SENDING_POOL, NAMESPACE, SENDING_FILESYSTEM]
+SEND_BACK_MANIFESTS = [*MIRROR_DAEMONS, POOL, NAMESPACE, deepcopy(SENDING_FILESYSTEM)]
+SEND_BACK_MANIFESTS[-1]["spec"]["mirroring"]["peers"]["secretNames"] = ["east-projects"]
 # The subjects of the two entries in `status.replication`.
-VMS, WORK = "pool vms", "directory /work of filesystem projects"
+POOL_SUBJECT, DIRECTORY_SUBJECT = "pool vms", "directory /work of filesystem projects"
 DELETED = (
     "CephRBDMirror/rbd-mirror",
     "CephFilesystemMirror/cephfs-mirror",
@@ -44,32 +45,36 @@ DELETED = (
 
 
 @contextmanager
-def mirrored(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
+def mirroring_set_up(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
     """Follow steps 1 to 3 of the guide, and yield the Secrets of the cluster `east`."""
     with ThreadPoolExecutor() as threads:
         list(threads.map(_turn_on, (east, west)))
         names = ("CephBlockPool/vms", "CephFilesystem/projects")
-        pool, filesystem = (peer_token(west, name, RECEIVING) for name in names)
+        pool, filesystem = (peer_token(west, name, RECEIVER_MANIFESTS) for name in names)
         secrets = {"west-vms": {"token": pool}, "west-projects": {"token": filesystem}}
         east.write_inventory(ceph_secrets=secrets)
-        Data(east).write_file("first", "one")
-        east.run(SENDING)
+        MirroredData(east).write_file("first", "one")
+        east.run(SENDER_MANIFESTS)
         yield secrets
         _remove(west, east)
 
 
 def _turn_on(cluster: SmallCluster) -> None:
-    set_client_options(cluster, QUICK)
-    cluster.run(RECEIVING)
+    set_client_options(cluster, SHORT_INTERVALS)
+    cluster.run(RECEIVER_MANIFESTS)
 
 
 def _remove(*clusters: SmallCluster) -> None:
     """Remove the mirrored resources. The filesystem that has a peer is removed first."""
     for cluster in clusters:
         cluster.write_inventory()
-        cluster.ssh(f"rbd mirror image disable --force {DISK}; rbd rm --no-progress {DISK} || true")
+        cluster.ssh(
+            f"rbd mirror image disable --force {IMAGE}; rbd rm --no-progress {IMAGE} || true"
+        )
     for cluster in clusters:
-        checked(cluster.orchestrator("delete", *DELETED, "CephFilesystem/projects", "--yes"))
+        assert_succeeded(
+            cluster.orchestrator("delete", *DELETED, "CephFilesystem/projects", "--yes")
+        )
         config_keys = cluster.ssh("ceph config-key ls")
         assert "intents/mirroring" not in config_keys
         assert "mirror/peer/" not in config_keys
@@ -77,18 +82,20 @@ def _remove(*clusters: SmallCluster) -> None:
 
 def send_the_directory_back(east: SmallCluster, west: SmallCluster) -> None:
     """Follow steps 3 to 5 of the planned switch."""
-    east.run([*DAEMONS, SENDING_POOL, NAMESPACE, FILESYSTEM])
-    Data(east).remove_snapshots()
-    token = peer_token(east, "CephFilesystem/projects", RECEIVING)
+    east.run([*MIRROR_DAEMONS, SENDING_POOL, NAMESPACE, FILESYSTEM])
+    MirroredData(east).remove_snapshots()
+    token = peer_token(east, "CephFilesystem/projects", RECEIVER_MANIFESTS)
     west.write_inventory(ceph_secrets={"east-projects": {"token": token}})
-    west.run(SENDING_BACK)
+    west.run(SEND_BACK_MANIFESTS)
 
 
-def status_when(cluster: SmallCluster, documents: Documents, words: dict[str, str]) -> Any:
+def wait_for_status(cluster: SmallCluster, documents: Documents, words: dict[str, str]) -> Any:
     """Wait until `HEALTH: MESSAGE` of each subject has these words, and return the status."""
 
     def status() -> Any:
-        printed = checked(cluster.orchestrator("status", "--output", "json", documents=documents))
+        printed = assert_succeeded(
+            cluster.orchestrator("status", "--output", "json", documents=documents)
+        )
         return json.loads(printed)["status"]
 
     def lines(seen: Any) -> dict[str, str]:
@@ -99,4 +106,4 @@ def status_when(cluster: SmallCluster, documents: Documents, words: dict[str, st
     def has_words(seen: Any) -> bool:
         return all(part in lines(seen).get(subject, "") for subject, part in words.items())
 
-    return eventually(status, 180, good=has_words, tell=lambda seen: str(lines(seen)), pause=5)
+    return eventually(status, 180, good=has_words, describe=lambda seen: str(lines(seen)), pause=5)

@@ -10,19 +10,19 @@ import yaml
 
 from lab import hosts
 from lab.settings import Lab
-from tests.e2e.site import Done, Site, checked
+from tests.e2e.site import CommandResult, Site, assert_succeeded
 from tests.waiting import eventually
 
-DISK = "/dev/disk/by-id/lab-disk-"
+LAB_DISK_PREFIX = "/dev/disk/by-id/lab-disk-"
 
 
-def ask(site: Site, command: str) -> Done:
+def run_orchestrator(site: Site, command: str) -> CommandResult:
     """Run `orchestrator COMMAND` with the site's manifest and inventory."""
     files = ["-f", str(site.manifest), "-i", str(site.inventory)]
     return site.cli(*command.split(), *files)
 
 
-def osds(site: Site) -> dict[int, dict[str, Any]]:
+def osd_dump_by_id(site: Site) -> dict[int, dict[str, Any]]:
     return {osd["osd"]: osd for osd in site.ceph("osd", "dump")["osds"]}
 
 
@@ -30,11 +30,13 @@ def osd_on(site: Site, host: str) -> int:
     return int(site.ceph("osd", "ls-tree", host)[0])
 
 
-def verdict(site: Site, host: str, letter: str) -> dict[str, Any]:
+def device_row(site: Site, host: str, letter: str) -> dict[str, Any]:
     """Return the row of `orchestrator devices` for the lab disk with this letter."""
-    listed = json.loads(checked(site.orchestrator("devices", "-o", "json")))["devices"]
+    listed = json.loads(assert_succeeded(site.orchestrator("devices", "-o", "json")))["devices"]
     return next(
-        device for device in listed if (device["host"], device["device"]) == (host, DISK + letter)
+        device
+        for device in listed
+        if (device["host"], device["device"]) == (host, LAB_DISK_PREFIX + letter)
     )
 
 
@@ -45,7 +47,7 @@ def wait_until_clean(site: Site) -> None:
     eventually(lambda: site.ceph("status")["pgmap"], 300, good=is_clean, pause=2)
 
 
-def set_pace(site, **pace):
+def set_move_annotations(site, **pace):
     """Replace the cluster's annotations with `ceph-orchestrator/move-KEY` for each keyword."""
     cluster, *others = yaml.safe_load_all(site.manifest.read_text())
     cluster["metadata"]["annotations"] = {
@@ -55,7 +57,7 @@ def set_pace(site, **pace):
 
 
 @contextmanager
-def sampled(ask_once, pause=1):
+def sampling(ask_once, pause=1):
     """Yield a list that grows by one answer after the other during the block."""
     answers, ended = [], threading.Event()
 
@@ -72,7 +74,7 @@ def sampled(ask_once, pause=1):
         work.result()
 
 
-def firmware(site, *names):
+def restarting_when_down(site, *names):
     """Return a context that restarts these hosts when they are down, as firmware would.
 
     A lab host is a container, which ends when it reboots. The context yields a growing list with
@@ -86,4 +88,4 @@ def firmware(site, *names):
             site.lab("start", name)
         return down
 
-    return sampled(start, 2)
+    return sampling(start, 2)

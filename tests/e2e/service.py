@@ -9,7 +9,7 @@ import yaml
 from lab import podman
 from lab.kubernetes.operator_image import PLATFORMS
 from lab.settings import Lab
-from tests.e2e.site import ROOT, Site, call, checked
+from tests.e2e.site import ROOT, Site, assert_succeeded, run_command
 
 HOME = "/var/lib/ceph-orchestrator"
 PROGRAM = "/opt/ceph-orchestrator"
@@ -23,14 +23,14 @@ def wheels(site: Site, host: str) -> Path:
     """
     folder = site.folder / "wheels"
     build = (sys.executable, "-m", "build", "--wheel", "--no-isolation", "--outdir")
-    checked(call([*build, str(folder / "own"), str(ROOT)]))
+    assert_succeeded(run_command([*build, str(folder / "own"), str(ROOT)]))
     (own,) = (folder / "own").glob("*.whl")
     code = "import sys; print('%d.%d' % sys.version_info[:2])"
     python = site.ssh(host, f"python3 -c {shlex.quote(code)}").strip()
     platforms = [word for name in PLATFORMS for word in ("--platform", name)]
     download = (sys.executable, "-m", "pip", "download", "--quiet", "--disable-pip-version-check")
     fitting = ("--only-binary=:all:", "--python-version", python, *platforms)
-    checked(call([*download, "--dest", str(folder), *fitting, str(own), "pip"]))
+    assert_succeeded(run_command([*download, "--dest", str(folder), *fitting, str(own), "pip"]))
     return folder
 
 
@@ -58,24 +58,24 @@ def configure(site: Site, host: str, manifest: Path) -> None:
     variables = {name: value for name, value in lab["vars"].items() if "ssh" not in name}
     variables = {name: value for name, value in variables.items() if "control" not in name}
     inventory = yaml.safe_dump({"all": {**lab, "vars": variables}})
-    write(site, host, "/etc/orchestrator/demo/inventory", inventory)
-    write(site, host, "/etc/orchestrator/demo/cluster.yaml", manifest.read_text())
+    replace_file(site, host, "/etc/orchestrator/demo/inventory", inventory)
+    replace_file(site, host, "/etc/orchestrator/demo/cluster.yaml", manifest.read_text())
     for name in ("id_ed25519", "known_hosts"):
-        write(site, host, f"{HOME}/.ssh/{name}", (site.folder / "ssh" / name).read_text())
+        replace_file(site, host, f"{HOME}/.ssh/{name}", (site.folder / "ssh" / name).read_text())
     site.ssh(host, f"chown -R ceph-orchestrator: {HOME} && chmod -R go= {HOME}")
 
 
-def write(site: Site, host: str, path: str, text: str) -> None:
+def replace_file(site: Site, host: str, path: str, text: str) -> None:
     """Replace a file in one step, as an editor does."""
     put = f"install -D -m 0644 /dev/stdin {path}.new && mv {path}.new {path}"
     site.ssh(host, f"printf %s {shlex.quote(text)} | {{ {put}; }}")
 
 
-def said(site: Site, host: str) -> str:
+def read_journal(site: Site, host: str) -> str:
     """Return the journal of the service."""
     return site.ssh(host, f"journalctl --unit={UNIT} --output=cat --no-pager")
 
 
-def state(site: Site, host: str, name: str) -> str:
+def unit_property(site: Site, host: str, name: str) -> str:
     """Return a property of the unit from `systemctl show`."""
     return site.ssh(host, f"systemctl show --property={name} --value {UNIT}").strip()

@@ -21,14 +21,14 @@ from tests.e2e import forking, runtime
 from tests.waiting import eventually
 
 ROOT = Path(__file__).resolve().parents[2]
-BIN = Path(sys.executable).parent
+VENV_BIN = Path(sys.executable).parent
 # The exit code of `orchestrator` if the plan is blocked.
-BLOCKED = 3
+EXIT_BLOCKED = 3
 LONGEST_COMMAND = 600.0
 
 
 @dataclass(frozen=True, slots=True)
-class Done:
+class CommandResult:
     """A finished command."""
 
     code: int
@@ -65,38 +65,38 @@ class Site:
     def lab(self, *words: str) -> str:
         """Run a command of `python -m lab`, such as `kill HOST`."""
         command = [sys.executable, "-m", "lab", "--dir", str(self.folder), *words]
-        return checked(call(command, cwd=ROOT))
+        return assert_succeeded(run_command(command, cwd=ROOT))
 
     def ssh(self, host: str, *words: str) -> str:
         """Run a command on a host. This is like `python -m lab ssh`, but faster."""
         login = self._login(host)
         if runtime.PODMAN:
             return runtime.in_packages_terms(
-                lambda text: checked(call([*login, text])), " ".join(words)
+                lambda text: assert_succeeded(run_command([*login, text])), " ".join(words)
             )
-        return checked(call([*login, *words]))
+        return assert_succeeded(run_command([*login, *words]))
 
     def _login(self, host: str) -> list[str]:
         lab = Lab.at(self.folder)
         names = (line.split()[0].split(",") for line in known_hosts(lab).read_text().splitlines())
         return ssh_command(lab, dict(names)[host])
 
-    def through(self, host: str, *words: str) -> Done:
+    def cli_through_host(self, host: str, *words: str) -> CommandResult:
         """Call `audit` or `what-if` with one host, and no inventory."""
         _, *options, login = self._login(host)
         return self.cli(*words, login, f"--ssh-common-args={shlex.join(options)}")
 
-    def orchestrator(self, verb: str, *words: str, manifest: Path | None = None) -> Done:
+    def orchestrator(self, verb: str, *words: str, manifest: Path | None = None) -> CommandResult:
         """Run `orchestrator VERB` with the site's manifest and inventory. It may fail."""
         files = ["-f", str(manifest or self.manifest), "-i", str(self.inventory)]
         return self.cli(verb, *files, *words)
 
-    def cli(self, *words: str) -> Done:
+    def cli(self, *words: str) -> CommandResult:
         """Run `orchestrator` with exactly these arguments. It may fail."""
-        command = [str(BIN / "orchestrator"), *words]
-        return call(command, env=self.environment(), seconds=self.longest_command)
+        command = [str(VENV_BIN / "orchestrator"), *words]
+        return run_command(command, env=self.environment(), seconds=self.longest_command)
 
-    def settled_plan(self, *words: str, manifest: Path | None = None) -> Done:
+    def plan_when_unblocked(self, *words: str, manifest: Path | None = None) -> CommandResult:
         """Repeat `plan` until it is not blocked, and return the result.
 
         For example, a mgr that is still starting blocks the plan.
@@ -104,8 +104,8 @@ class Site:
         return eventually(
             lambda: self.orchestrator("plan", *words, manifest=manifest),
             300,
-            good=lambda done: done.code != BLOCKED,
-            tell=lambda done: done.text,
+            good=lambda done: done.code != EXIT_BLOCKED,
+            describe=lambda done: done.text,
             pause=2,
         )
 
@@ -115,26 +115,26 @@ class Site:
     def ceph(self, *words: str) -> Any:
         return json.loads(self.ssh("ceph-1", "ceph", *words, "--format", "json"))
 
-    def healthy(self, seconds: float = 120.0) -> dict[str, Any]:
+    def wait_until_healthy(self, seconds: float = 120.0) -> dict[str, Any]:
         """Wait for HEALTH_OK and return `ceph status`. On timeout, fail with the last health."""
         return eventually(
             lambda: self.ceph("status"),
             seconds,
             good=lambda status: status["health"]["status"] == "HEALTH_OK",
-            tell=lambda status: json.dumps(status["health"], indent=2),
+            describe=lambda status: json.dumps(status["health"], indent=2),
             pause=2,
         )
 
-    def assert_sound(self) -> None:
+    def assert_healthy_and_converged(self) -> None:
         """Check that Ceph becomes healthy and that the plan is empty."""
-        self.healthy()
-        checked(self.settled_plan())
+        self.wait_until_healthy()
+        assert_succeeded(self.plan_when_unblocked())
 
     def runs(self) -> list[str]:
         """Return the names of all playbook runs so far, oldest first."""
         return sorted(path.name for path in (self.home / "runs").iterdir())
 
-    def changed_manifest(self, name: str, **spec: Any) -> Path:
+    def write_manifest_with(self, name: str, **spec: Any) -> Path:
         """Write a copy of the site's manifest with other spec values, and return its path."""
         document = yaml.safe_load(self.manifest.read_text())
         document["spec"].update(spec)
@@ -142,42 +142,42 @@ class Site:
         path.write_text(yaml.safe_dump(document))
         return path
 
-    def playbook(self, name: str, *words: str) -> Done:
+    def playbook(self, name: str, *words: str) -> CommandResult:
         return self.ansible("ansible-playbook", *words, f"playbooks/{name}")
 
-    def ansible(self, program: str, *words: str) -> Done:
-        command = [str(BIN / program), "-i", str(self.inventory), *words]
+    def ansible(self, program: str, *words: str) -> CommandResult:
+        command = [str(VENV_BIN / program), "-i", str(self.inventory), *words]
         environment = {
             **os.environ,
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "ANSIBLE_NOCOLOR": "1",
-            "PATH": f"{BIN}:{os.environ['PATH']}",
+            "PATH": f"{VENV_BIN}:{os.environ['PATH']}",
         }
-        return call(command, env=environment, cwd=ROOT)
+        return run_command(command, env=environment, cwd=ROOT)
 
 
-def lab_of(name: str, *, ceph: str) -> Site:
+def site_of_lab(name: str, *, ceph: str) -> Site:
     """Return the site for the lab of this name, without creating the lab."""
-    folder = lab_folders.of(name)
+    folder = lab_folders.folder_for(name)
     return Site(folder=folder, ceph_major=ceph, manifest=ROOT / "examples" / "cluster.yaml")
 
 
 @contextmanager
-def thrown_away(name: str, *up: str, ceph: str = "20") -> Iterator[Site]:
+def temporary_lab(name: str, *up_options: str, ceph: str = "20") -> Iterator[Site]:
     """Create a temporary lab, and remove it after the block.
 
     An old lab with the same name is removed first.
     """
-    site = lab_of(name, ceph=ceph)
+    site = site_of_lab(name, ceph=ceph)
     if os.environ.get("LAB_KEEP"):
         if not site.inventory.exists():
-            site.lab("up", "--ceph", ceph, *up)
+            site.lab("up", "--ceph", ceph, *up_options)
         yield site
         return
     if site.folder.exists():  # else `lab up` removes what may be left
         remove(site)
     try:
-        site.lab("up", "--ceph", ceph, *up)
+        site.lab("up", "--ceph", ceph, *up_options)
         yield site
     finally:
         remove(site)
@@ -188,15 +188,15 @@ def remove(site: Site) -> None:
     shutil.rmtree(site.folder, ignore_errors=True)
 
 
-def call(
+def run_command(
     command: list[str],
     *,
     env: dict[str, str] | None = None,
     cwd: Path | None = None,
     seconds: float = LONGEST_COMMAND,
-) -> Done:
-    if command[0] == str(BIN / "orchestrator"):
-        return Done(*forking.run(command, env or os.environ, cwd or Path.cwd(), seconds))
+) -> CommandResult:
+    if command[0] == str(VENV_BIN / "orchestrator"):
+        return CommandResult(*forking.run(command, env or os.environ, cwd or Path.cwd(), seconds))
     done = subprocess.run(
         command,
         check=False,
@@ -208,10 +208,10 @@ def call(
         stdin=subprocess.DEVNULL,
         timeout=seconds,
     )
-    return Done(done.returncode, done.stdout, done.stderr)
+    return CommandResult(done.returncode, done.stdout, done.stderr)
 
 
-def checked(done: Done) -> str:
+def assert_succeeded(done: CommandResult) -> str:
     """Fail unless the command has succeeded, and return its stdout."""
     assert done.code == 0, done.text
     return done.out

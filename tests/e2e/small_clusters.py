@@ -2,8 +2,9 @@
 
 The tests in tests/e2e/small/ share them. With LAB_KEEP=1 they stay up for the next pytest run.
 
-A `Site` is the lab of test hosts. `Done` is a finished command: its exit `code`, `out`, `err`, and
-both as `text`. `checked` asserts that a command has succeeded, and returns its stdout.
+A `Site` is the lab of test hosts. `CommandResult` is a finished command: its exit `code`, `out`,
+`err`, and both as `text`. `assert_succeeded` asserts that a command has succeeded, and returns its
+stdout.
 """
 
 import json
@@ -16,8 +17,8 @@ from typing import Any
 import yaml
 
 from tests import guides
-from tests.e2e.site import BIN, Done, Site, call, checked
-from tests.laws.cases import patched
+from tests.e2e.site import VENV_BIN, CommandResult, Site, assert_succeeded, run_command
+from tests.laws.cases import merge_patched
 from tests.waiting import eventually
 
 HOSTS = {"east": "ceph-1", "west": "ceph-2"}
@@ -84,29 +85,31 @@ class SmallCluster:
         }
         for document in documents:
             if document["kind"] == "CephCluster":
-                cluster["spec"] = patched(spec, document["spec"])
+                cluster["spec"] = merge_patched(spec, document["spec"])
         others = [document for document in documents if document["kind"] != "CephCluster"]
         self.folder.mkdir(exist_ok=True)
         path = self.folder / "cluster.yaml"
         path.write_text(yaml.safe_dump_all([cluster, *guides.with_single_copies(others)]))
         return path
 
-    def orchestrator(self, verb: str, *words: str, documents: Documents = ()) -> Done:
+    def orchestrator(self, verb: str, *words: str, documents: Documents = ()) -> CommandResult:
         """Run a command with a manifest of the CephCluster and these documents. It may fail."""
         files = ["-f", str(self.write_manifest(documents)), "-i", str(self.inventory)]
         environment = {**os.environ, "XDG_STATE_HOME": str(self.state)}
-        return call([str(BIN / "orchestrator"), *verb.split(), *files, *words], env=environment)
+        return run_command(
+            [str(VENV_BIN / "orchestrator"), *verb.split(), *files, *words], env=environment
+        )
 
     def run(self, documents: Documents = ()) -> str:
         """Run the orchestrator, which must succeed. Return what it has printed."""
         done = self.orchestrator("run", "--output", "plain", documents=documents)
-        checked(done)
+        assert_succeeded(done)
         return done.text
 
-    def assert_sound(self) -> None:
+    def assert_healthy_and_converged(self) -> None:
         """Wait for HEALTH_OK, and check that the plan has nothing to do."""
         eventually(lambda: self.ceph("health"), good=lambda health: health["status"] == "HEALTH_OK")
-        checked(self.orchestrator("plan"))
+        assert_succeeded(self.orchestrator("plan"))
 
     def ssh(self, *words: str) -> str:
         return self.site.ssh(self.host, *words)
@@ -115,7 +118,7 @@ class SmallCluster:
         return json.loads(self.ssh("ceph", *words, "--format", "json"))
 
 
-def built(site: Site, name: str) -> SmallCluster:
+def get_or_create(site: Site, name: str) -> SmallCluster:
     """Return the cluster of this name. Create it first, unless an earlier run has done so."""
     cluster = SmallCluster(site, name)
     cluster.write_inventory()

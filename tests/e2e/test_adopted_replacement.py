@@ -1,9 +1,9 @@
 """An adopted, encrypted OSD on an admin's volumes and partition is replaced on the same devices.
 
-`volumes.guest` yields a lab of one VM, and `clusters` builds a cluster there without the
-orchestrator. `osds` returns the entries of `ceph osd dump` by id, and `volumes.kinds` the `lsblk`
-types of a device and of those on it. `checked` asserts that a command has succeeded, and returns
-its stdout. Exit code 3 means that the command is blocked.
+`volumes.temporary_vm` yields a lab of one VM, and `clusters` builds a cluster there without the
+orchestrator. `osd_dump_by_id` returns the entries of `ceph osd dump` by id, and
+`volumes.device_types` the `lsblk` types of a device and of those on it. `assert_succeeded` asserts
+that a command has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
 """
 
 from collections.abc import Iterator
@@ -13,8 +13,8 @@ import pytest
 
 from tests.e2e import volumes
 from tests.e2e.foreign import clusters
-from tests.e2e.retirement import osds
-from tests.e2e.site import Site, checked
+from tests.e2e.retirement import osd_dump_by_id
+from tests.e2e.site import Site, assert_succeeded
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(2400)]
@@ -26,13 +26,13 @@ DATABASE = "/dev/db-vg/osd-db-1"
 def host() -> Iterator[Site]:
     """Yield an adopted cluster with a raw osd.0, and osd.1 on the admin's volumes."""
     # ceph-volume 20 cannot make an OSD with a partition, so such OSDs come from older releases.
-    with volumes.guest("adopted-replacement", "--disks", "3", ceph="18") as lab:
-        clusters.first_host(lab, "conf_by_hand", "raw_osd")
-        clusters.build(lab, "ceph-1", "own_volumes_osd")
-        eventually(lambda: volumes.up(lab) == [0, 1], 300, pause=5)
-        checked(clusters.adopt(lab, lab.folder / "adopted", "--take-options"))
+    with volumes.temporary_vm("adopted-replacement", "--disks", "3", ceph="18") as lab:
+        clusters.build_first_host(lab, "conf_by_hand", "raw_osd")
+        clusters.run_build_step(lab, "ceph-1", "own_volumes_osd")
+        eventually(lambda: volumes.up_osd_ids(lab) == [0, 1], 300, pause=5)
+        assert_succeeded(clusters.run_adopt(lab, lab.folder / "adopted", "--take-options"))
         site = replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
-        checked(site.orchestrator("run"))
+        assert_succeeded(site.orchestrator("run"))
         yield site
 
 
@@ -49,22 +49,22 @@ def test_nothing_begins_if_the_manifest_names_the_device_below_the_volume(host):
     done = replace_osd(host, manifest)
     assert done.code == 3, done.text
     assert f"Name {DATABASE} as metadataDevice" in done.text
-    assert osds(host)[1]["in"]
+    assert osd_dump_by_id(host)[1]["in"]
 
 
 def test_the_new_osd_gets_the_same_devices_and_the_old_one_no_longer_starts_at_boot(host):
-    old = osds(host)[1]["uuid"]
+    old = osd_dump_by_id(host)[1]["uuid"]
     boot_units = "ls /etc/systemd/system/multi-user.target.wants"
     assert old in host.ssh("ceph-1", boot_units)
     host.ssh("ceph-1", f"echo kept | rados --pool {clusters.POOL} put proof -")
 
-    checked(replace_osd(host, host.manifest))
+    assert_succeeded(replace_osd(host, host.manifest))
 
-    new = osds(host)[1]
+    new = osd_dump_by_id(host)[1]
     assert (new["up"], new["uuid"] != old) == (1, True)
     assert old not in host.ssh("ceph-1", boot_units)
     for volume in ("/dev/data-vg/data-lv1", DATABASE):
-        assert volumes.kinds(host, volume) == ["lvm", "crypt"]
+        assert volumes.device_types(host, volume) == ["lvm", "crypt"]
     wal = host.ssh("ceph-1", "lsblk --inverse -no TYPE /var/lib/ceph/osd/ceph-1/block.wal")
     assert set(wal.split()) == {"crypt", "lvm", "part", "disk"}
     assert host.ssh("ceph-1", f"rados --pool {clusters.POOL} get proof -").strip() == "kept"

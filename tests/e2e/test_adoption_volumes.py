@@ -1,9 +1,9 @@
 """A cluster made by hand, with an OSD on LVM, is adopted and given back as the guide says.
 
 `clusters` builds the cluster without the orchestrator, and lists its configuration files and
-processes. `guide` runs the commands of docs/from-ceph-ansible.md. `clusters.osds_return` waits
-after its block until every OSD has started again. `witness.writing` lets a client write during its
-block, and fails if an acknowledged write is lost.
+processes. `guide` runs the commands of docs/from-ceph-ansible.md. `clusters.expecting_osd_restarts`
+waits after its block until every OSD has started again. `witness.verified_writes` lets a client
+write during its block, and fails if an acknowledged write is lost.
 """
 
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ import yaml
 
 from tests.applications import witness
 from tests.e2e.foreign import clusters, guide
-from tests.e2e.site import Site, thrown_away
+from tests.e2e.site import Site, temporary_lab
 
 pytestmark = pytest.mark.long
 
@@ -23,26 +23,26 @@ pytestmark = pytest.mark.long
 @pytest.fixture(scope="module")
 def host() -> Iterator[Site]:
     """Yield a lab with a cluster on one VM. Its manifest is the file that `adopt` will write."""
-    with thrown_away("adoption-lvm", "--own-kernel", "--hosts", "1", ceph="18") as lab:
-        clusters.first_host(lab, "conf_by_hand", "lvm_osd")
+    with temporary_lab("adoption-lvm", "--own-kernel", "--hosts", "1", ceph="18") as lab:
+        clusters.build_first_host(lab, "conf_by_hand", "lvm_osd")
         yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
 
 
 @pytest.mark.timeout(1800)
 def test_an_osd_on_lvm_starts_after_the_adoption_and_after_the_release(host: Site) -> None:
-    files, processes = clusters.files(host), clusters.processes(host)
+    files, processes = clusters.list_ceph_files(host), clusters.list_ceph_processes(host)
     crush = host.ceph("osd", "crush", "dump")
-    with witness.writing(partial(host.ssh, "ceph-1"), clusters.POOL):
+    with witness.verified_writes(partial(host.ssh, "ceph-1"), clusters.POOL):
         guide.adopt(host)
     (node,) = next(yaml.safe_load_all(host.manifest.read_text()))["spec"]["storage"]["nodes"]
     assert [device["name"] for device in node["devices"]] == ["/dev/disk/by-id/lab-disk-a"]
-    assert clusters.processes(host) == processes
+    assert clusters.list_ceph_processes(host) == processes
 
-    with clusters.osds_return(host):
+    with clusters.expecting_osd_restarts(host):
         clusters.reboot(host, "ceph-1")
-    with witness.writing(partial(host.ssh, "ceph-1"), clusters.POOL):
+    with witness.verified_writes(partial(host.ssh, "ceph-1"), clusters.POOL):
         guide.release(host)
-    with clusters.osds_return(host):
+    with clusters.expecting_osd_restarts(host):
         clusters.reboot(host, "ceph-1")
-    assert clusters.files(host) == files
+    assert clusters.list_ceph_files(host) == files
     assert host.ceph("osd", "crush", "dump") == crush

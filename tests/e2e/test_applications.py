@@ -2,11 +2,11 @@
 
 The tests follow each other, and the last one deletes all resources.
 
-`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
-its cluster. `use` has the clients and the manifests of the resources. `use.leftovers` lists what
-Ceph still has of these resources. `checked` asserts that a command has succeeded, and returns its
-stdout. The orchestrator exits with 1 if it has failed, 2 for invalid or unconfirmed input, and 3 if
-it is blocked.
+`site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
+created its cluster. `use` has the clients and the manifests of the resources.
+`use.leftovers_in_ceph` lists what Ceph still has of these resources. `assert_succeeded` asserts
+that a command has succeeded, and returns its stdout. The orchestrator exits with 1 if it has
+failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
 """
 
 import json
@@ -19,10 +19,10 @@ import pytest
 from tests.applications import use
 from tests.e2e import mds_ranks
 from tests.e2e.gateways import PEM, TwoGateways
-from tests.e2e.site import Site, checked
+from tests.e2e.site import Site, assert_succeeded
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.usefixtures("built", "manifest")
+pytestmark = pytest.mark.usefixtures("initial_run", "manifest")
 
 PAIRS = """\
 ---
@@ -54,24 +54,24 @@ PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
 def manifest(site: Site) -> Path:
     """Write a manifest with the cluster and all resources, apply it, and return its path."""
     path = site.folder / "applications.yaml"
-    path.write_text(site.manifest.read_text() + use.RESOURCES.read_text() + PAIRS)
+    path.write_text(site.manifest.read_text() + use.RESOURCES_FILE.read_text() + PAIRS)
     done = site.orchestrator("run", "--output", "plain", "--timeout", "300", manifest=path)
-    checked(done)
+    assert_succeeded(done)
     path.with_suffix(".out").write_text(done.text)
     return path
 
 
 @pytest.fixture(scope="module")
-def s3(site: Site, manifest: Path) -> use.S3:
+def s3(site: Site, manifest: Path) -> use.S3Client:
     """Return an S3 client with the keys of the user alice."""
     user = json.loads(credentials(site, manifest, "CephObjectStoreUser/alice", "json"))
     keys = {"AWS_ACCESS_KEY_ID": user["access_key"], "AWS_SECRET_ACCESS_KEY": user["secret_key"]}
-    return use.S3(user["endpoint"], keys)
+    return use.S3Client(user["endpoint"], keys)
 
 
 def credentials(site: Site, manifest: Path, name: str, form: str) -> str:
     """Return what `orchestrator credentials` prints for a resource, in this output format."""
-    return checked(site.orchestrator("credentials", name, "-o", form, manifest=manifest))
+    return assert_succeeded(site.orchestrator("credentials", name, "-o", form, manifest=manifest))
 
 
 def test_ceph_has_the_settings_and_a_second_run_has_nothing_to_do(
@@ -85,7 +85,7 @@ def test_ceph_has_the_settings_and_a_second_run_has_nothing_to_do(
 
 
 def test_adopt_describes_what_was_made_here(site: Site, tmp_path: Path) -> None:
-    checked(site.cli("adopt", "-i", str(site.inventory), "-o", str(tmp_path)))
+    assert_succeeded(site.cli("adopt", "-i", str(site.inventory), "-o", str(tmp_path)))
     written, notes = ((tmp_path / name).read_text() for name in ("cluster.yaml", "NOTES.md"))
     assert {"kind: CephFilesystem", "kind: CephObjectStore"} < set(written.splitlines()), notes
     assert "adopted-daemons" not in written
@@ -98,7 +98,7 @@ def test_a_client_stores_an_image_and_is_refused_elsewhere(site: Site) -> None:
 
 
 def test_credentials_work_and_keys_are_left_nowhere_else(
-    site: Site, manifest: Path, s3: use.S3
+    site: Site, manifest: Path, s3: use.S3Client
 ) -> None:
     fsid = site.ssh("ceph-1", "ceph fsid")
     text, variables = (
@@ -126,7 +126,7 @@ def test_the_active_count_changes_beside_a_warning_of_an_mds(site: Site, manifes
     mds_ranks.change_beside_a_warning(site, manifest)
 
 
-def test_a_client_stores_objects(s3: use.S3) -> None:
+def test_a_client_stores_objects(s3: use.S3Client) -> None:
     with s3.writing():
         s3.read_again()
 
@@ -135,7 +135,7 @@ def test_a_client_stores_objects(s3: use.S3) -> None:
 def gateways(site: Site, manifest: Path) -> TwoGateways:
     """Give the store two gateways. Keywords of their `call` change fields of `spec.gateway`."""
     gateways = TwoGateways(site, manifest, port=8000)
-    checked(gateways.call("run"))
+    assert_succeeded(gateways.call("run"))
     return gateways
 
 
@@ -159,7 +159,7 @@ def test_a_broken_certificate_stops_one_gateway_until_the_edit_is_undone(
     assert "rgw.objects.a runs and does not serve" in status.out
 
     untouched = gateways.processes()[1]
-    checked(gateways.call("run"))
+    assert_succeeded(gateways.call("run"))
     assert (gateways.serving(), gateways.processes()[1]) == (["ceph-1", "ceph-2"], untouched)
     gateways.on_both(f"rm {PEM}")
 
@@ -185,12 +185,14 @@ def test_gateways_wait_for_their_certificate_and_are_repaired_together(
     planned = gateways.call("plan", **gateways.with_tls).out
     restarts = [line.split()[1] for line in planned.splitlines() if line.startswith("  restart")]
     assert restarts == ["rgw.objects.a", "rgw.objects.b"]
-    checked(gateways.call("run", **gateways.with_tls, rgwConfig={"rgw_max_put_size": "4096"}))
+    assert_succeeded(
+        gateways.call("run", **gateways.with_tls, rgwConfig={"rgw_max_put_size": "4096"})
+    )
     assert gateways.serving(tls=True) == ["ceph-1", "ceph-2"]
 
     gateways.on_both(f"rm {PEM}; systemctl restart ceph-radosgw.target")
     assert gateways.call("plan").out.count("runs and does not serve") == 2
-    checked(gateways.call("run"))
+    assert_succeeded(gateways.call("run"))
     assert gateways.serving() == ["ceph-1", "ceph-2"]
     assert "rgw_max_put_size" not in gateways.site.ssh("ceph-1", "cat /etc/ceph/ceph.conf")
 
@@ -264,7 +266,7 @@ def test_what_others_made_is_changed_only_with_consent(site: Site, manifest: Pat
 
     consent = "{ceph-orchestrator/take-over: yes-change-its-settings}"
     path.write_text(manifest.read_text() + THEIRS.replace("{}", consent))
-    checked(site.orchestrator("run", manifest=path))
+    assert_succeeded(site.orchestrator("run", manifest=path))
     assert settings() == (2, "allow r", "New")
     site.ssh(
         "ceph-1",
@@ -274,32 +276,32 @@ def test_what_others_made_is_changed_only_with_consent(site: Site, manifest: Pat
 
 
 def test_what_left_the_manifest_stays_and_is_not_deleted_while_it_has_data(site: Site) -> None:
-    planned = checked(site.orchestrator("plan"))
+    planned = assert_succeeded(site.orchestrator("plan"))
     offered = planned.partition("`orchestrator delete ")[2].partition("`")[0].split()
     assert [name for name in NAMES if name not in offered] == []
     needed = site.orchestrator("delete", "CephFilesystem/files", "--yes")
     assert (needed.code, f"is needed by {GROUP}" in needed.out) == (3, True)
 
     site.ssh("ceph-1", "rbd create pairs/disk -s 1M && ceph fs subvolume create files home team-a")
-    before = use.leftovers(partial(site.ssh, "ceph-1"))
+    before = use.leftovers_in_ceph(partial(site.ssh, "ceph-1"))
     blocked = site.orchestrator("delete", *NAMES, "--yes")
     assert blocked.code == 3
     assert "it is not empty: 1 image (disk)" in blocked.out
     assert "1 image in namespace blue (disk)" in blocked.out
     assert "1 subvolume in group team-a (home)" in blocked.out
     assert "it is not empty: buckets: [photos]" in blocked.out
-    assert use.leftovers(partial(site.ssh, "ceph-1")) == before != []
+    assert use.leftovers_in_ceph(partial(site.ssh, "ceph-1")) == before != []
 
 
-def test_everything_is_deleted_once_it_is_empty(site: Site, s3: use.S3) -> None:
+def test_everything_is_deleted_once_it_is_empty(site: Site, s3: use.S3Client) -> None:
     s3.delete_bucket()
     site.ssh("ceph-1", "rbd rm pairs/disk && rbd rm images/blue/disk")
     site.ssh("ceph-1", "ceph fs subvolume rm files home team-a")
-    checked(site.orchestrator("delete", *NAMES, "--yes"))
+    assert_succeeded(site.orchestrator("delete", *NAMES, "--yes"))
 
-    assert use.leftovers(partial(site.ssh, "ceph-1")) == []
+    assert use.leftovers_in_ceph(partial(site.ssh, "ceph-1")) == []
     files = "cat /etc/ceph/ceph.conf; ls /etc/ceph/* /var/lib/ceph/radosgw; systemctl list-units"
     for host in ("ceph-1", "ceph-2", "ceph-3"):
         listing = site.ssh(host, files)
         assert [name for name in (GATEWAY, KEYRING, "ceph-mds@files") if name in listing] == []
-    assert "orchestrator delete" not in checked(site.orchestrator("plan"))
+    assert "orchestrator delete" not in assert_succeeded(site.orchestrator("plan"))

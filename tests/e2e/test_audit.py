@@ -12,8 +12,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.d
     DumpedCrush,
 )
 
-from tests.e2e.retirement import ask, wait_until_clean
-from tests.e2e.site import ROOT, checked, thrown_away
+from tests.e2e.retirement import run_orchestrator, wait_until_clean
+from tests.e2e.site import ROOT, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -37,9 +37,9 @@ RISKS = {
 
 @pytest.fixture(scope="module")
 def site():
-    with thrown_away("audit") as lab:
+    with temporary_lab("audit") as lab:
         found = replace(lab, manifest=ROOT / "examples" / "demo.yaml")
-        checked(found.orchestrator("run"))
+        assert_succeeded(found.orchestrator("run"))
         found.lab("try")
         yield found
 
@@ -51,7 +51,7 @@ def findings(done):
 
 def risks(site):
     """The first host keeps its mon, and so the admin's key."""
-    found = findings(site.through("ceph-1", "audit", "-o", "json"))
+    found = findings(site.cli_through_host("ceph-1", "audit", "-o", "json"))
     return {code: one for code, one in found.items() if one["severity"] != "hint"}
 
 
@@ -68,21 +68,21 @@ def test_the_demo_has_only_hints_from_each_source(site, tmp_path):
     saved.write_bytes(gzip.compress(report.encode("utf-16")))
     for done in (
         site.cli("audit", str(saved), "-o", "json"),
-        site.through("ceph-2", "audit", "-o", "json"),
+        site.cli_through_host("ceph-2", "audit", "-o", "json"),
         site.cli("audit", "-i", str(site.inventory), "-o", "json"),
-        ask(site, "audit -o json"),
+        run_orchestrator(site, "audit -o json"),
     ):
         assert (done.code, list(findings(done))) == (0, ["NoSpareFailureDomain"]), done.text
 
 
 def test_the_status_and_what_if_agree_on_the_demo(site):
     metrics = site.folder / "audit.prom"
-    checked(site.orchestrator("run", "--metrics-file", str(metrics)))
+    assert_succeeded(site.orchestrator("run", "--metrics-file", str(metrics)))
     assert 'name="demo",code="NoSpareFailureDomain"} 1\n' in metrics.read_text()
-    status = checked(ask(site, "status"))
+    status = assert_succeeded(run_orchestrator(site, "status"))
     assert re.search(r"survives +the loss of any one host *$", status, re.MULTILINE), status
-    checked(ask(site, "what-if"))
-    checked(site.through("ceph-1", "what-if"))
+    assert_succeeded(run_orchestrator(site, "what-if"))
+    assert_succeeded(site.cli_through_host("ceph-1", "what-if"))
     both = site.cli("what-if", "-i", str(site.inventory), "--lose", "ceph-2,ceph-3")
     assert (both.code, "NO QUORUM" in both.out) == (3, True), both.text
 
@@ -110,10 +110,10 @@ def test_a_single_mon_and_a_single_gateway_are_cured_in_the_manifest(site):
         next(one for one in objects if section in one["spec"])["spec"][section][field] = 1
         single = site.folder / "single.yaml"
         single.write_text(yaml.safe_dump_all(objects))
-        checked(site.orchestrator("run", manifest=single))
+        assert_succeeded(site.orchestrator("run", manifest=single))
         found = eventually(lambda: risks(site), good=lambda found, code=code: code in found)
         assert f"{section}.{field}" in found[code]["field"]
-    checked(site.orchestrator("run"))
+    assert_succeeded(site.orchestrator("run"))
     eventually(lambda: risks(site), good=lambda found: not found)
 
 

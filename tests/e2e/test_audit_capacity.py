@@ -23,13 +23,13 @@ OPTIONS = (
 
 @pytest.fixture(scope="module")
 def cluster():
-    with wide_cluster.made("capacity", *OPTIONS, hosts=3, osds_per_host=1) as found:
+    with wide_cluster.temporary_cluster("capacity", *OPTIONS, hosts=3, osds_per_host=1) as found:
         found.run("ceph osd unset noout")
         yield found
 
 
 def findings(cluster):
-    done = cluster.site.through(wide_cluster.HOST, "audit", "-o", "json")
+    done = cluster.site.cli_through_host(wide_cluster.HOST, "audit", "-o", "json")
     assert done.code in {0, 3, 4}, done.text
     return {one["code"]: one for one in json.loads(done.out)["findings"]}
 

@@ -23,7 +23,7 @@ OPTIONS = (
 
 @pytest.fixture(scope="module")
 def cluster():
-    with wide_cluster.made("remedies", *OPTIONS, hosts=4, osds_per_host=1) as made:
+    with wide_cluster.temporary_cluster("remedies", *OPTIONS, hosts=4, osds_per_host=1) as made:
         made.run("ceph osd unset noout")
         yield made
 
@@ -37,7 +37,7 @@ def pool(cluster):
 
 
 def audit(cluster):
-    done = cluster.site.through(wide_cluster.HOST, "audit", "-o", "json")
+    done = cluster.site.cli_through_host(wide_cluster.HOST, "audit", "-o", "json")
     assert done.code in {0, 3, 4}, done.text
     return {finding["code"]: finding for finding in json.loads(done.out)["findings"][::-1]}
 

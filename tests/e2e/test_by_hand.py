@@ -3,9 +3,10 @@
 The playbook runs from the built collection, with the oldest supported ansible-core. The
 orchestrator runs from this clone.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. `served` waits for the URL of a mgr module,
-and `answer` fetches a URL. `checked` asserts that a command has succeeded, and returns its stdout.
-`plan` exits with 0 if there is nothing to do, and with 10 if changes are pending.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. `wait_for_mgr_service_url` waits for the
+URL of a mgr module, and `wait_for_response` fetches a URL. `assert_succeeded` asserts that a
+command has succeeded, and returns its stdout. `plan` exits with 0 if there is nothing to do, and
+with 10 if changes are pending.
 """
 
 import json
@@ -14,9 +15,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.e2e.site import ROOT, Site, checked, thrown_away
-from tests.e2e.web import answer, served
-from tests.packaging.conftest import BIN, Environment, call, environment
+from tests.e2e.site import ROOT, Site, assert_succeeded, temporary_lab
+from tests.e2e.web import wait_for_mgr_service_url, wait_for_response
+from tests.packaging.conftest import VENV_BIN, Environment, create_environment, run_command
 from tests.packaging.test_floors import FLOORS
 from tests.waiting import eventually
 
@@ -26,7 +27,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture(scope="module")
 def lone() -> Iterator[Site]:
     """Yield a lab with one host and two disks."""
-    with thrown_away("lone", "--hosts", "1") as site:
+    with temporary_lab("lone", "--hosts", "1") as site:
         yield site
 
 
@@ -37,7 +38,9 @@ class Alone:
         self._core = core
         self._inventory = site.inventory
         install = ("collection", "install", "--offline", "-p", core.home / "collections")
-        call(BIN / "ansible-galaxy", "collection", "build", "--output-path", core.home, cwd=ROOT)
+        run_command(
+            VENV_BIN / "ansible-galaxy", "collection", "build", "--output-path", core.home, cwd=ROOT
+        )
         (artifact,) = core.home.glob("*.tar.gz")
         core.run("ansible-galaxy", *install, artifact)
 
@@ -54,7 +57,7 @@ class Alone:
 @pytest.fixture(scope="module")
 def alone(lone: Site, tmp_path_factory: pytest.TempPathFactory) -> Alone:
     """Install the collection beside the oldest supported ansible-core."""
-    core = environment(tmp_path_factory.mktemp("oldest"))
+    core = create_environment(tmp_path_factory.mktemp("oldest"))
     core.install(f"ansible-core=={FLOORS['ansible-core']}")
     return Alone(core, lone)
 
@@ -84,7 +87,7 @@ def test_site_makes_a_cluster_and_then_changes_nothing(lone: Site, alone: Alone)
 def test_the_orchestrator_takes_it_over_without_a_restart(lone: Site) -> None:
     limits = {"limits": {"memory": "3Gi"}}
     spec = {"mon": {"count": 1}, "mgr": {"count": 1}, "resources": {"mgr": limits}}
-    manifest = lone.changed_manifest("lone", **spec)
+    manifest = lone.write_manifest_with("lone", **spec)
     pids = "systemctl show 'ceph-*@*' --property=Id,MainPID"
     before = lone.ssh("ceph-1", pids)
     planned = lone.orchestrator("plan", "-o", "json", manifest=manifest)
@@ -93,10 +96,10 @@ def test_the_orchestrator_takes_it_over_without_a_restart(lone: Site) -> None:
     created = {change["subject"] for change in changes if change["action"] == "create"}
     assert created <= {"crash"}, changes
     assert {change["action"] for change in changes} <= {"create", "update", "set", "mute"}, changes
-    checked(lone.orchestrator("run", manifest=manifest))
+    assert_succeeded(lone.orchestrator("run", manifest=manifest))
     assert lone.orchestrator("plan", manifest=manifest).code == 0
     assert lone.ssh("ceph-1", pids) == before
-    assert changed(checked(lone.playbook("site.yml"))) == ["0"]
+    assert changed(assert_succeeded(lone.playbook("site.yml"))) == ["0"]
     limit = lone.ssh("ceph-1", "systemctl", "show", "-p", "MemoryMax", "ceph-mgr@a")
     assert limit.strip() == "MemoryMax=3221225472"
     assert lone.orchestrator("plan", manifest=manifest).code == 0
@@ -118,25 +121,25 @@ def test_two_mgrs_of_one_host_serve_at_ports_of_their_own(lone: Site) -> None:
     The dashboard runs without TLS, with a port from the manifest and a generated password.
     """
     ports = {"a": ("9283", "8080"), "b": ("9284", "8081")}
-    manifest = lone.changed_manifest(
+    manifest = lone.write_manifest_with(
         "two-mgrs",
         mon={"count": 1},
         mgr={"count": 2, "allowMultiplePerNode": True},
         dashboard={"enabled": True, "ssl": False, "port": 8080},
     )
-    checked(lone.orchestrator("run", "--timeout", "300", manifest=manifest))
+    assert_succeeded(lone.orchestrator("run", "--timeout", "300", manifest=manifest))
     assert lone.orchestrator("plan", manifest=manifest).code == 0
     active_mgrs = []
     for _ in range(2):
         active = str(lone.ceph("mgr", "dump")["active_name"])
         active_mgrs.append(active)
         metrics_port, dashboard_port = ports[active]
-        assert "ceph_health_status" in answer(
-            served(lone, "prometheus", f"http://.*:{metrics_port}/") + "metrics"
+        assert "ceph_health_status" in wait_for_response(
+            wait_for_mgr_service_url(lone, "prometheus", f"http://.*:{metrics_port}/") + "metrics"
         )
-        url = served(lone, "dashboard", f"http://.*:{dashboard_port}/")
+        url = wait_for_mgr_service_url(lone, "dashboard", f"http://.*:{dashboard_port}/")
         login = json.loads(lone.ssh("ceph-1", "ceph config-key get ceph-orchestrator/dashboard"))
-        assert json.loads(answer(f"{url}api/auth", login))["username"] == "admin"
+        assert json.loads(wait_for_response(f"{url}api/auth", login))["username"] == "admin"
         assert "MGR_MODULE_ERROR" not in lone.ceph("status")["health"]["checks"]
         assert lone.orchestrator("plan", manifest=manifest).code == 0
         lone.ssh("ceph-1", "ceph", "mgr", "fail", active)

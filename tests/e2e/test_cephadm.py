@@ -3,9 +3,9 @@
 LOOK, TAKE_OVER and GO_BACK are the blocks of commands in docs/from-cephadm.md, and `cluster.follow`
 runs one. `cluster("run")` calls the orchestrator, `cluster.cephadm.ask` returns the answer to a
 Ceph command, and `cluster.processes()` returns each daemon's container id, which a restart changes.
-`thrown_away` yields a `Site`, a temporary lab of hosts. `witness.writing` lets a client write
-during its block, and fails if an acknowledged write is lost. `checked` asserts that a command has
-succeeded, and returns its stdout.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. `witness.verified_writes` lets a client
+write during its block, and fails if an acknowledged write is lost. `assert_succeeded` asserts that
+a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -15,8 +15,8 @@ import pytest
 
 from lab import cephadm
 from tests.applications import witness
-from tests.e2e.foreign.cephadm import GO_BACK, LOOK, TAKE_OVER, Cluster
-from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.e2e.foreign.cephadm import GO_BACK_BLOCK, INSPECT_BLOCK, TAKE_OVER_BLOCK, CephadmCluster
+from tests.e2e.site import EXIT_BLOCKED, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 # This host is a VM, because it gets encrypted OSDs.
@@ -34,33 +34,33 @@ ENTRYPOINT ["/usr/bin/prometheus"]
 
 
 def test_a_small_cluster_is_taken_over_gets_a_disk_and_goes_back():
-    with thrown_away("cephadm-small", "--cephadm", "--hosts", "1") as site:
-        cluster = Cluster(site)
+    with temporary_lab("cephadm-small", "--cephadm", "--hosts", "1") as site:
+        cluster = CephadmCluster(site)
         cluster.cephadm.pull()
         cluster.cephadm.build()
         before = cluster.processes()
-        audit = json.loads(site.through("ceph-1", "audit", "-o", "json").out)
+        audit = json.loads(site.cli_through_host("ceph-1", "audit", "-o", "json").out)
         assert "OneLossEndsQuorum" in {finding["code"] for finding in audit["findings"]}, audit
-        cluster.follow(LOOK)
+        cluster.follow(INSPECT_BLOCK)
         with cluster.edited() as (main, *_):
             main["spec"]["storage"]["nodes"][0]["devices"].append(
                 {"name": "/dev/disk/by-id/lab-disk-b"}
             )
-        cluster.follow(TAKE_OVER)
+        cluster.follow(TAKE_OVER_BLOCK)
         assert site.ceph("osd", "stat")["num_up_osds"] == 2
         after_take_over = cluster.processes()
         assert before.items() < after_take_over.items()
-        cluster.follow(GO_BACK)
+        cluster.follow(GO_BACK_BLOCK)
         cluster.check_cephadm_has_it(after_take_over)
 
 
 @pytest.fixture(scope="module")
 def cluster():
     """Yield a cluster of cephadm on four hosts. The tests use it in order."""
-    with thrown_away(
+    with temporary_lab(
         "cephadm", "--cephadm", "--hosts", "4", "--disks", "3", "--guest", GUEST
     ) as site:
-        cluster = Cluster(replace(site, longest_command=1800))
+        cluster = CephadmCluster(replace(site, longest_command=1800))
         if not site.ssh("ceph-1", "podman ps --quiet"):
             build(cluster.cephadm)
         yield cluster
@@ -117,14 +117,14 @@ def test_it_is_refused_while_cephadm_removes_an_osd(cluster):
         "adopt", "-i", str(cluster.site.inventory), "-o", str(cluster.manifest.parent)
     )
     cluster.cephadm.client("sh -c 'ceph orch osd rm stop 0; ceph orch resume'")
-    assert done.code == BLOCKED
+    assert done.code == EXIT_BLOCKED
     assert "osd.0 is being removed" in done.err
 
 
 @pytest.mark.long
 def test_adopt_only_reads(cluster):
     before = cluster.cephadm.everywhere(FILES)
-    cluster.follow(LOOK)
+    cluster.follow(INSPECT_BLOCK)
     assert cluster.cephadm.everywhere(FILES) == before
     assert "prometheus: keeps running" in cluster.manifest.with_name("NOTES.md").read_text()
     for word in ("encryptedDevice", "CephFilesystem", "CephObjectStore", "key: s3"):
@@ -135,12 +135,12 @@ def test_adopt_only_reads(cluster):
 def test_the_take_over_changes_nothing_that_runs(cluster):
     with cluster.client() as shell:
         witness.create_pool(shell)
-        with witness.writing(shell):
+        with witness.verified_writes(shell):
             before = cluster.processes(), promises(cluster)
-            cluster.follow(TAKE_OVER)
+            cluster.follow(TAKE_OVER_BLOCK)
             assert (cluster.processes(), promises(cluster)) == before
-    assert "ServicesNotManaged: prometheus" in checked(cluster("plan"))
-    assert "not managed" in checked(cluster("daemons"))
+    assert "ServicesNotManaged: prometheus" in assert_succeeded(cluster("plan"))
+    assert "not managed" in assert_succeeded(cluster("daemons"))
 
 
 @pytest.mark.long
@@ -160,8 +160,8 @@ def test_it_gets_a_disk_a_moved_mon_and_a_pool(cluster):
             "spec": {"replicated": {"size": 3}},
         }
         documents.extend([pool] * (pool not in documents))
-    with cluster.client() as shell, witness.writing(shell):
-        checked(cluster("run"))
+    with cluster.client() as shell, witness.verified_writes(shell):
+        assert_succeeded(cluster("run"))
         shell("rbd create --size 4M added/image")
     assert cluster.site.ceph("osd", "stat")["num_up_osds"] == 6
     hosts = {mon["hostname"] for mon in cluster.site.ceph("mon", "metadata")}
@@ -182,7 +182,10 @@ def test_all_comes_back_after_a_power_cut(cluster):
     )
     cluster.cephadm.wait_for_gateway("ceph-4")
     eventually(
-        lambda: cluster("plan"), 300, good=lambda done: done.code == 0, tell=lambda done: done.text
+        lambda: cluster("plan"),
+        300,
+        good=lambda done: done.code == 0,
+        describe=lambda done: done.text,
     )
     assert (promises(cluster), cluster.processes().keys()) == (before, names)
     eventually(lambda: scraped_osds(cluster.cephadm) == 6, 180, pause=5)
@@ -191,8 +194,8 @@ def test_all_comes_back_after_a_power_cut(cluster):
 @pytest.mark.long
 def test_cephadm_gets_it_back(cluster):
     before = cluster.processes()
-    with cluster.client() as shell, witness.writing(shell):
-        cluster.follow(GO_BACK)
+    with cluster.client() as shell, witness.verified_writes(shell):
+        cluster.follow(GO_BACK_BLOCK)
         cluster.check_cephadm_has_it(before)
     unmanaged = {
         service["service_name"]

@@ -2,10 +2,10 @@
 
 This is the main job from end to end, on the cluster of examples/cluster.yaml.
 
-`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
-its cluster. `use` has the clients and the manifests of the resources. `witness.writing` lets a
-client write during its block, and fails if an acknowledged write is lost. `checked` asserts that a
-command has succeeded, and returns its stdout.
+`site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
+created its cluster. `use` has the clients and the manifests of the resources.
+`witness.verified_writes` lets a client write during its block, and fails if an acknowledged write
+is lost. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -17,11 +17,11 @@ import pytest
 import yaml
 
 from tests.applications import use, witness
-from tests.e2e.site import BIN, checked
+from tests.e2e.site import VENV_BIN, assert_succeeded
 from tests.faults import hosts
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.usefixtures("built", "manifest")
+pytestmark = pytest.mark.usefixtures("initial_run", "manifest")
 
 UNITS = "systemctl show 'ceph-*@*' --property=Id,ActiveEnterTimestampMonotonic"
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
@@ -31,8 +31,8 @@ HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 def manifest(site):
     """Write a manifest with the cluster and all resources, apply it, and return its path."""
     path = site.folder / "clients.yaml"
-    path.write_text(site.manifest.read_text() + use.RESOURCES.read_text())
-    checked(site.orchestrator("run", "--timeout", "300", manifest=path))
+    path.write_text(site.manifest.read_text() + use.RESOURCES_FILE.read_text())
+    assert_succeeded(site.orchestrator("run", "--timeout", "300", manifest=path))
     return path
 
 
@@ -40,9 +40,9 @@ def manifest(site):
 def s3(site, manifest):
     """Return an S3 client with the keys of the user alice."""
     asked = ("credentials", "CephObjectStoreUser/alice", "-o", "json")
-    user = json.loads(checked(site.orchestrator(*asked, manifest=manifest)))
+    user = json.loads(assert_succeeded(site.orchestrator(*asked, manifest=manifest)))
     keys = {"AWS_ACCESS_KEY_ID": user["access_key"], "AWS_SECRET_ACCESS_KEY": user["secret_key"]}
-    return use.S3(user["endpoint"], keys)
+    return use.S3Client(user["endpoint"], keys)
 
 
 @pytest.fixture
@@ -72,8 +72,8 @@ def test_a_change_is_made_while_clients_write(site, manifest, shell, s3):
     (store,) = (document for document in others if document["kind"] == "CephObjectStore")
     store["spec"]["gateway"]["instances"] = 2
     manifest.write_text(yaml.safe_dump_all([cluster, pool, *others]))
-    with s3.writing(), witness.writing(shell, "images"):
-        checked(site.orchestrator("run", manifest=manifest))
+    with s3.writing(), witness.verified_writes(shell, "images"):
+        assert_succeeded(site.orchestrator("run", manifest=manifest))
     assert site.ceph("osd", "pool", "get-quota", "images")["quota_max_bytes"] == 5 << 30
     gateways = [host for host in HOSTS if "radosgw@" in site.ssh(host, UNITS)]
     assert gateways == ["ceph-1", "ceph-2"]
@@ -86,11 +86,11 @@ def test_nothing_is_lost_when_a_daemon_of_each_type_is_killed(site, shell, s3):
     def kill_the_mds(name):
         hosts.kill_daemon(site, site.ceph("mds", "metadata", name)["hostname"], f"ceph-mds@{name}")
 
-    with s3.writing(), witness.writing(shell, "images"):
+    with s3.writing(), witness.verified_writes(shell, "images"):
         with killed(site, "osd", "0"), killed(site, "mgr", mgr), killed(site, "mon", leader):
             hosts.kill_daemon(site, "ceph-1", "ceph-radosgw@rgw.objects.a")
         count = use.write_files_while_the_mds_dies(shell, kill_the_mds)
-    use.files(partial(site.ssh, "ceph-1"), "read", count)
+    use.run_files_client(partial(site.ssh, "ceph-1"), "read", count)
     # test_a_client_stores_an_image has filled the image with the output of `seq 200000`.
     image, written = shell(
         "rbd --id app export --no-progress images/blue/disk - | sha256sum; seq 200000 | sha256sum"
@@ -99,10 +99,10 @@ def test_nothing_is_lost_when_a_daemon_of_each_type_is_killed(site, shell, s3):
 
 
 def test_a_second_run_changes_nothing(site, manifest):
-    site.healthy()
-    checked(site.settled_plan(manifest=manifest))
+    site.wait_until_healthy()
+    assert_succeeded(site.plan_when_unblocked(manifest=manifest))
     before = [site.ssh(host, UNITS) for host in HOSTS]
-    command = [BIN / "orchestrator", "run", "-f", manifest, "-i", site.inventory, "-o", "json"]
+    command = [VENV_BIN / "orchestrator", "run", "-f", manifest, "-i", site.inventory, "-o", "json"]
     output = subprocess.check_output(command, env=site.environment(), text=True)
     result = json.loads(output.splitlines()[-1])
     assert (result["event"], result["steps"], result["blocked"]) == ("result", [], [])

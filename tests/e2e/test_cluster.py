@@ -1,9 +1,9 @@
 """Empty hosts become a healthy cluster, a second run changes nothing, and damage is repaired.
 
-`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
-its cluster. `site.runs()` lists the playbook runs so far. The name of each ends with that of its
-playbook. `checked` asserts that a command has succeeded, and returns its stdout. `plan` exits with
-0 if there is nothing to do, and with 10 if changes are pending.
+`site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
+created its cluster. `site.runs()` lists the playbook runs so far. The name of each ends with that
+of its playbook. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+`plan` exits with 0 if there is nothing to do, and with 10 if changes are pending.
 """
 
 import json
@@ -13,32 +13,34 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e.site import BIN, Done, Site, call, checked
+from tests.e2e.site import VENV_BIN, CommandResult, Site, assert_succeeded, run_command
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.usefixtures("built")
+pytestmark = pytest.mark.usefixtures("initial_run")
 
 STORE = "/var/lib/ceph/mon/ceph-c/store.db"
 
 
-def test_the_first_run_ends_in_the_wanted_cluster(site: Site, built: Done) -> None:
-    status = site.healthy()
+def test_the_first_run_ends_in_the_wanted_cluster(site: Site, initial_run: CommandResult) -> None:
+    status = site.wait_until_healthy()
     assert sorted(status["quorum_names"]) == ["a", "b", "c"]
     assert status["osdmap"]["num_osds"] == 6
     assert status["osdmap"]["num_up_osds"] == 6
     assert status["osdmap"]["num_in_osds"] == 6
     mgrs = site.ceph("mgr", "dump")
     assert {mgrs["active_name"], *(standby["name"] for standby in mgrs["standbys"])} == {"a", "b"}
-    assert "converged" in built.err
+    assert "converged" in initial_run.err
 
 
-def test_the_first_run_ticks_off_its_plan(built: Done) -> None:
+def test_the_first_run_ticks_off_its_plan(initial_run: CommandResult) -> None:
     """The run reports each daemon when it is up, and not only at the end of the step."""
-    assert "] mon.a on ceph-1: in quorum, " in built.out
-    assert len(re.findall(r"\] osd\.\d on ceph-\d \(\S+\): up, ", built.out)) == 6, built.out
-    assert "not confirmed" not in built.out
-    end_of_step = built.out.index("] config ")
-    assert built.out.rindex("] osd.") < end_of_step, built.out
+    assert "] mon.a on ceph-1: in quorum, " in initial_run.out
+    assert len(re.findall(r"\] osd\.\d on ceph-\d \(\S+\): up, ", initial_run.out)) == 6, (
+        initial_run.out
+    )
+    assert "not confirmed" not in initial_run.out
+    end_of_step = initial_run.out.index("] config ")
+    assert initial_run.out.rindex("] osd.") < end_of_step, initial_run.out
 
 
 def test_a_new_cluster_is_made_in_one_run(site: Site) -> None:
@@ -88,10 +90,10 @@ COPIES = (("ceph-1", "/root/in"), ("ceph-2", "/root/out"))
 
 
 def test_a_second_run_looks_once_and_changes_nothing(site: Site) -> None:
-    site.healthy()
+    site.wait_until_healthy()
     before, started = site.runs(), start_times(site)
     done = site.orchestrator("run", "--output", "json")
-    checked(done)
+    assert_succeeded(done)
     added = [name for name in site.runs() if name not in before]
     assert [name.rpartition("-")[2] for name in added] == ["facts"]
     events = [json.loads(line) for line in done.out.splitlines()]
@@ -113,7 +115,7 @@ def test_plan_of_a_converged_cluster_says_nothing_to_do(site: Site) -> None:
 
 
 def test_status_has_rooks_fields(site: Site) -> None:
-    output = checked(site.orchestrator("status", "--wait", "60", "--output", "yaml"))
+    output = assert_succeeded(site.orchestrator("status", "--wait", "60", "--output", "yaml"))
     status = yaml.safe_load(output)["status"]
     assert (status["phase"], status["state"]) == ("Ready", "Created")
     assert status["message"] == "Cluster created successfully"
@@ -126,7 +128,7 @@ def test_status_has_rooks_fields(site: Site) -> None:
     assert sum(status["ceph"]["versions"]["osd"].values()) == 6
     assert status["storage"]["osd"]["storeType"] == {"bluestore": 6}
     assert status["version"]["version"].startswith(f"{site.ceph_major}.")
-    table = checked(site.orchestrator("status", "--wait", "60"))
+    table = assert_succeeded(site.orchestrator("status", "--wait", "60"))
     assert all(text in table for text in ("HEALTH_OK", "3 of 3 in quorum", "6 of 6 up")), table
 
 
@@ -143,8 +145,8 @@ def test_daemons_stopped_by_hand_are_started_again(site: Site) -> None:
         ("start", "mgr.b", "ceph-2"),
         ("start", f"osd.{osd}", "ceph-1"),
     }
-    checked(site.orchestrator("run"))
-    site.healthy()
+    assert_succeeded(site.orchestrator("run"))
+    site.wait_until_healthy()
     assert site.orchestrator("plan").code == 0
 
 
@@ -175,8 +177,8 @@ def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
     subjects = {change["subject"] for step in planned["steps"] for change in step["changes"]}
     types = {subject.partition(".")[0] for subject in subjects}
     assert {subject for *_, subject in DAMAGES} <= subjects | types
-    checked(site.orchestrator("run"))
-    site.healthy()
+    assert_succeeded(site.orchestrator("run"))
+    site.wait_until_healthy()
     assert site.ceph("auth", "get", "osd.0") == [user]
     assert site.orchestrator("plan").code == 0
 
@@ -185,11 +187,11 @@ def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
 def test_the_collections_playbook_finds_nothing_to_do(site: Site) -> None:
     for words in ((), ("--check", "--diff")):
         done = site.playbook("site.yml", *words)
-        checked(done)
+        assert_succeeded(done)
         assert re.findall(r"changed=(\d+)", done.out) == ["0"] * 3, done.out
 
 
-def test_no_key_is_left_in_artifacts_or_logs(site: Site, built: Done) -> None:
+def test_no_key_is_left_in_artifacts_or_logs(site: Site, initial_run: CommandResult) -> None:
     keys = {entity["key"] for entity in site.ceph("auth", "ls")["auth_dump"]}
     keys.add(
         re.findall(r"key = (\S+)", site.ssh("ceph-1", "cat /var/lib/ceph/mon/ceph-a/keyring"))[0]
@@ -207,7 +209,7 @@ def test_no_key_is_left_in_artifacts_or_logs(site: Site, built: Done) -> None:
         site.ssh(host, "cat /var/log/ceph/*.log; journalctl --no-pager")
         for host in ("ceph-1", "ceph-2", "ceph-3")
     )
-    assert not [key for key in keys if key in built.text + logs]
+    assert not [key for key in keys if key in initial_run.text + logs]
 
 
 def test_a_folder_with_one_object_in_each_file_is_read(site: Site, tmp_path: Path) -> None:
@@ -224,6 +226,6 @@ def test_a_folder_with_one_object_in_each_file_is_read(site: Site, tmp_path: Pat
 
 def test_an_empty_workstation_picks_the_cluster_up(site: Site, tmp_path: Path) -> None:
     empty = {**site.environment(), "XDG_STATE_HOME": str(tmp_path)}
-    command = [str(BIN / "orchestrator"), "plan", "-f", str(site.manifest)]
-    done = call([*command, "-i", str(site.inventory)], env=empty)
+    command = [str(VENV_BIN / "orchestrator"), "plan", "-f", str(site.manifest)]
+    done = run_command([*command, "-i", str(site.inventory)], env=empty)
     assert (done.code, done.out.strip()) == (0, "rook-ceph/demo: nothing to do")

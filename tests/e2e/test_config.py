@@ -1,9 +1,10 @@
 """Mgr modules, options, secrets and mutes are set on a real cluster, and removed again.
 
-`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
-its cluster. `served` waits for the URL of a mgr module, and `answer` fetches a URL. `checked`
-asserts that a command has succeeded, and returns its stdout. `plan` exits with 0 if there is
-nothing to do, and with 10 if changes are pending.
+`site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
+created its cluster. `wait_for_mgr_service_url` waits for the URL of a mgr module, and
+`wait_for_response` fetches a URL. `assert_succeeded` asserts that a command has succeeded, and
+returns its stdout. `plan` exits with 0 if there is nothing to do, and with 10 if changes are
+pending.
 """
 
 import json
@@ -19,11 +20,11 @@ from urllib.parse import urlsplit
 import pytest
 import yaml
 
-from tests.e2e.site import BIN, Site, call, checked
-from tests.e2e.web import answer, served
+from tests.e2e.site import VENV_BIN, Site, assert_succeeded, run_command
+from tests.e2e.web import wait_for_mgr_service_url, wait_for_response
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.usefixtures("built"), pytest.mark.long]
+pytestmark = [pytest.mark.usefixtures("initial_run"), pytest.mark.long]
 
 MARKER = "secret-marker-4711.example"
 PASSWORD = "Given-marker-4712"  # noqa: S105 - of a throw-away cluster
@@ -78,7 +79,7 @@ def vault(site: Site) -> Path:
     (site.folder / "website").write_text(f"{IN_A_FILE}\n")
     secrets.write_text(json.dumps({"all": {"vars": {"ceph_secrets": SECRETS}}}))
     vault = ["--vault-password-file", str(password), str(secrets)]
-    checked(call([str(BIN / "ansible-vault"), "encrypt", *vault]))
+    assert_succeeded(run_command([str(VENV_BIN / "ansible-vault"), "encrypt", *vault]))
     assert MARKER not in secrets.read_text()
     return secrets
 
@@ -139,7 +140,7 @@ def processes(site: Site) -> list[str]:
 
 def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str, ...]) -> None:
     site.ssh("ceph-1", "ceph", "config", "set", "osd", "osd_scrub_sleep", "0.5")
-    manifest = site.changed_manifest("config", **spec(site))
+    manifest = site.write_manifest_with("config", **spec(site))
     planned = site.orchestrator("plan", *words, manifest=manifest)
     assert planned.code == 10, planned.text
     assert "config osd/osd_max_scrubs" in planned.out
@@ -149,10 +150,10 @@ def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str
     started = processes(site)
     with watched(HIDDEN) as leaked:
         done = site.orchestrator("run", "--timeout", "300", *words, manifest=manifest)
-    checked(done)
+    assert_succeeded(done)
     assert leaked == []
     assert processes(site) == started
-    again = site.settled_plan(*words, manifest=manifest)
+    again = site.plan_when_unblocked(*words, manifest=manifest)
     assert (again.code, again.out.strip()) == (0, "rook-ceph/demo: nothing to do")
     assert option(site, "osd", "osd_max_scrubs") == "2"
     assert option(site, "client.rgw.x", "rgw_dns_name") == MARKER
@@ -164,22 +165,22 @@ def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str
 
 
 def test_metrics_are_served_at_the_wanted_port(site: Site) -> None:
-    url = served(site, "prometheus", r"http://.*:9998/")
-    assert "ceph_health_status" in answer(f"{url}metrics")
+    url = wait_for_mgr_service_url(site, "prometheus", r"http://.*:9998/")
+    assert "ceph_health_status" in wait_for_response(f"{url}metrics")
     assert float(option(site, "mgr", "mgr/prometheus/scrape_interval")) == 20
 
 
 def test_the_dashboard_lets_its_admin_in(site: Site) -> None:
     if site.ceph_major != "20":
         pytest.skip("the lab's hosts with Ceph 16 have no dashboard")
-    url = served(site, "dashboard", r"https://.*:8443/ceph/")
-    assert "<html" in answer(url).lower()
+    url = wait_for_mgr_service_url(site, "dashboard", r"https://.*:8443/ceph/")
+    assert "<html" in wait_for_response(url).lower()
     place = urlsplit(url)
     shown = ssl.get_server_certificate((str(place.hostname), place.port or 0))
     stored = site.ssh("ceph-1", "ceph", "config-key", "get", "mgr/dashboard/crt")
     assert shown.split() == stored.split()
     login = {"username": "admin", "password": PASSWORD}
-    assert json.loads(answer(f"{url}api/auth", login))["username"] == "admin"
+    assert json.loads(wait_for_response(f"{url}api/auth", login))["username"] == "admin"
     kept = json.loads(
         site.ssh("ceph-1", "ceph", "config-key", "get", "ceph-orchestrator/dashboard")
     )
@@ -201,24 +202,26 @@ def test_an_empty_workstation_removes_only_our_own_settings(
 ) -> None:
     empty = {**site.environment(), "XDG_STATE_HOME": str(tmp_path)}
     files = ["-f", str(site.manifest), "-i", str(site.inventory), *words]
-    planned = call([str(BIN / "orchestrator"), "plan", *files], env=empty)
+    planned = run_command([str(VENV_BIN / "orchestrator"), "plan", *files], env=empty)
     assert planned.code == 10, planned.text
     unset = set(re.findall(r"unset +config (\S+)", planned.out))
     assert {"osd/osd_max_scrubs", "client/rgw_dns_name", "mgr/mgr/prometheus/server_port"} <= unset
     assert not any("osd_scrub_sleep" in name for name in unset)
     assert f"health {CODE}" in planned.out
-    checked(call([str(BIN / "orchestrator"), "run", "--timeout", "300", *files], env=empty))
+    assert_succeeded(
+        run_command([str(VENV_BIN / "orchestrator"), "run", "--timeout", "300", *files], env=empty)
+    )
     eventually(lambda: "dashboard" not in site.ceph("mgr", "services"), 300, pause=1)
     # A standby mgr restarts when modules change. The run on the first workstation only waits for
     # that mgr and changes nothing.
-    again = checked(site.orchestrator("run", "--timeout", "120", "--output", "json"))
+    again = assert_succeeded(site.orchestrator("run", "--timeout", "120", "--output", "json"))
     assert json.loads(again.splitlines()[-1])["steps"] == []
-    assert site.settled_plan().code == 0
+    assert site.plan_when_unblocked().code == 0
     assert option(site, "osd", "osd_max_scrubs") != "2"
     assert float(option(site, "osd", "osd_scrub_sleep")) == 0.5
     assert muted(site) == {KEPT}
     assert ratios(site) == (0.85, 0.9, 0.95)
-    served(site, "prometheus", r"http://.*:9283/")
+    wait_for_mgr_service_url(site, "prometheus", r"http://.*:9283/")
     assert "dashboard" not in site.ceph("mgr", "services")
     site.ssh("ceph-1", "ceph", "config", "rm", "osd", "osd_scrub_sleep")
 
@@ -226,7 +229,9 @@ def test_an_empty_workstation_removes_only_our_own_settings(
 def test_a_running_mgr_forgets_an_option_that_leaves_the_manifest(site: Site) -> None:
     config = yaml.safe_load(site.manifest.read_text())["spec"]["cephConfig"]
     config["mgr"] = {"mgr/balancer/pool_ids": "1"}
-    checked(site.orchestrator("run", manifest=site.changed_manifest("pools", cephConfig=config)))
+    assert_succeeded(
+        site.orchestrator("run", manifest=site.write_manifest_with("pools", cephConfig=config))
+    )
     eventually(lambda: site.ssh("ceph-1", "ceph balancer pool ls").strip(), 30)
-    checked(site.orchestrator("run"))
+    assert_succeeded(site.orchestrator("run"))
     eventually(lambda: not site.ssh("ceph-1", "ceph balancer pool ls").strip(), 30)

@@ -1,14 +1,14 @@
 """In a cluster with a CRUSH root of its own, all pools take data.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. `SmallCluster` only writes the manifest
-here: one mon, one mgr and one OSD. `settled_plan` repeats `plan` until it is not blocked. `checked`
-asserts that a command has succeeded, and returns its stdout.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. `SmallCluster` only writes the manifest
+here: one mon, one mgr and one OSD. `settled_plan` repeats `plan` until it is not blocked.
+`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import pytest
 import yaml
 
-from tests.e2e.site import checked, thrown_away
+from tests.e2e.site import assert_succeeded, temporary_lab
 from tests.e2e.small_clusters import SmallCluster
 
 POOL = {
@@ -21,16 +21,16 @@ POOL = {
 
 @pytest.mark.long
 def test_pools_of_the_manifest_and_of_ceph_are_in_the_root_of_the_cluster() -> None:
-    with thrown_away("root", "--hosts", "1", "--disks", "1") as site:
+    with temporary_lab("root", "--hosts", "1", "--disks", "1") as site:
         manifest = SmallCluster(site, "east").write_manifest()
         cluster = yaml.safe_load(manifest.read_text())
         cluster["spec"]["storage"]["config"] = {"crushRoot": "fast"}
         manifest.write_text(yaml.safe_dump_all([cluster, POOL]))
-        checked(site.orchestrator("run", manifest=manifest))
+        assert_succeeded(site.orchestrator("run", manifest=manifest))
 
         rules = site.ceph("osd", "crush", "rule", "dump")
         assert {rule["steps"][0]["item_name"] for rule in rules} == {"fast"}
         site.ssh("ceph-1", "ceph osd pool create by-hand")
         for pool in ("images", "by-hand"):
             site.ssh("ceph-1", f"echo data | timeout 60 rados --pool {pool} put note -")
-        assert "nothing to do" in checked(site.settled_plan(manifest=manifest))
+        assert "nothing to do" in assert_succeeded(site.plan_when_unblocked(manifest=manifest))

@@ -1,12 +1,13 @@
 """Builds the demo with Debian's Ceph 18, whose mgr can load no module.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. `site.lab("try")` runs `python -m lab try`,
-and fails if that does. `checked` asserts that a command has succeeded, and returns its stdout.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. `site.lab("try")` runs
+`python -m lab try`, and fails if that does. `assert_succeeded` asserts that a command has
+succeeded, and returns its stdout.
 """
 
 import pytest
 
-from tests.e2e.site import BLOCKED, ROOT, checked, thrown_away
+from tests.e2e.site import EXIT_BLOCKED, ROOT, assert_succeeded, temporary_lab
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1200)]
 
@@ -26,14 +27,14 @@ spec: {replicated: {size: 3}}
 
 def test_a_mgr_module_that_cannot_load_holds_up_only_what_needs_it():
     demo = ROOT / "examples" / "demo.yaml"
-    with thrown_away("demo", ceph="18") as site:
+    with temporary_lab("demo", ceph="18") as site:
         first = site.orchestrator("run", manifest=demo)
-        checked(first)
+        assert_succeeded(first)
         assert "subvolumes and their group csi" in first.err
         site.lab("try")
 
         (more := site.folder / "more.yaml").write_text(demo.read_text() + MORE)
         second = site.orchestrator("run", manifest=more)
-        assert second.code == BLOCKED, second.text
+        assert second.code == EXIT_BLOCKED, second.text
         assert "group team of filesystem files needs the mgr module volumes" in second.err
         assert "more" in site.ceph("osd pool ls")

@@ -5,7 +5,7 @@ and disks with foreign data must still be unchanged.
 
 HELD maps each kind of content to a function that writes it to a disk. Disks are named by letters:
 FULL has one letter for each kind of content, BLANK is the empty disk, and GROWN is the disk that a
-test adds. OTHER_FSID is the fsid of another cluster. `checked` asserts that a command has
+test adds. OTHER_FSID is the fsid of another cluster. `assert_succeeded` asserts that a command has
 succeeded, and returns its stdout. The orchestrator exits with 1 if it has failed, 2 for invalid or
 unconfirmed input, and 3 if it is blocked.
 """
@@ -21,8 +21,8 @@ import yaml
 
 from orchestrator.model.confirmations import DESPITE
 from tests.e2e import runtime
-from tests.e2e.contents import HELD, OTHER_FSID, same
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.contents import HELD, OTHER_FSID, have_same_bytes
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 
 SIZE = "6G"
 FULL = string.ascii_lowercase[: len(HELD)]
@@ -42,7 +42,7 @@ LEFT = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name r
 def store() -> Iterator[Site]:
     """Yield a lab with one host, on which only the last disk is empty."""
     disks = ("--disks", str(len(HELD) + 1), "--disk-size", SIZE)
-    with thrown_away("disks", "--hosts", "1", *disks) as site:
+    with temporary_lab("disks", "--hosts", "1", *disks) as site:
         for letter, write in zip(FULL, HELD.values(), strict=True):
             write(image(site, letter))
         site.ssh("ceph-1", f"mount -o ro /dev/disk/by-id/lab-disk-{IN_USE} /mnt")
@@ -65,7 +65,7 @@ def copied(path: Path) -> None:
 def untouched(path: Path) -> bool:
     """Return whether every byte of the disk is unchanged."""
     subprocess.run(["sync", path], check=True)
-    return same(path, path.with_suffix(".before"))
+    return have_same_bytes(path, path.with_suffix(".before"))
 
 
 def touched(site: Site) -> list[str]:
@@ -78,7 +78,7 @@ def manifest(site: Site, name: str, letters: str) -> Path:
     """Write a manifest that names the disks with these letters, and return its path."""
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in letters]
     storage = {"useAllNodes": True, "devices": devices}
-    path = site.changed_manifest(name, mon={"count": 1}, mgr={"count": 1}, storage=storage)
+    path = site.write_manifest_with(name, mon={"count": 1}, mgr={"count": 1}, storage=storage)
     return beside_another(path)
 
 
@@ -98,7 +98,7 @@ def osds(site: Site) -> dict[int, str]:
 def test_every_kind_of_content_is_recognised(store: Site) -> None:
     manifest_path = manifest(store, "everything", f"{FULL}{BLANK}")
     listed = json.loads(
-        checked(store.orchestrator("devices", "-o", "json", manifest=manifest_path))
+        assert_succeeded(store.orchestrator("devices", "-o", "json", manifest=manifest_path))
     )
     devices = {Path(device["device"]).name: device for device in listed["devices"]}
     assert devices[f"lab-disk-{BLANK}"]["state"] == "selected"
@@ -128,7 +128,7 @@ def test_only_the_blank_disk_becomes_an_osd_though_all_are_named(store: Site) ->
     changes = [change for step in planned["steps"] for change in step["changes"]]
     prepared = [change["subject"] for change in changes if change["action"] == "prepare"]
     assert prepared == [f"osd on /dev/disk/by-id/lab-disk-{BLANK}"]
-    checked(store.orchestrator("run", manifest=manifest_path))
+    assert_succeeded(store.orchestrator("run", manifest=manifest_path))
     assert len(osds(store)) == 1
     assert touched(store) == []
 
@@ -153,7 +153,7 @@ def test_the_disk_of_a_running_osd_is_not_prepared_again(store: Site) -> None:
     named = [{"path": f"/dev/disk/by-id/lab-disk-{BLANK}"}]
     started = "systemctl show 'ceph-osd@*' --property=Id,ExecMainStartTimestampMonotonic"
     since = store.ssh("ceph-1", started)
-    checked(store.playbook("osd.yml", "-e", json.dumps({"osd_devices": named})))
+    assert_succeeded(store.playbook("osd.yml", "-e", json.dumps({"osd_devices": named})))
     assert osds(store) == before
     assert store.ssh("ceph-1", started) == since
     assert head(store) == label
@@ -178,7 +178,7 @@ def test_a_new_disk_becomes_one_osd_more_and_nothing_else_changes(store: Site) -
     assert [(change["action"], change["subject"]) for change in changes] == [
         ("prepare", f"osd on {link}")
     ]
-    checked(store.orchestrator("run", manifest=manifest_path))
+    assert_succeeded(store.orchestrator("run", manifest=manifest_path))
     after = osds(store)
     assert len(after) == len(before) + 1
     assert before.items() <= after.items()
@@ -191,7 +191,7 @@ def test_a_disk_that_leaves_the_manifest_keeps_its_osd_and_is_named(store: Site)
     planned = store.orchestrator("plan", manifest=manifest_path)
     assert planned.code == 0, planned.text
     assert "OsdNotInManifest" in planned.out
-    checked(store.orchestrator("run", manifest=manifest_path))
+    assert_succeeded(store.orchestrator("run", manifest=manifest_path))
     assert osds(store) == before
 
 
@@ -200,7 +200,7 @@ def deleted(site: Site, **policy: object) -> Path:
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in f"{FULL}{BLANK}{GROWN}"]
     storage = {"useAllNodes": True, "devices": devices}
     single = {"count": 1}
-    path = site.changed_manifest(
+    path = site.write_manifest_with(
         "last", mon=single, mgr=single, storage=storage, cleanupPolicy=policy
     )
     return beside_another(path)
@@ -233,7 +233,7 @@ def test_a_deleted_cluster_comes_back_with_its_data(store: Site) -> None:
         assert store.ssh("ceph-1", "systemctl is-active ceph-crash") == "active\n"
     assert store.ssh("ceph-1", f"ls {CRASH} 2>/dev/null || true") == ""
     store.ssh("ceph-1", f"echo '# theirs' > {CRASH}")
-    checked(store.orchestrator("run", manifest=deleted(store)))
+    assert_succeeded(store.orchestrator("run", manifest=deleted(store)))
     assert (fsid(store), osds(store)) == before
     assert store.ssh("ceph-1", "rados -p kept get object -") == "precious\n"
     assert touched(store) == []
@@ -258,7 +258,7 @@ def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(store: Site) ->
     assert f"{CRASH} {verb} there before and stay" in done.text
     store.ssh("ceph-1", f"rm -r {THEIRS}")
     again = deleted(store)
-    checked(store.orchestrator("run", manifest=again))
+    assert_succeeded(store.orchestrator("run", manifest=again))
     assert fsid(store) != before
     assert len(osds(store)) == 2
     assert touched(store) == []

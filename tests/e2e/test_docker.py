@@ -3,8 +3,9 @@
 LOOK, TAKE_OVER and GO_BACK are the blocks of commands in docs/from-cephadm.md, and `cluster.follow`
 runs one. `cluster("run")` calls the orchestrator, `cluster.edited()` yields the manifests and saves
 them after the block, and `cluster.processes()` returns each daemon's container id, which a restart
-changes. `witness.writing` lets a client write during its block, and fails if an acknowledged write
-is lost. `checked` asserts that a command has succeeded, and returns its stdout.
+changes. `witness.verified_writes` lets a client write during its block, and fails if an
+acknowledged write is lost. `assert_succeeded` asserts that a command has succeeded, and returns its
+stdout.
 """
 
 from dataclasses import replace
@@ -13,8 +14,8 @@ import pytest
 import yaml
 
 from tests.applications import witness
-from tests.e2e.foreign.cephadm import GO_BACK, LOOK, TAKE_OVER, Cluster
-from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.e2e.foreign.cephadm import GO_BACK_BLOCK, INSPECT_BLOCK, TAKE_OVER_BLOCK, CephadmCluster
+from tests.e2e.site import EXIT_BLOCKED, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -25,8 +26,8 @@ STOPPED = "osd.3"
 @pytest.fixture(scope="module")
 def cluster():
     """Yield a cluster of cephadm on three hosts. The tests use it in order."""
-    with thrown_away("docker", "--docker", "--disks", "3") as site:
-        cluster = Cluster(replace(site, longest_command=1800))
+    with temporary_lab("docker", "--docker", "--disks", "3") as site:
+        cluster = CephadmCluster(replace(site, longest_command=1800))
         if not site.ssh("ceph-1", "docker ps --quiet"):
             build(cluster.cephadm)
         yield cluster
@@ -48,9 +49,9 @@ def test_the_take_over_restarts_nothing_and_leaves_the_stopped_osd(cluster):
     with cluster.client() as shell:
         witness.create_pool(shell)
         before = cluster.processes()
-        cluster.follow(LOOK)
-        with witness.writing(shell):
-            cluster.follow(TAKE_OVER)
+        cluster.follow(INSPECT_BLOCK)
+        with witness.verified_writes(shell):
+            cluster.follow(TAKE_OVER_BLOCK)
     assert cluster.processes() == before
     assert f"{STOPPED} of cephadm is " in " ".join(cluster("status").out.split())
 
@@ -62,7 +63,7 @@ def test_the_wrong_engine_in_the_inventory_is_refused(cluster):
     inventory.write_text(right.replace("ceph_runtime: docker", "ceph_runtime: podman"))
     done = cluster("run")
     inventory.write_text(right)
-    assert (done.code, "RuntimeDiffers" in done.text) == (BLOCKED, True), done.text
+    assert (done.code, "RuntimeDiffers" in done.text) == (EXIT_BLOCKED, True), done.text
 
 
 def test_it_gets_a_disk_and_a_filesystem_and_daemons_restart(cluster):
@@ -75,17 +76,17 @@ def test_it_gets_a_disk_and_a_filesystem_and_daemons_restart(cluster):
         files = {**documents[0], "kind": "CephFilesystem", "metadata": name, "spec": spec}
         documents.extend([files] * (files not in documents))
     before = cluster.processes()
-    with cluster.client() as shell, witness.writing(shell):
-        checked(cluster("run"))
+    with cluster.client() as shell, witness.verified_writes(shell):
+        assert_succeeded(cluster("run"))
         added = cluster.processes()
         assert before.items() < added.items()
-        checked(cluster("restart", "mon.ceph-2", "osd.4"))
+        assert_succeeded(cluster("restart", "mon.ceph-2", "osd.4"))
     assert {name for name, _ in cluster.processes().items() - added.items()} == {
         "mon-ceph-2",
         "osd-4",
     }
     assert cluster.site.ceph("osd", "stat")["num_up_osds"] == 4
-    assert "osd.4" in checked(cluster("logs", "osd.4"))
+    assert "osd.4" in assert_succeeded(cluster("logs", "osd.4"))
 
 
 def test_a_new_gateway_serves(cluster):
@@ -95,7 +96,7 @@ def test_a_new_gateway_serves(cluster):
         name = {"name": "objects", "namespace": "rook-ceph"}
         store = {**documents[0], "kind": "CephObjectStore", "metadata": name, "spec": spec}
         documents.extend([store] * (store not in documents))
-    checked(cluster("run"))
+    assert_succeeded(cluster("run"))
     answers = cluster.cephadm.everywhere("curl --silent localhost:8090 || true")
     assert "ListAllMyBucketsResult" in "".join(answers)
 
@@ -105,7 +106,7 @@ def test_daemons_return_after_a_restart_of_docker(cluster):
     cluster.site.ssh("ceph-2", "systemctl restart docker")
     eventually(lambda: before.keys() - cluster.processes().keys() <= {"crash-ceph-2"}, 300, pause=5)
     assert cluster.processes()["mon-ceph-2"] != before["mon-ceph-2"]
-    checked(cluster("run"))
+    assert_succeeded(cluster("run"))
 
 
 def test_all_comes_back_after_a_power_cut(cluster):
@@ -120,13 +121,13 @@ def test_all_comes_back_after_a_power_cut(cluster):
     )
     after = cluster.processes()
     assert after.keys() == {*names, "osd-3"}  # cephadm stops a unit, and leaves it enabled
-    checked(cluster("run"))
+    assert_succeeded(cluster("run"))
     assert (cluster.processes(), cluster("plan").code) == (after, 0)
     assert cluster.site.ceph("osd", "stat")["num_in_osds"] == 4
 
 
 def test_cephadm_gets_it_back(cluster):
     before = cluster.processes()
-    with cluster.client() as shell, witness.writing(shell):
-        cluster.follow(GO_BACK)
+    with cluster.client() as shell, witness.verified_writes(shell):
+        cluster.follow(GO_BACK_BLOCK)
         cluster.check_cephadm_has_it(before)

@@ -1,7 +1,7 @@
 """Runs all commands of the pages about a first cluster and a first object, in a new checkout.
 
-A `Block` is a block of commands on a page. `shown.run` runs blocks in one shell, and checks that
-each command prints what the page shows.
+A `Block` is a block of commands on a page. `shown.run_documented_commands` runs blocks in one
+shell, and checks that each command prints what the page shows.
 """
 
 import tempfile
@@ -12,7 +12,7 @@ import pytest
 
 from handbook.shown import Block, blocks
 from tests import shown
-from tests.e2e.site import ROOT, call, checked
+from tests.e2e.site import ROOT, assert_succeeded, run_command
 
 LEFT_OUT = frozenset({".git", ".lab", ".bench", ".cache"})
 
@@ -30,11 +30,11 @@ def checkout() -> Iterator[Path]:
             if path.name not in LEFT_OUT and not path.name.startswith(".lab"):
                 (folder / path.name).symlink_to(path)
         yield folder
-        checked(call(["make", "demo-down"], cwd=folder, env=environment(folder)))
+        assert_succeeded(run_command(["make", "demo-down"], cwd=folder, env=environment(folder)))
 
 
 def environment(folder: Path) -> dict[str, str]:
-    return {"PATH": shown.path(), "HOME": "/root", "XDG_STATE_HOME": str(folder / "state")}
+    return {"PATH": shown.venv_path(), "HOME": "/root", "XDG_STATE_HOME": str(folder / "state")}
 
 
 def commands(page: str) -> list[Block]:
@@ -51,7 +51,7 @@ def test_a_first_cluster_is_made_broken_changed_used_and_removed_as_the_pages_sa
     *cluster_blocks, removal = commands("first-cluster.md")
     object_blocks = commands(page) if page else []
     assert (len(cluster_blocks) >= 4, len(object_blocks) >= 6) == (True, bool(page))
-    shown.run(
+    shown.run_documented_commands(
         [*cluster_blocks, *object_blocks, removal], checkout, XDG_STATE_HOME=str(checkout / "state")
     )
     assert (checkout / "report.html").read_text().startswith("<!DOCTYPE html>")

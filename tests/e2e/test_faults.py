@@ -1,9 +1,9 @@
 """The fault matrix: daemons, hosts and networks fail while a client writes.
 
-`case` lets a client write during its block. Afterwards one run must reach HEALTH_OK, and no data
-may be lost. `codes` returns the reason codes and health checks in a run's output, and `result.told`
-records them. `hosts_of` maps each mon to its host. `checked` asserts that a command has succeeded,
-and returns its stdout. Exit code 3 means that the command is blocked.
+`fault_case` lets a client write during its block. Afterwards one run must reach HEALTH_OK, and no
+data may be lost. `reason_codes` returns the reason codes and health checks in a run's output, and
+`result.told` records them. `host_by_mon` maps each mon to its host. `assert_succeeded` asserts that
+a command has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
 """
 
 import json
@@ -15,10 +15,17 @@ from pathlib import Path
 import pytest
 
 from tests.applications import use, witness
-from tests.e2e.mons import hosts_of
-from tests.e2e.site import BIN, Site, checked, thrown_away
+from tests.e2e.mons import host_by_mon
+from tests.e2e.site import VENV_BIN, Site, assert_succeeded, temporary_lab
 from tests.faults import hosts
-from tests.faults.cluster import LAB, PATIENCE_SECONDS, case, codes, manifest, shell
+from tests.faults.cluster import (
+    LAB_OPTIONS,
+    TIMEOUT_SECONDS,
+    client_shell,
+    fault_case,
+    reason_codes,
+    write_manifest,
+)
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.fault, pytest.mark.long]  # test_clients.py kills daemons too
@@ -32,9 +39,9 @@ Fault = Callable[[Site, str], AbstractContextManager[None]]
 @pytest.fixture(scope="module")
 def four() -> Iterator[Site]:
     """Yield a cluster on four hosts, with three mons and a pool for the writing client."""
-    with thrown_away("faults", *LAB) as site:
-        checked(site.orchestrator("run", manifest=manifest(site)))
-        witness.create_pool(shell(site))
+    with temporary_lab("faults", *LAB_OPTIONS) as site:
+        assert_succeeded(site.orchestrator("run", manifest=write_manifest(site)))
+        witness.create_pool(client_shell(site))
         yield site
 
 
@@ -46,7 +53,7 @@ def test_a_killed_daemon_comes_back(four: Site, kind: str) -> None:
     mgr is the active mgr.
     """
     host, unit = four.ceph(kind, "metadata")[0]["hostname"], f"ceph-{kind}@*"
-    with case(four, f"killed-{kind}", manifest(four)):
+    with fault_case(four, f"killed-{kind}", write_manifest(four)):
         hosts.kill_daemon(four, host, unit)
     assert four.ssh(host, f"systemctl is-active '{unit}'") == "active\n"
 
@@ -66,10 +73,13 @@ def test_a_run_names_the_fault_of_a_host_and_restarts_nothing_on_the_others(
     four: Site, fault: Fault
 ) -> None:
     code, named = FAULTS[fault]
-    manifest_path, before = manifest(four), daemons_of_other_hosts(four)
-    with case(four, fault.__name__.replace("_", "-"), manifest_path) as result, fault(four, VICTIM):
+    manifest_path, before = write_manifest(four), daemons_of_other_hosts(four)
+    with (
+        fault_case(four, fault.__name__.replace("_", "-"), manifest_path) as result,
+        fault(four, VICTIM),
+    ):
         done = four.orchestrator("run", "--timeout", "0" if code else "300", manifest=manifest_path)
-        result.told = codes(done.text)
+        result.told = reason_codes(done.text)
         assert done.code == code, done.text
         assert named <= set(result.told), done.text
     assert daemons_of_other_hosts(four) == before
@@ -82,18 +92,18 @@ def daemons_of_other_hosts(site: Site) -> list[str]:
 
 def test_a_watch_announces_the_replacement_of_a_lost_mon_and_then_does_it(four: Site) -> None:
     with (
-        case(four, "lost-mon", manifest(four)) as result,
-        watching(four, manifest(four, mon_timeout="90s")) as (watch, log),
+        fault_case(four, "lost-mon", write_manifest(four)) as result,
+        watching(four, write_manifest(four, mon_timeout="90s")) as (watch, log),
     ):
         until_said(log, ": converged, ")
         with hosts.power_cut(four, VICTIM):
             log_text = until_said(log, "a run will create mon.d on ceph-4, then remove mon.c")
-            result.told = codes(log_text)
-            status = [BIN / "orchestrator", "status"]
+            result.told = reason_codes(log_text)
+            status = [VENV_BIN / "orchestrator", "status"]
             shown = subprocess.check_output(status, env=four.environment(), text=True)
             assert "mon.c is out of quorum" in shown
             moved = {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
-            eventually(lambda: hosts_of(four), PATIENCE_SECONDS, good=moved.__eq__, pause=5)
+            eventually(lambda: host_by_mon(four), TIMEOUT_SECONDS, good=moved.__eq__, pause=5)
         assert watch.poll() is None
     assert four.ceph("status")["quorum_names"] == ["a", "b", "d"]
     assert "removed-ceph-c-" in four.ssh(VICTIM, "ls /var/lib/ceph/mon")
@@ -107,7 +117,7 @@ def watching(site: Site, wanted: Path) -> Iterator[tuple[subprocess.Popen[bytes]
     """
     log = site.folder / "watch.log"
     files = ("-f", wanted, "-i", site.inventory)
-    command = [BIN / "orchestrator", "run", "--watch", "--interval", "86400", *files]
+    command = [VENV_BIN / "orchestrator", "run", "--watch", "--interval", "86400", *files]
     with (
         log.open("w") as out,
         subprocess.Popen(command, env=site.environment(), stdout=out, stderr=out) as watch,
@@ -121,15 +131,15 @@ def watching(site: Site, wanted: Path) -> Iterator[tuple[subprocess.Popen[bytes]
 def until_said(log: Path, text: str) -> str:
     """Wait until the log contains the text, and return the whole log."""
     return eventually(
-        log.read_text, PATIENCE_SECONDS, good=lambda log_text: text in log_text, pause=1
+        log.read_text, TIMEOUT_SECONDS, good=lambda log_text: text in log_text, pause=1
     )
 
 
 @pytest.fixture(scope="module")
 def served(four: Site) -> Path:
     """Add a filesystem and an object store to the cluster, and return the manifest."""
-    manifest_path = manifest(four, "CephFilesystem", "CephObjectStore", "CephObjectStoreUser")
-    checked(four.orchestrator("run", manifest=manifest_path))
+    manifest_path = write_manifest(four, "CephFilesystem", "CephObjectStore", "CephObjectStoreUser")
+    assert_succeeded(four.orchestrator("run", manifest=manifest_path))
     return manifest_path
 
 
@@ -137,17 +147,19 @@ def test_no_file_is_lost_with_a_killed_mds(four: Site, served: Path) -> None:
     def kill(name: str) -> None:
         hosts.kill_daemon(four, four.ceph("mds", "metadata", name)["hostname"], f"ceph-mds@{name}")
 
-    with case(four, "killed-mds", served):
-        use.files(shell(four), "read", use.write_files_while_the_mds_dies(shell(four), kill))
+    with fault_case(four, "killed-mds", served):
+        use.run_files_client(
+            client_shell(four), "read", use.write_files_while_the_mds_dies(client_shell(four), kill)
+        )
 
 
 def test_no_object_is_lost_with_a_killed_gateway(four: Site, served: Path) -> None:
     asked = ("credentials", "CephObjectStoreUser/alice", "-o", "json")
-    user = json.loads(checked(four.orchestrator(*asked, manifest=served)))
+    user = json.loads(assert_succeeded(four.orchestrator(*asked, manifest=served)))
     keys = {"AWS_ACCESS_KEY_ID": user["access_key"], "AWS_SECRET_ACCESS_KEY": user["secret_key"]}
     gateways = four.ceph("service", "dump")["services"]["rgw"]["daemons"]
     (host,) = {
         gateway["metadata"]["hostname"] for name, gateway in gateways.items() if name != "summary"
     }
-    with case(four, "killed-rgw", served), use.S3(user["endpoint"], keys).writing():
+    with fault_case(four, "killed-rgw", served), use.S3Client(user["endpoint"], keys).writing():
         hosts.kill_daemon(four, host, "ceph-radosgw@*")

@@ -4,8 +4,8 @@ ceph-1 has firewalld, ceph-2 has ufw, and ceph-3 has needrestart and only Ceph's
 
 `Admin` works in the folder that `orchestrator init` writes: `admin("run")` runs a command that must
 succeed, and `change` and `edit` alter the files there. CORE names the three hosts, and DEMO has the
-manifests of examples/demo.yaml by kind. `checked` asserts that a command has succeeded, and returns
-its stdout.
+manifests of examples/demo.yaml by kind. `assert_succeeded` asserts that a command has succeeded,
+and returns its stdout.
 """
 
 from collections.abc import Iterator
@@ -18,8 +18,8 @@ import pytest
 from lab import guests, images, podman
 from lab.settings import SUITES, Lab
 from tests.e2e import runtime
-from tests.e2e.production.admin import CORE, DEMO, Admin
-from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.e2e.production.admin import CORE_HOSTS, DEMO_MANIFESTS, Admin
+from tests.e2e.site import EXIT_BLOCKED, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = [
@@ -53,7 +53,7 @@ NEW_CLIENT = {
 @pytest.fixture(scope="module")
 def admin() -> Iterator[Admin]:
     """Yield the admin of a lab whose hosts are set up as PREPARE says, with no cluster yet."""
-    with thrown_away("first-day", "--hosts", "3", "--disks", "1", "--cluster-network") as site:
+    with temporary_lab("first-day", "--hosts", "3", "--disks", "1", "--cluster-network") as site:
         with ThreadPoolExecutor(len(PREPARE)) as pool:
             list(pool.map(site.ssh, PREPARE, PREPARE.values()))
         eventually(
@@ -69,9 +69,9 @@ def admin() -> Iterator[Admin]:
 @pytest.fixture(scope="module")
 def said(admin: Admin) -> str:
     """Build the cluster, and return what `init` has said."""
-    hosts = map(admin.address, CORE)
-    text = checked(admin.init(*hosts, "--firewall=managed", f"--output={admin.folder}"))
-    for_labs = DEMO["CephCluster"]["spec"]
+    hosts = map(admin.address, CORE_HOSTS)
+    text = assert_succeeded(admin.init(*hosts, "--firewall=managed", f"--output={admin.folder}"))
+    for_labs = DEMO_MANIFESTS["CephCluster"]["spec"]
     admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
     admin.edit("manifests/new.yaml", NEW_CLIENT)
     admin("run")
@@ -93,10 +93,10 @@ def on_debian_12(admin: Admin, user: str, folder: Path, script: str) -> Complete
 
 
 def test_init_fails_behind_closed_firewalls_and_for_nothing_else(admin: Admin, tmp_path: Path):
-    done = admin.init(*map(admin.address, CORE), f"--output={tmp_path}")
+    done = admin.init(*map(admin.address, CORE_HOSTS), f"--output={tmp_path}")
 
     failed = [line for line in done.out.splitlines() if line.startswith("FAILED")]
-    assert (done.code, len(failed)) == (BLOCKED, 2), done.text
+    assert (done.code, len(failed)) == (EXIT_BLOCKED, 2), done.text
     assert "PortsClosed: ceph-1: firewalld keeps 3300/tcp, 6789/tcp, 6800-7568/tcp" in failed[0]
     assert "PortsClosed: ceph-2: ufw keeps 3300/tcp, 6789/tcp, 6800-7568/tcp" in failed[1]
     assert all("set ceph_firewall: managed" in line for line in failed)
@@ -106,7 +106,7 @@ def test_if_init_says_ok_the_run_succeeds(admin: Admin, said: str):
     assert "the run opens the firewall of ceph-1, ceph-2" in said, said
     assert "the hosts also share" in said, said
 
-    status = admin.site.healthy(240)
+    status = admin.site.wait_until_healthy(240)
 
     assert (len(status["quorum_names"]), status["osdmap"]["num_up_osds"]) == (3, 3)
     assert "PortsClosed" not in admin("plan")

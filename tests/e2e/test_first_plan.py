@@ -1,9 +1,9 @@
 """The first plan on empty hosts shows the add-ons, and `validate` their clash.
 
 Add-ons are services such as haproxy and Prometheus, which annotations ask for. A plan lists them
-under `later`. DEMO has the manifests of examples/demo.yaml by kind. `patched` applies a merge
-patch, and `annotated` adds `ceph-orchestrator/` annotations. Exit code 2 means that the input is
-invalid.
+under `later`. DEMO has the manifests of examples/demo.yaml by kind. `merge_patched` applies a merge
+patch, and `with_annotations` adds `ceph-orchestrator/` annotations. Exit code 2 means that the
+input is invalid.
 """
 
 import json
@@ -13,10 +13,10 @@ import pytest
 import yaml
 
 from tests import guides
-from tests.e2e.production.admin import DEMO
-from tests.e2e.site import thrown_away
-from tests.fakes.new_clusters import annotated
-from tests.laws.cases import patched
+from tests.e2e.production.admin import DEMO_MANIFESTS
+from tests.e2e.site import temporary_lab
+from tests.fakes.new_clusters import with_annotations
+from tests.laws.cases import merge_patched
 
 pytestmark = pytest.mark.long
 SHAPE = ("--hosts", "1", "--disks", "1")
@@ -26,7 +26,7 @@ CLASH = "haproxy and RGWs share hosts, and both want port 80"
 
 @pytest.fixture(scope="module")
 def site():
-    with thrown_away("first-plan", *SHAPE) as site:
+    with temporary_lab("first-plan", *SHAPE) as site:
         yield site
 
 
@@ -34,12 +34,12 @@ def manifest(site, folder, port):
     """Write a cluster with add-ons, and a store whose gateway listens on `port` behind haproxy."""
     host_address = ip_address(site.ssh("ceph-1", "hostname -I").split()[0])
     small = {"spec": {"mon": {"count": 1}, "mgr": {"count": 1}}}
-    cluster = patched(DEMO["CephCluster"], small)
-    store = guides.with_single_copies(DEMO["CephObjectStore"])
-    store = patched(store, {"spec": {"gateway": {"port": port, "instances": 1}}})
+    cluster = merge_patched(DEMO_MANIFESTS["CephCluster"], small)
+    store = guides.with_single_copies(DEMO_MANIFESTS["CephObjectStore"])
+    store = merge_patched(store, {"spec": {"gateway": {"port": port, "instances": 1}}})
     documents = [
-        annotated(cluster, prometheus_hosts="ceph-1", orch_backend="true"),
-        annotated(store, virtual_address=str(host_address + 100)),
+        with_annotations(cluster, prometheus_hosts="ceph-1", orch_backend="true"),
+        with_annotations(store, virtual_address=str(host_address + 100)),
     ]
     (file := folder / "cluster.yaml").write_text(yaml.safe_dump_all(documents))
     return file

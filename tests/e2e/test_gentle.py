@@ -1,11 +1,12 @@
 """A host is added gently, hosts are lost, and all reboot. The tests follow each other.
 
-"Gently" means that only SHARE of the data is misplaced at a time. `set_pace` writes that limit, and
-the hours in which data may move, into the manifest. `ask` runs a command of the orchestrator.
-`sampled` collects a function's answers during its block. `firmware` starts rebooting hosts again,
-and collects which were down together. `cuts` starts a run in the background and kills its
-processes. `witness.writing` lets a client write during its block, and fails if an acknowledged
-write is lost. `checked` asserts that a command has succeeded, and returns its stdout.
+"Gently" means that only SHARE of the data is misplaced at a time. `set_move_annotations` writes
+that limit, and the hours in which data may move, into the manifest. `run_orchestrator` runs a
+command of the orchestrator. `sampling` collects a function's answers during its block.
+`restarting_when_down` starts rebooting hosts again, and collects which were down together. `cuts`
+starts a run in the background and kills its processes. `witness.verified_writes` lets a client
+write during its block, and fails if an acknowledged write is lost. `assert_succeeded` asserts that
+a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -19,9 +20,17 @@ import yaml
 
 from tests.applications import witness
 from tests.e2e import cuts
-from tests.e2e.retirement import ask, firmware, osd_on, osds, sampled, set_pace, wait_until_clean
-from tests.e2e.site import BLOCKED, checked, thrown_away
-from tests.e2e.test_keys import POOL, resource
+from tests.e2e.retirement import (
+    osd_dump_by_id,
+    osd_on,
+    restarting_when_down,
+    run_orchestrator,
+    sampling,
+    set_move_annotations,
+    wait_until_clean,
+)
+from tests.e2e.site import EXIT_BLOCKED, assert_succeeded, temporary_lab
+from tests.e2e.test_keys import POOL_SPEC, make_manifest
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -29,15 +38,19 @@ pytestmark = pytest.mark.long
 HOSTS = ("ceph-1", "ceph-2", "ceph-3", "ceph-4")
 CLIENT, SHARE, PGS = "ceph-4", 0.04, 32
 RESOURCES = (
-    resource(
+    make_manifest(
         "CephFilesystem",
         "files",
-        metadataPool=POOL,
-        dataPools=[POOL],
+        metadataPool=POOL_SPEC,
+        dataPools=[POOL_SPEC],
         metadataServer={"activeCount": 1, "activeStandby": True},
     ),
-    resource(
-        "CephObjectStore", "objects", metadataPool=POOL, dataPool=POOL, gateway={"port": 8000}
+    make_manifest(
+        "CephObjectStore",
+        "objects",
+        metadataPool=POOL_SPEC,
+        dataPool=POOL_SPEC,
+        gateway={"port": 8000},
     ),
 )
 
@@ -45,16 +58,18 @@ RESOURCES = (
 @pytest.fixture(scope="module")
 def site():
     """Yield a cluster with data on three hosts. The lab's fourth host is still empty."""
-    with thrown_away("gentle", "--hosts", "3", "--disks", "1") as lab:
+    with temporary_lab("gentle", "--hosts", "3", "--disks", "1") as lab:
         config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
         config["global"]["osd_pool_default_pg_autoscale_mode"] = "off"
         config["osd"] |= {"osd_mclock_profile": "high_recovery_ops", "osd_pg_log_trim_min": "1"}
         config["osd"] |= {"osd_min_pg_log_entries": "3", "osd_max_pg_log_entries": "3"}
-        path = lab.changed_manifest("cluster", cephConfig=config, crashCollector={"disable": True})
+        path = lab.write_manifest_with(
+            "cluster", cephConfig=config, crashCollector={"disable": True}
+        )
         path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), *RESOURCES]))
         site = replace(lab, manifest=path, longest_command=1500)
         if not site.home.exists():
-            checked(site.orchestrator("run"))
+            assert_succeeded(site.orchestrator("run"))
             site.ssh(
                 "ceph-1",
                 f"ceph osd pool create witness {PGS}; ceph osd pool application enable witness a;",
@@ -82,26 +97,28 @@ def places_in_the_map(site):
 def test_a_host_is_added_gently_although_runs_are_killed(site):
     wait_until_clean(site)
     before, later = places(site), datetime.now(UTC) + timedelta(hours=3)
-    set_pace(site, share=f"{SHARE:.0%}", hours=f"{later:%H}:00-{later:%H}:30")
+    set_move_annotations(site, share=f"{SHARE:.0%}", hours=f"{later:%H}:00-{later:%H}:30")
     forecast = json.loads(site.orchestrator("plan", "-o", "json").out)["data"]
-    with witness.writing(partial(site.ssh, "ceph-1")):
+    with witness.verified_writes(partial(site.ssh, "ceph-1")):
         assert "note: DataHeld" in site.orchestrator("run").err
-        assert (len(osds(site)), places_in_the_map(site)) == (4, before)
+        assert (len(osd_dump_by_id(site)), places_in_the_map(site)) == (4, before)
         assert "norebalance" not in site.ceph("osd dump")["flags"]
         heals_although_nobody_runs(site)
         assert places(site) == before
     with (
-        witness.writing(partial(site.ssh, "ceph-1")),
-        sampled(lambda: site.ceph("status")["pgmap"].get("misplaced_ratio", 0), 2) as misplaced,
+        witness.verified_writes(partial(site.ssh, "ceph-1")),
+        sampling(lambda: site.ceph("status")["pgmap"].get("misplaced_ratio", 0), 2) as misplaced,
     ):
-        set_pace(site, share=f"{SHARE:.0%}")
+        set_move_annotations(site, share=f"{SHARE:.0%}")
         for _ in range(2):
             kill_at_next_upmap(site)
-        checked(ask(site, "move pause"))
+        assert_succeeded(run_orchestrator(site, "move pause"))
         assert "paused" in site.orchestrator("run").err
-        assert re.search(r"move +for osd.3: \d+% done", checked(site.orchestrator("status")))
-        checked(ask(site, "move resume"))
-        checked(site.orchestrator("run"))
+        assert re.search(
+            r"move +for osd.3: \d+% done", assert_succeeded(site.orchestrator("status"))
+        )
+        assert_succeeded(run_orchestrator(site, "move resume"))
+        assert_succeeded(site.orchestrator("run"))
         wait_until_clean(site)
     assert 0 < max(misplaced) <= SHARE + 1 / PGS
     assert sum(now != before[pg] for pg, now in places(site).items()) == forecast["moved_pgs"]
@@ -118,7 +135,7 @@ def heals_although_nobody_runs(site):
     lost = osd_on(site, "ceph-3")
     site.ssh("ceph-1", "ceph config set mon mon_osd_down_out_interval 5")
     site.ssh("ceph-3", f"systemctl stop ceph-osd@{lost}")
-    eventually(lambda: not osds(site)[lost]["in"], 120)
+    eventually(lambda: not osd_dump_by_id(site)[lost]["in"], 120)
     eventually(lambda: all(3 in up and len(up) == 3 for up in places(site).values()), 120)
     wait_until_clean(site)
     site.ssh("ceph-1", "ceph config rm mon mon_osd_down_out_interval")
@@ -128,13 +145,13 @@ def heals_although_nobody_runs(site):
 
 
 def test_no_mon_restarts_while_the_host_of_another_may_be_switched_off(site):
-    checked(ask(site, "host maintenance ceph-3"))
-    refused = ask(site, "restart mon.a osd.0")
-    assert (refused.code, "ceph-3 is in maintenance" in refused.err) == (BLOCKED, True), (
+    assert_succeeded(run_orchestrator(site, "host maintenance ceph-3"))
+    refused = run_orchestrator(site, "restart mon.a osd.0")
+    assert (refused.code, "ceph-3 is in maintenance" in refused.err) == (EXIT_BLOCKED, True), (
         refused.text
     )
-    assert "must wait" in ask(site, "host reboot ceph-2 --check").out
-    status = checked(site.orchestrator("status"))
+    assert "must wait" in run_orchestrator(site, "host reboot ceph-2 --check").out
+    status = assert_succeeded(site.orchestrator("status"))
     assert "host return ceph-3" in status
     assert "restart" not in status
 
@@ -146,18 +163,18 @@ def test_no_mon_restarts_while_the_host_of_another_may_be_switched_off(site):
         [],
         ["HostInMaintenance"],
     )
-    with witness.writing(partial(site.ssh, "ceph-1")):
-        checked(ask(site, "host return ceph-3 --yes"))
-    checked(site.settled_plan())
+    with witness.verified_writes(partial(site.ssh, "ceph-1")):
+        assert_succeeded(run_orchestrator(site, "host return ceph-3 --yes"))
+    assert_succeeded(site.plan_when_unblocked())
 
 
 def kill_at_next_upmap(site):
     """Start a run, and kill it as soon as it has changed the upmap entries."""
     before = site.ceph("osd dump")["pg_upmap"]
-    with cuts.begin(site, site.manifest, "--output", "plain") as process:
+    with cuts.start_run(site, site.manifest, "--output", "plain") as process:
         eventually(lambda: site.ceph("osd dump")["pg_upmap"] != before, 300)
         process.kill()
-        cuts.end_all(cuts.processes(site))
+        cuts.kill_all(cuts.run_processes(site))
 
 
 @pytest.fixture(scope="module")
@@ -199,22 +216,24 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
     assert "the loss of any one OSD" in status
     assert "the loss of one host can stop rgw" in status
     (gateway,) = host_of(site, "rgw")
-    worst = json.loads(ask(site, "what-if -o json").out)
+    worst = json.loads(run_orchestrator(site, "what-if -o json").out)
     assert [loss["survives"] for loss in worst["losses"]] == [True, False]
     assert worst["losses"][1]["lost"] == [f"host/{gateway}"]
     lost = []
     for host in (gateway, min({*HOSTS} - {gateway})):
         lost.append(host)
-        done = ask(site, f"what-if --lose host/{host} -o json")
+        done = run_orchestrator(site, f"what-if --lose host/{host} -o json")
         (forecast,) = json.loads(done.out)["losses"]
-        assert (done.code, forecast["quorum"]) == (BLOCKED, len(lost) == 1)
+        assert (done.code, forecast["quorum"]) == (EXIT_BLOCKED, len(lost) == 1)
         assert (f"{gateway} is unreachable" in done.err) == (len(lost) == 2)
         site.lab("kill", host)
         staying = {kind for kind, stopped in forecast["stopped"].items() if not stopped}
         eventually(lambda: served(client, gateway), 300, good=staying.__eq__)
         if len(lost) == 1:
             eventually(lambda: "can end the mons' quorum" in status_text(site), 120)
-            eventually(lambda: ask(site, "what-if --level osd").code == BLOCKED, 120)
+            eventually(
+                lambda: run_orchestrator(site, "what-if --level osd").code == EXIT_BLOCKED, 120
+            )
     for host in lost:
         site.lab("start", host)
     eventually(lambda: len(served(client, gateway)) == 3, 300)
@@ -226,32 +245,34 @@ def test_hosts_reboot_in_turn_and_one_that_stays_off_stops_the_rest(site, client
         task = {"ansible.builtin.shell": f"echo {hook} >> /root/hooks"}
         play = {"hosts": "all", "gather_facts": False, "tasks": [task]}
         (tmp_path / f"{hook}.yml").write_text(yaml.safe_dump([play]))
-    assert "no host asks" in checked(ask(site, "host reboot --all --if-needed"))
+    assert "no host asks" in assert_succeeded(
+        run_orchestrator(site, "host reboot --all --if-needed")
+    )
     for host in HOSTS[:3]:
         site.ssh(host, "touch /run/reboot-required")
     hooks = f"--before {tmp_path}/before.yml --after {tmp_path}/after.yml"
     command = f"host reboot --all --if-needed --yes {hooks}"
     states = "timeout 10 ceph pg stat || true"
-    with witness.writing(client), sampled(lambda: client(states), 3) as pg_states:
-        stopped = ask(site, f"{command} --timeout 60")
-        assert (stopped.code, stopped.out.count("rebooting")) == (BLOCKED, 1), stopped.text
+    with witness.verified_writes(client), sampling(lambda: client(states), 3) as pg_states:
+        stopped = run_orchestrator(site, f"{command} --timeout 60")
+        assert (stopped.code, stopped.out.count("rebooting")) == (EXIT_BLOCKED, 1), stopped.text
         assert "reboot" in site.orchestrator("status").out
-        with firmware(site, *HOSTS) as down:
-            output = stopped.out + checked(ask(site, command))
+        with restarting_when_down(site, *HOSTS) as down:
+            output = stopped.out + assert_succeeded(run_orchestrator(site, command))
     assert sorted(names for names in down if names) == [[host] for host in HOSTS[:3]]
     assert "handing over" in output
     assert not re.search("peered|down|incomplete", "".join(pg_states))
     assert {site.ssh(host, "cat /root/hooks") for host in HOSTS} == {"before\nafter\n"}
     assert site.ceph("osd dump")["crush_node_flags"] == {}
-    assert "about" in ask(site, "host reboot --all --check").out
+    assert "about" in run_orchestrator(site, "host reboot --all --check").out
 
 
 def test_a_playbook_for_other_hosts_stops_the_reboot(site, tmp_path):
     (hook := tmp_path / "before.yml").write_text("- {hosts: web, tasks: [ping: {}]}")
-    done = ask(site, f"host reboot {CLIENT} --yes --before {hook}")
+    done = run_orchestrator(site, f"host reboot {CLIENT} --yes --before {hook}")
     assert (done.code, "write `hosts: all`" in done.err) == (1, True), done.text
     assert "rebooting" not in done.out
-    assert f"given up: {CLIENT}" in checked(ask(site, "host reboot --cancel"))
+    assert f"given up: {CLIENT}" in assert_succeeded(run_orchestrator(site, "host reboot --cancel"))
     assert site.ceph("osd dump")["crush_node_flags"] == {}
 
 
@@ -265,13 +286,13 @@ def test_the_hosts_of_a_rack_reboot_together(site):
         "for pool in $(ceph osd pool ls); do ceph osd pool set $pool crush_rule racks; done",
     )
     wait_until_clean(site)
-    checked(ask(site, "what-if --lose rack/r"))
-    before = osds(site)
-    states = sampled(lambda: shell("timeout 10 ceph pg stat || true"), 3)
-    with witness.writing(shell), states as pg_states, firmware(site, *rack):
-        output = checked(ask(site, f"host reboot {' '.join(rack)} --yes"))
+    assert_succeeded(run_orchestrator(site, "what-if --lose rack/r"))
+    before = osd_dump_by_id(site)
+    states = sampling(lambda: shell("timeout 10 ceph pg stat || true"), 3)
+    with witness.verified_writes(shell), states as pg_states, restarting_when_down(site, *rack):
+        output = assert_succeeded(run_orchestrator(site, f"host reboot {' '.join(rack)} --yes"))
     assert f"{', '.join(rack)}: rebooting" in output
     assert sum(
-        osd["up_from"] > before[osd_id]["up_from"] for osd_id, osd in osds(site).items()
+        osd["up_from"] > before[osd_id]["up_from"] for osd_id, osd in osd_dump_by_id(site).items()
     ) == len(rack)
     assert not re.search("peered|down|incomplete", "".join(pg_states))

@@ -98,7 +98,7 @@ def write_ssh_config(site: Site, folder: Path, rows: Mapping[str, Row]) -> Path:
             ]
     config_lines += [
         "Host *",
-        f"HostName {logins.address(site)}",
+        f"HostName {logins.host_address(site)}",
         "User root",
         "IdentitiesOnly yes",
     ]

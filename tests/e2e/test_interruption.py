@@ -1,8 +1,8 @@
 """The creation of OSDs is interrupted at twenty points. The next runs complete it.
 
-A "cut" is a function that interrupts a run. `thrown_away` yields a `Site`, a temporary lab of
-hosts. `checked` asserts that a command has succeeded, and returns its stdout. `plan` exits with 0
-if there is nothing to do.
+A "cut" is a function that interrupts a run. `temporary_lab` yields a `Site`, a temporary lab of
+hosts. `assert_succeeded` asserts that a command has succeeded, and returns its stdout. `plan` exits
+with 0 if there is nothing to do.
 """
 
 import json
@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.site import BIN, Site, call, checked, thrown_away
+from tests.e2e.site import VENV_BIN, Site, assert_succeeded, run_command, temporary_lab
 
 DISKS = ("/dev/disk/by-id/lab-disk-a", "/dev/disk/by-id/lab-disk-b")
 
@@ -35,14 +35,14 @@ udevadm trigger --settle --subsystem-match=block
 @pytest.fixture(scope="module")
 def small() -> Iterator[Site]:
     """Yield a cluster with a mon and a mgr on one host. Its manifest names no disks yet."""
-    with thrown_away("cut", "--hosts", "1") as site:
-        checked(site.orchestrator("run", manifest=manifest(site, "without", ())))
+    with temporary_lab("cut", "--hosts", "1") as site:
+        assert_succeeded(site.orchestrator("run", manifest=manifest(site, "without", ())))
         yield site
 
 
 def manifest(site: Site, name: str, disks: tuple[str, ...]) -> Path:
     storage = {"useAllNodes": True, "devices": [{"name": disk} for disk in disks]}
-    return site.changed_manifest(name, mon={"count": 1}, mgr={"count": 1}, storage=storage)
+    return site.write_manifest_with(name, mon={"count": 1}, mgr={"count": 1}, storage=storage)
 
 
 def kill_the_run(_site: Site, run: subprocess.Popen[bytes]) -> None:
@@ -105,7 +105,7 @@ def test_the_next_runs_complete_an_interrupted_one(
 ) -> None:
     manifest_path = manifest(small, "with", DISKS)
     command = [
-        str(BIN / "orchestrator"),
+        str(VENV_BIN / "orchestrator"),
         "run",
         "-f",
         str(manifest_path),
@@ -131,13 +131,15 @@ def test_the_next_runs_complete_an_interrupted_one(
 def test_the_record_of_a_cut_after_the_last_disk_is_cleared(small: Site) -> None:
     """The host still has the record of an unfinished OSD, although that OSD is complete."""
     manifest_path = manifest(small, "with", DISKS)
-    checked(small.orchestrator("run", manifest=manifest_path))
+    assert_succeeded(small.orchestrator("run", manifest=manifest_path))
     dump, left = small.ceph("osd dump"), "/var/lib/ceph-orchestrator/prepare/left"
     record = {"by_id": DISKS[1], "device": DISKS[1], "size": 6 << 30, "mode": "raw"}
     small.ssh("ceph-1", f"echo '{json.dumps({**record, 'fsid': dump['fsid']})}' > {left}.json")
     small.ssh("ceph-1", f"echo osd new {dump['osds'][1]['uuid']} > {left}.out")
 
-    assert "repair unfinished osd" in checked(small.orchestrator("run", manifest=manifest_path))
+    assert "repair unfinished osd" in assert_succeeded(
+        small.orchestrator("run", manifest=manifest_path)
+    )
     assert_exactly_the_wanted_osds(small)
     small.ssh("ceph-1", CLEAN)
 
@@ -156,8 +158,10 @@ def assert_exactly_the_wanted_osds(site: Site) -> None:
     assert {user for user in entities if user.startswith("osd.")} == names
     assert not {user for user in entities if "bootstrap" in user or "orchestrator" in user}
     # Without -i, `status` shows what the last run stored. The plan after it collects new facts.
-    command = [str(BIN / "orchestrator"), "status", "-f", str(manifest(site, "with", DISKS))]
-    report = json.loads(checked(call([*command, "-o", "json"], env=site.environment())))
+    command = [str(VENV_BIN / "orchestrator"), "status", "-f", str(manifest(site, "with", DISKS))]
+    report = json.loads(
+        assert_succeeded(run_command([*command, "-o", "json"], env=site.environment()))
+    )
     listed = report["status"]["storage"]["devices"]
     states = {Path(device["device"]).name: device["state"] for device in listed}
     assert set(states) == {"lab-disk-a", "lab-disk-b"}

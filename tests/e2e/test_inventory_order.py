@@ -1,7 +1,7 @@
 """Hosts keep their mons and mgrs when the inventory changes. No host has `ansible_host`.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. `checked` asserts that a command has
-succeeded, and returns its stdout.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. `assert_succeeded` asserts that a command
+has succeeded, and returns its stdout.
 """
 
 import re
@@ -9,14 +9,14 @@ import re
 import pytest
 import yaml
 
-from tests.e2e.site import checked, thrown_away
+from tests.e2e.site import assert_succeeded, temporary_lab
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1500)]
 
 
 @pytest.fixture(scope="module")
 def hosts():
-    with thrown_away("order", "--hosts", "3", "--disks", "0") as site:
+    with temporary_lab("order", "--hosts", "3", "--disks", "0") as site:
         yield site
 
 
@@ -50,14 +50,14 @@ def changes(done):
 
 
 def test_swapping_two_hosts_changes_nothing(hosts, play):
-    checked(play(1, 2))
+    assert_succeeded(play(1, 2))
     swapped = play(2, 1)
     assert (swapped.code, changes(swapped)) == (0, 0), swapped.text
     assert daemons(hosts, "ceph-2") == ["mon/ceph-b", "mgr/ceph-b"]
 
 
 def test_a_new_host_in_front_does_not_get_the_names_of_a_removed_one(hosts, play):
-    checked(play(3, 2, limit=[3]))
+    assert_succeeded(play(3, 2, limit=[3]))
     assert daemons(hosts, "ceph-3") == ["mon/ceph-c", "mgr/ceph-c"]
     assert sorted(hosts.ceph("status")["quorum_names"]) == ["a", "b", "c"]
 

@@ -1,8 +1,8 @@
 """Sixty hosts stand behind a jump host that has sshd's default limits, and is far away.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. A `Relay` on this machine adds the latency
-and counts the connections. In the ssh config, `way` is the line that leads through the jump host,
-and `of_jump` has further settings for the jump host itself.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. A `Relay` on this machine adds the
+latency and counts the connections. In the ssh config, `way` is the line that leads through the jump
+host, and `of_jump` has further settings for the jump host itself.
 """
 
 import asyncio
@@ -22,7 +22,7 @@ from lab import keys
 from orchestrator.ansible import logins as wrapper
 from orchestrator.ansible.config_file import Config
 from tests.e2e import logins
-from tests.e2e.site import Done, Site, thrown_away
+from tests.e2e.site import CommandResult, Site, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -85,7 +85,7 @@ def running(relay: Relay) -> Iterator[Relay]:
 @pytest.fixture(scope="module")
 def fleet() -> Iterator[Site]:
     """Yield a lab with HOSTS and JUMP, whose sshd has the default limits."""
-    with thrown_away("jump-host", "--hosts", "61", "--disks", "0") as site:
+    with temporary_lab("jump-host", "--hosts", "61", "--disks", "0") as site:
         limits = site.ssh(JUMP, "sshd -T").lower().splitlines()
         assert {"maxstartups 10:30:100", "maxsessions 10"} <= set(limits)
         yield site
@@ -95,7 +95,7 @@ def fleet() -> Iterator[Site]:
 def relay(fleet: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Relay]:
     """Yield a running relay to the jump host. The test shares no ssh connection with others."""
     monkeypatch.setenv("ANSIBLE_SSH_CONTROL_PATH_DIR", str(tmp_path))
-    with running(Relay(logins.address(fleet, JUMP))) as relay:
+    with running(Relay(logins.host_address(fleet, JUMP))) as relay:
         yield relay
 
 
@@ -112,11 +112,11 @@ def arguments(site: Site, relay: Relay, folder: Path, way: str, of_jump: str = "
     return f"-F {folder}/config"
 
 
-def plan(site: Site, folder: Path, ssh_arguments: str, hosts: list[str]) -> Done:
+def plan(site: Site, folder: Path, ssh_arguments: str, hosts: list[str]) -> CommandResult:
     """Run `orchestrator plan` with an inventory of these hosts and these arguments for ssh."""
     inventory = logins.write_inventory(
         folder,
-        {host: {"ansible_host": logins.address(site, host)} for host in hosts},
+        {host: {"ansible_host": logins.host_address(site, host)} for host in hosts},
         ansible_ssh_common_args=ssh_arguments,
     )
     return site.cli("plan", "-f", str(site.manifest), "-i", str(inventory), "-o", "json")
@@ -143,7 +143,7 @@ def test_a_plan_reaches_all_hosts(
 
 def test_init_reaches_all_hosts(fleet: Site, relay: Relay, tmp_path: Path) -> None:
     option = f"--ssh-common-args={arguments(fleet, relay, tmp_path, 'ProxyJump jump')}"
-    addresses = [logins.address(fleet, host) for host in HOSTS]
+    addresses = [logins.host_address(fleet, host) for host in HOSTS]
 
     done = fleet.cli("init", *addresses, option, "-o", str(tmp_path / "new"))
 
@@ -161,7 +161,7 @@ def test_a_dropped_login_is_repeated_and_a_command_is_not(
     cut_off = "cat >> /tmp/runs; kill -KILL $PPID"
 
     done = subprocess.run(
-        [ssh.command, *options, logins.address(fleet, HOSTS[0]), cut_off],
+        [ssh.command, *options, logins.host_address(fleet, HOSTS[0]), cut_off],
         input=b"once",
         env={**os.environ, **ssh.environment},
         check=False,

@@ -1,9 +1,9 @@
 """Keys are rotated on real hosts while a client writes.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. `witness.writing` lets a client write
-during its block, and fails if an acknowledged write is lost. Its user is `client.witness`, whose
-key is not rotated. `cuts` starts a run in the background and kills its processes. `checked` asserts
-that a command has succeeded, and returns its stdout.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. `witness.verified_writes` lets a client
+write during its block, and fails if an acknowledged write is lost. Its user is `client.witness`,
+whose key is not rotated. `cuts` starts a run in the background and kills its processes.
+`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -17,26 +17,26 @@ import yaml
 
 from tests.applications import use, witness
 from tests.e2e import cuts, runtime
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
 
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
-POOL = {"replicated": {"size": 3}, "parameters": {"pg_num": "1", "pg_autoscale_mode": "off"}}
+POOL_SPEC = {"replicated": {"size": 3}, "parameters": {"pg_num": "1", "pg_autoscale_mode": "off"}}
 MADE, STORED = "Write the new keys into the keyrings", "End the old keys"
 """Task names. At MADE the new key is only in Ceph. At STORED it is also in the keyrings."""
 
 
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[Site]:
-    with thrown_away("keys", "--hosts", "3", "--disks", "1") as site:
+    with temporary_lab("keys", "--hosts", "3", "--disks", "1") as site:
         run(site, manifest(site, 1))
         witness.create_pool(partial(site.ssh, "ceph-1"))
         yield site
 
 
-def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
+def make_manifest(kind: str, name: str, **spec: Any) -> dict[str, Any]:
     metadata = {"name": name, "namespace": "rook-ceph"}
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
@@ -44,7 +44,7 @@ def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
 def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) -> Path:
     """Write a cluster and a CephClient that both ask for this key generation."""
     policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation}
-    path = site.changed_manifest(
+    path = site.write_manifest_with(
         "keys",
         **(
             {"cephVersion": {"image": f"quay.io/ceph/ceph:v{site.ceph_major}"}}
@@ -56,7 +56,7 @@ def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) 
         storage={"useAllNodes": True, "devices": [{"name": "/dev/disk/by-id/lab-disk-a"}]},
         security={"cephx": {"daemon": policy}},
     )
-    client = resource("CephClient", "app", caps={"mon": "allow r"}, security={"cephx": policy})
+    client = make_manifest("CephClient", "app", caps={"mon": "allow r"}, security={"cephx": policy})
     client["metadata"]["annotations"] = {"ceph-orchestrator/keyring-hosts": "ceph-1"}
     path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), client, *more]))
     return path
@@ -64,7 +64,7 @@ def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) 
 
 def run(site: Site, wanted: Path) -> str:
     """Apply a manifest, which must succeed, and return the output."""
-    return checked(site.orchestrator("run", "--output", "plain", manifest=wanted))
+    return assert_succeeded(site.orchestrator("run", "--output", "plain", manifest=wanted))
 
 
 def keys(site: Site) -> dict[str, str]:
@@ -120,13 +120,13 @@ def assert_daemons_can_log_in_again(site: Site, *daemons: str) -> None:
 
 def cut_off(site: Site, wanted: Path, user: str, task: str) -> None:
     """Kill a run with all its processes when it begins this task for the user's key."""
-    with cuts.begin(site, wanted, "--output", "plain", "--verbose") as process:
+    with cuts.start_run(site, wanted, "--output", "plain", "--verbose") as process:
         lines = []
         for line in process.stdout:
             lines.append(line)
             if task in line and any(f"key of {user}" in earlier_line for earlier_line in lines):
                 process.kill()
-                cuts.end_all(cuts.processes(site))
+                cuts.kill_all(cuts.run_processes(site))
                 return
     pytest.fail("".join(lines))
 
@@ -134,7 +134,7 @@ def cut_off(site: Site, wanted: Path, user: str, task: str) -> None:
 def test_all_keys_are_rotated_while_a_client_writes(cluster: Site) -> None:
     generation = next_generation(cluster)
     manifest_path, starts = manifest(cluster, generation), osd_starts(cluster)
-    with witness.writing(partial(cluster.ssh, "ceph-1")) as client:
+    with witness.verified_writes(partial(cluster.ssh, "ceph-1")) as client:
         before = keys(cluster)
         output = run(cluster, manifest_path)
     print(f"{client.acknowledged} writes, longest pause {client.longest_pause:.1f} s")  # noqa: T201
@@ -155,7 +155,7 @@ def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
     manifest_path = manifest(cluster, next_generation(cluster))
     osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
     units = {"mon.": "ceph-mon@a", "mgr.a": "ceph-mgr@a", f"osd.{osd}": f"ceph-osd@{osd}"}
-    with witness.writing(partial(cluster.ssh, "ceph-1")):
+    with witness.verified_writes(partial(cluster.ssh, "ceph-1")):
         before = keys(cluster)
         for user in ("client.admin", *units):
             cut_off(cluster, manifest_path, user, MADE)
@@ -164,7 +164,7 @@ def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
                 cluster.ssh("ceph-1", f"systemctl reset-failed; systemctl restart {units[user]}")
             for host in HOSTS:
                 cluster.ssh(host, "ceph fsid")
-            cluster.healthy(300)
+            cluster.wait_until_healthy(300)
         run(cluster, manifest_path)
 
     assert unchanged(cluster, before) == {"client.witness"}
@@ -178,7 +178,7 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
     commands there.
     """
     manifest_path = manifest(cluster, next_generation(cluster))
-    with witness.writing(partial(cluster.ssh, "ceph-2")):
+    with witness.verified_writes(partial(cluster.ssh, "ceph-2")):
         before = keys(cluster)
         for user in ("client.admin", "mon."):
             cut_off(cluster, manifest_path, user, "Store the new keys")
@@ -213,13 +213,23 @@ def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -
     shell, generation = partial(cluster.ssh, "ceph-1"), next_generation(cluster)
     server, gateway = {"activeCount": 1, "activeStandby": True}, {"port": 8000, "instances": 2}
     more = (
-        resource(
-            "CephFilesystem", "files", metadataPool=POOL, dataPools=[POOL], metadataServer=server
+        make_manifest(
+            "CephFilesystem",
+            "files",
+            metadataPool=POOL_SPEC,
+            dataPools=[POOL_SPEC],
+            metadataServer=server,
         ),
-        resource("CephObjectStore", "objects", metadataPool=POOL, dataPool=POOL, gateway=gateway),
+        make_manifest(
+            "CephObjectStore",
+            "objects",
+            metadataPool=POOL_SPEC,
+            dataPool=POOL_SPEC,
+            gateway=gateway,
+        ),
     )
     assert "keys:" not in run(cluster, manifest(cluster, generation - 1, *more))
-    with witness.writing(shell):
+    with witness.verified_writes(shell):
         before, active = keys(cluster), use.active_mds(shell)["gid"]
         run(cluster, manifest(cluster, generation, *more))
 
@@ -239,14 +249,14 @@ def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:
     # `start` is how a key of that type begins in base64.
     for generation, key_type, start in ((100, "aes", "AQ"), (101, "aes256k", "Ag")):
         asked = {**given, "keys_generation": generation, "keys_type": key_type}
-        checked(cluster.playbook("keys.yml", "--extra-vars", json.dumps(asked)))
+        assert_succeeded(cluster.playbook("keys.yml", "--extra-vars", json.dumps(asked)))
         assert keys(cluster)[osd].startswith(start)
         assert_daemons_can_log_in_again(cluster, osd)
 
 
 @pytest.mark.parametrize("release", ["18"] if runtime.PODMAN else ["18", "16"])
 def test_older_releases_rotate_what_they_can_and_name_the_rest(release: str) -> None:
-    with thrown_away(f"keys-{release}", "--hosts", "1", "--disks", "1", ceph=release) as site:
+    with temporary_lab(f"keys-{release}", "--hosts", "1", "--disks", "1", ceph=release) as site:
         run(site, manifest(site, 1, mons=1))
         before = keys(site)
 

@@ -1,9 +1,10 @@
 """The orchestrator is killed at many points of a creation, a replacement and a drain.
 
 A `Killer` runs a command and kills it at every `every`-th new point, at most `most` times. Its
-`call` returns None after a kill, and `points` lists where it has killed. `case` lets a client write
-during its block. Afterwards one run must reach HEALTH_OK, and no data may be lost. `hosts_of` maps
-each mon to its host. `checked` asserts that a command has succeeded, and returns its stdout.
+`call` returns None after a kill, and `points` lists where it has killed. `fault_case` lets a client
+write during its block. Afterwards one run must reach HEALTH_OK, and no data may be lost.
+`host_by_mon` maps each mon to its host. `assert_succeeded` asserts that a command has succeeded,
+and returns its stdout.
 """
 
 from collections.abc import Iterator
@@ -12,9 +13,9 @@ from pathlib import Path
 import pytest
 
 from tests.applications import witness
-from tests.e2e.mons import hosts_of
-from tests.e2e.site import Site, checked, thrown_away
-from tests.faults.cluster import LAB, case, manifest, shell
+from tests.e2e.mons import host_by_mon
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
+from tests.faults.cluster import LAB_OPTIONS, client_shell, fault_case, write_manifest
 from tests.faults.kills import Killer
 
 pytestmark = [pytest.mark.fault, pytest.mark.long]
@@ -25,14 +26,14 @@ RUN = ("run", "--timeout", "300")
 @pytest.fixture(scope="module")
 def four() -> Iterator[Site]:
     """Yield a lab of four empty hosts with one disk each."""
-    with thrown_away("kills", *LAB) as site:
+    with temporary_lab("kills", *LAB_OPTIONS) as site:
         yield site
 
 
 @pytest.fixture(scope="module")
 def wanted(four: Site) -> Path:
     """Return a manifest that also names each host's second disk, which a test adds later."""
-    return manifest(four, "CephBlockPool", disks=2)
+    return write_manifest(four, "CephBlockPool", disks=2)
 
 
 def test_a_creation_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
@@ -40,12 +41,12 @@ def test_a_creation_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
     while not four.ssh("ceph-1", "systemctl list-units --quiet --state active 'ceph-osd@*'"):
         ended = killer.call(wanted, *RUN)
         assert ended is None, ended.text
-    witness.create_pool(shell(four))
-    with case(four, "killed-create", wanted) as result:
-        checked(killer.until_it_ends(wanted, *RUN))
+    witness.create_pool(client_shell(four))
+    with fault_case(four, "killed-create", wanted) as result:
+        assert_succeeded(killer.until_it_ends(wanted, *RUN))
         result.kills = killer.points
         assert len(killer.points) >= 12
-        assert hosts_of(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
+        assert host_by_mon(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
         assert len(complete_osds(four)) == 4
         assert users(four, "bootstrap") == set()
         assert users(four, "mgr") == {"mgr.a"}
@@ -54,10 +55,12 @@ def test_a_creation_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
 def test_a_replacement_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
     (osd,), before = four.ceph("osd", "ls-tree", "ceph-2"), complete_osds(four)
     killer = Killer(four, most=18)
-    with case(four, "killed-replace", wanted) as result:
-        checked(killer.until_it_ends(wanted, "osd", "replace", str(osd), "--yes", "--wait"))
+    with fault_case(four, "killed-replace", wanted) as result:
+        assert_succeeded(
+            killer.until_it_ends(wanted, "osd", "replace", str(osd), "--yes", "--wait")
+        )
         four.lab("add-disk", "ceph-2")
-        assert "DeviceNotFound" not in checked(killer.until_it_ends(wanted, *RUN))
+        assert "DeviceNotFound" not in assert_succeeded(killer.until_it_ends(wanted, *RUN))
         result.kills = killer.points
         assert len(killer.points) >= 10
         after = complete_osds(four)
@@ -68,13 +71,13 @@ def test_a_replacement_goes_on_after_each_kill(four: Site, wanted: Path) -> None
 def test_a_drain_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
     (osd,), before = four.ceph("osd", "ls-tree", "ceph-3"), complete_osds(four)
     killer = Killer(four, most=18)
-    with case(four, "killed-drain", wanted) as result:
-        checked(killer.until_it_ends(wanted, "host", "drain", "ceph-3", "--yes", "--wait"))
+    with fault_case(four, "killed-drain", wanted) as result:
+        assert_succeeded(killer.until_it_ends(wanted, "host", "drain", "ceph-3", "--yes", "--wait"))
         result.kills = killer.points
         assert len(killer.points) >= 10
         del before[osd]
         assert complete_osds(four) == before
-        assert sorted(hosts_of(four).values()) == ["ceph-1", "ceph-2", "ceph-4"]
+        assert sorted(host_by_mon(four).values()) == ["ceph-1", "ceph-2", "ceph-4"]
         assert four.ssh("ceph-3", "pgrep -x 'ceph-(mon|mgr|osd)' || true") == ""
 
 

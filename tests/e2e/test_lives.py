@@ -4,7 +4,7 @@ The lives follow each other on one cluster, and on one model.
 
 A "life" is a sequence of events, each written as `name` or `name:number`. `Life` plays it on the
 simulation's model of Ceph, and `Played` on real hosts. After each event `run`, both must have the
-same `State`. `checked` asserts that a command has succeeded, and returns its stdout.
+same `State`. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 from collections import Counter
@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import maps
 
 from tests.e2e import bad_days
-from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.e2e.site import EXIT_BLOCKED, assert_succeeded, temporary_lab
 from tests.fakes.machines.commands import Crush
 from tests.fakes.machines.placement import SIZE
 from tests.simulation import lives
@@ -81,17 +81,17 @@ class Played:
 
     def run(self, _number):
         done = self._command("run", "--timeout=30")
-        assert done.code in {0, BLOCKED}, done.text
+        assert done.code in {0, EXIT_BLOCKED}, done.text
 
     def maintenance(self, number):
-        checked(self._command("host", "maintenance", bad_days.HOSTS[number], "--yes"))
+        assert_succeeded(self._command("host", "maintenance", bad_days.HOSTS[number], "--yes"))
 
     def return_host(self, number):
-        checked(self._command("host", "return", bad_days.HOSTS[number], "--yes"))
+        assert_succeeded(self._command("host", "return", bad_days.HOSTS[number], "--yes"))
 
     def edit_mons(self, _number):
         limits = {"mon": {"limits": {"memory": "8Gi"}}}
-        self._manifest = self._site.changed_manifest("edited", resources=limits)
+        self._manifest = self._site.write_manifest_with("edited", resources=limits)
 
     def restart_osd(self, number):
         """Store a request to restart the host's first OSD, which the next run carries out."""
@@ -115,13 +115,15 @@ class Played:
         Until its lease ends, the first mon still calls itself the leader.
         """
         for host in bad_days.HOSTS[1:]:
-            self._site.ssh(host, bad_days.NO_STORE)
+            self._site.ssh(host, bad_days.REMOVE_MON_STORE)
         eventually(lambda: "recover" in self._command("plan").text, 120, pause=2)
 
     def recover(self, _number):
         """Recover the quorum. The mon of a host in maintenance is made when that host is back."""
         done = self._command("recover", "--yes", "--timeout=30")
-        assert (done.code in {0, BLOCKED}, "has a quorum" in done.text) == (True, True), done.text
+        assert (done.code in {0, EXIT_BLOCKED}, "has a quorum" in done.text) == (True, True), (
+            done.text
+        )
 
     def _osds_up(self):
         """Count the OSDs that are up on each host."""
@@ -153,17 +155,17 @@ class Played:
 @pytest.fixture(scope="module")
 def both():
     """Yield the model and a real cluster, each with three hosts, three mons and six OSDs."""
-    with thrown_away("lives", "--hosts", "3") as site, mock.patch.object(maps, "CrushMap", Crush):
-        checked(site.orchestrator("run"))
+    with temporary_lab("lives", "--hosts", "3") as site, mock.patch.object(maps, "CrushMap", Crush):
+        assert_succeeded(site.orchestrator("run"))
         site.ssh("ceph-1", POOL)
-        site.healthy()
+        site.wait_until_healthy()
         yield Life(hosts=3, disks=2, mons=3, gently=False), Played(site)
 
 
 @pytest.mark.parametrize("name", LIVES)
 def test_each_run_ends_as_in_the_model(both, name):
     life, played = both
-    for event, number in lives.of_text(LIVES[name]):
+    for event, number in lives.parse_events(LIVES[name]):
         life.play([(event, number)])
         getattr(played, event)(number)
         if event == "run":

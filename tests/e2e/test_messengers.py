@@ -1,9 +1,9 @@
 """Mons grow to five and shrink to three, and their messenger changes with the encryption.
 
-`manifest(site, count)` writes a cluster with that many mons. `converged` applies a manifest and
-checks that nothing is left to do. `mons` returns each mon's address for each messenger, `hosts_of`
-each mon's host, and `five.runs()` the names of the playbook runs so far. `checked` asserts that a
-command has succeeded, and returns its stdout.
+`write_manifest(site, count)` writes a cluster with that many mons. `run_until_converged` applies a
+manifest and checks that nothing is left to do. `mon_addresses` returns each mon's address for each
+messenger, `host_by_mon` each mon's host, and `five.runs()` the names of the playbook runs so far.
+`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -12,8 +12,14 @@ from collections.abc import Iterator
 import pytest
 import yaml
 
-from tests.e2e.mons import converged, hosts_of, manifest, mons, until_quorum
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.mons import (
+    host_by_mon,
+    mon_addresses,
+    run_until_converged,
+    wait_for_quorum,
+    write_manifest,
+)
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 
 pytestmark = pytest.mark.long
 
@@ -26,27 +32,27 @@ OPTIONS = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode", "rbd_default_
 @pytest.fixture(scope="module")
 def five() -> Iterator[Site]:
     """Yield a lab of five hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
-    with thrown_away("messengers", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
-        checked(site.orchestrator("run", manifest=manifest(site, 1)))
+    with temporary_lab("messengers", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
+        assert_succeeded(site.orchestrator("run", manifest=write_manifest(site, 1)))
         yield site
 
 
 def test_mons_grow_one_at_a_time_with_a_quorum_after_each(five: Site) -> None:
-    path, before = manifest(five, HOSTS), five.runs()
+    path, before = write_manifest(five, HOSTS), five.runs()
     done = five.orchestrator("run", "--output", "json", manifest=path)
-    checked(done)
+    assert_succeeded(done)
     events = [json.loads(line) for line in done.out.splitlines()]
     created = [event["subject"] for event in events if event.get("action") == "create"]
     assert [name for name in created if "mon." in name] == ["mon.b", "mon.c", "mon.d", "mon.e"]
     assert sum(name.endswith("-mon") for name in set(five.runs()) - set(before)) >= HOSTS - 1
-    assert hosts_of(five) == dict(zip("abcde", [f"ceph-{n}" for n in range(1, 6)], strict=True))
+    assert host_by_mon(five) == dict(zip("abcde", [f"ceph-{n}" for n in range(1, 6)], strict=True))
     assert five.orchestrator("plan", manifest=path).code == 0
 
 
 def test_surplus_mons_leave_the_map_and_their_stores_are_put_aside(five: Site) -> None:
-    path = manifest(five, 3)
-    converged(five, path)
-    assert sorted(mons(five)) == ["a", "b", "c"]
+    path = write_manifest(five, 3)
+    run_until_converged(five, path)
+    assert sorted(mon_addresses(five)) == ["a", "b", "c"]
     for host, name in (("ceph-4", "d"), ("ceph-5", "e")):
         left = five.ssh(
             host, "ls -d /var/lib/ceph/mon/removed-*; systemctl is-active ceph-mon@* || true"
@@ -56,8 +62,8 @@ def test_surplus_mons_leave_the_map_and_their_stores_are_put_aside(five: Site) -
 
 
 def test_encryption_removes_the_old_messenger(five: Site) -> None:
-    converged(five, manifest(five, 3, connections=SECURE))
-    assert {kind for addrs in mons(five).values() for kind in addrs} == {"v2"}
+    run_until_converged(five, write_manifest(five, 3, connections=SECURE))
+    assert {kind for addrs in mon_addresses(five).values() for kind in addrs} == {"v2"}
     assert five.ssh("ceph-1", "ss -Hltn sport = :6789").strip() == ""
     assert [option(five, name) for name in OPTIONS] == ["secure"] * 3 + ["ms_mode=secure"]
 
@@ -70,21 +76,21 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
     Routing rules simulate such a peer. The rules are removed when the peer restarts.
     """
     address = cut_off_from_its_peers(five)
-    until_quorum(five, ["a", "c"])
+    wait_for_quorum(five, ["a", "c"])
     five.ssh("ceph-1", f"ceph mon set-addrs b [v2:[{address}]:3300,v1:[{address}]:6789]")
     started = since(five, "ceph-3", "c")
-    path = manifest(five, 3)
+    path = write_manifest(five, 3)
 
     done = five.orchestrator("run", "--output", "json", manifest=path)
 
-    checked(done)
+    assert_succeeded(done)
     events = [json.loads(line) for line in done.out.splitlines()]
     restarts = [event for event in events if event.get("action") == "restart"]
     # Other mons may also be kept out of the quorum when they get their old addresses back.
     for_b = {event["subject"] for event in restarts if "mon.b is kept out" in event["reason"]}
     assert for_b == {"mon.c"}, f"the leader comes last, and was not needed: {restarts}"
     assert since(five, "ceph-3", "c") > started
-    assert all(set(addrs) == BOTH for addrs in mons(five).values())
+    assert all(set(addrs) == BOTH for addrs in mon_addresses(five).values())
     assert [option(five, name) for name in OPTIONS] == [""] * 4
     assert five.orchestrator("plan", manifest=path).code == 0
 
@@ -92,7 +98,8 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
 def cut_off_from_its_peers(site: Site) -> str:
     """Block the answers of mon.b until mon.c restarts. Return the address of mon.b."""
     addresses = {
-        name: addrs["v2"].rpartition(":")[0].strip("[]") for name, addrs in mons(site).items()
+        name: addrs["v2"].rpartition(":")[0].strip("[]")
+        for name, addrs in mon_addresses(site).items()
     }
     plain = yaml.safe_load(site.inventory.read_text())["all"]["hosts"]["ceph-2"]["ansible_host"]
     site.ssh("ceph-2", DEAF.format(**addresses))
@@ -145,12 +152,12 @@ def test_a_mon_moves_off_a_host_that_leaves_the_group_and_gets_a_new_id(five: Si
     inventory = yaml.safe_load(five.inventory.read_text())
     del inventory["all"]["children"]["mons"]["hosts"]["ceph-2"]
     five.inventory.write_text(yaml.safe_dump(inventory))
-    path = manifest(five, 3)
+    path = write_manifest(five, 3)
     planned = five.orchestrator("plan", "-o", "json", manifest=path)
     changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
     moves = [
         (change["action"], change["subject"]) for change in changes if "mon." in change["subject"]
     ]
     assert moves[:2] == [("create", "mon.f"), ("remove", "mon.b")]
-    converged(five, path)
-    assert hosts_of(five) == {"a": "ceph-1", "c": "ceph-3", "f": "ceph-4"}
+    run_until_converged(five, path)
+    assert host_by_mon(five) == {"a": "ceph-1", "c": "ceph-3", "f": "ceph-4"}

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e.site import BIN, ROOT
+from tests.e2e.site import ROOT, VENV_BIN
 
 SHARED = ROOT / "molecule" / "shared"
 STEPS = ("destroy", "syntax", "create", "converge", "idempotence", "side_effect", "verify")
@@ -20,15 +20,15 @@ COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 pytestmark = pytest.mark.timeout(1500)
 
 
-def molecule(*words: str, cwd: Path = ROOT, fails: bool = False) -> str:
+def run_molecule(*words: str, cwd: Path = ROOT, fails: bool = False) -> str:
     """Run Molecule and return its output."""
     done = subprocess.run(
-        [str(BIN / "molecule"), *words],
+        [str(VENV_BIN / "molecule"), *words],
         cwd=cwd,
         env={
             **os.environ,
             "CEPH_MOLECULE_SHARED": str(SHARED),
-            "PATH": f"{BIN}:{os.environ['PATH']}",
+            "PATH": f"{VENV_BIN}:{os.environ['PATH']}",
         },
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
@@ -46,7 +46,7 @@ def lab(folder: Path, *words: str) -> None:
     subprocess.run([sys.executable, "-m", "lab", "--dir", folder, *words], cwd=ROOT, check=True)
 
 
-def seen_through(scenario: str, text: str, steps: tuple[str, ...] = STEPS) -> None:
+def assert_steps_succeeded(scenario: str, text: str, steps: tuple[str, ...] = STEPS) -> None:
     """Check that Molecule's output reports each of these steps as successful."""
     for step in steps:
         assert f"{scenario} ➜ {step}: Executed: Successful" in text, text
@@ -54,7 +54,7 @@ def seen_through(scenario: str, text: str, steps: tuple[str, ...] = STEPS) -> No
 
 @pytest.mark.long
 def test_the_whole_cluster() -> None:
-    seen_through("default", molecule("test", "--scenario-name", "default"))
+    assert_steps_succeeded("default", run_molecule("test", "--scenario-name", "default"))
     assert not (ROOT / ".lab-molecule-default").exists()
 
 
@@ -63,7 +63,7 @@ def test_osds_are_made_on_a_host_after_an_aborted_run() -> None:
     folder = ROOT / ".lab-molecule-osd"
     lab(folder, "up", "--hosts", "2", "--disks", "1")
     lab(folder, "kill", "ceph-1")
-    seen_through("osd", molecule("test", "--scenario-name", "osd"))
+    assert_steps_succeeded("osd", run_molecule("test", "--scenario-name", "osd"))
     assert not folder.exists()
 
 
@@ -94,7 +94,9 @@ def test_another_projects_scenario_can_use_the_shared_parts(project: Path) -> No
         (project / name).parent.mkdir(parents=True, exist_ok=True)
         (project / name).write_text(text)
     assert "molecule --base-config $CEPH_MOLECULE_SHARED/base.yml test -s mine" in page
-    seen_through("mine", molecule(*BASE, "test", "-s", "mine", "--destroy", "never", cwd=project))
+    assert_steps_succeeded(
+        "mine", run_molecule(*BASE, "test", "-s", "mine", "--destroy", "never", cwd=project)
+    )
 
 
 @pytest.mark.long
@@ -103,7 +105,7 @@ def test_verify_fails_where_a_daemon_is_missing(project: Path) -> None:
     lab(project / ".lab-molecule-mine", "ssh", "ceph-1", "systemctl", "stop", "ceph-osd@0")
     with (project / "molecule/mine/molecule.yml").open("a") as file:
         file.write("      all: {verify_retries: 0}\n")
-    text = molecule(*BASE, "verify", "-s", "mine", cwd=project, fails=True)
+    text = run_molecule(*BASE, "verify", "-s", "mine", cwd=project, fails=True)
     assert "failed=1" in text
 
 
@@ -146,34 +148,36 @@ def storage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
 def test_a_users_change_of_manifests_is_tried_after_an_aborted_run(storage: Path) -> None:
     lab(storage / ".lab-molecule-site", "up", "--hosts", "1", "--disks", "1")
     lab(storage / ".lab-molecule-site", "kill", "ceph-1")
-    text = molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage)
-    seen_through("site", text, ("prepare", "converge", "idempotence", "verify"))
+    text = run_molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage)
+    assert_steps_succeeded("site", text, ("prepare", "converge", "idempotence", "verify"))
     assert "changed=1" in text.split("site ➜ converge: Executing")[1].split("➜ idempotence")[0]
     assert "(item=images)" in text
     assert not (storage / "real-state" / "orchestrator").exists()
 
     (storage / "manifests/more.yaml").write_text(POOL.replace("images", "backups"))
-    assert "backups" in molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+    assert "backups" in run_molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
 
     (storage / "manifests/more.yaml").unlink()
     cluster = storage / "manifests/cluster.yaml"
     cluster.write_text(cluster.read_text().replace("/dev/sdb", "/dev/sdbb"))
-    assert "add DeviceNotFound" in molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+    assert "add DeviceNotFound" in run_molecule(
+        *SITE, "verify", "-s", "site", cwd=storage, fails=True
+    )
 
-    molecule(*SITE, "destroy", "-s", "site", cwd=storage)
+    run_molecule(*SITE, "destroy", "-s", "site", cwd=storage)
     assert not (storage / ".lab-molecule-site").exists()
 
 
 @pytest.mark.long
 def test_the_demos_manifests_are_the_default() -> None:
-    text = molecule("test", "-s", "manifests")
-    seen_through("manifests", text, ("converge", "idempotence", "verify"))
+    text = run_molecule("test", "-s", "manifests")
+    assert_steps_succeeded("manifests", text, ("converge", "idempotence", "verify"))
 
 
 @pytest.mark.long
 def test_no_host_is_made_for_missing_manifests(storage: Path) -> None:
     (storage / "manifests").rename(storage / "elsewhere")
-    text = molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
+    text = run_molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
     assert "CEPH_MANIFESTS is 'manifests'" in text
     assert not (storage / ".lab-molecule-site").exists()
 
@@ -181,13 +185,13 @@ def test_no_host_is_made_for_missing_manifests(storage: Path) -> None:
 @pytest.mark.long
 def test_no_host_is_made_for_invalid_manifests(storage: Path) -> None:
     (storage / "manifests/broken.yaml").write_text("kind: [")
-    assert "broken.yaml" in molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
+    assert "broken.yaml" in run_molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
     assert not (storage / ".lab-molecule-site").exists()
 
 
 def test_a_host_that_the_scenario_has_not_made_is_refused(storage: Path) -> None:
     with (storage / "molecule/site/molecule.yml").open("a") as file:
         file.write("        ansible_ssh_executable: /bin/false\n")  # in case the guard fails
-    text = molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+    text = run_molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
     assert "store-1 is no throw-away host" in text
     assert "See that the plan is empty" not in text

@@ -1,9 +1,9 @@
 """Mons are added, removed, moved and replaced on IPv6, and there is always a quorum.
 
-`manifest(site, count)` writes a cluster with that many mons. `converged` applies a manifest and
-checks that nothing is left to do. `mons` returns each mon's address for each messenger, `hosts_of`
-each mon's host, and `four.runs()` the names of the playbook runs so far. `checked` asserts that a
-command has succeeded, and returns its stdout.
+`write_manifest(site, count)` writes a cluster with that many mons. `run_until_converged` applies a
+manifest and checks that nothing is left to do. `mon_addresses` returns each mon's address for each
+messenger, `host_by_mon` each mon's host, and `four.runs()` the names of the playbook runs so far.
+`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -13,8 +13,14 @@ from collections.abc import Iterator
 import pytest
 
 from tests.e2e import runtime
-from tests.e2e.mons import converged, hosts_of, manifest, mons, until_quorum
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.mons import (
+    host_by_mon,
+    mon_addresses,
+    run_until_converged,
+    wait_for_quorum,
+    write_manifest,
+)
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 
 pytestmark = pytest.mark.long
 
@@ -24,13 +30,13 @@ HOSTS = 4
 @pytest.fixture(scope="module")
 def four() -> Iterator[Site]:
     """Yield a lab of four hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
-    with thrown_away("mons", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
-        checked(site.orchestrator("run", manifest=manifest(site, 1)))
+    with temporary_lab("mons", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
+        assert_succeeded(site.orchestrator("run", manifest=write_manifest(site, 1)))
         yield site
 
 
 def test_a_cluster_on_ipv6_binds_to_nothing_else(four: Site) -> None:
-    assert all(addr.startswith("[fd") for addr in mons(four)["a"].values())
+    assert all(addr.startswith("[fd") for addr in mon_addresses(four)["a"].values())
     (osd,) = four.ceph("osd", "dump")["osds"]
     vectors = (osd["public_addrs"], osd["cluster_addrs"])
     addrs = [address["addr"] for vector in vectors for address in vector["addrvec"]]
@@ -45,14 +51,14 @@ def test_a_mon_can_write_its_log(four: Site) -> None:
 
 
 def test_mons_grow_one_at_a_time_with_a_quorum_after_each(four: Site) -> None:
-    path, before = manifest(four, 3), four.runs()
+    path, before = write_manifest(four, 3), four.runs()
     done = four.orchestrator("run", "--output", "json", manifest=path)
-    checked(done)
+    assert_succeeded(done)
     events = [json.loads(line) for line in done.out.splitlines()]
     created = [event["subject"] for event in events if event.get("action") == "create"]
     assert [name for name in created if "mon." in name] == ["mon.b", "mon.c"]
     assert sum(name.endswith("-mon") for name in set(four.runs()) - set(before)) >= 2
-    assert hosts_of(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
+    assert host_by_mon(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
     assert four.orchestrator("plan", manifest=path).code == 0
 
 
@@ -61,23 +67,23 @@ def test_a_dead_mon_is_replaced_after_the_timeout_and_its_store_never_comes_back
 ) -> None:
     health = {"daemonHealth": {"mon": {"timeout": "20s"}}}
     four.lab("kill", "ceph-3")
-    early = four.orchestrator("plan", "-o", "json", manifest=manifest(four, 3))
+    early = four.orchestrator("plan", "-o", "json", manifest=write_manifest(four, 3))
     changes = [change for step in json.loads(early.out)["steps"] for change in step["changes"]]
     assert not [change for change in changes if "mon." in change["subject"]]
     until_older(four, 25)
-    four.orchestrator("run", manifest=manifest(four, 3, healthCheck=health))
-    assert hosts_of(four) == {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
-    assert sorted(mons(four)) == ["a", "b", "d"]
+    four.orchestrator("run", manifest=write_manifest(four, 3, healthCheck=health))
+    assert host_by_mon(four) == {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
+    assert sorted(mon_addresses(four)) == ["a", "b", "d"]
 
     four.lab("start", "ceph-3")
-    converged(four, manifest(four, 3))
-    assert sorted(mons(four)) == ["a", "b", "d"]
+    run_until_converged(four, write_manifest(four, 3))
+    assert sorted(mon_addresses(four)) == ["a", "b", "d"]
     assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)
 
 
 def until_older(site: Site, seconds: int) -> None:
     """Wait until the quorum without the dead mon is older than `seconds`."""
-    while (age := until_quorum(site, ["a", "b"])["quorum_age"]) <= seconds:
+    while (age := wait_for_quorum(site, ["a", "b"])["quorum_age"]) <= seconds:
         time.sleep(seconds - age + 1)
 
 
@@ -92,13 +98,13 @@ def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(fou
     """Deletion must also clean ceph-3, which has no daemon but a replaced mon's store."""
     assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)
     four.ssh("ceph-3", "mkdir /var/lib/ceph/crash/2030-01-02T03:04:05.000000Z_0")
-    manifest_path = manifest(four, 3, cleanupPolicy=WORDS)
+    manifest_path = write_manifest(four, 3, cleanupPolicy=WORDS)
     planned = four.orchestrator("delete", manifest=manifest_path)
     # Without --yes, `delete` shows its plan and ends with exit code 2.
     assert planned.code == 2, planned.text
     assert "data of mon.c that was put aside" in planned.out
     assert "1 dump(s) of crashes" in planned.out
 
-    checked(four.orchestrator("delete", "--yes", manifest=manifest_path))
+    assert_succeeded(four.orchestrator("delete", "--yes", manifest=manifest_path))
 
     assert {four.ssh(f"ceph-{number}", LEFT) for number in range(1, HOSTS + 1)} == {""}

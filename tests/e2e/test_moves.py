@@ -2,10 +2,10 @@
 
 It is recognised by its uuid and fsid, not by the name of the disk.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. The lab's disks are files, so a test moves
-a disk by renaming its file. `checked` asserts that a command has succeeded, and returns its stdout.
-The orchestrator exits with 1 if it has failed, 2 for invalid or unconfirmed input, and 3 if it is
-blocked.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. The lab's disks are files, so a test
+moves a disk by renaming its file. `assert_succeeded` asserts that a command has succeeded, and
+returns its stdout. The orchestrator exits with 1 if it has failed, 2 for invalid or unconfirmed
+input, and 3 if it is blocked.
 """
 
 import json
@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -25,8 +25,8 @@ pytestmark = pytest.mark.long
 @pytest.fixture(scope="module")
 def pair() -> Iterator[Site]:
     """Yield a cluster with one mon and two hosts. Each host has two OSDs."""
-    with thrown_away("moves", "--hosts", "2") as site:
-        checked(site.orchestrator("run", manifest=manifest(site)))
+    with temporary_lab("moves", "--hosts", "2") as site:
+        assert_succeeded(site.orchestrator("run", manifest=manifest(site)))
         yield site
 
 
@@ -34,7 +34,7 @@ def manifest(site: Site, letters: str = "ab") -> Path:
     """Write a manifest that names the disks with these letters on every host."""
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in letters]
     storage = {"useAllNodes": True, "devices": devices}
-    return site.changed_manifest("moves", mon={"count": 1}, mgr={"count": 1}, storage=storage)
+    return site.write_manifest_with("moves", mon={"count": 1}, mgr={"count": 1}, storage=storage)
 
 
 def hosts_of_osds(site: Site) -> dict[str, str]:
@@ -102,7 +102,7 @@ def test_only_a_new_host_gets_new_osds(pair: Site) -> None:
         ("create", "crash"),
         *(("prepare", f"osd on /dev/disk/by-id/lab-disk-{letter}") for letter in "ab"),
     ]
-    checked(pair.orchestrator("run", manifest=manifest(pair)))
+    assert_succeeded(pair.orchestrator("run", manifest=manifest(pair)))
     after = until_up(pair, 6)
     assert before.items() <= after.items()
     assert sorted(host for uuid, host in after.items() if uuid not in before) == ["ceph-3"] * 2
@@ -196,7 +196,7 @@ def together(found: dict[int, int]) -> list[set[int]]:
 def test_osds_restart_in_the_batches_that_ceph_allows(outdated: Site) -> None:
     before, groups = starts(outdated), sharing(outdated)
     outdated.ssh("ceph-1", "ceph osd pool set strict min_size 1")
-    checked(outdated.orchestrator("run", manifest=manifest(outdated, "abc")))
+    assert_succeeded(outdated.orchestrator("run", manifest=manifest(outdated, "abc")))
     after = starts(outdated)
     restart_times = {number(unit): after[unit][0] for unit in before if after[unit] != before[unit]}
     assert len(restart_times) == 6
@@ -236,7 +236,7 @@ def test_osds_keep_their_places_whatever_their_hosts_are_called(pair: Site) -> N
     short = pair.inventory.read_text()
     pair.inventory.write_text(re.sub(r"(ceph-\d):", r"\1.example.test:", short))
     assert "TakenOver" in pair.orchestrator("plan", manifest=manifest(pair)).text
-    checked(pair.orchestrator("run", manifest=manifest(pair)))
+    assert_succeeded(pair.orchestrator("run", manifest=manifest(pair)))
     for host in set(running.values()):
         pair.ssh(host, "systemctl restart ceph-osd.target")
     eventually(

@@ -1,8 +1,9 @@
 """Tests a separate cluster network, both IP families, and hosts that have only IPv6.
 
-`thrown_away` yields a `Site`, a temporary lab of hosts. On its hosts, eth1 is in the cluster
-network. `converged` applies a manifest and checks that nothing is left to do. `checked` asserts
-that a command has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
+`temporary_lab` yields a `Site`, a temporary lab of hosts. On its hosts, eth1 is in the cluster
+network. `run_until_converged` applies a manifest and checks that nothing is left to do.
+`assert_succeeded` asserts that a command has succeeded, and returns its stdout. Exit code 3 means
+that the command is blocked.
 """
 
 import json
@@ -16,8 +17,8 @@ import yaml
 
 from lab import inventory, keys, labs, network
 from lab.settings import Lab
-from tests.e2e.mons import converged
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.mons import run_until_converged
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -35,7 +36,7 @@ ELSEWHERE = "198.51.100.0/24"  # no host has such an address
 def two() -> Iterator[Site]:
     """Yield a lab of two empty hosts with one disk each, on two dual-stack networks."""
     options = ("--hosts", str(len(HOSTS)), "--disks", "1", "--ipv6", "--cluster-network")
-    with thrown_away("networks", *options) as site:
+    with temporary_lab("networks", *options) as site:
         yield site
 
 
@@ -108,7 +109,7 @@ def blocked(site: Site, path: Path) -> list[tuple[str, str]]:
 
 
 def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two: Site) -> None:
-    converged(two, manifest(two))
+    run_until_converged(two, manifest(two))
     until_clean(two)
     assert copied_bytes(two) < WRITTEN / 100
 
@@ -118,7 +119,9 @@ def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two: Site) 
     assert "cluster_network" not in {option["name"] for option in two.ceph("config", "dump")}
 
     subnets = ranges(two, 4)
-    converged(two, manifest(two, network={"addressRanges": {"cluster": subnets["cluster"]}}))
+    run_until_converged(
+        two, manifest(two, network={"addressRanges": {"cluster": subnets["cluster"]}})
+    )
     until_clean(two)
     assert networks_of_osds(two, "public") == [subnets["public"]] * 2
     assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
@@ -133,7 +136,7 @@ def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two: Site) -
     assert ("NoOsdAddress", "ceph-2") in blocked(two, path)
 
     two.ssh("ceph-2", f"ip address add {address}/64 dev eth1 nodad")
-    converged(two, path)
+    run_until_converged(two, path)
     until_clean(two)
     assert networks_of_osds(two, "public") == [subnets["public"]] * 2
     assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
@@ -172,7 +175,7 @@ def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two: Site) -
         monitoring={"enabled": True},
         dashboard={"enabled": True, "ssl": False},
     )
-    checked(two.orchestrator("run", "--timeout", "300", manifest=path))
+    assert_succeeded(two.orchestrator("run", "--timeout", "300", manifest=path))
     assert two.orchestrator("plan", manifest=path).code == 0
     until_clean(two)
     assert networks_of_osds(two, "public") == [subnets["public"]] * 2
@@ -184,7 +187,9 @@ def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two: Site) -
     credentials = two.orchestrator(
         "credentials", "CephObjectStoreUser/alice", "-o", "json", manifest=path
     )
-    assert "ListAllMyBucketsResult" in page(two, json.loads(checked(credentials))["endpoint"])
+    assert "ListAllMyBucketsResult" in page(
+        two, json.loads(assert_succeeded(credentials))["endpoint"]
+    )
     services = eventually(
         lambda: two.ceph("mgr", "services"), good=lambda urls: len(urls) == 2, pause=2
     )

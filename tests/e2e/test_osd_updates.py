@@ -1,8 +1,8 @@
 """The device class and the weight of existing OSDs change when the manifest asks for it.
 
-`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
-its cluster. `checked` asserts that a command has succeeded, and returns its stdout. `plan` exits
-with 0 if there is nothing to do.
+`site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
+created its cluster. `assert_succeeded` asserts that a command has succeeded, and returns its
+stdout. `plan` exits with 0 if there is nothing to do.
 """
 
 from pathlib import Path
@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.e2e.site import Done, Site, checked
+from tests.e2e.site import CommandResult, Site, assert_succeeded
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -21,15 +21,15 @@ SMALL = 0.001
 
 
 @pytest.fixture(autouse=True, scope="module")
-def settled(site: Site, built: Done) -> None:
+def settled(site: Site, initial_run: CommandResult) -> None:
     """Run the orchestrator to undo the changes of earlier tests."""
-    checked(site.orchestrator("run"))
+    assert_succeeded(site.orchestrator("run"))
 
 
 def manifest(site: Site, **storage: Any) -> Path:
     """Write the site's manifest with these fields of `spec.storage` replaced."""
     own = yaml.safe_load(site.manifest.read_text())["spec"]["storage"]
-    return site.changed_manifest("updates", storage={**own, **storage})
+    return site.write_manifest_with("updates", storage={**own, **storage})
 
 
 def osds(site: Site) -> list[dict[str, Any]]:
@@ -51,19 +51,19 @@ def test_class_and_weight_change_only_where_the_manifest_allows_it(site: Site) -
     site.ssh("ceph-1", f"ceph osd crush reweight osd.0 {SMALL}")
     other = {"config": {"deviceClass": "special"}}
     done = site.orchestrator("run", manifest=manifest(site, **other))
-    assert "DeviceClassDiffers" in checked(done) + done.err
+    assert "DeviceClassDiffers" in assert_succeeded(done) + done.err
     assert classes(site) == {class_before}
     assert weight(site, 0) == pytest.approx(SMALL, rel=0.1)
 
     allow = {"allowDeviceClassUpdate": True, "allowOsdCrushWeightUpdate": True}
     allowed = manifest(site, **other, **allow)
-    checked(site.orchestrator("run", manifest=allowed))
+    assert_succeeded(site.orchestrator("run", manifest=allowed))
     assert classes(site) == {"special"}
     assert weight(site, 0) == pytest.approx(weight_before, rel=0.05)
     assert site.orchestrator("plan", manifest=allowed).code == 0
 
     back = {"config": {"deviceClass": class_before}, "allowDeviceClassUpdate": True}
-    checked(site.orchestrator("run", manifest=manifest(site, **back)))
+    assert_succeeded(site.orchestrator("run", manifest=manifest(site, **back)))
     assert classes(site) == {class_before}
 
 
@@ -86,7 +86,7 @@ def test_an_osd_whose_key_was_changed_in_ceph_comes_back_and_stays(site: Site) -
     eventually(lambda: not is_up(), pause=0.5)
     planned = site.orchestrator("plan")
     assert "its key was changed in Ceph, and its disk remembers the old one" in planned.text
-    checked(site.orchestrator("run"))
+    assert_succeeded(site.orchestrator("run"))
     assert is_up()
 
     site.ssh(host, "systemctl stop ceph-osd@0 && systemctl start ceph-osd@0")

@@ -1,9 +1,10 @@
 """One operation begins during another, while a client writes. The tests follow each other.
 
-`ask` runs a command of the orchestrator. `set_pace` limits the share of the data that is misplaced
-at a time. `cuts` starts a run in the background and kills its processes. `osds` returns the entries
-of `ceph osd dump` by id. `witness.writing` lets a client write during its block, and fails if an
-acknowledged write is lost. `checked` asserts that a command has succeeded, and returns its stdout.
+`run_orchestrator` runs a command of the orchestrator. `set_move_annotations` limits the share of
+the data that is misplaced at a time. `cuts` starts a run in the background and kills its processes.
+`osd_dump_by_id` returns the entries of `ceph osd dump` by id. `witness.verified_writes` lets a
+client write during its block, and fails if an acknowledged write is lost. `assert_succeeded`
+asserts that a command has succeeded, and returns its stdout.
 """
 
 import re
@@ -17,8 +18,14 @@ import yaml
 
 from tests.applications import witness
 from tests.e2e import cuts
-from tests.e2e.retirement import ask, osd_on, osds, set_pace, wait_until_clean
-from tests.e2e.site import BIN, BLOCKED, call, checked, thrown_away
+from tests.e2e.retirement import (
+    osd_dump_by_id,
+    osd_on,
+    run_orchestrator,
+    set_move_annotations,
+    wait_until_clean,
+)
+from tests.e2e.site import EXIT_BLOCKED, VENV_BIN, assert_succeeded, run_command, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -30,13 +37,15 @@ BORROWED = "intents/move|initial_weight|balancer/active"
 @pytest.fixture(scope="module")
 def site():
     """Yield a cluster on three hosts, with data in the pool `witness`."""
-    with thrown_away("overlaps", "--hosts", "3") as lab:
+    with temporary_lab("overlaps", "--hosts", "3") as lab:
         config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
         config["osd"] |= {"osd_mclock_profile": "high_recovery_ops"}
-        path = lab.changed_manifest("cluster", cephConfig=config, crashCollector={"disable": True})
+        path = lab.write_manifest_with(
+            "cluster", cephConfig=config, crashCollector={"disable": True}
+        )
         site = replace(lab, manifest=path, longest_command=1500)
         if not site.home.exists():
-            checked(site.orchestrator("run"))
+            assert_succeeded(site.orchestrator("run"))
             site.ssh(
                 "ceph-1",
                 "ceph osd pool create witness 32 --autoscale-mode off;",
@@ -50,20 +59,20 @@ def site():
 def client(site):
     """Wait until all PGs are clean, then let a client write during the test."""
     wait_until_clean(site)
-    with witness.writing(partial(site.ssh, "ceph-1")):
+    with witness.verified_writes(partial(site.ssh, "ceph-1")):
         yield
 
 
 def command(site, line):
     """Return the arguments of an orchestrator command, with the site's manifest and inventory."""
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
-    return [str(BIN / "orchestrator"), *line.split(), *files]
+    return [str(VENV_BIN / "orchestrator"), *line.split(), *files]
 
 
 def from_elsewhere(site, line):
     """Run a command as a colleague would, who has a state folder of their own."""
     state = {"XDG_STATE_HOME": str(site.folder / "colleague")}
-    return call(command(site, line), env=site.environment() | state)
+    return run_command(command(site, line), env=site.environment() | state)
 
 
 def noout(site):
@@ -78,14 +87,14 @@ def stored(site):
 
 def test_a_colleague_sees_a_rotation_that_was_killed(site):
     keys = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
-    site.changed_manifest("cluster", security={"cephx": {"daemon": keys}})
-    with cuts.begin(site, site.manifest, "--output", "plain") as process:
+    site.write_manifest_with("cluster", security={"cephx": {"daemon": keys}})
+    with cuts.start_run(site, site.manifest, "--output", "plain") as process:
         eventually(lambda: "intents/keys/mon/mon.a" in stored(site), 300)
         process.kill()
-        cuts.end_all(cuts.processes(site))
+        cuts.kill_all(cuts.run_processes(site))
     assert re.search(r"key rotation.* \d+ of \d+", from_elsewhere(site, "status").out)
-    checked(site.orchestrator("run"))
-    assert "key rotation" not in checked(from_elsewhere(site, "status"))
+    assert_succeeded(site.orchestrator("run"))
+    assert "key rotation" not in assert_succeeded(from_elsewhere(site, "status"))
 
 
 def test_an_interrupted_reboot_leaves_a_colleagues_maintenance_alone(site):
@@ -101,49 +110,49 @@ def test_an_interrupted_reboot_leaves_a_colleagues_maintenance_alone(site):
 
     site.lab("start", first)
     eventually(lambda: len(site.ceph("status")["quorum_names"]) == 3, 300, pause=2)
-    checked(from_elsewhere(site, f"host maintenance {second} --force"))
-    refused = ask(site, "host reboot --all --check")
-    assert (refused.code, f"{second}: " in refused.err) == (BLOCKED, True), refused.text
-    checked(ask(site, "host reboot --cancel"))
+    assert_succeeded(from_elsewhere(site, f"host maintenance {second} --force"))
+    refused = run_orchestrator(site, "host reboot --all --check")
+    assert (refused.code, f"{second}: " in refused.err) == (EXIT_BLOCKED, True), refused.text
+    assert_succeeded(run_orchestrator(site, "host reboot --cancel"))
     assert noout(site) == [second]
-    checked(from_elsewhere(site, f"host return {second} --yes"))
+    assert_succeeded(from_elsewhere(site, f"host return {second} --yes"))
     assert noout(site) == []
 
 
 def test_a_cancelled_replacement_is_done_when_nothing_of_it_is_left(site):
     osd = osd_on(site, "ceph-2")
-    set_pace(site, share="5%")
+    set_move_annotations(site, share="5%")
     site.ssh("ceph-1", "ceph osd set nobackfill; ceph osd set norecover")
-    checked(ask(site, f"osd replace {osd} --yes"))
+    assert_succeeded(run_orchestrator(site, f"osd replace {osd} --yes"))
     assert "intents/move" in stored(site)
     site.ssh("ceph-1", "ceph osd unset nobackfill; ceph osd unset norecover")
-    checked(ask(site, f"osd cancel {osd} --yes --wait"))
+    assert_succeeded(run_orchestrator(site, f"osd cancel {osd} --yes --wait"))
     assert not re.search(BORROWED, stored(site))
-    assert (osds(site)[osd]["weight"], site.ceph("osd dump")["pg_upmap"]) == (1, [])
+    assert (osd_dump_by_id(site)[osd]["weight"], site.ceph("osd dump")["pg_upmap"]) == (1, [])
 
 
 def test_the_copies_of_a_dead_host_are_restored_after_an_undo(site):
     site.lab("up", "--hosts", "4")
-    with cuts.begin(site, site.manifest, "--output", "plain") as process:
+    with cuts.start_run(site, site.manifest, "--output", "plain") as process:
         eventually(lambda: site.ceph("osd ls-tree default")[7:], 300, pause=2)
         eventually(lambda: "misplaced_objects" in site.ceph("status")["pgmap"], 300)
-        checked(from_elsewhere(site, "move pause"))
+        assert_succeeded(from_elsewhere(site, "move pause"))
         assert "paused" in process.communicate(timeout=300)[0]
-    checked(ask(site, "move undo"))
+    assert_succeeded(run_orchestrator(site, "move undo"))
     site.orchestrator("run", "--timeout", "30")
 
     lost = site.ceph("osd ls-tree ceph-3")
     site.lab("kill", "ceph-3")
-    eventually(lambda: not any(osds(site)[osd]["up"] for osd in lost), 120, pause=2)
+    eventually(lambda: not any(osd_dump_by_id(site)[osd]["up"] for osd in lost), 120, pause=2)
     assert "the loss of any one" not in site.orchestrator("status").out.replace("WARNING: the", "")
     site.ssh("ceph-1", "ceph config set mon mon_osd_down_out_interval 5")
-    eventually(lambda: not any(osds(site)[osd]["in"] for osd in lost), 120, pause=2)
+    eventually(lambda: not any(osd_dump_by_id(site)[osd]["in"] for osd in lost), 120, pause=2)
     eventually(lambda: has_all_copies(site, lost), 300, pause=2)  # nobody runs
 
-    drained = ask(site, "host drain ceph-3 --yes --wait")
-    checked(drained)
+    drained = run_orchestrator(site, "host drain ceph-3 --yes --wait")
+    assert_succeeded(drained)
     assert not re.search("no place to go|no such host|no host of the inventory", drained.text)
-    assert osds(site).keys().isdisjoint(lost)
+    assert osd_dump_by_id(site).keys().isdisjoint(lost)
     assert has_all_copies(site, lost)
 
 

@@ -4,8 +4,8 @@ Their scripts restart a daemon, as Ceph's do. test_upgrades.py installs the real
 
 tiny_packages.sh builds the packages into /srv/debs and /srv/rpms. Version 19.2.3 needs the missing
 libssl99, and 20.2.1 would remove iproute2. In the output of DEBS, `ii` means installed and `iF`
-half-configured. The tests run in order. `checked` asserts that a command has succeeded, and returns
-its stdout.
+half-configured. The tests run in order. `assert_succeeded` asserts that a command has succeeded,
+and returns its stdout.
 """
 
 import json
@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.site import Done, Site, checked, thrown_away
+from tests.e2e.site import CommandResult, Site, assert_succeeded, temporary_lab
 
 pytestmark = pytest.mark.long
 
@@ -28,7 +28,7 @@ PROCESSES = "systemctl show --value --property MainPID ceph-mon@a other"
 @pytest.fixture(scope="module")
 def host() -> Iterator[Site]:
     """Yield a lab of one host without Ceph, which has the tiny packages in /srv/debs."""
-    with thrown_away("packages", "--empty", "--hosts", "1", "--disks", "0", ceph="16") as site:
+    with temporary_lab("packages", "--empty", "--hosts", "1", "--disks", "0", ceph="16") as site:
         shell(site, "mv /etc/apt/sources.list /root; start_services; make_debs")
         yield site
 
@@ -38,7 +38,9 @@ def shell(site: Site, script: str) -> str:
     return site.ssh("ceph-1", f"{FUNCTIONS}\n{script}")
 
 
-def install(site: Site, version: str, *words: str, repository: object = "/srv/debs") -> Done:
+def install(
+    site: Site, version: str, *words: str, repository: object = "/srv/debs"
+) -> CommandResult:
     """Run the playbook that installs this version of ceph-mon. `words` are further options."""
     variables = {
         "packages_names": ["ceph-mon"],
@@ -54,7 +56,9 @@ def offers(site: Site, repository: object) -> Any:
     query = {"names": ["ceph-mon"], "release": "", "resolve": ""}
     arguments = json.dumps({"package_query": query, "package_repository": repository})
     module = "ceph_orchestrator.ceph.ceph_host_info"
-    answer = checked(site.ansible("ansible", "ceph-1", "-b", "-o", "-m", module, "-a", arguments))
+    answer = assert_succeeded(
+        site.ansible("ansible", "ceph-1", "-b", "-o", "-m", module, "-a", arguments)
+    )
     return json.loads(answer[answer.index("{") :])["host"]["packages"]["offers"]
 
 
@@ -68,7 +72,7 @@ def test_the_plan_knows_what_would_fail(host: Site, repository: str, code: str, 
     variables.write_text(
         json.dumps({"ceph_packages": "managed", "ceph_package_repository": repository})
     )
-    manifest = host.changed_manifest(
+    manifest = host.write_manifest_with(
         "squid", cephVersion={"image": "ceph:v19"}, mon={"count": 1}, dashboard={"enabled": False}
     )
 
@@ -80,11 +84,11 @@ def test_the_plan_knows_what_would_fail(host: Site, repository: str, code: str, 
 
 
 def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:
-    checked(install(host, "18.2.1"))
+    assert_succeeded(install(host, "18.2.1"))
 
     assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
     assert shell(host, "grep -r /srv/debs /etc/apt || true") == ""
-    assert "changed=0" in checked(install(host, "18.2.1"))
+    assert "changed=0" in assert_succeeded(install(host, "18.2.1"))
 
 
 @pytest.mark.parametrize(
@@ -126,7 +130,7 @@ def test_a_killed_upgrade_is_completed_and_restarts_only_other_services(host: Si
     assert install(host, "18.2.2").code != 0
     assert "iF 18.2.2-1" in shell(host, DEBS)
 
-    checked(install(host, "18.2.2"))
+    assert_succeeded(install(host, "18.2.2"))
 
     assert shell(host, DEBS) == "ii 18.2.2-1,ii 18.2.2-1,"
     mon_now, other_now = shell(host, PROCESSES).split()
@@ -140,7 +144,7 @@ def test_a_mirror_needs_the_right_key(host: Site) -> None:
 
     refused = install(host, "18.2.3", repository={**mirror, "key": "/srv/wrong.asc"})
     assert "NO_PUBKEY" in refused.text
-    checked(install(host, "18.2.3", repository={**mirror, "key": "/srv/right.asc"}))
+    assert_succeeded(install(host, "18.2.3", repository={**mirror, "key": "/srv/right.asc"}))
 
     assert shell(host, DEBS) == "ii 18.2.3-1,ii 18.2.3-1,"
 
@@ -149,7 +153,7 @@ def test_the_host_may_list_the_named_repository_with_its_own_key(host: Site) -> 
     url = "http://127.0.0.1:8000"
     shell(host, f"echo 'deb [signed-by=/srv/right.asc] {url}/ ./' > {OWN_SOURCE}")
 
-    checked(
+    assert_succeeded(
         install(host, "18.2.2", repository={"url": url, "suite": "./", "key": "/srv/right.asc"})
     )
 
@@ -162,12 +166,12 @@ def test_dnf_installs_and_upgrades_without_a_restart(host: Site) -> None:
     before = shell(host, PROCESSES)
 
     for version in ("18.2.1", "18.2.2"):
-        checked(install(host, version, repository="/srv/rpms"))
+        assert_succeeded(install(host, version, repository="/srv/rpms"))
         assert shell(host, "rpm -qa --queryformat '%{EVR},'") == f"2:{version}-1," * 2
         assert shell(host, "cat /run/script-ran") == f"{version}\n"
 
     assert shell(host, PROCESSES) == before
-    assert "changed=0" in checked(install(host, "18.2.2", repository="/srv/rpms"))
+    assert "changed=0" in assert_succeeded(install(host, "18.2.2", repository="/srv/rpms"))
 
 
 def test_dnf_finds_a_missing_dependency_and_a_failed_repository(host: Site) -> None:

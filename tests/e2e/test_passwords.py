@@ -1,8 +1,8 @@
 """A host needs passwords for SSH and sudo. They are typed, or come from files.
 
-`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
-its cluster. `logins` adds USER with PASSWORD to HOST. `checked` asserts that a command has
-succeeded, and returns its stdout.
+`site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
+created its cluster. `logins` adds USER with PASSWORD to HOST. `assert_succeeded` asserts that a
+command has succeeded, and returns its stdout.
 """
 
 import json
@@ -19,7 +19,7 @@ import yaml
 
 from tests.e2e import logins
 from tests.e2e.logins import HOST, PASSWORD, USER
-from tests.e2e.site import BIN, Done, Site, checked
+from tests.e2e.site import VENV_BIN, CommandResult, Site, assert_succeeded
 
 
 @pytest.fixture
@@ -29,7 +29,7 @@ def inventory(site: Site, tmp_path: Path) -> Iterator[Path]:
     with logins.user_with_password(site):
         yield logins.write_inventory(
             tmp_path,
-            {HOST: {"ansible_host": logins.address(site)}},
+            {HOST: {"ansible_host": logins.host_address(site)}},
             ansible_user=USER,
             ansible_ssh_common_args=options,
         )
@@ -41,7 +41,7 @@ def test_passwords_of_ssh_and_sudo_are_asked_for_once(
     words = ["devices", "-f", str(site.manifest), "-i", str(inventory), "-o", "json", "-k", "-K"]
     environment = {**site.environment(), "XDG_STATE_HOME": str(tmp_path / "state")}
     command = pexpect.spawn(
-        str(BIN / "orchestrator"), words, env=environment, encoding="utf-8", timeout=120
+        str(VENV_BIN / "orchestrator"), words, env=environment, encoding="utf-8", timeout=120
     )
     command.expect_exact("SSH password: ")
     command.sendline(PASSWORD)
@@ -80,7 +80,7 @@ class Admin:
     def command(self, verb: str, *words: str) -> list[str]:
         """Return the arguments of an orchestrator command, with the manifest and the inventory."""
         files = ["-f", str(self.site.manifest), "-i", str(self.inventory)]
-        return [str(BIN / "orchestrator"), verb, *files, *words]
+        return [str(VENV_BIN / "orchestrator"), verb, *files, *words]
 
     def run(self, *words: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
         return subprocess.run(
@@ -94,7 +94,7 @@ class Admin:
 
 
 @pytest.fixture
-def admin(site: Site, built: Done, inventory: Path) -> Admin:
+def admin(site: Site, initial_run: CommandResult, inventory: Path) -> Admin:
     return Admin(site, inventory)
 
 
@@ -121,7 +121,9 @@ def test_ceph_becomes_root_as_ansible_does(
         secrets = admin.folder / "group_vars" / "all.yml"
         secrets.parent.mkdir()
         secrets.write_text(f"ansible_become_password: {PASSWORD}")
-        subprocess.run([BIN / "ansible-vault", "encrypt", option, secrets], check=True, input=b"")
+        subprocess.run(
+            [VENV_BIN / "ansible-vault", "encrypt", option, secrets], check=True, input=b""
+        )
     elif way == "login shell":
         admin.set(ansible_become_flags="-H -S -n -i", ansible_shell_type="sh")
     elif way == "su":
@@ -170,12 +172,12 @@ def test_a_command_works_or_names_the_remedy(admin: Admin, verb: str, password: 
     options = [admin.file(password)] if password else []
     if verb == "audit":
         known = f"--ssh-common-args=-oUserKnownHostsFile={admin.site.folder}/ssh/known_hosts"
-        login = f"{USER}@{logins.address(admin.site)}"
+        login = f"{USER}@{logins.host_address(admin.site)}"
         options += [known, admin.file(PASSWORD, "connection")]
         text = admin.site.cli(verb, login, *options, "-o", "json").text
         expected = '"findings"'
     else:
-        mon = checked(admin.site.orchestrator("ceph", "--", "node", "ls", "mon"))
+        mon = assert_succeeded(admin.site.orchestrator("ceph", "--", "node", "ls", "mon"))
         words = ["--", "health"] if verb == "ceph" else [f"mon.{json.loads(mon)[HOST][0]}"]
         done = admin.run(verb, *options, *words)
         text, expected = (

@@ -1,7 +1,8 @@
 """A pool with data goes down to one copy only after a yes at a real terminal.
 
-`site` is the shared lab of three hosts with two disks each, and `built` is the run that has created
-its cluster. `checked` asserts that a command has succeeded, and returns its stdout.
+`site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
+created its cluster. `assert_succeeded` asserts that a command has succeeded, and returns its
+stdout.
 """
 
 import os
@@ -11,10 +12,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.site import BIN, BLOCKED, Done, Site, checked
+from tests.e2e.site import EXIT_BLOCKED, VENV_BIN, CommandResult, Site, assert_succeeded
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.usefixtures("built")
+pytestmark = pytest.mark.usefixtures("initial_run")
 
 POOL = """\
 ---
@@ -38,7 +39,7 @@ def with_copies(site: Site, size: int) -> Path:
 def _filled(site: Site) -> Iterator[None]:
     """Create the pool with three copies, and wait until `ceph df` counts its one object."""
     try:
-        checked(site.orchestrator("run", manifest=with_copies(site, 3)))
+        assert_succeeded(site.orchestrator("run", manifest=with_copies(site, 3)))
         site.ssh("ceph-1", "echo precious | rados --pool scratch put note -")
         eventually(
             lambda: any(
@@ -53,10 +54,10 @@ def _filled(site: Site) -> Iterator[None]:
         site.ssh("ceph-1", "ceph osd crush rule rm scratch")
 
 
-def run_at_a_terminal(site: Site, manifest: Path, typed: bytes) -> Done:
+def run_at_a_terminal(site: Site, manifest: Path, typed: bytes) -> CommandResult:
     """Run the orchestrator with a pseudo-terminal as stdin, at which `typed` is entered."""
     keyboard, terminal = os.openpty()
-    command = [BIN / "orchestrator", "run", "-f", manifest, "-i", site.inventory]
+    command = [VENV_BIN / "orchestrator", "run", "-f", manifest, "-i", site.inventory]
     try:
         os.write(keyboard, typed)
         done = subprocess.run(
@@ -71,12 +72,12 @@ def run_at_a_terminal(site: Site, manifest: Path, typed: bytes) -> Done:
     finally:
         os.close(keyboard)
         os.close(terminal)
-    return Done(done.returncode, done.stdout, done.stderr)
+    return CommandResult(done.returncode, done.stdout, done.stderr)
 
 
 @pytest.mark.usefixtures("_filled")
 def test_one_copy_needs_a_yes_and_shows_in_the_status(site: Site) -> None:
-    for typed, code, size in ((b"\n", BLOCKED, 3), (b"yes\n", 0, 1)):
+    for typed, code, size in ((b"\n", EXIT_BLOCKED, 3), (b"yes\n", 0, 1)):
         done = run_at_a_terminal(site, with_copies(site, 1), typed)
         assert done.code == code, done.text
         assert "any failed disk loses data for good (now it takes 3)\nType yes" in done.err

@@ -3,10 +3,10 @@
 With LAB_KEEP=1, the lab stays for the next run.
 
 The mons are lost in several ways: STOP stops a host's mon, EMPTY also empties its store, and REMOVE
-removes its whole folder. `recover` runs `orchestrator recover` to its end and returns the output.
-Before that, it starts and kills the command once for each pair in `killed_at`: the text of a step,
-and the seconds after its start. `checked` asserts that a command has succeeded, and returns its
-stdout.
+removes its whole folder. `recover_until_done` runs `orchestrator recover` to its end and returns
+the output. Before that, it starts and kills the command once for each pair in `killed_at`: the text
+of a step, and the seconds after its start. `assert_succeeded` asserts that a command has succeeded,
+and returns its stdout.
 """
 
 import json
@@ -22,10 +22,16 @@ from botocore.config import Config
 
 from lab.keys import known_hosts
 from lab.settings import Lab
-from tests.applications.belongings import Belongings
+from tests.applications.belongings import StoredData
 from tests.e2e import bad_days, mons
-from tests.e2e.bad_days import EMPTY, HOSTS, REMOVE, STOP, recover
-from tests.e2e.site import BLOCKED, ROOT, checked, lab_of, thrown_away
+from tests.e2e.bad_days import (
+    EMPTY_MON_STORE,
+    HOSTS,
+    REMOVE_MON_DATA,
+    STOP_MONS,
+    recover_until_done,
+)
+from tests.e2e.site import EXIT_BLOCKED, ROOT, assert_succeeded, site_of_lab, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -36,13 +42,15 @@ KEYRING = "  name: app\n  annotations: {ceph-orchestrator/keyring-hosts: ceph-2}
 @pytest.fixture(scope="module", params=("20", "16"), ids=lambda major: f"release{major}")
 def cluster(request):
     """Yield the cluster of examples/demo.yaml, with the keyring of client.app on ceph-2."""
-    kept = nullcontext(lab_of("recovery", ceph=request.param))
-    with kept if os.environ.get("LAB_KEEP") else thrown_away("recovery", ceph=request.param) as lab:
+    kept = nullcontext(site_of_lab("recovery", ceph=request.param))
+    with (
+        kept if os.environ.get("LAB_KEEP") else temporary_lab("recovery", ceph=request.param) as lab
+    ):
         lab.lab("up", "--ceph", request.param)
         site = replace(lab, manifest=lab.folder / "demo.yaml")
         demo = (ROOT / "examples" / "demo.yaml").read_text()
         site.manifest.write_text(demo.replace("  name: app\n", KEYRING))
-        checked(site.orchestrator("run"))
+        assert_succeeded(site.orchestrator("run"))
         yield site
 
 
@@ -55,7 +63,7 @@ def compare(cluster):
 
     def credentials():
         asked = cluster.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json")
-        return json.loads(checked(asked))
+        return json.loads(assert_succeeded(asked))
 
     def s3(endpoint):
         keys = {"aws_access_key_id": old["access_key"], "aws_secret_access_key": old["secret_key"]}
@@ -65,13 +73,13 @@ def compare(cluster):
     def compare_all():
         kept = s3(credentials()["endpoint"]).get_object(Bucket="kept", Key="picture")
         assert kept["Body"].read() == picture
-        assert len(mons.mons(cluster)) == 3
-        checked(cluster.settled_plan())
+        assert len(mons.mon_addresses(cluster)) == 3
+        assert_succeeded(cluster.plan_when_unblocked())
         return belongings.compare()
 
     old, picture = credentials(), os.urandom(5 << 20)
     key = cluster.ssh("ceph-1", "ceph auth print-key client.app")
-    belongings = Belongings(partial(cluster.ssh, "ceph-2"), "app", key)
+    belongings = StoredData(partial(cluster.ssh, "ceph-2"), "app", key)
     belongings.write()
     s3(old["endpoint"]).create_bucket(Bucket="kept")
     s3(old["endpoint"]).put_object(Bucket="kept", Key="picture", Body=picture)
@@ -90,9 +98,9 @@ def until_plan_says(cluster, words):
 def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
     """This test must come first, while the OSDs' logs still have the writes of the first MDS."""
     global_id, filesystem = compare(), cluster.ceph("fs", "get", "files")
-    everywhere(cluster, REMOVE)
+    everywhere(cluster, REMOVE_MON_DATA)
     until_plan_says(cluster, "`orchestrator recover`")
-    output = recover(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
+    output = recover_until_done(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
     assert "keys are found for client.admin, client.app" in output
     assert compare() > global_id + 10**9
     recovered = cluster.ceph("fs", "get", "files")
@@ -103,12 +111,12 @@ def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
 
 
 def test_a_killed_recovery_of_the_quorum_goes_on(cluster, compare):
-    cluster.ssh("ceph-1", EMPTY)
-    cluster.ssh("ceph-2", REMOVE)
+    cluster.ssh("ceph-1", EMPTY_MON_STORE)
+    cluster.ssh("ceph-2", REMOVE_MON_DATA)
     until_plan_says(cluster, "QuorumLost")
-    recover(cluster, killed_at=(("stop mon", 1), ("copy the", 3), ("mons: create", 5)))
+    recover_until_done(cluster, killed_at=(("stop mon", 1), ("copy the", 3), ("mons: create", 5)))
     compare()
-    assert cluster.orchestrator("recover", "--yes").code == BLOCKED
+    assert cluster.orchestrator("recover", "--yes").code == EXIT_BLOCKED
 
 
 def test_mons_that_were_called_lost_make_no_second_quorum(cluster, compare):
@@ -116,26 +124,26 @@ def test_mons_that_were_called_lost_make_no_second_quorum(cluster, compare):
         cluster.lab("kill", host)
     until_plan_says(cluster, "gone for good, run `orchestrator recover`")
     refused = cluster.orchestrator("recover", "--yes")
-    assert (refused.code, "NotKnownLost" in refused.out) == (BLOCKED, True), refused.text
+    assert (refused.code, "NotKnownLost" in refused.out) == (EXIT_BLOCKED, True), refused.text
     done = cluster.orchestrator("recover", "-y", "--lost=ceph-2", "--lost=ceph-3", "--timeout=20")
-    assert len(first := mons.mons(cluster)) == 1, done.text
+    assert len(first := mons.mon_addresses(cluster)) == 1, done.text
     for host in HOSTS[1:]:
         cluster.lab("start", host)
     for host in HOSTS[1:]:
         log = partial(cluster.ssh, host, "tail --lines 20 /var/log/ceph/ceph-mon.*.log")
         eventually(log, 120, good=lambda text: "removed from monmap, suicide" in text, pause=2)
-    assert mons.mons(cluster) == first
-    checked(cluster.orchestrator("run"))
+    assert mons.mon_addresses(cluster) == first
+    assert_succeeded(cluster.orchestrator("run"))
     compare()
 
 
 def test_a_mon_that_has_missed_maps_gives_only_its_keys(cluster, compare):
     cluster.ssh("ceph-1", "ceph config-key set test/early yes")
-    cluster.ssh("ceph-3", STOP)
+    cluster.ssh("ceph-3", STOP_MONS)
     cluster.ssh("ceph-1", "ceph osd pool create late 1 && rbd pool init late")
     for host in HOSTS[:2]:
-        cluster.ssh(host, REMOVE)
-    output = recover(cluster)
+        cluster.ssh(host, REMOVE_MON_DATA)
+    output = recover_until_done(cluster)
     assert "the OSDs have newer maps" in output
     assert cluster.ssh("ceph-1", "ceph config-key get test/early") == "yes"
     assert "late" in cluster.ceph("osd", "pool", "ls")
@@ -160,9 +168,11 @@ def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp
     cluster.ssh("ceph-1", "ceph osd pool create newer 1 && rbd pool init newer")
     # The first mon's host lacks the newest map, so the maps must travel.
     cluster.ssh("ceph-1", "systemctl stop 'ceph-osd@*'; rbd pool init newer")
-    everywhere(cluster, EMPTY)
+    everywhere(cluster, EMPTY_MON_STORE)
     until_plan_says(cluster, "QuorumLost")
-    output = recover(cluster, *backup_options, killed_at=(("stop all", 3), ("make a new store", 8)))
+    output = recover_until_done(
+        cluster, *backup_options, killed_at=(("stop all", 3), ("make a new store", 8))
+    )
     assert re.search(r"read the maps of osd\.\d on ceph-[23]", output)
     assert "pool newer is newer than the backup" in output
     assert known() == before
@@ -184,6 +194,8 @@ def test_all_mons_get_new_addresses(cluster, compare):
         for file in (cluster.inventory, known_hosts(Lab.at(cluster.folder))):
             file.write_text(file.read_text().replace(old, new))
     until_plan_says(cluster, "its host has another address")
-    recover(cluster, killed_at=(("stop all", 3), ("copy the", 3), ("start the other", 1)))
-    assert all(f"{network}.21" in mon["v2"] for mon in mons.mons(cluster).values())
+    recover_until_done(
+        cluster, killed_at=(("stop all", 3), ("copy the", 3), ("start the other", 1))
+    )
+    assert all(f"{network}.21" in mon["v2"] for mon in mons.mon_addresses(cluster).values())
     compare()

@@ -1,9 +1,9 @@
 """The only mon of a cluster with encrypted OSDs is lost. The host is a VM.
 
-`bad_days.REMOVE` stops the mon and removes its folder. `bad_days.recover` runs
+`bad_days.REMOVE_MON_DATA` stops the mon and removes its folder. `bad_days.recover_until_done` runs
 `orchestrator recover` to its end, after killing it once for each pair in `killed_at`: the text of a
-step, and the seconds after its start. `volumes.manifest` rewrites the manifest with the given
-devices. `checked` asserts that a command has succeeded, and returns its stdout.
+step, and the seconds after its start. `volumes.write_manifest` rewrites the manifest with the given
+devices. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 from dataclasses import replace
@@ -11,12 +11,14 @@ from dataclasses import replace
 import pytest
 
 from tests.e2e import bad_days, volumes
-from tests.e2e.retirement import DISK
-from tests.e2e.site import BLOCKED, checked
+from tests.e2e.retirement import LAB_DISK_PREFIX
+from tests.e2e.site import EXIT_BLOCKED, assert_succeeded
 
 pytestmark = pytest.mark.long
 
-ENCRYPTED = {f"{DISK}a": {"encryptedDevice": "true", "metadataDevice": f"{DISK}b"}}
+ENCRYPTED = {
+    f"{LAB_DISK_PREFIX}a": {"encryptedDevice": "true", "metadataDevice": f"{LAB_DISK_PREFIX}b"}
+}
 COMPARE = "rados -p kept get kept - | cmp - /usr/bin/bash"
 PROCESS = "systemctl show --property MainPID,ActiveState ceph-osd@0"
 
@@ -24,34 +26,34 @@ PROCESS = "systemctl show --property MainPID,ActiveState ceph-osd@0"
 @pytest.fixture(scope="module")
 def guest():
     """Yield a cluster with one encrypted OSD, and a copy of bash as an object to compare."""
-    with volumes.guest("recovery-encrypted", "--disks", "3") as lab:
-        site = replace(lab, manifest=volumes.manifest(lab, ENCRYPTED))
-        checked(site.orchestrator("run"))
+    with volumes.temporary_vm("recovery-encrypted", "--disks", "3") as lab:
+        site = replace(lab, manifest=volumes.write_manifest(lab, ENCRYPTED))
+        assert_succeeded(site.orchestrator("run"))
         site.ssh("ceph-1", "ceph osd pool create kept 1 && rados -p kept put kept /usr/bin/bash")
         yield site
 
 
 def test_a_backup_opens_the_disks_after_a_power_cut(guest, tmp_path):
     backup_options = bad_days.back_up(guest, tmp_path)
-    guest.ssh("ceph-1", f"{bad_days.REMOVE}; sync")
+    guest.ssh("ceph-1", f"{bad_days.REMOVE_MON_DATA}; sync")
     refused = guest.orchestrator("recover", "--yes")
-    assert (refused.code, "Bring a backup" in refused.out) == (BLOCKED, True), refused.text
+    assert (refused.code, "Bring a backup" in refused.out) == (EXIT_BLOCKED, True), refused.text
     guest.ssh("ceph-1", "systemctl disable ceph-osd@0; sync")  # the boot would wait for a mon
     guest.lab("kill", "ceph-1")
     guest.lab("start", "ceph-1")
     guest.ssh("ceph-1", "systemctl enable --now --no-block ceph-osd@0")
-    bad_days.recover(guest, *backup_options, killed_at=(("read the maps", 6),))
+    bad_days.recover_until_done(guest, *backup_options, killed_at=(("read the maps", 6),))
     guest.ssh("ceph-1", COMPARE)
 
 
 def test_without_a_backup_an_encrypted_osd_keeps_running(guest):
-    volumes.manifest(guest, {**ENCRYPTED, f"{DISK}c": {}})
-    checked(guest.orchestrator("run"))
-    before = guest.ssh("ceph-1", f"{bad_days.REMOVE}; {PROCESS}")
+    volumes.write_manifest(guest, {**ENCRYPTED, f"{LAB_DISK_PREFIX}c": {}})
+    assert_succeeded(guest.orchestrator("run"))
+    before = guest.ssh("ceph-1", f"{bad_days.REMOVE_MON_DATA}; {PROCESS}")
     done = guest.orchestrator("recover", "--yes", "--timeout=90")
     assert "stop all other daemons except osd.0" in done.out, done.text
     assert "PassphraseLost" in done.text
-    assert (done.code, "PgsNotActive" in done.err) == (BLOCKED, True)
+    assert (done.code, "PgsNotActive" in done.err) == (EXIT_BLOCKED, True)
     assert guest.ssh("ceph-1", PROCESS) == before
 
 

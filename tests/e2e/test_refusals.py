@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.site import BIN, ROOT, call
+from tests.e2e.site import ROOT, VENV_BIN, run_command
 
 NOBODY = "all: {hosts: {nobody: {ansible_host: 127.0.0.1, ansible_port: 1}}}\n"
 CLUSTER = """\
@@ -41,9 +41,9 @@ def test_a_wrong_manifest_is_refused_before_any_host_is_touched(
     manifest.write_text(CLUSTER.format(rest=rest))
     inventory = tmp_path / "inventory.yml"
     inventory.write_text(NOBODY)
-    done = call(
-        [str(BIN / "orchestrator"), "run", "-f", str(manifest), "-i", str(inventory)],
-        env={"XDG_STATE_HOME": str(tmp_path / "state"), "PATH": f"{BIN}:/usr/bin:/bin"},
+    done = run_command(
+        [str(VENV_BIN / "orchestrator"), "run", "-f", str(manifest), "-i", str(inventory)],
+        env={"XDG_STATE_HOME": str(tmp_path / "state"), "PATH": f"{VENV_BIN}:/usr/bin:/bin"},
     )
     assert done.code == 2, done.text
     assert f"{manifest}{expected}" in done.err
@@ -55,16 +55,16 @@ def test_a_host_that_does_not_answer_blocks_a_new_cluster(tmp_path: Path) -> Non
     inventory = tmp_path / "inventory.yml"
     closed = "ansible_host: 127.0.0.1, ansible_port: 1"
     inventory.write_text(f"all: {{hosts: {{nobody: {{{closed}}}}}}}\n")
-    done = call(
+    done = run_command(
         [
-            str(BIN / "orchestrator"),
+            str(VENV_BIN / "orchestrator"),
             "run",
             "-f",
             str(ROOT / "examples" / "cluster.yaml"),
             "-i",
             str(inventory),
         ],
-        env={"XDG_STATE_HOME": str(tmp_path / "state"), "PATH": f"{BIN}:/usr/bin:/bin"},
+        env={"XDG_STATE_HOME": str(tmp_path / "state"), "PATH": f"{VENV_BIN}:/usr/bin:/bin"},
     )
     assert done.code == 3, done.text
     assert "ClusterStateUnknown: nobody: " in done.err

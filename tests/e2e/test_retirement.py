@@ -1,14 +1,15 @@
 """Disks and hosts are removed from a real cluster while a client writes and checks data.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `ask` runs a
-command line of the orchestrator. A finished command has `code`, `out`, `err`, and both outputs as
-`text`. `checked` asserts exit code 0 and returns stdout. Exit code 3 means blocked.
-`witness.writing` runs a client during a block, and fails if an acknowledged write is lost.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
+`run_orchestrator` runs a command line of the orchestrator. A finished command has `code`, `out`,
+`err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0 and returns stdout. Exit
+code 3 means blocked. `witness.verified_writes` runs a client during a block, and fails if an
+acknowledged write is lost.
 
-`osds` returns the entries of `ceph osd dump` by id. `osd_on` returns the first OSD of a host, and
-`verdict` a disk's entry in `orchestrator devices`. `set_pace` sets the manifest's annotations that
-throttle moves of data, or clears them. `firmware` starts hosts again that reboot, and keeps listing
-which are down.
+`osd_dump_by_id` returns the entries of `ceph osd dump` by id. `osd_on` returns the first OSD of a
+host, and `device_row` a disk's entry in `orchestrator devices`. `set_move_annotations` sets the
+manifest's annotations that throttle moves of data, or clears them. `restarting_when_down` starts
+hosts again that reboot, and keeps listing which are down.
 """
 
 import re
@@ -22,44 +23,44 @@ import yaml
 
 from tests.applications import use, witness
 from tests.e2e.retirement import (
-    DISK,
-    ask,
-    firmware,
+    LAB_DISK_PREFIX,
+    device_row,
+    osd_dump_by_id,
     osd_on,
-    osds,
-    set_pace,
-    verdict,
+    restarting_when_down,
+    run_orchestrator,
+    set_move_annotations,
     wait_until_clean,
 )
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[Site]:
     """Yield three hosts with one OSD each. Pools have two copies, so one OSD can be removed."""
-    with thrown_away("retirement", "--hosts", "3", "--disks", "1") as lab:
+    with temporary_lab("retirement", "--hosts", "3", "--disks", "1") as lab:
         config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
         config["global"]["osd_pool_default_size"] = "2"
         config["osd"]["osd_mclock_profile"] = "high_recovery_ops"
-        manifest = lab.changed_manifest(
+        manifest = lab.write_manifest_with(
             "cluster", cephConfig=config, mgr={"count": 1}, crashCollector={"disable": True}
         )
         cluster = replace(lab, manifest=manifest)
-        checked(cluster.orchestrator("run"))
+        assert_succeeded(cluster.orchestrator("run"))
         witness.create_pool(partial(cluster.ssh, "ceph-1"))
         yield cluster
 
 
 @pytest.fixture(autouse=True)
 def _client(site: Site) -> Iterator[None]:
-    with witness.writing(partial(site.ssh, "ceph-1")):
+    with witness.verified_writes(partial(site.ssh, "ceph-1")):
         yield
 
 
 def has_label(site: Site, host: str, letter: str) -> bool:
     """Return whether the disk with this letter begins with a BlueStore label."""
-    return site.ssh(host, f"head -c 9 {DISK}{letter}") == "bluestore"
+    return site.ssh(host, f"head -c 9 {LAB_DISK_PREFIX}{letter}") == "bluestore"
 
 
 def noout(site: Site) -> list[str]:
@@ -75,22 +76,22 @@ def buckets(site: Site) -> set[str]:
 
 
 def test_a_new_disk_gets_the_id_of_the_one_that_it_replaces(site: Site) -> None:
-    osd, before = osd_on(site, "ceph-2"), osds(site)
-    done = ask(site, f"osd replace {osd} --yes --wait")
-    checked(done)
+    osd, before = osd_on(site, "ceph-2"), osd_dump_by_id(site)
+    done = run_orchestrator(site, f"osd replace {osd} --yes --wait")
+    assert_succeeded(done)
     assert "OsdAwaitsDisk" in done.err
-    assert "destroyed" in osds(site)[osd]["state"]
+    assert "destroyed" in osd_dump_by_id(site)[osd]["state"]
 
     site.lab("add-disk", "ceph-2", "--size", "8G")
-    checked(site.orchestrator("run"))
-    after = osds(site)
+    assert_succeeded(site.orchestrator("run"))
+    after = osd_dump_by_id(site)
     assert after.keys() == before.keys()
     assert (after[osd]["up"], after[osd]["in"]) == (1, 1)
     assert after[osd]["uuid"] != before[osd]["uuid"]
     weights = {node["id"]: node.get("crush_weight") for node in site.ceph("osd", "tree")["nodes"]}
     assert weights[osd] == pytest.approx(8 / 1024, rel=0.05)
     assert has_label(site, "ceph-2", "a")
-    assert verdict(site, "ceph-2", "a")["code"] == "RemovedOsd"
+    assert device_row(site, "ceph-2", "a")["code"] == "RemovedOsd"
 
 
 def test_a_drain_that_would_overfill_a_host_is_refused(site: Site) -> None:
@@ -98,7 +99,7 @@ def test_a_drain_that_would_overfill_a_host_is_refused(site: Site) -> None:
     eventually(lambda: site.ceph("df")["stats"]["total_used_raw_ratio"] > 0.016, 120, pause=2)
     site.ssh("ceph-1", "ceph osd set-backfillfull-ratio 0.02")
     try:
-        refused = ask(site, f"osd drain {osd_on(site, 'ceph-2')} --check")
+        refused = run_orchestrator(site, f"osd drain {osd_on(site, 'ceph-2')} --check")
     finally:
         site.ssh("ceph-1", "ceph osd set-backfillfull-ratio 0.9; rados -p witness cleanup")
     assert (refused.code, "Ceph stops moving data at 2%" in refused.err) == (3, True), refused.text
@@ -107,48 +108,50 @@ def test_a_drain_that_would_overfill_a_host_is_refused(site: Site) -> None:
 def test_a_gentle_drain_tells_its_consequences_and_leaves_nothing_behind(site: Site) -> None:
     """A throttled drain prints how much it moves, and cleans up its upmaps and its request."""
     osd = osd_on(site, "ceph-3")
-    set_pace(site, share="30%")
+    set_move_annotations(site, share="30%")
     site.ssh("ceph-1", "ceph config set mgr mgr/balancer/sleep_interval 3600; ceph balancer on")
-    output = checked(ask(site, f"osd drain {osd} --yes --wait -o plain"))
-    set_pace(site)
+    output = assert_succeeded(run_orchestrator(site, f"osd drain {osd} --yes --wait -o plain"))
+    set_move_annotations(site)
     assert re.search(r"moves .* in [1-9] of \d+ PGs", output)
     assert "throttled drain" in output
-    assert (osds(site)[osd]["in"], site.ceph("osd dump")["pg_upmap"]) == (0, [])
+    assert (osd_dump_by_id(site)[osd]["in"], site.ceph("osd dump")["pg_upmap"]) == (0, [])
     assert not site.ceph(f"pg ls-by-osd {osd}").get("pg_stats")
     # The balancer has slept through the move. A running mgr remembers only values that were set.
     assert "+ mgr/mgr/balancer/active = true" in site.ssh("ceph-1", "ceph config log 2")
     eventually(lambda: site.ceph("balancer status")["active"], 120, pause=2)
     assert "intents/move" not in site.ssh("ceph-1", "ceph config-key ls")
-    checked(ask(site, f"osd cancel {osd} --yes"))
+    assert_succeeded(run_orchestrator(site, f"osd cancel {osd} --yes"))
 
 
 def test_a_host_whose_loss_is_survived_reboots(site: Site) -> None:
     wait_until_clean(site)
-    assert "clients are served" in checked(ask(site, "what-if --lose host/ceph-3"))
-    with firmware(site, "ceph-3") as down:
-        checked(ask(site, "host reboot ceph-3 --yes"))
+    assert "clients are served" in assert_succeeded(
+        run_orchestrator(site, "what-if --lose host/ceph-3")
+    )
+    with restarting_when_down(site, "ceph-3") as down:
+        assert_succeeded(run_orchestrator(site, "host reboot ceph-3 --yes"))
     assert [names for names in down if names] == [["ceph-3"]]
-    assert (noout(site), osds(site)[osd_on(site, "ceph-3")]["up"]) == ([], 1)
+    assert (noout(site), osd_dump_by_id(site)[osd_on(site, "ceph-3")]["up"]) == ([], 1)
 
 
 @pytest.mark.long
 def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> None:
     wait_until_clean(site)
     osd = osd_on(site, "ceph-3")
-    started = osds(site)[osd]["up_from"]
-    checked(ask(site, "host maintenance ceph-3"))
-    second = ask(site, "host maintenance ceph-2")
+    started = osd_dump_by_id(site)[osd]["up_from"]
+    assert_succeeded(run_orchestrator(site, "host maintenance ceph-3"))
+    second = run_orchestrator(site, "host maintenance ceph-2")
     assert (second.code, "mon.b, mon.c may not stop" in second.err) == (3, True), second.text
     assert noout(site) == ["ceph-3"]
 
     site.ssh("ceph-3", "systemctl stop ceph-osd.target ceph-mon.target")
     eventually(lambda: "c" not in site.ceph("status")["quorum_names"], 300, pause=2)
-    assert "HostInMaintenance" in checked(site.orchestrator("plan"))
+    assert "HostInMaintenance" in assert_succeeded(site.orchestrator("plan"))
     site.lab("kill", "ceph-3")
     site.lab("start", "ceph-3")
-    eventually(lambda: osds(site)[osd]["up_from"] > started, 300, pause=2)
+    eventually(lambda: osd_dump_by_id(site)[osd]["up_from"] > started, 300, pause=2)
     eventually(lambda: "c" in site.ceph("status")["quorum_names"], 300, pause=2)
-    checked(site.orchestrator("run"))
+    assert_succeeded(site.orchestrator("run"))
     assert noout(site) == []
 
 
@@ -156,20 +159,20 @@ def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> Non
 def test_a_removal_waits_for_the_data_and_can_be_taken_back(site: Site) -> None:
     wait_until_clean(site)
     osd, before = osd_on(site, "ceph-3"), site.ceph("osd", "tree")
-    assert ask(site, f"osd remove {osd}").code == 2  # nobody can be asked
-    refused = ask(site, f"osd remove {osd} {osd_on(site, 'ceph-2')} --yes")
+    assert run_orchestrator(site, f"osd remove {osd}").code == 2  # nobody can be asked
+    refused = run_orchestrator(site, f"osd remove {osd} {osd_on(site, 'ceph-2')} --yes")
     assert (refused.code, "has no place to go" in refused.err) == (3, True), refused.text
     assert site.ceph("osd", "tree") == before
 
     site.ssh("ceph-1", "ceph osd set norecover; ceph osd set nobackfill")
-    begun = ask(site, f"osd remove {osd} --yes")
+    begun = run_orchestrator(site, f"osd remove {osd} --yes")
     assert (begun.code, "OsdDraining" in begun.err) == (0, True), begun.text
-    assert (osds(site)[osd]["up"], osds(site)[osd]["in"]) == (1, 0)
+    assert (osd_dump_by_id(site)[osd]["up"], osd_dump_by_id(site)[osd]["in"]) == (1, 0)
     site.ssh("ceph-3", f"systemctl stop ceph-osd@{osd}")
-    eventually(lambda: not osds(site)[osd]["up"], 300, pause=2)
+    eventually(lambda: not osd_dump_by_id(site)[osd]["up"], 300, pause=2)
     assert "OsdDraining" in site.orchestrator("run", "--timeout", "0").text
-    eventually(lambda: osds(site)[osd]["up"], 300, pause=2)
-    checked(ask(site, f"osd cancel {osd} --yes"))
+    eventually(lambda: osd_dump_by_id(site)[osd]["up"], 300, pause=2)
+    assert_succeeded(run_orchestrator(site, f"osd cancel {osd} --yes"))
     site.ssh("ceph-1", "ceph osd unset norecover; ceph osd unset nobackfill")
     assert site.ceph("osd", "tree") == before
 
@@ -178,41 +181,41 @@ def test_a_removal_waits_for_the_data_and_can_be_taken_back(site: Site) -> None:
 def test_a_removed_disk_stays_unused_although_it_is_blank(site: Site) -> None:
     """A zapped disk gets a new OSD only after `osd forget`."""
     osd = osd_on(site, "ceph-3")
-    assert "OsdDrained" in ask(site, f"osd drain {osd} --yes --wait").err
-    assert (osds(site)[osd]["up"], osds(site)[osd]["in"]) == (1, 0)
-    checked(ask(site, f"osd remove {osd} --zap --yes --wait"))
-    assert osd not in osds(site)
+    assert "OsdDrained" in run_orchestrator(site, f"osd drain {osd} --yes --wait").err
+    assert (osd_dump_by_id(site)[osd]["up"], osd_dump_by_id(site)[osd]["in"]) == (1, 0)
+    assert_succeeded(run_orchestrator(site, f"osd remove {osd} --zap --yes --wait"))
+    assert osd not in osd_dump_by_id(site)
     assert not has_label(site, "ceph-3", "a")
-    assert f"osd forget {osd}" in verdict(site, "ceph-3", "a")["reason"]
-    checked(ask(site, f"osd forget {osd} --yes"))
-    assert osds(site)[osd_on(site, "ceph-3")]["up"]
+    assert f"osd forget {osd}" in device_row(site, "ceph-3", "a")["reason"]
+    assert_succeeded(run_orchestrator(site, f"osd forget {osd} --yes"))
+    assert osd_dump_by_id(site)[osd_on(site, "ceph-3")]["up"]
 
 
 @pytest.mark.long
 def test_a_host_that_never_comes_back_is_taken_out(site: Site) -> None:
     site.lab("up", "--hosts", "4")
-    site.changed_manifest("cluster", mgr={"count": 2})
-    checked(site.orchestrator("run"))
+    site.write_manifest_with("cluster", mgr={"count": 2})
+    assert_succeeded(site.orchestrator("run"))
     wait_until_clean(site)
     osd = osd_on(site, "ceph-2")
     assert site.ceph("mgr", "metadata", "b")["hostname"] == "ceph-2"
     site.lab("kill", "ceph-2")
-    eventually(lambda: not osds(site)[osd]["up"], 300, pause=2)
-    checked(ask(site, "host drain ceph-2 --yes --wait"))
-    assert osd not in osds(site)
+    eventually(lambda: not osd_dump_by_id(site)[osd]["up"], 300, pause=2)
+    assert_succeeded(run_orchestrator(site, "host drain ceph-2 --yes --wait"))
+    assert osd not in osd_dump_by_id(site)
     assert "ceph-2" not in buckets(site)
     assert [mon["name"] for mon in site.ceph("mon", "dump")["mons"]] == ["a", "c", "d"]
     users = {user["entity"] for user in site.ceph("auth", "ls")["auth_dump"]}
     assert not users & {"mgr.b", f"osd.{osd}"}
-    assert "nothing to do" in checked(site.orchestrator("plan"))
+    assert "nothing to do" in assert_succeeded(site.orchestrator("plan"))
 
 
 def break_disk(site: Site, host: str, letter: str) -> int:
     """Kill the OSD, and leave a disk without any copy of its label."""
     wait_until_clean(site)
     osd = osd_on(site, host)
-    site.ssh(host, f"systemctl stop ceph-osd@{osd}; blkdiscard --force {DISK}{letter}")
-    site.ssh(host, f"udevadm trigger --settle {DISK}{letter}")
+    site.ssh(host, f"systemctl stop ceph-osd@{osd}; blkdiscard --force {LAB_DISK_PREFIX}{letter}")
+    site.ssh(host, f"udevadm trigger --settle {LAB_DISK_PREFIX}{letter}")
     return osd
 
 
@@ -220,9 +223,9 @@ def break_disk(site: Site, host: str, letter: str) -> int:
 def test_a_dead_disk_whose_copies_have_no_other_place_needs_force(site: Site) -> None:
     site.ssh("ceph-1", "ceph osd pool set witness size 3")
     osd = break_disk(site, "ceph-3", "a")
-    refused = ask(site, f"osd replace {osd} --yes")
+    refused = run_orchestrator(site, f"osd replace {osd} --yes")
     assert (refused.code, "--force is the normal way" in refused.err) == (3, True), refused.text
-    checked(ask(site, f"osd replace {osd} --force --yes --wait"))
+    assert_succeeded(run_orchestrator(site, f"osd replace {osd} --force --yes --wait"))
     assert site.ceph("osd", "ls-tree", "ceph-3") == [osd]
     wait_until_clean(site)
     site.ssh("ceph-1", "ceph osd pool set witness size 2")
@@ -231,7 +234,7 @@ def test_a_dead_disk_whose_copies_have_no_other_place_needs_force(site: Site) ->
 @pytest.mark.long
 def test_the_unit_of_a_dead_disk_goes_after_a_purge_by_hand(site: Site) -> None:
     osd = break_disk(site, "ceph-3", "a")
-    site.ssh("ceph-3", f"mkswap {DISK}a")  # so that no new OSD takes the id and the unit
+    site.ssh("ceph-3", f"mkswap {LAB_DISK_PREFIX}a")  # so that no new OSD takes the id and the unit
     assert f"orchestrator osd replace {osd}" in site.orchestrator("plan").out
     site.ssh("ceph-1", f"ceph osd purge {osd} --force")
     done = site.orchestrator("run")
@@ -252,13 +255,14 @@ def with_services_on(site: Site, *hosts: str) -> Site:
     one_group = {"pg_num": "1", "pg_num_min": "1", "pg_autoscale_mode": "off"}
     pool = {"replicated": {"size": 2}, "parameters": one_group}
     by_kind = {
-        resource["kind"]: resource for resource in yaml.safe_load_all(use.RESOURCES.read_text())
+        resource["kind"]: resource
+        for resource in yaml.safe_load_all(use.RESOURCES_FILE.read_text())
     }
     files, store = by_kind["CephFilesystem"], by_kind["CephObjectStore"]
     files["spec"].update(metadataPool=pool, dataPools=[pool])
     store["spec"].update(metadataPool=pool, dataPool=pool)
     files["spec"]["metadataServer"]["placement"] = store["spec"]["gateway"]["placement"] = place
-    path = site.changed_manifest("services", mgr={"count": 1}, placement={"mgr": place})
+    path = site.write_manifest_with("services", mgr={"count": 1}, placement={"mgr": place})
     path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), files, store]))
     return replace(site, manifest=path)
 
@@ -277,16 +281,16 @@ def test_a_host_returns_and_takes_the_daemons_of_a_drained_one(site: Site) -> No
     inventory = yaml.safe_load(site.inventory.read_text())
     inventory["all"]["children"]["mgrs"]["hosts"]["ceph-3"] = None
     site.inventory.write_text(yaml.safe_dump(inventory))
-    checked(site.orchestrator("run"))
+    assert_succeeded(site.orchestrator("run"))
     assert daemon_types(site, "ceph-3") == ["mds", "mds", "mgr", "mon", "osd", "radosgw"]
-    checked(ask(site, "host return ceph-2 --yes --wait"))
+    assert_succeeded(run_orchestrator(site, "host return ceph-2 --yes --wait"))
 
     def drain(_active_mds: str) -> None:
-        done = ask(site, "host drain ceph-3 --yes --wait")
+        done = run_orchestrator(site, "host drain ceph-3 --yes --wait")
         assert (done.code, "HostDrained" in done.err) == (0, True), done.text
 
     # Drain the host while a client writes files, and then read the acknowledged files.
-    use.files(shell, "read", use.write_files_while_the_mds_dies(shell, drain))
+    use.run_files_client(shell, "read", use.write_files_while_the_mds_dies(shell, drain))
     assert daemon_types(site, "ceph-3") == []
     assert daemon_types(site, "ceph-2") == ["mds", "mds", "mgr", "mon", "radosgw"]
     assert "ceph-3" not in buckets(site)

@@ -1,10 +1,10 @@
 """One cluster in containers is upgraded, moves to packages and back, and goes to cephadm.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
-returns stdout. `witness.writing` runs a client during a block, and fails if an acknowledged write
-is lost. `Cluster(site).processes()` returns the id of each daemon's container, which changes with
-any restart.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
+and returns stdout. `witness.verified_writes` runs a client during a block, and fails if an
+acknowledged write is lost. `CephadmCluster(site).processes()` returns the id of each daemon's
+container, which changes with any restart.
 """
 
 import json
@@ -18,8 +18,8 @@ import yaml
 from lab import labs, registry
 from lab.settings import Lab
 from tests.applications import witness
-from tests.e2e.foreign.cephadm import Cluster
-from tests.e2e.site import BIN, BLOCKED, ROOT, checked, thrown_away
+from tests.e2e.foreign.cephadm import CephadmCluster
+from tests.e2e.site import EXIT_BLOCKED, ROOT, VENV_BIN, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -31,7 +31,7 @@ OTHER_PROCESSOR = (
 
 @pytest.fixture(scope="module")
 def site():
-    with thrown_away("runtimes", "--podman", "--disks", "1") as lab:
+    with temporary_lab("runtimes", "--podman", "--disks", "1") as lab:
         yield replace(lab, manifest=lab.folder / "cluster.yaml", longest_command=1800)
 
 
@@ -44,7 +44,7 @@ def use(site, image):
     site.manifest.write_text(yaml.safe_dump_all([main, *others]))
 
 
-def say(site, **variables):
+def set_inventory_variables(site, **variables):
     """Set variables of the inventory. None removes a variable."""
     inventory = yaml.safe_load(site.inventory.read_text())
     given = {**inventory["all"]["vars"], **variables}
@@ -52,39 +52,43 @@ def say(site, **variables):
     site.inventory.write_text(yaml.safe_dump(inventory))
 
 
-def image(site, major):
+def image_name(site, major):
     """Return the name of the lab's image of this major release of Ceph."""
     return site.lab("image", major).split()[-1]
 
 
 def private_image(site):
     """Return the name of Ceph 20's image in the lab's registry that needs a password."""
-    return image(site, "20").replace("quay.io", f"{registry.NAME}:{registry.PORT_WITH_PASSWORD}")
+    return image_name(site, "20").replace(
+        "quay.io", f"{registry.NAME}:{registry.PORT_WITH_PASSWORD}"
+    )
 
 
 def writing(site):
-    return witness.writing(partial(site.ssh, "ceph-1"))
+    return witness.verified_writes(partial(site.ssh, "ceph-1"))
 
 
 def on_all(site, script):
     """Run a script on all hosts, and return the distinct lines of output."""
     return {
-        line for output in Cluster(site).cephadm.everywhere(script) for line in output.splitlines()
+        line
+        for output in CephadmCluster(site).cephadm.everywhere(script)
+        for line in output.splitlines()
     }
 
 
 def test_the_image_decides_the_release(site):
-    use(site, image(site, "18"))
-    checked(site.orchestrator("run"))
+    use(site, image_name(site, "18"))
+    assert_succeeded(site.orchestrator("run"))
     assert [version.split()[2][:2] for version in site.ceph("versions")["overall"]] == ["18"]
     witness.create_pool(partial(site.ssh, "ceph-1"))
-    assert "ceph version 18" in checked(site.orchestrator("logs", "osd.0", "--tail=-1"))
+    assert "ceph version 18" in assert_succeeded(site.orchestrator("logs", "osd.0", "--tail=-1"))
 
 
 def test_a_bad_image_is_named_and_stops_nothing(site):
     site.ssh("ceph-1", OTHER_PROCESSOR)
-    mislabelled = registry.tag(labs.subnet(Lab.at(site.folder)), image(site, "18"), "v20.2.3")
-    before = Cluster(site).processes()
+    mislabelled = registry.tag(labs.subnet(Lab.at(site.folder)), image_name(site, "18"), "v20.2.3")
+    before = CephadmCluster(site).processes()
     for name, words in (
         ("ceph/ceph:v20", "containers need an image with its registry"),
         ("quay.io/ceph/cehp:v20", "cannot be pulled"),
@@ -96,14 +100,16 @@ def test_a_bad_image_is_named_and_stops_nothing(site):
         done = site.orchestrator("run")
         assert done.code != 0
         assert words in done.text
-    assert Cluster(site).processes() == before
+    assert CephadmCluster(site).processes() == before
 
 
 def test_an_upgrade_by_image_loses_no_write_and_leaves_one_image(site):
     use(site, private_image(site))
-    say(site, ceph_secrets={"registry": {"username": registry.USER, "password": registry.PASSWORD}})
+    set_inventory_variables(
+        site, ceph_secrets={"registry": {"username": registry.USER, "password": registry.PASSWORD}}
+    )
     with writing(site):
-        output = checked(site.orchestrator("run"))
+        output = assert_succeeded(site.orchestrator("run"))
     assert [version.split()[2][:2] for version in site.ceph("versions")["overall"]] == ["20"]
     (used,) = on_all(site, "podman ps --format '{{.Image}}'")
     assert "@sha256:" in used
@@ -116,17 +122,17 @@ def test_an_upgrade_by_image_loses_no_write_and_leaves_one_image(site):
 
 def test_a_forgotten_variable_moves_nothing(site):
     """If `ceph_runtime` vanishes from the inventory, the run is blocked."""
-    say(site, ceph_runtime=None)
+    set_inventory_variables(site, ceph_runtime=None)
     done = site.orchestrator("run")
-    assert done.code == BLOCKED
+    assert done.code == EXIT_BLOCKED
     assert "RuntimeUnset" in done.text
 
 
 def test_daemons_move_to_packages(site):
-    say(site, ceph_runtime="packages")
+    set_inventory_variables(site, ceph_runtime="packages")
     assert "it restarts from the packages" in site.orchestrator("plan").out
     with writing(site):
-        checked(site.orchestrator("run"))
+        assert_succeeded(site.orchestrator("run"))
     assert not on_all(site, "podman ps --quiet; podman images --quiet")
     assert (
         len(on_all(site, "systemctl list-units --state=running --plain --no-legend 'ceph-*@*'"))
@@ -136,8 +142,8 @@ def test_daemons_move_to_packages(site):
 
 def test_the_way_into_containers_stops_halfway_and_goes_on(site):
     """A run is killed while it moves the 15 daemons into containers. The next run finishes."""
-    say(site, ceph_runtime="podman")
-    command = [BIN / "orchestrator", "run", "-f", site.manifest, "-i", site.inventory]
+    set_inventory_variables(site, ceph_runtime="podman")
+    command = [VENV_BIN / "orchestrator", "run", "-f", site.manifest, "-i", site.inventory]
     with writing(site):
         with subprocess.Popen(command, env=site.environment()) as run:
             eventually(
@@ -146,9 +152,9 @@ def test_the_way_into_containers_stops_halfway_and_goes_on(site):
                 pause=2,
             )
             run.kill()
-        assert len(Cluster(site).processes()) < 15
-        checked(site.orchestrator("run"))
-    assert len(Cluster(site).processes()) == 15
+        assert len(CephadmCluster(site).processes()) < 15
+        assert_succeeded(site.orchestrator("run"))
+    assert len(CephadmCluster(site).processes()) == 15
     assert not on_all(
         site, "systemctl list-units --state=running --no-legend 'ceph-???@*' 'ceph-crash*'"
     )
@@ -166,10 +172,10 @@ def test_cephadms_commands_know_the_daemons(site):
 
 
 def test_cephadm_gets_a_cluster_that_was_made_here(site):
-    cluster = Cluster(site)
+    cluster = CephadmCluster(site)
     # Override the image that the test's cephadm helper uses.
     vars(cluster.cephadm)["image"] = private_image(site)
     before = cluster.processes()
-    checked(site.orchestrator("release"))
+    assert_succeeded(site.orchestrator("release"))
     cluster.check_cephadm_has_it(before)
     assert site.ceph("config", "get", "client.rgw.objects.a")["rgw_zone"]["value"] == "objects"

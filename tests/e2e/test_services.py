@@ -1,8 +1,8 @@
 """Services on hosts, such as crash collectors and log rotation, and limits of daemons.
 
-The fixture `site` is a lab of three hosts, and `built` creates the cluster on them. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
-returns stdout.
+The fixture `site` is a lab of three hosts, and `initial_run` creates the cluster on them. A
+finished command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts
+exit code 0 and returns stdout.
 """
 
 import json
@@ -13,10 +13,10 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.site import Site, checked
+from tests.e2e.site import Site, assert_succeeded
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.usefixtures("built"), pytest.mark.long]
+pytestmark = [pytest.mark.usefixtures("initial_run"), pytest.mark.long]
 
 RULES = "/etc/logrotate.d/00-ceph-orchestrator"
 TIMER = "ceph-orchestrator-logrotate.timer"
@@ -47,7 +47,7 @@ def handed_in(site: Site, host: str, entity: str) -> list[Any]:
 
 def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
     """The crash collector on the host of a crashed OSD posts the report to Ceph."""
-    site.healthy()
+    site.wait_until_healthy()
     host = site.ceph("osd", "find", "0")["crush_location"]["host"]
     site.ssh(host, "pkill -SEGV -f '^[/a-z]*ceph-osd .*(--id |osd[.])0 '")
 
@@ -60,7 +60,7 @@ def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
         pause=1,
     )
     site.ssh("ceph-1", "ceph", "crash", "archive-all")
-    site.healthy()
+    site.wait_until_healthy()
 
 
 def started(site: Site) -> str:
@@ -71,8 +71,8 @@ def started(site: Site) -> str:
 def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -> None:
     before = started(site)
     services = {"logCollector": LOGS, "resources": LIMITS, "crashCollector": {"daysToRetain": 2}}
-    manifest = site.changed_manifest("services", **services)
-    checked(site.orchestrator("run", manifest=manifest))
+    manifest = site.write_manifest_with("services", **services)
+    assert_succeeded(site.orchestrator("run", manifest=manifest))
     assert site.orchestrator("plan", manifest=manifest).code == 0
     assert started(site) == before
     assert site.ssh("ceph-3", "systemctl", "is-active", TIMER).strip() == "active"
@@ -114,7 +114,7 @@ def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
 def test_services_that_are_not_wanted_any_more_are_removed(site: Site) -> None:
     """The original manifest removes the log rotation and the limits of the earlier test."""
     before = started(site)
-    checked(site.orchestrator("run", "--timeout", "120"))
+    assert_succeeded(site.orchestrator("run", "--timeout", "120"))
     assert site.orchestrator("plan").code == 0
     assert started(site) == before
     leftovers = site.ssh(
@@ -126,7 +126,9 @@ def test_services_that_are_not_wanted_any_more_are_removed(site: Site) -> None:
 
 
 def test_a_plan_says_of_each_host_why_it_was_chosen(site: Site) -> None:
-    placement = json.loads(checked(site.orchestrator("plan", "--output", "json")))["placement"]
+    placement = json.loads(assert_succeeded(site.orchestrator("plan", "--output", "json")))[
+        "placement"
+    ]
     mgrs = {
         entry["host"]: (entry["standing"], entry["reason"])
         for entry in placement

@@ -1,15 +1,15 @@
 """Hosts whose ceph.conf is a link to one file, as on Proxmox, are refused and left alone.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
-returns stdout. `lab.runs()` lists the playbook runs so far; each name ends with that of its
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
+and returns stdout. `lab.runs()` lists the playbook runs so far; each name ends with that of its
 playbook.
 """
 
 import pytest
 
 from lab import hosts
-from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.e2e.site import EXIT_BLOCKED, assert_succeeded, temporary_lab
 
 pytestmark = pytest.mark.long
 
@@ -18,7 +18,7 @@ HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 
 @pytest.fixture(scope="module")
 def lab():
-    with thrown_away("shared-conf", "--disks", "0") as site:
+    with temporary_lab("shared-conf", "--disks", "0") as site:
         yield site
 
 
@@ -34,8 +34,10 @@ def test_run_and_adopt_refuse_and_what_they_name_works(lab, tmp_path, target, wo
     refusal = f"SharedConf: {', '.join(HOSTS)}: /etc/ceph/ceph.conf is one file for all {words}"
     adopt = ("adopt", "-i", str(lab.inventory), "-o", str(tmp_path / "adopted"))
     for done in (lab.orchestrator("run"), lab.cli(*adopt)):
-        assert (done.code, refusal in " ".join(done.text.split())) == (BLOCKED, True), done.text
-    checked(lab.orchestrator("status"))
-    checked(lab.orchestrator("devices"))
+        assert (done.code, refusal in " ".join(done.text.split())) == (EXIT_BLOCKED, True), (
+            done.text
+        )
+    assert_succeeded(lab.orchestrator("status"))
+    assert_succeeded(lab.orchestrator("devices"))
     assert {name.rpartition("-")[2] for name in lab.runs()} == {"facts"}
     assert list(tmp_path.iterdir()) == []

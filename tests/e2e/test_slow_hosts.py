@@ -1,7 +1,7 @@
 """Hosts hang in four ways. Collecting facts from a healthy host must not wait for them.
 
 A "look" is the gathering of facts, which `runner.observe()` does. A `Site` is a lab of hosts with
-its manifest, and `thrown_away` makes a temporary one.
+its manifest, and `temporary_lab` makes a temporary one.
 """
 
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ from lab.settings import Lab
 from orchestrator.ansible import launch, run
 from orchestrator.ansible.results.facts import build_facts
 from orchestrator.model.names import HostName
-from tests.e2e.site import Site, thrown_away
+from tests.e2e.site import Site, temporary_lab
 from tests.waiting import eventually
 
 if TYPE_CHECKING:
@@ -38,7 +38,7 @@ SECONDS = 40
 @pytest.fixture
 def five() -> Iterator[Site]:
     """Yield a lab with one host for each of the FAULTS, and a healthy one."""
-    with thrown_away("slow-hosts", "--hosts", "5", "--disks", "0") as site:
+    with temporary_lab("slow-hosts", "--hosts", "5", "--disks", "0") as site:
         inventory = yaml.safe_load(site.inventory.read_text())
         for host in (LOOK_HANGS, LOGIN_HANGS):
             inventory["all"]["hosts"][host]["facts_timeout"] = SECONDS

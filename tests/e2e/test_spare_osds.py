@@ -1,7 +1,7 @@
 """Tests the check of whether Ceph still needs an OSD that is down and out.
 
-The fixture `site` is a lab of three hosts, and `built` creates the cluster on them. `checked`
-asserts that a command succeeded, and returns its stdout.
+The fixture `site` is a lab of three hosts, and `initial_run` creates the cluster on them.
+`assert_succeeded` asserts that a command succeeded, and returns its stdout.
 """
 
 import json
@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.site import BIN, ROOT, Site, call, checked
+from tests.e2e.site import ROOT, VENV_BIN, Site, assert_succeeded, run_command
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.usefixtures("built"), pytest.mark.long]
+pytestmark = [pytest.mark.usefixtures("initial_run"), pytest.mark.long]
 
 
 def spare(site: Site) -> list[int] | None:
@@ -25,8 +25,14 @@ def spare(site: Site) -> list[int] | None:
         "ANSIBLE_NOCOLOR": "1",
         "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
     }
-    command = [str(BIN / "ansible"), "-i", str(site.inventory), "ceph-1:ceph-2:ceph-3", *module]
-    text = checked(call(command, env=environment, cwd=ROOT))
+    command = [
+        str(VENV_BIN / "ansible"),
+        "-i",
+        str(site.inventory),
+        "ceph-1:ceph-2:ceph-3",
+        *module,
+    ]
+    text = assert_succeeded(run_command(command, env=environment, cwd=ROOT))
     clusters: list[dict[str, Any]] = []
     decoder = json.JSONDecoder()
     # Ansible prints an arrow and the JSON result for each host. Only one reports Ceph's state.
@@ -57,4 +63,4 @@ def test_an_osd_is_spare_once_its_data_is_on_others(site: Site) -> None:
     site.ssh("ceph-1", "ceph osd in 0")
     until(site, [])
     site.ssh("ceph-1", "ceph osd pool delete spare spare --yes-i-really-really-mean-it")
-    site.healthy()
+    site.wait_until_healthy()

@@ -1,10 +1,10 @@
 """A stretch cluster on hosts. The tests follow each other.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `ask` runs a
-command line of the orchestrator. A finished command has `code`, `out`, `err`, and both outputs as
-`text`. `checked` asserts exit code 0 and returns stdout. Exit code 3 means blocked. `osds` returns
-the entries of `ceph osd dump` by id. `witness.writing` runs a client during a block, and fails if
-an acknowledged write is lost.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
+`run_orchestrator` runs a command line of the orchestrator. A finished command has `code`, `out`,
+`err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0 and returns stdout. Exit
+code 3 means blocked. `osd_dump_by_id` returns the entries of `ceph osd dump` by id.
+`witness.verified_writes` runs a client during a block, and fails if an acknowledged write is lost.
 """
 
 from collections.abc import Iterator
@@ -16,10 +16,10 @@ import yaml
 
 from tests import rook_examples
 from tests.applications import witness
-from tests.e2e.retirement import ask, osds, wait_until_clean
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.retirement import osd_dump_by_id, run_orchestrator, wait_until_clean
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 from tests.faults import hosts
-from tests.faults.cluster import until_ceph_warns
+from tests.faults.cluster import wait_for_health_checks
 
 pytestmark = pytest.mark.long
 
@@ -29,7 +29,7 @@ ZONES = {"ceph-1": "b", "ceph-2": "b", "ceph-3": "c", "ceph-4": "c", "ceph-5": "
 @pytest.fixture(scope="module")
 def stretched() -> Iterator[Site]:
     """Yield a running cluster with data in the zones b and c, and the tiebreaker in zone a."""
-    with thrown_away("stretch", "--hosts", str(len(ZONES)), "--disks", "1") as lab:
+    with temporary_lab("stretch", "--hosts", str(len(ZONES)), "--disks", "1") as lab:
         inventory = yaml.safe_load(lab.inventory.read_text())
         inventory["all"].pop("children", None)
         for name, zone in ZONES.items():
@@ -37,8 +37,8 @@ def stretched() -> Iterator[Site]:
         lab.inventory.write_text(yaml.safe_dump(inventory))
 
         site = replace(lab, manifest=lab.folder / "stretched.yaml")
-        site.manifest.write_text(yaml.safe_dump_all(rook_examples.stretched(lab.manifest)))
-        checked(site.orchestrator("run", "--timeout", "300"))
+        site.manifest.write_text(yaml.safe_dump_all(rook_examples.stretch_manifests(lab.manifest)))
+        assert_succeeded(site.orchestrator("run", "--timeout", "300"))
         yield site
 
 
@@ -50,13 +50,13 @@ def mon_zones(site: Site) -> tuple[str, dict[str, str]]:
 
 
 def test_mons_mgrs_and_copies_are_in_both_sites(stretched: Site) -> None:
-    stretched.healthy(300)
+    stretched.wait_until_healthy(300)
     assert mon_zones(stretched) == ("a", {"a": "a", "b": "b", "c": "c", "d": "b", "e": "c"})
     assert {ZONES[mgr["hostname"]] for mgr in stretched.ceph("mgr", "metadata")} == {"b", "c"}
     zones = {osd["id"]: ZONES[osd["hostname"]] for osd in stretched.ceph("osd", "metadata")}
     copies = stretched.ceph("osd", "map", "images", "any")["acting"]
     assert sorted(zones[osd] for osd in copies) == sorted(zones.values()) == ["b", "b", "c", "c"]
-    assert ": nothing to do" in checked(stretched.orchestrator("plan"))
+    assert ": nothing to do" in assert_succeeded(stretched.orchestrator("plan"))
 
 
 def test_osds_restart_host_by_host(stretched: Site) -> None:
@@ -64,9 +64,9 @@ def test_osds_restart_host_by_host(stretched: Site) -> None:
     cluster["spec"]["resources"] = {"osd": {"limits": {"memory": "4Gi"}}}
     stretched.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
     first_epoch = stretched.ceph("osd", "dump")["epoch"]
-    with witness.writing(partial(stretched.ssh, "ceph-1"), "images"):
-        checked(stretched.orchestrator("run", "--timeout", "300"))
-    boots = [osd["up_from"] for osd in osds(stretched).values()]
+    with witness.verified_writes(partial(stretched.ssh, "ceph-1"), "images"):
+        assert_succeeded(stretched.orchestrator("run", "--timeout", "300"))
+    boots = [osd["up_from"] for osd in osd_dump_by_id(stretched).values()]
     assert min(boots) > first_epoch
     maps = (stretched.ceph("osd", "dump", str(epoch)) for epoch in range(first_epoch, max(boots)))
     assert max(sum(not osd["up"] for osd in osd_map["osds"]) for osd_map in maps) == 1
@@ -74,9 +74,9 @@ def test_osds_restart_host_by_host(stretched: Site) -> None:
 
 def test_only_one_host_of_a_site_goes_into_maintenance(stretched: Site) -> None:
     wait_until_clean(stretched)
-    checked(ask(stretched, "host maintenance ceph-3"))
-    second = ask(stretched, "host maintenance ceph-4")
-    checked(ask(stretched, "host return ceph-3 --yes"))
+    assert_succeeded(run_orchestrator(stretched, "host maintenance ceph-3"))
+    second = run_orchestrator(stretched, "host maintenance ceph-4")
+    assert_succeeded(run_orchestrator(stretched, "host return ceph-3 --yes"))
     assert second.code == 3, second.text
     assert "without a replica in each site" in second.err
 
@@ -84,25 +84,29 @@ def test_only_one_host_of_a_site_goes_into_maintenance(stretched: Site) -> None:
 def test_no_write_is_lost_while_a_site_is_off(stretched: Site, record_property) -> None:
     before = mon_zones(stretched)
     wait_until_clean(stretched)
-    assert "the loss of any one zone" in checked(stretched.orchestrator("status"))
-    assert "3 of 5 are left" in checked(ask(stretched, "what-if --lose zone/c"))
-    assert ask(stretched, "what-if --lose zone/c --lose zone/a").code == 3
-    with witness.writing(partial(stretched.ssh, "ceph-1"), "images") as client:
+    assert "the loss of any one zone" in assert_succeeded(stretched.orchestrator("status"))
+    assert "3 of 5 are left" in assert_succeeded(
+        run_orchestrator(stretched, "what-if --lose zone/c")
+    )
+    assert run_orchestrator(stretched, "what-if --lose zone/c --lose zone/a").code == 3
+    with witness.verified_writes(partial(stretched.ssh, "ceph-1"), "images") as client:
         with hosts.power_cut(stretched, "ceph-3", "ceph-4"):
-            until_ceph_warns(stretched, "DEGRADED_STRETCH_MODE")
+            wait_for_health_checks(stretched, "DEGRADED_STRETCH_MODE")
             client.wait_for_a_write()
-            assert ask(stretched, "what-if --lose host/ceph-5").code == 3  # the tiebreaker
+            assert (
+                run_orchestrator(stretched, "what-if --lose host/ceph-5").code == 3
+            )  # the tiebreaker
             assert stretched.orchestrator("run", "--timeout", "5").code == 3  # two hosts are off
             assert mon_zones(stretched) == before
-        checked(stretched.orchestrator("run", "--timeout", "300"))
-        stretched.healthy(600)
+        assert_succeeded(stretched.orchestrator("run", "--timeout", "300"))
+        stretched.wait_until_healthy(600)
     record_property("longest_pause", client.longest_pause)
     assert mon_zones(stretched) == before
 
 
 def test_the_tiebreaker_moves_within_its_zone(stretched: Site) -> None:
-    checked(ask(stretched, "host drain ceph-5 --yes --wait"))
+    assert_succeeded(run_orchestrator(stretched, "host drain ceph-5 --yes --wait"))
     tiebreaker, zones = mon_zones(stretched)
     assert (tiebreaker, zones["f"], "a" in zones) == ("f", "a", False)
     assert stretched.ceph("mon", "metadata", "f")["hostname"] == "ceph-6"
-    stretched.healthy(300)
+    stretched.wait_until_healthy(300)

@@ -3,14 +3,14 @@
 Two workstations create a cluster at the same time. Later, runs that create and extend it are killed
 at random moments. The seed for these moments is printed; ORCHESTRATOR_SEED sets it.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
-returns stdout. Exit code 3 means blocked, and 10 that changes are pending.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
+and returns stdout. Exit code 3 means blocked, and 10 that changes are pending.
 
-A workstation is simulated by its own state folder, "state" or OTHER. `begin` starts `orchestrator
-run` in the background. `processes` lists the local processes of a workstation's runs, and `end_all`
-kills them. A "cut" is a killed run: `Cutter.until_it_ends` starts and kills runs until one ends by
-itself, or its list `cuts` has the given length.
+A workstation is simulated by its own state folder, "state" or OTHER. `start_run` starts
+`orchestrator run` in the background. `processes` lists the local processes of a workstation's runs,
+and `end_all` kills them. A "cut" is a killed run: `RunKiller.until_it_ends` starts and kills runs
+until one ends by itself, or its list `cuts` has the given length.
 """
 
 import itertools
@@ -30,8 +30,8 @@ import yaml
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from tests.e2e.cuts import HUNG_SECONDS, Cutter, begin, end_all, processes
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.cuts import HUNG_SECONDS, RunKiller, kill_all, run_processes, start_run
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -44,7 +44,7 @@ HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 @pytest.fixture(scope="module")
 def trio() -> Iterator[Site]:
     """Yield a lab of three empty hosts with two disks each."""
-    with thrown_away("trust", "--hosts", "3") as site:
+    with temporary_lab("trust", "--hosts", "3") as site:
         yield site
 
 
@@ -57,7 +57,7 @@ def manifest(site: Site, name: str, **spec: Any) -> Path:
     options = yaml.safe_load(site.manifest.read_text())["spec"]["cephConfig"]
     for section, values in spec.get("cephConfig", {}).items():
         options.setdefault(section, {}).update(values)
-    return site.changed_manifest(name, **{**plain, **spec, "cephConfig": options})
+    return site.write_manifest_with(name, **{**plain, **spec, "cephConfig": options})
 
 
 def storage(*disks: str) -> dict[str, Any]:
@@ -104,7 +104,7 @@ def stamp(text: str) -> float:
 
 def test_two_workstations_work_one_after_the_other(trio: Site) -> None:
     wanted = manifest(trio, "first")
-    runs = [begin(trio, wanted, "--timeout", "600", state=state) for state in ("state", OTHER)]
+    runs = [start_run(trio, wanted, "--timeout", "600", state=state) for state in ("state", OTHER)]
     texts = [run.communicate(timeout=900)[0] for run in runs]
     assert [run.returncode for run in runs] == [0, 0], "\n---\n".join(texts)
     spans = sorted((*applied(trio, "state"), *applied(trio, OTHER)))
@@ -134,9 +134,9 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
         for value in (1, 2)
     )
     # The lock of the killed run expires after 30 seconds.
-    killed = begin(trio, first, "--lock-timeout", "30", "--output", "json", state=OTHER)
+    killed = start_run(trio, first, "--lock-timeout", "30", "--output", "json", state=OTHER)
     cut_when(killed, "Keep the cluster's settings")
-    end_all(processes(trio, OTHER))
+    kill_all(run_processes(trio, OTHER))
     died = time.monotonic()
     claim = json.loads(trio.ssh("ceph-1", f"cat {FILE}"))
     refused = trio.orchestrator("run", "--timeout", "0", manifest=second)
@@ -144,14 +144,14 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
         assert refused.code == 3, refused.text
         assert "blocked: Locked: " in refused.err
         assert f"@{os.uname().nodename} is working on this cluster" in refused.err
-        checked(trio.orchestrator("run", "--timeout", "300", manifest=second))
+        assert_succeeded(trio.orchestrator("run", "--timeout", "300", manifest=second))
     assert trio.orchestrator("plan", manifest=second).code == 0
     assert locks(trio) == []
     assert left_by_killed_runs(trio, OTHER)
     text = json.dumps({**claim, "expires": time.time() + 30})  # as if killed after its work
     key = f"ceph-orchestrator/lock/{claim['id']}"
     trio.ssh("ceph-1", f"echo '{text}' | tee {FILE} | ceph config-key set {key} -i -")
-    again = begin(trio, second, state=OTHER)
+    again = start_run(trio, second, state=OTHER)
     output, _ = again.communicate(timeout=HUNG_SECONDS)
     assert again.returncode == 0, output
     assert left_by_killed_runs(trio, OTHER) == []
@@ -189,26 +189,28 @@ def test_killed_runs_leave_no_process_and_a_correct_status(
     print(f"ORCHESTRATOR_SEED={SEED}")  # noqa: T201 - shown when it fails
     stages = GROWTH[-1:]
     if from_nothing:
-        checked(trio.orchestrator("delete", "--yes", manifest=manifest(trio, "gone", **CONFIRMED)))
+        assert_succeeded(
+            trio.orchestrator("delete", "--yes", manifest=manifest(trio, "gone", **CONFIRMED))
+        )
         stages = GROWTH
-    cutter = Cutter(trio, random.Random(SEED))  # noqa: S311 - moments, and no secret
+    cutter = RunKiller(trio, random.Random(SEED))  # noqa: S311 - moments, and no secret
     for number, spec in enumerate(stages):
         wanted = manifest(trio, f"growth-{number}", **spec)
         # Spread the remaining kills evenly over the remaining stages.
         cuts_by_stage_end = len(cutter.cuts) + (cuts - len(cutter.cuts)) // (len(stages) - number)
         cutter.until_it_ends(wanted, cuts_by_stage_end)
-        checked(trio.orchestrator("run", "--timeout", "300", manifest=wanted))
+        assert_succeeded(trio.orchestrator("run", "--timeout", "300", manifest=wanted))
     while len(cutter.cuts) < cuts:
         options = {"global": {"debug_ms": f"0/{len(cutter.cuts) % 9}"}}
         wanted = manifest(trio, "options", cephConfig=options, **GROWTH[-1])
         cutter.until_it_ends(wanted, cuts)
-    checked(trio.orchestrator("run", "--timeout", "300", manifest=wanted))
+    assert_succeeded(trio.orchestrator("run", "--timeout", "300", manifest=wanted))
 
     assert len(cutter.cuts) == cuts, cutter.cuts
     assert trio.orchestrator("plan", manifest=wanted).code == 0
-    assert processes(trio) == ()
+    assert run_processes(trio) == ()
     assert left_by_killed_runs(trio, "state") == []
-    status = trio.healthy(300)
+    status = trio.wait_until_healthy(300)
     assert len(status["quorum_names"]) == 3
     assert status["osdmap"]["num_up_osds"] == status["osdmap"]["num_osds"] == 6
     assert locks(trio) == []
@@ -246,7 +248,7 @@ def test_a_run_does_exactly_what_the_plan_lists(trio: Site, spec: dict[str, Any]
     wanted, active = manifest(trio, "drawn", **spec), trio.ceph("mgr", "dump")["active_gid"]
     announced = json.loads(trio.orchestrator("plan", "-o", "json", manifest=wanted).out)
     listed = [line(change) for step in announced["steps"] for change in step["changes"]]
-    done = checked(trio.orchestrator("run", "-o", "json", manifest=wanted))
+    done = assert_succeeded(trio.orchestrator("run", "-o", "json", manifest=wanted))
     events = [json.loads(text) for text in done.splitlines()]
     assert [line(event) for event in events if event["event"] == "change"] == listed
     if any(subject.startswith("mgr module") for _, subject, _ in listed):
@@ -300,7 +302,7 @@ def test_plan_and_check_change_nothing(trio: Site) -> None:
     after = everything(trio)
     assert sorted(after ^ before) == []
     assert "global debug_ms = 0/4" in done.out
-    checked(trio.orchestrator("run", manifest=wanted))
+    assert_succeeded(trio.orchestrator("run", manifest=wanted))
 
 
 VOLUME = "/usr/sbin/ceph-volume"
@@ -309,7 +311,7 @@ VOLUME = "/usr/sbin/ceph-volume"
 def test_a_failed_host_is_named_with_task_and_reason_and_the_others_go_on(trio: Site) -> None:
     two = storage("lab-disk-a", "lab-disk-b")
     whole = manifest(trio, "whole", mon={"count": 3}, mgr={"count": 2}, storage=two)
-    checked(trio.orchestrator("run", manifest=whole))
+    assert_succeeded(trio.orchestrator("run", manifest=whole))
     for host in HOSTS:
         trio.lab("add-disk", host)
     # The program must exist, or the plan would notice the problem. So replace it with a script that
@@ -326,5 +328,5 @@ def test_a_failed_host_is_named_with_task_and_reason_and_the_others_go_on(trio: 
     tree = {node["name"]: node for node in trio.ceph("osd", "tree")["nodes"]}
     assert [len(tree[host]["children"]) for host in HOSTS] == [3, 2, 3]
     trio.ssh("ceph-2", f"mv {VOLUME}.real {VOLUME}")
-    checked(trio.orchestrator("run", manifest=wanted))
+    assert_succeeded(trio.orchestrator("run", manifest=wanted))
     assert trio.orchestrator("plan", manifest=wanted).code == 0

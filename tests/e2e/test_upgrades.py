@@ -2,12 +2,13 @@
 
 Debian has one release of Ceph in each suite, so the next suite is the repository of an upgrade.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
-returns stdout. `witness.writing` runs a client during a block, and fails if an acknowledged write
-is lost. `s3_writer.writing` runs an S3 client, and lists its failed requests. `results.recorded`
-stores the measurements of a case, which a later test reads with `results.stored`. A `Killer` runs
-the orchestrator and kills it up to `most` times; `points` lists where it did.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
+command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
+and returns stdout. `witness.verified_writes` runs a client during a block, and fails if an
+acknowledged write is lost. `s3_writer.background_writes` runs an S3 client, and lists its failed
+requests. `results.recording` stores the measurements of a case, which a later test reads with
+`results.load_results`. A `Killer` runs the orchestrator and kills it up to `most` times; `points`
+lists where it did.
 """
 
 import json
@@ -25,7 +26,15 @@ from lab import mirror
 from lab.settings import SUITES
 from tests.applications import s3_writer, witness
 from tests.e2e.production.admin import Admin
-from tests.e2e.site import BIN, ROOT, Done, Site, call, checked, thrown_away
+from tests.e2e.site import (
+    ROOT,
+    VENV_BIN,
+    CommandResult,
+    Site,
+    assert_succeeded,
+    run_command,
+    temporary_lab,
+)
 from tests.faults import results
 from tests.faults.kills import Killer
 from tests.waiting import eventually
@@ -47,7 +56,7 @@ with cephfs.LibCephFS(conffile="") as files:
 
 @pytest.fixture(scope="module")
 def hosts() -> Iterator[Site]:
-    with thrown_away("upgrades", "--empty", "--disks", "1", ceph="16") as site:
+    with temporary_lab("upgrades", "--empty", "--disks", "1", ceph="16") as site:
         yield replace(site, manifest=site.folder / "cluster.yaml")
 
 
@@ -76,7 +85,7 @@ def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
     return site.manifest
 
 
-def run(site: Site) -> Done:
+def run(site: Site) -> CommandResult:
     """Run `orchestrator run` without the time limit that other commands have."""
     return Killer(site, most=0).until_it_ends(site.manifest, "run")
 
@@ -84,8 +93,8 @@ def run(site: Site) -> Done:
 def upgrade(site: Site, *words: str) -> str:
     """Run a subcommand of `orchestrator upgrade`, and return its output."""
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
-    command = [str(BIN / "orchestrator"), "upgrade", *words, *files]
-    return checked(call(command, env=site.environment()))
+    command = [str(VENV_BIN / "orchestrator"), "upgrade", *words, *files]
+    return assert_succeeded(run_command(command, env=site.environment()))
 
 
 def releases(site: Site) -> dict[str, set[int]]:
@@ -146,7 +155,7 @@ def assert_upgraded(site: Site, release: int, name: str) -> None:
     types = groupby(sorted(started, key=started.__getitem__), type_of)
     assert tuple(kind for kind, _ in types) == ORDER, started
     assert site.ceph("fs", "get", "files")["mdsmap"]["flags_state"]["allow_standby_replay"]
-    assert "nothing to do" in checked(site.orchestrator("plan"))
+    assert "nothing to do" in assert_succeeded(site.orchestrator("plan"))
 
 
 def test_the_plan_for_empty_hosts_lists_packages_and_daemons(hosts: Site) -> None:
@@ -162,10 +171,10 @@ def test_the_plan_for_empty_hosts_lists_packages_and_daemons(hosts: Site) -> Non
 
 def test_empty_hosts_become_a_cluster(hosts: Site) -> None:
     ask_for(hosts, 16)
-    checked(run(hosts))
+    assert_succeeded(run(hosts))
 
     witness.create_pool(partial(hosts.ssh, "ceph-1"))
-    hosts.healthy()
+    hosts.wait_until_healthy()
     assert releases(hosts)["overall"] == {16}
     assert append_to_file(hosts, "16") == "16"
 
@@ -186,12 +195,14 @@ def test_an_impossible_upgrade_is_refused(hosts: Site, release: int, told: str) 
 
 def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
     login = json.loads(
-        checked(hosts.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json"))
+        assert_succeeded(
+            hosts.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json")
+        )
     )
     ask_for(hosts, 18, repository=18)
     before = starts(hosts)
-    with results.recorded("upgrade") as result:
-        with witness.writing(partial(hosts.ssh, "ceph-1")) as client:
+    with results.recording("upgrade") as result:
+        with witness.verified_writes(partial(hosts.ssh, "ceph-1")) as client:
             upgrade(hosts, "pause", "--before", "osd")
             paused = run(hosts)
             assert paused.code == BLOCKED, paused.text[-3000:]
@@ -201,8 +212,8 @@ def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
             assert (releases(hosts)["mgr"], releases(hosts)["osd"]) == ({18}, {16})
 
             upgrade(hosts, "resume")
-            with s3_writer.writing(login) as (_, failed_requests):
-                checked(run(hosts))
+            with s3_writer.background_writes(login) as (_, failed_requests):
+                assert_succeeded(run(hosts))
         # The endpoint is the virtual address, which ends in .100, with port 80.
         assert (failed_requests, login["endpoint"].rpartition(".")[2]) == ([], "100:80")
         result.measure(hosts, client)
@@ -221,9 +232,9 @@ def test_the_plan_shows_the_next_upgrade_with_the_last_times(hosts: Site) -> Non
 
 def test_18_becomes_20_although_the_orchestrator_is_killed(hosts: Site) -> None:
     killer = Killer(hosts, most=12, every=2)
-    with results.recorded("killed-upgrade") as result:
-        with witness.writing(partial(hosts.ssh, "ceph-1")) as client:
-            checked(killer.until_it_ends(ask_for(hosts, 20, repository=20), "run"))
+    with results.recording("killed-upgrade") as result:
+        with witness.verified_writes(partial(hosts.ssh, "ceph-1")) as client:
+            assert_succeeded(killer.until_it_ends(ask_for(hosts, 20, repository=20), "run"))
         result.kills = killer.points
         result.measure(hosts, client)
         assert_upgraded(hosts, 20, "tentacle")
@@ -241,7 +252,7 @@ def test_no_write_waited_longer_than_for_an_osd_that_hangs(hosts: Site, case: st
         float(hosts.ssh("ceph-1", f"ceph config get osd {option}")) for option in options
     )
 
-    assert 0 < results.stored()[case].longest_pause <= failover
+    assert 0 < results.load_results()[case].longest_pause <= failover
 
 
 def test_packages_that_are_newer_than_their_daemons_are_named(hosts: Site) -> None:
@@ -250,7 +261,10 @@ def test_packages_that_are_newer_than_their_daemons_are_named(hosts: Site) -> No
     plan = hosts.orchestrator("plan")
     hosts.ssh("ceph-3", "mv /usr/bin/ceph.real /usr/bin/ceph")
 
-    assert "VersionsDiffer: ceph-3: Ceph 20.3.1 is installed, but mon.c runs 20.2." in checked(plan)
+    assert (
+        "VersionsDiffer: ceph-3: Ceph 20.3.1 is installed, but mon.c runs 20.2."
+        in assert_succeeded(plan)
+    )
 
 
 def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
@@ -262,11 +276,11 @@ def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
     hosts.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
 
     rotated = run(hosts)
-    checked(rotated)
+    assert_succeeded(rotated)
     assert f"keep working; run `{command}`" in " ".join(rotated.text.split())
     hosts.ssh("ceph-1", command)
 
     health = partial(hosts.ceph, "health", "detail")
     eventually(health, good=lambda report: report["status"] != "HEALTH_ERR", pause=5)
-    assert "KeysInsecure" not in checked(hosts.orchestrator("plan"))
+    assert "KeysInsecure" not in assert_succeeded(hosts.orchestrator("plan"))
     assert append_to_file(hosts, ".") == "161820."

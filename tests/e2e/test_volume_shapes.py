@@ -8,13 +8,14 @@ The tests of a release share the guest, and each goes on from the one before.
 | `own` | a volume of the admin | a partition | a volume of the admin |
 | `raw` | a multipath device, without LVM | | |
 
-`volumes.guest` makes a lab whose only host is a VM. `volumes.up` lists the OSDs that are up,
-`volumes.kinds` the lsblk types of a device and of those on it, and `volumes.sizes` the GiB of an
-OSD's data, database and WAL, as far as it has them. `volumes.owners_of_keys` returns the uuids of
-the OSDs whose dm-crypt keys are in the mons. `osds` returns the entries of `ceph osd dump` by id.
-`ask` runs a command line of the orchestrator. `checked` asserts that a command succeeded, and
-returns its stdout. `witness.writing` runs a client during a block, and fails if an acknowledged
-write is lost.
+`volumes.temporary_vm` makes a lab whose only host is a VM. `volumes.up_osd_ids` lists the OSDs that
+are up, `volumes.device_types` the lsblk types of a device and of those on it, and
+`volumes.osd_sizes_gib` the GiB of an OSD's data, database and WAL, as far as it has them.
+`volumes.osds_with_stored_keys` returns the uuids of the OSDs whose dm-crypt keys are in the mons.
+`osd_dump_by_id` returns the entries of `ceph osd dump` by id. `run_orchestrator` runs a command
+line of the orchestrator. `assert_succeeded` asserts that a command succeeded, and returns its
+stdout. `witness.verified_writes` runs a client during a block, and fails if an acknowledged write
+is lost.
 """
 
 import json
@@ -27,8 +28,8 @@ import pytest
 
 from tests.applications import witness
 from tests.e2e import volumes
-from tests.e2e.retirement import DISK, ask, osds, wait_until_clean
-from tests.e2e.site import Site, checked
+from tests.e2e.retirement import LAB_DISK_PREFIX, osd_dump_by_id, run_orchestrator, wait_until_clean
+from tests.e2e.site import Site, assert_succeeded
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
 
@@ -37,9 +38,9 @@ DEVICES = {
     "/dev/mapper/pair": {
         "osdsPerDevice": "2",
         "encryptedDevice": "true",
-        "metadataDevice": f"{DISK}a",
+        "metadataDevice": f"{LAB_DISK_PREFIX}a",
         "databaseSizeMB": "2048",
-        "walDevice": f"{DISK}b",
+        "walDevice": f"{LAB_DISK_PREFIX}b",
         "walSizeMB": "1024",
     },
     "/dev/own/data": {"metadataDevice": PARTITION, "walDevice": "/dev/own/log"},
@@ -50,9 +51,9 @@ TABLE = "bytes(446) + struct.pack('<4xB3xII', 0x83, 2048, 4 << 20) + bytes(48) +
 SET_UP = f"""set -e
     /usr/local/lib/lab/guest-multipath.sh add pair 11G
     /usr/local/lib/lab/guest-multipath.sh add raw 6G
-    python3 -c "import struct; open('{DISK}c', 'r+b').write({TABLE})"
-    partx --update {DISK}c
-    vgcreate own {DISK}d
+    python3 -c "import struct; open('{LAB_DISK_PREFIX}c', 'r+b').write({TABLE})"
+    partx --update {LAB_DISK_PREFIX}c
+    vgcreate own {LAB_DISK_PREFIX}d
     lvcreate --size 5G --name data own
     lvcreate --size 1G --name log own
     udevadm settle"""
@@ -65,11 +66,11 @@ COPIES_ON_ONE_HOST = """set -e
 def guest(request: pytest.FixtureRequest) -> Iterator[Site]:
     """Yield a VM that has the OSDs `own` and `raw`. Its manifest also asks for the pair."""
     disks = ("--disks", "4", "--disk-size", "12G")
-    with volumes.guest(f"shapes-{request.param}", *disks, ceph=request.param) as site:
+    with volumes.temporary_vm(f"shapes-{request.param}", *disks, ceph=request.param) as site:
         site.ssh("ceph-1", SET_UP)
-        manifest = partial(volumes.manifest, site, copies=2, allowOsdCrushWeightUpdate=True)
+        manifest = partial(volumes.write_manifest, site, copies=2, allowOsdCrushWeightUpdate=True)
         first = dict(list(DEVICES.items())[1:])  # all at once take too long on a busy machine
-        checked(site.orchestrator("run", manifest=manifest(first)))
+        assert_succeeded(site.orchestrator("run", manifest=manifest(first)))
         yield replace(site, manifest=manifest(DEVICES))
 
 
@@ -85,10 +86,10 @@ class Ids(NamedTuple):
 @pytest.fixture(scope="module")
 def ids(guest: Site) -> Ids:
     """Create the pair, and find the id of each OSD by its data device."""
-    checked(guest.orchestrator("run"))
+    assert_succeeded(guest.orchestrator("run"))
     links = {
         osd: guest.ssh("ceph-1", f"realpath /var/lib/ceph/osd/ceph-{osd}/block")
-        for osd in volumes.up(guest)
+        for osd in volumes.up_osd_ids(guest)
     }
     osd_by_device = {link: osd for osd, link in links.items()}
     own, raw = (
@@ -100,7 +101,7 @@ def ids(guest: Site) -> Ids:
 
 def sizes(guest: Site, ids: Ids) -> list[list[int]]:
     """Return the GiB of data, database and WAL of each OSD, in the order of `Ids`."""
-    return [volumes.sizes(guest, osd) for osd in ids]
+    return [volumes.osd_sizes_gib(guest, osd) for osd in ids]
 
 
 def check_data(guest: Site) -> None:
@@ -113,12 +114,14 @@ def test_each_osd_gets_the_devices_that_the_manifest_names(guest: Site, ids: Ids
     metadata = {entry["id"]: entry for entry in guest.ceph("osd", "metadata")}
     assert [metadata[osd]["bluefs_dedicated_db"] for osd in ids] == ["1", "1", "1", "0"]
     assert [metadata[osd]["bluefs_dedicated_wal"] for osd in ids] == ["1", "1", "1", "0"]
-    for device in ("/dev/mapper/pair", f"{DISK}a", f"{DISK}b"):
-        assert volumes.kinds(guest, device).count("crypt") == 2
-    assert volumes.owners_of_keys(guest) == {osds(guest)[osd]["uuid"] for osd in ids[:2]}
-    listed = json.loads(checked(guest.orchestrator("devices", "-o", "json")))["devices"]
+    for device in ("/dev/mapper/pair", f"{LAB_DISK_PREFIX}a", f"{LAB_DISK_PREFIX}b"):
+        assert volumes.device_types(guest, device).count("crypt") == 2
+    assert volumes.osds_with_stored_keys(guest) == {
+        osd_dump_by_id(guest)[osd]["uuid"] for osd in ids[:2]
+    }
+    listed = json.loads(assert_succeeded(guest.orchestrator("devices", "-o", "json")))["devices"]
     assert sum(entry["code"] == "MultipathMember" for entry in listed) == 4
-    checked(guest.orchestrator("plan"))
+    assert_succeeded(guest.orchestrator("plan"))
 
 
 def test_after_a_power_cut_they_come_back_and_fill_disks_that_have_grown(
@@ -139,14 +142,14 @@ def test_a_run_restarts_the_osd_whose_volumes_have_grown_and_raises_weights(
     guest: Site, ids: Ids
 ) -> None:
     wait_until_clean(guest)
-    before = osds(guest)
+    before = osd_dump_by_id(guest)
     # At 10 GiB, Ceph 19 and later need one more copy of the label.
     guest.ssh("ceph-1", "lvextend --size 10.25G own/data && lvextend --size 1.6G own/log")
     assert "its device has grown" in guest.orchestrator("plan").out
-    with witness.writing(partial(guest.ssh, "ceph-1")):
-        checked(guest.orchestrator("run"))
-    assert volumes.sizes(guest, ids.own) == [10, 2, 2]
-    after = osds(guest)
+    with witness.verified_writes(partial(guest.ssh, "ceph-1")):
+        assert_succeeded(guest.orchestrator("run"))
+    assert volumes.osd_sizes_gib(guest, ids.own) == [10, 2, 2]
+    after = osd_dump_by_id(guest)
     assert [osd for osd in after if after[osd]["up_from"] != before[osd]["up_from"]] == [ids.own]
     weights = {node["id"]: node["crush_weight"] for node in guest.ceph("osd", "df")["nodes"]}
     # The CRUSH weight includes the size of the database.
@@ -157,21 +160,25 @@ def test_replaced_osds_keep_their_ids_and_use_their_devices_again(guest: Site, i
     for pool in guest.ceph("osd", "pool", "ls"):  # so that three of four OSDs can leave together
         guest.ssh("ceph-1", f"ceph osd pool set {pool} size 1 --yes-i-really-mean-it")
     wait_until_clean(guest)
-    before = osds(guest)
-    checked(ask(guest, f"osd replace {ids.second} {ids.own} {ids.raw} --zap -y --wait"))
-    after = osds(guest)
+    before = osd_dump_by_id(guest)
+    assert_succeeded(
+        run_orchestrator(guest, f"osd replace {ids.second} {ids.own} {ids.raw} --zap -y --wait")
+    )
+    after = osd_dump_by_id(guest)
     assert {osd for osd in after if after[osd]["uuid"] != before[osd]["uuid"]} == set(ids[1:])
     assert [osd["up"] for osd in after.values()] == [1, 1, 1, 1]
     assert sizes(guest, ids) == [[8, 2, 1], [8, 2, 1], [10, 2, 2], [8]]
-    assert volumes.owners_of_keys(guest) == {after[osd]["uuid"] for osd in ids[:2]}
+    assert volumes.osds_with_stored_keys(guest) == {after[osd]["uuid"] for osd in ids[:2]}
     check_data(guest)
 
 
 def test_removed_osds_leave_no_key_and_blank_devices(guest: Site, ids: Ids) -> None:
     wait_until_clean(guest)
-    checked(ask(guest, f"osd remove {ids.first} {ids.second} {ids.own} --zap -y --wait"))
-    assert (list(osds(guest)), volumes.owners_of_keys(guest)) == ([ids.raw], set())
-    shared = ("/dev/mapper/pair", f"{DISK}a", f"{DISK}b")
+    assert_succeeded(
+        run_orchestrator(guest, f"osd remove {ids.first} {ids.second} {ids.own} --zap -y --wait")
+    )
+    assert (list(osd_dump_by_id(guest)), volumes.osds_with_stored_keys(guest)) == ([ids.raw], set())
+    shared = ("/dev/mapper/pair", f"{LAB_DISK_PREFIX}a", f"{LAB_DISK_PREFIX}b")
     for device in (*shared, "/dev/own/data", PARTITION, "/dev/own/log"):
         guest.ssh("ceph-1", f"cmp --bytes 4M {device} /dev/zero")
     check_data(guest)

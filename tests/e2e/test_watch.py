@@ -1,8 +1,8 @@
 """`orchestrator run --watch` on a real host: it follows its manifest and ends properly.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. The module
-`service` installs the orchestrator as a systemd service on a host. `service.said` returns its
-journal, and `service.state` a property of its unit.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. The module
+`service` installs the orchestrator as a systemd service on a host. `service.read_journal` returns
+its journal, and `service.unit_property` a property of its unit.
 """
 
 import json
@@ -19,7 +19,7 @@ import pytest
 import yaml
 
 from tests.e2e import service
-from tests.e2e.site import BIN, ROOT, Site, thrown_away
+from tests.e2e.site import ROOT, VENV_BIN, Site, temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -31,7 +31,7 @@ PROGRAM = "/opt/ceph-orchestrator/bin/orchestrator"
 @pytest.fixture(scope="module")
 def lone() -> Iterator[Site]:
     """Yield a lab with one host and two disks."""
-    with thrown_away("watch", "--hosts", "1") as site:
+    with temporary_lab("watch", "--hosts", "1") as site:
         yield site
 
 
@@ -46,7 +46,7 @@ class Watched:
         files = ("-f", str(self.manifest), "-i", str(site.inventory))
         with self.log.open("w") as log:
             self.process = subprocess.Popen(
-                [BIN / "orchestrator", "run", "--watch", "-o", "json", *files],
+                [VENV_BIN / "orchestrator", "run", "--watch", "-o", "json", *files],
                 env=site.environment(),
                 stdout=log,
                 stderr=subprocess.STDOUT,
@@ -163,10 +163,10 @@ def installed(lone: Site, watched: Watched) -> Site:
 def until_said(site: Site, count: int, seconds: float = 180) -> str:
     """Wait until the service has logged "converged" `count` times, and return its log."""
     return eventually(
-        lambda: service.said(site, "ceph-1"),
+        lambda: service.read_journal(site, "ceph-1"),
         seconds,
         good=lambda journal: len(re.findall(r"converged", journal)) >= count,
-        tell=str,
+        describe=str,
         pause=1,
     )
 
@@ -176,9 +176,9 @@ def test_the_service_starts_and_keeps_the_cluster(installed: Site) -> None:
     installed.ssh("ceph-1", f"systemctl start {service.UNIT}")
     until_said(installed, 1)
 
-    assert service.state(installed, "ceph-1", "ActiveState") == "active"
-    assert service.state(installed, "ceph-1", "StatusText")
-    process = service.state(installed, "ceph-1", "MainPID")
+    assert service.unit_property(installed, "ceph-1", "ActiveState") == "active"
+    assert service.unit_property(installed, "ceph-1", "StatusText")
+    process = service.unit_property(installed, "ceph-1", "MainPID")
     assert installed.ssh("ceph-1", f"ps -o user:32= -p {process}").strip() == "ceph-orchestrator"
 
 
@@ -187,7 +187,7 @@ def test_the_service_follows_its_manifest_and_looks_again_when_told(
 ) -> None:
     watched.write(osd_max_scrubs="4")
     path = "/etc/orchestrator/demo/cluster.yaml"
-    service.write(installed, "ceph-1", path, watched.manifest.read_text())
+    service.replace_file(installed, "ceph-1", path, watched.manifest.read_text())
     until_said(installed, 2)
     assert watched.option("osd_max_scrubs") == "4"
 
@@ -198,15 +198,15 @@ def test_the_service_follows_its_manifest_and_looks_again_when_told(
 def test_the_service_ends_in_order_and_is_no_failure(installed: Site) -> None:
     installed.ssh("ceph-1", f"systemctl stop {service.UNIT}")
 
-    assert service.state(installed, "ceph-1", "ActiveState") == "inactive"
-    assert service.state(installed, "ceph-1", "Result") == "success"
-    assert "Traceback" not in service.said(installed, "ceph-1")
+    assert service.unit_property(installed, "ceph-1", "ActiveState") == "inactive"
+    assert service.unit_property(installed, "ceph-1", "Result") == "success"
+    assert "Traceback" not in service.read_journal(installed, "ceph-1")
 
 
 def test_systemd_does_not_restart_the_service_for_a_wrong_manifest(installed: Site) -> None:
-    service.write(installed, "ceph-1", "/etc/orchestrator/demo/cluster.yaml", "spec: [")
+    service.replace_file(installed, "ceph-1", "/etc/orchestrator/demo/cluster.yaml", "spec: [")
     installed.ssh("ceph-1", f"systemctl start {service.UNIT} || true")
 
-    assert service.state(installed, "ceph-1", "ActiveState") == "failed"
-    assert service.state(installed, "ceph-1", "ExecMainStatus") == "2"
-    assert service.state(installed, "ceph-1", "NRestarts") == "0"
+    assert service.unit_property(installed, "ceph-1", "ActiveState") == "failed"
+    assert service.unit_property(installed, "ceph-1", "ExecMainStatus") == "2"
+    assert service.unit_property(installed, "ceph-1", "NRestarts") == "0"

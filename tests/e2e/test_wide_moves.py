@@ -39,7 +39,9 @@ print(json.dumps([places, told.figures()]))
 @pytest.fixture(scope="module", params=("20", "16"), ids="release{}".format)
 def wide(request):
     """Yield 7 hosts with the OSDs 0 to 13. The module utilities are copied there for PREDICT."""
-    with wide_cluster.made("wide-moves", hosts=7, osds_per_host=2, ceph=request.param) as cluster:
+    with wide_cluster.temporary_cluster(
+        "wide-moves", hosts=7, osds_per_host=2, ceph=request.param
+    ) as cluster:
         host = Lab.at(cluster.site.folder).container(wide_cluster.HOST)
         podman.run("cp", str(ROOT / "plugins/module_utils"), f"{host}:/root/")
         if "copies" not in cluster.site.ceph("osd pool ls"):
@@ -80,7 +82,7 @@ def settled(wide):
         lambda: {pg["pgid"]: pg for pg in wide.site.ceph("pg ls")["pg_stats"]},
         400,
         good=lambda pgs: {name: (pg["up"], pg["state"]) for name, pg in pgs.items()} == wanted,
-        tell=lambda pgs: Counter(pg["state"] for pg in pgs.values()),
+        describe=lambda pgs: Counter(pg["state"] for pg in pgs.values()),
         pause=2,
     )
 

@@ -24,7 +24,7 @@ DOWN = 0
 
 @pytest.fixture(scope="module")
 def wide() -> Iterator[WideCluster]:
-    with wide_cluster.made("wide", hosts=20, osds_per_host=2) as cluster:
+    with wide_cluster.temporary_cluster("wide", hosts=20, osds_per_host=2) as cluster:
         cluster.run(
             "ceph osd pool create copies 64",
             "ceph osd erasure-code-profile set wide k=4 m=2",

@@ -1,21 +1,21 @@
 """Two of three mons lose their stores. They get new names, so this is the last test of its lab.
 
-The fixture `site` is a lab of three hosts, and `built` creates the cluster on them. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `checked` asserts exit code 0 and
-returns stdout. The scripts of `bad_days` stop a host's mon, and delete the files in its store
-(EMPTY), the store (NO_STORE), or its whole data directory (REMOVE).
+The fixture `site` is a lab of three hosts, and `initial_run` creates the cluster on them. A
+finished command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts
+exit code 0 and returns stdout. The scripts of `bad_days` stop a host's mon, and delete the files in
+its store (EMPTY), the store (NO_STORE), or its whole data directory (REMOVE).
 """
 
 import pytest
 
 from tests.e2e import bad_days, mons
-from tests.e2e.site import BLOCKED, Site, checked
+from tests.e2e.site import EXIT_BLOCKED, Site, assert_succeeded
 from tests.waiting import eventually
 
 RADOS = "rados --id kept --keyring /root/kept.keyring --pool kept"
 
 
-@pytest.mark.usefixtures("built")
+@pytest.mark.usefixtures("initial_run")
 def test_a_lost_quorum_comes_back(site: Site) -> None:
     site.ssh(
         "ceph-1",
@@ -24,19 +24,19 @@ def test_a_lost_quorum_comes_back(site: Site) -> None:
         {RADOS} put kept /usr/bin/bash""",
     )
     needless = site.orchestrator("recover", "--yes")
-    assert (needless.code, "quorum" in needless.text) == (BLOCKED, True), needless.text
-    site.ssh("ceph-2", bad_days.EMPTY)
-    site.ssh("ceph-3", bad_days.NO_STORE)
+    assert (needless.code, "quorum" in needless.text) == (EXIT_BLOCKED, True), needless.text
+    site.ssh("ceph-2", bad_days.EMPTY_MON_STORE)
+    site.ssh("ceph-3", bad_days.REMOVE_MON_STORE)
     eventually(lambda: site.orchestrator("plan").text, 120, good=lambda text: "QuorumLost" in text)
-    site.ssh("ceph-3", bad_days.REMOVE)
+    site.ssh("ceph-3", bad_days.REMOVE_MON_DATA)
     # Exit code 10 means that there are changes to make.
     assert site.orchestrator("recover", "--check").code == 10
 
-    output = checked(site.orchestrator("recover", "--yes"))
+    output = assert_succeeded(site.orchestrator("recover", "--yes"))
 
     site.ssh("ceph-1", f"{RADOS} get kept - | cmp - /usr/bin/bash")
     site.ssh(
         "ceph-1", f"test -s {output.partition('was copied to ')[2].split()[0]}/store.db/CURRENT"
     )
     assert output.count("was copied to") == 1
-    assert len(mons.mons(site)) == 3
+    assert len(mons.mon_addresses(site)) == 3

@@ -1,8 +1,8 @@
 """Shared code for the tests of OSDs on LVM, dm-crypt and multipath. The only host is a VM.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `osds`
-returns the entries of `ceph osd dump` by id. An OSD's `up_from` is the epoch in which it last came
-up.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
+`osd_dump_by_id` returns the entries of `ceph osd dump` by id. An OSD's `up_from` is the epoch in
+which it last came up.
 """
 
 import base64
@@ -15,8 +15,8 @@ from pathlib import Path
 
 import yaml
 
-from tests.e2e.retirement import osds
-from tests.e2e.site import Site, thrown_away
+from tests.e2e.retirement import osd_dump_by_id
+from tests.e2e.site import Site, temporary_lab
 from tests.waiting import eventually
 
 GIB = 1 << 30
@@ -31,14 +31,14 @@ chmod +x /usr/local/sbin/cryptsetup"""
 
 
 @contextmanager
-def guest(name: str, *options: str, ceph: str = "20") -> Iterator[Site]:
+def temporary_vm(name: str, *options: str, ceph: str = "20") -> Iterator[Site]:
     """Yield a temporary lab whose only host is a VM with its own kernel."""
-    with thrown_away(name, "--own-kernel", "--hosts", "1", *options, ceph=ceph) as site:
+    with temporary_lab(name, "--own-kernel", "--hosts", "1", *options, ceph=ceph) as site:
         site.ssh("ceph-1", QUICK_KEYS)
         yield replace(site, longest_command=1500)  # a guest starts each process slowly
 
 
-def manifest(
+def write_manifest(
     site: Site, devices: Mapping[str, Mapping[str, str]], copies: int = 1, **storage: object
 ) -> Path:
     """Write the manifest of a cluster with these devices, each with its `config`."""
@@ -71,30 +71,30 @@ def manifest(
     return path
 
 
-def up(site: Site) -> list[int]:
+def up_osd_ids(site: Site) -> list[int]:
     """Return the ids of the OSDs that are up."""
-    return [number for number, osd in osds(site).items() if osd["up"]]
+    return [number for number, osd in osd_dump_by_id(site).items() if osd["up"]]
 
 
 def cut_power(site: Site) -> None:
     """Cut the power, and wait until each OSD has started again without the orchestrator."""
-    before = {number: osd["up_from"] for number, osd in osds(site).items()}
+    before = {number: osd["up_from"] for number, osd in osd_dump_by_id(site).items()}
     site.lab("kill", "ceph-1")
     site.lab("start", "ceph-1")
 
     def missing() -> list[int]:
-        now = osds(site)  # at first the map still says that the old processes are up
+        now = osd_dump_by_id(site)  # at first the map still says that the old processes are up
         return [osd for osd in before if not now[osd]["up"] or now[osd]["up_from"] == before[osd]]
 
     eventually(missing, 600, good=lambda osd_ids: not osd_ids, pause=8)  # each look slows the guest
 
 
-def kinds(site: Site, device: str) -> list[str]:
+def device_types(site: Site, device: str) -> list[str]:
     """Return the types of a device and of all devices on it, such as `lvm` and `crypt`."""
     return site.ssh("ceph-1", f"lsblk --noheadings -o TYPE {device}").split()
 
 
-def sizes(site: Site, osd: int) -> list[int]:
+def osd_sizes_gib(site: Site, osd: int) -> list[int]:
     """Return the sizes of the OSD's data, database and WAL in GiB, as their labels tell them."""
     script = f"""cd /var/lib/ceph/osd/ceph-{osd}; for name in block block.db block.wal; do
         [ ! -e $name ] || dd if=$name iflag=direct bs=4096 count=1 status=none | base64 -w0; echo
@@ -109,7 +109,7 @@ def size_in_label(label: bytes) -> int:
     return int(grown[1] if grown else struct.unpack_from("<Q", label, 82)[0])
 
 
-def owners_of_keys(site: Site) -> set[str]:
+def osds_with_stored_keys(site: Site) -> set[str]:
     """Return the uuids of the OSDs whose keys are in the mons. Each key needs its own reader."""
     keys = {key.split("/")[2] for key in site.ceph("config-key", "ls") if "dm-crypt/" in key}
     users = (user["entity"] for user in site.ceph("auth", "ls")["auth_dump"])

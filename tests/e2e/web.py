@@ -13,7 +13,7 @@ from tests.waiting import eventually
 PATIENCE_SECONDS = 180.0
 
 
-def answer(url: str, data: dict[str, str] | None = None) -> str:
+def wait_for_response(url: str, data: dict[str, str] | None = None) -> str:
     """Wait until a service answers, and return the answer."""
     context = ssl.create_default_context()
     context.check_hostname = False
@@ -33,12 +33,12 @@ def answer(url: str, data: dict[str, str] | None = None) -> str:
             time.sleep(1)
 
 
-def served(site: Site, name: str, pattern: str) -> str:
+def wait_for_mgr_service_url(site: Site, name: str, pattern: str) -> str:
     """Wait until `ceph mgr services` has the right URL of a module, and return it."""
     return eventually(
         lambda: str(site.ceph("mgr", "services").get(name, "")),
         PATIENCE_SECONDS,
         good=lambda url: re.fullmatch(pattern, url),
-        tell=lambda url: f"{name} is at {url or 'no place'}",
+        describe=lambda url: f"{name} is at {url or 'no place'}",
         pause=1,
     )

@@ -1,7 +1,8 @@
 """A cluster with many failure domains on one lab host. Its OSDs are real, but have no disks.
 
-A `Site` is a lab of hosts with its manifest, and `thrown_away` makes a temporary one. `eventually`
-repeats a call until `good` accepts its result; `tell` describes the last result on a timeout.
+A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
+`eventually` repeats a call until `good` accepts its result; `tell` describes the last result on a
+timeout.
 """
 
 import json
@@ -14,7 +15,7 @@ from typing import Any
 import yaml
 
 from lab.hosts import INSIDE
-from tests.e2e.site import Site, thrown_away
+from tests.e2e.site import Site, temporary_lab
 from tests.waiting import eventually
 
 HOST = "ceph-1"
@@ -73,7 +74,7 @@ class WideCluster:
             lambda: [pg["state"] for pg in self.pgs()],
             600,
             good=lambda states: len(states) >= expected and set(states) == {"active+clean"},
-            tell=set,
+            describe=set,
             pause=2,
         )
 
@@ -93,7 +94,7 @@ class WideCluster:
             pgs = eventually(
                 self.pgs,
                 good=lambda pgs: not _unsettled(pgs, osds),
-                tell=lambda pgs: _unsettled(pgs, osds),
+                describe=lambda pgs: _unsettled(pgs, osds),
                 pause=1,
             )
             yield {pg["pgid"] for pg in pgs if "active" not in pg["state"].split("+")}
@@ -124,14 +125,14 @@ def _unsettled(pgs: list[dict[str, Any]], down: Collection[int]) -> list[dict[st
 
 
 @contextmanager
-def made(
+def temporary_cluster(
     name: str, *options: str, hosts: int, osds_per_host: int, ceph: str = "20"
 ) -> Iterator[WideCluster]:
     """Make a wide cluster in a lab of its own, with `options` in its ceph.conf.
 
     Each OSD takes about 64 MiB.
     """
-    with thrown_away(name, "--hosts", "1", ceph=ceph) as site:
+    with temporary_lab(name, "--hosts", "1", ceph=ceph) as site:
         cluster = WideCluster(site, hosts, osds_per_host)
         words = shlex.join(map(str, (hosts, osds_per_host, *options)))
         cluster.run(f"test -d /srv/wide || {INSIDE}/wide-cluster.sh {words}")

@@ -9,11 +9,11 @@ from orchestrator.stores.kubernetes.connection import ForbiddenError, Kind
 
 Object = dict[str, Any]
 GROUP = "objectbucket.io/v1alpha1"
-UID = "aad7c211-855e-4f2d-a162-fc2c5f16445b"
-USER = f"obc-shop-photos-{UID}"
-HOST = "rook-ceph-rgw-objects.rook-ceph.svc"
+CLAIM_UID = "aad7c211-855e-4f2d-a162-fc2c5f16445b"
+BUCKET_USER = f"obc-shop-photos-{CLAIM_UID}"
+GATEWAY_HOST = "rook-ceph-rgw-objects.rook-ceph.svc"
 # The metadata that Rook's provisioner puts on the claim and on the objects that it creates.
-MARKS = {
+ROOK_METADATA = {
     "labels": {"bucket-provisioner": "rook-ceph.ceph.rook.io-bucket"},
     "finalizers": ["objectbucket.io/finalizer"],
 }
@@ -30,36 +30,44 @@ def storage_class(**fields: Any) -> Object:
     }
 
 
-def new_claim(**spec: Any) -> Object:
+def unbound_claim(**spec: Any) -> Object:
     """Return a claim that is not bound yet."""
     return {
         "apiVersion": GROUP,
         "kind": "ObjectBucketClaim",
-        "metadata": {"name": "photos", "namespace": "shop", "uid": UID, "generation": 1},
+        "metadata": {"name": "photos", "namespace": "shop", "uid": CLAIM_UID, "generation": 1},
         "spec": {"storageClassName": "bucket", "generateBucketName": "photos", **spec},
     }
 
 
-def bound_by_rook() -> dict[str, Object]:
+def objects_bound_by_rook() -> dict[str, Object]:
     """Return the five objects of a bucket claim that Rook has bound, by kind."""
     config = {"maxObjects": "1000", "bucketMaxSize": "1G"}
-    claim = new_claim(
+    claim = unbound_claim(
         bucketName="old1", objectBucketName="obc-shop-photos", additionalConfig=config
     )
-    claim |= {"metadata": claim["metadata"] | MARKS, "status": {"phase": "Bound"}}
-    reference = {"kind": "ObjectBucketClaim", "name": "photos", "uid": UID}
-    owned = {"name": "photos", "namespace": "shop", "ownerReferences": [reference], **MARKS}
+    claim |= {"metadata": claim["metadata"] | ROOK_METADATA, "status": {"phase": "Bound"}}
+    reference = {"kind": "ObjectBucketClaim", "name": "photos", "uid": CLAIM_UID}
+    owned = {"name": "photos", "namespace": "shop", "ownerReferences": [reference], **ROOK_METADATA}
     keys = {"AWS_ACCESS_KEY_ID": "QQ==", "AWS_SECRET_ACCESS_KEY": "Uw=="}
-    texts = {"BUCKET_NAME": "old1", "BUCKET_HOST": HOST, "BUCKET_PORT": "80", "BUCKET_REGION": "x"}
-    endpoint = {"bucketName": "old1", "bucketHost": HOST, "bucketPort": 80}
+    texts = {
+        "BUCKET_NAME": "old1",
+        "BUCKET_HOST": GATEWAY_HOST,
+        "BUCKET_PORT": "80",
+        "BUCKET_REGION": "x",
+    }
+    endpoint = {"bucketName": "old1", "bucketHost": GATEWAY_HOST, "bucketPort": 80}
     spec = {
         "storageClassName": "bucket",
         "reclaimPolicy": "Delete",
         "claimRef": {**reference, "namespace": "shop"},
         "endpoint": {**endpoint, "additionalConfig": dict(config)},
-        "additionalState": {"cephUser": USER, **storage_class()["parameters"]},
+        "additionalState": {"cephUser": BUCKET_USER, **storage_class()["parameters"]},
     }
-    bucket = {"metadata": {"name": "obc-shop-photos", **MARKS}, "status": {"phase": "Bound"}}
+    bucket = {
+        "metadata": {"name": "obc-shop-photos", **ROOK_METADATA},
+        "status": {"phase": "Bound"},
+    }
     objects = (
         claim,
         storage_class(),
@@ -70,7 +78,7 @@ def bound_by_rook() -> dict[str, Object]:
     return {body["kind"]: copy.deepcopy(body) for body in objects}
 
 
-class Server:
+class FakeConnection:
     """A fake Connection to the API server. It stores at most one object of each kind.
 
     Listing a kind in `forbidden` across all namespaces fails with 403.
@@ -110,3 +118,12 @@ class Server:
 
     def delete(self, kind: Kind, _namespace: str, _name: str, **_options: str) -> None:
         del self.objects[kind.name]
+
+
+# Former names, until the last tests that use them are renamed.
+Server = FakeConnection
+bound_by_rook = objects_bound_by_rook
+new_claim = unbound_claim
+UID = CLAIM_UID
+USER = BUCKET_USER
+HOST = GATEWAY_HOST

@@ -20,21 +20,21 @@ Json = dict[str, Any]
 _RISKY_POOLS = ("backups", "scratch_old", "ec-data")
 
 
-def made_up(*, pgs: int = 64, **shape: Any) -> Json:
+def synthetic_report(*, pgs: int = 64, **shape: Any) -> Json:
     """Return the report of a healthy cluster of cephadm with the pool `data`, on 4 hosts."""
     report = reports.report(reports.Shape(**{"hosts": 4, "pools": {"data": pgs}, **shape}))
     return set_metadata(report, container_image="quay.io/ceph/ceph")
 
 
-def real() -> Json:
+def real_report() -> Json:
     """Return the report of a real cluster of cephadm, with a filesystem and an object store."""
     packed = Path(__file__).with_name("cephadm_report.json.xz").read_bytes()
     return dict(json.loads(lzma.decompress(packed)))
 
 
-def real_and_sound() -> Json:
+def real_healthy_report() -> Json:
     """Return the real report without its risky pools, so that it has only hints."""
-    report = real()
+    report = real_report()
     pools = [pool for pool in report["osdmap"]["pools"] if pool["pool_name"] not in _RISKY_POOLS]
     report["osdmap"]["pools"] = pools
     report["health"] = {"status": "HEALTH_OK", "checks": {}, "mutes": []}
@@ -42,7 +42,7 @@ def real_and_sound() -> Json:
     return set_pg_states(report, {"active+clean": sum(pool["pg_num"] for pool in pools)})
 
 
-def findings(report: Json, **answers: Any) -> dict[str, Finding]:
+def findings_by_check(report: Json, **answers: Any) -> dict[str, Finding]:
     """Audit a report, and return the worst finding of each check. `answers` are a host's.
 
     A keyword names the command that was answered: `osd_df` stands for `osd df`.
@@ -89,7 +89,9 @@ def set_pg_states(report: Json, counts: dict[str, int]) -> Json:
     return report
 
 
-def raise_check(report: Json, code: str, severity: str = "WARN", *, muted: bool = False) -> Json:
+def add_health_check(
+    report: Json, code: str, severity: str = "WARN", *, muted: bool = False
+) -> Json:
     """Add an active health check. Unless it is muted, it also affects the overall status."""
     health = report["health"]
     check = {"severity": f"HEALTH_{severity}", "summary": {"message": "so"}, "muted": muted}

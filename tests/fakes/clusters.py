@@ -9,7 +9,7 @@ from tests.fakes.machines import Disk, Machine, Machines
 ALL_DISKS = {"useAllNodes": True, "useAllDevices": True}
 
 
-def cluster(**spec: Any) -> CephCluster:
+def make_ceph_cluster(**spec: Any) -> CephCluster:
     """Return a parsed CephCluster that uses all disks, with these fields of the spec."""
     values = {"dataDirHostPath": "/var/lib/rook", "storage": ALL_DISKS, **spec}
     manifest = {
@@ -21,7 +21,7 @@ def cluster(**spec: Any) -> CephCluster:
     return parse_object(manifest, source="test").cluster
 
 
-def room(hosts: int = 3, disks: int = 1) -> Machines:
+def simulated_hosts(hosts: int = 3, disks: int = 1) -> Machines:
     """Return simulated hosts store-1, store-2 and so on, with blank disks sda, sdb and so on."""
     machines = {
         f"store-{number}": Machine(
@@ -32,3 +32,8 @@ def room(hosts: int = 3, disks: int = 1) -> Machines:
         for number in range(1, hosts + 1)
     }
     return Machines(machines=machines)
+
+
+# Former names, until the last tests that use them are renamed.
+cluster = make_ceph_cluster
+room = simulated_hosts

@@ -8,10 +8,10 @@ from orchestrator.ansible.results.events import Progress
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.stores import files
-from tests.fakes.clusters import room
+from tests.fakes.clusters import simulated_hosts
 
-KEY = ClusterKey("rook-ceph", "test")
-MANIFEST = """\
+CLUSTER_KEY = ClusterKey("rook-ceph", "test")
+CLUSTER_MANIFEST = """\
 apiVersion: ceph.rook.io/v1
 kind: CephCluster
 metadata: {name: test, namespace: rook-ceph}
@@ -23,15 +23,15 @@ spec:
 """
 
 
-class Runner:
+class FakeRunner:
     """A fake of the runner that starts Ansible. Tests set its class attributes.
 
-    `machines` are the simulated hosts; `room()` makes three empty ones. `interrupt` names the
-    playbook at whose start SIGINT arrives. `broken` is the part that fails: "inventory" or
-    "ansible".
+    `machines` are the simulated hosts; `simulated_hosts()` makes three empty ones. `interrupt`
+    names the playbook at whose start SIGINT arrives. `broken` is the part that fails: "inventory"
+    or "ansible".
     """
 
-    machines = room()
+    machines = simulated_hosts()
     interrupt = ""
     broken = ""
 
@@ -86,6 +86,12 @@ class Runner:
         return outcome
 
 
-def home(tmp_path):
+def state_home(tmp_path):
     """Return the workstation's state directory under `tmp_path`."""
     return files.Home(tmp_path / "state" / "orchestrator")
+
+
+# Former names, until the last tests that use them are renamed.
+KEY = CLUSTER_KEY
+home = state_home
+MANIFEST = CLUSTER_MANIFEST

@@ -19,7 +19,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 
 
-def cluster(**spec):
+def parsed_cluster(**spec):
     """Return the parsed CephCluster with these fields of the spec."""
     raw = {
         "metadata": {"name": "my-cluster", "namespace": "rook-ceph", "uid": "u-1"},
@@ -32,21 +32,21 @@ def cluster(**spec):
     return kubernetes_cluster.parse(raw)
 
 
-def mon(**spec):
+def mon_deployment(**spec):
     """Return the Deployment of mon.a."""
     daemon = {"type": "mon", "id": "a", "record": "r1"}
-    return kubernetes_mon.deployment(cluster(**spec), daemon, FSID, "10.96.0.11", "node-1")
+    return kubernetes_mon.deployment(parsed_cluster(**spec), daemon, FSID, "10.96.0.11", "node-1")
 
 
-def pod(built):
+def pod_spec(deployment):
     """Return the pod spec of a Deployment."""
-    return built["spec"]["template"]["spec"]
+    return deployment["spec"]["template"]["spec"]
 
 
-def osd(programs=(), **spec):
+def osd_deployment(programs=(), **spec):
     """Return the Deployment of osd.3. `programs` has the text of further scripts by path."""
     known = kubernetes_desired.Daemons(
-        cluster=cluster(**spec),
+        cluster=parsed_cluster(**spec),
         fsid=FSID,
         node="node-1",
         conf={"osd": {"crush_location": "root=default host=node-1 rack=r1"}},
@@ -64,11 +64,18 @@ def osd(programs=(), **spec):
     )
 
 
-def deployments(**spec):
+def core_deployments(**spec):
     """Return the Deployments of a mon, a mgr and an OSD."""
     mgr = {"type": "mgr", "id": "a"}
     return [
-        mon(**spec),
-        kubernetes_mgr.deployment(cluster(**spec), mgr, FSID, "node-1"),
-        osd(**spec),
+        mon_deployment(**spec),
+        kubernetes_mgr.deployment(parsed_cluster(**spec), mgr, FSID, "node-1"),
+        osd_deployment(**spec),
     ]
+
+
+# Former names, until the last tests that use them are renamed.
+cluster = parsed_cluster
+mon = mon_deployment
+osd = osd_deployment
+pod = pod_spec

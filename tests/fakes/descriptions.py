@@ -1,7 +1,7 @@
 """Descriptions of daemons as the role `daemon` gives them to its modules."""
 
 
-def entry(kind, name, **values):
+def make_description(kind, name, **values):
     """Return the description of a daemon with no special settings."""
     return {
         "type": kind,
@@ -19,3 +19,7 @@ def entry(kind, name, **values):
         "restart_on": "",
         **values,
     }
+
+
+# Former names, until the last tests that use them are renamed.
+entry = make_description

@@ -33,12 +33,12 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.mgrs import mgrs
 from orchestrator.planning.mons import mons
 from orchestrator.planning.osds import osds
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
-OURS = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
-OTHER = Fsid("9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff")
+OUR_FSID = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
+FOREIGN_FSID = Fsid("9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff")
 GIB = 1024**3
-PROGRAMS = ("ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume")
+CEPH_PROGRAMS = ("ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume")
 MONS = tuple(
     PlacedMon(name=letter, host=HostName(f"store-{letter}"), address=f"192.0.2.{number}")
     for number, letter in enumerate("abc", start=1)
@@ -47,23 +47,23 @@ MONMAP = tuple(MonmapEntry(name=mon.name, addr=mon.address) for mon in MONS)
 MON_HOST = ",".join(f"[v2:{mon.address}:3300,v1:{mon.address}:6789]" for mon in MONS)
 
 
-def spec(**values: Any) -> CephClusterSpec:
+def make_spec(**values: Any) -> CephClusterSpec:
     """Return a parsed spec that uses all disks, with these fields."""
-    return cluster(**values).spec
+    return make_ceph_cluster(**values).spec
 
 
 def addrs(address: str) -> tuple[str, ...]:
     return (f"v2:{address}:3300/0", f"v1:{address}:6789/0")
 
 
-def uuid(number: int) -> str:
+def osd_uuid(osd_id: int) -> str:
     """Return the uuid of the OSD with this id."""
-    return f"11111111-0000-4000-8000-{number:012}"
+    return f"11111111-0000-4000-8000-{osd_id:012}"
 
 
 def disk(name: str, **values: Any) -> Device:
     """Return a blank disk of 10 GiB."""
-    plain = {
+    defaults = {
         "name": name,
         "path": f"/dev/{name}",
         "by_id": f"/dev/disk/by-id/wwn-{name}",
@@ -71,12 +71,12 @@ def disk(name: str, **values: Any) -> Device:
         "type": "disk",
         "size": 10 * GIB,
     }
-    return Device(**{**plain, **values})
+    return Device(**{**defaults, **values})
 
 
-def osd_disk(name: str, number: int, fsid: Fsid = OURS) -> Device:
+def osd_disk(name: str, osd_id: int, fsid: Fsid = OUR_FSID) -> Device:
     """Return a disk that has the label of the OSD with this id."""
-    label = OsdLabel(id=OsdId(number), uuid=uuid(number), fsid=fsid)
+    label = OsdLabel(id=OsdId(osd_id), uuid=osd_uuid(osd_id), fsid=fsid)
     return disk(name, filesystem="ceph_bluestore", osd=label)
 
 
@@ -86,19 +86,25 @@ def host(name: str, **values: Any) -> Host:
     The last letter of its name gives the last number of its address.
     """
     number = ord(name[-1]) - ord("a") + 1
-    plain = {"name": HostName(name), "hostname": name, "binaries": PROGRAMS}
-    return Host(**{**plain, "addresses": (f"192.0.2.{number}/24",), **values})
+    defaults = {"name": HostName(name), "hostname": name, "binaries": CEPH_PROGRAMS}
+    return Host(**{**defaults, "addresses": (f"192.0.2.{number}/24",), **values})
 
 
-def silent(name: str) -> Host:
+def unreachable_host(name: str) -> Host:
     """Return an unreachable host."""
     return Host(name=HostName(name), reachable=False, error="connection timed out")
 
 
 def daemon(kind: DaemonType, name: str, **values: Any) -> Daemon:
     """Return a running, enabled daemon of this cluster."""
-    plain = {"data": True, "keyring": True, "active": "active", "enabled": True, "fsid": OURS}
-    return Daemon(type=kind, id=name, **{**plain, **values})
+    defaults = {
+        "data": True,
+        "keyring": True,
+        "active": "active",
+        "enabled": True,
+        "fsid": OUR_FSID,
+    }
+    return Daemon(type=kind, id=name, **{**defaults, **values})
 
 
 def gateway_pods(store: str, **ports: int) -> Daemon:
@@ -107,50 +113,50 @@ def gateway_pods(store: str, **ports: int) -> Daemon:
     return daemon(DaemonType.RGW, pod_gateway_id(store), **served)
 
 
-def with_daemons(facts: Facts, *daemons: Daemon) -> Facts:
+def with_extra_daemons(facts: Facts, *daemons: Daemon) -> Facts:
     """Return the facts with more daemons on the first host."""
     first = next(iter(facts.hosts.values()))
-    return changed(facts, replace(first, daemons=(*first.daemons, *daemons)))
+    return with_changes(facts, replace(first, daemons=(*first.daemons, *daemons)))
 
 
 def mon(name: str, **values: Any) -> Daemon:
     """Return a running mon whose configuration is up to date."""
     record = mons.mon_config_hash(next((placed for placed in MONS if placed.name == name), MONS[0]))
-    known = {"record": record, "monmap_epoch": 2, "monmap": MONMAP}
-    return daemon(DaemonType.MON, name, **{**known, **values})
+    defaults = {"record": record, "monmap_epoch": 2, "monmap": MONMAP}
+    return daemon(DaemonType.MON, name, **{**defaults, **values})
 
 
 def mgr(name: str, **values: Any) -> Daemon:
     return daemon(DaemonType.MGR, name, **{"record": mgrs.mgr_config_hash(name), **values})
 
 
-def osd(number: int, on: Host, **values: Any) -> Daemon:
+def osd(osd_id: int, on: Host, **values: Any) -> Daemon:
     """Return a running OSD whose configuration is up to date for the default spec on host `on`."""
-    known = {"record": osds.osd_config_hash(spec(), on), "osd_uuid": uuid(number)}
-    return daemon(DaemonType.OSD, str(number), **{**known, **values})
+    defaults = {"record": osds.osd_config_hash(make_spec(), on), "osd_uuid": osd_uuid(osd_id)}
+    return daemon(DaemonType.OSD, str(osd_id), **{**defaults, **values})
 
 
-def hosts(*given: Host) -> dict[HostName, Host]:
+def hosts_by_name(*host_list: Host) -> dict[HostName, Host]:
     """Return the hosts by name."""
-    return {member.name: member for member in given}
+    return {member.name: member for member in host_list}
 
 
-def empty(*names: str) -> View:
+def empty_hosts(*names: str) -> View:
     """Return the facts of hosts that never had a cluster."""
-    return View(hosts=MappingProxyType(hosts(*(host(name) for name in names))))
+    return View(hosts=MappingProxyType(hosts_by_name(*(host(name) for name in names))))
 
 
-def view(**values: Any) -> Cluster:
+def ceph_state(**values: Any) -> Cluster:
     """Return the state of the healthy cluster as Ceph reports it."""
-    plain = {
-        "fsid": OURS,
+    defaults = {
+        "fsid": OUR_FSID,
         "quorum_names": ("a", "b", "c"),
         "mons": tuple(
             MonMember(name=placed.name, rank=rank, addrs=addrs(placed.address))
             for rank, placed in enumerate(MONS)
         ),
         "osds": tuple(
-            Osd(id=OsdId(number), uuid=uuid(number), up=True, in_=True) for number in range(3)
+            Osd(id=OsdId(number), uuid=osd_uuid(number), up=True, in_=True) for number in range(3)
         ),
         "mgr": Mgr(available=True, active="a", standbys=("b",)),
         "mgr_modules": MgrModules(
@@ -159,41 +165,62 @@ def view(**values: Any) -> Cluster:
         "status": {"pgmap": {"num_pgs": 0, "pgs_by_state": []}},
         "df": {"pools": {}},
     }
-    return Cluster(**{**plain, **values})
+    return Cluster(**{**defaults, **values})
 
 
-def healthy() -> View:
+def healthy_cluster() -> View:
     """Return the facts of a healthy cluster with three mons, two mgrs and three OSDs.
 
-    With `spec(mgr={"count": 2})`, this cluster needs no changes.
+    With `make_spec(mgr={"count": 2})`, this cluster needs no changes.
     """
     cluster_hosts = []
     for number, name in enumerate(("store-a", "store-b", "store-c")):
-        bare = host(name, conf=Conf(present=True, fsid=OURS, mon_host=MON_HOST))
-        own = [mon(name[-1]), osd(number, bare)] + ([mgr(name[-1])] if number < 2 else [])
-        cluster_hosts.append(replace(bare, daemons=tuple(own), devices=(osd_disk("sdb", number),)))
-    stored = StoredIdentity(fsid=OURS, established=True)
-    return View(hosts=MappingProxyType(hosts(*cluster_hosts)), cluster=view(), identity=stored)
+        bare = host(name, conf=Conf(present=True, fsid=OUR_FSID, mon_host=MON_HOST))
+        daemons = [mon(name[-1]), osd(number, bare)] + ([mgr(name[-1])] if number < 2 else [])
+        cluster_hosts.append(
+            replace(bare, daemons=tuple(daemons), devices=(osd_disk("sdb", osd_id=number),))
+        )
+    stored = StoredIdentity(fsid=OUR_FSID, established=True)
+    return View(
+        hosts=MappingProxyType(hosts_by_name(*cluster_hosts)), cluster=ceph_state(), identity=stored
+    )
 
 
-def changed(facts: Facts, *given: Host, **values: Any) -> Facts:
+def with_changes(facts: Facts, *new_hosts: Host, **values: Any) -> Facts:
     """Return the facts with these hosts added. A new host replaces a host of the same name."""
-    return replace(facts, hosts=MappingProxyType({**facts.hosts, **hosts(*given)}), **values)
+    return replace(
+        facts, hosts=MappingProxyType({**facts.hosts, **hosts_by_name(*new_hosts)}), **values
+    )
 
 
-def with_daemon(facts: Facts, name: str, kind: DaemonType, **values: Any) -> Facts:
+def with_daemon_fields(facts: Facts, host_name: str, kind: DaemonType, **values: Any) -> Facts:
     """Return the facts with new values for the daemons of one type on one host."""
-    old_host = facts.hosts[HostName(name)]
+    old_host = facts.hosts[HostName(host_name)]
     daemons = (replace(old, **values) if old.type is kind else old for old in old_host.daemons)
-    return changed(facts, replace(old_host, daemons=tuple(daemons)))
+    return with_changes(facts, replace(old_host, daemons=tuple(daemons)))
 
 
-def context(facts: Facts, **values: Any) -> Context:
+def planner_context(facts: Facts, **values: Any) -> Context:
     """Return what the planners get for these facts. `values` are fields of the spec."""
     return Context(
-        spec=spec(**{"mgr": {"count": 2}, **values}),
+        spec=make_spec(**{"mgr": {"count": 2}, **values}),
         view=View.of(facts),
-        fsid=OURS,
+        fsid=OUR_FSID,
         mons=MONS,
         admin_host=HostName("store-a"),
     )
+
+
+# Former names, until the last tests that use them are renamed.
+changed = with_changes
+healthy = healthy_cluster
+spec = make_spec
+view = ceph_state
+OURS = OUR_FSID
+OTHER = FOREIGN_FSID
+silent = unreachable_host
+empty = empty_hosts
+with_daemon = with_daemon_fields
+hosts = hosts_by_name
+with_daemons = with_extra_daemons
+PROGRAMS = CEPH_PROGRAMS

@@ -32,7 +32,7 @@ def _decoded(text):
     return base64.urlsafe_b64decode(text + "==")
 
 
-class Azure:
+class FakeAzureVault:
     """One vault. It trusts one certificate, and keeps all versions of each secret."""
 
     def __init__(self, certificate):
@@ -74,7 +74,7 @@ class Azure:
         )
 
 
-class Ibm:
+class FakeIbmKeyProtect:
     """One instance of Key Protect. `keys` maps ids to keys."""
 
     def __init__(self):

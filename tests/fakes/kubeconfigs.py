@@ -1,6 +1,6 @@
 """A kubeconfig that points to a port where no server answers."""
 
-CONFIG = """\
+KUBECONFIG_TEXT = """\
 apiVersion: v1
 kind: Config
 clusters: [{name: a, cluster: {server: "https://127.0.0.1:1"}}]
@@ -8,3 +8,7 @@ users: [{name: a, user: {token: x}}]
 contexts: [{name: a, context: {cluster: a, user: a}}]
 current-context: a
 """
+
+
+# Former names, until the last tests that use them are renamed.
+CONFIG = KUBECONFIG_TEXT

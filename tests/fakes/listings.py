@@ -3,7 +3,7 @@
 from typing import Any
 
 
-def node(name: str, **fields: Any) -> dict[str, Any]:
+def lsblk_device(name: str, **fields: Any) -> dict[str, Any]:
     """Return one device as lsblk prints it."""
     plain = {
         "name": name,

@@ -4,29 +4,32 @@ import pytest
 
 from orchestrator.model import manifest
 
-HEAD = "apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {name: my-cluster}\n"
-SPEC = HEAD + "spec:\n"  # the spec's own fields begin on line 5
-STORAGE = SPEC + "  storage:\n"
-NODES = "  dataDirHostPath: /var/lib/rook\n"
+CLUSTER_HEADER = "apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {name: my-cluster}\n"
+UP_TO_SPEC = CLUSTER_HEADER + "spec:\n"  # the spec's own fields begin on line 5
+UP_TO_STORAGE = UP_TO_SPEC + "  storage:\n"
+DATA_DIR_LINE = "  dataDirHostPath: /var/lib/rook\n"
 
 
-def parse(text, **choice):
-    """Parse a manifest as the file f.yaml. `choice` has further arguments of `parse_manifest`."""
-    return manifest.parse_manifest(text, source="f.yaml", **choice)
+def parse_text(text, **parse_options):
+    """Parse a manifest as the file f.yaml.
+
+    `parse_options` has further arguments of `parse_manifest`.
+    """
+    return manifest.parse_manifest(text, source="f.yaml", **parse_options)
 
 
-def warnings(text):
-    return [str(warning) for warning in parse(text).warnings]
+def warning_messages(text):
+    return [str(warning) for warning in parse_text(text).warnings]
 
 
-def refusals(text, **choice):
+def error_messages(text, **parse_options):
     """Assert that a manifest is invalid, and return its problems."""
     with pytest.raises(manifest.SpecError) as caught:
-        parse(text, **choice)
+        parse_text(text, **parse_options)
     return [str(problem) for problem in caught.value.problems]
 
 
-def whole(spec):
+def cluster_document(spec):
     """Return a complete CephCluster object with this spec."""
     return {
         "apiVersion": "ceph.rook.io/v1",
@@ -34,3 +37,7 @@ def whole(spec):
         "metadata": {"name": "c", "namespace": "ns", "labels": None},
         "spec": spec,
     }
+
+
+# Former names, until the last tests that use them are renamed.
+parse = parse_text

@@ -18,5 +18,5 @@ def _member(host: str, address: str, name: str) -> dict[str, Any]:
     return {"item": host, **own, "monmap": MONMAP, "mgr_users": ["a", "b"]}
 
 
-ONE, TWO = _member("one", "192.0.2.1", "a"), _member("two", "192.0.2.2", "b")
-NEW = {"item": "new", "addresses": ["192.0.2.3"], "mons": [], "mgrs": []}
+FIRST_MEMBER, SECOND_MEMBER = _member("one", "192.0.2.1", "a"), _member("two", "192.0.2.2", "b")
+NEW_HOST = {"item": "new", "addresses": ["192.0.2.3"], "mons": [], "mgrs": []}

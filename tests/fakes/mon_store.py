@@ -9,7 +9,7 @@ Key = tuple[str, str]
 
 
 @dataclass(slots=True)
-class Store:
+class FakeConfigStore:
     """The simulated configuration database of the mons.
 
     `secrets` holds the secrets from the inventory. `started` holds the options that each

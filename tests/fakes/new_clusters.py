@@ -1,6 +1,7 @@
 """Manifests as documents, and empty hosts on which a new cluster with every daemon is possible.
 
-`document(kind, name, **spec)` builds a manifest, and `patched` applies a JSON merge patch.
+`make_manifest(kind, name, **spec)` builds a manifest, and `merge_patched` applies a JSON merge
+patch.
 """
 
 from dataclasses import replace
@@ -13,51 +14,57 @@ from orchestrator.model.manifest import Platform, parse_manifest
 from orchestrator.model.objects import Objects
 from orchestrator.reconcile import planner
 from tests.fakes import facts
-from tests.laws.cases import document, patched
+from tests.laws.cases import make_manifest, merge_patched
 
-NAMES = ("store-a", "store-b", "store-c")
-COPIES = {"replicated": {"size": 3}}
+HOST_NAMES = ("store-a", "store-b", "store-c")
+THREE_REPLICAS = {"replicated": {"size": 3}}
 PROGRAMS = ("ceph", "ceph-volume", *(kind.about.program for kind in DaemonType))
 
 
-def annotated(manifest, **annotations):
+def with_annotations(manifest, **annotations):
     """Return the manifest with annotations: `keep_name` becomes `ceph-orchestrator/keep-name`."""
     named = {f"ceph-orchestrator/{key.replace('_', '-')}": annotations[key] for key in annotations}
-    return patched(manifest, {"metadata": {"annotations": named}})
+    return merge_patched(manifest, {"metadata": {"annotations": named}})
 
 
-def cluster(**spec):
+def cluster_manifest(**spec):
     usual = {
         "dataDirHostPath": "/var/lib/rook",
         "mgr": {"count": 2},
         "storage": {"useAllNodes": True, "useAllDevices": True},
     }
-    return document("CephCluster", "test", **(usual | spec))
+    return make_manifest("CephCluster", "test", **(usual | spec))
 
 
-def pool(name="images", **spec):
-    return document("CephBlockPool", name, **(spec or COPIES))
+def pool_manifest(name="images", **spec):
+    return make_manifest("CephBlockPool", name, **(spec or THREE_REPLICAS))
 
 
-def store(name="s3", **gateway):
+def store_manifest(name="s3", **gateway):
     gateway = {"port": 8080, "instances": 2} | gateway
-    return document("CephObjectStore", name, metadataPool=COPIES, dataPool=COPIES, gateway=gateway)
+    return make_manifest(
+        "CephObjectStore",
+        name,
+        metadataPool=THREE_REPLICAS,
+        dataPool=THREE_REPLICAS,
+        gateway=gateway,
+    )
 
 
-def filesystem(**spec):
+def filesystem_manifest(**spec):
     usual = {
-        "metadataPool": COPIES,
-        "dataPools": [COPIES],
+        "metadataPool": THREE_REPLICAS,
+        "dataPools": [THREE_REPLICAS],
         "metadataServer": {"activeCount": 1, "activeStandby": True},
     }
-    return document("CephFilesystem", "files", **(usual | spec))
+    return make_manifest("CephFilesystem", "files", **(usual | spec))
 
 
-def nfs(name="shares", **server):
-    return document("CephNFS", name, server={"active": 2} | server)
+def nfs_manifest(name="shares", **server):
+    return make_manifest("CephNFS", name, server={"active": 2} | server)
 
 
-def objects(*documents, platform=Platform.HOSTS):
+def parse_objects(*documents, platform=Platform.HOSTS):
     """Parse the documents into the CephCluster and its other resources."""
     text = yaml.safe_dump_all(documents)
     manifest = parse_manifest(text, source="f.yaml", kinds=CHILDREN, platform=platform)
@@ -71,7 +78,7 @@ def empty_host(name, **values):
     return replace(host, interfaces={host.addresses[0]: "eth0"})
 
 
-def first_plan(*documents, hosts=()):
+def plan_new_cluster(*documents, hosts=()):
     """Return the plan that creates the cluster, by default on three empty hosts."""
-    host_facts = Facts(hosts=facts.hosts(*(hosts or map(empty_host, NAMES))))
-    return planner.plan(objects(*documents), host_facts, planner.Memory())
+    host_facts = Facts(hosts=facts.hosts_by_name(*(hosts or map(empty_host, HOST_NAMES))))
+    return planner.plan(parse_objects(*documents), host_facts, planner.Memory())

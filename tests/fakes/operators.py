@@ -20,7 +20,7 @@ from orchestrator.model.facts import USUAL_QUERY, FactsQuery
 from orchestrator.model.outcome import Outcome
 from orchestrator.stores.kubernetes.clusters import OneCluster
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, ConflictError, Kind
-from tests.fakes.clusters import room
+from tests.fakes.clusters import simulated_hosts
 from tests.fakes.machines import Machines
 
 ENDPOINTS = {
@@ -35,7 +35,7 @@ def _secret(fsid: str) -> dict[str, Any]:
 
 
 @dataclass
-class Scripted:
+class ScriptedRunner:
     """The simulated hosts of one cluster. Playbooks wait while `held` is set or `gate` exists.
 
     `busy` is set while a playbook waits there, and `canceled` counts the cancelled ones. `asked`
@@ -45,7 +45,7 @@ class Scripted:
 
     source: OneCluster
     callbacks: Callbacks
-    machines: Machines = field(default_factory=lambda: room(3, 1))
+    machines: Machines = field(default_factory=lambda: simulated_hosts(hosts=3, disks=1))
     held: threading.Event = field(default_factory=threading.Event)
     busy: threading.Event = field(default_factory=threading.Event)
     gate: Path = Path("/nonexistent")
@@ -144,21 +144,26 @@ class Scripted:
 
 
 @dataclass(slots=True)
-class Runners:
+class ScriptedRunners:
     """All runners, by the uid of their CephCluster. They survive a restart of the operator.
 
     `prepare` is called with the first runner of each cluster.
     """
 
-    made: dict[str, Scripted] = field(default_factory=dict)
-    prepare: Callable[[Scripted], None] = lambda _runner: None
+    made: dict[str, ScriptedRunner] = field(default_factory=dict)
+    prepare: Callable[[ScriptedRunner], None] = lambda _runner: None
 
-    def __call__(self, source: OneCluster, callbacks: Callbacks) -> Scripted:
+    def __call__(self, source: OneCluster, callbacks: Callbacks) -> ScriptedRunner:
         before = self.made.get(source.uid)
-        runner = Scripted(source, callbacks)
+        runner = ScriptedRunner(source, callbacks)
         if before:
             runner.machines, runner.held, runner.gate = before.machines, before.held, before.gate
         else:
             self.prepare(runner)
         self.made[source.uid] = runner
         return runner
+
+
+# Former names, until the last tests that use them are renamed.
+Scripted = ScriptedRunner
+Runners = ScriptedRunners

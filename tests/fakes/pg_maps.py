@@ -4,15 +4,15 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 # CRUSH_ITEM_NONE: no OSD or bucket.
-NONE = 2**31 - 1
+NO_OSD = 2**31 - 1
 TYPES = {"osd": 0, "host": 1, "zone": 9, "root": 11}
 # The CRUSH ids of the two zones.
 SITES = (-2, -3)
-BOOT, NOW = 10, 20
+BOOT_EPOCH, CURRENT_EPOCH = 10, 20
 """Epochs: when the OSDs came up, and when the placement groups reported."""
 
 
-class Maps:
+class FakeMaps:
     """OSDs are numbered host by host. Even hosts are in one zone, odd hosts in the other.
 
     Its `ok-to-stop` always says yes, so a refusal is the caller's own.
@@ -25,13 +25,15 @@ class Maps:
         self.hosts = [
             list(range(host * osds_per_host, (host + 1) * osds_per_host)) for host in range(hosts)
         ]
-        self.osds = [{"osd": osd, "up": 1, "up_from": BOOT} for osds in self.hosts for osd in osds]
+        self.osds = [
+            {"osd": osd, "up": 1, "up_from": BOOT_EPOCH} for osds in self.hosts for osd in osds
+        ]
         self.pools: list[dict[str, Any]] = []
         self.rules: list[dict[str, Any]] = []
         self.pgs: list[dict[str, Any]] = []
         self.sent: list[tuple[str, dict[str, Any]]] = []
         self.answers: dict[str, Callable[..., Any]] = {
-            "osd dump": lambda: {"epoch": NOW, "osds": self.osds, "pools": self.pools},
+            "osd dump": lambda: {"epoch": CURRENT_EPOCH, "osds": self.osds, "pools": self.pools},
             "osd tree": self._tree,
             "osd crush rule dump": lambda: self.rules,
             "config-key dump": lambda **_: {},
@@ -58,7 +60,7 @@ class Maps:
                 "min_size": min_size,
                 "peering_crush_bucket_count": 2 if stretched else 0,
                 "peering_crush_bucket_barrier": TYPES["zone"] if stretched else 0,
-                "peering_crush_bucket_mandatory_member": NONE,
+                "peering_crush_bucket_mandatory_member": NO_OSD,
             }
         )
 
@@ -76,7 +78,7 @@ class Maps:
                 "acting": list(acting),
                 "acting_primary": next(iter(acting), -1),
                 "avail_no_missing": list(whole),
-                "reported_epoch": NOW,
+                "reported_epoch": CURRENT_EPOCH,
             }
         )
 
@@ -117,9 +119,9 @@ def _node(number: int, kind: str, children: Sequence[int] = ()) -> dict[str, Any
     return node if kind == "osd" else {**node, "children": list(children)}
 
 
-def with_pgs(*acting_sets: Sequence[int], osds_per_host: int = 1, **pool: Any) -> Maps:
+def maps_with_pgs(*acting_sets: Sequence[int], osds_per_host: int = 1, **pool: Any) -> FakeMaps:
     """Return eight hosts with one pool, whose placement groups are clean."""
-    maps = Maps(8, osds_per_host)
+    maps = FakeMaps(8, osds_per_host)
     maps.add_pool(**pool)
     for acting in acting_sets:
         maps.add_pg(acting)

@@ -1,7 +1,8 @@
 """Manifests of each kind that has pools, and the facts of a cluster with room for them.
 
-`facts.healthy()` is a cluster on the hosts store-a to store-c, and `facts.view` builds Ceph's own
-state. A pool's `owner` is the resource for which it was created, and `stored` its bytes.
+`facts.healthy_cluster()` is a cluster on the hosts store-a to store-c, and `facts.ceph_state`
+builds Ceph's own state. A pool's `owner` is the resource for which it was created, and
+`facts_with_pools` its bytes.
 """
 
 from dataclasses import replace
@@ -15,8 +16,8 @@ from orchestrator.model.names import OsdId
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
 
-RULE = CrushRule(name="images", root="default", failure_domain="host")
-IMAGES = Pool(
+IMAGES_RULE = CrushRule(name="images", root="default", failure_domain="host")
+IMAGES_POOL = Pool(
     id=1,
     name="images",
     rule="images",
@@ -24,7 +25,7 @@ IMAGES = Pool(
     stored=1024,
     owner="CephBlockPool=images",
 )
-OWNERS = {
+POOL_NAME_BY_KIND = {
     "CephBlockPool": "images",
     "CephFilesystem": "images-metadata",
     "CephObjectStore": "images.rgw.buckets.data",
@@ -33,7 +34,7 @@ OWNERS = {
 """Each kind with pools, and one pool of its resource `images`."""
 
 
-def described(kind, settings, root="default"):
+def objects_with_pool_settings(kind, settings, root="default"):
     """Return a cluster with the resource `images`, all of whose pools have these settings."""
     pool = {"replicated": {"size": 3}, **settings}
     both = {"metadataPool": pool, "dataPool": pool}
@@ -62,12 +63,12 @@ def described(kind, settings, root="default"):
     return Objects(cluster=parsed.cluster, children=parsed.children)
 
 
-def stored(*pools, root="default", **view):
+def facts_with_pools(*pools, root="default", **ceph_fields):
     """Return the facts of a cluster with these pools, and three hosts with two OSDs in `root`."""
     osds = tuple(
         Osd(
             id=OsdId(number),
-            uuid=facts.uuid(number),
+            uuid=facts.osd_uuid(number),
             up=True,
             in_=True,
             host=f"store-{letter}",
@@ -78,15 +79,17 @@ def stored(*pools, root="default", **view):
     usual = {
         "osds": osds,
         "crush_hosts": {osd.host: {"root": root} for osd in osds},
-        "crush_rules": (RULE,),
+        "crush_rules": (IMAGES_RULE,),
         "filesystems": (),
         "made": {},
         "df": {"pools": {}},
     }
     hosts = {
         name: replace(host, binaries=(*host.binaries, "ceph-mds", "radosgw", "radosgw-admin"))
-        for name, host in facts.healthy().hosts.items()
+        for name, host in facts.healthy_cluster().hosts.items()
     }
     return replace(
-        facts.healthy(), hosts=hosts, cluster=facts.view(pools=pools, **{**usual, **view})
+        facts.healthy_cluster(),
+        hosts=hosts,
+        cluster=facts.ceph_state(pools=pools, **{**usual, **ceph_fields}),
     )

@@ -11,23 +11,23 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.report.record import Ending, PlaybookRun, RunRecord, SeenDaemon, SeenHost
 
 # Text that a report must escape: HTML, a template, a right-to-left override, a terminal colour.
-HOSTILE = (
+HOSTILE_TEXT = (
     "<script>document.title='owned'</script>\"'><img src=x onerror=\"document.title='owned'\">"
     "</style></title>{{ 7*7 }}\u202egnp.exe\x1b[31m"
 )
 # Looks like a cephx key, which must not appear in a report.
-KEY = "AQBHaHRmAAAAABAAy8V4WmI1c0dWb3ZxYmZvQ2hhbmdl" + "=="
-BEGIN = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)
+CEPHX_KEY = "AQBHaHRmAAAAABAAy8V4WmI1c0dWb3ZxYmZvQ2hhbmdl" + "=="
+START_TIME = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)
 CENSORED = {"censored": "the output has been hidden due to the fact that 'no_log: true' was set"}
 
 
-def ident(playbook: str, after: float = 0.0) -> str:
+def run_id(playbook: str, after: float = 0.0) -> str:
     """Return the id of a playbook run that starts `after` seconds after BEGIN."""
-    at = BEGIN + timedelta(seconds=after)
+    at = START_TIME + timedelta(seconds=after)
     return f"{at:%Y%m%dT%H%M%S}.{at.microsecond // 1000:03d}-{playbook.removesuffix('.yml')}"
 
 
-def result(
+def task_event(
     host: str,
     task: str = "Make the mon",
     *,
@@ -38,7 +38,7 @@ def result(
     **res: Any,
 ) -> dict[str, Any]:
     """Return an ansible-runner event for a task that starts `after` seconds into the run."""
-    start = BEGIN + timedelta(seconds=after)
+    start = START_TIME + timedelta(seconds=after)
     data = {
         "host": host,
         "task": task,
@@ -60,37 +60,41 @@ def write_events(artifacts: Path, run: str, events: list[dict[str, Any]]) -> Non
         (directory / f"{number}-0000-aa.json").write_text(json.dumps({**event, "counter": number}))
 
 
-def record(**values: Any) -> RunRecord:
+def make_run_record(**values: Any) -> RunRecord:
     """Return the record of a run that started at BEGIN, with these fields."""
     plain = {"namespace": "rook-ceph", "name": "test", "generation": 3, "version": "0.1.0"}
-    begun = {"started": BEGIN.isoformat(timespec="milliseconds")}
+    begun = {"started": START_TIME.isoformat(timespec="milliseconds")}
     return RunRecord(**{**plain, **begun, **values})
 
 
-def change(subject: str = "mon.a", host: str | None = "store-1", reason: str = "new") -> Change:
+def create_change(
+    subject: str = "mon.a", host: str | None = "store-1", reason: str = "new"
+) -> Change:
     """Return a change that creates `subject`."""
     where = HostName(host) if host else None
     return Change(action=Action.CREATE, subject=subject, host=where, reason=reason)
 
 
-def full(names: list[str], word: str = "plain") -> RunRecord:
+def full_run_record(names: list[str], word: str = "plain") -> RunRecord:
     """Return the record of a failed run that fills every section of the report.
 
     Every text in the record contains `word`.
     """
     place = HostName(names[0])
-    return record(
-        ended=(BEGIN + timedelta(seconds=60)).isoformat(timespec="milliseconds"),
+    return make_run_record(
+        ended=(START_TIME + timedelta(seconds=60)).isoformat(timespec="milliseconds"),
         ending=Ending.FAILED,
         runs=(
-            PlaybookRun(run=ident("facts.yml"), playbook="facts.yml"),
+            PlaybookRun(run=run_id("facts.yml"), playbook="facts.yml"),
             PlaybookRun(
-                run=ident("mon.yml", 6),
+                run=run_id("mon.yml", 6),
                 playbook="mon.yml",
-                changes=tuple(change(f"mon.a {word}", name, f"why {word}") for name in names),
+                changes=tuple(
+                    create_change(f"mon.a {word}", name, f"why {word}") for name in names
+                ),
             ),
         ),
-        left=(change(f"mgr.a {word}", place, f"left {word}"),),
+        left=(create_change(f"mgr.a {word}", place, f"left {word}"),),
         blocked=(Reason(code="NoDevices", message=f"blocked {word}", host=place),),
         notices=(Reason(code="DevicesSkipped", message=f"noted {word}", host=place),),
         failures=(Failure(host=place, task=f"task {word}", message=f"failed {word}\nat 3"),),
@@ -111,7 +115,7 @@ def full(names: list[str], word: str = "plain") -> RunRecord:
     )
 
 
-def events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[str, Any]]:
+def task_events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[str, Any]]:
     """Return the events of several tasks on all hosts.
 
     The third task changes something, and the last task fails.
@@ -121,7 +125,7 @@ def events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[s
         for place, name in enumerate(names):
             failed = number == tasks - 1 and place == 0
             results.append(
-                result(
+                task_event(
                     name,
                     f"Task {number} {word}",
                     kind="runner_on_failed" if failed else "runner_on_ok",
@@ -129,13 +133,13 @@ def events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[s
                     seconds=0.4 + 0.3 * place,
                     role=f"role {word}",
                     changed=number == 2,
-                    stdout=f"a result that is not for the page {KEY}",
+                    stdout=f"a result that is not for the page {CEPHX_KEY}",
                 )
             )
     return results
 
 
-def status(names: list[str], word: str = "plain") -> dict[str, Any]:
+def cluster_status(names: list[str], word: str = "plain") -> dict[str, Any]:
     """Return a cluster's status with one disk for each host in `names`.
 
     Its texts contain `word`.

@@ -1,7 +1,7 @@
 """Facts of a cluster with requests to retire OSDs and hosts, and its plan as short texts.
 
-`found` is always the facts of the cluster. `intents` are the requests that are stored in the mons,
-and `KEY` is the key of the request for osd.2.
+`cluster_facts` is always the facts of the cluster. `intents` are the requests that are stored in
+the mons, and `OSD2_REQUEST_KEY` is the key of the request for osd.2.
 """
 
 from dataclasses import replace
@@ -14,16 +14,16 @@ from orchestrator.planning.decommissioning import osd_requests
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-KEY = f"osd/2/{facts.uuid(2)}"
-SPEC = {"mgr": {"count": 2}, "storage": {"useAllNodes": True, "useAllDevices": True}}
+OSD2_REQUEST_KEY = f"osd/2/{facts.osd_uuid(2)}"
+BASE_SPEC = {"mgr": {"count": 2}, "storage": {"useAllNodes": True, "useAllDevices": True}}
 
 
-def cluster(copies=2):
+def three_host_facts(copies=2):
     """Return three hosts with one OSD each. The tests take out osd.2 or its host store-c."""
-    cluster_facts = facts.healthy()
-    return in_ceph(
+    cluster_facts = facts.healthy_cluster()
+    return with_ceph_state(
         cluster_facts,
-        osds=tuple(replace(osd, host=f"store-{'abc'[osd.id]}") for osd in facts.view().osds),
+        osds=tuple(replace(osd, host=f"store-{'abc'[osd.id]}") for osd in facts.ceph_state().osds),
         crush_hosts={name: {"root": "default"} for name in cluster_facts.hosts},
         crush_weights=dict.fromkeys(range(3), 0.01),
         crush_rules=(CrushRule(name="r", root="default", failure_domain="host"),),
@@ -32,67 +32,79 @@ def cluster(copies=2):
     )
 
 
-def in_ceph(found, **values):
+def with_ceph_state(cluster_facts, **values):
     """Return the facts with these fields of Ceph's state replaced."""
-    return replace(found, cluster=replace(found.cluster, **values))
+    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, **values))
 
 
-def with_osd(found, **values):
+def with_osd2(cluster_facts, **values):
     """Return the facts with these fields of osd.2 replaced."""
-    return in_ceph(found, osds=(*found.cluster.osds[:2], replace(found.cluster.osds[2], **values)))
-
-
-def with_host(found, **values):
-    """Return the facts with these fields of the host store-c replaced."""
-    return facts.changed(found, replace(found.hosts["store-c"], **values))
-
-
-def asked(goal, found=None, **options):
-    """Return the facts after a request for osd.2 was stored, such as "drain" or "remove"."""
-    found = found or cluster()
-    return osd_requests.decommission(
-        found, [facts.view().osds[2].id], OsdGoal(goal), **options
-    ).predict_facts(found)
-
-
-def noted(found, **values):
-    """Return the facts with these values added to the stored request for osd.2."""
-    return in_ceph(
-        found, intents={**found.cluster.intents, KEY: found.cluster.intents[KEY] | values}
+    return with_ceph_state(
+        cluster_facts,
+        osds=(*cluster_facts.cluster.osds[:2], replace(cluster_facts.cluster.osds[2], **values)),
     )
 
 
-def out(found, objection=""):
+def with_store_c(cluster_facts, **values):
+    """Return the facts with these fields of the host store-c replaced."""
+    return facts.with_changes(cluster_facts, replace(cluster_facts.hosts["store-c"], **values))
+
+
+def with_osd2_request(goal, cluster_facts=None, **options):
+    """Return the facts after a request for osd.2 was stored, such as "drain" or "remove"."""
+    cluster_facts = cluster_facts or three_host_facts()
+    return osd_requests.decommission(
+        cluster_facts, [facts.ceph_state().osds[2].id], OsdGoal(goal), **options
+    ).predict_facts(cluster_facts)
+
+
+def with_request_fields(cluster_facts, **values):
+    """Return the facts with these values added to the stored request for osd.2."""
+    return with_ceph_state(
+        cluster_facts,
+        intents={
+            **cluster_facts.cluster.intents,
+            OSD2_REQUEST_KEY: cluster_facts.cluster.intents[OSD2_REQUEST_KEY] | values,
+        },
+    )
+
+
+def with_osd2_out(cluster_facts, objection=""):
     """Return the facts after osd.2 was marked out.
 
     `objection` says why it must not be destroyed yet.
     """
-    weight = 0 if found.cluster.intents[KEY]["goal"] == "remove" else 0.01
-    return in_ceph(
-        with_osd(found, in_=False),
-        crush_weights={**found.cluster.crush_weights, 2: weight},
-        request_states={KEY: RequestState(objection=objection)},
+    weight = 0 if cluster_facts.cluster.intents[OSD2_REQUEST_KEY]["goal"] == "remove" else 0.01
+    return with_ceph_state(
+        with_osd2(cluster_facts, in_=False),
+        crush_weights={**cluster_facts.cluster.crush_weights, 2: weight},
+        request_states={OSD2_REQUEST_KEY: RequestState(objection=objection)},
     )
 
 
-def destroyed(found):
+def with_osd2_destroyed(cluster_facts):
     """Return the facts after `ceph osd destroy` of osd.2, with only a mon left on its host."""
-    found = with_osd(found, in_=False, up=False, uuid=DESTROYED)
-    return with_host(found, daemons=(facts.mon("c"),))
+    cluster_facts = with_osd2(cluster_facts, in_=False, up=False, uuid=DESTROYED)
+    return with_store_c(cluster_facts, daemons=(facts.mon("c"),))
 
 
-def purged(found):
+def with_osd2_purged(cluster_facts):
     """Return the facts after osd.2 has left the OSD map and its request was marked as done."""
-    return noted(in_ceph(destroyed(found), osds=found.cluster.osds[:2]), done=True)
+    return with_request_fields(
+        with_ceph_state(with_osd2_destroyed(cluster_facts), osds=cluster_facts.cluster.osds[:2]),
+        done=True,
+    )
 
 
-def plan(found, **spec):
-    return plan_for(facts.spec(**SPEC, **spec), found)
+def make_plan(cluster_facts, **spec):
+    return plan_for(facts.make_spec(**BASE_SPEC, **spec), cluster_facts)
 
 
-def changes(found, **spec):
+def planned_changes(cluster_facts, **spec):
     """Return "ACTION SUBJECT" for each planned change on a host, apart from Ceph's options."""
-    steps = (step for step in plan(found, **spec).steps if not isinstance(step, ConfigStep))
+    steps = (
+        step for step in make_plan(cluster_facts, **spec).steps if not isinstance(step, ConfigStep)
+    )
     return [
         f"{change.action} {change.subject}"
         for step in steps
@@ -101,6 +113,21 @@ def changes(found, **spec):
     ]
 
 
-def reasons(found):
+def messages_by_code(cluster_facts):
     """Return the messages of the plan's blockers and notices, by their codes."""
-    return {reason.code: reason.message for reason in (*plan(found).blocked, *plan(found).notices)}
+    return {
+        reason.code: reason.message
+        for reason in (*make_plan(cluster_facts).blocked, *make_plan(cluster_facts).notices)
+    }
+
+
+# Former names, until the last tests that use them are renamed.
+cluster = three_host_facts
+in_ceph = with_ceph_state
+with_osd = with_osd2
+with_host = with_store_c
+asked = with_osd2_request
+out = with_osd2_out
+plan = make_plan
+changes = planned_changes
+SPEC = BASE_SPEC

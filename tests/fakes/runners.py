@@ -3,7 +3,7 @@
 from orchestrator.ansible.kubernetes.runner import ClusterRunner
 
 
-def cluster_runner(tmp_path, cluster=dict, *, canceled=False, **more):
+def make_cluster_runner(tmp_path, cluster=dict, *, canceled=False, **more):
     """Return a ClusterRunner with artifacts in `tmp_path`. `cluster` returns the CephCluster."""
     return ClusterRunner(
         cluster=cluster,
@@ -14,3 +14,7 @@ def cluster_runner(tmp_path, cluster=dict, *, canceled=False, **more):
         canceled=lambda: canceled,
         **more,
     )
+
+
+# Former names, until the last tests that use them are renamed.
+cluster_runner = make_cluster_runner

@@ -1,7 +1,7 @@
 """Selects devices of one host, for tests of the manifest's section `storage`.
 
-`storage` is the content of that section, and `**host` sets fields of the host's facts. `facts.OURS`
-is the fsid of the cluster.
+`storage` is the content of that section, and `**host` sets fields of the host's facts.
+`facts.OUR_FSID` is the fsid of the cluster.
 """
 
 from typing import Any
@@ -12,34 +12,36 @@ from orchestrator.planning.disks import selection, storage_nodes
 from orchestrator.planning.disks.selectors import Selector
 from tests.fakes import facts
 
-ALL = {"useAllNodes": True, "useAllDevices": True}
+USE_ALL_DEVICES = {"useAllNodes": True, "useAllDevices": True}
 
 
-def selector_of(storage: dict[str, Any], host: Host) -> Selector | None:
+def selector_for_host(storage: dict[str, Any], host: Host) -> Selector | None:
     """Return the rules by which `storage` selects devices on this host, if there are any."""
-    return storage_nodes.assign(facts.spec(storage=storage), [host]).selectors.get(host.name)
+    return storage_nodes.assign(facts.make_spec(storage=storage), [host]).selectors.get(host.name)
 
 
-def decisions(storage: dict[str, Any], *disks: Device, **host: Any) -> tuple[Decision, ...]:
+def decide_disks(storage: dict[str, Any], *disks: Device, **host: Any) -> tuple[Decision, ...]:
     """Return for each disk of one host whether it is selected for an OSD, and why."""
     host_facts = facts.host("store-a", devices=disks, **host)
-    return selection.decide(host_facts, selector_of(storage, host_facts), facts.OURS)
+    return selection.decide(host_facts, selector_for_host(storage, host_facts), facts.OUR_FSID)
 
 
-def selected(storage: dict[str, Any], *disks: Device, **host: Any) -> str:
+def selected_disk_names(storage: dict[str, Any], *disks: Device, **host: Any) -> str:
     """Return the names of the selected disks, separated by spaces."""
-    disk_decisions = decisions(storage, *disks, **host)
+    disk_decisions = decide_disks(storage, *disks, **host)
     return " ".join(
         decision.disk.name for decision in disk_decisions if decision.state is State.SELECTED
     )
 
 
-def codes(storage: dict[str, Any], *disks: Device, **host: Any) -> dict[str, str]:
+def reason_codes_by_disk(storage: dict[str, Any], *disks: Device, **host: Any) -> dict[str, str]:
     """Return the reason code of each disk's decision, by the name of the disk."""
-    return {decision.disk.name: decision.code for decision in decisions(storage, *disks, **host)}
+    return {decision.disk.name: decision.code for decision in decide_disks(storage, *disks, **host)}
 
 
-def verdict(device: Device, storage: dict[str, Any] = ALL, **host: Any) -> Decision:
+def decision_for_disk(
+    device: Device, storage: dict[str, Any] = USE_ALL_DEVICES, **host: Any
+) -> Decision:
     """Return the decision for a host's only device."""
-    (decision,) = decisions(storage, device, **host)
+    (decision,) = decide_disks(storage, device, **host)
     return decision

@@ -17,7 +17,7 @@ OWNER = Owner(name="root@here", id="ours")
 
 
 @dataclass(slots=True)
-class Specs:
+class FakeSpecs:
     """Holds the manifest of one cluster."""
 
     cluster: CephCluster
@@ -27,7 +27,7 @@ class Specs:
 
 
 @dataclass(slots=True)
-class Statuses:
+class FakeStatuses:
     """Holds the status of one cluster. `history` has every status that was written."""
 
     status: dict[str, Any] = field(default_factory=dict)
@@ -48,7 +48,7 @@ class Statuses:
 
 
 @dataclass(slots=True)
-class Identities:
+class FakeIdentities:
     """Holds the fsid of one cluster.
 
     `made` counts the generated fsids. An identity is `established` once the mons have had a quorum.
@@ -76,13 +76,18 @@ class Identities:
         self.stored = None
 
 
-def world(cluster: CephCluster, machines: Machines) -> World:
+def make_world(cluster: CephCluster, machines: Machines) -> World:
     """Return what a reconcile depends on: fake stores, a fixed clock and simulated hosts."""
     return World(
-        specs=Specs(cluster),
-        statuses=Statuses(),
-        identities=Identities(),
+        specs=FakeSpecs(cluster),
+        statuses=FakeStatuses(),
+        identities=FakeIdentities(),
         ansible=machines,
         now=lambda: NOW,
         owner=OWNER,
     )
+
+
+# Former names, until the last tests that use them are renamed.
+world = make_world
+Statuses = FakeStatuses

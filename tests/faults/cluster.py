@@ -1,8 +1,8 @@
 """The cluster for the fault tests, and the checks that all fault tests share.
 
-A `Site` is a lab of hosts with its workstation. `checked` asserts that a command ended with exit
-code 0. `use.RESOURCES` is a file of manifests for the clients, and `witness.writing` runs a client
-that writes data and verifies it.
+A `Site` is a lab of hosts with its workstation. `assert_succeeded` asserts that a command ended
+with exit code 0. `use.RESOURCES_FILE` is a file of manifests for the clients, and
+`witness.verified_writes` runs a client that writes data and verifies it.
 """
 
 import re
@@ -15,14 +15,14 @@ from typing import Any
 import yaml
 
 from tests.applications import use, witness
-from tests.e2e.site import Site, checked
+from tests.e2e.site import Site, assert_succeeded
 from tests.faults import results
 from tests.waiting import eventually
 
-LAB = ("--hosts", "4", "--disks", "1")
+LAB_OPTIONS = ("--hosts", "4", "--disks", "1")
 """The lab has three hosts for the mons and the data replicas, and one spare host."""
 
-PATIENCE_SECONDS = 400
+TIMEOUT_SECONDS = 400
 
 OPTIONS = {
     "osd_pool_default_pg_num": "4",
@@ -33,7 +33,7 @@ OPTIONS = {
 }
 
 
-def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -> Path:
+def write_manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -> Path:
     """Write the manifest for the fault tests, and return its path.
 
     It has three mons, one mgr, an OSD on each host, and one resource of each of `kinds`.
@@ -49,7 +49,7 @@ def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -
     del spec["storage"]["devices"][disks:]
     others = (
         resource
-        for resource in yaml.safe_load_all(use.RESOURCES.read_text())
+        for resource in yaml.safe_load_all(use.RESOURCES_FILE.read_text())
         if resource["kind"] in kinds
     )
     path = site.folder / f"{'-'.join(('faults', mon_timeout, *kinds))}.yaml"
@@ -57,7 +57,7 @@ def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -
     return path
 
 
-def shell(site: Site) -> use.Shell:
+def client_shell(site: Site) -> use.Shell:
     """Return a shell on the first host, where the clients run.
 
     No fault test switches this host off or disconnects it.
@@ -66,7 +66,7 @@ def shell(site: Site) -> use.Shell:
 
 
 @contextmanager
-def case(site: Site, name: str, wanted: Path) -> Iterator[results.Result]:
+def fault_case(site: Site, name: str, wanted: Path) -> Iterator[results.Result]:
     """Run one fault test, with a client that writes during the block.
 
     After the block, one run of the orchestrator must reach HEALTH_OK, and no data may be
@@ -74,24 +74,24 @@ def case(site: Site, name: str, wanted: Path) -> Iterator[results.Result]:
 
     `wanted` is the manifest for that run. The result is stored under `name`.
     """
-    with results.recorded(name) as result:
-        with witness.writing(shell(site)) as client:
+    with results.recording(name) as result:
+        with witness.verified_writes(client_shell(site)) as client:
             yield result
-            checked(site.orchestrator("run", "--timeout", "300", manifest=wanted))
-            site.healthy(PATIENCE_SECONDS)
+            assert_succeeded(site.orchestrator("run", "--timeout", "300", manifest=wanted))
+            site.wait_until_healthy(TIMEOUT_SECONDS)
         result.measure(site, client)
 
 
-def codes(text: str) -> list[str]:
+def reason_codes(text: str) -> list[str]:
     """Return the reason codes and health checks in the final output of a run."""
     return sorted(set(re.findall(r"^(?:blocked|note|health): (\w+):", text, re.MULTILINE)))
 
 
-def until_ceph_warns(site: Site, *checks: str) -> dict[str, Any]:
+def wait_for_health_checks(site: Site, *checks: str) -> dict[str, Any]:
     """Wait until Ceph raises all these health checks, and return all that it raises."""
     return eventually(
         lambda: site.ceph("health")["checks"],
-        PATIENCE_SECONDS,
+        TIMEOUT_SECONDS,
         good=lambda raised: set(checks) <= set(raised),
         pause=3,
     )

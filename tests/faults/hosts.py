@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from lab import hosts, labs, network
 from lab.settings import Lab
 from tests.e2e.site import Site
-from tests.faults.cluster import until_ceph_warns
+from tests.faults.cluster import wait_for_health_checks
 
 
 def kill_daemon(site: Site, host: str, unit: str) -> None:
@@ -27,7 +27,7 @@ def power_cut(site: Site, *names: str) -> Iterator[None]:
     for host in names:
         hosts.vanish(Lab.at(site.folder), host)
     try:
-        until_ceph_warns(site, "MON_DOWN")
+        wait_for_health_checks(site, "MON_DOWN")
         yield
     finally:
         for host in names:
@@ -43,7 +43,7 @@ def partition(site: Site, host: str) -> Iterator[None]:
     )
     routes = f"for peer in {others}; do ip route {{}} blackhole $peer; done"
     with _changed(site, host, routes.format("add"), routes.format("delete")):
-        until_ceph_warns(site, "MON_DOWN", "OSD_DOWN")
+        wait_for_health_checks(site, "MON_DOWN", "OSD_DOWN")
         yield
 
 
@@ -76,7 +76,7 @@ def full_disk(site: Site, host: str) -> Iterator[None]:
     free = f"""{stop}; rm $data/filler; {move.format("umount $data")}
         rm -rf /var/lib/ceph/crash/2*; ceph crash archive-all"""
     with _changed(site, host, fill, free):
-        until_ceph_warns(site, "MON_DOWN")
+        wait_for_health_checks(site, "MON_DOWN")
         yield
 
 
@@ -93,7 +93,7 @@ def clock_ahead(site: Site, host: str) -> Iterator[None]:
           FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 >> /etc/default/ceph
         {restart}"""
     with _changed(site, host, ahead, f"mv /tmp/default /etc/default/ceph; {restart}"):
-        until_ceph_warns(site, "MON_CLOCK_SKEW")
+        wait_for_health_checks(site, "MON_CLOCK_SKEW")
         yield
 
 

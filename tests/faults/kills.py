@@ -16,7 +16,7 @@ from pathlib import Path
 from random import Random
 
 from tests.e2e import cuts
-from tests.e2e.site import BIN, Done, Site
+from tests.e2e.site import VENV_BIN, CommandResult, Site
 
 LONGEST_DELAY = 1.0
 LOCK = "Hold the lock"
@@ -36,18 +36,18 @@ class Killer:
     points: list[str] = field(default_factory=list)
     _passed: set[str] = field(default_factory=set)
 
-    def until_it_ends(self, manifest: Path, *words: str) -> Done:
+    def until_it_ends(self, manifest: Path, *words: str) -> CommandResult:
         """Call `orchestrator WORDS` until a call ends by itself, and return that call."""
         while (done := self.call(manifest, *words)) is None:
             pass
         return done
 
-    def call(self, manifest: Path, *words: str) -> Done | None:
+    def call(self, manifest: Path, *words: str) -> CommandResult | None:
         """Call `orchestrator WORDS` once. Return None if it was killed."""
         files = ("-f", str(manifest), "-i", str(self.site.inventory))
         lines: list[str] = []
         with subprocess.Popen(
-            [BIN / "orchestrator", *words, *files, "--output", "json"],
+            [VENV_BIN / "orchestrator", *words, *files, "--output", "json"],
             env=self.site.environment(),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
@@ -60,11 +60,11 @@ class Killer:
                 time.sleep(Random(point).uniform(0, LONGEST_DELAY))  # noqa: S311 - no secret
                 run.kill()
         if not point or run.returncode != -signal.SIGKILL:
-            return Done(run.returncode, "".join(lines), "")
+            return CommandResult(run.returncode, "".join(lines), "")
         self.points.append(point)
         # Every second kill also ends the processes that the orchestrator has started.
         if len(self.points) % 2:  # the workstation loses power; else Ansible outlives its parent
-            cuts.end_all(cuts.processes(self.site))
+            cuts.kill_all(cuts.run_processes(self.site))
         return None
 
     def _is_due(self, point: str) -> bool:

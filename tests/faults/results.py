@@ -41,7 +41,7 @@ class Result:
 
 
 @contextmanager
-def recorded(case: str, folder: Path = FOLDER) -> Iterator[Result]:
+def recording(case: str, folder: Path = FOLDER) -> Iterator[Result]:
     """Store the result that the block fills in. If the block raises, the case has failed."""
     result = Result()
     try:
@@ -52,6 +52,6 @@ def recorded(case: str, folder: Path = FOLDER) -> Iterator[Result]:
         (folder / f"{case}.json").write_text(json.dumps(asdict(result), indent=2))
 
 
-def stored(folder: Path = FOLDER) -> dict[str, Result]:
+def load_results(folder: Path = FOLDER) -> dict[str, Result]:
     """Return the stored results by the name of their case."""
     return {path.stem: Result(**json.loads(path.read_text())) for path in folder.glob("*.json")}

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 
 from tests.e2e.site import ROOT
-from tests.faults.results import Result, stored
+from tests.faults.results import Result, load_results
 
 PAGE = ROOT / "docs" / "speed.md"
 TABLE = re.compile(r"^\| fault \| result \|.*?kill points in all\.\n", re.MULTILINE | re.DOTALL)
@@ -33,7 +33,7 @@ CASES = {
 }
 
 
-def table(results: Mapping[str, Result]) -> str:
+def render_table(results: Mapping[str, Result]) -> str:
     """Return the results table. Every case has a row, even if it failed or did not run."""
     rows = [COLUMNS, ("---",) * len(COLUMNS)]
     rows += [(title, *_cells(results.get(name))) for name, title in CASES.items()]
@@ -58,4 +58,4 @@ def _cells(result: Result | None) -> tuple[str, ...]:
 
 if __name__ == "__main__":
     before, after = TABLE.split(PAGE.read_text())
-    PAGE.write_text(before + table(stored()) + after)
+    PAGE.write_text(before + render_table(load_results()) + after)

@@ -2,9 +2,9 @@
 
 Each value takes the way of `tests/properties/foreign_text`, from the manifest to the file's text.
 
-A `Slot` is a place in a manifest where a text can stand. `TEXTS` are awkward test values, and
-`PLAIN` is a harmless one. The markers `HEAD` and `TAIL` let a test find such a value in the output.
-`READER` runs `ceph-conf` in a container.
+A `Slot` is a place in a manifest where a text can stand. `AWKWARD_TEXTS` are awkward test values,
+and `HARMLESS_TEXT` is a harmless one. The markers `START_MARK` and `END_MARK` let a test find such
+a value in the output. `READER` runs `ceph-conf` in a container.
 """
 
 import json
@@ -19,7 +19,7 @@ from orchestrator.model.platform import Platform
 from tests import awkward
 from tests.properties.foreign_text import journey, scenes, verdicts
 from tests.properties.foreign_text.slots import Slot
-from tests.properties.foreign_text.values import HEAD, PLAIN, TAIL, TEXTS
+from tests.properties.foreign_text.values import AWKWARD_TEXTS, END_MARK, HARMLESS_TEXT, START_MARK
 
 STORE = "CephObjectStore"
 SYNTAX = [text for text in awkward.PRINTABLE if not re.search(r"\$\{|\{\{", text)]
@@ -40,8 +40,8 @@ def confs(kind: str, slot: Slot, value: str) -> list[tuple[str, dict[str, dict[s
 
     Each is a pair of the file's text and the intended options by section.
     """
-    odd = verdicts.odd_object(kind, slot, value)
-    return journey.travel(odd, kind, Platform.HOSTS).sent.confs
+    odd = verdicts.manifest_with_value(kind, slot, value)
+    return journey.trace_object(odd, kind, Platform.HOSTS).sent.confs
 
 
 def read_back(cases: Iterable[tuple[str, Slot, str]], folder: Path) -> int:
@@ -52,7 +52,7 @@ def read_back(cases: Iterable[tuple[str, Slot, str]], folder: Path) -> int:
         for text, sections in confs(*case)
         for section, options in sections.items()
         for name, given in options.items()
-        if HEAD in name + given
+        if START_MARK in name + given
     }
     (folder / "questions.json").write_text(json.dumps(list(wanted)))
     mount = f"--volume={folder / 'questions.json'}:/questions.json:ro"
@@ -65,10 +65,13 @@ def read_back(cases: Iterable[tuple[str, Slot, str]], folder: Path) -> int:
 
 
 def test_the_value_of_a_gateways_option(tmp_path):
-    slots = {slot.name: slot for slot in scenes.schema(STORE).slots()}
+    slots = {slot.name: slot for slot in scenes.schema_of_kind(STORE).slots()}
     option = slots["spec.gateway.rgwConfig.rgw_ldap_binddn"]
 
-    cases = ((STORE, option, value) for value in (*TEXTS, f"{HEAD}{' '.join(SYNTAX)}{TAIL}"))
+    cases = (
+        (STORE, option, value)
+        for value in (*AWKWARD_TEXTS, f"{START_MARK}{' '.join(SYNTAX)}{END_MARK}")
+    )
 
     assert read_back(cases, tmp_path) >= 8
 
@@ -76,7 +79,11 @@ def test_the_value_of_a_gateways_option(tmp_path):
 @pytest.mark.long
 @pytest.mark.parametrize("kind", [scenes.CLUSTER, STORE])
 def test_each_field_that_reaches_the_file(kind, tmp_path):
-    texts = {slot.field: slot for slot in scenes.schema(kind).slots() if not slot.is_list}
-    reaching = [slot for slot in texts.values() if HEAD in str(confs(kind, slot, PLAIN))]
+    texts = {slot.field: slot for slot in scenes.schema_of_kind(kind).slots() if not slot.is_list}
+    reaching = [
+        slot for slot in texts.values() if START_MARK in str(confs(kind, slot, HARMLESS_TEXT))
+    ]
 
-    assert read_back(((kind, slot, value) for slot in reaching for value in TEXTS), tmp_path)
+    assert read_back(
+        ((kind, slot, value) for slot in reaching for value in AWKWARD_TEXTS), tmp_path
+    )

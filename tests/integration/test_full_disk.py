@@ -20,9 +20,8 @@ from orchestrator import cli
 from orchestrator.ansible import private
 from orchestrator.ansible.run import Runner
 from orchestrator.workstation import on_hosts
-from tests.fakes.clusters import room
-from tests.fakes.commands import MANIFEST
-from tests.fakes.commands import Runner as FakeRunner
+from tests.fakes.clusters import simulated_hosts
+from tests.fakes.commands import CLUSTER_MANIFEST, FakeRunner
 
 HERE = """\
 all:
@@ -95,7 +94,7 @@ def fake(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
 
     Its `machines.runs` lists the playbooks that ran, and hosts in `machines.broken` fail.
     """
-    runner_class = type("Fake", (FakeRunner,), {"machines": room(3, 1)})
+    runner_class = type("Fake", (FakeRunner,), {"machines": simulated_hosts(hosts=3, disks=1)})
     monkeypatch.setattr(on_hosts, "Runner", runner_class)
     return runner_class
 
@@ -103,7 +102,7 @@ def fake(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
 def orchestrator(disk: Path, command: str, *words: str) -> Result:
     """Run a command whose state folder is on `disk`."""
     manifest, inventory = disk.parent / "cluster.yaml", disk.parent / "hosts.yml"
-    manifest.write_text(MANIFEST)
+    manifest.write_text(CLUSTER_MANIFEST)
     inventory.write_text("")
     hosts = [] if command == "report" else ["-i", str(inventory)]
     environment = {"XDG_STATE_HOME": str(disk)}

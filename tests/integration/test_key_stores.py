@@ -1,14 +1,14 @@
 """Tests the key store clients of encrypted OSD pods with a real Vault and a real KMIP server.
 
-`program` and `stores` are the code that runs in those pods. `Secrets` is a fake of Kubernetes
-Secrets, with their data in `held`. `NAME` names the OSD's key and its Secret. With KMIP, that
-Secret refers to the key on the server.
+`program` and `stores` are the code that runs in those pods. `FakeSecrets` is a fake of Kubernetes
+Secrets, with their data in `held`. `SECRET_NAME` names the OSD's key and its Secret. With KMIP,
+that Secret refers to the key on the server.
 """
 
 import pytest
 
 from lab import key_stores
-from tests.unit.roles.encryption import NAME, Secrets, https, program, stores
+from tests.unit.roles.encryption import SECRET_NAME, FakeSecrets, https, program, stores
 
 pytestmark = pytest.mark.long
 
@@ -29,9 +29,9 @@ def kmip(tmp_path_factory):
 
 def in_vault(vault, token, **details):
     """Return a client for the Vault that uses this token and these connection details."""
-    secrets = Secrets(token={"token": token}, authority={"cert": vault.authority})
+    secrets = FakeSecrets(token={"token": token}, authority={"cert": vault.authority})
     details = {"VAULT_ADDR": vault.url, "VAULT_CACERT": "authority", **details}
-    return stores.InVault(secrets, NAME, {"details": details, "secret": "token"})
+    return stores.InVault(secrets, SECRET_NAME, {"details": details, "secret": "token"})
 
 
 @pytest.mark.parametrize(
@@ -46,8 +46,8 @@ def test_a_key_is_where_rook_looks_for_it(vault, version, path, stored_at):
     program.save(store, "first")
     program.save(store, "second")
 
-    stored = vault.ask(f"{stored_at}/{NAME}")["data"]
-    assert stored.get("data", stored) == {NAME: "second"}
+    stored = vault.ask(f"{stored_at}/{SECRET_NAME}")["data"]
+    assert stored.get("data", stored) == {SECRET_NAME: "second"}
 
 
 @pytest.mark.parametrize(
@@ -73,16 +73,16 @@ def test_the_check_of_the_certificate_can_be_turned_off(vault):
 
 
 def test_a_kmip_server_gets_the_new_key_and_loses_the_old(kmip):
-    secrets = Secrets(login=kmip.secret)
+    secrets = FakeSecrets(login=kmip.secret)
     settings = {"details": {"KMIP_ENDPOINT": kmip.endpoint}, "secret": "login"}
-    store = stores.InKmip(secrets, NAME, settings)
+    store = stores.InKmip(secrets, SECRET_NAME, settings)
     assert store.read() == ""
     program.save(store, program.new_key())
-    first = secrets.held[NAME]
+    first = secrets.held[SECRET_NAME]
 
     second = program.save(store, program.new_key())
 
     assert store.read() == second
-    secrets.held[NAME] = first
+    secrets.held[SECRET_NAME] = first
     with pytest.raises(https.StoreError, match="refuses Get: Could not locate object"):
         store.read()

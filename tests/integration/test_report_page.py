@@ -119,8 +119,8 @@ def measured(browser: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str
     """Return measurements of the report in light and dark mode, each at several widths."""
     home = tmp_path_factory.mktemp("report")
     written(home, "plain", NAMES, "plain")
-    hostile = [f"{NAMES[0]}{reports.HOSTILE}", NAMES[1]]
-    written(home, "hostile", hostile, reports.HOSTILE)
+    hostile = [f"{NAMES[0]}{reports.HOSTILE_TEXT}", NAMES[1]]
+    written(home, "hostile", hostile, reports.HOSTILE_TEXT)
     written(home, "large", NAMES, "store")
     frames = {
         "1000 OSDs": ["large.html", 1280],
@@ -153,13 +153,15 @@ def fills(count, word):
 
 def written(home: Path, file: str, names: list[str], word: str) -> None:
     """Write the report FILE.html for hosts with these names, with `word` in its texts."""
-    record = replace(reports.full(names, word), fills=fills(1000 if file == "large" else 6, word))
+    record = replace(
+        reports.full_run_record(names, word), fills=fills(1000 if file == "large" else 6, word)
+    )
     artifacts = home / f"{file}-runs"
     for run in record.runs:
-        reports.write_events(artifacts, run.run, reports.events(names, word))
+        reports.write_events(artifacts, run.run, reports.task_events(names, word))
     tasks_by_run = {run.run: tasks.read(artifacts, run.run, run.playbook) for run in record.runs}
     made = datetime(2030, 1, 2, 4, tzinfo=UTC)
-    text = page(record, tasks_by_run, reports.status(names, word), made)
+    text = page(record, tasks_by_run, reports.cluster_status(names, word), made)
     (home / f"{file}.html").write_text(text, encoding="utf-8")
 
 

@@ -14,7 +14,7 @@ from lab.kubernetes import cluster, demo
 from lab.kubernetes.cluster import Cluster
 from tests import lab_folders, sharing
 from tests.contract.paths import ROOT
-from tests.kubernetes.site import MANIFESTS, TOOLBOX, Site
+from tests.kubernetes.site import MANIFESTS_DIR, TOOLBOX, Site
 
 FIRST = "test_birth.py"
 """This file runs first. It creates the cluster on empty nodes, and the other files reuse it."""
@@ -29,7 +29,7 @@ def site() -> Iterator[Site]:
     """A Kubernetes with the operator of this clone, but without a Ceph cluster."""
     kept_folder = os.environ.get("LAB_KUBERNETES_FOLDER", "")
     lab_cluster = cluster.Cluster(
-        (ROOT / kept_folder).absolute() if kept_folder else lab_folders.of("nodes")
+        (ROOT / kept_folder).absolute() if kept_folder else lab_folders.folder_for("nodes")
     )
     given_kubeconfig = demo.given()
     if not (given_kubeconfig or kept_folder):
@@ -45,19 +45,21 @@ def site() -> Iterator[Site]:
 
 
 @pytest.fixture(scope="session")
-def built(site: Site) -> Iterator[Site]:
+def ceph_site(site: Site) -> Iterator[Site]:
     """The example's cluster, healthy, and a toolbox beside it."""
     demo.build(site.kubeconfig)
-    site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+    site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
     site.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
     # After each test file, `assert_sound` checks that the cluster is still usable.
-    with sharing.shared("the cluster in Kubernetes", site.assert_sound):
+    with sharing.checked_after_each_file(
+        "the cluster in Kubernetes", site.assert_healthy_and_converged
+    ):
         yield site
 
 
 @pytest.fixture(scope="session")
-def lab(built: Site) -> Cluster:
+def lab(ceph_site: Site) -> Cluster:
     """The lab's nodes. Tests that need them are skipped if KUBECONFIG names another cluster."""
-    if built.cluster is None:
+    if ceph_site.cluster is None:
         pytest.skip("the lab's nodes alone can be killed, added to and looked into")
-    return built.cluster
+    return ceph_site.cluster

@@ -1,16 +1,16 @@
 """Switches off a node, and finds out where the mons are."""
 
 from lab import hosts
-from tests.kubernetes.site import OPERATORS, Site
+from tests.kubernetes.site import OPERATOR_SELECTOR, Site
 
-CHECK_SECONDS = 60.0
+STATUS_INTERVAL_SECONDS = 60.0
 """The interval of status updates. Ceph itself needs 20 s to notice that an OSD is down."""
 
 
-def lose_a_node(site: Site) -> str:
+def switch_off_a_node(site: Site) -> str:
     """Switch off a node that has neither the operator nor the toolbox, and return its name."""
     assert site.cluster is not None
-    used = {node_of(site, selector) for selector in (OPERATORS, "app=rook-ceph-tools")}
+    used = {node_of(site, selector) for selector in (OPERATOR_SELECTOR, "app=rook-ceph-tools")}
     free = [node for node in site.cluster.nodes if node not in used]
     # Avoid the node of the first mon, because other tests check that mon's data on the node.
     node = min(free, key=lambda one: one == node_of(site, "mon=a"))
@@ -23,7 +23,7 @@ def node_of(site: Site, selector: str) -> str:
     return str(site.get("pods", "--selector", selector)["items"][0]["spec"]["nodeName"])
 
 
-def mons(site: Site) -> dict[str, str]:
+def node_by_mon(site: Site) -> dict[str, str]:
     """Return the node of each mon that has a Deployment."""
     return {
         deployment["metadata"]["labels"]["mon"]: deployment["spec"]["template"]["spec"][
@@ -33,5 +33,5 @@ def mons(site: Site) -> dict[str, str]:
     }
 
 
-def in_quorum(site: Site) -> set[str]:
+def mons_in_quorum(site: Site) -> set[str]:
     return set(site.ceph("quorum_status")["quorum_names"])

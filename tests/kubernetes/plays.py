@@ -14,13 +14,13 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 
 
-def services(
-    raw: dict[str, Any],
+def run_services_play(
+    ceph_cluster: dict[str, Any],
     folder: Path,
     plane: ControlPlane,
     hosts: Mapping[HostName, Mapping[str, Any]],
 ) -> Outcome:
-    """Run the play for the CephCluster `raw`. `hosts` has the variables of each node."""
+    """Run the play for the CephCluster `ceph_cluster`. `hosts` has the variables of each node."""
     variables = Variables(
         playbook="services.yml",
         targets=(),
@@ -37,7 +37,7 @@ def services(
     request = PlaybookRequest(
         playbook=variables.playbook,
         extra=inventory.extra_variables(variables, []),
-        overlay=inventory.step_inventory(variables, raw, {}),
+        overlay=inventory.step_inventory(variables, ceph_cluster, {}),
         forks=5,
     )
     return runner.run(request)

@@ -6,13 +6,13 @@ import subprocess
 
 from lab.kubernetes import demo
 from lab.proc import LabError
-from tests.kubernetes.site import LONGEST, Site, until
+from tests.kubernetes.site import LONGEST_WAIT_SECONDS, Site, wait_until
 
 CONF = "--conf=/var/lib/rook/rook-ceph/rook-ceph.config"
 ENDPOINTS = "configmap/rook-ceph-mon-endpoints"
 
 
-def call(site: Site, line: str) -> str:
+def run_plugin(site: Site, line: str) -> str:
     """Return the output of `kubectl rook-ceph LINE`, or raise LabError."""
     program = os.environ.get("ROOK_PLUGIN")
     if not program:
@@ -24,7 +24,7 @@ def call(site: Site, line: str) -> str:
         input="",
         capture_output=True,
         text=True,
-        timeout=LONGEST,
+        timeout=LONGEST_WAIT_SECONDS,
         check=False,
     )
     if done.returncode:
@@ -61,7 +61,7 @@ def _imitate(site: Site, words: list[str]) -> str:
 
 def _in_operator(site: Site, *words: str) -> str:
     place = (demo.OPERATOR, "--container=rook-ceph-operator")
-    return site.kubectl("exec", *place, "--", *words, timeout=LONGEST)
+    return site.kubectl("exec", *place, "--", *words, timeout=LONGEST_WAIT_SECONDS)
 
 
 def _patch(site: Site, name: str, **patch: object) -> None:
@@ -117,7 +117,7 @@ def _restore_quorum(site: Site, mon: str) -> None:
     others = [f"rook-ceph-mon-{other}" for other in lost_endpoints]
     site.kubectl("scale", "deployment", "rook-ceph-operator", *others, "--replicas=0")
     _start_maintenance(site, name)
-    until(lambda: len(site.names("pods", selector)) == 1, 60, "the mon has ended")
+    wait_until(lambda: len(site.names("pods", selector)) == 1, 60, "the mon has ended")
     program = (
         f"ceph-mon --id={mon} --fsid={status['monmap']['fsid']} --foreground "
         f"--keyring=/etc/ceph/keyring-store/keyring --public-addr={endpoint.rpartition(':')[0]} "

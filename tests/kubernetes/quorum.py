@@ -12,7 +12,7 @@ Seen = list[tuple[int, int]]
 
 
 @contextmanager
-def watched(site: Site) -> Iterator[Seen]:
+def watching_quorum(site: Site) -> Iterator[Seen]:
     """Poll the mons while the `with` block runs. Without a quorum, the mons do not answer."""
     seen: Seen = []
     ended = threading.Event()

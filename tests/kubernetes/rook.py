@@ -13,7 +13,7 @@ from typing import Any
 
 Object = dict[str, Any]
 
-OURS = "orchestrator.ceph.io/"
+OUR_PREFIX = "orchestrator.ceph.io/"
 SERVER_SIDE = (
     "creationTimestamp",
     "generation",
@@ -49,21 +49,23 @@ def flags(fsid: str, daemon: str) -> list[str]:
     ]
 
 
-def stripped(live: Mapping[str, Any]) -> Object:
+def without_managed_fields(live: Mapping[str, Any]) -> Object:
     """Return a copy without the fields and annotations set by the server or this operator."""
     copied = {key: copy.deepcopy(value) for key, value in live.items() if key != "status"}
     metadata = {k: v for k, v in copied["metadata"].items() if k not in SERVER_SIDE}
     annotations = metadata.get("annotations") or {}
-    metadata["annotations"] = {k: v for k, v in annotations.items() if not k.startswith(OURS)}
+    metadata["annotations"] = {k: v for k, v in annotations.items() if not k.startswith(OUR_PREFIX)}
     return {**copied, "metadata": metadata}
 
 
-def deployment(live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, str]) -> Object:
+def as_rook_deployment(
+    live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, str]
+) -> Object:
     """Return a daemon's Deployment as Rook writes it.
 
     `key_versions` has the resourceVersion of each Secret.
     """
-    rewritten = stripped(live)
+    rewritten = without_managed_fields(live)
     labels = rewritten["metadata"]["labels"]
     kind = labels["app"].removeprefix("rook-ceph-")
     labels |= VERSIONS
@@ -71,7 +73,7 @@ def deployment(live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, st
     template = rewritten["spec"]["template"]
     annotations = template["metadata"].get("annotations") or {}
     template["metadata"]["annotations"] = {
-        key: value for key, value in annotations.items() if not key.startswith(OURS)
+        key: value for key, value in annotations.items() if not key.startswith(OUR_PREFIX)
     }
     pod = template["spec"]
     pod["securityContext"] = {}
@@ -173,15 +175,15 @@ def _probed(pod: Object, kind: str, daemon: str) -> None:
         container[name]["timeoutSeconds"] = 15  # the machine is shared
 
 
-def endpoints(live: Mapping[str, Any]) -> Object:
+def as_rook_endpoints(live: Mapping[str, Any]) -> Object:
     """Return the ConfigMap of mon endpoints without labels and with the mons reversed."""
-    config_map = unlabelled(live)
+    config_map = without_labels(live)
     config_map["data"]["data"] = ",".join(reversed(config_map["data"]["data"].split(",")))
     return config_map
 
 
-def unlabelled(live: Mapping[str, Any]) -> Object:
+def without_labels(live: Mapping[str, Any]) -> Object:
     """Return a copy without labels, because Rook's Secrets and ConfigMaps have no labels."""
-    copied = stripped(live)
+    copied = without_managed_fields(live)
     copied["metadata"].pop("labels", None)
     return copied

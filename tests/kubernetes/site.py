@@ -12,13 +12,13 @@ from lab.kubernetes import demo, kubectl
 from lab.kubernetes.cluster import Cluster
 from tests.waiting import eventually
 
-MANIFESTS = Path(__file__).parent / "manifests"
+MANIFESTS_DIR = Path(__file__).parent / "manifests"
 TOOLBOX = "deployment/rook-ceph-tools"
 PASSES = "ceph_orchestrator_passes_total"
-OPERATORS = "app=rook-ceph-operator"
+OPERATOR_SELECTOR = "app=rook-ceph-operator"
 PAUSE = 2.0
 # A busy machine is several times slower. Only a failing test waits for the whole time.
-BUSY, LONGEST = 3, 900
+BUSY, LONGEST_WAIT_SECONDS = 3, 900
 
 
 @dataclass(frozen=True)
@@ -53,18 +53,18 @@ class Site:
         """Run a command in the operator's pod, with the pod's own account."""
         script = f"printf %s {shlex.quote(stdin)} | orchestrator {shlex.join(words)}; echo $?"
         command = ("exec", "--stdin", demo.OPERATOR, "--", "sh", "-c", "sh 2>&1")
-        output = self.kubectl(*command, stdin=script, timeout=LONGEST)
+        output = self.kubectl(*command, stdin=script, timeout=LONGEST_WAIT_SECONDS)
         assert output.split()[-1] == str(code), output
         return output
 
-    def renew_toolbox(self) -> None:
+    def restart_toolbox(self) -> None:
         """Restart the toolbox, so that it knows the present mons."""
         self.kubectl("rollout", "restart", TOOLBOX)
         self.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
 
-    def healthy(self) -> dict[str, Any]:
+    def wait_until_healthy(self) -> dict[str, Any]:
         """Wait until the cluster is healthy, and return the CephCluster."""
-        return demo.wait_healthy(self.kubeconfig, seconds=LONGEST)
+        return demo.wait_healthy(self.kubeconfig, seconds=LONGEST_WAIT_SECONDS)
 
     def are_pgs_split(self) -> bool:
         """Return whether all pools have their final number of PGs, and all PGs are clean.
@@ -83,14 +83,14 @@ class Site:
         )
         return bool(clean == sum(pool["pg_num"] for pool in pools))
 
-    def assert_sound(self) -> None:
+    def assert_healthy_and_converged(self) -> None:
         """Check that the cluster gets healthy and that `orchestrator plan` exits with 0.
 
         A test file may end by deleting the cluster, if it is the last one in its lab. Then there is
         nothing to check.
         """
         if self.names("cephclusters"):
-            self.healthy()
+            self.wait_until_healthy()
             self.orchestrator("plan")
 
     def patch(self, spec: dict[str, Any]) -> int:
@@ -110,7 +110,7 @@ class Site:
         lines = (line.rpartition(" ") for line in text.splitlines() if not line.startswith("#"))
         return {name: float(value) for name, _space, value in lines if name}
 
-    def passes(self, pod: str = demo.OPERATOR, result: str = "") -> float:
+    def count_passes(self, pod: str = demo.OPERATOR, result: str = "") -> float:
         """Return the number of finished reconcile passes from the operator's metrics.
 
         If `result` is given, count only the passes with that result.
@@ -122,12 +122,12 @@ class Site:
             if name.startswith(f"{PASSES}{{") and label in name
         )
 
-    def log(self, pod: str = demo.OPERATOR) -> list[dict[str, Any]]:
+    def operator_log(self, pod: str = demo.OPERATOR) -> list[dict[str, Any]]:
         """Return all lines of an operator's log."""
         lines = self.kubectl("logs", pod).splitlines()
         return [json.loads(line) for line in lines if line.startswith("{")]
 
-    def works(self) -> list[str]:
+    def jobs_and_their_pods(self) -> list[str]:
         """Return the Jobs of the namespace and their pods, even if they are being deleted.
 
         After a Job is deleted, its pod exists until the node has stopped the pod.
@@ -140,10 +140,10 @@ class Site:
             f"{resource['kind']} {resource['metadata']['name']}" for resource in resources
         )
 
-    def operators(self) -> list[str]:
+    def operator_pods(self) -> list[str]:
         """Return the operator's pods, without those that are being deleted."""
         all_metadata = (
-            pod["metadata"] for pod in self.get("pods", "--selector", OPERATORS)["items"]
+            pod["metadata"] for pod in self.get("pods", "--selector", OPERATOR_SELECTOR)["items"]
         )
         return sorted(
             metadata["name"] for metadata in all_metadata if "deletionTimestamp" not in metadata
@@ -178,9 +178,17 @@ SCRAPE = (
 )
 
 
-def until(what: Callable[[], bool], seconds: float, meaning: str, pause: float = PAUSE) -> None:
-    """Wait until `what` returns true. `meaning` describes that state, for the failure message.
+def wait_until(
+    condition: Callable[[], bool], seconds: float, description: str, pause: float = PAUSE
+) -> None:
+    """Wait until `condition` returns true. `description` describes that state, for the failure
+    message.
 
     `seconds` is the limit for a machine that isn't busy.
     """
-    eventually(what, min(seconds * BUSY, LONGEST), tell=lambda _: meaning, pause=pause)
+    eventually(
+        condition,
+        min(seconds * BUSY, LONGEST_WAIT_SECONDS),
+        describe=lambda _: description,
+        pause=pause,
+    )

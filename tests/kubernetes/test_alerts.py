@@ -1,6 +1,6 @@
 """The probe exporter sees an RGW, an NFS server and MDSs fail, while no operator runs.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
 """
 
 import json
@@ -11,9 +11,9 @@ import pytest
 
 from orchestrator.addons import alerts
 from tests.applications import use
-from tests.integration.apiserver.monitoring import DEFINITION, RULE_DEFINITION
-from tests.kubernetes.site import Site, until
-from tests.kubernetes.test_resources import until_ready
+from tests.integration.apiserver.monitoring import PROMETHEUS_RULE_CRD, SERVICE_MONITOR_CRD
+from tests.kubernetes.site import Site, wait_until
+from tests.kubernetes.test_resources import wait_until_all_ready
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
@@ -30,23 +30,25 @@ FETCH = "import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read().de
 
 
 @pytest.fixture
-def watched(built: Site) -> Iterator[Site]:
+def watched(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster with monitoring, a filesystem, an object store and an NFS server."""
-    definitions = "\n".join(map(json.dumps, (DEFINITION, RULE_DEFINITION)))
-    built.kubectl("apply", "--filename", "-", stdin=definitions)
-    built.kubectl("apply", "--filename", str(use.RESOURCES))
-    until_ready(built)
-    built.kubectl("apply", "--filename", "-", stdin=json.dumps(NFS))
-    built.patch({"monitoring": {"enabled": True}})
-    yield built
-    built.kubectl("scale", "deployment/rook-ceph-operator", "--replicas=1")
-    built.patch({"monitoring": {"enabled": False}})
-    until(lambda: not built.names("deployments", "app=rook-ceph-probe"), 180, "the probe is gone")
-    built.kubectl("delete", "--filename", "-", stdin=definitions)
-    eventually(lambda: len(ready_servers(built)) == len(DAEMONS), 300, pause=3)
-    built.kubectl("delete", "cephnfs", "files", timeout=300)
-    built.kubectl("delete", "--filename", str(use.RESOURCES), timeout=600)
-    built.healthy()
+    definitions = "\n".join(map(json.dumps, (SERVICE_MONITOR_CRD, PROMETHEUS_RULE_CRD)))
+    ceph_site.kubectl("apply", "--filename", "-", stdin=definitions)
+    ceph_site.kubectl("apply", "--filename", str(use.RESOURCES_FILE))
+    wait_until_all_ready(ceph_site)
+    ceph_site.kubectl("apply", "--filename", "-", stdin=json.dumps(NFS))
+    ceph_site.patch({"monitoring": {"enabled": True}})
+    yield ceph_site
+    ceph_site.kubectl("scale", "deployment/rook-ceph-operator", "--replicas=1")
+    ceph_site.patch({"monitoring": {"enabled": False}})
+    wait_until(
+        lambda: not ceph_site.names("deployments", "app=rook-ceph-probe"), 180, "the probe is gone"
+    )
+    ceph_site.kubectl("delete", "--filename", "-", stdin=definitions)
+    eventually(lambda: len(ready_servers(ceph_site)) == len(DAEMONS), 300, pause=3)
+    ceph_site.kubectl("delete", "cephnfs", "files", timeout=300)
+    ceph_site.kubectl("delete", "--filename", str(use.RESOURCES_FILE), timeout=600)
+    ceph_site.wait_until_healthy()
 
 
 def ready_servers(site: Site) -> list[object]:
@@ -79,7 +81,9 @@ def test_probes_need_no_operator(watched: Site) -> None:
     assert "ceph-orchestrator-alerts" in watched.names("prometheusrules.monitoring.coreos.com")
 
     watched.kubectl("scale", "deployment/rook-ceph-operator", "--replicas=0")
-    until(lambda: not watched.names("pods", "app=rook-ceph-operator"), 120, "the operator is gone")
+    wait_until(
+        lambda: not watched.names("pods", "app=rook-ceph-operator"), 120, "the operator is gone"
+    )
     watched.kubectl("scale", "deployments", "--selector", SERVERS, "--replicas=0")
 
     wait_for_probes(good=lambda probes: probes == dict.fromkeys(DAEMONS, "0"))

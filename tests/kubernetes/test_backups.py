@@ -1,8 +1,8 @@
 """A backup from a laptop that has only a kubeconfig.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`orchestrator(site, line, codes)` runs the command line on this machine, checks that its exit code
-is in `codes`, and returns its output.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`run_on_workstation(site, line, codes)` runs the command line on this machine, checks that its exit
+code is in `codes`, and returns its output.
 """
 
 import json
@@ -12,23 +12,23 @@ import pytest
 
 from lab.kubernetes import demo
 from orchestrator.backups import age, contents
-from tests.kubernetes.site import Site, until
-from tests.kubernetes.workstation import orchestrator
+from tests.kubernetes.site import Site, wait_until
+from tests.kubernetes.workstation import run_on_workstation
 
 pytestmark = pytest.mark.kubernetes
 
 
 @pytest.fixture(scope="module")
-def file(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def file(ceph_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return an encrypted backup of the cluster. Its private key is beside it, in `key`."""
     file = tmp_path_factory.mktemp("backup") / "saved.age"
     private, public = age.new_key()
     file.with_name("key").write_bytes(private)
-    orchestrator(built, f"backup -o {file} -r {public}")
+    run_on_workstation(ceph_site, f"backup -o {file} -r {public}")
     return file
 
 
-def test_it_has_the_identity_and_the_status_tells_of_it(built: Site, file: Path):
+def test_it_has_the_identity_and_the_status_tells_of_it(ceph_site: Site, file: Path):
     """The backup has the mons' objects and the admin key, and the status has the backup's time."""
     backup = contents.read(age.decrypt(file, file.with_name("key")))
     items = json.loads(backup.files["kubernetes.json"])["items"]
@@ -36,30 +36,34 @@ def test_it_has_the_identity_and_the_status_tells_of_it(built: Site, file: Path)
     for kind, name, part in (
         ("secret", "rook-ceph-mon", "data"),
         ("configmap", "rook-ceph-mon-endpoints", "data"),
-        ("service", built.names("services", "app=rook-ceph-mon")[0], "spec"),
+        ("service", ceph_site.names("services", "app=rook-ceph-mon")[0], "spec"),
     ):
-        assert objects[name][part] == built.get(kind, name)[part]
-    assert built.get(demo.NAME)["metadata"]["uid"] not in str(items)
-    key = built.toolbox("ceph", "auth", "get-key", "client.admin")
+        assert objects[name][part] == ceph_site.get(kind, name)[part]
+    assert ceph_site.get(demo.NAME)["metadata"]["uid"] not in str(items)
+    key = ceph_site.toolbox("ceph", "auth", "get-key", "client.admin")
     assert key.encode() in backup.files["keyring"]
-    assert key not in built.kubectl("logs", demo.OPERATOR)
-    until(lambda: f"'lastBackup': '{backup.made}'" in str(built.status()), 30, "the status has it")
+    assert key not in ceph_site.kubectl("logs", demo.OPERATOR)
+    wait_until(
+        lambda: f"'lastBackup': '{backup.made}'" in str(ceph_site.status()), 30, "the status has it"
+    )
 
 
 @pytest.mark.long
-def test_verify_names_a_new_object(built: Site, file: Path):
+def test_verify_names_a_new_object(ceph_site: Site, file: Path):
     verify = f"backup verify {file} --identity {file.with_name('key')}"
-    assert "it is up to date" in orchestrator(built, verify)
-    built.kubectl("create", "secret", "generic", "later", "--type=kubernetes.io/rook")
+    assert "it is up to date" in run_on_workstation(ceph_site, verify)
+    ceph_site.kubectl("create", "secret", "generic", "later", "--type=kubernetes.io/rook")
     try:
-        assert "new      Secret later" in orchestrator(built, verify, (10,))
+        assert "new      Secret later" in run_on_workstation(ceph_site, verify, (10,))
     finally:
-        built.kubectl("delete", "secret", "later")
+        ceph_site.kubectl("delete", "secret", "later")
 
 
 @pytest.mark.long
-def test_a_failure_says_why_and_leaves_no_file(built: Site, tmp_path: Path):
+def test_a_failure_says_why_and_leaves_no_file(ceph_site: Site, tmp_path: Path):
     line = f"backup -o {tmp_path}/new -r age1{'q' * 58}"
-    assert "malformed recipient" in orchestrator(built, line, (1,))
-    assert "none runs" in orchestrator(built, f"{line} --operator-namespace default", (3,))
+    assert "malformed recipient" in run_on_workstation(ceph_site, line, (1,))
+    assert "none runs" in run_on_workstation(
+        ceph_site, f"{line} --operator-namespace default", (3,)
+    )
     assert list(tmp_path.iterdir()) == []

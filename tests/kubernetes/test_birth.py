@@ -2,7 +2,7 @@
 
 The tests run in order on one cluster. At the end, the cluster matches the example.
 
-`watched` polls the mons, and collects pairs of the monmap's size and the quorum's size.
+`watching_quorum` polls the mons, and collects pairs of the monmap's size and the quorum's size.
 """
 
 import json
@@ -17,8 +17,8 @@ import yaml
 from lab.kubernetes import demo
 from lab.proc import LabError
 from tests.kubernetes import footprint
-from tests.kubernetes.quorum import watched
-from tests.kubernetes.site import MANIFESTS, TOOLBOX, Site, until
+from tests.kubernetes.quorum import watching_quorum
+from tests.kubernetes.site import MANIFESTS_DIR, TOOLBOX, Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -40,10 +40,10 @@ def begun(site: Site) -> Iterator[Site]:
         "storage": {**EXAMPLE["spec"]["storage"], **SMALL["storage"]},
     }
     site.kubectl("apply", "--filename", "-", stdin=json.dumps({**EXAMPLE, "spec": spec}))
-    until(lambda: exists(site, "deployment/rook-ceph-mon-a"), 240, "the first mon is made")
-    site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+    wait_until(lambda: exists(site, "deployment/rook-ceph-mon-a"), 240, "the first mon is made")
+    site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
     yield site
-    site.renew_toolbox()
+    site.restart_toolbox()
 
 
 def vacate(site: Site) -> None:
@@ -72,16 +72,16 @@ def fsid(site: Site) -> str:
 
 def test_an_operator_that_is_killed_twice_in_a_creation_leaves_nothing_half_made(begun: Site):
     identity = fsid(begun)
-    (pod,) = begun.operators()
+    (pod,) = begun.operator_pods()
     begun.kill_process(pod)
-    until(lambda: exists(begun, "deployment/rook-ceph-mgr-a"), 400, "the OSDs come next")
-    until(lambda: osds(begun) > 0, 400, "Ceph has given a number to an OSD", 0.2)
+    wait_until(lambda: exists(begun, "deployment/rook-ceph-mgr-a"), 400, "the OSDs come next")
+    wait_until(lambda: osds(begun) > 0, 400, "Ceph has given a number to an OSD", 0.2)
     assert begun.names("deployments", "app=rook-ceph-osd") == []
-    (pod,) = begun.operators()
+    (pod,) = begun.operator_pods()
     begun.kill(pod)
-    begun.healthy()
+    begun.wait_until_healthy()
     assert fsid(begun) == identity
-    assert begun.operators() != [pod]
+    assert begun.operator_pods() != [pod]
     assert whole(begun) == {f"osd.{number}": "up in" for number in range(NODES)}
     assert labelled(begun) == uuids(begun)
 
@@ -99,7 +99,7 @@ def labelled(site: Site) -> list[str]:
     if site.cluster is None:
         return sorted(uuids(site))
     os.sync()
-    heads = [head(path) for _, path in footprint.images(site.cluster)]
+    heads = [head(path) for _, path in footprint.disk_image_files(site.cluster)]
     return sorted(label.split(b"\n")[1].decode() for label in heads if label != bytes(HEAD))
 
 
@@ -115,20 +115,22 @@ def uuids(site: Site) -> list[str]:
 
 
 def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(begun: Site):
-    begun.healthy()
+    begun.wait_until_healthy()
     identity, before = fsid(begun), uuids(begun)
-    canceled = begun.passes(result="canceled")
-    with watched(begun) as mon_counts:
+    canceled = begun.count_passes(result="canceled")
+    with watching_quorum(begun) as mon_counts:
         first = begun.patch({"mon": {"count": 3}})
-        until(lambda: exists(begun, "deployment/rook-ceph-mon-b"), 120, "the second mon is made")
+        wait_until(
+            lambda: exists(begun, "deployment/rook-ceph-mon-b"), 120, "the second mon is made"
+        )
         last = begun.patch({"mgr": {"count": 2}, "storage": {"devices": DISKS}})
-        until(
-            lambda: begun.passes(result="canceled") > canceled,
+        wait_until(
+            lambda: begun.count_passes(result="canceled") > canceled,
             AT_ONCE_SECONDS,
             "the run for the older generation was cancelled",
         )
-        status = begun.healthy()["status"]
-    ended = [line for line in begun.log() if line["event"] == "pass ended"]
+        status = begun.wait_until_healthy()["status"]
+    ended = [line for line in begun.operator_log() if line["event"] == "pass ended"]
     results = {
         (line.get("generation", 0), line["result"])
         for line in ended
@@ -149,7 +151,7 @@ def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(beg
 def test_an_interrupted_creation_ends_in_the_whole_example(begun: Site):
     before = made(begun)
     begun.kubectl("apply", "--filename", str(demo.EXAMPLE))
-    begun.healthy()
+    begun.wait_until_healthy()
     assert made(begun) == before
     assert {name.removeprefix("rook-ceph-") for name in before} >= {
         *("mon-a", "mon-b", "mon-c", "mgr-a", "mgr-b"),

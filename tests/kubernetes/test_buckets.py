@@ -1,8 +1,8 @@
 """Bucket claims of a tenant, with the real operator and its own rights.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `claim(name,
-storage_class, ...)` returns an ObjectBucketClaim (OBC). SEVEN has the names of the variables that
-an application gets from a bound claim.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`claim(name, storage_class, ...)` returns an ObjectBucketClaim (OBC). SEVEN has the names of the
+variables that an application gets from a bound claim.
 """
 
 import base64
@@ -23,14 +23,16 @@ from lab.kubernetes.cluster import Cluster
 from lab.proc import LabError
 from tests import guides
 from tests.applications import use
-from tests.applications.buckets import SEVEN, claim, storage_class
+from tests.applications.buckets import CLAIM_VARIABLE_NAMES, claim_manifest, storage_class
 from tests.kubernetes.site import Site
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-STORE, CLASS, PHOTOS, SHARED, GUEST = guides.with_single_copies(guides.manifests("buckets.md"))
-TENANT = ("--namespace", "default")
+STORE, CLASS, PHOTOS, SHARED, GUEST = guides.with_single_copies(
+    guides.manifests_in_page("buckets.md")
+)
+IN_TENANT_NAMESPACE = ("--namespace", "default")
 ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
 THEIRS = {
     "apiVersion": "v1",
@@ -42,20 +44,24 @@ OTHERS = [
     THEIRS,
     storage_class(CLASS, "retaining", reclaimPolicy="Retain"),
     storage_class(CLASS, "foreign", provisioner="other.example/bucket"),
-    claim("archive", "retaining", bucketName="archive", additionalConfig={"maxObjects": "900"}),
-    claim("taken", "bucket", generateBucketName="taken"),
-    claim("greedy", "bucket", bucketName="greedy", additionalConfig={"bucketOwner": "alice"}),
-    claim("foreign", "foreign", bucketName="foreign"),
+    claim_manifest(
+        "archive", "retaining", bucketName="archive", additionalConfig={"maxObjects": "900"}
+    ),
+    claim_manifest("taken", "bucket", generateBucketName="taken"),
+    claim_manifest(
+        "greedy", "bucket", bucketName="greedy", additionalConfig={"bucketOwner": "alice"}
+    ),
+    claim_manifest("foreign", "foreign", bucketName="foreign"),
 ]
 
 
-def apply(site: Site, *documents: dict[str, Any], namespace: str = "default") -> None:
+def apply_in_namespace(site: Site, *documents: dict[str, Any], namespace: str = "default") -> None:
     site.kubectl("apply", "-n", namespace, "--filename=-", stdin=yaml.safe_dump_all(documents))
 
 
 def status(site: Site, name: str) -> dict[str, Any]:
     """Return the status of a claim."""
-    return site.get("obc", name, *TENANT).get("status") or {}
+    return site.get("obc", name, *IN_TENANT_NAMESPACE).get("status") or {}
 
 
 def told(site: Site, *words: str) -> str:
@@ -70,11 +76,11 @@ def wait_bound(site: Site, name: str) -> None:
     )
 
 
-def variables(site: Site, name: str) -> dict[str, str]:
+def claim_variables(site: Site, name: str) -> dict[str, str]:
     """Return the variables in a claim's Secret and ConfigMap."""
-    secret = site.get("secret", name, *TENANT)["data"]
+    secret = site.get("secret", name, *IN_TENANT_NAMESPACE)["data"]
     keys = {key: base64.b64decode(value).decode() for key, value in secret.items()}
-    return {**keys, **site.get("configmap", name, *TENANT)["data"]}
+    return {**keys, **site.get("configmap", name, *IN_TENANT_NAMESPACE)["data"]}
 
 
 def admin(site: Site, *words: str) -> Any:
@@ -82,13 +88,13 @@ def admin(site: Site, *words: str) -> Any:
     return json.loads(site.toolbox("radosgw-admin", *words, *ZONE))
 
 
-def client(site: Site, lab: Cluster, name: str, *words: str) -> str:
+def run_s3_client(site: Site, lab: Cluster, name: str, *words: str) -> str:
     """Run an S3 client with the variables of the claim `name`, and return the object's text.
 
     `words` are the object's key and, optionally, a text to write first. The client runs in the
     network of a node and gets an IP address, because the lab has no DNS for the Service's name.
     """
-    environment = variables(site, name)
+    environment = claim_variables(site, name)
     service, namespace, _ = environment["BUCKET_HOST"].split(".")
     address = site.get("service", service, "--namespace", namespace)["spec"]["clusterIP"]
     pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
@@ -103,36 +109,36 @@ def client(site: Site, lab: Cluster, name: str, *words: str) -> str:
 
 
 @pytest.fixture(scope="module")
-def served(built: Site) -> Iterator[Site]:
+def served(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster with the store and all claims applied, once `photos` is bound."""
     try:
-        apply(built, STORE, namespace="rook-ceph")
-        apply(built, CLASS, SHARED, *OTHERS, PHOTOS, GUEST)
-        wait_bound(built, "photos")
-        yield built
+        apply_in_namespace(ceph_site, STORE, namespace="rook-ceph")
+        apply_in_namespace(ceph_site, CLASS, SHARED, *OTHERS, PHOTOS, GUEST)
+        wait_bound(ceph_site, "photos")
+        yield ceph_site
     finally:
         names = [manifest["metadata"]["name"] for manifest in (CLASS, SHARED, *OTHERS[1:3])]
-        built.kubectl("delete", "storageclass", *names, "--ignore-not-found")
-        built.kubectl("delete", "obc", "--all", *TENANT, timeout=300)
-        built.kubectl("delete", "secret", "taken", *TENANT, "--ignore-not-found")
-        if "archive" in admin(built, "bucket", "list"):
+        ceph_site.kubectl("delete", "storageclass", *names, "--ignore-not-found")
+        ceph_site.kubectl("delete", "obc", "--all", *IN_TENANT_NAMESPACE, timeout=300)
+        ceph_site.kubectl("delete", "secret", "taken", *IN_TENANT_NAMESPACE, "--ignore-not-found")
+        if "archive" in admin(ceph_site, "bucket", "list"):
             purge = ("bucket", "rm", "--bucket=archive", "--purge-objects")
-            built.toolbox("radosgw-admin", *purge, *ZONE)
+            ceph_site.toolbox("radosgw-admin", *purge, *ZONE)
         retained = "ceph-orchestrator/made/RetainedBucket/default/buckets/archive"
-        built.toolbox("ceph", "config-key", "rm", retained)
+        ceph_site.toolbox("ceph", "config-key", "rm", retained)
         with suppress(LabError):  # an edit ends the wait after a refusal
-            built.kubectl("label", "cephobjectstore", "buckets", "empty=now", "--overwrite")
-        built.kubectl("delete", "cephobjectstore", "buckets", "--ignore-not-found", timeout=300)
-    built.healthy()
+            ceph_site.kubectl("label", "cephobjectstore", "buckets", "empty=now", "--overwrite")
+        ceph_site.kubectl("delete", "cephobjectstore", "buckets", "--ignore-not-found", timeout=300)
+    ceph_site.wait_until_healthy()
 
 
 def test_an_application_needs_only_the_secret_and_the_config_map(served, lab):
-    environment = variables(served, "photos")
-    assert set(environment) == SEVEN
+    environment = claim_variables(served, "photos")
+    assert set(environment) == CLAIM_VARIABLE_NAMES
     assert environment["BUCKET_HOST"] == "rook-ceph-rgw-buckets.rook-ceph.svc"
-    assert client(served, lab, "photos", "cat.jpg", "a cat") == "a cat"
+    assert run_s3_client(served, lab, "photos", "cat.jpg", "a cat") == "a cat"
     spec, bucket = (
-        served.get("obc", "photos", *TENANT)["spec"],
+        served.get("obc", "photos", *IN_TENANT_NAMESPACE)["spec"],
         served.get("ob", "obc-default-photos"),
     )
     assert (spec["bucketName"], spec["objectBucketName"]) == (
@@ -140,59 +146,73 @@ def test_an_application_needs_only_the_secret_and_the_config_map(served, lab):
         "obc-default-photos",
     )
     assert (bucket["status"]["phase"], bucket["spec"]["reclaimPolicy"]) == ("Bound", "Delete")
-    assert environment["AWS_SECRET_ACCESS_KEY"] not in json.dumps(served.log())
+    assert environment["AWS_SECRET_ACCESS_KEY"] not in json.dumps(served.operator_log())
 
 
 def test_a_guest_reads_the_bucket_of_its_class(served, lab):
     wait_bound(served, "guest")
-    client(served, lab, "archive", "old", "from the owner")
-    assert client(served, lab, "guest", "old") == "from the owner"
+    run_s3_client(served, lab, "archive", "old", "from the owner")
+    assert run_s3_client(served, lab, "guest", "old") == "from the owner"
 
 
 def test_claims_that_cannot_be_served_say_why_and_change_nothing(served):
-    assert "Secret taken does not belong to this OBC" in told(served, "obc", "taken", *TENANT)
-    assert "bucketOwner: is not allowed" in told(served, "obc", "greedy", *TENANT)
+    assert "Secret taken does not belong to this OBC" in told(
+        served, "obc", "taken", *IN_TENANT_NAMESPACE
+    )
+    assert "bucketOwner: is not allowed" in told(served, "obc", "greedy", *IN_TENANT_NAMESPACE)
     assert status(served, "taken")["phase"] == "Pending"
-    assert list(served.get("secret", "taken", *TENANT)["data"]) == ["password"]
+    assert list(served.get("secret", "taken", *IN_TENANT_NAMESPACE)["data"]) == ["password"]
     assert status(served, "foreign") == {}
     assert len(admin(served, "bucket", "list")) == 2
 
 
 def test_a_claim_for_the_bucket_of_another_learns_only_its_own_failure(served):
-    apply(served, *(claim(name, "bucket", bucketName="archive") for name in ("thief", "robber")))
-    read_messages = partial(told, served, "obc", "thief", *TENANT)
+    apply_in_namespace(
+        served,
+        *(claim_manifest(name, "bucket", bucketName="archive") for name in ("thief", "robber")),
+    )
+    read_messages = partial(told, served, "obc", "thief", *IN_TENANT_NAMESPACE)
     text = eventually(read_messages, good=lambda one: "exists already" in one, pause=1)
     assert text.startswith("bucket claim default/thief: bucket archive exists already")
     assert "robber" not in text
-    served.kubectl("delete", "obc", "thief", "robber", *TENANT)
+    served.kubectl("delete", "obc", "thief", "robber", *IN_TENANT_NAMESPACE)
     assert "archive" in admin(served, "bucket", "list")
 
 
 def test_the_secret_and_the_config_map_are_repaired(served):
-    before = variables(served, "photos")
+    before = claim_variables(served, "photos")
     edit = json.dumps({"data": {"BUCKET_NAME": "archive"}})
-    served.kubectl("patch", "configmap", "photos", *TENANT, "--patch", edit)
-    served.kubectl("delete", "secret", "photos", *TENANT)
+    served.kubectl("patch", "configmap", "photos", *IN_TENANT_NAMESPACE, "--patch", edit)
+    served.kubectl("delete", "secret", "photos", *IN_TENANT_NAMESPACE)
     eventually(
-        lambda: served.kubectl("get", "secret/photos", *TENANT, "--ignore-not-found"), pause=1
+        lambda: served.kubectl("get", "secret/photos", *IN_TENANT_NAMESPACE, "--ignore-not-found"),
+        pause=1,
     )
-    eventually(lambda: variables(served, "photos") == before, pause=1)
+    eventually(lambda: claim_variables(served, "photos") == before, pause=1)
 
 
 def test_a_claim_without_a_record_is_left_alone_as_one_that_rook_has_bound(served):
     """A bound claim without our config-key and marks looks like Rook's, and is not changed."""
     record = "ceph-orchestrator/made/ObjectBucketClaim/default/photos"
     served.toolbox("ceph", "config-key", "rm", record)
-    served.kubectl("annotate", "secret", "photos", *TENANT, "ceph-orchestrator/digest-")
+    served.kubectl(
+        "annotate", "secret", "photos", *IN_TENANT_NAMESPACE, "ceph-orchestrator/digest-"
+    )
     edit = [{"op": "remove", "path": "/spec/additionalState/granted"}]
     served.kubectl("patch", "ob", "obc-default-photos", "--type=json", "--patch", json.dumps(edit))
-    parts = ("secret/photos", "configmap/photos", "ob/obc-default-photos", *TENANT)
+    parts = ("secret/photos", "configmap/photos", "ob/obc-default-photos", *IN_TENANT_NAMESPACE)
     before = served.get(*parts)
     edit = json.dumps({"status": {"conditions": None}})
     served.kubectl(
-        "patch", "obc/photos", *TENANT, "--subresource=status", "--type=merge", "-p", edit
+        "patch",
+        "obc/photos",
+        *IN_TENANT_NAMESPACE,
+        "--subresource=status",
+        "--type=merge",
+        "-p",
+        edit,
     )
-    served.kubectl("label", "obc", "photos", *TENANT, "look=again")
+    served.kubectl("label", "obc", "photos", *IN_TENANT_NAMESPACE, "look=again")
     conditions = eventually(lambda: status(served, "photos").get("conditions"), pause=1)
     assert [condition["status"] for condition in conditions] == ["True"]
     assert served.get(*parts) == before
@@ -204,10 +224,16 @@ def test_claims_hold_their_store_and_need_no_class_to_go(served):
     served.kubectl("delete", "cephobjectstore", "buckets", "--wait=false")
     eventually(lambda: "default/photos" in told(served, "cephobjectstore", "buckets"), pause=1)
     served.kubectl("delete", "storageclass", "bucket", "archive", "retaining")
-    served.kubectl("delete", "obc", "--all", *TENANT, timeout=300)
+    served.kubectl("delete", "obc", "--all", *IN_TENANT_NAMESPACE, timeout=300)
     assert admin(served, "bucket", "list") == ["archive"]
     assert [user.rsplit("-", 5)[0] for user in admin(served, "user", "list") if "obc-" in user] == [
         "obc-default-archive"
     ]
-    left = ("get", "secret,configmap,ob", "--selector=bucket-provisioner", *TENANT, "--output=name")
+    left = (
+        "get",
+        "secret,configmap,ob",
+        "--selector=bucket-provisioner",
+        *IN_TENANT_NAMESPACE,
+        "--output=name",
+    )
     eventually(lambda: not served.kubectl(*left), pause=1)

@@ -47,12 +47,12 @@ def dashboard_page(site: Site) -> str:
 
 @pytest.mark.parametrize("name", ["local-claims", "portable-claims"])
 def test_it_gets_healthy_and_serves_its_dashboard(site: Site, nodes: Cluster, name: str) -> None:
-    example = rook_examples.clusters()[name]
+    example = rook_examples.clusters_by_shape()[name]
     storage_class = example["spec"]["mon"]["volumeClaimTemplate"]["spec"]["storageClassName"]
-    manifest = rook_examples.for_lab(example, demo.EXAMPLE)
+    manifest = rook_examples.completed_for_lab(example, demo.EXAMPLE)
 
     with cluster_on_volumes(site, nodes, manifest, storage_class):
-        site.healthy()
+        site.wait_until_healthy()
 
         assert [claim["status"]["phase"] for claim in site.get("pvc")["items"]] == ["Bound"] * 6
         osds = eventually(

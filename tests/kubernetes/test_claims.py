@@ -2,9 +2,9 @@
 
 The tests follow each other. They replace the example's cluster, and make it again in the end.
 
-A "claim" is a PVC, and a "set" is an entry of `storageClassDeviceSets`. `pods` returns the uids of
-pods by name, so an equal result means that no pod was replaced. "AsDescribed" in the status means
-that the cluster matches its manifest.
+A "claim" is a PVC, and a "set" is an entry of `storageClassDeviceSets`. `pod_uids` returns the uids
+of pods by name, so an equal result means that no pod was replaced. "AsDescribed" in the status
+means that the cluster matches its manifest.
 """
 
 import json
@@ -18,18 +18,18 @@ from lab.kubernetes import demo, volumes
 from lab.kubernetes.cluster import Cluster
 from tests import guides, rook_examples
 from tests.e2e.volumes import size_in_label
-from tests.kubernetes.deletion import pods
+from tests.kubernetes.deletion import pod_uids
 from tests.kubernetes.on_volumes import (
     cluster_on_volumes,
     destroy_cluster,
-    until_protected,
+    wait_for_finalizers,
     without_cluster,
 )
-from tests.kubernetes.site import MANIFESTS, Site, until
+from tests.kubernetes.site import MANIFESTS_DIR, Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-GUIDE, _ = guides.manifests("osds-on-pvcs.md")
+GUIDE, _ = guides.manifests_in_page("osds-on-pvcs.md")
 (SET,) = GUIDE["spec"]["storage"]["storageClassDeviceSets"]
 OSDS = "app=rook-ceph-osd"
 
@@ -37,7 +37,7 @@ OSDS = "app=rook-ceph-osd"
 @pytest.fixture(scope="module")
 def nodes(site: Site) -> Iterator[Cluster]:
     """The guide's cluster, with a mistake that the first test corrects."""
-    manifest = rook_examples.for_lab(GUIDE, demo.EXAMPLE)
+    manifest = rook_examples.completed_for_lab(GUIDE, demo.EXAMPLE)
     manifest["spec"]["mon"] = {**manifest["spec"]["mon"], **mon_class("nosuch")}
     with without_cluster(site) as made, cluster_on_volumes(site, made, manifest):
         yield made
@@ -49,13 +49,13 @@ def mon_class(name: str) -> dict[str, Any]:
 
 
 def until_status(site: Site, text: str) -> None:
-    until(lambda: text in str(site.status()), 120, f"the status says: {text}")
+    wait_until(lambda: text in str(site.status()), 120, f"the status says: {text}")
 
 
 def until_warned(site: Site, code: str, text: str) -> None:
     """Wait for a Warning Event with the reason `code` that contains the text."""
     chosen = f"--field-selector=type=Warning,reason={code}"
-    until(lambda: text in str(site.get("events", chosen)), 90, f"an Event {code} says: {text}")
+    wait_until(lambda: text in str(site.get("events", chosen)), 90, f"an Event {code} says: {text}")
 
 
 def template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any]:
@@ -92,9 +92,9 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
     until_status(site, "from the storage class nosuch")
     site.patch({"mon": mon_class(volumes.CLASS)})
 
-    site.healthy()
-    site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
-    site.renew_toolbox()
+    site.wait_until_healthy()
+    site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
+    site.restart_toolbox()
 
     assert site.names("pvc", "app=rook-ceph-mon") == [f"rook-ceph-mon-{mon}" for mon in "abc"]
     assert {claim["status"]["phase"] for claim in site.get("pvc")["items"]} == {"Bound"}
@@ -108,7 +108,7 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
     pod = site.get("deployment/rook-ceph-osd-0")["spec"]["template"]["spec"]
     assert "--osd-delete-sleep=2" in pod["containers"][0]["args"]
     assert site.names("jobs") == []
-    until_protected(site, "pvc")
+    wait_for_finalizers(site, "pvc")
 
 
 @pytest.mark.usefixtures("nodes")
@@ -176,7 +176,7 @@ def test_an_osd_whose_claim_is_gone_is_saved_as_the_guide_says(site: Site) -> No
 def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
     site: Site, nodes: Cluster
 ) -> None:
-    before, node = pods(site), nodes.nodes[1]
+    before, node = pod_uids(site), nodes.nodes[1]
     for name in ("one", "two", "three"):
         volumes.add_block(nodes.lab, site.kubeconfig, node, name, "fast")
     file = volumes.add_block(nodes.lab, site.kubeconfig, node, "used", "used")
@@ -189,8 +189,10 @@ def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
     site.patch({"cephConfig": {"osd": mkfs_options}})
     set_sets(site, SET, fast_set(), used)
 
-    until(lambda: site.ceph("osd", "stat")["num_up_osds"] == 4, 300, "the new OSD is up")
-    until(lambda: "the data volume holds swap" in str(site.status()), 120, "the status says why")
+    wait_until(lambda: site.ceph("osd", "stat")["num_up_osds"] == 4, 300, "the new OSD is up")
+    wait_until(
+        lambda: "the data volume holds swap" in str(site.status()), 120, "the status says why"
+    )
     with file.open("rb") as content:
         assert content.read(1 << 20) == head
     osd_metadata = site.ceph("osd", "metadata", "3")
@@ -201,11 +203,11 @@ def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
     assert site.ceph("osd", "crush", "class", "ls-osd", "nvme") == [3]
     assert "nodeSelector" not in site.get("deployment/rook-ceph-osd-3")["spec"]["template"]["spec"]
     assert site.ceph("osd", "stat")["num_osds"] == 4
-    assert before.items() <= pods(site).items()
+    assert before.items() <= pod_uids(site).items()
 
 
 def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: Cluster) -> None:
-    before, others = site.names("pvc"), pods(site, "ceph.rook.io/DeviceSet=set1")
+    before, others = site.names("pvc"), pod_uids(site, "ceph.rook.io/DeviceSet=set1")
     selector, size = "ceph.rook.io/DeviceSetPVCId=fast-data-0", {"storage": "20Gi"}
 
     set_sets(site, {**SET, "count": 1}, fast_set("20Gi"))
@@ -213,7 +215,7 @@ def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: C
     def is_requested() -> bool:
         return bool(claims(site, selector)[0]["spec"]["resources"]["requests"] == size)
 
-    until(is_requested, 120, "the claim asks for more")
+    wait_until(is_requested, 120, "the claim asks for more")
     (claim,) = claims(site, selector)
     volumes.grow(nodes.lab, claim["spec"]["volumeName"], size["storage"])
     grown = ("--subresource=status", "--patch", json.dumps({"status": {"capacity": size}}))
@@ -225,12 +227,12 @@ def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: C
         crush_items = {item["id"]: item for item in site.ceph("osd", "tree")["nodes"]}
         return float(crush_items[3]["crush_weight"] * 1024)
 
-    until(lambda: gibibytes() > 25, 300, "the weight counts 20 GiB of data and 10 of database")
-    site.healthy()
+    wait_until(lambda: gibibytes() > 25, 300, "the weight counts 20 GiB of data and 10 of database")
+    site.wait_until_healthy()
     with volumes.image(nodes.lab, claim["spec"]["volumeName"]).open("rb") as volume:
         assert size_in_label(volume.read(4096)) > 19 << 30
     assert site.names("pvc") == before
-    assert pods(site, "ceph.rook.io/DeviceSet=set1") == others
+    assert pod_uids(site, "ceph.rook.io/DeviceSet=set1") == others
 
 
 @pytest.mark.usefixtures("nodes")
@@ -244,7 +246,7 @@ def test_a_lost_deployment_is_made_again_from_its_claim(site: Site) -> None:
 
     site.kubectl("delete", "deployment", "rook-ceph-osd-0")
 
-    until(lambda: boot() > before, 180, "osd.0 is up again")
+    wait_until(lambda: boot() > before, 180, "osd.0 is up again")
     assert site.ceph("osd", "find", "0")["crush_location"] == place
 
 
@@ -263,5 +265,5 @@ def test_a_confirmed_deletion_takes_only_claims_with_data_of_the_cluster(site: S
 
     destroy_cluster(site)
 
-    until(lambda: site.names("pvc") == refused, 90, "the other claims are gone")
+    wait_until(lambda: site.names("pvc") == refused, 90, "the other claims are gone")
     assert len(refused) == 1

@@ -1,6 +1,6 @@
 """A whole cluster on real nodes: built, used, left alone, repaired and grown.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
 """
 
 from typing import Any
@@ -9,7 +9,7 @@ import pytest
 
 from lab.kubernetes import cluster
 from lab.kubernetes.cluster import Cluster
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.site import Site, wait_until
 
 pytestmark = pytest.mark.kubernetes
 
@@ -37,44 +37,47 @@ def in_quorum(site: Site) -> list[str]:
     return sorted(site.ceph("quorum_status")["quorum_names"])
 
 
-def test_the_manifest_becomes_a_healthy_cluster(built: Site):
-    status = built.healthy()["status"]
+def test_the_manifest_becomes_a_healthy_cluster(ceph_site: Site):
+    status = ceph_site.wait_until_healthy()["status"]
     assert (status["state"], status["phase"]) == ("Created", "Ready")
     assert status["ceph"]["health"] == "HEALTH_OK"
     assert status["version"]["version"] == "20.2.4-0"
-    assert built.ceph("status")["fsid"] == status["ceph"]["fsid"]
+    assert ceph_site.ceph("status")["fsid"] == status["ceph"]["fsid"]
 
 
-def test_daemons_are_deployments_with_rooks_names(built: Site):
-    assert built.names("deployments", "app=rook-ceph-mon") == [
+def test_daemons_are_deployments_with_rooks_names(ceph_site: Site):
+    assert ceph_site.names("deployments", "app=rook-ceph-mon") == [
         "rook-ceph-mon-a",
         "rook-ceph-mon-b",
         "rook-ceph-mon-c",
     ]
-    assert built.names("deployments", "app=rook-ceph-mgr") == ["rook-ceph-mgr-a", "rook-ceph-mgr-b"]
-    assert built.names("deployments", "app=rook-ceph-osd") == [
+    assert ceph_site.names("deployments", "app=rook-ceph-mgr") == [
+        "rook-ceph-mgr-a",
+        "rook-ceph-mgr-b",
+    ]
+    assert ceph_site.names("deployments", "app=rook-ceph-osd") == [
         f"rook-ceph-osd-{number}" for number in range(OSDS)
     ]
-    mons = built.get("pods", "--selector", "app=rook-ceph-mon")["items"]
+    mons = ceph_site.get("pods", "--selector", "app=rook-ceph-mon")["items"]
     assert len({pod["spec"]["nodeName"] for pod in mons}) == MONS
 
 
-def test_ceph_agrees(built: Site):
-    assert in_quorum(built) == ["a", "b", "c"]
-    osds = built.ceph("osd", "stat")
+def test_ceph_agrees(ceph_site: Site):
+    assert in_quorum(ceph_site) == ["a", "b", "c"]
+    osds = ceph_site.ceph("osd", "stat")
     assert (osds["num_osds"], osds["num_up_osds"], osds["num_in_osds"]) == (OSDS, OSDS, OSDS)
-    assert built.ceph("mgr", "stat")["available"] is True
+    assert ceph_site.ceph("mgr", "stat")["available"] is True
 
 
-def test_the_service_of_the_mgrs_leads_to_the_active_one(built: Site):
-    active = built.ceph("mgr", "stat")["active_name"]
-    (pod,) = built.get("pods", "--selector", "app=rook-ceph-mgr,mgr_role=active")["items"]
+def test_the_service_of_the_mgrs_leads_to_the_active_one(ceph_site: Site):
+    active = ceph_site.ceph("mgr", "stat")["active_name"]
+    (pod,) = ceph_site.get("pods", "--selector", "app=rook-ceph-mgr,mgr_role=active")["items"]
     assert pod["metadata"]["labels"]["mgr"] == active
 
 
-def test_nothing_privileged_stays_behind_after_the_disks_are_prepared(built: Site):
-    assert built.get("jobs", "--selector", "app=rook-ceph-osd-prepare")["items"] == []
-    until(lambda: prepare_pods(built) == [], 90, "the pods of the Jobs are gone with them")
+def test_nothing_privileged_stays_behind_after_the_disks_are_prepared(ceph_site: Site):
+    assert ceph_site.get("jobs", "--selector", "app=rook-ceph-osd-prepare")["items"] == []
+    wait_until(lambda: prepare_pods(ceph_site) == [], 90, "the pods of the Jobs are gone with them")
 
 
 def prepare_pods(site: Site) -> list[Any]:
@@ -82,21 +85,24 @@ def prepare_pods(site: Site) -> list[Any]:
     return pods
 
 
-def test_the_operator_has_the_program_for_rules_with_steps_of_their_own(built: Site):
+def test_the_operator_has_the_program_for_rules_with_steps_of_their_own(ceph_site: Site):
     """The operator's image has crushtool, which is needed for CRUSH rules with custom steps."""
-    output = built.kubectl("exec", "deployment/rook-ceph-operator", "--", "crushtool", "--help")
+    output = ceph_site.kubectl("exec", "deployment/rook-ceph-operator", "--", "crushtool", "--help")
     assert "--compile" in output
 
 
-def test_a_client_needs_only_rooks_secrets_to_write_and_read(built: Site):
-    built.toolbox("ceph", "osd", "pool", "create", "bench", "8")
-    built.toolbox("ceph", "osd", "pool", "application", "enable", "bench", "rados")
+def test_a_client_needs_only_rooks_secrets_to_write_and_read(ceph_site: Site):
+    ceph_site.toolbox("ceph", "osd", "pool", "create", "bench", "8")
+    ceph_site.toolbox("ceph", "osd", "pool", "application", "enable", "bench", "rados")
     small = ("-b", "4096", "--max-objects", "100", "--no-cleanup")
-    output = built.toolbox("rados", "bench", "--pool", "bench", "5", "write", *small)
+    output = ceph_site.toolbox("rados", "bench", "--pool", "bench", "5", "write", *small)
     assert figure(output, "Total writes made") > 0
-    assert figure(built.toolbox("rados", "bench", "--pool", "bench", "5", "seq"), "Total reads") > 0
+    assert (
+        figure(ceph_site.toolbox("rados", "bench", "--pool", "bench", "5", "seq"), "Total reads")
+        > 0
+    )
     destroy = ("ceph", "osd", "pool", "rm", "bench", "bench", "--yes-i-really-really-mean-it")
-    built.toolbox(*destroy)
+    ceph_site.toolbox(*destroy)
 
 
 def figure(said: str, name: str) -> float:
@@ -105,30 +111,30 @@ def figure(said: str, name: str) -> float:
     return float(line.rpartition(":")[2])
 
 
-def test_a_restarted_operator_finds_the_cluster_and_changes_nothing(built: Site):
-    before, daemons = running(built), pods(built)
-    secret = built.get("secret/rook-ceph-mon")["data"]
-    (old,) = built.names("pods", "app=rook-ceph-operator")
-    built.kubectl("delete", "pod", old)
-    built.kubectl(
+def test_a_restarted_operator_finds_the_cluster_and_changes_nothing(ceph_site: Site):
+    before, daemons = running(ceph_site), pods(ceph_site)
+    secret = ceph_site.get("secret/rook-ceph-mon")["data"]
+    (old,) = ceph_site.names("pods", "app=rook-ceph-operator")
+    ceph_site.kubectl("delete", "pod", old)
+    ceph_site.kubectl(
         "rollout", "status", "deployment/rook-ceph-operator", "--timeout=360s", timeout=400
     )
-    until(lambda: built.passes() > 0, 120, "the operator ended a pass")
-    assert running(built) == before
-    assert pods(built) == daemons
-    assert built.get("jobs")["items"] == []
-    assert built.get("secret/rook-ceph-mon")["data"] == secret
-    built.healthy()
+    wait_until(lambda: ceph_site.count_passes() > 0, 120, "the operator ended a pass")
+    assert running(ceph_site) == before
+    assert pods(ceph_site) == daemons
+    assert ceph_site.get("jobs")["items"] == []
+    assert ceph_site.get("secret/rook-ceph-mon")["data"] == secret
+    ceph_site.wait_until_healthy()
 
 
-def test_a_mon_deployment_that_was_deleted_comes_back(built: Site):
-    uid = built.get("deployment/rook-ceph-mon-b")["metadata"]["uid"]
-    address = built.get("service/rook-ceph-mon-b")["spec"]["clusterIP"]
-    built.kubectl("delete", "deployment", "rook-ceph-mon-b")
-    until(lambda: back(built, uid), 180, "the Deployment is there again")
-    until(lambda: in_quorum(built) == ["a", "b", "c"], 180, "all mons are in quorum")
-    assert built.get("service/rook-ceph-mon-b")["spec"]["clusterIP"] == address
-    built.healthy()
+def test_a_mon_deployment_that_was_deleted_comes_back(ceph_site: Site):
+    uid = ceph_site.get("deployment/rook-ceph-mon-b")["metadata"]["uid"]
+    address = ceph_site.get("service/rook-ceph-mon-b")["spec"]["clusterIP"]
+    ceph_site.kubectl("delete", "deployment", "rook-ceph-mon-b")
+    wait_until(lambda: back(ceph_site, uid), 180, "the Deployment is there again")
+    wait_until(lambda: in_quorum(ceph_site) == ["a", "b", "c"], 180, "all mons are in quorum")
+    assert ceph_site.get("service/rook-ceph-mon-b")["spec"]["clusterIP"] == address
+    ceph_site.wait_until_healthy()
 
 
 def back(site: Site, gone: str) -> bool:
@@ -138,17 +144,19 @@ def back(site: Site, gone: str) -> bool:
 
 
 @pytest.mark.long  # test_birth.py and test_hotplug.py add disks too
-def test_a_disk_that_is_added_becomes_an_osd(built: Site, lab: Cluster):
+def test_a_disk_that_is_added_becomes_an_osd(ceph_site: Site, lab: Cluster):
     link = cluster.add_disk(lab, "node-1", None)
-    spec = built.get("cephcluster/rook-ceph")["spec"]
+    spec = ceph_site.get("cephcluster/rook-ceph")["spec"]
     names = [*spec["storage"]["devices"], {"name": link}]
     patch = f'{{"spec": {{"storage": {{"devices": {devices(names)}}}}}}}'
-    before = pods(built)
-    built.kubectl("patch", "cephcluster", "rook-ceph", "--type", "merge", "--patch", patch)
-    until(lambda: built.ceph("osd", "stat")["num_up_osds"] == OSDS + 1, 600, "the OSD is up")
-    assert built.names("deployments", "app=rook-ceph-osd")[-1] == f"rook-ceph-osd-{OSDS}"
-    assert {name: uid for name, uid in pods(built).items() if name in before} == before
-    built.healthy()
+    before = pods(ceph_site)
+    ceph_site.kubectl("patch", "cephcluster", "rook-ceph", "--type", "merge", "--patch", patch)
+    wait_until(
+        lambda: ceph_site.ceph("osd", "stat")["num_up_osds"] == OSDS + 1, 600, "the OSD is up"
+    )
+    assert ceph_site.names("deployments", "app=rook-ceph-osd")[-1] == f"rook-ceph-osd-{OSDS}"
+    assert {name: uid for name, uid in pods(ceph_site).items() if name in before} == before
+    ceph_site.wait_until_healthy()
 
 
 def devices(names: list[dict[str, Any]]) -> str:

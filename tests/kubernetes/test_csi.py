@@ -19,8 +19,8 @@ from lab.settings import Options
 from orchestrator.status.condition_times import VOLUMES_SERVED, find_condition
 from tests import guides
 from tests.contract.paths import ROOT
-from tests.kubernetes.deletion import apply, manifest
-from tests.kubernetes.site import MANIFESTS, Site, until
+from tests.kubernetes.deletion import cluster_manifest, kubectl_apply
+from tests.kubernetes.site import MANIFESTS_DIR, Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -55,12 +55,12 @@ def own():
     try:
         MADE.lab.remember(Options(disks=1))
         site = Site(demo.prepare(MADE, nodes=1), MADE)
-        apply(site, manifest(small_spec()))
+        kubectl_apply(site, cluster_manifest(small_spec()))
         pods.load(MADE.lab, MADE.nodes[:1], *IMAGES)
         if guest_node.NAME not in hosts.states(MADE.lab):
             guest_node.add(MADE, volumes.CLASS, 0, *ON_NODES)
         site.kubectl("wait", "--for=condition=Ready", demo.NAME, "--timeout=600s", timeout=660)
-        site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+        site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
         yield site
     finally:
         if not os.environ.get("LAB_KEEP"):
@@ -105,7 +105,7 @@ def test_the_drivers_come_with_one_command_and_the_condition_follows(own):
     def reason():
         return find_condition(own.status(), VOLUMES_SERVED).get("reason")
 
-    until(lambda: reason() == "NoDrivers", 10, "the condition says that there are no drivers")
+    wait_until(lambda: reason() == "NoDrivers", 10, "the condition says that there are no drivers")
     install = run(own, "kustomize", str(ROOT / "examples/install"))
     install = install.replace('LOOP_DEVICES: "false"', 'LOOP_DEVICES: "true"')
     run(
@@ -115,11 +115,11 @@ def test_the_drivers_come_with_one_command_and_the_condition_follows(own):
         "--force-conflicts",
         documents=list(yaml.safe_load_all(install)),
     )
-    until(lambda: reason() == "DriversNotReady", 60, "the operator has asked for drivers")
+    wait_until(lambda: reason() == "DriversNotReady", 60, "the operator has asked for drivers")
     for driver in own.names("drivers"):  # the kernel of the other node has neither RBD nor CephFS
         patch = json.dumps({"spec": {"nodePlugin": ON_GUEST}})
         own.kubectl("patch", "driver", driver, "--type=merge", "--patch", patch)
-    until(lambda: reason() == "DriversReady", 120, "the drivers run")
+    wait_until(lambda: reason() == "DriversReady", 120, "the drivers run")
 
 
 @pytest.mark.parametrize(("name", "filesystem"), [("block", "ext4"), ("files", "ceph")])
@@ -130,7 +130,9 @@ def test_a_volume_is_mounted_written_and_grown(own, name, filesystem):
     larger = {"spec": {"resources": {"requests": {"storage": "2Gi"}}}}
     run(own, "patch", "pvc", name, "--patch", json.dumps(larger))
     size = "df --block-size=1M --output=size /data"
-    until(lambda: int(shell(own, name, size).split()[-1]) > 1900, 100, "the pod sees the new size")
+    wait_until(
+        lambda: int(shell(own, name, size).split()[-1]) > 1900, 100, "the pod sees the new size"
+    )
 
 
 def test_a_snapshot_gives_a_volume_with_the_file(own):
@@ -154,4 +156,4 @@ def test_deleted_claims_leave_nothing_in_ceph(own):
 
     assert len(left()) == 4
     run(own, "delete", "pods,volumesnapshots,pvc", "--all")
-    until(lambda: not left(), 60, "the images and the subvolume are gone")
+    wait_until(lambda: not left(), 60, "the images and the subvolume are gone")

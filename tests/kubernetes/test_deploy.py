@@ -37,7 +37,9 @@ MANIFESTS = [
     pytest.param(cluster, id=f"{path.parent.name}-{path.stem}")
     for path in EXAMPLES
     for cluster in cephclusters(path)
-] + [pytest.param(cluster, id=shape) for shape, cluster in rook_examples.clusters().items()]
+] + [
+    pytest.param(cluster, id=shape) for shape, cluster in rook_examples.clusters_by_shape().items()
+]
 
 
 @pytest.fixture(scope="module")

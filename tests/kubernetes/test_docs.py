@@ -12,8 +12,8 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long, pytest.mark.timeout(900)
 PAGE = ROOT / "docs" / "first-cluster-kubernetes.md"
 
 
-def test_a_first_cluster_is_looked_at_broken_and_changed_as_the_page_says(built: Site) -> None:
+def test_a_first_cluster_is_looked_at_broken_and_changed_as_the_page_says(ceph_site: Site) -> None:
     found = [block for block in blocks(PAGE) if block.run == "nodes"]
     assert len(found) >= 5
-    shown.run(found, ROOT, KUBECONFIG=str(built.kubeconfig))
-    built.healthy()
+    shown.run_documented_commands(found, ROOT, KUBECONFIG=str(ceph_site.kubeconfig))
+    ceph_site.wait_until_healthy()

@@ -23,13 +23,13 @@ from lab.kubernetes.cluster import Cluster
 from lab.settings import Options
 from tests import guides
 from tests.contract.paths import ROOT
-from tests.kubernetes.deletion import apply, manifest, pods
-from tests.kubernetes.on_volumes import destroy_cluster, until_protected
-from tests.kubernetes.site import MANIFESTS, Site, until
+from tests.kubernetes.deletion import cluster_manifest, kubectl_apply, pod_uids
+from tests.kubernetes.on_volumes import destroy_cluster, wait_for_finalizers
+from tests.kubernetes.site import MANIFESTS_DIR, Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-_, GUIDE = guides.manifests("osds-on-pvcs.md")
+_, GUIDE = guides.manifests_in_page("osds-on-pvcs.md")
 (SET,) = GUIDE["spec"]["storage"]["storageClassDeviceSets"]
 OSDS, KEY = "app=rook-ceph-osd", "rook-ceph-osd-encryption-key-{}"
 TEXT = "a text that no volume may show"
@@ -67,7 +67,9 @@ def kmip(own: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_st
 
 def add_secret(site: Site, name: str, content: dict[str, str]) -> None:
     metadata = {"name": name}
-    apply(site, {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": content})
+    kubectl_apply(
+        site, {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": content}
+    )
 
 
 def device_set(name: str, *roles: str, size: str = "10Gi") -> dict[str, Any]:
@@ -99,7 +101,7 @@ def apply_cluster(site: Site, sets: list[dict[str, Any]], kms: dict[str, Any]) -
         "storage": {"storageClassDeviceSets": sets},
         "security": {"kms": kms} if kms else {},
     }
-    apply(site, manifest({**GUIDE["spec"], **small}))
+    kubectl_apply(site, cluster_manifest({**GUIDE["spec"], **small}))
 
 
 def in_vault(server: key_stores.Vault, **more: str) -> dict[str, Any]:
@@ -151,7 +153,7 @@ def boots(site: Site) -> list[int]:
 
 
 def until_up(site: Site, count: int) -> None:
-    until(lambda: sum(map(bool, boots(site))) == count, 300, f"{count} OSDs are up", pause=10)
+    wait_until(lambda: sum(map(bool, boots(site))) == count, 300, f"{count} OSDs are up", pause=10)
 
 
 def stored_text(site: Site) -> str:
@@ -161,9 +163,11 @@ def stored_text(site: Site) -> str:
 
 def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own: Site) -> None:
     apply_cluster(own, SETS[:1], {})
-    until(lambda: bool(own.names("deployments", OSDS)), 300, "the OSD has a Deployment", pause=5)
-    own.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
-    own.renew_toolbox()
+    wait_until(
+        lambda: bool(own.names("deployments", OSDS)), 300, "the OSD has a Deployment", pause=5
+    )
+    own.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
+    own.restart_toolbox()
     until_up(own, 1)
     own.toolbox("ceph", "osd", "pool", "create", "data", "1", "--autoscale-mode=off")
     own.toolbox("sh", "-ec", f"printf '{TEXT}' | rados -p data put text -", timeout=600)
@@ -174,8 +178,8 @@ def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own: Site)
     assert [opens(file, key) for file in files(own, "in-secret")] == [True, True, True]
     assert [shows(file, TEXT) for file in files(own, "in-secret")] == [False, False, False]
     assert "ownerReferences" not in own.get("secret", key_name(own, "in-secret"))["metadata"]
-    until_protected(own, "pvc")
-    until_protected(own, "secrets", "--selector=pvc_name")
+    wait_for_finalizers(own, "pvc")
+    wait_for_finalizers(own, "secrets", "--selector=pvc_name")
 
 
 def shows(file: Path, text: str) -> bool:
@@ -185,7 +189,7 @@ def shows(file: Path, text: str) -> bool:
 
 
 def test_a_new_osd_has_its_key_on_a_kmip_server(own: Site, kmip: key_stores.Kmip) -> None:
-    before = pods(own, OSDS)
+    before = pod_uids(own, OSDS)
     details = {"KMS_PROVIDER": "kmip", "KMIP_ENDPOINT": kmip.endpoint}
 
     apply_cluster(
@@ -195,15 +199,15 @@ def test_a_new_osd_has_its_key_on_a_kmip_server(own: Site, kmip: key_stores.Kmip
     until_up(own, 2)
     assert in_secret(own, "in-kmip").isdecimal()  # PyKMIP counts its keys
     assert not opens(files(own, "in-kmip")[0], in_secret(own, "in-kmip"))
-    assert before.items() <= pods(own, OSDS).items()
+    assert before.items() <= pod_uids(own, OSDS).items()
 
 
 def test_nothing_is_written_until_vault_has_the_key(own: Site, vault: key_stores.Vault) -> None:
-    before = pods(own, OSDS)
+    before = pod_uids(own, OSDS)
 
     apply_cluster(own, SETS, in_vault(vault, VAULT_BACKEND_PATH="not-allowed"))
 
-    until(lambda: "403 Forbidden" in str(own.status()), 300, "the status says why", pause=5)
+    wait_until(lambda: "403 Forbidden" in str(own.status()), 300, "the status says why", pause=5)
     (file,) = files(own, "in-vault")
     assert file.stat().st_blocks == 0
 
@@ -212,7 +216,7 @@ def test_nothing_is_written_until_vault_has_the_key(own: Site, vault: key_stores
     until_up(own, 3)
     assert opens(file, key_in_vault(own, vault))
     assert key_name(own, "in-vault") not in own.names("secrets")
-    assert before.items() <= pods(own, OSDS).items()
+    assert before.items() <= pod_uids(own, OSDS).items()
 
 
 def test_an_osd_logs_in_to_vault_with_its_account(own: Site, vault: key_stores.Vault) -> None:
@@ -233,7 +237,7 @@ def test_an_osd_logs_in_to_vault_with_its_account(own: Site, vault: key_stores.V
     login = {"VAULT_AUTH_METHOD": "kubernetes", "VAULT_AUTH_KUBERNETES_ROLE": "ceph"}
     own.patch({"security": {"kms": {"connectionDetails": login, "tokenSecretName": None}}})
 
-    until(lambda: boots(own)[2] > before[2], 300, "osd.2 has restarted", pause=10)
+    wait_until(lambda: boots(own)[2] > before[2], 300, "osd.2 has restarted", pause=10)
     assert boots(own)[:2] == before[:2]
 
 
@@ -242,10 +246,10 @@ def test_all_keys_are_rotated_while_the_osds_run(own: Site, vault: key_stores.Va
     def keys() -> list[str]:
         return [in_secret(own, "in-secret"), in_secret(own, "in-kmip"), key_in_vault(own, vault)]
 
-    old, before = keys(), pods(own, OSDS)
+    old, before = keys(), pod_uids(own, OSDS)
     own.patch({"security": {"keyRotation": {"enabled": True, "schedule": "0 0 29 2 *"}}})
     names = [f"rook-ceph-osd-key-rotation-{osd}" for osd in range(3)]
-    until(lambda: own.names("cronjobs") == names, 120, "each OSD has its CronJob")
+    wait_until(lambda: own.names("cronjobs") == names, 120, "each OSD has its CronJob")
 
     for name in names:
         own.kubectl("create", "job", name, f"--from=cronjob/{name}")
@@ -258,7 +262,7 @@ def test_all_keys_are_rotated_while_the_osds_run(own: Site, vault: key_stores.Va
         assert all(
             opens(file, new[place]) and not opens(file, old[place]) for file in files(own, name)
         )
-    assert pods(own, OSDS) == before
+    assert pod_uids(own, OSDS) == before
     started = own.names("pods", "app!=rook-discover")  # the guest lacks the image of that one
     logs = [own.kubectl("logs", pod, "--all-containers") for pod in started]
     visible_text = json.dumps([logs, own.get("pods,jobs,deployments,events,cephclusters,pvc")])
@@ -273,7 +277,7 @@ def test_all_osds_come_back_after_a_power_cut_and_one_on_a_larger_volume(own: Si
     os.truncate(files(own, "in-secret")[0], 12 << 30)
     guest_node.start(MADE)
 
-    until(lambda: min(boots(own)) > max(before), 300, "all OSDs have started again", pause=10)
+    wait_until(lambda: min(boots(own)) > max(before), 300, "all OSDs have started again", pause=10)
     assert int(own.ceph("osd", "metadata", "0")["bluestore_bdev_size"]) > 11 << 30
     assert stored_text(own) == TEXT
 
@@ -285,7 +289,7 @@ def test_a_confirmed_deletion_closes_the_volumes_and_deletes_the_secrets(own: Si
 
     destroy_cluster(own)
 
-    until(lambda: own.names("pvc,cronjobs") == [], 90, "claims and CronJobs are gone")
+    wait_until(lambda: own.names("pvc,cronjobs") == [], 90, "claims and CronJobs are gone")
     assert own.names("secrets", "pvc_name") == []
     assert open_mappings(own) == []
 

@@ -1,8 +1,8 @@
 """The operator reacts to a newly attached disk, without any change to the manifest.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The lab names
-its disks by letters. A "look" is a scan of a node's disks by a Job. `filesystem` writes an ext2
-superblock to a disk's file.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The lab
+names its disks by letters. A "look" is a scan of a node's disks by a Job. `write_ext2_superblock`
+writes an ext2 superblock to a disk's file.
 """
 
 import json
@@ -13,9 +13,9 @@ import pytest
 from lab import disks, hosts
 from lab.kubernetes import cluster, demo
 from lab.kubernetes.cluster import Cluster
-from tests.e2e.contents import filesystem
+from tests.e2e.contents import write_ext2_superblock
 from tests.kubernetes import footprint
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.site import Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -26,12 +26,12 @@ NOTED = "configmap/ceph-orchestrator-devices-{}"
 
 
 @pytest.fixture(scope="module")
-def awaited(built: Site, lab: Cluster) -> int:
+def awaited(ceph_site: Site, lab: Cluster) -> int:
     """Add two disks that do not exist yet to the CephCluster, and return its generation."""
-    spec = built.get(demo.NAME)["spec"]
+    spec = ceph_site.get(demo.NAME)["spec"]
     more = [{"name": BY_ID.format(letter)} for letter in next_letters(lab)]
-    generation = built.patch({"storage": {"devices": [*spec["storage"]["devices"], *more]}})
-    built.healthy()
+    generation = ceph_site.patch({"storage": {"devices": [*spec["storage"]["devices"], *more]}})
+    ceph_site.wait_until_healthy()
     return generation
 
 
@@ -52,32 +52,34 @@ def up(site: Site) -> int:
     return int(site.ceph("osd", "stat")["num_up_osds"])
 
 
-def test_a_pod_without_privileges_reports_the_disks_of_each_node(built: Site, lab: Cluster):
+def test_a_pod_without_privileges_reports_the_disks_of_each_node(ceph_site: Site, lab: Cluster):
     for node in lab.nodes:
-        listed = told(built, node)
+        listed = told(ceph_site, node)
         links = {link for device in listed for link in device["devLinks"].split()}
         assert {BY_ID.format(letter) for letter in disks.letters(lab.lab, node)} <= links
         assert {device["type"] for device in listed} == {"loop"}
-    pods = built.get("pods", "--selector", "app=rook-discover")["items"]
+    pods = ceph_site.get("pods", "--selector", "app=rook-discover")["items"]
     assert len(pods) == len(lab.nodes)
     contexts = [pod["spec"]["containers"][0]["securityContext"] for pod in pods]
     assert {context.get("privileged", False) for context in contexts} == {False}
 
 
-def test_a_disk_that_is_plugged_in_becomes_an_osd(built: Site, lab: Cluster, awaited: int):
-    before, reports = up(built), noted(built, lab)
-    pods = daemons(built)
+def test_a_disk_that_is_plugged_in_becomes_an_osd(ceph_site: Site, lab: Cluster, awaited: int):
+    before, reports = up(ceph_site), noted(ceph_site, lab)
+    pods = daemons(ceph_site)
     link = cluster.add_disk(lab, NODE, None)
-    until(lambda: up(built) == before + 1, 240, f"the OSD on {link} is up")
-    built.healthy()
-    now = built.get(demo.NAME)
+    wait_until(lambda: up(ceph_site) == before + 1, 240, f"the OSD on {link} is up")
+    ceph_site.wait_until_healthy()
+    now = ceph_site.get(demo.NAME)
     assert (now["metadata"]["generation"], now["status"]["observedGeneration"]) == (
         awaited,
         awaited,
     )
-    assert pods.items() <= daemons(built).items()
-    until(lambda: built.works() == [], 60, "the Jobs and their pods are gone")
-    changed = {node for node, report in noted(built, lab).items() if reports[node] != report}
+    assert pods.items() <= daemons(ceph_site).items()
+    wait_until(
+        lambda: ceph_site.jobs_and_their_pods() == [], 60, "the Jobs and their pods are gone"
+    )
+    changed = {node for node, report in noted(ceph_site, lab).items() if reports[node] != report}
     assert changed == {NODE}
 
 
@@ -92,16 +94,18 @@ def daemons(site: Site) -> dict[str, str]:
     return {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in items}
 
 
-def test_a_disk_that_is_now_in_use_causes_no_new_look(built: Site, lab: Cluster, awaited: int):
+def test_a_disk_that_is_now_in_use_causes_no_new_look(ceph_site: Site, lab: Cluster, awaited: int):
     del awaited
     letter = disks.letters(lab.lab, NODE)[-1]
-    until(lambda: not empty(built, letter), 60, "the discovery tells that the disk is in use")
-    before, passes = scans(built), built.passes()
-    built.kubectl("label", "node", NODE, "orchestrator-test=look", "--overwrite")
-    until(lambda: built.passes() > passes, 60, "another pass was made")
+    wait_until(
+        lambda: not empty(ceph_site, letter), 60, "the discovery tells that the disk is in use"
+    )
+    before, passes = scans(ceph_site), ceph_site.count_passes()
+    ceph_site.kubectl("label", "node", NODE, "orchestrator-test=look", "--overwrite")
+    wait_until(lambda: ceph_site.count_passes() > passes, 60, "another pass was made")
     assert before
-    assert scans(built) <= before
-    built.kubectl("label", "node", NODE, "orchestrator-test-")
+    assert scans(ceph_site) <= before
+    ceph_site.kubectl("label", "node", NODE, "orchestrator-test-")
 
 
 def scans(site: Site) -> set[str]:
@@ -121,17 +125,19 @@ def empty(site: Site, letter: str) -> bool:
 
 
 def test_a_disk_that_holds_something_is_looked_at_and_left_as_it_is(
-    built: Site, lab: Cluster, awaited: int
+    ceph_site: Site, lab: Cluster, awaited: int
 ):
     del awaited
-    before, reports = up(built), noted(built, lab)
+    before, reports = up(ceph_site), noted(ceph_site, lab)
     letter = disks.add(lab.lab, NODE, "6G")
     image = disks.image(lab.lab, NODE, letter)
-    filesystem(image)
-    digest = footprint.all_disks(lab)[f"{NODE}-{letter}"]
+    write_ext2_superblock(image)
+    digest = footprint.disk_digests(lab)[f"{NODE}-{letter}"]
     hosts.rescan_disks(lab.lab, NODE)
-    until(lambda: noted(built, lab)[NODE] != reports[NODE], 120, "the node was looked at")
-    until(lambda: built.works() == [], 60, "the Jobs and their pods are gone")
-    assert up(built) == before
-    assert footprint.all_disks(lab)[f"{NODE}-{letter}"] == digest
-    built.healthy()
+    wait_until(lambda: noted(ceph_site, lab)[NODE] != reports[NODE], 120, "the node was looked at")
+    wait_until(
+        lambda: ceph_site.jobs_and_their_pods() == [], 60, "the Jobs and their pods are gone"
+    )
+    assert up(ceph_site) == before
+    assert footprint.disk_digests(lab)[f"{NODE}-{letter}"] == digest
+    ceph_site.wait_until_healthy()

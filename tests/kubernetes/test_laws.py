@@ -7,20 +7,20 @@ explains the laws. `Trial.hold` creates the row's object if necessary, and runs 
 import pytest
 
 from tests.kubernetes.test_sites import CLEANUP
-from tests.laws.kubernetes import Kubernetes
-from tests.laws.trial import Trial, parameters
+from tests.laws.kubernetes import KubernetesPlatform
+from tests.laws.trial import Trial, law_parameters
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 
 @pytest.fixture(scope="module")
-def trial(built, lab):
-    trial = Trial(Kubernetes(built, lab))
+def trial(ceph_site, lab):
+    trial = Trial(KubernetesPlatform(ceph_site, lab))
     yield trial
     trial.clear()
-    built.toolbox("sh", "-c", CLEANUP)  # .rgw.root has one copy here, which Ceph warns of
+    ceph_site.toolbox("sh", "-c", CLEANUP)  # .rgw.root has one copy here, which Ceph warns of
 
 
-@pytest.mark.parametrize(("row", "step"), parameters("kubernetes"))
+@pytest.mark.parametrize(("row", "step"), law_parameters("kubernetes"))
 def test_law(trial, row, step):
     trial.hold(row, step)

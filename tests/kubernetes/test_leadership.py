@@ -1,6 +1,6 @@
 """If nothing has to be done, the operator changes nothing. The same holds for its successor.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
 """
 
 import time
@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from lab.kubernetes import demo
-from tests.kubernetes.site import OPERATORS, Site, until
+from tests.kubernetes.site import OPERATOR_SELECTOR, Site, wait_until
 
 pytestmark = pytest.mark.kubernetes
 
@@ -58,20 +58,20 @@ def checked(site: Site) -> datetime:
 
 def one_more_pass(site: Site, number: int) -> None:
     """Trigger a reconcile pass and wait until it ends. The benchmark measures its duration."""
-    passes = site.passes()
+    passes = site.count_passes()
     site.kubectl("annotate", "--overwrite", demo.NAME, f"tests/look={number}")
-    until(lambda: site.passes() > passes, 60, "a pass was made")
+    wait_until(lambda: site.count_passes() > passes, 60, "a pass was made")
 
 
-def test_a_pass_that_finds_nothing_to_do_starts_and_writes_nothing(built: Site):
-    built.healthy()
-    one_more_pass(built, 0)
-    until(lambda: is_still(built), 120, "Kubernetes has ended what came before")
-    before, jobs = written(built), started(built)
+def test_a_pass_that_finds_nothing_to_do_starts_and_writes_nothing(ceph_site: Site):
+    ceph_site.wait_until_healthy()
+    one_more_pass(ceph_site, 0)
+    wait_until(lambda: is_still(ceph_site), 120, "Kubernetes has ended what came before")
+    before, jobs = written(ceph_site), started(ceph_site)
     for number in range(1, 1 + PASSES):
-        one_more_pass(built, number)
-    assert started(built) == jobs
-    assert changed(before, written(built)) == []
+        one_more_pass(ceph_site, number)
+    assert started(ceph_site) == jobs
+    assert changed(before, written(ceph_site)) == []
 
 
 def is_still(site: Site) -> bool:
@@ -84,7 +84,7 @@ def is_still(site: Site) -> bool:
         return False
     before = written(site)
     time.sleep(STILL_SECONDS)
-    return site.works() == [] and changed(before, written(site)) == []
+    return site.jobs_and_their_pods() == [] and changed(before, written(site)) == []
 
 
 def is_ready(pod: dict[str, Any]) -> bool:
@@ -105,22 +105,32 @@ def started(site: Site) -> set[str]:
 
 
 @pytest.mark.long
-def test_when_the_leader_is_killed_the_other_replica_takes_over_and_changes_nothing(built: Site):
-    built.kubectl("scale", demo.OPERATOR, "--replicas=2")
-    built.kubectl("rollout", "status", demo.OPERATOR, "--timeout=360s", timeout=400)
-    leader = holder(built)
-    assert leader in built.operators()
-    (other,) = (name for name in built.operators() if name != leader)
-    assert built.passes(other) == 0
-    until(lambda: is_still(built), 120, "Kubernetes has ended what came before")
-    before, fsid = written(built), built.status()["ceph"]["fsid"]
-    built.kill(leader)
+def test_when_the_leader_is_killed_the_other_replica_takes_over_and_changes_nothing(
+    ceph_site: Site,
+):
+    ceph_site.kubectl("scale", demo.OPERATOR, "--replicas=2")
+    ceph_site.kubectl("rollout", "status", demo.OPERATOR, "--timeout=360s", timeout=400)
+    leader = holder(ceph_site)
+    assert leader in ceph_site.operator_pods()
+    (other,) = (name for name in ceph_site.operator_pods() if name != leader)
+    assert ceph_site.count_passes(other) == 0
+    wait_until(lambda: is_still(ceph_site), 120, "Kubernetes has ended what came before")
+    before, fsid = written(ceph_site), ceph_site.status()["ceph"]["fsid"]
+    ceph_site.kill(leader)
     killed = datetime.now(UTC)
-    until(lambda: holder(built) == other, 2 * LEASE_SECONDS, "the other replica has the Lease")
-    until(lambda: checked(built) > killed, 20, "the new leader looks at Ceph at once")
-    until(lambda: built.passes(other) > 0, 60, "the new leader has made a pass")
-    until(lambda: built.passes(other) == built.passes(other, "converged"), 20, "all have converged")
-    assert changed(before, written(built)) == []
-    assert built.healthy()["status"]["ceph"]["fsid"] == fsid
-    built.kubectl("scale", demo.OPERATOR, "--replicas=1")
-    until(lambda: len(built.names("pods", OPERATORS)) == 1, 90, "one replica is left")
+    wait_until(
+        lambda: holder(ceph_site) == other, 2 * LEASE_SECONDS, "the other replica has the Lease"
+    )
+    wait_until(lambda: checked(ceph_site) > killed, 20, "the new leader looks at Ceph at once")
+    wait_until(lambda: ceph_site.count_passes(other) > 0, 60, "the new leader has made a pass")
+    wait_until(
+        lambda: ceph_site.count_passes(other) == ceph_site.count_passes(other, "converged"),
+        20,
+        "all have converged",
+    )
+    assert changed(before, written(ceph_site)) == []
+    assert ceph_site.wait_until_healthy()["status"]["ceph"]["fsid"] == fsid
+    ceph_site.kubectl("scale", demo.OPERATOR, "--replicas=1")
+    wait_until(
+        lambda: len(ceph_site.names("pods", OPERATOR_SELECTOR)) == 1, 90, "one replica is left"
+    )

@@ -1,6 +1,6 @@
 """Objects that were deleted or edited by hand are restored, unless they have a certain label.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The "map of
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The "map of
 mons" is the ConfigMap ENDPOINTS, and "the label" is SKIP.
 """
 
@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from lab.kubernetes import demo
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.site import Site, wait_until
 
 pytestmark = pytest.mark.kubernetes
 
@@ -51,27 +51,29 @@ def quiet(site: Site) -> None:
 
     def still() -> bool:
         """Return whether the number of finished passes was the same in the last four polls."""
-        pass_counts.append(site.passes())
+        pass_counts.append(site.count_passes())
         return len(set(pass_counts[-4:])) == 1
 
-    until(still, SECONDS, "the operator is quiet")
+    wait_until(still, SECONDS, "the operator is quiet")
 
 
 @pytest.fixture(scope="module", autouse=True)
-def budgeted(built: Site) -> Iterator[None]:
+def budgeted(ceph_site: Site) -> Iterator[None]:
     """Enable the disruption budgets of the cluster, and wait until they exist."""
-    patch(built, CLUSTER, spec={"disruptionManagement": {"managePodBudgets": True}})
-    until(lambda: set(BUDGETS) <= set(built.names("poddisruptionbudgets")), SECONDS, "budgets")
-    built.healthy()
-    quiet(built)
+    patch(ceph_site, CLUSTER, spec={"disruptionManagement": {"managePodBudgets": True}})
+    wait_until(
+        lambda: set(BUDGETS) <= set(ceph_site.names("poddisruptionbudgets")), SECONDS, "budgets"
+    )
+    ceph_site.wait_until_healthy()
+    quiet(ceph_site)
     yield
-    patch(built, CLUSTER, spec={"disruptionManagement": {"managePodBudgets": None}})
-    built.healthy()
+    patch(ceph_site, CLUSTER, spec={"disruptionManagement": {"managePodBudgets": None}})
+    ceph_site.wait_until_healthy()
 
 
-def test_deleted_objects_come_back_and_no_daemon_restarts(built: Site) -> None:
-    before = pods(built)
-    mon = built.names("services", "app=rook-ceph-mon")[-1]
+def test_deleted_objects_come_back_and_no_daemon_restarts(ceph_site: Site) -> None:
+    before = pods(ceph_site)
+    mon = ceph_site.names("services", "app=rook-ceph-mon")[-1]
     names = [
         f"services/{mon}",
         "services/rook-ceph-mgr",
@@ -81,76 +83,78 @@ def test_deleted_objects_come_back_and_no_daemon_restarts(built: Site) -> None:
         "secrets/rook-ceph-config",
         "endpointslices/rook-ceph-active-mons-ipv4",
     ]
-    address = built.get(f"service/{mon}")["spec"]["clusterIP"]
-    config = built.get(CONFIG)["data"]
+    address = ceph_site.get(f"service/{mon}")["spec"]["clusterIP"]
+    config = ceph_site.get(CONFIG)["data"]
     for name in names:
-        built.kubectl("delete", name)
+        ceph_site.kubectl("delete", name)
     for name in names:
-        until(lambda name=name: there(built, name), SECONDS, f"{name} is back")  # type: ignore[misc]
-    assert built.get(f"service/{mon}")["spec"]["clusterIP"] == address
-    assert built.get(CONFIG)["data"] == config
-    assert built.get(OVERRIDE)["data"] == {"config": ""}
-    assert pods(built) == before
-    built.healthy()
+        wait_until(lambda name=name: there(ceph_site, name), SECONDS, f"{name} is back")  # type: ignore[misc]
+    assert ceph_site.get(f"service/{mon}")["spec"]["clusterIP"] == address
+    assert ceph_site.get(CONFIG)["data"] == config
+    assert ceph_site.get(OVERRIDE)["data"] == {"config": ""}
+    assert pods(ceph_site) == before
+    ceph_site.wait_until_healthy()
 
 
-def test_edited_objects_are_restored(built: Site) -> None:
-    before = pods(built)
-    mon = built.names("services", "app=rook-ceph-mon")[0]
+def test_edited_objects_are_restored(ceph_site: Site) -> None:
+    before = pods(ceph_site)
+    mon = ceph_site.names("services", "app=rook-ceph-mon")[0]
     original_specs = {
-        name: built.get(name)["spec"]
+        name: ceph_site.get(name)["spec"]
         for name in (f"service/{mon}", "service/rook-ceph-mgr", "pdb/rook-ceph-osd")
     }
-    hosts = built.get(CONFIG)["data"]["mon_host"]
+    hosts = ceph_site.get(CONFIG)["data"]["mon_host"]
     wrong = {"app": "nobody"}
-    patch(built, f"service/{mon}", spec={"selector": wrong})
-    patch(built, "service/rook-ceph-mgr", spec={"selector": wrong})
-    patch(built, "pdb/rook-ceph-osd", spec={"maxUnavailable": 3})
-    patch(built, CONFIG, stringData={"mon_host": "[v2:127.0.0.1:1]"})
+    patch(ceph_site, f"service/{mon}", spec={"selector": wrong})
+    patch(ceph_site, "service/rook-ceph-mgr", spec={"selector": wrong})
+    patch(ceph_site, "pdb/rook-ceph-osd", spec={"maxUnavailable": 3})
+    patch(ceph_site, CONFIG, stringData={"mon_host": "[v2:127.0.0.1:1]"})
     for name, spec in original_specs.items():
-        until(lambda n=name, s=spec: built.get(n)["spec"] == s, SECONDS, name)  # type: ignore[misc]
-    until(lambda: built.get(CONFIG)["data"]["mon_host"] == hosts, SECONDS, CONFIG)
-    assert pods(built) == before
-    built.healthy()
+        wait_until(lambda n=name, s=spec: ceph_site.get(n)["spec"] == s, SECONDS, name)  # type: ignore[misc]
+    wait_until(lambda: ceph_site.get(CONFIG)["data"]["mon_host"] == hosts, SECONDS, CONFIG)
+    assert pods(ceph_site) == before
+    ceph_site.wait_until_healthy()
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("kept", [1, 0], ids=["one mon", "no mon"])
-def test_a_stale_map_of_mons_is_mended(built: Site, kept: int) -> None:
-    before, data = pods(built), built.get(ENDPOINTS)["data"]
+def test_a_stale_map_of_mons_is_mended(ceph_site: Site, kept: int) -> None:
+    before, data = pods(ceph_site), ceph_site.get(ENDPOINTS)["data"]
     stale = {"data": ",".join(data["data"].split(",")[:kept]), "outOfQuorum": "b"}
-    patch(built, ENDPOINTS, data=stale)
-    until(lambda: built.get(ENDPOINTS)["data"] == data, SECONDS, "the map is as it was")
-    assert pods(built) == before
-    built.healthy()
+    patch(ceph_site, ENDPOINTS, data=stale)
+    wait_until(lambda: ceph_site.get(ENDPOINTS)["data"] == data, SECONDS, "the map is as it was")
+    assert pods(ceph_site) == before
+    ceph_site.wait_until_healthy()
 
 
 @pytest.mark.long
-def test_a_lost_map_of_mons_is_made_again(built: Site) -> None:
-    before, data = pods(built), built.get(ENDPOINTS)["data"]
-    patch(built, ENDPOINTS, metadata={"finalizers": None})
-    built.kubectl("delete", *ENDPOINTS.split("/"))
-    until(lambda: there(built, "configmaps/rook-ceph-mon-endpoints"), SECONDS, "the map is back")
-    until(lambda: built.get(ENDPOINTS)["data"] == data, SECONDS, "the map is as it was")
-    assert pods(built) == before
-    built.healthy()
+def test_a_lost_map_of_mons_is_made_again(ceph_site: Site) -> None:
+    before, data = pods(ceph_site), ceph_site.get(ENDPOINTS)["data"]
+    patch(ceph_site, ENDPOINTS, metadata={"finalizers": None})
+    ceph_site.kubectl("delete", *ENDPOINTS.split("/"))
+    wait_until(
+        lambda: there(ceph_site, "configmaps/rook-ceph-mon-endpoints"), SECONDS, "the map is back"
+    )
+    wait_until(lambda: ceph_site.get(ENDPOINTS)["data"] == data, SECONDS, "the map is as it was")
+    assert pods(ceph_site) == before
+    ceph_site.wait_until_healthy()
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("kind", ["mgr", "osd"])
-def test_a_deployment_that_was_deleted_or_edited_runs_again(built: Site, kind: str) -> None:
-    name = built.names("deployments", f"app=rook-ceph-{kind}")[-1]
-    original = built.get(f"deployment/{name}")
-    others = {pod: uid for pod, uid in pods(built).items() if not pod.startswith(name)}
-    built.kubectl("delete", "deployment", name)
-    until(lambda: there(built, f"deployments/{name}"), SECONDS, f"{name} is back")
-    built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
-    assert built.get(f"deployment/{name}")["spec"] == original["spec"]
-    patch(built, f"deployment/{name}", spec={"replicas": 0})
-    until(lambda: built.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
-    built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
-    built.healthy()
-    assert {pod: uid for pod, uid in pods(built).items() if not pod.startswith(name)} == others
+def test_a_deployment_that_was_deleted_or_edited_runs_again(ceph_site: Site, kind: str) -> None:
+    name = ceph_site.names("deployments", f"app=rook-ceph-{kind}")[-1]
+    original = ceph_site.get(f"deployment/{name}")
+    others = {pod: uid for pod, uid in pods(ceph_site).items() if not pod.startswith(name)}
+    ceph_site.kubectl("delete", "deployment", name)
+    wait_until(lambda: there(ceph_site, f"deployments/{name}"), SECONDS, f"{name} is back")
+    ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
+    assert ceph_site.get(f"deployment/{name}")["spec"] == original["spec"]
+    patch(ceph_site, f"deployment/{name}", spec={"replicas": 0})
+    wait_until(lambda: ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
+    ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
+    ceph_site.wait_until_healthy()
+    assert {pod: uid for pod, uid in pods(ceph_site).items() if not pod.startswith(name)} == others
 
 
 NEW_KEY = """
@@ -161,15 +165,15 @@ ceph auth import -i "$file"; rm "$file"
 
 
 @pytest.mark.long  # tests/e2e/test_osd_updates.py shows it on hosts
-def test_an_osd_whose_key_was_changed_in_ceph_starts_anew_with_it(built: Site) -> None:
-    before = pods(built)
-    booted = up_from(built)
-    built.toolbox("sh", "-c", NEW_KEY)
-    patch(built, CLUSTER, metadata={"annotations": {"a-look": "please"}})
-    until(lambda: up_from(built) > booted, SECONDS, "osd.0 has started again and is up")
-    built.healthy()
-    quiet(built)
-    after = pods(built)
+def test_an_osd_whose_key_was_changed_in_ceph_starts_anew_with_it(ceph_site: Site) -> None:
+    before = pods(ceph_site)
+    booted = up_from(ceph_site)
+    ceph_site.toolbox("sh", "-c", NEW_KEY)
+    patch(ceph_site, CLUSTER, metadata={"annotations": {"a-look": "please"}})
+    wait_until(lambda: up_from(ceph_site) > booted, SECONDS, "osd.0 has started again and is up")
+    ceph_site.wait_until_healthy()
+    quiet(ceph_site)
+    after = pods(ceph_site)
     assert {pod for pod in before if after.get(pod) != before[pod]} == {
         pod for pod in before if pod.startswith("rook-ceph-osd-0-")
     }
@@ -182,27 +186,27 @@ def up_from(site: Site) -> int:
 
 
 @pytest.mark.long  # the cluster with the label is tested below
-def test_a_deployment_with_the_label_is_left_as_it_is(built: Site) -> None:
-    name = built.names("deployments", "app=rook-ceph-mgr")[-1]
-    patch(built, f"deployment/{name}", metadata={"labels": {SKIP: ""}})
-    patch(built, f"deployment/{name}", spec={"replicas": 0})
-    quiet(built)
-    assert built.get(f"deployment/{name}")["spec"]["replicas"] == 0
-    patch(built, f"deployment/{name}", metadata={"labels": {SKIP: None}})
-    until(lambda: built.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
-    built.healthy()
+def test_a_deployment_with_the_label_is_left_as_it_is(ceph_site: Site) -> None:
+    name = ceph_site.names("deployments", "app=rook-ceph-mgr")[-1]
+    patch(ceph_site, f"deployment/{name}", metadata={"labels": {SKIP: ""}})
+    patch(ceph_site, f"deployment/{name}", spec={"replicas": 0})
+    quiet(ceph_site)
+    assert ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 0
+    patch(ceph_site, f"deployment/{name}", metadata={"labels": {SKIP: None}})
+    wait_until(lambda: ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
+    ceph_site.wait_until_healthy()
 
 
 @pytest.mark.long
-def test_a_cluster_with_the_label_is_left_as_it_is(built: Site) -> None:
-    patch(built, CLUSTER, metadata={"labels": {SKIP: ""}})
-    until(lambda: told(built, "ReconcileSkipped"), SECONDS, "the event says so")
-    built.kubectl("delete", "service", "rook-ceph-mgr")
-    quiet(built)
-    assert not there(built, "services/rook-ceph-mgr")
-    patch(built, CLUSTER, metadata={"labels": {SKIP: None}})
-    until(lambda: there(built, "services/rook-ceph-mgr"), SECONDS, "the Service is back")
-    built.healthy()
+def test_a_cluster_with_the_label_is_left_as_it_is(ceph_site: Site) -> None:
+    patch(ceph_site, CLUSTER, metadata={"labels": {SKIP: ""}})
+    wait_until(lambda: told(ceph_site, "ReconcileSkipped"), SECONDS, "the event says so")
+    ceph_site.kubectl("delete", "service", "rook-ceph-mgr")
+    quiet(ceph_site)
+    assert not there(ceph_site, "services/rook-ceph-mgr")
+    patch(ceph_site, CLUSTER, metadata={"labels": {SKIP: None}})
+    wait_until(lambda: there(ceph_site, "services/rook-ceph-mgr"), SECONDS, "the Service is back")
+    ceph_site.wait_until_healthy()
 
 
 def told(site: Site, reason: str) -> bool:
@@ -211,25 +215,27 @@ def told(site: Site, reason: str) -> bool:
 
 
 @pytest.mark.long
-def test_two_clusters_in_a_namespace_harm_neither(built: Site) -> None:
-    before = pods(built)
-    spec = built.get(CLUSTER)["spec"]
-    identity = built.get("secret/rook-ceph-mon")["data"]
+def test_two_clusters_in_a_namespace_harm_neither(ceph_site: Site) -> None:
+    before = pods(ceph_site)
+    spec = ceph_site.get(CLUSTER)["spec"]
+    identity = ceph_site.get("secret/rook-ceph-mon")["data"]
     second = {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephCluster",
         "metadata": {"name": "another", "namespace": demo.NAMESPACE},
         "spec": {**spec, "cleanupPolicy": {"confirmation": "yes-really-destroy-data"}},
     }
-    built.kubectl("apply", "--filename", "-", stdin=json.dumps(second))
+    ceph_site.kubectl("apply", "--filename", "-", stdin=json.dumps(second))
     for name, other in (("rook-ceph", "another"), ("another", "rook-ceph")):
-        until(lambda n=name, o=other: complains(built, n, o), SECONDS, name)  # type: ignore[misc]
-    built.kubectl("delete", "cephcluster", "another", "--timeout=180s", timeout=200)
-    until(lambda: not complains(built, "rook-ceph", "another"), SECONDS, "the first one goes on")
-    built.healthy()
-    assert pods(built) == before
-    assert built.get("secret/rook-ceph-mon")["data"] == identity
-    assert built.get("jobs")["items"] == []
+        wait_until(lambda n=name, o=other: complains(ceph_site, n, o), SECONDS, name)  # type: ignore[misc]
+    ceph_site.kubectl("delete", "cephcluster", "another", "--timeout=180s", timeout=200)
+    wait_until(
+        lambda: not complains(ceph_site, "rook-ceph", "another"), SECONDS, "the first one goes on"
+    )
+    ceph_site.wait_until_healthy()
+    assert pods(ceph_site) == before
+    assert ceph_site.get("secret/rook-ceph-mon")["data"] == identity
+    assert ceph_site.get("jobs")["items"] == []
 
 
 def complains(site: Site, name: str, other: str) -> bool:
@@ -238,5 +244,7 @@ def complains(site: Site, name: str, other: str) -> bool:
     return f"the namespace has other CephClusters too: {other}" in message
 
 
-def test_a_command_in_the_operators_pod_needs_no_option(built: Site) -> None:
-    assert "rook-ceph/rook-ceph: upgrades are not paused" in built.orchestrator("upgrade", "resume")
+def test_a_command_in_the_operators_pod_needs_no_option(ceph_site: Site) -> None:
+    assert "rook-ceph/rook-ceph: upgrades are not paused" in ceph_site.orchestrator(
+        "upgrade", "resume"
+    )

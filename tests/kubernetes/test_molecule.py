@@ -3,7 +3,7 @@
 import pytest
 
 from tests.contract.paths import ROOT
-from tests.e2e.test_molecule import molecule, seen_through
+from tests.e2e.test_molecule import assert_steps_succeeded, run_molecule
 
 pytestmark = [
     pytest.mark.kubernetes,
@@ -13,5 +13,5 @@ pytestmark = [
 
 
 def test_the_playbooks_and_verify_of_hosts_serve_nodes_as_they_are() -> None:
-    seen_through("kubernetes", molecule("test", "--scenario-name", "kubernetes"))
+    assert_steps_succeeded("kubernetes", run_molecule("test", "--scenario-name", "kubernetes"))
     assert not (ROOT / ".lab-molecule-kubernetes").exists()

@@ -1,7 +1,8 @@
 """A running cluster gets ServiceMonitors and other limits for warnings about full OSDs.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). KIND is the CRD
-of ServiceMonitors, and DEFINITION is its manifest. The kind is "served" once this CRD is installed.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). KIND is the
+CRD of ServiceMonitors, and DEFINITION is its manifest. The kind is "served" once this CRD is
+installed.
 """
 
 import json
@@ -10,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from tests.integration.apiserver.monitoring import DEFINITION
-from tests.kubernetes.site import Site, until
+from tests.integration.apiserver.monitoring import SERVICE_MONITOR_CRD
+from tests.kubernetes.site import Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -19,14 +20,14 @@ KIND = "customresourcedefinition/servicemonitors.monitoring.coreos.com"
 
 
 @pytest.fixture
-def watched(built: Site) -> Iterator[Site]:
+def watched(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster, and restore its monitoring settings afterwards."""
-    before = built.get("cephcluster/rook-ceph")["spec"].get("monitoring")
-    yield built
-    built.patch({"monitoring": before, "storage": {"nearFullRatio": None}})
-    until(lambda: ratio(built) == 0.85, 120, "the ratio is Ceph's own again")
-    built.kubectl("delete", KIND, "--ignore-not-found")
-    built.healthy()
+    before = ceph_site.get("cephcluster/rook-ceph")["spec"].get("monitoring")
+    yield ceph_site
+    ceph_site.patch({"monitoring": before, "storage": {"nearFullRatio": None}})
+    wait_until(lambda: ratio(ceph_site) == 0.85, 120, "the ratio is Ceph's own again")
+    ceph_site.kubectl("delete", KIND, "--ignore-not-found")
+    ceph_site.wait_until_healthy()
 
 
 def ratio(site: Site) -> float:
@@ -57,23 +58,23 @@ def again(site: Site, value: str) -> None:
 def test_a_ratio_is_set_and_service_monitors_come_once_they_are_served(watched: Site):
     pods = daemons(watched)
     watched.patch({"monitoring": {"enabled": True}, "storage": {"nearFullRatio": 0.7}})
-    until(lambda: ratio(watched) == 0.7, 180, "the ratio is set")
-    until(lambda: "ServiceMonitorsNotServed" in warnings(watched), 180, "an Event says so")
+    wait_until(lambda: ratio(watched) == 0.7, 180, "the ratio is set")
+    wait_until(lambda: "ServiceMonitorsNotServed" in warnings(watched), 180, "an Event says so")
     assert watched.status()["phase"] != "Failure"
 
-    watched.kubectl("apply", "--filename", "-", stdin=json.dumps(DEFINITION))
+    watched.kubectl("apply", "--filename", "-", stdin=json.dumps(SERVICE_MONITOR_CRD))
     watched.kubectl("wait", "--for=condition=Established", KIND, "--timeout=60s")
     again(watched, "served")
     expected_monitors = ["rook-ceph-exporter", "rook-ceph-mgr"]
-    until(lambda: monitors(watched) == expected_monitors, 180, "there are ServiceMonitors")
+    wait_until(lambda: monitors(watched) == expected_monitors, 180, "there are ServiceMonitors")
     watched.kubectl("delete", "servicemonitors.monitoring.coreos.com", "rook-ceph-mgr")
     again(watched, "deleted")  # the kind came after the operator: it may not be watched yet
-    until(
+    wait_until(
         lambda: monitors(watched) == expected_monitors,
         180,
         "the one that was deleted is there again",
     )
 
     watched.patch({"monitoring": {"enabled": False}})
-    until(lambda: monitors(watched) == [], 180, "there are none any more")
+    wait_until(lambda: monitors(watched) == [], 180, "there are none any more")
     assert daemons(watched) == pods

@@ -6,14 +6,14 @@ from collections.abc import Iterator
 import pytest
 
 from tests import guides
-from tests.kubernetes.deletion import apply
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.deletion import kubectl_apply
+from tests.kubernetes.site import Site, wait_until
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-FILESYSTEM = guides.manifests("filesystems.md")[0]
-SMALLEST, _, KERBEROS = guides.manifests("nfs.md")
+FILESYSTEM = guides.manifests_in_page("filesystems.md")[0]
+SMALLEST, _, KERBEROS = guides.manifests_in_page("nfs.md")
 KINDS = ("deployments", "services", "configmaps", "secrets")
 
 
@@ -64,17 +64,19 @@ def is_in_grace(site: Site) -> bool:
 
 
 @pytest.fixture(scope="module")
-def served(built: Site) -> Iterator[Site]:
+def served(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster with a filesystem and the CephNFS `shares`."""
-    apply(built, FILESYSTEM, SMALLEST)
+    kubectl_apply(ceph_site, FILESYSTEM, SMALLEST)
     try:
-        until_ready(built, "shares")
-        yield built
+        until_ready(ceph_site, "shares")
+        yield ceph_site
     finally:
-        built.kubectl("delete", "cephnfs", "--all", timeout=300)
-        built.kubectl("delete", "cephfilesystem", "files", timeout=300)
-        built.toolbox("ceph", "osd", "pool", "rm", ".nfs", ".nfs", "--yes-i-really-really-mean-it")
-    built.healthy()
+        ceph_site.kubectl("delete", "cephnfs", "--all", timeout=300)
+        ceph_site.kubectl("delete", "cephfilesystem", "files", timeout=300)
+        ceph_site.toolbox(
+            "ceph", "osd", "pool", "rm", ".nfs", ".nfs", "--yes-i-really-really-mean-it"
+        )
+    ceph_site.wait_until_healthy()
 
 
 def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> None:
@@ -96,7 +98,7 @@ def test_a_second_server_comes_and_goes(served: Site) -> None:
     first_sessions = sessions(served)
     scale(served, 2)
 
-    until(lambda: not is_in_grace(served), 120, "the grace period has ended")
+    wait_until(lambda: not is_in_grace(served), 120, "the grace period has ended")
     assert served.toolbox("nfs-cat", url(served, "shares-b", "/by-hand/greeting")) == "hello"
     assert set() < first_sessions < sessions(served)
 
@@ -114,7 +116,9 @@ def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
         return {"apiVersion": "v1", "kind": kind, "metadata": metadata, **content}
 
     realm = named("ConfigMap", "krb5-conf", data={"realm": "[libdefaults]\n"})
-    apply(served, realm, named("Secret", "keytab", stringData={"krb5.keytab": "empty"}), KERBEROS)
+    kubectl_apply(
+        served, realm, named("Secret", "keytab", stringData={"krb5.keytab": "empty"}), KERBEROS
+    )
     try:
         until_ready(served, "secure")
         files = ("krb5.conf", "krb5.conf.rook/realm", "idmapd.conf", "krb5.keytab", "hostname")

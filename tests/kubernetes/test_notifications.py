@@ -2,8 +2,9 @@
 
 The store has HTTPS, because Ceph takes passwords only over it. The tests follow each other.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `events.IN_URI`
-is the password in a topic's URI, and `events.IN_SECRET` is the one in the Secret for Kafka.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`events.PASSWORD_IN_URI` is the password in a topic's URI, and `events.PASSWORD_IN_SECRET` is the
+one in the Secret for Kafka.
 """
 
 import base64
@@ -44,7 +45,7 @@ Put = Callable[[str], list[str]]
 def start_receiver(site: Site) -> str:
     """Start the pod that receives the events, and return its address."""
     image = site.get(TOOLBOX)["spec"]["template"]["spec"]["containers"][0]["image"]
-    program = ("--command", "--", "python3", "-c", events.RECEIVER)
+    program = ("--command", "--", "python3", "-c", events.RECEIVER_SCRIPT)
     site.kubectl("run", RECEIVER.removeprefix("pod/"), f"--image={image}", *program)
     site.kubectl("wait", RECEIVER, "--for=condition=Ready", "--timeout=100s")
     return str(site.get(RECEIVER)["status"]["podIP"])
@@ -61,33 +62,33 @@ def create_secrets(site: Site, folder: Path) -> None:
 
 
 @pytest.fixture(scope="module")
-def applied(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+def applied(ceph_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """Start the receiver, and apply the store and the tenant's claim, topics and notifications."""
-    manifests = events.of_guide(start_receiver(built))
-    create_secrets(built, tmp_path_factory.mktemp("certificate"))
+    manifests = events.guide_manifests(start_receiver(ceph_site))
+    create_secrets(ceph_site, tmp_path_factory.mktemp("certificate"))
     store, storage_class, *of_tenant = manifests.values()
     store["spec"]["gateway"] |= {"securePort": 8443, "sslCertificateRef": CERTIFICATE}
     admins, tenants = yaml.safe_dump_all([store, storage_class]), yaml.safe_dump_all(of_tenant)
-    built.kubectl("apply", "--filename", "-", stdin=admins)
-    built.kubectl("apply", "--filename", "-", *TENANT, stdin=tenants)
+    ceph_site.kubectl("apply", "--filename", "-", stdin=admins)
+    ceph_site.kubectl("apply", "--filename", "-", *TENANT, stdin=tenants)
     yield
-    built.kubectl("delete", RECEIVER, f"secret/{CERTIFICATE}", "--now", "--wait=false")
-    built.kubectl("delete", "--ignore-not-found", "--filename", "-", *TENANT, stdin=tenants)
-    built.kubectl("delete", "secret/kafka-login", *TENANT)
-    built.kubectl("delete", "--filename", "-", stdin=admins, timeout=300)
-    built.healthy()
+    ceph_site.kubectl("delete", RECEIVER, f"secret/{CERTIFICATE}", "--now", "--wait=false")
+    ceph_site.kubectl("delete", "--ignore-not-found", "--filename", "-", *TENANT, stdin=tenants)
+    ceph_site.kubectl("delete", "secret/kafka-login", *TENANT)
+    ceph_site.kubectl("delete", "--filename", "-", stdin=admins, timeout=300)
+    ceph_site.wait_until_healthy()
 
 
 @pytest.fixture
-def put(built: Site, lab: Cluster) -> Put:
+def put(ceph_site: Site, lab: Cluster) -> Put:
     """Return a function that uploads an object.
 
     The function returns the notifications that sent an event about the object.
     """
 
     def put_and_look(key: str) -> list[str]:
-        as_application(built, lab, [put_object.__file__], bucket(built), key)
-        notifications = eventually(lambda: received(built, key), 30, pause=0.5)
+        as_application(ceph_site, lab, [put_object.__file__], bucket(ceph_site), key)
+        notifications = eventually(lambda: received(ceph_site, key), 30, pause=0.5)
         return sorted(notifications)
 
     return put_and_look
@@ -130,49 +131,55 @@ def statuses(site: Site) -> dict[str, Any]:
     return {resource["metadata"]["name"]: resource.get("status", {}) for resource in resources}
 
 
-def test_a_pod_receives_an_event(built: Site, put: Put) -> None:
+def test_a_pod_receives_an_event(ceph_site: Site, put: Put) -> None:
     def ready(found: dict[str, Any]) -> bool:
         return {status.get("phase") for status in found.values()} == {"Ready"}
 
-    status_by_name = eventually(lambda: statuses(built), 240, good=ready, pause=2)
+    status_by_name = eventually(lambda: statuses(ceph_site), 240, good=ready, pause=2)
 
     assert status_by_name["hook"]["ARN"] == "arn:aws:sns:buckets::hook"
     assert [secret["name"] for secret in status_by_name["stream"]["secrets"]] == ["kafka-login"]
     assert put("first.jpg") == ["changes", "pictures"]
 
 
-def test_passwords_reach_ceph_and_nothing_else(built: Site) -> None:
-    stream = admin(built, "topic", "get", "--topic=stream")["dest"]
-    assert stream["push_endpoint"].startswith(f"kafka://producer:{events.IN_SECRET}@")
-    kubernetes_events = built.kubectl("get", "events", "--all-namespaces", "--output", "json")
+def test_passwords_reach_ceph_and_nothing_else(ceph_site: Site) -> None:
+    stream = admin(ceph_site, "topic", "get", "--topic=stream")["dest"]
+    assert stream["push_endpoint"].startswith(f"kafka://producer:{events.PASSWORD_IN_SECRET}@")
+    kubernetes_events = ceph_site.kubectl("get", "events", "--all-namespaces", "--output", "json")
     for text in (
         kubernetes_events,
-        built.kubectl("logs", demo.OPERATOR),
-        json.dumps(statuses(built)),
+        ceph_site.kubectl("logs", demo.OPERATOR),
+        json.dumps(statuses(ceph_site)),
     ):
-        assert not [password for password in (events.IN_URI, events.IN_SECRET) if password in text]
+        assert not [
+            password
+            for password in (events.PASSWORD_IN_URI, events.PASSWORD_IN_SECRET)
+            if password in text
+        ]
 
 
-def test_a_removed_label_stops_its_events(built: Site, put: Put) -> None:
-    built.kubectl("label", "obc/uploads", "bucket-notification-pictures-", *TENANT)
-    eventually(lambda: configured(built) == ["changes"], pause=2)
+def test_a_removed_label_stops_its_events(ceph_site: Site, put: Put) -> None:
+    ceph_site.kubectl("label", "obc/uploads", "bucket-notification-pictures-", *TENANT)
+    eventually(lambda: configured(ceph_site) == ["changes"], pause=2)
     assert put("second.jpg") == ["changes"]
 
 
-def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(built: Site) -> None:
-    built.kubectl("delete", "cephbn/changes", "cephbt/stream", *TENANT)
-    assert configured(built) == []
-    assert [topic["name"] for topic in admin(built, "topic", "list")] == ["hook"]
+def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(ceph_site: Site) -> None:
+    ceph_site.kubectl("delete", "cephbn/changes", "cephbt/stream", *TENANT)
+    assert configured(ceph_site) == []
+    assert [topic["name"] for topic in admin(ceph_site, "topic", "list")] == ["hook"]
 
 
-def test_a_tenant_cannot_change_or_delete_an_applications_topic(built: Site, lab: Cluster) -> None:
-    as_application(built, lab, ["-c", CREATE_TOPIC], "theirs")
-    before = admin(built, "topic", "get", "--topic=theirs")
+def test_a_tenant_cannot_change_or_delete_an_applications_topic(
+    ceph_site: Site, lab: Cluster
+) -> None:
+    as_application(ceph_site, lab, ["-c", CREATE_TOPIC], "theirs")
+    before = admin(ceph_site, "topic", "get", "--topic=theirs")
     consent = {"ceph-orchestrator/take-over": "yes-change-its-settings"}
-    rival = built.get("cephbt/hook", *TENANT) | {
+    rival = ceph_site.get("cephbt/hook", *TENANT) | {
         "metadata": {"name": "theirs", "annotations": consent}
     }
-    built.kubectl("create", "--filename", "-", *TENANT, stdin=json.dumps(rival))
-    eventually(lambda: "another user" in str(built.get("cephbt/theirs", *TENANT)), 120, pause=2)
-    built.kubectl("delete", "cephbt/theirs", *TENANT)
-    assert admin(built, "topic", "get", "--topic=theirs") == before
+    ceph_site.kubectl("create", "--filename", "-", *TENANT, stdin=json.dumps(rival))
+    eventually(lambda: "another user" in str(ceph_site.get("cephbt/theirs", *TENANT)), 120, pause=2)
+    ceph_site.kubectl("delete", "cephbt/theirs", *TENANT)
+    assert admin(ceph_site, "topic", "get", "--topic=theirs") == before

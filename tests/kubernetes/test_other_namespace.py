@@ -2,7 +2,8 @@
 
 ROOK_CLUSTER_CHART names the folder or archive of Rook's chart rook-ceph-cluster.
 
-`shown.run` runs shell blocks from the docs. The blocks marked `nodes` are those for this lab.
+`shown.run_documented_commands` runs shell blocks from the docs. The blocks marked `nodes` are those
+for this lab.
 """
 
 import json
@@ -18,8 +19,13 @@ from lab.kubernetes import demo
 from tests import shown
 from tests.contract.paths import ROOT
 from tests.kubernetes import served
-from tests.kubernetes.deletion import CONFIRMED, apply, gone, until_gone
-from tests.kubernetes.site import TOOLBOX, Site, until
+from tests.kubernetes.deletion import (
+    CLEANUP_CONFIRMED,
+    is_cluster_gone,
+    kubectl_apply,
+    wait_until_cluster_gone,
+)
+from tests.kubernetes.site import TOOLBOX, Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -30,10 +36,10 @@ CHART = os.environ.get("ROOK_CLUSTER_CHART", "")
 
 def destroy(site: Site) -> None:
     """Delete the cluster with its resources and its data, and wait until it is gone."""
-    policy = {**CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
+    policy = {**CLEANUP_CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
     site.patch({"cleanupPolicy": policy})
     site.kubectl("delete", KINDS, "--all", "--wait=false")
-    until_gone(site)
+    wait_until_cluster_gone(site)
 
 
 def watch_only_own_namespace(site: Site, value: str) -> None:
@@ -46,7 +52,7 @@ def everywhere(site: Site):
     """Yield the site with an operator that watches all namespaces, and without a Ceph cluster."""
     if site.cluster is None:
         pytest.skip("it needs the disks of the example's cluster")
-    had_example = not gone(site)
+    had_example = not is_cluster_gone(site)
     if had_example:
         destroy(site)
     site.kubectl("apply", "--filename", RIGHTS)
@@ -56,7 +62,7 @@ def everywhere(site: Site):
     site.kubectl("delete", "--filename", RIGHTS)
     if had_example:
         demo.build(site.kubeconfig)
-        site.renew_toolbox()
+        site.restart_toolbox()
 
 
 def small_spec() -> dict:
@@ -72,8 +78,8 @@ def small_spec() -> dict:
 
 def until_served(site: Site) -> None:
     """Wait until all resources are Ready and one mgr's pod is labelled as active."""
-    served.until_ready(site, *site.kubectl("get", KINDS, "--output=name").split())
-    until(lambda: len(site.names("pods", "mgr_role=active")) == 1, 60, "a mgr labels its pod")
+    served.wait_until_ready(site, *site.kubectl("get", KINDS, "--output=name").split())
+    wait_until(lambda: len(site.names("pods", "mgr_role=active")) == 1, 60, "a mgr labels its pod")
 
 
 def assert_the_status_keeps_naming_the_image(site: Site, operator: Site) -> None:
@@ -82,25 +88,25 @@ def assert_the_status_keeps_naming_the_image(site: Site, operator: Site) -> None
     def is_named() -> bool:
         return "ImagePullBackOff" in site.status().get("message", "")
 
-    until(is_named, 150, "the status says that the image cannot be pulled")
-    before = operator.passes(result="failed")
+    wait_until(is_named, 150, "the status says that the image cannot be pulled")
+    before = operator.count_passes(result="failed")
 
     def was_tried_again() -> bool:
         assert is_named(), site.status()
-        return operator.passes(result="failed") > before + 1
+        return operator.count_passes(result="failed") > before + 1
 
-    until(was_tried_again, 240, "the image is tried again")
+    wait_until(was_tried_again, 240, "the image is tried again")
 
 
 def test_the_commands_of_the_guide_prepare_a_namespace(everywhere: Site):
     other = replace(everywhere, namespace="second")
     commands = [block for block in blocks(ROOT / "docs" / "kubernetes.md") if block.run == "nodes"]
-    shown.run(commands, ROOT, KUBECONFIG=str(other.kubeconfig))
+    shown.run_documented_commands(commands, ROOT, KUBECONFIG=str(other.kubeconfig))
     example = yaml.safe_load(demo.EXAMPLE.read_text())
 
     spec = small_spec()
     mistyped = {"cephVersion": {"image": spec["cephVersion"]["image"] + "9"}}
-    apply(other, example | {"metadata": {"name": "rook-ceph"}, "spec": spec | mistyped})
+    kubectl_apply(other, example | {"metadata": {"name": "rook-ceph"}, "spec": spec | mistyped})
     assert_the_status_keeps_naming_the_image(other, operator=everywhere)
     other.patch(spec)
     until_served(other)

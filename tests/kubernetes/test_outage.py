@@ -2,8 +2,8 @@
 
 The tests run in order on one cluster. The node is back at the end.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `mons` returns
-the node of each mon.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`node_by_mon` returns the node of each mon.
 """
 
 import json
@@ -12,27 +12,32 @@ import pytest
 
 from lab.kubernetes import cluster
 from lab.kubernetes.cluster import Cluster
-from tests.kubernetes.outage import CHECK_SECONDS, in_quorum, lose_a_node, mons
-from tests.kubernetes.site import Site, until
-from tests.kubernetes.workstation import orchestrator
+from tests.kubernetes.outage import (
+    STATUS_INTERVAL_SECONDS,
+    mons_in_quorum,
+    node_by_mon,
+    switch_off_a_node,
+)
+from tests.kubernetes.site import Site, wait_until
+from tests.kubernetes.workstation import run_on_workstation
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-MISSED_SECONDS = CHECK_SECONDS + 40.0
+MISSED_SECONDS = STATUS_INTERVAL_SECONDS + 40.0
 OPTION, VALUE = "mon_max_pg_per_osd", "321"
 
 
 @pytest.fixture(scope="module")
-def placed(built: Site) -> dict[str, str]:
+def placed(ceph_site: Site) -> dict[str, str]:
     """Return the node of each mon while the cluster is still healthy."""
-    built.healthy()
-    return mons(built)
+    ceph_site.wait_until_healthy()
+    return node_by_mon(ceph_site)
 
 
 @pytest.fixture(scope="module")
-def lost(built: Site, placed: dict[str, str], lab: Cluster) -> str:
+def lost(ceph_site: Site, placed: dict[str, str], lab: Cluster) -> str:
     """Switch off a node and return its name."""
-    return lose_a_node(built)
+    return switch_off_a_node(ceph_site)
 
 
 def details(site: Site) -> set[str]:
@@ -44,20 +49,24 @@ def message(site: Site) -> str:
     return str(site.status().get("message", ""))
 
 
-def test_the_status_reports_the_outage_in_time(built: Site, lost: str, placed: dict[str, str]):
-    until(
-        lambda: {"MON_DOWN", "OSD_DOWN"} <= details(built),
+def test_the_status_reports_the_outage_in_time(ceph_site: Site, lost: str, placed: dict[str, str]):
+    wait_until(
+        lambda: {"MON_DOWN", "OSD_DOWN"} <= details(ceph_site),
         MISSED_SECONDS,
         "the status tells of the mon and of the OSDs",
     )
-    assert built.status()["ceph"]["health"] == "HEALTH_WARN"
-    until(lambda: f"{lost}: " in message(built), CHECK_SECONDS, "the status names the node")
-    assert in_quorum(built) == {mon for mon, node in placed.items() if node != lost}
-    assert mons(built) == placed
+    assert ceph_site.status()["ceph"]["health"] == "HEALTH_WARN"
+    wait_until(
+        lambda: f"{lost}: " in message(ceph_site),
+        STATUS_INTERVAL_SECONDS,
+        "the status names the node",
+    )
+    assert mons_in_quorum(ceph_site) == {mon for mon, node in placed.items() if node != lost}
+    assert node_by_mon(ceph_site) == placed
 
 
-def test_no_daemon_of_the_lost_node_is_called_running(built: Site, lost: str):
-    output = orchestrator(built, "daemons --type mon -o json", (0,), kubectl=True)
+def test_no_daemon_of_the_lost_node_is_called_running(ceph_site: Site, lost: str):
+    output = run_on_workstation(ceph_site, "daemons --type mon -o json", (0,), kubectl=True)
     rows = json.JSONDecoder().raw_decode(output[output.index("{") :])[0]["daemons"]
     assert sorted((row["host"] == lost, row["state"]) for row in rows) == [
         (False, "running"),
@@ -66,11 +75,11 @@ def test_no_daemon_of_the_lost_node_is_called_running(built: Site, lost: str):
     ]
 
 
-def test_other_work_goes_on(built: Site, lost: str):
-    set_option(built, VALUE)
-    until(
-        lambda: str(built.ceph("config", "get", "mon", OPTION)) == VALUE,
-        2 * CHECK_SECONDS,
+def test_other_work_goes_on(ceph_site: Site, lost: str):
+    set_option(ceph_site, VALUE)
+    wait_until(
+        lambda: str(ceph_site.ceph("config", "get", "mon", OPTION)) == VALUE,
+        2 * STATUS_INTERVAL_SECONDS,
         "an option is set while a node is lost",
     )
 
@@ -81,13 +90,13 @@ def set_option(site: Site, value: str | None) -> None:
 
 
 def test_the_cluster_is_healthy_when_the_node_is_back(
-    built: Site, lost: str, placed: dict[str, str]
+    ceph_site: Site, lost: str, placed: dict[str, str]
 ):
-    assert built.cluster is not None
-    set_option(built, None)
-    cluster.start(built.cluster, lost)
-    built.healthy()
-    assert mons(built) == placed
-    assert in_quorum(built) == set(placed)
-    stat = built.ceph("osd", "stat")
+    assert ceph_site.cluster is not None
+    set_option(ceph_site, None)
+    cluster.start(ceph_site.cluster, lost)
+    ceph_site.wait_until_healthy()
+    assert node_by_mon(ceph_site) == placed
+    assert mons_in_quorum(ceph_site) == set(placed)
+    stat = ceph_site.ceph("osd", "stat")
     assert stat["num_up_osds"] == stat["num_in_osds"] == stat["num_osds"]

@@ -2,11 +2,11 @@
 
 The manifests are those of docs/mirroring.md and docs/multisite.md. The tests follow each other.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `thrown_away`
-creates a temporary lab of hosts. `checked` asserts that a command has succeeded. `Data` reads and
-writes the mirrored image and directory. `from_guide` returns a command after checking that the
-guide has it. QUICK has Ceph options that speed up replication. `sites.once_synced` repeats an S3
-request until the gateway accepts it.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`temporary_lab` creates a temporary lab of hosts. `assert_succeeded` asserts that a command has
+succeeded. `MirroredData` reads and writes the mirrored image and directory. `command_from_guide`
+returns a command after checking that the guide has it. QUICK has Ceph options that speed up
+replication. `sites.retry_until_synced` repeats an S3 request until the gateway accepts it.
 """
 
 import json
@@ -21,32 +21,32 @@ from lab.kubernetes.cluster import Cluster
 from tests import guides
 from tests.applications import mirroring, sites
 from tests.applications.mirroring import (
-    DISK,
     FILESYSTEM,
+    IMAGE,
     POOL,
     SENDING_FILESYSTEM,
     SENDING_POOL,
-    Data,
-    from_guide,
+    MirroredData,
+    command_from_guide,
     peer_token,
+    retry_until,
     set_client_options,
-    until,
 )
 from tests.e2e import small_clusters
-from tests.e2e.site import checked, thrown_away
+from tests.e2e.site import assert_succeeded, temporary_lab
 from tests.e2e.small_clusters import SmallCluster
-from tests.kubernetes.deletion import apply
-from tests.kubernetes.served import until_ready
-from tests.kubernetes.site import LONGEST, Site
-from tests.kubernetes.test_resources import assert_hidden, secret
+from tests.kubernetes.deletion import kubectl_apply
+from tests.kubernetes.served import wait_until_ready
+from tests.kubernetes.site import LONGEST_WAIT_SECONDS, Site
+from tests.kubernetes.test_resources import assert_key_not_logged, secret_data
 from tests.kubernetes.test_sites import CLEANUP
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 PORT = 8000
-QUICK = mirroring.QUICK | sites.QUICK
-DAEMONS = guides.manifests("mirroring.md")[:2]
-ON_HOST = [*DAEMONS, POOL, FILESYSTEM, *sites.first_site()]
+QUICK = mirroring.SHORT_INTERVALS | sites.FAST_SYNC_OPTIONS
+DAEMONS = guides.manifests_in_page("mirroring.md")[:2]
+ON_HOST = [*DAEMONS, POOL, FILESYSTEM, *sites.first_site_manifests()]
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,74 +70,76 @@ def names(documents: list[dict[str, Any]]) -> list[str]:
 
 
 def delete(site: Site, *what: str) -> None:
-    site.kubectl("delete", "--ignore-not-found", *what, timeout=LONGEST)
+    site.kubectl("delete", "--ignore-not-found", *what, timeout=LONGEST_WAIT_SECONDS)
 
 
 @pytest.fixture(scope="module")
-def host(built: Site, lab: Cluster) -> Iterator[SmallCluster]:
+def host(ceph_site: Site, lab: Cluster) -> Iterator[SmallCluster]:
     """Yield the peer cluster, which runs on one host.
 
     This machine routes between that host and the pods and Services of the lab.
     """
-    with thrown_away("peer", "--hosts", "1", "--disks", "1") as site:
-        cluster = small_clusters.built(site, "east")
-        for side in (cluster, Toolbox(built)):
+    with temporary_lab("peer", "--hosts", "1", "--disks", "1") as site:
+        cluster = small_clusters.get_or_create(site, "east")
+        for side in (cluster, Toolbox(ceph_site)):
             set_client_options(side, QUICK)
         cluster.run(ON_HOST)
         yield cluster
-    Toolbox(built).ssh(*(f"ceph config rm client {name};" for name in QUICK))
-    built.healthy()
+    Toolbox(ceph_site).ssh(*(f"ceph config rm client {name};" for name in QUICK))
+    ceph_site.wait_until_healthy()
 
 
 @pytest.fixture(scope="module")
-def mirrored(built: Site, host: SmallCluster) -> Iterator[None]:
+def mirrored(ceph_site: Site, host: SmallCluster) -> Iterator[None]:
     """Make the cluster on the host a mirroring peer of the cluster in Kubernetes."""
     tokens = {"west-vms": "CephBlockPool/vms", "west-projects": "CephFilesystem/projects"}
     secrets = [
         opaque(name, {"token": peer_token(host, of, ON_HOST)}) for name, of in tokens.items()
     ]
     resources = [*DAEMONS, SENDING_POOL, SENDING_FILESYSTEM]
-    apply(built, *secrets, *resources)
+    kubectl_apply(ceph_site, *secrets, *resources)
     try:
-        until_ready(built, *names(resources))
+        wait_until_ready(ceph_site, *names(resources))
         yield
     finally:
-        Toolbox(built).ssh(f"rbd mirror image disable --force {DISK}; rbd rm {DISK}; true")
-        delete(built, *names(resources))
-        delete(built, *names(secrets), "secret/cluster-peer-token-rook-ceph")
-    Toolbox(built).ssh("ceph auth rm client.mirror; ceph auth rm client.rbd-mirror-peer")
+        Toolbox(ceph_site).ssh(f"rbd mirror image disable --force {IMAGE}; rbd rm {IMAGE}; true")
+        delete(ceph_site, *names(resources))
+        delete(ceph_site, *names(secrets), "secret/cluster-peer-token-rook-ceph")
+    Toolbox(ceph_site).ssh("ceph auth rm client.mirror; ceph auth rm client.rbd-mirror-peer")
 
 
 @pytest.mark.usefixtures("mirrored")
-def test_an_image_arrives_in_kubernetes(built: Site, host: SmallCluster) -> None:
-    host.ssh(f"rbd create --size 8M {DISK}")
-    Data(host).write_disk(0, "first")
-    host.ssh(from_guide("rbd mirror image enable vms/disk snapshot"))
+def test_an_image_arrives_in_kubernetes(ceph_site: Site, host: SmallCluster) -> None:
+    host.ssh(f"rbd create --size 8M {IMAGE}")
+    MirroredData(host).write_disk(0, "first")
+    host.ssh(command_from_guide("rbd mirror image enable vms/disk snapshot"))
 
-    until(lambda: Data(Toolbox(built)).read_disk(0) == "first")
+    retry_until(lambda: MirroredData(Toolbox(ceph_site)).read_disk(0) == "first")
 
 
 @pytest.mark.usefixtures("mirrored")
-def test_a_directory_arrives_from_kubernetes(built: Site, host: SmallCluster) -> None:
-    kubernetes_data = Data(Toolbox(built))
+def test_a_directory_arrives_from_kubernetes(ceph_site: Site, host: SmallCluster) -> None:
+    kubernetes_data = MirroredData(Toolbox(ceph_site))
     kubernetes_data.write_file("first", "one")
     kubernetes_data.snapshot("early")
 
-    until(lambda: "early" in Data(host).snapshots())
-    assert Data(host).files() == {"first": "one"}
+    retry_until(lambda: "early" in MirroredData(host).snapshots())
+    assert MirroredData(host).files() == {"first": "one"}
 
 
 @pytest.mark.usefixtures("mirrored")
-def test_the_image_is_promoted_in_kubernetes_and_sent_back(built: Site, host: SmallCluster) -> None:
-    toolbox = Toolbox(built)
-    Data(host).write_disk(1, "last")
-    host.ssh(from_guide("rbd mirror image demote vms/disk"))
-    until(lambda: toolbox.ssh(from_guide("rbd mirror image promote vms/disk")))
-    assert Data(toolbox).read_disk(1) == "last"
+def test_the_image_is_promoted_in_kubernetes_and_sent_back(
+    ceph_site: Site, host: SmallCluster
+) -> None:
+    toolbox = Toolbox(ceph_site)
+    MirroredData(host).write_disk(1, "last")
+    host.ssh(command_from_guide("rbd mirror image demote vms/disk"))
+    retry_until(lambda: toolbox.ssh(command_from_guide("rbd mirror image promote vms/disk")))
+    assert MirroredData(toolbox).read_disk(1) == "last"
 
-    Data(toolbox).write_disk(2, "back")
-    toolbox.ssh(f"rbd mirror image snapshot {DISK}")
-    until(lambda: Data(host).read_disk(2) == "back")
+    MirroredData(toolbox).write_disk(2, "back")
+    toolbox.ssh(f"rbd mirror image snapshot {IMAGE}")
+    retry_until(lambda: MirroredData(host).read_disk(2) == "back")
 
 
 @pytest.fixture(scope="module")
@@ -145,7 +147,7 @@ def realm_keys(host: SmallCluster) -> dict[str, str]:
     """Return the keys of the realm, which the cluster on the host has created."""
     path = host.folder / "realm.yml"
     words = ("credentials", "CephObjectRealm/world", "--file", str(path))
-    checked(host.orchestrator(*words, documents=ON_HOST))
+    assert_succeeded(host.orchestrator(*words, documents=ON_HOST))
     return dict(yaml.load(path.read_text(), yaml.BaseLoader)["ceph_secrets"]["world-keys"])  # noqa: S506 - it makes only strings
 
 
@@ -157,19 +159,19 @@ def paris(host: SmallCluster) -> str:
 
 @pytest.fixture(scope="module")
 def berlin(
-    built: Site, host: SmallCluster, paris: str, realm_keys: dict[str, str]
+    ceph_site: Site, host: SmallCluster, paris: str, realm_keys: dict[str, str]
 ) -> Iterator[str]:
     """Create the zone in Kubernetes, which pulls the realm, and yield the zone's address."""
-    resources = sites.second_site(paris)
+    resources = sites.second_site_manifests(paris)
     resources[2]["spec"]["preservePoolsOnDelete"] = False
-    apply(built, opaque("world-keys", realm_keys), *resources)
+    kubectl_apply(ceph_site, opaque("world-keys", realm_keys), *resources)
     try:
-        until_ready(built, *names(resources))
-        yield f"http://{built.get('service/rook-ceph-rgw-berlin-s3')['spec']['clusterIP']}:{PORT}"
+        wait_until_ready(ceph_site, *names(resources))
+        yield f"http://{ceph_site.get('service/rook-ceph-rgw-berlin-s3')['spec']['clusterIP']}:{PORT}"
     finally:
-        delete(built, *reversed(names(resources)))
-        delete(built, "secret/world-keys")
-        built.toolbox("bash", "-c", CLEANUP)
+        delete(ceph_site, *reversed(names(resources)))
+        delete(ceph_site, "secret/world-keys")
+        ceph_site.toolbox("bash", "-c", CLEANUP)
     assert list(endpoints(host)) == ["paris"]
 
 
@@ -188,76 +190,80 @@ def endpoints(host: SmallCluster) -> dict[str, list[str]]:
 def as_marie(host: SmallCluster, url: str) -> Any:
     """Return an S3 client for the gateway at `url`, with the keys of the master zone's user."""
     (keys,) = at_master(host, "user info --uid=marie")["keys"]
-    return sites.s3(url, keys["access_key"], keys["secret_key"])
+    return sites.s3_client(url, keys["access_key"], keys["secret_key"])
 
 
 def test_a_user_and_an_object_arrive_in_the_pulled_realm(
-    built: Site, host: SmallCluster, paris: str, berlin: str, realm_keys: dict[str, str]
+    ceph_site: Site, host: SmallCluster, paris: str, berlin: str, realm_keys: dict[str, str]
 ) -> None:
     at_paris, at_berlin = as_marie(host, paris), as_marie(host, berlin)
-    sites.once_synced(lambda: at_paris.create_bucket(Bucket="photos"))
+    sites.retry_until_synced(lambda: at_paris.create_bucket(Bucket="photos"))
     at_paris.put_object(Bucket="photos", Key="tower", Body=b"from paris")
 
-    assert sites.text_of(at_berlin, "tower") == b"from paris"
-    assert_hidden(built, realm_keys["secret-key"])
+    assert sites.read_when_synced(at_berlin, "tower") == b"from paris"
+    assert_key_not_logged(ceph_site, realm_keys["secret-key"])
 
 
-def test_a_user_of_kubernetes_works_at_both_sites(built: Site, paris: str, berlin: str) -> None:
-    keys = secret(built, "rook-ceph-object-user-berlin-s3-otto")
+def test_a_user_of_kubernetes_works_at_both_sites(ceph_site: Site, paris: str, berlin: str) -> None:
+    keys = secret_data(ceph_site, "rook-ceph-object-user-berlin-s3-otto")
     for url in (paris, berlin):
-        client = sites.s3(url, keys["AccessKey"], keys["SecretKey"])
-        assert sites.once_synced(client.list_buckets)["Owner"]["ID"] == "otto"
+        client = sites.s3_client(url, keys["AccessKey"], keys["SecretKey"])
+        assert sites.retry_until_synced(client.list_buckets)["Owner"]["ID"] == "otto"
 
 
 def test_an_object_leaves_kubernetes_through_a_custom_endpoint(
-    built: Site, host: SmallCluster, paris: str, berlin: str
+    ceph_site: Site, host: SmallCluster, paris: str, berlin: str
 ) -> None:
     """An object must reach the host's cluster after the zone gets a custom endpoint.
 
     Before that, the endpoint is the name of the Service, which the host cannot resolve.
     """
     patch = json.dumps({"spec": {"customEndpoints": [berlin]}})
-    built.kubectl("patch", "cephobjectzone/berlin", "--type", "merge", "--patch", patch)
-    until(lambda: endpoints(host) == {"paris": [paris], "berlin": [berlin]})
+    ceph_site.kubectl("patch", "cephobjectzone/berlin", "--type", "merge", "--patch", patch)
+    retry_until(lambda: endpoints(host) == {"paris": [paris], "berlin": [berlin]})
 
     at_berlin = as_marie(host, berlin)
-    sites.once_synced(
+    sites.retry_until_synced(
         lambda: at_berlin.put_object(Bucket="photos", Key="gate", Body=b"from berlin")
     )
-    assert sites.text_of(as_marie(host, paris), "gate") == b"from berlin"
+    assert sites.read_when_synced(as_marie(host, paris), "gate") == b"from berlin"
 
 
 def test_sync_that_rook_had_switched_off_is_on_again(
-    built: Site, host: SmallCluster, paris: str, berlin: str
+    ceph_site: Site, host: SmallCluster, paris: str, berlin: str
 ) -> None:
     def switch(*, off: bool) -> None:
         """Switch the gateways' sync traffic off or on, and wait until their old pods end."""
         pods = ("get", "pods", "--selector=rgw=berlin-s3", "--output=name")
-        old = built.kubectl(*pods).split()
+        old = ceph_site.kubectl(*pods).split()
         patch = json.dumps({"spec": {"gateway": {"disableMultisiteSyncTraffic": off}}})
-        built.kubectl("patch", "cephobjectstore/berlin-s3", "--type", "merge", "--patch", patch)
-        until(lambda: set(old).isdisjoint(built.kubectl(*pods).split()))
+        ceph_site.kubectl("patch", "cephobjectstore/berlin-s3", "--type", "merge", "--patch", patch)
+        retry_until(lambda: set(old).isdisjoint(ceph_site.kubectl(*pods).split()))
 
     switch(off=True)
     # This is where Rook stores it.
-    Toolbox(built).ssh("ceph config set client.rgw.berlin.s3.a rgw_run_sync_thread false")
+    Toolbox(ceph_site).ssh("ceph config set client.rgw.berlin.s3.a rgw_run_sync_thread false")
     as_marie(host, paris).put_object(Bucket="photos", Key="bridge", Body=b"late")
     switch(off=False)
-    assert sites.text_of(as_marie(host, berlin), "bridge") == b"late"
-    until(lambda: "ReplicationWorks" in str(built.get("cephobjectzone/berlin")["status"]))
+    assert sites.read_when_synced(as_marie(host, berlin), "bridge") == b"late"
+    retry_until(lambda: "ReplicationWorks" in str(ceph_site.get("cephobjectzone/berlin")["status"]))
 
 
 def test_a_zone_with_the_only_copy_waits_for_a_confirmation(
-    built: Site, host: SmallCluster, paris: str, berlin: str
+    ceph_site: Site, host: SmallCluster, paris: str, berlin: str
 ) -> None:
     zone, at_berlin = "cephobjectzone/berlin", as_marie(host, berlin)
     as_marie(host, paris).create_bucket(Bucket="drafts")
     host.ssh("radosgw-admin bucket sync disable --bucket=drafts --rgw-realm=world --rgw-zone=paris")
-    sites.once_synced(lambda: at_berlin.put_object(Bucket="drafts", Key="novel", Body=b"only here"))
+    sites.retry_until_synced(
+        lambda: at_berlin.put_object(Bucket="drafts", Key="novel", Body=b"only here")
+    )
     try:
-        delete(built, "--wait=false", *names(sites.second_site(paris)[2:]))
-        until(lambda: "[drafts (only here: 'novel')]" in json.dumps(built.get(zone)["status"]))
-        assert "berlin.rgw.buckets.data" in built.ceph("osd", "pool", "ls")
+        delete(ceph_site, "--wait=false", *names(sites.second_site_manifests(paris)[2:]))
+        retry_until(
+            lambda: "[drafts (only here: 'novel')]" in json.dumps(ceph_site.get(zone)["status"])
+        )
+        assert "berlin.rgw.buckets.data" in ceph_site.ceph("osd", "pool", "ls")
     finally:
-        built.kubectl("annotate", zone, "ceph-orchestrator/lose-buckets=drafts")
-    until(lambda: "berlin.rgw.buckets.data" not in built.ceph("osd", "pool", "ls"))
+        ceph_site.kubectl("annotate", zone, "ceph-orchestrator/lose-buckets=drafts")
+    retry_until(lambda: "berlin.rgw.buckets.data" not in ceph_site.ceph("osd", "pool", "ls"))

@@ -1,7 +1,7 @@
 """The commands of `kubectl rook-ceph`. What a client has stored is still there after each.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `pods` returns
-the uid of each daemon's pod, and `owned` the objects that the CephCluster owns.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `pod_uids`
+returns the uid of each daemon's pod, and `owned_objects` the objects that the CephCluster owns.
 """
 
 import json
@@ -11,9 +11,9 @@ import pytest
 from lab.kubernetes import demo
 from lab.proc import LabError
 from tests.kubernetes import plugin, served
-from tests.kubernetes.deletion import apply, owned, pods
-from tests.kubernetes.site import Site, until
-from tests.laws.cases import document
+from tests.kubernetes.deletion import kubectl_apply, owned_objects, pod_uids
+from tests.kubernetes.site import Site, wait_until
+from tests.laws.cases import make_manifest
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -21,27 +21,32 @@ POOL = "cephblockpool/plugin"
 
 
 @pytest.fixture(scope="module")
-def pool(built: Site):
+def pool(ceph_site: Site):
     """Create a pool with an RBD image that contains "hello"."""
     small = {"pg_num": "8", "pg_autoscale_mode": "off"}
-    apply(built, document("CephBlockPool", "plugin", replicated={"size": 3}, parameters=small))
-    served.until_ready(built, POOL)
-    built.toolbox("sh", "-c", "echo hello | rbd import - plugin/greeting")
+    kubectl_apply(
+        ceph_site,
+        make_manifest("CephBlockPool", "plugin", replicated={"size": 3}, parameters=small),
+    )
+    served.wait_until_ready(ceph_site, POOL)
+    ceph_site.toolbox("sh", "-c", "echo hello | rbd import - plugin/greeting")
     yield
-    built.toolbox("rbd", "rm", "plugin/greeting")
-    built.kubectl("delete", POOL, timeout=300)
+    ceph_site.toolbox("rbd", "rm", "plugin/greeting")
+    ceph_site.kubectl("delete", POOL, timeout=300)
 
 
 @pytest.fixture(autouse=True)
-def client(built: Site, pool):
+def client(ceph_site: Site, pool):
     """Check after each test that the image still has its content."""
     yield
-    assert built.toolbox("rbd", "export", "plugin/greeting", "-").strip() == "hello"
+    assert ceph_site.toolbox("rbd", "export", "plugin/greeting", "-").strip() == "hello"
 
 
 def until_operator_is_back(site: Site) -> None:
     site.kubectl("rollout", "status", demo.OPERATOR, timeout=300)
-    until(lambda: site.passes(result="converged") > 0, 120, "the new operator has converged")
+    wait_until(
+        lambda: site.count_passes(result="converged") > 0, 120, "the new operator has converged"
+    )
 
 
 def uuids(site: Site) -> set[str]:
@@ -62,67 +67,73 @@ def osds_up(site: Site) -> dict[int, bool]:
         ("radosgw-admin realm list", '"realms"'),
     ],
 )
-def test_cephs_programs_reach_the_cluster(built: Site, line: str, says: str):
-    assert says in plugin.call(built, line)
+def test_cephs_programs_reach_the_cluster(ceph_site: Site, line: str, says: str):
+    assert says in plugin.run_plugin(ceph_site, line)
 
 
-def test_an_osd_stays_in_maintenance_while_the_operator_restarts(built: Site):
-    before = built.operators()
-    plugin.call(built, "maintenance start rook-ceph-osd-0")
-    plugin.call(built, "operator restart")
-    built.kubectl("rollout", "status", demo.OPERATOR, timeout=300)
-    until(lambda: built.passes() > 0, 120, "the new operator has made a pass")
+def test_an_osd_stays_in_maintenance_while_the_operator_restarts(ceph_site: Site):
+    before = ceph_site.operator_pods()
+    plugin.run_plugin(ceph_site, "maintenance start rook-ceph-osd-0")
+    plugin.run_plugin(ceph_site, "operator restart")
+    ceph_site.kubectl("rollout", "status", demo.OPERATOR, timeout=300)
+    wait_until(lambda: ceph_site.count_passes() > 0, 120, "the new operator has made a pass")
 
-    assert built.operators() != before
-    assert built.get("deployment/rook-ceph-osd-0")["spec"]["replicas"] == 0
+    assert ceph_site.operator_pods() != before
+    assert ceph_site.get("deployment/rook-ceph-osd-0")["spec"]["replicas"] == 0
     place = ("deployment/rook-ceph-osd-0-maintenance", "--container=osd")
     fsck = ("ceph-bluestore-tool", "fsck", "--path=/var/lib/ceph/osd/ceph-0")
-    assert "fsck success" in built.kubectl("exec", *place, "--", *fsck)
+    assert "fsck success" in ceph_site.kubectl("exec", *place, "--", *fsck)
 
-    plugin.call(built, "maintenance stop rook-ceph-osd-0")
-    until(lambda: osds_up(built)[0], 120, "the OSD is back")
+    plugin.run_plugin(ceph_site, "maintenance stop rook-ceph-osd-0")
+    wait_until(lambda: osds_up(ceph_site)[0], 120, "the OSD is back")
 
 
 @pytest.mark.parametrize(
     ("kind", "name"), [("cephclusters", "rook-ceph"), ("cephblockpools", "plugin")]
 )
-def test_a_deleted_object_is_restored_without_a_restart(built: Site, kind: str, name: str):
-    until(lambda: "maintenance" not in str(pods(built)), 60, "no pod is ending")
-    before, objects = pods(built), set(owned(built))
-    built.kubectl("delete", kind, name, "--wait=false")
-    until(lambda: "DeletionIsBlocked" in str(built.get(kind, name)), 60, "the deletion waits")
+def test_a_deleted_object_is_restored_without_a_restart(ceph_site: Site, kind: str, name: str):
+    wait_until(lambda: "maintenance" not in str(pod_uids(ceph_site)), 60, "no pod is ending")
+    before, objects = pod_uids(ceph_site), set(owned_objects(ceph_site))
+    ceph_site.kubectl("delete", kind, name, "--wait=false")
+    wait_until(
+        lambda: "DeletionIsBlocked" in str(ceph_site.get(kind, name)), 60, "the deletion waits"
+    )
 
-    plugin.call(built, f"restore-deleted {kind} {name}")
-    until_operator_is_back(built)
-    served.until_ready(built, demo.NAME, POOL)
+    plugin.run_plugin(ceph_site, f"restore-deleted {kind} {name}")
+    until_operator_is_back(ceph_site)
+    served.wait_until_ready(ceph_site, demo.NAME, POOL)
 
-    assert "deletionTimestamp" not in built.get(kind, name)["metadata"]
-    assert pods(built) == before
+    assert "deletionTimestamp" not in ceph_site.get(kind, name)["metadata"]
+    assert pod_uids(ceph_site) == before
     # Without their owner, the daemons would outlive a later deletion of the cluster.
-    assert not {lost for lost in objects - set(owned(built)) if lost.startswith("Deployment")}
+    assert not {
+        lost for lost in objects - set(owned_objects(ceph_site)) if lost.startswith("Deployment")
+    }
 
 
-def test_only_a_dead_osd_is_purged(built: Site):
-    before, dead = uuids(built), built.ceph("osd", "info", "1")["uuid"]
+def test_only_a_dead_osd_is_purged(ceph_site: Site):
+    before, dead = uuids(ceph_site), ceph_site.ceph("osd", "info", "1")["uuid"]
     with pytest.raises(LabError, match=r"osd\.1 is up"):
-        plugin.call(built, "rook purge-osd 1")
+        plugin.run_plugin(ceph_site, "rook purge-osd 1")
     ruin = "blkdiscard --force /var/lib/ceph/osd/ceph-1/block"
-    built.kubectl("exec", "deployment/rook-ceph-osd-1", "--container=osd", "--", *ruin.split())
-    built.kubectl("delete", "pods", "--selector=ceph-osd-id=1")
-    until(lambda: not osds_up(built)[1], 60, "the OSD is down")
+    ceph_site.kubectl("exec", "deployment/rook-ceph-osd-1", "--container=osd", "--", *ruin.split())
+    ceph_site.kubectl("delete", "pods", "--selector=ceph-osd-id=1")
+    wait_until(lambda: not osds_up(ceph_site)[1], 60, "the OSD is down")
 
-    plugin.call(built, "rook purge-osd 1")
+    plugin.run_plugin(ceph_site, "rook purge-osd 1")
 
-    assert before - uuids(built) == {dead}  # its disk is blank, and may be a new OSD already
-    assert dead not in str(built.get("deployments"))
-    built.toolbox("ceph", "crash", "archive-all")
+    assert before - uuids(ceph_site) == {dead}  # its disk is blank, and may be a new OSD already
+    assert dead not in str(ceph_site.get("deployments"))
+    ceph_site.toolbox("ceph", "crash", "archive-all")
 
 
-def test_the_quorum_is_restored_from_one_mon_and_grows_again(built: Site):
-    survivor, *lost = built.ceph("quorum_status")["quorum_names"]
+def test_the_quorum_is_restored_from_one_mon_and_grows_again(ceph_site: Site):
+    survivor, *lost = ceph_site.ceph("quorum_status")["quorum_names"]
     unmanaged = {"labels": {"ceph.rook.io/do-not-reconcile": "true"}}
     stop = json.dumps({"metadata": unmanaged, "spec": {"replicas": 0}})
-    built.kubectl("patch", "deployment", *(f"rook-ceph-mon-{mon}" for mon in lost), "--patch", stop)
+    ceph_site.kubectl(
+        "patch", "deployment", *(f"rook-ceph-mon-{mon}" for mon in lost), "--patch", stop
+    )
     admin_socket = (
         "exec",
         f"deployment/rook-ceph-mon-{survivor}",
@@ -131,14 +142,16 @@ def test_the_quorum_is_restored_from_one_mon_and_grows_again(built: Site):
         "daemon",
         f"mon.{survivor}",
     )
-    until(
-        lambda: '"probing"' in built.kubectl(*admin_socket, "mon_status"), 60, "the quorum is lost"
+    wait_until(
+        lambda: '"probing"' in ceph_site.kubectl(*admin_socket, "mon_status"),
+        60,
+        "the quorum is lost",
     )
 
-    plugin.call(built, f"mons restore-quorum {survivor}")
-    until_operator_is_back(built)
-    built.renew_toolbox()
+    plugin.run_plugin(ceph_site, f"mons restore-quorum {survivor}")
+    until_operator_is_back(ceph_site)
+    ceph_site.restart_toolbox()
 
-    quorum = set(built.ceph("quorum_status")["quorum_names"])
+    quorum = set(ceph_site.ceph("quorum_status")["quorum_names"])
     assert len(quorum) == 3
     assert quorum & {survivor, *lost} == {survivor}

@@ -38,7 +38,7 @@ def manifest(days: int) -> dict[str, Any]:
 def played(days: int, folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
     """Run the play for the pruner with `daysToRetain: days`. `own` has the node's variables."""
     hosts = {NODE: {"host_services": ["pruner"], **own}}
-    return plays.services(manifest(days), folder, plane, hosts)
+    return plays.run_services_play(manifest(days), folder, plane, hosts)
 
 
 def looked(days: int) -> dict[str, Any]:

@@ -1,9 +1,9 @@
 """While an edit of a store waits, and after it has failed, all that we publish is true.
 
-"Published" are the store's URLs and the expiry date of its certificate. `built` is the example's
-healthy cluster, as a `Site` (see conftest.py and site.py). `give` stores a certificate in the
-Secret `s3`. `pem.secret(days)` makes a certificate with that many days left. LABEL on the gateways'
-Deployment makes an edit wait.
+"Published" are the store's URLs and the expiry date of its certificate. `ceph_site` is the
+example's healthy cluster, as a `Site` (see conftest.py and site.py). `apply_tls_secret` stores a
+certificate in the Secret `s3`. `pem.make_tls_secret(days)` makes a certificate with that many days
+left. LABEL on the gateways' Deployment makes an edit wait.
 """
 
 import base64
@@ -17,10 +17,10 @@ from orchestrator import __version__
 from orchestrator.model import certificates
 from tests import pem
 from tests.kubernetes import served
-from tests.kubernetes.site import Site, until
-from tests.kubernetes.test_daily import give
-from tests.laws.cases import document
-from tests.laws.rows.object_stores import POOL
+from tests.kubernetes.site import Site, wait_until
+from tests.kubernetes.test_daily import apply_tls_secret
+from tests.laws.cases import make_manifest
+from tests.laws.rows.object_stores import POOL_SPEC
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -28,22 +28,28 @@ STORE, USER = "cephobjectstore/objects", "cephobjectstoreuser/reader"
 DEPLOYMENT, LABEL = "deployment/rook-ceph-rgw-objects-a", "ceph.rook.io/do-not-reconcile"
 NAME = "rook-ceph-rgw-objects.rook-ceph.svc"
 HTTP, HTTPS = f"http://{NAME}:80", f"https://{NAME}:443"
-FIRST_CERTIFICATE, RENEWED_CERTIFICATE = pem.secret(9), pem.secret(89)
+FIRST_CERTIFICATE, RENEWED_CERTIFICATE = pem.make_tls_secret(9), pem.make_tls_secret(89)
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _store(built: Site) -> Iterator[None]:
+def _store(ceph_site: Site) -> Iterator[None]:
     gateway = {"port": 80, "instances": 2}
     for manifest in (
-        document("CephObjectStore", "objects", metadataPool=POOL, dataPool=POOL, gateway=gateway),
-        document("CephObjectStoreUser", "reader", store="objects"),
+        make_manifest(
+            "CephObjectStore",
+            "objects",
+            metadataPool=POOL_SPEC,
+            dataPool=POOL_SPEC,
+            gateway=gateway,
+        ),
+        make_manifest("CephObjectStoreUser", "reader", store="objects"),
     ):
-        built.kubectl("apply", "--filename=-", stdin=json.dumps(manifest))
-    served.until_ready(built, STORE, USER)
+        ceph_site.kubectl("apply", "--filename=-", stdin=json.dumps(manifest))
+    served.wait_until_ready(ceph_site, STORE, USER)
     yield
-    built.kubectl("label", DEPLOYMENT, f"{LABEL}-")
-    built.kubectl("delete", USER, STORE, timeout=served.PATIENCE_SECONDS)
-    built.kubectl("delete", "--ignore-not-found", "secret/s3")
+    ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}-")
+    ceph_site.kubectl("delete", USER, STORE, timeout=served.TIMEOUT_SECONDS)
+    ceph_site.kubectl("delete", "--ignore-not-found", "secret/s3")
 
 
 def edit(site: Site, **gateway: Any) -> None:
@@ -54,7 +60,7 @@ def edit(site: Site, **gateway: Any) -> None:
 
 def until_not_ready(site: Site, words: str) -> None:
     """Wait until a condition of the store has these words, and check that it is not Ready."""
-    until(lambda: words in str(site.get(STORE)["status"]["conditions"]), 400, words)
+    wait_until(lambda: words in str(site.get(STORE)["status"]["conditions"]), 400, words)
     assert site.get(STORE)["status"]["phase"] != "Ready"
 
 
@@ -76,40 +82,44 @@ def certificate_at_service(site: Site) -> str:
 def assert_date_is_served(site: Site, values: dict[str, str]) -> None:
     """Check that the gateways serve this certificate, and that the status has its expiry date."""
     dates = [{"secret": "s3", "expires": certificates.read(values["tls.crt"]).expires}]
-    until(lambda: site.status()["overview"].get("certificates") == dates, 120, "the date is there")
+    wait_until(
+        lambda: site.status()["overview"].get("certificates") == dates, 120, "the date is there"
+    )
     assert certificate_at_service(site) == values["tls.crt"].strip()
 
 
-def test_the_status_names_the_operators_version(built: Site):
+def test_the_status_names_the_operators_version(ceph_site: Site):
     condition = f"jsonpath={{.status.orchestratorVersion}}={__version__}"
-    assert "condition met" in built.kubectl("wait", "cephcluster", "--all", "--for", condition)
+    assert "condition met" in ceph_site.kubectl("wait", "cephcluster", "--all", "--for", condition)
 
 
-def test_https_is_published_only_when_it_answers(built: Site):
-    assert published(built) == ([HTTP], HTTP)
-    assert built.get(STORE)["status"]["replicas"] == 2
-    built.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
+def test_https_is_published_only_when_it_answers(ceph_site: Site):
+    assert published(ceph_site) == ([HTTP], HTTP)
+    assert ceph_site.get(STORE)["status"]["replicas"] == 2
+    ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
 
-    edit(built, securePort=443, sslCertificateRef="s3")
-    until_not_ready(built, "needs the Secret s3")
-    give(built, FIRST_CERTIFICATE)
-    until(lambda: "needs the Secret" not in str(built.get(STORE)["status"]), 120, "it is seen")
-    until_not_ready(built, "waits, because it has the label")
-    assert published(built) == ([HTTP], HTTP)
-    assert "certificates" not in built.status()["overview"]
+    edit(ceph_site, securePort=443, sslCertificateRef="s3")
+    until_not_ready(ceph_site, "needs the Secret s3")
+    apply_tls_secret(ceph_site, FIRST_CERTIFICATE)
+    wait_until(
+        lambda: "needs the Secret" not in str(ceph_site.get(STORE)["status"]), 120, "it is seen"
+    )
+    until_not_ready(ceph_site, "waits, because it has the label")
+    assert published(ceph_site) == ([HTTP], HTTP)
+    assert "certificates" not in ceph_site.status()["overview"]
 
-    built.kubectl("label", DEPLOYMENT, f"{LABEL}-")
-    served.until_ready(built, STORE)
-    until(lambda: published(built) == ([HTTP, HTTPS], HTTPS), 120, "HTTPS is published")
-    assert_date_is_served(built, FIRST_CERTIFICATE)
+    ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}-")
+    served.wait_until_ready(ceph_site, STORE)
+    wait_until(lambda: published(ceph_site) == ([HTTP, HTTPS], HTTPS), 120, "HTTPS is published")
+    assert_date_is_served(ceph_site, FIRST_CERTIFICATE)
 
 
-def test_the_date_changes_only_with_the_served_certificate(built: Site):
-    built.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
-    give(built, RENEWED_CERTIFICATE)
-    until_not_ready(built, "waits, because it has the label")
-    assert_date_is_served(built, FIRST_CERTIFICATE)
+def test_the_date_changes_only_with_the_served_certificate(ceph_site: Site):
+    ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
+    apply_tls_secret(ceph_site, RENEWED_CERTIFICATE)
+    until_not_ready(ceph_site, "waits, because it has the label")
+    assert_date_is_served(ceph_site, FIRST_CERTIFICATE)
 
-    built.kubectl("label", DEPLOYMENT, f"{LABEL}-")
-    served.until_ready(built, STORE)
-    assert_date_is_served(built, RENEWED_CERTIFICATE)
+    ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}-")
+    served.wait_until_ready(ceph_site, STORE)
+    assert_date_is_served(ceph_site, RENEWED_CERTIFICATE)

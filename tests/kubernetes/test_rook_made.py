@@ -3,9 +3,9 @@
 The session's cluster becomes one that Rook made: every object is written as Rook writes it, and
 what only this operator has is taken away. Then the operator starts, as after Rook's was removed.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). KEEP_SETTINGS
-to GIVE_BACK are the guide's shell blocks. RECORD is the annotation that this operator puts on each
-Deployment that it manages.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+KEEP_SETTINGS to GIVE_BACK are the guide's shell blocks. RECORD is the annotation that this operator
+puts on each Deployment that it manages.
 """
 
 import json
@@ -19,7 +19,7 @@ from lab.kubernetes import demo, operator_image
 from tests import shown
 from tests.contract.paths import ROOT
 from tests.kubernetes import rook, served, workstation
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.site import Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -29,7 +29,7 @@ KEEP_SETTINGS, STOP_ROOK, DEPLOY, AWAIT_TAKE_OVER, GIVE_BACK = (
 )
 APPS = [f"rook-ceph-{kind}" for kind in ("mon", "mgr", "osd", "mds", "rgw", "crashcollector")]
 KINDS = f"app in ({','.join(APPS)})"
-RECORD = f"{rook.OURS}record"
+RECORD = f"{rook.OUR_PREFIX}record"
 SECRETS = ("rook-ceph-mon", "rook-ceph-mons-keyring", "rook-ceph-admin-keyring", "rook-ceph-config")
 DRIVER = "csi-rbdplugin-provisioner"
 INTERVAL = "ROOK_MON_HEALTHCHECK_INTERVAL"
@@ -44,27 +44,27 @@ def before() -> dict[str, Any]:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def rooks(built: Site, before: dict[str, Any]) -> None:
+def rooks(ceph_site: Site, before: dict[str, Any]) -> None:
     """Make the cluster look like Rook's, save its state in `before`, and take it over."""
-    served.apply_filesystem_and_store(built)
-    served.until_ready(built, *served.SERVED)
-    before["fsid"] = built.ceph("status")["fsid"]
-    add_driver_of_old_rook(built)
-    built.kubectl("set", "env", demo.OPERATOR, f"{INTERVAL}=44s", "ROOK_LOG_LEVEL=ERROR")
-    follow_guide(built, KEEP_SETTINGS)
-    follow_guide(built, STOP_ROOK)
-    rewrite(built, before["fsid"])
-    for name in built.names("deployments", KINDS):
-        built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=600s", timeout=660)
-    until(lambda: all_up(built), 180, "all of Rook's OSDs are up")
-    until(lambda: healthy(built), 240, "Rook's cluster is healthy")
-    before |= look(built)
-    before["mons"] = built.get("configmap/rook-ceph-mon-endpoints")["data"]
-    before["read"] = read_from_a_workstation(built)
-    follow_guide(built, DEPLOY)
-    until(lambda: all(records(built)), 600, "every Deployment is noted as kept")
-    until(lambda: converged(built), 300, "the operator found nothing left to do")
-    follow_guide(built, AWAIT_TAKE_OVER)
+    served.apply_filesystem_and_store(ceph_site)
+    served.wait_until_ready(ceph_site, *served.FILESYSTEM_AND_STORE)
+    before["fsid"] = ceph_site.ceph("status")["fsid"]
+    add_driver_of_old_rook(ceph_site)
+    ceph_site.kubectl("set", "env", demo.OPERATOR, f"{INTERVAL}=44s", "ROOK_LOG_LEVEL=ERROR")
+    follow_guide(ceph_site, KEEP_SETTINGS)
+    follow_guide(ceph_site, STOP_ROOK)
+    rewrite(ceph_site, before["fsid"])
+    for name in ceph_site.names("deployments", KINDS):
+        ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=600s", timeout=660)
+    wait_until(lambda: all_up(ceph_site), 180, "all of Rook's OSDs are up")
+    wait_until(lambda: healthy(ceph_site), 240, "Rook's cluster is healthy")
+    before |= look(ceph_site)
+    before["mons"] = ceph_site.get("configmap/rook-ceph-mon-endpoints")["data"]
+    before["read"] = read_from_a_workstation(ceph_site)
+    follow_guide(ceph_site, DEPLOY)
+    wait_until(lambda: all(records(ceph_site)), 600, "every Deployment is noted as kept")
+    wait_until(lambda: converged(ceph_site), 300, "the operator found nothing left to do")
+    follow_guide(ceph_site, AWAIT_TAKE_OVER)
 
 
 def read_from_a_workstation(site: Site) -> dict[str, tuple[str, list[str]]]:
@@ -76,7 +76,7 @@ def read_from_a_workstation(site: Site) -> dict[str, tuple[str, list[str]]]:
     results = {}
     for line in READING:
         old = workstation.all_objects(site)
-        output = workstation.orchestrator(site, line, codes=(0, 10))
+        output = workstation.run_on_workstation(site, line, codes=(0, 10))
         new = workstation.all_objects(site)
         results[line] = output, [name for name in old | new if old.get(name) != new.get(name)]
     return results
@@ -97,7 +97,7 @@ def add_driver_of_old_rook(site: Site) -> None:
 
 
 def follow_guide(site: Site, block: Block) -> None:
-    shown.run([block], ROOT, KUBECONFIG=str(site.kubeconfig))
+    shown.run_documented_commands([block], ROOT, KUBECONFIG=str(site.kubeconfig))
 
 
 def deploy_operator(site: Site) -> None:
@@ -118,17 +118,17 @@ def rewrite(site: Site, fsid: str) -> None:
     """Rewrite every object as Rook writes it, and remove the objects that Rook lacks."""
     deployments = site.get("deployments", "--selector", KINDS)["items"]
     secrets = [site.get(f"secret/{name}") for name in sorted({*SECRETS, *key_versions(site)})]
-    put(site, *map(rook.unlabelled, secrets))
+    put(site, *map(rook.without_labels, secrets))
     versions = key_versions(site)
     put(
         site,
-        *(rook.deployment(deployment, fsid, versions) for deployment in deployments),
+        *(rook.as_rook_deployment(deployment, fsid, versions) for deployment in deployments),
         *(
-            rook.stripped(service)
+            rook.without_managed_fields(service)
             for service in site.get("services", "--selector", "rook_cluster")["items"]
         ),
-        rook.unlabelled(site.get("configmap/rook-config-override")),
-        rook.endpoints(site.get("configmap/rook-ceph-mon-endpoints")),
+        rook.without_labels(site.get("configmap/rook-config-override")),
+        rook.as_rook_endpoints(site.get("configmap/rook-ceph-mon-endpoints")),
     )
     our_config_maps = [name for name in site.names("configmaps") if name.startswith(NOTES)]
     site.kubectl("delete", "configmaps", *our_config_maps)
@@ -183,12 +183,12 @@ def assert_unchanged(site: Site, before: dict[str, Any]) -> None:
         assert now == before[name], name
 
 
-def test_it_is_recognised_and_no_pod_starts_again(built: Site, before: dict[str, Any]) -> None:
-    built.healthy()
-    assert_unchanged(built, before)
-    status = built.get("cephcluster/rook-ceph")["status"]
+def test_it_is_recognised_and_no_pod_starts_again(ceph_site: Site, before: dict[str, Any]) -> None:
+    ceph_site.wait_until_healthy()
+    assert_unchanged(ceph_site, before)
+    status = ceph_site.get("cephcluster/rook-ceph")["status"]
     assert (status["ceph"]["fsid"], status["phase"]) == (before["fsid"], "Ready")
-    assert built.ceph("status")["fsid"] == before["fsid"]
+    assert ceph_site.ceph("status")["fsid"] == before["fsid"]
 
 
 @pytest.mark.parametrize("line", READING)
@@ -204,14 +204,17 @@ def test_the_plan_before_the_move_tells_the_truth(before: dict[str, Any]) -> Non
     assert not re.search(r"  (create +(crash|csi)|prepare|restart) |: missing", plan), plan
 
 
-def test_the_settings_stay_and_the_config_map_wins_as_with_rook(built: Site) -> None:
+def test_the_settings_stay_and_the_config_map_wins_as_with_rook(ceph_site: Site) -> None:
     names = (INTERVAL, "ROOK_LOG_LEVEL")
-    assert built.kubectl("exec", demo.OPERATOR, "--", "printenv", *names).split() == ["44s", "INFO"]
+    assert ceph_site.kubectl("exec", demo.OPERATOR, "--", "printenv", *names).split() == [
+        "44s",
+        "INFO",
+    ]
 
 
-def test_the_drivers_of_an_old_rook_stay(built: Site) -> None:
-    assert "ownerReferences" not in built.get(f"deployment/{DRIVER}")["metadata"]
-    built.kubectl("delete", "deployment", DRIVER)
+def test_the_drivers_of_an_old_rook_stay(ceph_site: Site) -> None:
+    assert "ownerReferences" not in ceph_site.get(f"deployment/{DRIVER}")["metadata"]
+    ceph_site.kubectl("delete", "deployment", DRIVER)
 
 
 def records(site: Site) -> list[str]:
@@ -224,74 +227,92 @@ def converged(site: Site) -> bool:
     """Return whether the operator has finished a pass and the cluster is UpToDate."""
     conditions = site.get("cephcluster/rook-ceph")["status"].get("conditions") or []
     status_by_type = {condition["type"]: condition["status"] for condition in conditions}
-    return site.passes() > 0 and status_by_type.get("UpToDate") == "True"
+    return site.count_passes() > 0 and status_by_type.get("UpToDate") == "True"
 
 
-def test_disks_were_looked_at_and_nothing_was_prepared(built: Site, before: dict[str, Any]) -> None:
-    assert built.get("jobs")["items"] == []
-    assert built.ceph("osd", "stat")["num_osds"] == len(before["osds"])
-    scan_reports = built.names("configmaps", "app=ceph-orchestrator-devices")
-    assert len(scan_reports) == len(built.get("nodes")["items"])
+def test_disks_were_looked_at_and_nothing_was_prepared(
+    ceph_site: Site, before: dict[str, Any]
+) -> None:
+    assert ceph_site.get("jobs")["items"] == []
+    assert ceph_site.ceph("osd", "stat")["num_osds"] == len(before["osds"])
+    scan_reports = ceph_site.names("configmaps", "app=ceph-orchestrator-devices")
+    assert len(scan_reports) == len(ceph_site.get("nodes")["items"])
 
 
 def test_its_mons_keep_their_places_whatever_the_order_of_rooks_lists(
-    built: Site, before: dict[str, Any]
+    ceph_site: Site, before: dict[str, Any]
 ) -> None:
-    now = built.get("configmap/rook-ceph-mon-endpoints")["data"]
+    now = ceph_site.get("configmap/rook-ceph-mon-endpoints")["data"]
     old = before["mons"]
     assert sorted(now["data"].split(",")) == sorted(old["data"].split(","))
     assert json.loads(now["mapping"]) == json.loads(old["mapping"])
     assert now["maxMonId"] == old["maxMonId"]
 
 
-def test_a_repair_restarts_no_daemon(built: Site, before: dict[str, Any]) -> None:
-    built.kubectl("annotate", "deployments", "--selector", KINDS, "--overwrite", f"{RECORD}=edited")
-    until(lambda: "edited" not in records(built), 300, "all Deployments are repaired", pause=5)
-    assert_unchanged(built, before)
+def test_a_repair_restarts_no_daemon(ceph_site: Site, before: dict[str, Any]) -> None:
+    ceph_site.kubectl(
+        "annotate", "deployments", "--selector", KINDS, "--overwrite", f"{RECORD}=edited"
+    )
+    wait_until(
+        lambda: "edited" not in records(ceph_site), 300, "all Deployments are repaired", pause=5
+    )
+    assert_unchanged(ceph_site, before)
 
 
 def test_the_way_back_leaves_rook_no_reason_for_a_restart(
-    built: Site, before: dict[str, Any]
+    ceph_site: Site, before: dict[str, Any]
 ) -> None:
     """Rook restarts a daemon if its template or the version of its keyring Secret has changed."""
-    follow_guide(built, GIVE_BACK)
+    follow_guide(ceph_site, GIVE_BACK)
     try:
-        assert built.names("pods", "app in (rook-ceph-operator,rook-discover)") == []
-        assert "automountServiceAccountToken" not in built.get("serviceaccount/rook-ceph-osd")
-        assert_unchanged(built, before)
+        assert ceph_site.names("pods", "app in (rook-ceph-operator,rook-discover)") == []
+        assert "automountServiceAccountToken" not in ceph_site.get("serviceaccount/rook-ceph-osd")
+        assert_unchanged(ceph_site, before)
     finally:
-        deploy_operator(built)
+        deploy_operator(ceph_site)
 
 
-def test_an_edit_by_hand_is_undone_with_rooks_template(built: Site, before: dict[str, Any]) -> None:
-    name = built.names("deployments", "app=rook-ceph-mgr")[-1]
-    built.kubectl("scale", f"deployment/{name}", "--replicas=0")
-    until(lambda: built.get(f"deployment/{name}")["spec"]["replicas"] == 1, 180, "the mgr is back")
-    built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
-    assert look(built)["deployments"] == before["deployments"]
+def test_an_edit_by_hand_is_undone_with_rooks_template(
+    ceph_site: Site, before: dict[str, Any]
+) -> None:
+    name = ceph_site.names("deployments", "app=rook-ceph-mgr")[-1]
+    ceph_site.kubectl("scale", f"deployment/{name}", "--replicas=0")
+    wait_until(
+        lambda: ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 1, 180, "the mgr is back"
+    )
+    ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
+    assert look(ceph_site)["deployments"] == before["deployments"]
 
 
-def test_subvolumes_hold_a_filesystem_that_was_not_taken_over(built: Site) -> None:
+def test_subvolumes_hold_a_filesystem_that_was_not_taken_over(ceph_site: Site) -> None:
     """Subvolumes block the deletion of a filesystem even if its pool lacks this operator's tag."""
     name, subvolume = "cephfilesystem/files", ("files", "home")
-    built.toolbox("ceph", "fs", "subvolume", "create", *subvolume)
+    ceph_site.toolbox("ceph", "fs", "subvolume", "create", *subvolume)
     differing = json.dumps({"spec": {"metadataPool": {"deviceClass": "none"}}})
-    built.kubectl("patch", name, "--type", "merge", "--patch", differing)
-    until(lambda: "not as the manifest" in str(built.get(name)["status"]), 180, "the pool differs")
+    ceph_site.kubectl("patch", name, "--type", "merge", "--patch", differing)
+    wait_until(
+        lambda: "not as the manifest" in str(ceph_site.get(name)["status"]), 180, "the pool differs"
+    )
     tag = ("files-metadata", "cephfs", "ceph-orchestrator")
-    built.toolbox("ceph", "osd", "pool", "application", "rm", *tag)
+    ceph_site.toolbox("ceph", "osd", "pool", "application", "rm", *tag)
 
-    built.kubectl("delete", name, "--wait=false")
-    until(lambda: "1 subvolume" in str(built.get(name)["status"]), 180, "the deletion is held")
-    assert built.names("deployments", "app=rook-ceph-mds")
+    ceph_site.kubectl("delete", name, "--wait=false")
+    wait_until(
+        lambda: "1 subvolume" in str(ceph_site.get(name)["status"]), 180, "the deletion is held"
+    )
+    assert ceph_site.names("deployments", "app=rook-ceph-mds")
     # With its tag the filesystem is ours again, and the next test can delete it.
-    built.toolbox("ceph", "osd", "pool", "application", "set", *tag, "CephFilesystem=files")
-    built.kubectl("delete", "pods", *built.operators())  # its present pass may not know the tag
-    built.toolbox("ceph", "fs", "subvolume", "rm", *subvolume)
+    ceph_site.toolbox("ceph", "osd", "pool", "application", "set", *tag, "CephFilesystem=files")
+    ceph_site.kubectl(
+        "delete", "pods", *ceph_site.operator_pods()
+    )  # its present pass may not know the tag
+    ceph_site.toolbox("ceph", "fs", "subvolume", "rm", *subvolume)
 
 
-def test_rooks_filesystem_and_store_can_be_deleted(built: Site) -> None:
-    served.delete_filesystem_and_store(built)
+def test_rooks_filesystem_and_store_can_be_deleted(ceph_site: Site) -> None:
+    served.delete_filesystem_and_store(ceph_site)
     selector = "app in (rook-ceph-mds,rook-ceph-rgw)"
-    until(lambda: built.names("deployments,pods", selector) == [], 60, "their daemons are gone")
-    built.healthy()
+    wait_until(
+        lambda: ceph_site.names("deployments,pods", selector) == [], 60, "their daemons are gone"
+    )
+    ceph_site.wait_until_healthy()

@@ -2,9 +2,9 @@
 
 The tests run in order on one cluster.
 
-`built` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). CONFIRMED is
-the `cleanupPolicy` that allows destroying the data. `pods` returns the uid of each daemon's pod,
-and `works` lists the Jobs and their pods.
+`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). CONFIRMED
+is the `cleanupPolicy` that allows destroying the data. `pod_uids` returns the uid of each daemon's
+pod, and `works` lists the Jobs and their pods.
 """
 
 from typing import Any
@@ -16,66 +16,80 @@ from lab.kubernetes import cluster, demo, operator_image
 from lab.kubernetes import pods as images
 from lab.kubernetes.cluster import Cluster
 from lab.settings import Options
-from tests.kubernetes.deletion import ALL, CONFIRMED, apply, delete, manifest, pods, until_gone
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.deletion import (
+    ALL_PODS_SELECTOR,
+    CLEANUP_CONFIRMED,
+    cluster_manifest,
+    delete_cluster,
+    kubectl_apply,
+    pod_uids,
+    wait_until_cluster_gone,
+)
+from tests.kubernetes.site import Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 
 @pytest.fixture(scope="module")
-def old(built: Site, lab: Cluster) -> dict[str, Any]:
+def old(ceph_site: Site, lab: Cluster) -> dict[str, Any]:
     """Delete the existing cluster with its data, and return its spec, fsid and OSD count."""
-    built.healthy()
+    ceph_site.wait_until_healthy()
     old_cluster = {
-        "spec": built.get(demo.NAME)["spec"],
-        "fsid": built.ceph("status")["fsid"],
-        "osds": built.ceph("osd", "stat")["num_osds"],
+        "spec": ceph_site.get(demo.NAME)["spec"],
+        "fsid": ceph_site.ceph("status")["fsid"],
+        "osds": ceph_site.ceph("osd", "stat")["num_osds"],
     }
-    built.patch(CONFIRMED)
-    delete(built)
-    until_gone(built)
+    ceph_site.patch(CLEANUP_CONFIRMED)
+    delete_cluster(ceph_site)
+    wait_until_cluster_gone(ceph_site)
     return old_cluster
 
 
 def test_a_new_cluster_is_built_on_the_hosts_network(
-    built: Site, lab: Cluster, old: dict[str, Any]
+    ceph_site: Site, lab: Cluster, old: dict[str, Any]
 ) -> None:
     spec = {**old["spec"], "network": {"provider": "host"}}
-    apply(built, manifest(spec))
-    built.healthy()
-    built.renew_toolbox()
-    assert built.ceph("status")["fsid"] != old["fsid"]
+    kubectl_apply(ceph_site, cluster_manifest(spec))
+    ceph_site.wait_until_healthy()
+    ceph_site.restart_toolbox()
+    assert ceph_site.ceph("status")["fsid"] != old["fsid"]
     addresses = {
         address["address"]
-        for node in built.get("nodes")["items"]
+        for node in ceph_site.get("nodes")["items"]
         for address in node["status"]["addresses"]
         if address["type"] == "InternalIP"
     }
-    mons = built.ceph("mon", "dump")["mons"]
+    mons = ceph_site.ceph("mon", "dump")["mons"]
     assert {mon["addr"].partition(":")[0] for mon in mons} <= addresses
-    assert built.names("services", "app=rook-ceph-mon") == []
-    daemons = built.get("pods", "--selector", ALL)["items"]
+    assert ceph_site.names("services", "app=rook-ceph-mon") == []
+    daemons = ceph_site.get("pods", "--selector", ALL_PODS_SELECTOR)["items"]
     assert {pod["spec"].get("hostNetwork") for pod in daemons} == {True}
     assert {pod["status"]["podIP"] for pod in daemons} <= addresses
-    osds = built.ceph("osd", "stat")
+    osds = ceph_site.ceph("osd", "stat")
     assert osds["num_up_osds"] == osds["num_osds"] == old["osds"]
-    before = pods(built)
-    passes = built.passes()
-    built.kubectl("annotate", "cephcluster", "rook-ceph", "a-look=please")
-    until(lambda: built.passes() > passes, 90, "another pass was made")
-    assert pods(built) == before
-    assert built.get("jobs")["items"] == []
+    before = pod_uids(ceph_site)
+    passes = ceph_site.count_passes()
+    ceph_site.kubectl("annotate", "cephcluster", "rook-ceph", "a-look=please")
+    wait_until(lambda: ceph_site.count_passes() > passes, 90, "another pass was made")
+    assert pod_uids(ceph_site) == before
+    assert ceph_site.get("jobs")["items"] == []
 
 
-def test_a_new_node_wakes_the_operator(built: Site, lab: Cluster, old: dict[str, Any]) -> None:
+def test_a_new_node_wakes_the_operator(ceph_site: Site, lab: Cluster, old: dict[str, Any]) -> None:
     """A new node must get OSDs without an edit, because the manifest already names its disks."""
-    before = built.ceph("osd", "stat")["num_up_osds"]
-    generation = built.get(demo.NAME)["metadata"]["generation"]
+    before = ceph_site.ceph("osd", "stat")["num_up_osds"]
+    generation = ceph_site.get(demo.NAME)["metadata"]["generation"]
     cluster.up(lab, len(lab.nodes) + 1, lab.lab.options() or Options())
     images.load(lab.lab, lab.nodes, *operator_image.ensure())
     letters = disks.letters(lab.lab, lab.nodes[-1])
     expected_osds = before + len(letters)
-    until(lambda: built.ceph("osd", "stat")["num_up_osds"] == expected_osds, 600, "its OSDs are up")
-    built.healthy()
-    assert built.get(demo.NAME)["metadata"]["generation"] == generation
-    until(lambda: built.works() == [], 60, "the Jobs and their pods are gone")
+    wait_until(
+        lambda: ceph_site.ceph("osd", "stat")["num_up_osds"] == expected_osds,
+        600,
+        "its OSDs are up",
+    )
+    ceph_site.wait_until_healthy()
+    assert ceph_site.get(demo.NAME)["metadata"]["generation"] == generation
+    wait_until(
+        lambda: ceph_site.jobs_and_their_pods() == [], 60, "the Jobs and their pods are gone"
+    )

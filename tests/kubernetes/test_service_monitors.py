@@ -22,7 +22,7 @@ from lab.kubernetes.plane import ControlPlane
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from tests.conftest import NewControlPlane
-from tests.integration.apiserver.monitoring import serve
+from tests.integration.apiserver.monitoring import install_service_monitor_crd
 from tests.kubernetes import plays
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]  # test_monitoring.py is the short one
@@ -33,7 +33,7 @@ NODE = HostName("node-a")
 def played(raw: dict[str, Any], folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
     """Run the play for the ServiceMonitors of the CephCluster `raw`, with the variables `own`."""
     hosts = {NODE: {"host_services": ["monitors"], **own}}
-    return plays.services(raw, folder, plane, hosts)
+    return plays.run_services_play(raw, folder, plane, hosts)
 
 
 def looked(raw: dict[str, Any]) -> dict[str, Any]:
@@ -65,7 +65,7 @@ def test_they_are_made_repaired_and_taken_away_where_the_kind_is_served(
     assert looked(raw)["installed"] is False
 
     # Install the CRD of ServiceMonitors.
-    serve(plane.kubeconfig)
+    install_service_monitor_crd(plane.kubeconfig)
     assert looked(raw)["installed"] is True
     outcome = played(raw, tmp_path, plane, monitors_record="r1")
     assert outcome.failures == ()

@@ -45,7 +45,7 @@ def played(raw: dict[str, Any], folder: Path, plane: ControlPlane, **own: Any) -
     `budgets_most` belongs to `budgets`.
     """
     variables = {"host_services": sorted({name.partition("_")[0] for name in own}), **own}
-    return plays.services(raw, folder, plane, dict.fromkeys(NODES, variables))
+    return plays.run_services_play(raw, folder, plane, dict.fromkeys(NODES, variables))
 
 
 def test_the_plays_of_the_namespace_are_made_and_taken_away(

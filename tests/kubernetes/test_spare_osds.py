@@ -1,8 +1,8 @@
 """An OSD that Ceph doesn't need any more: what is reported about it, and what is removed.
 
 The modules talk to a real API server, but no pod runs. `facts` builds made-up facts, and
-`facts.OURS` is the cluster's fsid. The reports never include `node-gone`, so an OSD there has lost
-its node.
+`facts.OUR_FSID` is the cluster's fsid. The reports never include `node-gone`, so an OSD there has
+lost its node.
 """
 
 import time
@@ -57,13 +57,13 @@ def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
         "type": "osd",
         "id": 0,
         "before_start": [],
-        "about": {"uuid": facts.uuid(0)},
+        "about": {"uuid": facts.osd_uuid(0)},
         **more,
     }
     parameters = {
         "cluster": raw,
         "node": node,
-        "fsid": str(facts.OURS),
+        "fsid": str(facts.OUR_FSID),
         "conf": {},
         "daemons": [osd_description],
         "files": [],
@@ -78,7 +78,7 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(cluster.namespace))
     snapshot = kubernetes_daemons.Snapshot(
         cluster=cluster,
-        identity=kubernetes_identity.Identity(fsid=str(facts.OURS)),
+        identity=kubernetes_identity.Identity(fsid=str(facts.OUR_FSID)),
         mons=kubernetes_identity.MonMap(),
         deployments=objects.deployments,
         now=time.time() + later,
@@ -102,9 +102,11 @@ def removed(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> list[tuple[
     """
     outcome = Outcome(ok=True, run="", playbook="", reports=reports(raw, *nodes, later=later))
     hosts = build_facts([Member(name=HostName(name), pods=True) for name in nodes], outcome).hosts
-    osd = Osd(id=OsdId(0), uuid=facts.uuid(0), up=False)
-    cluster_facts = Facts(hosts=hosts, cluster=facts.view(osds=(osd,), safe_to_destroy=(osd.id,)))
-    context = facts.context(cluster_facts, removeOSDsIfOutAndSafeToRemove=True)
+    osd = Osd(id=OsdId(0), uuid=facts.osd_uuid(0), up=False)
+    cluster_facts = Facts(
+        hosts=hosts, cluster=facts.ceph_state(osds=(osd,), safe_to_destroy=(osd.id,))
+    )
+    context = facts.planner_context(cluster_facts, removeOSDsIfOutAndSafeToRemove=True)
     steps = osd_removal.steps(context)
     return [(osd_daemon.id, str(osd_daemon.host)) for step in steps for osd_daemon in step.daemons]
 

@@ -1,6 +1,6 @@
 """Shared pools, own keys, Vault, Keystone and TLS options under the operator.
 
-Most tests are inherited from `StoreCases`, whose object store is called `laws`. `built` is the
+Most tests are inherited from `StoreCases`, whose object store is called `laws`. `ceph_site` is the
 example's running cluster, and `lab` its nodes. `platform` applies manifests and runs clients.
 """
 
@@ -10,11 +10,11 @@ from dataclasses import replace
 import pytest
 
 from lab.kubernetes import demo
-from tests.kubernetes.deletion import apply, manifest
+from tests.kubernetes.deletion import cluster_manifest, kubectl_apply
 from tests.kubernetes.test_other_namespace import RIGHTS, watch_only_own_namespace
 from tests.kubernetes.test_sites import CLEANUP
-from tests.laws.kubernetes import Kubernetes
-from tests.laws.stores import StoreCases, manifests, user
+from tests.laws.kubernetes import KubernetesPlatform
+from tests.laws.stores import StoreCases, store_manifests, user_manifest
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -33,9 +33,9 @@ def gateway_pod(platform):
 class TestStores(StoreCases):
     @pytest.fixture(scope="class")
     @classmethod
-    def platform(cls, built, lab):
-        yield Kubernetes(built, lab)
-        built.toolbox("sh", "-c", CLEANUP)  # .rgw.root has one copy here, which Ceph warns of
+    def platform(cls, ceph_site, lab):
+        yield KubernetesPlatform(ceph_site, lab)
+        ceph_site.toolbox("sh", "-c", CLEANUP)  # .rgw.root has one copy here, which Ceph warns of
 
     @pytest.fixture(scope="class")
     @classmethod
@@ -44,41 +44,43 @@ class TestStores(StoreCases):
         return str(lab.subnet()[1])
 
     @pytest.fixture
-    def consumer(self, built, platform):
+    def consumer(self, ceph_site, platform):
         """Yield the namespace of an external CephCluster, whose key may only read."""
-        other = replace(built, namespace="consumer")
-        built.kubectl("create", "namespace", other.namespace)
-        built.kubectl("apply", "--filename", RIGHTS)
+        other = replace(ceph_site, namespace="consumer")
+        ceph_site.kubectl("create", "namespace", other.namespace)
+        ceph_site.kubectl("apply", "--filename", RIGHTS)
         role = (
             "--clusterrole=rook-ceph-cluster-mgmt",
             "--serviceaccount=rook-ceph:rook-ceph-system",
         )
         other.kubectl("create", "rolebinding", "operator", *role)
-        watch_only_own_namespace(built, "false")
+        watch_only_own_namespace(ceph_site, "false")
         user, caps = "client.healthchecker", ("mon", "allow r", "mgr", "allow command config")
-        key = built.ceph("auth", "get-or-create", user, *caps)[0]["key"]
-        login = {"ceph-username": user, "ceph-secret": key, **built.ceph("fsid")}
+        key = ceph_site.ceph("auth", "get-or-create", user, *caps)[0]["key"]
+        login = {"ceph-username": user, "ceph-secret": key, **ceph_site.ceph("fsid")}
         platform.secret("rook-ceph-mon", login, other.namespace)
-        mons = built.get("configmap/rook-ceph-mon-endpoints")["data"]["data"]
+        mons = ceph_site.get("configmap/rook-ceph-mon-endpoints")["data"]["data"]
         other.kubectl(
             "create", "configmap", "rook-ceph-mon-endpoints", f"--from-literal=data={mons}"
         )
-        apply(other, manifest({"external": {"enable": True}}) | {"metadata": {"name": "far"}})
+        kubectl_apply(
+            other, cluster_manifest({"external": {"enable": True}}) | {"metadata": {"name": "far"}}
+        )
         yield other.namespace
         other.kubectl("delete", "cephcluster/far")
-        built.kubectl("delete", "namespace", other.namespace, "--wait=false")
-        watch_only_own_namespace(built, "true")
-        built.kubectl("delete", "--filename", RIGHTS)
+        ceph_site.kubectl("delete", "namespace", other.namespace, "--wait=false")
+        watch_only_own_namespace(ceph_site, "true")
+        ceph_site.kubectl("delete", "--filename", RIGHTS)
 
-    def test_the_bad_key_of_one_user_does_not_fail_another(self, built, platform):
+    def test_the_bad_key_of_one_user_does_not_fail_another(self, ceph_site, platform):
         # The two pools and the store, without the user.
-        store = manifests()[:-1]
+        store = store_manifests()[:-1]
         platform.apply(store)
         platform.secret("own-keys", {"access": "bad", "secret": "line\n"}, "default")
-        tenant, good = replace(built, namespace="default"), user("good")
+        tenant, good = replace(ceph_site, namespace="default"), user_manifest("good")
         del good["spec"]["keys"]
-        for body, phase in ((user("bad"), "ReconcileFailed"), (good, "Ready")):
-            apply(tenant, body)
+        for body, phase in ((user_manifest("bad"), "ReconcileFailed"), (good, "Ready")):
+            kubectl_apply(tenant, body)
             name = f"cephobjectstoreuser/{body['metadata']['name']}"
             tenant.kubectl(
                 "wait", name, f"--for=jsonpath={{.status.phase}}={phase}", "--timeout=100s"
@@ -86,7 +88,7 @@ class TestStores(StoreCases):
         events = tenant.kubectl("get", "events", "--field-selector=involvedObject.name=good")
         assert "line break" not in events
         assert "AccessKey" in tenant.get("secret/rook-ceph-object-user-laws-good")["data"]
-        platform.delete([user("bad"), good, store[-1]])
+        platform.delete([user_manifest("bad"), good, store[-1]])
         platform.sh("for p in hot cold; do rados purge $p --yes-i-really-really-mean-it; done")
         platform.delete(store[:-1])
 

@@ -2,9 +2,10 @@
 
 The tests follow each other.
 
-`mons` returns the node of each mon, and `node_of` the node of the first pod that matches a
-selector. `witness.writing` runs a client, and fails if an acknowledged write is lost.
-`footprint.folders` returns a digest of each file in the nodes' dataDirHostPath, by `NODE:PATH`.
+`node_by_mon` returns the node of each mon, and `node_of` the node of the first pod that matches a
+selector. `witness.verified_writes` runs a client, and fails if an acknowledged write is lost.
+`footprint.data_dir_digests` returns a digest of each file in the nodes' dataDirHostPath, by
+`NODE:PATH`.
 """
 
 from collections.abc import Iterator
@@ -19,11 +20,11 @@ from tests import rook_examples
 from tests.applications import witness
 from tests.contract.paths import ROOT
 from tests.kubernetes import footprint
-from tests.kubernetes.deletion import apply
+from tests.kubernetes.deletion import kubectl_apply
 from tests.kubernetes.on_volumes import destroy_cluster
-from tests.kubernetes.outage import in_quorum, mons, node_of
-from tests.kubernetes.served import until_ready
-from tests.kubernetes.site import MANIFESTS, OPERATORS, TOOLBOX, Site, until
+from tests.kubernetes.outage import mons_in_quorum, node_by_mon, node_of
+from tests.kubernetes.served import wait_until_ready
+from tests.kubernetes.site import MANIFESTS_DIR, OPERATOR_SELECTOR, TOOLBOX, Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -54,25 +55,27 @@ def zones(five: Site) -> dict[str, str]:
     The arbiter is on the operator's node, so that both stay up.
     """
     assert five.cluster is not None
-    arbiter = node_of(five, OPERATORS)
+    arbiter = node_of(five, OPERATOR_SELECTOR)
     nodes = sorted(five.cluster.nodes, key=lambda node: node != arbiter)
     zone_of_node = dict(zip(nodes, ZONES, strict=True))
     for node, zone in zone_of_node.items():
         five.kubectl("label", "node", node, f"{ZONE}={zone}")
 
-    ceph_cluster, *pools = rook_examples.stretched(demo.EXAMPLE)
+    ceph_cluster, *pools = rook_examples.stretch_manifests(demo.EXAMPLE)
     five.kubectl("taint", "node", arbiter, CONTROL_PLANE)
     ceph_cluster["metadata"]["name"] = demo.NAMESPACE
-    apply(five, ceph_cluster, *pools)
-    until_ready(five, demo.NAME, *(f"cephblockpool/{pool['metadata']['name']}" for pool in pools))
-    five.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+    kubectl_apply(five, ceph_cluster, *pools)
+    wait_until_ready(
+        five, demo.NAME, *(f"cephblockpool/{pool['metadata']['name']}" for pool in pools)
+    )
+    five.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
     five.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
     return zone_of_node
 
 
 def test_mons_mgrs_and_copies_are_in_their_zones(five: Site, zones: dict[str, str]) -> None:
-    five.healthy()
-    monmap, node_of_mon = five.ceph("mon", "dump"), mons(five)
+    five.wait_until_healthy()
+    monmap, node_of_mon = five.ceph("mon", "dump"), node_by_mon(five)
     zone_of_mon = {mon["name"]: mon["crush_location"][0]["val"] for mon in monmap["mons"]}
     assert zone_of_mon == {mon: zones[node] for mon, node in node_of_mon.items()}
     assert sorted(zone_of_mon.values()) == list(ZONES)
@@ -92,28 +95,28 @@ def test_no_write_is_lost_while_a_site_is_off(
         return "DEGRADED_STRETCH_MODE" in five.ceph("health")["checks"]
 
     assert five.cluster is not None
-    before = mons(five)
+    before = node_by_mon(five)
     # The site with the toolbox stays up, because the client runs there.
     lost_zone = "c" if zones[node_of(five, "app=rook-ceph-tools")] == "b" else "b"
     lost_nodes = [node for node, zone in zones.items() if zone == lost_zone]
-    with witness.writing(partial(five.toolbox, "bash", "-c"), "images") as client:
+    with witness.verified_writes(partial(five.toolbox, "bash", "-c"), "images") as client:
         for node in lost_nodes:
             hosts.vanish(five.cluster.lab, node)
-        until(is_degraded, 120, "Ceph goes on with one site")
+        wait_until(is_degraded, 120, "Ceph goes on with one site")
         client.wait_for_a_write()
         for node in lost_nodes:
             cluster.start(five.cluster, node)
-        until(lambda: not is_degraded(), 300, "both sites have all data")
+        wait_until(lambda: not is_degraded(), 300, "both sites have all data")
     record_property("longest_pause", client.longest_pause)
-    until(lambda: five.ceph("health")["status"] == "HEALTH_OK", 300, "Ceph is healthy")
-    five.healthy()
-    assert mons(five) == before
-    assert in_quorum(five) == set(before)
+    wait_until(lambda: five.ceph("health")["status"] == "HEALTH_OK", 300, "Ceph is healthy")
+    five.wait_until_healthy()
+    assert node_by_mon(five) == before
+    assert mons_in_quorum(five) == set(before)
 
 
 def test_a_confirmed_deletion_reaches_the_tainted_node(five: Site, zones: dict[str, str]) -> None:
     assert five.cluster is not None
-    mon_store_files = partial(footprint.folders, five.cluster, "mon-*")
+    mon_store_files = partial(footprint.data_dir_digests, five.cluster, "mon-*")
     assert {place.partition(":")[0] for place in mon_store_files()} == set(zones)
     five.toolbox("rados", "purge", "images", "--yes-i-really-really-mean-it")
     five.patch({"cleanupPolicy": {"allowUninstallWithVolumes": True}})

@@ -2,12 +2,14 @@
 
 The tests follow each other on one cluster, and the last one leaves none behind.
 
-`built` is the example's running cluster, and `lab` its nodes. `ALL` selects everything with the
-cluster's label. `delete`, `gone` and `owned` are about the CephCluster. `pods` returns the uid of
-each pod, by default of the mons, mgrs and OSDs. `built.works` lists the Jobs and their pods.
+`ceph_site` is the example's running cluster, and `lab` its nodes. `ALL_PODS_SELECTOR` selects
+everything with the cluster's label. `delete_cluster`, `is_cluster_gone` and `owned_objects` are
+about the CephCluster. `pod_uids` returns the uid of each pod, by default of the mons, mgrs and
+OSDs. `ceph_site.works` lists the Jobs and their pods.
 
-`footprint.all_disks` returns a digest of each disk, and `footprint.images` the file behind it.
-`footprint.folders` returns a digest of each file in the nodes' dataDirHostPath, by `NODE:PATH`.
+`footprint.disk_digests` returns a digest of each disk, and `footprint.disk_image_files` the file
+behind it. `footprint.data_dir_digests` returns a digest of each file in the nodes' dataDirHostPath,
+by `NODE:PATH`.
 """
 
 from pathlib import Path
@@ -18,20 +20,20 @@ import pytest
 from lab import disks, hosts
 from lab.kubernetes import demo
 from lab.kubernetes.cluster import Cluster
-from tests.e2e.contents import OTHER_FSID, foreign_osd
+from tests.e2e.contents import OTHER_FSID, write_foreign_osd_label
 from tests.kubernetes import footprint
 from tests.kubernetes.deletion import (
-    ALL,
-    CONFIRMED,
-    apply,
-    delete,
-    gone,
-    manifest,
-    owned,
-    pods,
-    until_gone,
+    ALL_PODS_SELECTOR,
+    CLEANUP_CONFIRMED,
+    cluster_manifest,
+    delete_cluster,
+    is_cluster_gone,
+    kubectl_apply,
+    owned_objects,
+    pod_uids,
+    wait_until_cluster_gone,
 )
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.site import Site, wait_until
 
 pytestmark = pytest.mark.kubernetes
 
@@ -67,73 +69,83 @@ def scale(site: Site, count: int, *words: str) -> None:
 
 @pytest.mark.long
 def test_dependents_block_a_deletion_and_nothing_is_touched(
-    built: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
-    built.healthy()
-    kept["spec"] = built.get("cephcluster/rook-ceph")["spec"]
-    kept["fsid"] = built.ceph("status")["fsid"]
-    apply(built, POOL)
+    ceph_site.wait_until_healthy()
+    kept["spec"] = ceph_site.get("cephcluster/rook-ceph")["spec"]
+    kept["fsid"] = ceph_site.ceph("status")["fsid"]
+    kubectl_apply(ceph_site, POOL)
     # Wait until the pool is ready. The next test stops the operator and deletes this object, so the
     # pool could not be completed later.
     ready = ("--for=jsonpath={.status.phase}=Ready", "--timeout=300s")
-    built.kubectl("wait", "cephblockpool/replicapool", *ready, timeout=330)
-    built.toolbox("sh", "-c", f"printf '{LETTER}' | rados --pool replicapool put letter -")
-    before = pods(built)
-    delete(built)
-    until(lambda: condition(built, "DeletionIsBlocked") != {}, 60, "the deletion is blocked")
-    blocked = condition(built, "DeletionIsBlocked")
+    ceph_site.kubectl("wait", "cephblockpool/replicapool", *ready, timeout=330)
+    ceph_site.toolbox("sh", "-c", f"printf '{LETTER}' | rados --pool replicapool put letter -")
+    before = pod_uids(ceph_site)
+    delete_cluster(ceph_site)
+    wait_until(
+        lambda: condition(ceph_site, "DeletionIsBlocked") != {}, 60, "the deletion is blocked"
+    )
+    blocked = condition(ceph_site, "DeletionIsBlocked")
     assert (blocked["status"], blocked["reason"]) == ("True", "ObjectHasDependents")
     assert blocked["message"] == (
         'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: '
         "CephBlockPools: [replicapool]"
     )
-    assert built.status()["phase"] == "Deleting"
-    assert pods(built) == before
-    until(lambda: built.ceph("health")["status"] == "HEALTH_OK", 60, "Ceph is healthy")
+    assert ceph_site.status()["phase"] == "Deleting"
+    assert pod_uids(ceph_site) == before
+    wait_until(lambda: ceph_site.ceph("health")["status"] == "HEALTH_OK", 60, "Ceph is healthy")
 
 
 @pytest.mark.long
 def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
-    built: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
-    kept["identity"] = [built.get(name) for name in IDENTITY]
-    scale(built, 0, "rook-ceph-operator")
-    until(lambda: pods(built, "app=rook-ceph-operator") == {}, 90, "the operator has ended")
-    scale(built, 0, "--selector", ALL)
-    until(lambda: pods(built, ALL) == {}, 180, "no daemon runs: nobody writes to the disks")
-    kept["disks"], kept["folders"] = footprint.all_disks(lab), footprint.folders(lab)
+    kept["identity"] = [ceph_site.get(name) for name in IDENTITY]
+    scale(ceph_site, 0, "rook-ceph-operator")
+    wait_until(
+        lambda: pod_uids(ceph_site, "app=rook-ceph-operator") == {}, 90, "the operator has ended"
+    )
+    scale(ceph_site, 0, "--selector", ALL_PODS_SELECTOR)
+    wait_until(
+        lambda: pod_uids(ceph_site, ALL_PODS_SELECTOR) == {},
+        180,
+        "no daemon runs: nobody writes to the disks",
+    )
+    kept["disks"], kept["folders"] = footprint.disk_digests(lab), footprint.data_dir_digests(lab)
     without_finalizers = ("--type", "merge", "--patch", '{"metadata": {"finalizers": null}}')
-    built.kubectl(
+    ceph_site.kubectl(
         "patch", "cephblockpool", "replicapool", *without_finalizers
     )  # nobody else could do it now
-    built.kubectl("delete", "cephblockpool", "replicapool")
-    scale(built, 1, "rook-ceph-operator")
-    until(lambda: gone(built), 600, "the CephCluster is gone")
-    until(lambda: owned(built) == [], 90, "all that it owned went with it")
-    assert built.names("secrets", "rook_cluster=rook-ceph") == []
-    assert footprint.all_disks(lab) == kept["disks"]
-    assert footprint.folders(lab) == kept["folders"]
+    ceph_site.kubectl("delete", "cephblockpool", "replicapool")
+    scale(ceph_site, 1, "rook-ceph-operator")
+    wait_until(lambda: is_cluster_gone(ceph_site), 600, "the CephCluster is gone")
+    wait_until(lambda: owned_objects(ceph_site) == [], 90, "all that it owned went with it")
+    assert ceph_site.names("secrets", "rook_cluster=rook-ceph") == []
+    assert footprint.disk_digests(lab) == kept["disks"]
+    assert footprint.data_dir_digests(lab) == kept["folders"]
 
 
 @pytest.mark.long
 def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
-    built: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
-    apply(built, manifest(kept["spec"]))
-    until(lambda: STALE in built.status().get("message", ""), 180, "the refusal is in the status")
-    message = built.status()["message"]
+    kubectl_apply(ceph_site, cluster_manifest(kept["spec"]))
+    wait_until(
+        lambda: STALE in ceph_site.status().get("message", ""), 180, "the refusal is in the status"
+    )
+    message = ceph_site.status()["message"]
     assert f"{kept['fsid']} (" in message
-    stores = footprint.folders(lab, "mon-*")
+    stores = footprint.data_dir_digests(lab, "mon-*")
     for place in {name.partition("/")[0] for name in stores}:
         node, _, folder = place.partition(":")
-        assert f"{node}:{footprint.DATA}/{folder}" in message
+        assert f"{node}:{footprint.DATA_DIR}/{folder}" in message
     assert "`orchestrator recover`" in message
-    assert built.names("deployments", ALL) == []
-    assert "rook-ceph-mon" not in built.names("secrets")
+    assert ceph_site.names("deployments", ALL_PODS_SELECTOR) == []
+    assert "rook-ceph-mon" not in ceph_site.names("secrets")
     # The "look" is the gathering of facts, which starts Jobs on the nodes.
-    until(lambda: built.works() == [], 60, "no pod of the look is left")
-    assert built.status()["state"] == "Error"
-    old_cluster_files = footprint.folders(lab, "mon-*", f"rook-ceph/{kept['fsid']}_*")
+    wait_until(lambda: ceph_site.jobs_and_their_pods() == [], 60, "no pod of the look is left")
+    assert ceph_site.status()["state"] == "Error"
+    old_cluster_files = footprint.data_dir_digests(lab, "mon-*", f"rook-ceph/{kept['fsid']}_*")
     assert old_cluster_files == {
         name: text for name, text in kept["folders"].items() if name in old_cluster_files
     }
@@ -141,37 +153,39 @@ def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
         "mon-a",
         "rook-ceph",
     }
-    assert footprint.all_disks(lab) == kept["disks"]
+    assert footprint.disk_digests(lab) == kept["disks"]
 
 
 @pytest.mark.long
 def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
-    built: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
-    built.patch(CONFIRMED)
-    delete(built)
-    until(lambda: "nothing is wiped" in built.status().get("message", ""), 180, "it says why")
-    built.patch({"cleanupPolicy": {"confirmation": None}})
-    until_gone(built)
-    assert footprint.all_disks(lab) == kept["disks"]
-    after = footprint.folders(lab)
+    ceph_site.patch(CLEANUP_CONFIRMED)
+    delete_cluster(ceph_site)
+    wait_until(
+        lambda: "nothing is wiped" in ceph_site.status().get("message", ""), 180, "it says why"
+    )
+    ceph_site.patch({"cleanupPolicy": {"confirmation": None}})
+    wait_until_cluster_gone(ceph_site)
+    assert footprint.disk_digests(lab) == kept["disks"]
+    after = footprint.data_dir_digests(lab)
     assert {name: after.get(name) for name in kept["folders"]} == kept["folders"]
 
 
 @pytest.mark.long
 def test_with_its_secret_and_its_map_the_old_cluster_comes_back(
-    built: Site, kept: dict[str, Any]
+    ceph_site: Site, kept: dict[str, Any]
 ) -> None:
     """The mons' Secret and ConfigMap from a backup revive the cluster whose data was kept."""
-    apply(built, *map(restored, kept["identity"]))
-    apply(built, manifest(kept["spec"]))
-    built.healthy()
-    built.renew_toolbox()
-    assert built.ceph("status")["fsid"] == kept["fsid"]
-    assert built.toolbox("rados", "--pool", "replicapool", "get", "letter", "-") == LETTER
-    uid = built.get("cephcluster/rook-ceph")["metadata"]["uid"]
+    kubectl_apply(ceph_site, *map(restored, kept["identity"]))
+    kubectl_apply(ceph_site, cluster_manifest(kept["spec"]))
+    ceph_site.wait_until_healthy()
+    ceph_site.restart_toolbox()
+    assert ceph_site.ceph("status")["fsid"] == kept["fsid"]
+    assert ceph_site.toolbox("rados", "--pool", "replicapool", "get", "letter", "-") == LETTER
+    uid = ceph_site.get("cephcluster/rook-ceph")["metadata"]["uid"]
     for name in IDENTITY:
-        (owner,) = built.get(name)["metadata"]["ownerReferences"]
+        (owner,) = ceph_site.get(name)["metadata"]["ownerReferences"]
         assert owner["uid"] == uid
 
 
@@ -183,11 +197,11 @@ def restored(raw: dict[str, Any]) -> dict[str, Any]:
 
 
 def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
-    built: Site, lab: Cluster
+    ceph_site: Site, lab: Cluster
 ) -> None:
-    fsid = built.ceph("status")["fsid"]
-    ours = {name for name, image in footprint.images(lab) if holds_osd(image)}
-    assert len(ours) == built.ceph("osd", "stat")["num_osds"]
+    fsid = ceph_site.ceph("status")["fsid"]
+    ours = {name for name, image in footprint.disk_image_files(lab) if holds_osd(image)}
+    assert len(ours) == ceph_site.ceph("osd", "stat")["num_osds"]
     foreign_disk(lab, "node-1")
     foreign_folders = {
         "node-1": "mon-z/data",
@@ -196,26 +210,26 @@ def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
     }
     for node, folder in foreign_folders.items():
         keyring = "[mon.]\\n\\tkey = AQBsdHJhbmdlAAAQAHN0cmFuZ2U=\\n"
-        path = f"{footprint.DATA}/{folder}"
-        footprint.on(lab, node, f"mkdir -p {path} && printf '{keyring}' > {path}/keyring")
-    before = footprint.all_disks(lab)
-    folders = footprint.folders(lab, *foreign_folders.values())
-    confirmed = {**CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
-    built.patch({"cleanupPolicy": confirmed})
-    delete(built)
-    until_gone(built)
-    assert built.get("jobs")["items"] == []
-    until(lambda: privileged(built) == [], 60, "no pod with privileges is left")
-    after = footprint.all_disks(lab)
+        path = f"{footprint.DATA_DIR}/{folder}"
+        footprint.run_on_node(lab, node, f"mkdir -p {path} && printf '{keyring}' > {path}/keyring")
+    before = footprint.disk_digests(lab)
+    folders = footprint.data_dir_digests(lab, *foreign_folders.values())
+    confirmed = {**CLEANUP_CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
+    ceph_site.patch({"cleanupPolicy": confirmed})
+    delete_cluster(ceph_site)
+    wait_until_cluster_gone(ceph_site)
+    assert ceph_site.get("jobs")["items"] == []
+    wait_until(lambda: privileged(ceph_site) == [], 60, "no pod with privileges is left")
+    after = footprint.disk_digests(lab)
     assert {name: after[name] for name in before.keys() - ours} == {
         name: before[name] for name in before.keys() - ours
     }
-    for name, image in footprint.images(lab):
+    for name, image in footprint.disk_image_files(lab):
         if name in ours:
             with image.open("rb") as file:
                 assert file.read(4096) == bytes(4096), name
-    assert footprint.folders(lab, *foreign_folders.values()) == folders
-    left = {name.partition(":")[2] for name in footprint.folders(lab)}
+    assert footprint.data_dir_digests(lab, *foreign_folders.values()) == folders
+    left = {name.partition(":")[2] for name in footprint.data_dir_digests(lab)}
     assert not [name for name in left if fsid in name or name.startswith("mon-a/")]
 
 
@@ -227,7 +241,7 @@ def holds_osd(image: Path) -> bool:
 def foreign_disk(lab: Cluster, node: str) -> None:
     """Give a node a disk that holds another cluster's OSD."""
     letter = disks.add(lab.lab, node, "6G")
-    foreign_osd(disks.image(lab.lab, node, letter))
+    write_foreign_osd_label(disks.image(lab.lab, node, letter))
     hosts.rescan_disks(lab.lab, node)
 
 

@@ -2,9 +2,9 @@
 
 The tests follow each other. They replace the example's cluster, and end with one like it.
 
-`site` is the Kubernetes under test. `SERVED` names the filesystem and the object store. `pods`
-returns the uid of each pod by name. `witness.writing` runs a RADOS client, and fails if an
-acknowledged write is lost.
+`site` is the Kubernetes under test. `FILESYSTEM_AND_STORE` names the filesystem and the object
+store. `pod_uids` returns the uid of each pod by name. `witness.verified_writes` runs a RADOS
+client, and fails if an acknowledged write is lost.
 """
 
 import json
@@ -24,15 +24,23 @@ from lab.kubernetes import demo, operator_image
 from lab.kubernetes import pods as images
 from orchestrator.cli import cli
 from tests.applications import use, witness
-from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, pods, until_gone
+from tests.kubernetes.deletion import (
+    CLEANUP_CONFIRMED,
+    cluster_manifest,
+    delete_cluster,
+    is_cluster_gone,
+    kubectl_apply,
+    pod_uids,
+    wait_until_cluster_gone,
+)
 from tests.kubernetes.served import (
-    PATIENCE_SECONDS,
-    SERVED,
+    FILESYSTEM_AND_STORE,
+    TIMEOUT_SECONDS,
     apply_filesystem_and_store,
     delete_filesystem_and_store,
-    until_ready,
+    wait_until_ready,
 )
-from tests.kubernetes.site import MANIFESTS, Site, until
+from tests.kubernetes.site import MANIFESTS_DIR, Site, wait_until
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
@@ -52,14 +60,16 @@ def small_cluster(image: str) -> dict[str, Any]:
     spec["healthCheck"]["livenessProbe"] = {kind: {"disabled": True} for kind in ORDER[:3]}
     # On a busy node, a pod without a request gets hardly any processor time beside the operator.
     spec["resources"] = {kind: {"requests": {"cpu": "200m"}} for kind in ORDER[:3]}
-    return manifest({**spec, "cephVersion": {"image": image}})
+    return cluster_manifest({**spec, "cephVersion": {"image": image}})
 
 
 def destroy_cluster(site: Site) -> None:
-    site.patch({"cleanupPolicy": {**CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}})
-    delete(site)
+    site.patch(
+        {"cleanupPolicy": {**CLEANUP_CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}}
+    )
+    delete_cluster(site)
     delete_filesystem_and_store(site)
-    until_gone(site)
+    wait_until_cluster_gone(site)
 
 
 @pytest.fixture(scope="module")
@@ -69,25 +79,25 @@ def old(site: Site) -> Site:
         pytest.skip("it destroys the cluster, and needs the lab's image of Ceph 18")
     image = operator_image.ensure_older_ceph()
     images.load(site.cluster.lab, site.cluster.nodes, image)
-    if not gone(site) and site.get(demo.NAME)["spec"]["cephVersion"]["image"] != image:
+    if not is_cluster_gone(site) and site.get(demo.NAME)["spec"]["cephVersion"]["image"] != image:
         destroy_cluster(site)
-    apply(site, small_cluster(image))
-    until_ready(site, demo.NAME)
+    kubectl_apply(site, small_cluster(image))
+    wait_until_ready(site, demo.NAME)
     apply_filesystem_and_store(site)
-    site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
-    site.renew_toolbox()
-    until_ready(site, *SERVED)
+    site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
+    site.restart_toolbox()
+    wait_until_ready(site, *FILESYSTEM_AND_STORE)
     witness.create_pool(shell_of(site))
     return site
 
 
 def shell_of(site: Site) -> use.Shell:
     """Return a function that runs a script in the toolbox."""
-    return partial(site.toolbox, "bash", "-c", timeout=2 * PATIENCE_SECONDS)
+    return partial(site.toolbox, "bash", "-c", timeout=2 * TIMEOUT_SECONDS)
 
 
 def wait_for(read: Callable[[], Any], good: Callable[[Any], bool]) -> None:
-    eventually(read, PATIENCE_SECONDS, good=good, pause=5)
+    eventually(read, TIMEOUT_SECONDS, good=good, pause=5)
 
 
 def until_status_says(site: Site, words: str) -> None:
@@ -110,16 +120,17 @@ def started(site: Site, kind: str) -> list[str]:
 def writing_files(shell: use.Shell) -> Iterator[None]:
     """Write files to CephFS during the block, and read them back afterwards.
 
-    The writer creates the file `use.MARK` after its first write, and ends when that is removed.
+    The writer creates the file `use.WRITING_MARKER` after its first write, and ends when that is
+    removed.
     """
     with ThreadPoolExecutor() as pool:
-        writer = pool.submit(use.files, shell, "write", use.MARK)
+        writer = pool.submit(use.run_files_client, shell, "write", use.WRITING_MARKER)
         try:
-            wait_for(lambda: writer.done() or shell(f"ls {use.MARK} || true"), bool)
+            wait_for(lambda: writer.done() or shell(f"ls {use.WRITING_MARKER} || true"), bool)
             yield
         finally:
-            shell(f"rm -f {use.MARK}")
-    use.files(shell, "read", writer.result())
+            shell(f"rm -f {use.WRITING_MARKER}")
+    use.run_files_client(shell, "read", writer.result())
 
 
 def upgrade(site: Site, *words: str) -> None:
@@ -142,13 +153,13 @@ def test_the_plan_shows_the_path_before_the_manifest_is_applied(old: Site) -> No
 
 def test_clients_lose_nothing_in_an_upgrade(old: Site, record_property: Any) -> None:
     shell = shell_of(old)
-    with witness.writing(shell) as client:
+    with witness.verified_writes(shell) as client:
         upgrade(old, "pause", "--before", "mds")
         old.patch({"cephVersion": {"image": operator_image.CEPH}})
         until_status_says(old, "Processing OSD")
         assert old.names("jobs", "app=rook-ceph-try-image") == []
-        upgraded_pods = pods(old, "app in (rook-ceph-mon,rook-ceph-mgr)")
-        old.kill(*old.operators())
+        upgraded_pods = pod_uids(old, "app in (rook-ceph-mon,rook-ceph-mgr)")
+        old.kill(*old.operator_pods())
 
         until_status_says(old, "paused before the next mds")
         assert upgraded(old) == ["mon", "mgr", "osd"]
@@ -157,15 +168,17 @@ def test_clients_lose_nothing_in_an_upgrade(old: Site, record_property: Any) -> 
 
         with writing_files(shell):
             upgrade(old, "resume")
-            until_ready(old, demo.NAME, *SERVED)
+            wait_until_ready(old, demo.NAME, *FILESYSTEM_AND_STORE)
     record_property("acknowledged", client.acknowledged)
     record_property("longest_pause", client.longest_pause)
     # The operator that took over did not restart the mons and mgrs again.
-    assert upgraded_pods.items() <= pods(old).items()
+    assert upgraded_pods.items() <= pod_uids(old).items()
 
 
 def test_all_daemons_were_upgraded_in_cephs_order(old: Site) -> None:
-    until(lambda: OLD not in str(old.ceph("versions")), 120, "Ceph has forgotten the old gateway")
+    wait_until(
+        lambda: OLD not in str(old.ceph("versions")), 120, "Ceph has forgotten the old gateway"
+    )
     assert upgraded(old) == list(ORDER)
     moments = [moment for kind in (*ORDER, "crashcollector") for moment in started(old, kind)]
     assert moments == sorted(moments)
@@ -206,5 +219,5 @@ def test_the_upgraded_cluster_makes_room_for_the_example(old: Site) -> None:
     """Destroy the upgraded cluster and build the example's again, for the files that follow."""
     destroy_cluster(old)
     demo.build(old.kubeconfig)
-    old.renew_toolbox()
+    old.restart_toolbox()
     assert upgraded(old) == ["mon", "mgr", "osd"]

@@ -3,8 +3,8 @@
 The names of the CSI users change permanently. So this file runs after the tests that
 use the original names.
 
-`built` is the example's running cluster. `pods` returns the pods of the mons, mgrs and OSDs by
-name. `witness.writing` runs a client, and fails if an acknowledged write is lost.
+`ceph_site` is the example's running cluster. `pod_uids` returns the pods of the mons, mgrs and OSDs
+by name. `witness.verified_writes` runs a client, and fails if an acknowledged write is lost.
 """
 
 import hashlib
@@ -14,8 +14,8 @@ from functools import partial
 import pytest
 
 from tests.applications import witness
-from tests.kubernetes.deletion import pods
-from tests.kubernetes.site import Site, until
+from tests.kubernetes.deletion import pod_uids
+from tests.kubernetes.site import Site, wait_until
 from tests.waiting import eventually
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
@@ -47,36 +47,38 @@ def is_rotated(status: dict) -> bool:
     return generations == {2} and status["phase"] == "Ready"
 
 
-def test_all_keys_change_and_no_write_is_lost(built: Site, record_property) -> None:
-    shell = partial(built.toolbox, "bash", "-c")
-    before, old_pods = keys(built), pods(built)
-    mon_key = digest(secret(built, "rook-ceph-mon", "mon-secret"))
+def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) -> None:
+    shell = partial(ceph_site.toolbox, "bash", "-c")
+    before, old_pods = keys(ceph_site), pod_uids(ceph_site)
+    mon_key = digest(secret(ceph_site, "rook-ceph-mon", "mon-secret"))
     witness.create_pool(shell)
-    with witness.writing(shell) as client:
+    with witness.verified_writes(shell) as client:
         daemon = {**SECOND, "keyType": "aes256k"}
-        built.patch({"security": {"cephx": {"daemon": daemon, "csi": SECOND}}})
-        eventually(built.status, 1800, good=is_rotated, pause=5)
+        ceph_site.patch({"security": {"cephx": {"daemon": daemon, "csi": SECOND}}})
+        eventually(ceph_site.status, 1800, good=is_rotated, pause=5)
     record_property("longest_pause", client.longest_pause)
-    built.renew_toolbox()  # it reads the admin's new key from the Secret
+    ceph_site.restart_toolbox()  # it reads the admin's new key from the Secret
     witness.remove_pool_and_user(shell)
 
-    after = keys(built)
+    after = keys(ceph_site)
     assert [
         name for name in before if name.startswith(ROTATED) and after[name] == before[name]
     ] == []
-    assert digest(secret(built, "rook-ceph-mon", "mon-secret")) != mon_key
-    assert "AUTH_INSECURE_SERVICE_KEY_TYPE" not in built.ceph("health")["checks"]
-    assert not old_pods.keys() & pods(built).keys()
-    assert all(osd["up"] for osd in built.ceph("osd", "dump")["osds"])
+    assert digest(secret(ceph_site, "rook-ceph-mon", "mon-secret")) != mon_key
+    assert "AUTH_INSECURE_SERVICE_KEY_TYPE" not in ceph_site.ceph("health")["checks"]
+    assert not old_pods.keys() & pod_uids(ceph_site).keys()
+    assert all(osd["up"] for osd in ceph_site.ceph("osd", "dump")["osds"])
 
 
-def test_the_old_csi_users_stay_until_the_manifest_gives_them_up(built: Site) -> None:
-    key_digests = keys(built)
-    assert secret(built, "rook-csi-rbd-node", "userID") == b"csi-rbd-node.2"
+def test_the_old_csi_users_stay_until_the_manifest_gives_them_up(ceph_site: Site) -> None:
+    key_digests = keys(ceph_site)
+    assert secret(ceph_site, "rook-csi-rbd-node", "userID") == b"csi-rbd-node.2"
     assert (
-        digest(secret(built, "rook-csi-rbd-node", "userKey"))
+        digest(secret(ceph_site, "rook-csi-rbd-node", "userKey"))
         == key_digests["client.csi-rbd-node.2"]
     )
     assert "client.csi-rbd-node" in key_digests
-    built.patch({"security": {"cephx": {"csi": {"keepPriorKeyCountMax": 0}}}})
-    until(lambda: "client.csi-rbd-node" not in keys(built), 120, "the old user is gone", pause=5)
+    ceph_site.patch({"security": {"cephx": {"csi": {"keepPriorKeyCountMax": 0}}}})
+    wait_until(
+        lambda: "client.csi-rbd-node" not in keys(ceph_site), 120, "the old user is gone", pause=5
+    )

@@ -3,7 +3,7 @@
 The lab does not have their images. So the pods first fit no node, and then run the image `pause`.
 The container that prepares a gateway is the real one. The tests follow each other.
 
-`built` is the example's running cluster.
+`ceph_site` is the example's running cluster.
 """
 
 import configparser
@@ -35,20 +35,20 @@ NOWHERE = {
 
 
 @pytest.fixture(scope="module")
-def applied(built: Site) -> Iterator[None]:
+def applied(ceph_site: Site) -> Iterator[None]:
     """Apply the guide's manifests with a placement that fits no node. Remove them at the end."""
-    documents = guides.manifests("cosi-and-nvmeof.md")
+    documents = guides.manifests_in_page("cosi-and-nvmeof.md")
     for document in documents:
         if document["kind"] != "CephBlockPool":
             document["spec"]["placement"] = NOWHERE
     text = yaml.safe_dump_all(documents)
-    built.kubectl("apply", "--filename", "-", stdin=text)
+    ceph_site.kubectl("apply", "--filename", "-", stdin=text)
     yield
-    built.kubectl("delete", DRIVER, GATEWAYS, "--ignore-not-found")
-    for name in registered(built):
-        built.toolbox("ceph", "nvme-gw", "delete", name, *GROUP)
-    built.kubectl("delete", "--ignore-not-found", "--filename", "-", stdin=text)
-    built.healthy()
+    ceph_site.kubectl("delete", DRIVER, GATEWAYS, "--ignore-not-found")
+    for name in registered(ceph_site):
+        ceph_site.toolbox("ceph", "nvme-gw", "delete", name, *GROUP)
+    ceph_site.kubectl("delete", "--ignore-not-found", "--filename", "-", stdin=text)
+    ceph_site.wait_until_healthy()
 
 
 def registered(site: Site) -> list[str]:
@@ -73,7 +73,9 @@ def until_status(site: Site, name: str, phase: str, words: str = "") -> None:
         has_words = words in json.dumps(status.get("conditions"))
         return status.get("phase") == phase and has_words and (current or phase != "Ready")
 
-    eventually(lambda: site.get(name), good=reached, tell=lambda one: one.get("status"), pause=1)
+    eventually(
+        lambda: site.get(name), good=reached, describe=lambda one: one.get("status"), pause=1
+    )
 
 
 def pod_of(site: Site, deployment: str) -> dict[str, Any]:
@@ -88,12 +90,12 @@ def objects(site: Site) -> list[str]:
     return sorted(f"{item['kind']} {item['metadata']['name']}" for item in items)
 
 
-def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(built: Site) -> None:
-    until_status(built, DRIVER, "Progressing", "Unschedulable")
-    until_status(built, GATEWAYS, "Progressing", "Unschedulable")
-    driver, gateway = pod_of(built, "ceph-cosi-driver"), pod_of(built, A)
+def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(ceph_site: Site) -> None:
+    until_status(ceph_site, DRIVER, "Progressing", "Unschedulable")
+    until_status(ceph_site, GATEWAYS, "Progressing", "Unschedulable")
+    driver, gateway = pod_of(ceph_site, "ceph-cosi-driver"), pod_of(ceph_site, A)
 
-    assert objects(built) == [
+    assert objects(ceph_site) == [
         *(f"ConfigMap {name}-config" for name in (A, B)),
         *(f"Deployment {name}" for name in ("ceph-cosi-driver", A, B)),
         *(f"Service {name}" for name in (A, B)),
@@ -105,37 +107,37 @@ def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(built: Sit
     assert driver["containers"][0]["image"] == "quay.io/ceph/cosi:v0.1.4"
     assert gateway["containers"][0]["image"] == "quay.io/ceph/nvmeof:1.5"
     assert driver["affinity"] == gateway["affinity"] == NOWHERE
-    ports = {port["name"]: port["port"] for port in built.get(f"service/{A}")["spec"]["ports"]}
+    ports = {port["name"]: port["port"] for port in ceph_site.get(f"service/{A}")["spec"]["ports"]}
     assert ports == {"io": 4420, "gateway": 5500, "monitor": 5499, "discovery": 8009}
     account = f"--as=system:serviceaccount:rook-ceph:{driver['serviceAccountName']}"
-    assert built.kubectl("auth", "can-i", "create", "secrets", "-A", account).strip() == "yes"
+    assert ceph_site.kubectl("auth", "can-i", "create", "secrets", "-A", account).strip() == "yes"
 
 
-def test_pods_get_ready_and_a_gateway_registers_with_ceph(built: Site) -> None:
+def test_pods_get_ready_and_a_gateway_registers_with_ceph(ceph_site: Site) -> None:
     limits = {"limits": {"memory": "512Mi"}}
-    patch(built, DRIVER, image=PAUSE, objectProvisionerImage=PAUSE, placement=None)
+    patch(ceph_site, DRIVER, image=PAUSE, objectProvisionerImage=PAUSE, placement=None)
     options = {"spdk": {"mem_size": "256"}}
     changed = {"ports": {"gatewayPort": 5600}, "nvmeofConfig": options, "resources": limits}
-    patch(built, GATEWAYS, image=PAUSE, placement=None, instances=1, **changed)
-    until_status(built, DRIVER, "Ready")
-    until_status(built, GATEWAYS, "Ready")
+    patch(ceph_site, GATEWAYS, image=PAUSE, placement=None, instances=1, **changed)
+    until_status(ceph_site, DRIVER, "Ready")
+    until_status(ceph_site, GATEWAYS, "Ready")
     config = configparser.ConfigParser()
-    config.read_string(built.get(f"configmap/{A}-config")["data"]["config"])
+    config.read_string(ceph_site.get(f"configmap/{A}-config")["data"]["config"])
 
-    assert registered(built) == [A]
-    assert [name for name in objects(built) if B in name] == []
+    assert registered(ceph_site) == [A]
+    assert [name for name in objects(ceph_site) if B in name] == []
     assert (config["gateway"]["port"], config["spdk"]["mem_size"]) == ("5600", "256")
-    assert pod_of(built, A)["containers"][0]["resources"]["limits"] == limits["limits"]
+    assert pod_of(ceph_site, A)["containers"][0]["resources"]["limits"] == limits["limits"]
 
 
-def test_the_network_of_the_node_makes_the_service_headless(built: Site) -> None:
-    patch(built, GATEWAYS, hostNetwork=True)
-    until_status(built, GATEWAYS, "Ready")
-    assert built.get(f"service/{A}")["spec"]["clusterIP"] == "None"
+def test_the_network_of_the_node_makes_the_service_headless(ceph_site: Site) -> None:
+    patch(ceph_site, GATEWAYS, hostNetwork=True)
+    until_status(ceph_site, GATEWAYS, "Ready")
+    assert ceph_site.get(f"service/{A}")["spec"]["clusterIP"] == "None"
 
 
-def test_the_strategy_never_and_a_deletion_remove_the_objects(built: Site) -> None:
-    patch(built, DRIVER, deploymentStrategy="Never")
-    built.kubectl("delete", GATEWAYS)
-    until_status(built, DRIVER, "Ready", "does not run")
-    assert objects(built) == []
+def test_the_strategy_never_and_a_deletion_remove_the_objects(ceph_site: Site) -> None:
+    patch(ceph_site, DRIVER, deploymentStrategy="Never")
+    ceph_site.kubectl("delete", GATEWAYS)
+    until_status(ceph_site, DRIVER, "Ready", "does not run")
+    assert objects(ceph_site) == []

@@ -8,13 +8,13 @@ from pathlib import Path
 from typing import Any
 
 from lab.kubernetes import binaries
-from tests.kubernetes.site import LONGEST, Site, until
+from tests.kubernetes.site import LONGEST_WAIT_SECONDS, Site, wait_until
 
 
-def orchestrator(
+def run_on_workstation(
     site: Site, line: str, codes: tuple[int, ...] = (0,), *, kubectl: bool = False
 ) -> str:
-    """Run `orchestrator` with the arguments in `line`, and return its output.
+    """Run `run_on_workstation` with the arguments in `line`, and return its output.
 
     The exit code must be in `codes`, and the Jobs and pods that gathered facts must go away.
     `kubectl` puts that program on the PATH.
@@ -35,11 +35,11 @@ def orchestrator(
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
-            timeout=LONGEST,
+            timeout=LONGEST_WAIT_SECONDS,
             check=False,
         )
     assert done.returncode in codes, done.stdout
-    until(
+    wait_until(
         lambda: not site.names("jobs,pods", "app=ceph-orchestrator-look"), 10, "its pods are gone"
     )
     return done.stdout

@@ -1,7 +1,7 @@
 """What a kind gives to the test of the laws: data, and no steps.
 
-Each kind of resource has a `Row` of cases in rows/, and trial.py runs them. The laws are: (1) what
-somebody changes in Ceph by hand is noticed and repaired; (2) a refused edit does not affect
+Each kind of resource has a `KindCases` of cases in rows/, and trial.py runs them. The laws are: (1)
+what somebody changes in Ceph by hand is noticed and repaired; (2) a refused edit does not affect
 clients; (3) undoing it works; (4) what is served is still served after a restart; (5) each
 published address is served, also while an edit waits.
 """
@@ -54,7 +54,7 @@ class Edit(Case):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Mistake(Case):
+class InvalidEdit(Case):
     """An edit that is refused with the words `says`.
 
     `stops` says why nobody can know it without stopping the only daemon. Then the client may
@@ -67,7 +67,7 @@ class Mistake(Case):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ByHand(Case):
+class ManualChange(Case):
     """Somebody changes or removes a thing in Ceph. The next plan has the words `says`.
 
     - `loses_data`: the thing comes back new and empty
@@ -81,7 +81,7 @@ class ByHand(Case):
 
 
 @dataclass(frozen=True, kw_only=True)
-class HeldBack(Case):
+class DeferredRestart(Case):
     """A good edit that must restart the daemons of the type `daemon`, while they are suspended.
 
     `readers` are other objects, which give the address of the edited one to their clients.
@@ -97,7 +97,7 @@ MORE_MEMORY = {"limits": {"memory": "7Gi"}, "requests": {"memory": "64Mi"}}
 
 
 @dataclass(frozen=True, kw_only=True)
-class Row:
+class KindCases:
     """All cases of one kind.
 
     - `manifest`: the object. That of a CephCluster is a merge patch of the lab's.
@@ -123,9 +123,9 @@ class Row:
     daemons: Sequence[str] = ()
     settle_seconds: float = 0
     edits: Mapping[str, Edit] = field(default_factory=dict)
-    mistakes: Mapping[str, Mistake] = field(default_factory=dict)
-    by_hand: Mapping[str, ByHand] = field(default_factory=dict)
-    held_back: Mapping[str, HeldBack] = field(default_factory=dict)
+    mistakes: Mapping[str, InvalidEdit] = field(default_factory=dict)
+    by_hand: Mapping[str, ManualChange] = field(default_factory=dict)
+    held_back: Mapping[str, DeferredRestart] = field(default_factory=dict)
     lacks: Mapping[str, str] = field(default_factory=dict)
     only: str = ""
     short: bool = False
@@ -135,7 +135,7 @@ class Row:
         return str(self.manifest["kind"])
 
 
-def document(kind: str, name: str, /, **spec: Any) -> Document:
+def make_manifest(kind: str, name: str, /, **spec: Any) -> Document:
     """Return the manifest of a Rook resource with this spec."""
     metadata = {"name": name, "namespace": "rook-ceph"}
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
@@ -146,19 +146,24 @@ def kubectl(*words: str) -> Action:
     return methodcaller("kubectl", *words)
 
 
-def deleted(*objects: str) -> ByHand:
+def delete_objects(*objects: str) -> ManualChange:
     """Somebody deletes objects that the operator has made."""
-    return ByHand(do=kubectl("delete", *objects), says="", only="kubernetes")
+    return ManualChange(do=kubectl("delete", *objects), says="", only="kubernetes")
 
 
-def name_of(manifest: Document) -> str:
+def kind_and_name(manifest: Document) -> str:
     return f"{manifest['kind']}/{manifest['metadata']['name']}"
 
 
-def patched(value: Any, patch: Any) -> Any:
+def merge_patched(value: Any, patch: Any) -> Any:
     """Apply a JSON merge patch (RFC 7386): None removes a field, and a list replaces a list."""
     if not isinstance(patch, dict):
         return patch
     before = value if isinstance(value, dict) else {}
-    after = before | {name: patched(before.get(name), part) for name, part in patch.items()}
+    after = before | {name: merge_patched(before.get(name), part) for name, part in patch.items()}
     return {name: part for name, part in after.items() if part is not None}
+
+
+# Former names, until the last tests that use them are renamed.
+document = make_manifest
+patched = merge_patched

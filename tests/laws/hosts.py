@@ -1,7 +1,8 @@
 """The laws' admin and client for a cluster on hosts.
 
-`checked` returns the stdout of a finished command, which must have succeeded. `variables` parses
-the output of `credentials --output env`. In a finished command, `text` is stdout and stderr.
+`assert_succeeded` returns the stdout of a finished command, which must have succeeded.
+`parse_env_file` parses the output of `credentials --output env`. In a finished command, `text` is
+stdout and stderr.
 """
 
 import json
@@ -10,10 +11,10 @@ import sys
 from collections.abc import Sequence
 from urllib.parse import urlsplit
 
-from tests.applications.buckets import variables
-from tests.e2e.site import Done, call, checked
+from tests.applications.buckets import parse_env_file
+from tests.e2e.site import CommandResult, assert_succeeded, run_command
 from tests.e2e.small_clusters import SmallCluster
-from tests.laws.cases import Document, Mistake, name_of
+from tests.laws.cases import Document, InvalidEdit, kind_and_name
 
 # Exit codes of `orchestrator`.
 INVALID, BLOCKED, CHANGES_PENDING = 2, 3, 10
@@ -21,7 +22,7 @@ WITH_ADDRESS = {"CephObjectStoreUser", "CephObjectStoreAccount", "ObjectBucketCl
 UNITS = {"rgw": "ceph-radosgw", "fs-mirror": "cephfs-mirror"}
 
 
-class Hosts:
+class HostsPlatform:
     """Implements `Platform` of trial.py and `Client` of cases.py, which describe the methods."""
 
     repair_seconds = 0.0
@@ -39,12 +40,12 @@ class Hosts:
         return self._cluster.address
 
     def python(self, program: str) -> str:
-        return checked(call([sys.executable, "-c", program], seconds=120))
+        return assert_succeeded(run_command([sys.executable, "-c", program], seconds=120))
 
     def credentials(self, name: str, secret: str) -> dict[str, str]:
         if name not in self._credentials:
-            printed = checked(self._command("credentials", name, "--output", "env"))
-            self._credentials[name] = variables(printed)
+            printed = assert_succeeded(self._command("credentials", name, "--output", "env"))
+            self._credentials[name] = parse_env_file(printed)
         return self._credentials[name]
 
     def secret(self, name: str, values: dict[str, str], _namespace: str = "") -> None:
@@ -53,9 +54,9 @@ class Hosts:
 
     def apply(self, manifests: Sequence[Document]) -> None:
         self._manifests = manifests
-        checked(self._command("run"))
+        assert_succeeded(self._command("run"))
 
-    def refusal(self, manifests: Sequence[Document], mistake: Mistake) -> None:
+    def refusal(self, manifests: Sequence[Document], mistake: InvalidEdit) -> None:
         earlier, self._manifests = self._manifests, manifests
         done = self._command("run", "--timeout", "20")
         assert done.code != 0, done.text
@@ -72,7 +73,7 @@ class Hosts:
         return " ".join(done.text.split())
 
     def repair(self, *, thorough: bool) -> None:
-        checked(self._command("run", *["--thorough"] * thorough))
+        assert_succeeded(self._command("run", *["--thorough"] * thorough))
         self._credentials.clear()  # only here may a client need a new key
 
     def status(self) -> tuple[bool, str]:
@@ -85,19 +86,19 @@ class Hosts:
 
     def hold_back(self, manifests: Sequence[Document], _daemon: str, /) -> None:
         """Put the only host into maintenance, so that the run must not restart any daemon."""
-        checked(self._command("host maintenance", self._cluster.host, "--force"))
+        assert_succeeded(self._command("host maintenance", self._cluster.host, "--force"))
         self._manifests = manifests
         done = self._command("run", "--timeout", "0")
         assert done.code == BLOCKED, done.text
 
     def release(self, manifests: Sequence[Document], _daemon: str, /) -> None:
         self._manifests = manifests
-        checked(self._command("host return", self._cluster.host, "--yes"))
+        assert_succeeded(self._command("host return", self._cluster.host, "--yes"))
 
     def published(self, manifests: Sequence[Document]) -> set[tuple[str, int]]:
         addresses = set()
         for manifest in (manifest for manifest in manifests if manifest["kind"] in WITH_ADDRESS):
-            words = (name_of(manifest), "--output", "json")
+            words = (kind_and_name(manifest), "--output", "json")
             done = self._cluster.orchestrator("credentials", *words, documents=manifests)
             if done.code == 0:
                 addresses.add(_address(json.loads(done.out)))
@@ -116,9 +117,9 @@ class Hosts:
             if manifest["kind"] == "CephCluster":
                 self.apply(())
             elif manifest["kind"] not in {"StorageClass", "Secret", "ConfigMap"}:
-                checked(self._command("delete", "--yes", name_of(manifest)))
+                assert_succeeded(self._command("delete", "--yes", kind_and_name(manifest)))
 
-    def _command(self, *words: str) -> Done:
+    def _command(self, *words: str) -> CommandResult:
         """Run `orchestrator` with the manifests that were given last."""
         return self._cluster.orchestrator(*words, documents=self._manifests)
 

@@ -14,9 +14,9 @@ from lab.kubernetes import demo, kubectl
 from lab.kubernetes.cluster import Cluster
 from lab.proc import LabError
 from tests import guides
-from tests.e2e.site import call, checked
+from tests.e2e.site import assert_succeeded, run_command
 from tests.kubernetes.site import Site
-from tests.laws.cases import Document, Mistake, name_of, patched
+from tests.laws.cases import Document, InvalidEdit, kind_and_name, merge_patched
 from tests.waiting import eventually
 
 PASS_SECONDS = 300
@@ -25,7 +25,7 @@ SERVICE_URL = re.compile(r"https?://(rook-ceph-rgw-[a-z0-9-]+)\.[a-z.-]+:(\d+)")
 WITHOUT_STATUS = {"StorageClass", "Secret", "ConfigMap"}
 
 
-class Kubernetes:
+class KubernetesPlatform:
     """Implements `Platform` of trial.py and `Client` of cases.py, which describe the methods."""
 
     repair_seconds = 150.0
@@ -49,10 +49,10 @@ class Kubernetes:
         node = self._lab.lab.container(self._lab.nodes[0])
         pid = podman.run("inspect", "--format", "{{.State.Pid}}", node).strip()
         command = ["nsenter", "--target", pid, "--net", sys.executable, "-c", program]
-        return checked(call(command, seconds=120))
+        return assert_succeeded(run_command(command, seconds=120))
 
     def credentials(self, name: str, secret: str) -> dict[str, str]:
-        (owner,) = (manifest for manifest in self._manifests if name_of(manifest) == name)
+        (owner,) = (manifest for manifest in self._manifests if kind_and_name(manifest) == name)
         within = ("--namespace", owner["metadata"]["namespace"])
         encoded = self._site.get("secret", secret, *within)["data"]
         values = {key: base64.b64decode(value).decode() for key, value in encoded.items()}
@@ -74,7 +74,7 @@ class Kubernetes:
         # `status[0]` says whether all objects are ready.
         eventually(self.status, PASS_SECONDS, good=lambda status: status[0], pause=2)
 
-    def refusal(self, manifests: Sequence[Document], mistake: Mistake) -> None:
+    def refusal(self, manifests: Sequence[Document], mistake: InvalidEdit) -> None:
         def is_told(said: tuple[bool, str]) -> bool:
             return not said[0] and mistake.says in said[1]
 
@@ -113,7 +113,7 @@ class Kubernetes:
         ours = [manifest for manifest in self._manifests if manifest["kind"] not in WITHOUT_STATUS]
         answer = json.loads(self._kubectl(ours, "get", "--output", "json"))
         resources = answer.get("items", [answer])
-        statuses = {name_of(resource): resource.get("status") for resource in resources}
+        statuses = {kind_and_name(resource): resource.get("status") for resource in resources}
         return all(map(_is_ready, resources)), str(statuses)
 
     def hold_back(self, manifests: Sequence[Document], daemon: str) -> None:
@@ -158,7 +158,7 @@ class Kubernetes:
         """
         example = yaml.safe_load(demo.EXAMPLE.read_text())
         self._manifests = [
-            patched(example, {"spec": manifest["spec"]})
+            merge_patched(example, {"spec": manifest["spec"]})
             if manifest["kind"] == "CephCluster"
             else guides.with_single_copies(manifest)
             for manifest in manifests
@@ -171,7 +171,7 @@ class Kubernetes:
         return kubectl.run(config, *words, "--filename=-", stdin=text, timeout=PASS_SECONDS)
 
 
-def names_mistake(error: str, mistake: Mistake) -> bool:
+def names_mistake(error: str, mistake: InvalidEdit) -> bool:
     """Return whether the API server's error names fields, and only those that were edited.
 
     The API server has words of its own, so `mistake.says` cannot be expected.

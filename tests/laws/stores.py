@@ -18,17 +18,26 @@ import pytest
 
 from lab import key_stores, keystone
 from lab.kubernetes import certificates
-from tests.applications.buckets import claim
-from tests.laws.cases import Mistake, document, patched
-from tests.laws.rows.object_stores import ADMIN, POOL, PORT, PRELUDE, Application, admin
+from tests.applications.buckets import claim_manifest
+from tests.laws.cases import InvalidEdit, make_manifest, merge_patched
+from tests.laws.rows.object_stores import (
+    BOTO_PRELUDE,
+    POOL_SPEC,
+    PORT,
+    RADOSGW_ADMIN,
+    BucketClient,
+    radosgw_admin,
+)
 from tests.waiting import eventually
 
 SECURE_PORT = 8443
 KEYS, NEW_KEYS = ("FIRSTACCESS", "first-secret-key"), ("SECONDACCESS", "second-secret-key")
 HIDDEN = "cn=hidden-bind-name"
-POOLS = [document("CephBlockPool", name, application="rgw", **POOL) for name in ("hot", "cold")]
+POOLS = [
+    make_manifest("CephBlockPool", name, application="rgw", **POOL_SPEC) for name in ("hot", "cold")
+]
 SHARED = {"metadataPoolName": "hot", "dataPoolName": "hot"}
-STORE = document(
+STORE = make_manifest(
     "CephObjectStore",
     "laws",
     sharedPools=SHARED,
@@ -43,28 +52,28 @@ ARCHIVE = {
 READ = "print(s3.get_object(Bucket='photos', Key='kept')['Body'].read().decode())"
 
 
-def user(name):
+def user_manifest(name):
     """Return a CephObjectStoreUser in the namespace `default`, with the keys in `own-keys`."""
     pair = {f"{part}KeyRef": {"name": "own-keys", "key": part} for part in ("access", "secret")}
-    own = document(
+    own = make_manifest(
         "CephObjectStoreUser", name, store="laws", clusterNamespace="rook-ceph", keys=[pair]
     )
-    return patched(own, {"metadata": {"namespace": "default"}})
+    return merge_patched(own, {"metadata": {"namespace": "default"}})
 
 
-def manifests(*edits):
+def store_manifests(*edits):
     """Return the two pools, the store with these merge patches of its spec, and its user."""
     store = STORE
     for edit in edits:
-        store = patched(store, {"spec": edit})
-    return [*POOLS, store, user("gallery")]
+        store = merge_patched(store, {"spec": edit})
+    return [*POOLS, store, user_manifest("gallery")]
 
 
 def s3(platform, program, keys=NEW_KEYS):
     """Run a Python program that can use `s3` and `put`. Return its output, or its error."""
     url = f"http://{platform.address('rook-ceph-rgw-laws')}:{PORT}"
     try:
-        return platform.python(PRELUDE.format(url=url, keys=keys) + program).strip()
+        return platform.python(BOTO_PRELUDE.format(url=url, keys=keys) + program).strip()
     except AssertionError as error:
         return str(error)
 
@@ -99,7 +108,7 @@ def refused(platform, documents, words):
 
     The API server accepts these manifests, so the words must be ours.
     """
-    platform.refusal(documents, Mistake(spec={}, says=words))
+    platform.refusal(documents, InvalidEdit(spec={}, says=words))
 
 
 class StoreCases:
@@ -175,13 +184,13 @@ class StoreCases:
                 "rgwCommandFlags": {"rgw_crypt_require_ssl": "false"},
             },
         }
-        platform.apply(manifests(edit))
+        platform.apply(store_manifests(edit))
         sees(platform, READ, "kept")
         return edit
 
     def test_a_user_of_another_namespace_writes_to_shared_pools_with_its_own_keys(self, platform):
         platform.secret("own-keys", {"access": KEYS[0], "secret": KEYS[1]}, "default")
-        platform.apply(manifests())
+        platform.apply(store_manifests())
         sees(
             platform,
             "s3.create_bucket(Bucket='photos'); print(put('photos', 'kept', b'kept'))",
@@ -197,23 +206,29 @@ class StoreCases:
 
     def test_new_keys_replace_the_old(self, platform):
         platform.secret("own-keys", {"access": NEW_KEYS[0], "secret": NEW_KEYS[1]}, "default")
-        platform.apply(manifests())
+        platform.apply(store_manifests())
         sees(platform, READ, "kept")
         assert "(InvalidAccessKeyId)" in s3(platform, READ, KEYS)
 
     def test_no_user_gets_the_access_key_of_another(self, platform):
-        refused(platform, [*manifests(), user("thief")], "another user has one of its access keys")
-        platform.delete([user("thief")])
+        refused(
+            platform,
+            [*store_manifests(), user_manifest("thief")],
+            "another user has one of its access keys",
+        )
+        platform.delete([user_manifest("thief")])
         sees(platform, READ, "kept")
 
     def test_data_is_never_hidden_by_other_pools(self, platform):
         """A change of `sharedPools` is refused, because the objects would stay in the old pool."""
         for shared in ({"dataPoolName": "cold"}, None):
-            refused(platform, manifests({"sharedPools": shared}), "Undo the change of spec.shared")
+            refused(
+                platform, store_manifests({"sharedPools": shared}), "Undo the change of spec.shared"
+            )
         sees(platform, READ, "kept")
 
     def test_a_placement_is_added_and_a_lost_zone_comes_back_with_it(self, platform):
-        platform.apply(manifests({"sharedPools": {"poolPlacements": [ARCHIVE]}}))
+        platform.apply(store_manifests({"sharedPools": {"poolPlacements": [ARCHIVE]}}))
         program = (
             "where = {'LocationConstraint': 'laws:archive'}\n"
             "s3.create_bucket(Bucket='old', CreateBucketConfiguration=where)\n"
@@ -221,26 +236,28 @@ class StoreCases:
         )
         sees(platform, program, "")
         assert platform.sh("rados -p cold -N laws.GLACIER ls").strip()
-        platform.sh(f"{ADMIN} zone delete")
+        platform.sh(f"{RADOSGW_ADMIN} zone delete")
         platform.repair(thorough=False)
-        assert "cold:laws.GLACIER" in platform.sh(f"{ADMIN} zone get")
+        assert "cold:laws.GLACIER" in platform.sh(f"{RADOSGW_ADMIN} zone get")
         sees(platform, READ, "kept")
 
     def test_a_store_with_external_gateways_serves_users_and_claims(self, platform, consumer):
         create_user = "user create --uid=ops --display-name=ops --caps='users=*;buckets=*'"
-        key = admin(platform, create_user)["keys"][0]
+        key = radosgw_admin(platform, create_user)["keys"][0]
         login = {"accessKey": key["access_key"], "secretKey": key["secret_key"]}
         platform.secret("rgw-admin-ops-user", login, consumer)
         endpoints = [{"ip": platform.address("rook-ceph-rgw-laws")}]
         store, guest = (
-            patched(manifest, {"metadata": {"namespace": consumer}})
+            merge_patched(manifest, {"metadata": {"namespace": consumer}})
             for manifest in (
-                document(
+                make_manifest(
                     "CephObjectStore",
                     "far",
                     gateway={"port": PORT, "externalRgwEndpoints": endpoints},
                 ),
-                document("CephObjectStoreUser", "guest", store="far", quotas={"maxBuckets": 7}),
+                make_manifest(
+                    "CephObjectStoreUser", "guest", store="far", quotas={"maxBuckets": 7}
+                ),
             )
         )
         storage_class = {
@@ -250,22 +267,24 @@ class StoreCases:
             "provisioner": f"{consumer}.ceph.rook.io/bucket",
             "parameters": {"objectStoreName": "far", "objectStoreNamespace": consumer},
         }
-        bucket = claim("far", "far", bucketName="far", additionalConfig={"maxSize": "100Ki"})
+        bucket = claim_manifest(
+            "far", "far", bucketName="far", additionalConfig={"maxSize": "100Ki"}
+        )
         platform.apply([store, guest, storage_class, bucket])
         writes = "print(put(bucket, 'small', b'a'), put(bucket, 'large', bytes(200_000)))"
         assert (
-            Application("far", "ObjectBucketClaim/far", "far").does(writes)(platform)
+            BucketClient("far", "ObjectBucketClaim/far", "far").does(writes)(platform)
             == "stored QuotaExceeded"
         )
-        visitor = Application("", "CephObjectStoreUser/guest", "rook-ceph-object-user-far-guest")
+        visitor = BucketClient("", "CephObjectStoreUser/guest", "rook-ceph-object-user-far-guest")
         assert visitor.does("print(s3.list_buckets()['Owner']['ID'])")(platform) == "guest"
         refused(
             platform,
-            [patched(store, {"spec": {"gateway": {"port": 81}}})],
+            [merge_patched(store, {"spec": {"gateway": {"port": 81}}})],
             "no external RGW serves",
         )
         platform.delete([bucket, storage_class, guest, store])
-        assert sorted(admin(platform, "user list")) == ["gallery", "ops"]
+        assert sorted(radosgw_admin(platform, "user list")) == ["gallery", "ops"]
 
     @pytest.mark.usefixtures("everything")
     @pytest.mark.parametrize(
@@ -314,12 +333,12 @@ print(context.wrap_socket(plain, server_hostname="{address}").cipher()[0])"""
             ({"caBundleRef": "nobody"}, "Secret nobody"),
             ({"additionalVolumeMounts": [mount]}, "Secret less"),
         ):
-            refused(platform, manifests(everything, {"gateway": gateway}), words)
+            refused(platform, store_manifests(everything, {"gateway": gateway}), words)
             assert s3(platform, READ) == "kept"
 
     def test_fields_leave_with_the_manifest_and_s3_can_be_turned_off(self, platform):
         """Options of Vault and Keystone are removed from Ceph when the manifest drops them."""
-        platform.apply(manifests({"protocols": {"s3": {"enabled": False}}}))
+        platform.apply(store_manifests({"protocols": {"s3": {"enabled": False}}}))
         eventually(
             partial(s3, platform, READ),
             30,
@@ -330,8 +349,10 @@ print(context.wrap_socket(plain, server_hostname="{address}").cipher()[0])"""
         assert [word for word in ("keystone", "vault", "provider") if word in options] == []
 
     def test_a_deleted_store_leaves_the_shared_pools(self, platform):
-        platform.sh(f"for b in photos old; do {ADMIN} bucket rm --bucket=$b --purge-objects; done")
-        platform.delete([user("gallery"), STORE])
+        platform.sh(
+            f"for b in photos old; do {RADOSGW_ADMIN} bucket rm --bucket=$b --purge-objects; done"
+        )
+        platform.delete([user_manifest("gallery"), STORE])
         assert {"hot", "cold"} < set(platform.sh("ceph osd pool ls").split())
         assert "laws" not in platform.sh(
             "radosgw-admin realm list; ceph config-key ls | sed -n /made/p"

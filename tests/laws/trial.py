@@ -1,6 +1,6 @@
 """The steps by which the laws are tried. They are the same for every kind and both platforms.
 
-cases.py lists the five laws, and explains the fields of a `Row` and its cases.
+cases.py lists the five laws, and explains the fields of a `KindCases` and its cases.
 """
 
 import os
@@ -17,15 +17,15 @@ import pytest
 from lab.proc import LabError
 from tests.laws.cases import (
     Action,
-    ByHand,
     Client,
+    DeferredRestart,
     Document,
     Edit,
-    HeldBack,
-    Mistake,
-    Row,
-    name_of,
-    patched,
+    InvalidEdit,
+    KindCases,
+    ManualChange,
+    kind_and_name,
+    merge_patched,
 )
 from tests.laws.rows import ROWS
 from tests.waiting import eventually
@@ -53,7 +53,7 @@ class Platform(Client, Protocol):
     def apply(self, manifests: Sequence[Document]) -> None:
         """Make the cluster match, in one run."""
 
-    def refusal(self, manifests: Sequence[Document], mistake: Mistake) -> None:
+    def refusal(self, manifests: Sequence[Document], mistake: InvalidEdit) -> None:
         """Try the manifests. They must not succeed, and the admin must be told of the mistake."""
 
     def plan(self, *, thorough: bool = False) -> str | None:
@@ -89,7 +89,7 @@ class Unserved:
 class Trial:
     """Keeps the object of one row in the cluster, and knows what its client must see."""
 
-    row: Row
+    row: KindCases
 
     def __init__(self, platform: Platform) -> None:
         self._platform = platform
@@ -100,7 +100,7 @@ class Trial:
         self._shapes: dict[str, Any] = {}
         self._sound = False
 
-    def hold(self, row: Row, step: Callable[["Trial"], None]) -> None:
+    def hold(self, row: KindCases, step: Callable[["Trial"], None]) -> None:
         """Take a step with the row's object. After a failure, the next step gets a new object."""
         sound, self._sound = self._sound, False
         if not sound or row is not self.row:
@@ -126,7 +126,7 @@ class Trial:
         self._platform.apply(self._manifests())
         self._assert_served()
 
-    def change_by_hand(self, change: ByHand) -> None:
+    def change_by_hand(self, change: ManualChange) -> None:
         """Law 1: a change that somebody makes in Ceph is noticed and repaired."""
         self._do(change.do)
         plan = self._platform.plan(thorough=change.thorough)
@@ -144,7 +144,7 @@ class Trial:
         self._assert_served(seconds)
         self._do(FORGET_LOSSES)  # or this loss would pass for the next one
 
-    def make_mistake(self, mistake: Mistake) -> None:
+    def make_mistake(self, mistake: InvalidEdit) -> None:
         """Law 2: a refused edit leaves the client as it was. Law 3: undo works."""
         self._platform.refusal(self._manifests(mistake.spec), mistake)
         if not mistake.stops:
@@ -152,7 +152,7 @@ class Trial:
             self._assert_answering(self._platform.published(self._manifests(mistake.spec)))
         self.edit(self._edit)
 
-    def hold_back(self, edit: HeldBack) -> None:
+    def hold_back(self, edit: DeferredRestart) -> None:
         """Law 5: an edit that waits says so, and changes nothing else that is published."""
         before, edited = ([*self._manifests(spec), *edit.readers] for spec in (None, edit.spec))
         self._platform.apply(before)
@@ -207,7 +207,7 @@ class Trial:
 
     def _manifests(self, mistake: Document | None = None) -> list[Document]:
         """Return all manifests of the row. Its object has `mistake`, or else the current edit."""
-        own = patched(self.row.manifest, {"spec": mistake or self._edit.spec})
+        own = merge_patched(self.row.manifest, {"spec": mistake or self._edit.spec})
         return [*self.row.needs, own, *self.row.served_by]
 
     def _create(self) -> None:
@@ -243,7 +243,9 @@ class Trial:
             partial(self._try, action),
             seconds,
             good=lambda result: result == expected,
-            tell=lambda result: f"{name_of(self.row.manifest)}: {result!r}, not {expected!r}",
+            describe=lambda result: (
+                f"{kind_and_name(self.row.manifest)}: {result!r}, not {expected!r}"
+            ),
             pause=2,
         )
 
@@ -265,7 +267,7 @@ class Trial:
             return Unserved(str(error))
 
 
-def _steps(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
+def _steps(row: KindCases, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
     """Yield the name of each case, its step, and whether it is short."""
     for group, cases, method in (
         ("edit", row.edits, Trial.edit),
@@ -281,7 +283,7 @@ def _steps(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], Non
         yield "restart", Trial.restart, row.short
 
 
-def _tried(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
+def _tried(row: KindCases, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
     """Yield the steps that run on this platform, as `_steps` does. See `EVERY_CASE`."""
     if platform == "hosts" or EVERY_CASE or row.only == platform:
         yield from _steps(row, platform)
@@ -297,7 +299,7 @@ def _tried(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], Non
     yield from _steps(fewer, platform)
 
 
-def parameters(platform: str) -> list[Any]:
+def law_parameters(platform: str) -> list[Any]:
     """Return `row` and `step` for each test of this platform."""
     return [
         pytest.param(row, step, id=f"{row.kind}-{name}", marks=() if short else pytest.mark.long)

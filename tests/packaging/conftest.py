@@ -13,14 +13,14 @@ import pytest
 from orchestrator.ansible.content import COLLECTION
 
 ROOT = Path(__file__).resolve().parents[2]
-BIN = Path(sys.executable).parent
+VENV_BIN = Path(sys.executable).parent
 # These playbooks are parts of other playbooks. They do nothing without variables from the planner.
 PARTS = {"services", "unlock", "version"}
-BOOKS = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - PARTS)
+PLAYBOOK_NAMES = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - PARTS)
 HIDDEN = ("PYTHONPATH", "VIRTUAL_ENV", "ANSIBLE_CONFIG", "ANSIBLE_COLLECTIONS_PATH")
 
 
-def call(
+def run_command(
     *words: str | Path,
     cwd: Path,
     env: Mapping[str, str] | None = None,
@@ -65,7 +65,9 @@ class Environment:
             "install",
             "--no-compile",
         )
-        call(sys.executable, *pip, "--quiet", "--disable-pip-version-check", *words, cwd=self.home)
+        run_command(
+            sys.executable, *pip, "--quiet", "--disable-pip-version-check", *words, cwd=self.home
+        )
 
     def run(
         self, name: str, *words: str | Path, code: int | None = 0, **env: str
@@ -73,10 +75,12 @@ class Environment:
         """Run a program of this environment in `home`. `env` adds environment variables."""
         where = {"HOME": str(self.home), "XDG_STATE_HOME": str(self.home / "state"), **env}
         where["PATH"] = f"{self.directory / 'bin'}{os.pathsep}{os.environ['PATH']}"
-        return call(self.directory / "bin" / name, *words, cwd=self.home, env=where, code=code)
+        return run_command(
+            self.directory / "bin" / name, *words, cwd=self.home, env=where, code=code
+        )
 
 
-def environment(directory: Path) -> Environment:
+def create_environment(directory: Path) -> Environment:
     """Create an empty virtual environment and its home in this directory."""
     venv.create(directory / "venv")
     (directory / "home").mkdir()
@@ -84,29 +88,29 @@ def environment(directory: Path) -> Environment:
 
 
 @pytest.fixture(scope="session")
-def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def wheel_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Build the wheel from the source distribution, as `python -m build` does."""
     out = tmp_path_factory.mktemp("dist")
-    call(sys.executable, "-m", "build", "--no-isolation", "--outdir", out, ROOT, cwd=ROOT)
+    run_command(sys.executable, "-m", "build", "--no-isolation", "--outdir", out, ROOT, cwd=ROOT)
     (wheel_file,) = out.glob("*.whl")
     return wheel_file
 
 
 @pytest.fixture(scope="session")
-def artifact(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def collection_tarball(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Build the collection's tarball and return its path."""
     out = tmp_path_factory.mktemp("artifact")
-    call(BIN / "ansible-galaxy", "collection", "build", "--output-path", out, cwd=ROOT)
+    run_command(VENV_BIN / "ansible-galaxy", "collection", "build", "--output-path", out, cwd=ROOT)
     (tarball,) = out.glob("*.tar.gz")
     return tarball
 
 
 @pytest.fixture(scope="session")
-def collections(artifact: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def collections_path(collection_tarball: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a collections path that contains only the installed collection."""
     path = tmp_path_factory.mktemp("collections")
-    install = ("collection", "install", "--offline", "-p", path, artifact)
-    call(BIN / "ansible-galaxy", *install, cwd=path)
+    install = ("collection", "install", "--offline", "-p", path, collection_tarball)
+    run_command(VENV_BIN / "ansible-galaxy", *install, cwd=path)
     assert (path.joinpath("ansible_collections", *COLLECTION) / "MANIFEST.json").is_file()
     return path
 
@@ -123,7 +127,7 @@ all:
 
 
 @pytest.fixture(scope="session")
-def here(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def localhost_inventory(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return an inventory that contains only this machine."""
     path = tmp_path_factory.mktemp("inventory") / "hosts.yml"
     path.write_text(HERE)

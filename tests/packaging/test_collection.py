@@ -3,8 +3,9 @@
 The tests check its content, and that an old Ansible is refused. test_floors.py runs it with the
 oldest ansible-core that is allowed, and test_newest.py with the newest.
 
-From conftest.py, `artifact` is the tarball, `collections` a path in which it is installed, `here`
-an inventory with only this machine, and `BOOKS` the playbooks that run by themselves.
+From conftest.py, `collection_tarball` is the tarball, `collections_path` a path in which it is
+installed, `localhost_inventory` an inventory with only this machine, and `PLAYBOOK_NAMES` the
+playbooks that run by themselves.
 """
 
 import json
@@ -15,7 +16,14 @@ from typing import Any
 
 import pytest
 
-from tests.packaging.conftest import BIN, BOOKS, ROOT, Environment, call, environment
+from tests.packaging.conftest import (
+    PLAYBOOK_NAMES,
+    ROOT,
+    VENV_BIN,
+    Environment,
+    create_environment,
+    run_command,
+)
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(400)]
 
@@ -25,25 +33,29 @@ CARRIED = {
 }
 
 
-def members(artifact: Path) -> list[str]:
+def members(collection_tarball: Path) -> list[str]:
     """Return the paths of the files in the tarball."""
-    with tarfile.open(artifact) as archive:
+    with tarfile.open(collection_tarball) as archive:
         return [member.name for member in archive.getmembers() if member.isfile()]
 
 
-def documents(collections: Path, kind: str) -> dict[str, Any]:
+def documents(collections_path: Path, kind: str) -> dict[str, Any]:
     """Return the documentation of all plugins of one type, as ansible-doc shows it."""
-    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections)}
-    doc = (BIN / "ansible-doc", "-t", kind, "-j")
-    listing = call(*doc, "-l", "ceph_orchestrator.ceph", cwd=collections, env=env).stdout
+    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections_path)}
+    doc = (VENV_BIN / "ansible-doc", "-t", kind, "-j")
+    listing = run_command(
+        *doc, "-l", "ceph_orchestrator.ceph", cwd=collections_path, env=env
+    ).stdout
     names = sorted(json.loads(listing))
-    plugin_docs: dict[str, Any] = json.loads(call(*doc, *names, cwd=collections, env=env).stdout)
+    plugin_docs: dict[str, Any] = json.loads(
+        run_command(*doc, *names, cwd=collections_path, env=env).stdout
+    )
     assert set(plugin_docs) == set(names)
     return plugin_docs
 
 
-def test_it_carries_the_content_and_nothing_made_by_tools(artifact: Path) -> None:
-    file_names = members(artifact)
+def test_it_carries_the_content_and_nothing_made_by_tools(collection_tarball: Path) -> None:
+    file_names = members(collection_tarball)
     folders = {name.partition("/")[0] for name in file_names if "/" in name}
     assert {"plugins", "roles", "playbooks", "meta"} <= folders <= CARRIED
     assert {name.rpartition("/")[0] for name in file_names if name.startswith("tests/")} == {
@@ -63,8 +75,8 @@ def test_nothing_in_it_needs_the_python_package() -> None:
 
 
 @pytest.mark.parametrize("kind", ["module", "filter"])
-def test_ansible_doc_shows_everything(collections: Path, kind: str) -> None:
-    plugin_docs = documents(collections, kind)
+def test_ansible_doc_shows_everything(collections_path: Path, kind: str) -> None:
+    plugin_docs = documents(collections_path, kind)
     assert len(plugin_docs) >= 9
     for name, entry in plugin_docs.items():
         assert entry["doc"]["short_description"], name
@@ -75,8 +87,8 @@ def test_ansible_doc_shows_everything(collections: Path, kind: str) -> None:
         assert all("sample" in value or "contains" in value for value in entry["return"].values())
 
 
-def test_ansible_doc_shows_every_role(collections: Path) -> None:
-    role_docs = documents(collections, "role")
+def test_ansible_doc_shows_every_role(collections_path: Path) -> None:
+    role_docs = documents(collections_path, "role")
     assert {name.rpartition(".")[2] for name in role_docs} == {
         role.name for role in (ROOT / "roles").iterdir()
     }
@@ -87,7 +99,7 @@ def test_ansible_doc_shows_every_role(collections: Path) -> None:
 
 def with_core(version: str, directory: Path) -> Environment:
     """Return an environment with only this ansible-core and the collection's requirements."""
-    venv = environment(directory)
+    venv = create_environment(directory)
     venv.install(f"ansible-core=={version}")
     return venv
 
@@ -99,13 +111,17 @@ def too_old(tmp_path_factory: pytest.TempPathFactory) -> Environment:
 
 
 @pytest.mark.parametrize(
-    "book", [pytest.param(book, marks=() if book == "site" else pytest.mark.long) for book in BOOKS]
+    "book",
+    [
+        pytest.param(book, marks=() if book == "site" else pytest.mark.long)
+        for book in PLAYBOOK_NAMES
+    ],
 )
 def test_an_older_ansible_is_refused_before_the_first_task(
-    collections: Path, here: Path, too_old: Environment, book: str
+    collections_path: Path, localhost_inventory: Path, too_old: Environment, book: str
 ) -> None:
-    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections), "ANSIBLE_NOCOLOR": "1"}
-    words = ("-i", here, f"ceph_orchestrator.ceph.{book}")
+    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections_path), "ANSIBLE_NOCOLOR": "1"}
+    words = ("-i", localhost_inventory, f"ceph_orchestrator.ceph.{book}")
     done = too_old.run("ansible-playbook", *words, code=None, **env)
     assert done.returncode != 0
     assert "needs ansible-core 2.16 or later; this is 2.15" in done.stdout
@@ -113,12 +129,17 @@ def test_an_older_ansible_is_refused_before_the_first_task(
 
 
 def test_an_older_ansible_can_be_told_to_refuse_by_itself(
-    collections: Path, here: Path, too_old: Environment
+    collections_path: Path, localhost_inventory: Path, too_old: Environment
 ) -> None:
-    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections), "ANSIBLE_NOCOLOR": "1"}
+    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections_path), "ANSIBLE_NOCOLOR": "1"}
     strict = {**env, "ANSIBLE_COLLECTIONS_ON_ANSIBLE_VERSION_MISMATCH": "error"}
     done = too_old.run(
-        "ansible-playbook", "-i", here, "ceph_orchestrator.ceph.facts", code=None, **strict
+        "ansible-playbook",
+        "-i",
+        localhost_inventory,
+        "ceph_orchestrator.ceph.facts",
+        code=None,
+        **strict,
     )
     assert done.returncode != 0
     assert "does not support Ansible version 2.15" in " ".join(done.stderr.split())

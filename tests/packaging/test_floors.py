@@ -1,7 +1,7 @@
 """The lowest version of each dependency that pyproject.toml allows is installed, and works.
 
-From conftest.py, `collections` is a path with the installed collection, `here` an inventory with
-only this machine, and `BOOKS` the playbooks that run by themselves.
+From conftest.py, `collections_path` is a path with the installed collection, `localhost_inventory`
+an inventory with only this machine, and `PLAYBOOK_NAMES` the playbooks that run by themselves.
 """
 
 import re
@@ -9,7 +9,7 @@ import tomllib
 
 import pytest
 
-from tests.packaging.conftest import BOOKS, ROOT, environment
+from tests.packaging.conftest import PLAYBOOK_NAMES, ROOT, create_environment
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(400)]
 
@@ -31,26 +31,30 @@ FLOORS = floors(PROJECT["dependencies"])
 @pytest.fixture(scope="module")
 def oldest(tmp_path_factory):
     """Return an environment that has only Ansible, until a test installs the package."""
-    venv = environment(tmp_path_factory.mktemp("floors"))
+    venv = create_environment(tmp_path_factory.mktemp("floors"))
     venv.install(
         *pinned({name: FLOORS[name] for name in ("ansible-core", "cryptography", "jinja2")})
     )
     return venv
 
 
-def test_the_oldest_ansible_runs_the_collection(oldest, collections, here):
-    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections), "ANSIBLE_NOCOLOR": "1"}
-    books = (f"ceph_orchestrator.ceph.{book}" for book in BOOKS)
-    oldest.run("ansible-playbook", "--syntax-check", "-i", here, *books, **env)
-    done = oldest.run("ansible-playbook", "-i", here, "ceph_orchestrator.ceph.facts", **env)
+def test_the_oldest_ansible_runs_the_collection(oldest, collections_path, localhost_inventory):
+    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections_path), "ANSIBLE_NOCOLOR": "1"}
+    books = (f"ceph_orchestrator.ceph.{book}" for book in PLAYBOOK_NAMES)
+    oldest.run("ansible-playbook", "--syntax-check", "-i", localhost_inventory, *books, **env)
+    done = oldest.run(
+        "ansible-playbook", "-i", localhost_inventory, "ceph_orchestrator.ceph.facts", **env
+    )
     assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*changed=0 .*failed=0", done.stdout)
     assert f"[core {FLOORS['ansible-core']}]" in oldest.run("ansible-playbook", "--version").stdout
 
 
-def test_the_oldest_libraries_validate_and_plan_without_a_warning(oldest, wheel, here):
-    oldest.install(wheel, *pinned(FLOORS))
+def test_the_oldest_libraries_validate_and_plan_without_a_warning(
+    oldest, wheel_file, localhost_inventory
+):
+    oldest.install(wheel_file, *pinned(FLOORS))
     assert oldest.run("orchestrator", "validate", "-f", ROOT / "examples/demo.yaml").stderr == ""
-    words = ("plan", "-f", ROOT / "examples/cluster.yaml", "-i", here)
+    words = ("plan", "-f", ROOT / "examples/cluster.yaml", "-i", localhost_inventory)
     # This machine is no Ceph host, or has the disks of a lab. Only its facts can tell which.
     # Exit code 3 means that the plan is blocked.
     done = oldest.run("orchestrator", *words, code=3)
@@ -59,9 +63,9 @@ def test_the_oldest_libraries_validate_and_plan_without_a_warning(oldest, wheel,
 
 
 @pytest.mark.long
-def test_the_oldest_libraries_of_the_operator_load(oldest, wheel):
+def test_the_oldest_libraries_of_the_operator_load(oldest, wheel_file):
     """The Kubernetes client needs newer versions of some libraries, so they are not pinned."""
-    oldest.install(wheel, *pinned(floors(PROJECT["optional-dependencies"]["kubernetes"])))
+    oldest.install(wheel_file, *pinned(floors(PROJECT["optional-dependencies"]["kubernetes"])))
     code = (
         "from orchestrator.controller import operator;"
         "from orchestrator.controller.process import logs, metrics;"

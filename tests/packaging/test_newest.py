@@ -2,9 +2,9 @@
 
 That version needs a newer Python than the oldest ansible-core supports.
 
-From conftest.py, `collections` is a path with the installed collection, `here` an inventory with
-only this machine, and `BOOKS` the playbooks that run by themselves. The orchestrator starts Ansible
-through `launcher`, which patches the releases in `patches.TESTED`.
+From conftest.py, `collections_path` is a path with the installed collection, `localhost_inventory`
+an inventory with only this machine, and `PLAYBOOK_NAMES` the playbooks that run by themselves. The
+orchestrator starts Ansible through `launcher`, which patches the releases in `patches.TESTED`.
 """
 
 import json
@@ -18,7 +18,7 @@ import pytest
 from lab import images, podman
 from orchestrator.ansible import content
 from orchestrator.ansible.launching import launcher, patches
-from tests.packaging.conftest import BIN, BOOKS, call
+from tests.packaging.conftest import PLAYBOOK_NAMES, VENV_BIN, run_command
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(600)]
 
@@ -51,8 +51,12 @@ class Newest:
 
 
 @pytest.fixture(scope="module")
-def newest(collections: Path, here: Path, tmp_path_factory: pytest.TempPathFactory) -> Newest:
-    return installed("ansible-core", (collections, here.parent), tmp_path_factory)
+def newest(
+    collections_path: Path, localhost_inventory: Path, tmp_path_factory: pytest.TempPathFactory
+) -> Newest:
+    return installed(
+        "ansible-core", (collections_path, localhost_inventory.parent), tmp_path_factory
+    )
 
 
 def installed(
@@ -67,36 +71,41 @@ def installed(
     core = tmp_path_factory.mktemp("newest")
     pip = ("-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--target", core)
     pip_arguments = ("--python-version", python, "--only-binary=:all:", "--upgrade", requirement)
-    call(BIN / "python", *pip, *pip_arguments, cwd=core)
+    run_command(VENV_BIN / "python", *pip, *pip_arguments, cwd=core)
     return Newest(image, core, (*mounts, content.root()))
 
 
-def settings(collections: Path) -> dict[str, str]:
+def settings(collections_path: Path) -> dict[str, str]:
     """Return the environment variables with which Ansible finds the collection."""
     return {
-        "ANSIBLE_COLLECTIONS_PATH": str(collections),
+        "ANSIBLE_COLLECTIONS_PATH": str(collections_path),
         "ANSIBLE_COLLECTIONS_ON_ANSIBLE_VERSION_MISMATCH": "error",
         "ANSIBLE_NOCOLOR": "1",
     }
 
 
-def test_the_newest_ansible_runs_it(newest: Newest, collections: Path, here: Path) -> None:
-    env = settings(collections)
+def test_the_newest_ansible_runs_it(
+    newest: Newest, collections_path: Path, localhost_inventory: Path
+) -> None:
+    env = settings(collections_path)
     version_output = newest("python3", "-m", "ansible", "playbook", "--version", **env)
     core_version = re.search(r"core (\d+)\.(\d+)\.", version_output)
     assert core_version
     assert (int(core_version[1]), int(core_version[2])) >= (2, 20), version_output
-    playbook = ("python3", "-m", "ansible", "playbook", "-i", here)
+    playbook = ("python3", "-m", "ansible", "playbook", "-i", localhost_inventory)
     newest(
-        *playbook, "--syntax-check", *(f"ceph_orchestrator.ceph.{book}" for book in BOOKS), **env
+        *playbook,
+        "--syntax-check",
+        *(f"ceph_orchestrator.ceph.{book}" for book in PLAYBOOK_NAMES),
+        **env,
     )
     out = newest(*playbook, "ceph_orchestrator.ceph.facts", **env)
     assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*changed=0 .*failed=0", out), out
     assert "DEPRECATION" not in out
 
 
-def test_the_newest_ansible_reads_every_document(newest: Newest, collections: Path) -> None:
-    env = settings(collections)
+def test_the_newest_ansible_reads_every_document(newest: Newest, collections_path: Path) -> None:
+    env = settings(collections_path)
     doc = ("python3", "-m", "ansible", "doc", "-j")
     for kind in ("module", "filter"):
         listing = newest(*doc, "-t", kind, "-l", "ceph_orchestrator.ceph", **env)
@@ -116,19 +125,19 @@ def test_the_newest_ansible_reads_every_document(newest: Newest, collections: Pa
 def test_the_launcher_runs_the_newest_and_each_patched_release(
     release: str,
     newest: Newest,
-    collections: Path,
-    here: Path,
+    collections_path: Path,
+    localhost_inventory: Path,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> None:
     ansible = newest
     if release != "newest" and not any(newest.core.glob(f"ansible_core-{release}.*")):
-        mounts = (collections, here.parent)
+        mounts = (collections_path, localhost_inventory.parent)
         ansible = installed(f"ansible-core=={release}.*", mounts, tmp_path_factory)
-    (play := here.with_name("grouping.yml")).write_text(GROUPING)
-    launch = ("python3", "-P", launcher.__file__, "/root/cache", collections)
+    (play := localhost_inventory.with_name("grouping.yml")).write_text(GROUPING)
+    launch = ("python3", "-P", launcher.__file__, "/root/cache", collections_path)
     playbook = (*launch, ansible.core / "bin" / "ansible-playbook")
-    env = settings(collections)
+    env = settings(collections_path)
     out = ansible(*playbook, "-i", "a,b,c,d,e,f,", "-c", "local", "--forks", "2", play, **env)
     assert len(re.findall(r"ok=1 .*failed=0", out)) == 6, out
-    out = ansible(*playbook, "-i", here, "ceph_orchestrator.ceph.facts", **env)
+    out = ansible(*playbook, "-i", localhost_inventory, "ceph_orchestrator.ceph.facts", **env)
     assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*failed=0", out), out

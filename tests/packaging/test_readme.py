@@ -11,7 +11,7 @@ import pytest
 
 from bench import reports
 from handbook.shown import blocks
-from tests.packaging.conftest import ROOT, call
+from tests.packaging.conftest import ROOT, run_command
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(600)]
 
@@ -26,11 +26,11 @@ def test_the_manual_installs_it_in_the_same_way():
 def test_the_first_commands_install_it_and_audit_a_cluster(tmp_path):
     report = reports.report(reports.Shape(hosts=4, pools={"data": 128}))
     (tmp_path / "report.json").write_text(json.dumps(report))
-    call("git", "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
+    run_command("git", "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
     typed = [command.text for command in (*INSTALL.commands, *AUDIT.commands)]
     script = "\n".join(("ceph() { cat ../report.json; }", *typed))
     debian = {"PATH": os.pathsep.join(("/usr/sbin", "/usr/bin", "/sbin", "/bin"))}
 
-    done = call("bash", "-ec", script, cwd=tmp_path / "clone", env=debian, timeout=550)
+    done = run_command("bash", "-ec", script, cwd=tmp_path / "clone", env=debian, timeout=550)
 
     assert "on 4 hosts, HEALTH_OK. Audit: " in done.stdout

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from orchestrator.ansible.content import COLLECTION
-from tests.packaging.conftest import BIN, call
+from tests.packaging.conftest import VENV_BIN, run_command
 
 pytestmark = [pytest.mark.packaging, pytest.mark.long, pytest.mark.timeout(1500)]
 
@@ -32,10 +32,10 @@ WITHOUT_SUBJECT = ("pslint", "shellcheck")
 
 
 @pytest.fixture
-def tree(collections: Path, tmp_path: Path) -> Path:
+def tree(collections_path: Path, tmp_path: Path) -> Path:
     """Return a copy of the installed collection, which the tests may write to."""
     copied = tmp_path / "tree"
-    shutil.copytree(collections, copied)
+    shutil.copytree(collections_path, copied)
     return copied.joinpath("ansible_collections", *COLLECTION)
 
 
@@ -45,7 +45,7 @@ def home(tmp_path: Path) -> Path:
 
     Without this script, ansible-test would try to download it.
     """
-    (package,) = (BIN.parent / "lib").glob("python3*/site-packages/ansible_test")
+    (package,) = (VENV_BIN.parent / "lib").glob("python3*/site-packages/ansible_test")
     source = (package / "_internal" / "python_requirements.py").read_text()
     (version,) = re.findall(r"\bpip='([\d.]+)'", source)
     cache = tmp_path / ".ansible" / "test" / "cache"
@@ -58,7 +58,7 @@ def test_it_finds_nothing(tree: Path, home: Path) -> None:
     version = f"{sys.version_info.major}.{sys.version_info.minor}"
     words = ("sanity", "--python", version, "--color", "no")
     skipped = (word for name in WITHOUT_SUBJECT for word in ("--skip-test", name))
-    env = {"HOME": str(home), "LC_ALL": "C.UTF-8", "PATH": f"{BIN}:{os.environ['PATH']}"}
-    done = call(BIN / "ansible-test", *words, *skipped, cwd=tree, env=env, timeout=1400)
+    env = {"HOME": str(home), "LC_ALL": "C.UTF-8", "PATH": f"{VENV_BIN}:{os.environ['PATH']}"}
+    done = run_command(VENV_BIN / "ansible-test", *words, *skipped, cwd=tree, env=env, timeout=1400)
     for name in ("validate-modules", "import", "pylint", "ansible-doc", "pep8"):
         assert f'Running sanity test "{name}"' in done.stdout + done.stderr

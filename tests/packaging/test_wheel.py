@@ -1,6 +1,7 @@
 """`pip install` of the wheel alone gives a working `orchestrator` with all of its content.
 
-From conftest.py, `wheel` is the built wheel, and `here` an inventory with only this machine.
+From conftest.py, `wheel_file` is the built wheel, and `localhost_inventory` an inventory with only
+this machine.
 """
 
 import json
@@ -11,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from orchestrator import __version__
-from tests.packaging.conftest import ROOT, Environment, environment
+from tests.packaging.conftest import ROOT, Environment, create_environment
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(400)]
 
@@ -27,20 +28,20 @@ spec:
 
 
 @pytest.fixture(scope="module")
-def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
+def installed(wheel_file: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
     """Install the wheel and its dependencies into an empty environment, and return it."""
-    venv = environment(tmp_path_factory.mktemp("wheel"))
-    venv.install(wheel)
+    venv = create_environment(tmp_path_factory.mktemp("wheel"))
+    venv.install(wheel_file)
     (venv.home / "cluster.yaml").write_text(MANIFEST)
     return venv
 
 
-def names(wheel: Path) -> set[str]:
+def names(wheel_file: Path) -> set[str]:
     """Return the paths of the files in the wheel."""
-    return set(zipfile.ZipFile(wheel).namelist())
+    return set(zipfile.ZipFile(wheel_file).namelist())
 
 
-def test_the_wheel_carries_the_whole_collection_and_nothing_made_by_tools(wheel: Path) -> None:
+def test_the_wheel_carries_the_whole_collection_and_nothing_made_by_tools(wheel_file: Path) -> None:
     listed = subprocess.run(
         ["git", "ls-files", "-co", "--exclude-standard", "playbooks", "plugins", "roles", "meta"],
         cwd=ROOT,
@@ -50,16 +51,16 @@ def test_the_wheel_carries_the_whole_collection_and_nothing_made_by_tools(wheel:
     ).stdout.split()
     carried = {
         name.removeprefix("orchestrator/content/")
-        for name in names(wheel)
+        for name in names(wheel_file)
         if name.startswith("orchestrator/content/")
     }
     assert carried == {*listed, "galaxy.yml", "docs/troubleshooting.md"}
-    assert not [name for name in names(wheel) if name.endswith(".pyc") or "cache" in name]
+    assert not [name for name in names(wheel_file) if name.endswith(".pyc") or "cache" in name]
 
 
-def test_the_wheel_says_that_it_is_typed_and_has_what_the_report_needs(wheel: Path) -> None:
+def test_the_wheel_says_that_it_is_typed_and_has_what_the_report_needs(wheel_file: Path) -> None:
     wanted = {"py.typed", "report/page.html.j2", "report/page.css"}
-    assert {f"orchestrator/{name}" for name in wanted} <= names(wheel)
+    assert {f"orchestrator/{name}" for name in wanted} <= names(wheel_file)
 
 
 def test_it_knows_its_version(installed: Environment) -> None:
@@ -67,13 +68,15 @@ def test_it_knows_its_version(installed: Environment) -> None:
     assert out == f"orchestrator, version {__version__}\n"
 
 
-def test_it_looks_at_hosts_with_its_own_playbooks(installed: Environment, here: Path) -> None:
+def test_it_looks_at_hosts_with_its_own_playbooks(
+    installed: Environment, localhost_inventory: Path
+) -> None:
     """The installed wheel must collect facts with its own playbooks.
 
     The plan either reports that this machine is not a Ceph host, or shows the disks of a
     lab. Both results are possible only if facts were collected.
     """
-    words = ("-f", "cluster.yaml", "-i", here, "-o", "json")
+    words = ("-f", "cluster.yaml", "-i", localhost_inventory, "-o", "json")
     done = installed.run("orchestrator", "plan", *words, code=None)
     # 3 means that the plan is blocked, and 10 that it has changes.
     assert done.returncode in {3, 10}, done.stderr
@@ -81,7 +84,9 @@ def test_it_looks_at_hosts_with_its_own_playbooks(installed: Environment, here: 
     assert plan["steps"] or "127.0.0.1" in json.dumps(plan["blocked"])
 
 
-def test_its_playbooks_roles_and_argument_specs_load(installed: Environment, here: Path) -> None:
+def test_its_playbooks_roles_and_argument_specs_load(
+    installed: Environment, localhost_inventory: Path
+) -> None:
     code = (
         "from pathlib import Path; from orchestrator.ansible import content;"
         "print(content.link_collection(Path('collections').resolve()), content.root())"
@@ -90,7 +95,7 @@ def test_its_playbooks_roles_and_argument_specs_load(installed: Environment, her
     env = {"ANSIBLE_COLLECTIONS_PATH": path}
     books = sorted(str(book) for book in (Path(root) / "playbooks").glob("*.yml"))
     assert len(books) >= 6
-    installed.run("ansible-playbook", "--syntax-check", "-i", here, *books, **env)
+    installed.run("ansible-playbook", "--syntax-check", "-i", localhost_inventory, *books, **env)
     listing = installed.run("ansible-doc", "-t", "role", "-l", "-j", **env).stdout
     roles = {name.rpartition(".")[2] for name in json.loads(listing)}
     assert roles == {role.name for role in (ROOT / "roles").iterdir()}

@@ -17,9 +17,9 @@ STEPS = 5
 SEEDS = range(int(os.environ.get("AUDIT_SEEDS", "3")))
 MORE = os.environ.get("AUDIT_REPORTS")
 REPORTS = {
-    "sound": fake.real_and_sound,
-    "risky": fake.real,
-    "single-replica": lambda: fake.set_pool(fake.real_and_sound(), -1, size=1, min_size=1),
+    "sound": fake.real_healthy_report,
+    "risky": fake.real_report,
+    "single-replica": lambda: fake.set_pool(fake.real_healthy_report(), -1, size=1, min_size=1),
     **{
         path.name: lambda path=path: report_files.read(path)
         for path in (Path(MORE).glob("*.json") if MORE else ())
@@ -77,7 +77,7 @@ def stop_the_gateways(report, _random):
 
 
 def raise_a_check(report, random):
-    fake.raise_check(report, *random.choice(CHECKS), muted=random.choice((False, True)))
+    fake.add_health_check(report, *random.choice(CHECKS), muted=random.choice((False, True)))
 
 
 def mute_all_checks(report, _random):

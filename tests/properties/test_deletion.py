@@ -1,9 +1,9 @@
 """An interrupted deletion always continues to its end, and removes nothing of other clusters.
 
-`room(hosts, disks)` simulates the hosts store-1, store-2 and so on, and `world` connects the
-reconcile loop to them. `settled` repeats `converge` until no run fails. With `cut_after`, the next
-playbook fails after that many operations. A unit's `record` is its config hash, and `put_aside`
-lists the data of removed mons.
+`simulated_hosts(hosts, disks)` simulates the hosts store-1, store-2 and so on, and `make_world`
+connects the reconcile loop to them. `run_until_converged` repeats `converge` until no run fails.
+With `cut_after`, the next playbook fails after that many operations. A unit's `record` is its
+config hash, and `put_aside` lists the data of removed mons.
 """
 
 import copy
@@ -14,10 +14,10 @@ from hypothesis import strategies as st
 
 from orchestrator.reconcile.converge import converge
 from orchestrator.reconcile.one_round import World
-from tests.fakes.clusters import cluster, room
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Disk, Machines, Unit
-from tests.fakes.stores import Specs, world
-from tests.properties.test_convergence import PATIENCE, settled
+from tests.fakes.stores import FakeSpecs, make_world
+from tests.properties.test_convergence import WAIT_LIMIT, run_until_converged
 
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 WORDS = {"confirmation": "yes-really-destroy-data"}
@@ -30,9 +30,9 @@ def made() -> tuple[Machines, World]:
     One host also has a disk and a stopped OSD of another cluster. A mon was removed from
     another host earlier, and a daemon has crashed.
     """
-    machines = room(4, 2)
-    the_world = world(cluster(**SPEC), machines)
-    settled(the_world)
+    machines = simulated_hosts(hosts=4, disks=2)
+    the_world = make_world(make_ceph_cluster(**SPEC), machines)
+    run_until_converged(the_world)
     (fsid,) = machines.fsids
     machines.machines["store-2"].disks.append(
         Disk("sdx", "ceph_bluestore", {"id": 7, "uuid": "u7", "fsid": OTHER})
@@ -46,8 +46,8 @@ def made() -> tuple[Machines, World]:
 
 def turned(the_world: World, *, deleting: bool, **spec: object) -> None:
     """Replace the manifest, mark it as being deleted or not, and drop the cached facts."""
-    wanted = replace(cluster(**{**SPEC, **spec}), deleting=deleting)
-    assert isinstance(the_world.specs, Specs)
+    wanted = replace(make_ceph_cluster(**{**SPEC, **spec}), deleting=deleting)
+    assert isinstance(the_world.specs, FakeSpecs)
     the_world.specs.cluster = wanted
     the_world.cache.facts.clear()
 
@@ -56,10 +56,10 @@ def deleted(machines: Machines, the_world: World, cuts: list[int]) -> None:
     """Run the deletion, interrupted once for each cut, and check that it ends."""
     for cut in cuts:
         machines.cut_after = cut
-        converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
+        converge(the_world.specs.cluster.key, the_world, WAIT_LIMIT)  # type: ignore[attr-defined]
         the_world.cache.facts.clear()
     machines.cut_after = None
-    assert settled(the_world).plan.converged
+    assert run_until_converged(the_world).plan.converged
     assert the_world.identities.remembered(the_world.specs.cluster.key) is None  # type: ignore[attr-defined]
 
 
@@ -80,7 +80,7 @@ def test_a_cluster_deleted_without_confirmation_comes_back_unchanged(cuts: list[
     assert not any(unit.active == "active" or unit.enabled or unit.record for unit in units)
     assert not any(machine.conf for machine in machines.machines.values())
     turned(the_world, deleting=False)
-    assert settled(the_world).plan.converged
+    assert run_until_converged(the_world).plan.converged
     assert (len(machines.fsids), machines.osds, theirs(machines)) == (1, before, other)
     assert len(machines.quorum()) == 3
 
@@ -110,7 +110,7 @@ def test_the_identity_is_kept_while_a_host_is_silent(silent: int) -> None:
     machines.machines[f"store-{silent}"].reachable = False
     turned(the_world, deleting=True, cleanupPolicy=WORDS)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
-    result = converge(key, the_world, PATIENCE)
+    result = converge(key, the_world, WAIT_LIMIT)
     assert [reason.host for reason in result.plan.blocked] == [f"store-{silent}"]
     assert the_world.identities.remembered(key) is not None
     status = the_world.statuses.get(key)

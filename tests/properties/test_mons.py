@@ -1,9 +1,9 @@
 """The mons keep their majority for any mon count, no matter which hosts fail or come back.
 
-`room(hosts, disks)` simulates the hosts store-1, store-2 and so on. There `members_in_map` is the
-monmap, with the addresses of each mon. `lowest_quorum` gets the entry "lost" if the quorum is lost.
-`cut_after` makes the next playbook fail after that many operations. A host is `listed` if it is in
-the inventory. The mons never shrink below two, even for a count of 1.
+`simulated_hosts(hosts, disks)` simulates the hosts store-1, store-2 and so on. There
+`members_in_map` is the monmap, with the addresses of each mon. `lowest_quorum` gets the entry
+"lost" if the quorum is lost. `cut_after` makes the next playbook fail after that many operations. A
+host is `listed` if it is in the inventory. The mons never shrink below two, even for a count of 1.
 """
 
 from dataclasses import dataclass
@@ -16,10 +16,10 @@ from hypothesis import strategies as st
 
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result, World, get_or_gather_facts
-from tests.fakes.clusters import cluster, room
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Machines
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import NOW, world
+from tests.fakes.stores import NOW, make_world
 
 PATIENCE = WaitLimit(seconds=2, sleep=lambda _seconds: None)
 HOSTS = 6
@@ -37,7 +37,7 @@ class Room:
     def ask(self, count: int, **network: Any) -> None:
         """Put this mon count and these fields of `spec.network` into the manifest."""
         self.count = count
-        wanted = cluster(mon={"count": count}, mgr={"count": 1}, network=network)
+        wanted = make_ceph_cluster(mon={"count": count}, mgr={"count": 1}, network=network)
         self.world.specs.cluster = wanted  # type: ignore[attr-defined]
 
     def run(self) -> Result:
@@ -60,8 +60,8 @@ class Room:
 
 def begun() -> Room:
     """Return a simulation in which a cluster with three mons runs."""
-    machines = room(HOSTS, 0)
-    the_world = world(cluster(mon={"count": 3}, mgr={"count": 1}), machines)
+    machines = simulated_hosts(hosts=HOSTS, disks=0)
+    the_world = make_world(make_ceph_cluster(mon={"count": 3}, mgr={"count": 1}), machines)
     the_world.now = lambda: NOW + timedelta(seconds=machines.clock)
     simulation = Room(machines=machines, world=the_world)
     simulation.settled()

@@ -1,8 +1,8 @@
 """If a part of Ceph's output is malformed, the rest is still read, and nothing crashes.
 
 `ANSWERS` has sample output of Ceph's commands, from which `cluster_view` builds the sections of the
-facts. `SEEN` is a valid report of such sections, and `REPORT` one of a host. An `odd` value is any
-JSON, which replaces one value in them.
+facts. `CEPH_ANSWERS` is a valid report of such sections, and `HOST_REPORT` one of a host. An `odd`
+value is any JSON, which replaces one value in them.
 """
 
 import copy
@@ -18,7 +18,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_for
 from tests.fakes.stores import NOW
 from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, cluster_view
@@ -85,7 +85,7 @@ def test_one_odd_value_only_costs_its_own_section(where: Any, odd: Any) -> None:
 
 
 ESSENTIALS = {
-    "fsid": facts.OURS,
+    "fsid": facts.OUR_FSID,
     "quorum_names": ["a"],
     "mons": [{"name": "a", "rank": 0, "addrs": ["v2:192.0.2.1:3300/0"]}],
 }
@@ -96,7 +96,7 @@ STATUS = {
     },
     "pgmap": {"bytes_total": 300, "bytes_used": 10, "bytes_avail": 290, "num_pgs": 0},
 }
-SEEN = {
+CEPH_ANSWERS = {
     **ESSENTIALS,
     "status": STATUS,
     "versions": {"mon": {"ceph version 20.2.4 (x) tentacle (stable)": 3}},
@@ -110,23 +110,23 @@ SEEN = {
 }
 WORDS = {"confirmation": "yes-really-destroy-data"}
 # The paths that get an odd value. The `ESSENTIALS` stay valid.
-KEPT = [path for path in places(SEEN) if path and path[0] not in ESSENTIALS]
+KEPT = [path for path in places(CEPH_ANSWERS) if path and path[0] not in ESSENTIALS]
 
 
 @settings(max_examples=300)
 @given(path=st.sampled_from(KEPT), odd=JSON)
 def test_status_and_plan_survive_any_odd_value(path: tuple[Any, ...], odd: Any) -> None:
-    parsed_cluster = answers.parse_cluster(put(SEEN, path, odd))
+    parsed_cluster = answers.parse_cluster(put(CEPH_ANSWERS, path, odd))
     assert parsed_cluster is not None
-    odd_facts = facts.changed(facts.healthy(), cluster=parsed_cluster)
-    plan_for(facts.spec(), odd_facts)
+    odd_facts = facts.with_changes(facts.healthy_cluster(), cluster=parsed_cluster)
+    plan_for(facts.make_spec(), odd_facts)
     plan_for(
-        facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"}),
+        facts.make_spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"}),
         odd_facts,
         deleting=True,
     )
     cluster_status = status.build_status(
-        cluster(), odd_facts, status.end_of_pass_condition(Plan(), None), {}, NOW
+        make_ceph_cluster(), odd_facts, status.end_of_pass_condition(Plan(), None), {}, NOW
     )
     text = json.dumps(cluster_status, allow_nan=False)
     assert len(text) < 20_000
@@ -135,21 +135,21 @@ def test_status_and_plan_survive_any_odd_value(path: tuple[Any, ...], odd: Any) 
         assert cluster_status["ceph"]["details"]["OSD_DOWN"]["message"] == "1 osds down"
     if path[0] == "status" and path[:2] != ("status", "pgmap"):
         assert cluster_status["ceph"]["capacity"]["bytesTotal"] == 300
-    assert cluster_status["ceph"]["fsid"] == facts.OURS
+    assert cluster_status["ceph"]["fsid"] == facts.OUR_FSID
 
 
-REPORT = {
+HOST_REPORT = {
     "hostname": "store-a",
     "fqdn": "store-a.example",
     "addresses": ["192.0.2.1/24"],
     "ceph_version": "20.2.4",
     "binaries": ["ceph-mon"],
-    "conf": {"present": True, "fsid": facts.OURS, "mon_host": "192.0.2.1"},
+    "conf": {"present": True, "fsid": facts.OUR_FSID, "mon_host": "192.0.2.1"},
     "daemons": [
         {
             "type": "mon",
             "id": "a",
-            "fsid": facts.OURS,
+            "fsid": facts.OUR_FSID,
             "data": True,
             "keyring": True,
             "active": "active",
@@ -166,11 +166,11 @@ REPORT = {
 
 
 @settings(max_examples=300)
-@given(path=st.sampled_from([path for path in places(REPORT) if path]), odd=JSON)
+@given(path=st.sampled_from([path for path in places(HOST_REPORT) if path]), odd=JSON)
 def test_a_host_with_an_unreadable_answer_is_unknown_and_not_empty(
     path: tuple[Any, ...], odd: Any
 ) -> None:
-    host = answers.parse_host(HostName("store-a"), put(REPORT, path, odd))
+    host = answers.parse_host(HostName("store-a"), put(HOST_REPORT, path, odd))
     assert not host.reachable or host.daemons or path[0] == "daemons"
     if path[0] == "daemons" and len(path) > 1 and host.reachable:
         assert len(host.daemons) == 1
@@ -185,7 +185,10 @@ def test_a_run_with_odd_reports_gives_no_view_of_a_cluster(report: Any, other: A
         run="1",
         playbook="facts.yml",
         reports={
-            HostName("store-a"): {"host": {}, "cluster": {**SEEN, "mons": other, "x": report}}
+            HostName("store-a"): {
+                "host": {},
+                "cluster": {**CEPH_ANSWERS, "mons": other, "x": report},
+            }
         },
     )
     parsed_cluster = answers.reported_cluster_state(outcome)

@@ -1,8 +1,8 @@
 """On made-up maps, no batch makes a placement group inactive, and no OSD waits without need.
 
-`Maps` is a fake Ceph client. Its OSDs are numbered host by host; even hosts are in one site, odd
-hosts in the other. `NONE` stands for a missing shard in an acting set. A batch is a set of OSDs
-that stop together.
+`FakeMaps` is a fake Ceph client. Its OSDs are numbered host by host; even hosts are in one site,
+odd hosts in the other. `NO_OSD` stands for a missing shard in an acting set. A batch is a set of
+OSDs that stop together.
 """
 
 from dataclasses import dataclass
@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osd
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tests.fakes.pg_maps import NONE, Maps
+from tests.fakes.pg_maps import NO_OSD, FakeMaps
 
 POOLS = [("copies", 2, 1), ("copies", 3, 2), ("shards", 6, 5), ("shards", 7, 5), ("sites", 4, 2)]
 """Kinds of pools, with size and min_size."""
@@ -54,7 +54,7 @@ def report(maps, kind, osds, down, whole):
     state += "+undersized" if down & set(osds) else ""
     if kind == "shards":
         shards = [f"{osd}({osds.index(osd)})" for osd in whole]
-        maps.add_pg([NONE if osd in down else osd for osd in osds], state, shards)
+        maps.add_pg([NO_OSD if osd in down else osd for osd in osds], state, shards)
     else:
         maps.add_pg([osd for osd in osds if osd not in down], state, [*map(str, whole)])
 
@@ -63,7 +63,7 @@ def report(maps, kind, osds, down, whole):
 def clusters(draw):
     """Generate a fake Ceph, and the `Truth` of each of its placement groups."""
     random, per_host = draw(st.randoms(use_true_random=True)), draw(st.integers(1, 4))
-    maps, truths = Maps(draw(st.integers(7, 24)), per_host), []
+    maps, truths = FakeMaps(draw(st.integers(7, 24)), per_host), []
     some_osds = st.sets(st.integers(0, len(maps.osds) - 1), max_size=2)
     # The reports of the PGs don't show yet that `just_down` are down. `behind` lack objects.
     down, just_down, behind = draw(some_osds), draw(some_osds), draw(some_osds)

@@ -110,8 +110,8 @@ def room(zones):
 
 def chosen(asked, hosts, count):
     """Return the indexes of the hosts that get `count` mons with the placement `asked`."""
-    spec = facts.spec(placement={"mon": asked})
-    rules = Rules(spec=spec, facts=Facts(hosts=facts.hosts(*hosts)), kind=DaemonType.MON)
+    spec = facts.make_spec(placement={"mon": asked})
+    rules = Rules(spec=spec, facts=Facts(hosts=facts.hosts_by_name(*hosts)), kind=DaemonType.MON)
     places = host_choice.choose(count, hosts, load=lambda _: 0, per_host=1, rules=rules)
     return [hosts.index(host) for host in places]
 
@@ -205,7 +205,7 @@ def on_networks(given_hosts):
 @given(st.lists(own, min_size=3, max_size=3))
 def test_new_mons_get_permanent_addresses_of_their_hosts_in_a_common_network(given_hosts):
     hosts = list(on_networks(given_hosts))
-    plan = plan_for(facts.spec(), Facts(hosts=facts.hosts(*hosts)))
+    plan = plan_for(facts.make_spec(), Facts(hosts=facts.hosts_by_name(*hosts)))
     mons = [mon for step in plan.steps[:1] for mon in step.mons]
     common = set.intersection(*(host_shape["networks"] for host_shape in given_hosts))
 
@@ -242,7 +242,7 @@ def test_running_daemons_stay_wherever_new_ones_would_go(groups, reached, groupe
     Only an inventory group with one of the orchestrator's own group names, a required
     affinity or a NoExecute taint moves a daemon.
     """
-    healthy = facts.healthy()
+    healthy = facts.healthy_cluster()
     hosts = [
         replace(
             host,
@@ -256,6 +256,6 @@ def test_running_daemons_stay_wherever_new_ones_would_go(groups, reached, groupe
         )
     ]
 
-    plan = plan_for(facts.spec(mgr={"count": 2}), facts.changed(healthy, *hosts))
+    plan = plan_for(facts.make_spec(mgr={"count": 2}), facts.with_changes(healthy, *hosts))
 
     assert plan.steps == ()

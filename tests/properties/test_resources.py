@@ -1,7 +1,7 @@
 """After resource limits are added, changed and removed, the limits of the last manifest apply.
 
-`clusters.room` simulates three hosts, and `world` connects the reconcile loop to them. `wanted` is
-a series of values for `spec.resources`.
+`clusters.simulated_hosts` simulates three hosts, and `make_world` connects the reconcile loop to
+them. `wanted` is a series of values for `spec.resources`.
 """
 
 from hypothesis import given, settings
@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.fakes import clusters
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import world
+from tests.fakes.stores import make_world
 
 amounts = st.fixed_dictionaries(
     {},
@@ -27,10 +27,10 @@ manifests = st.fixed_dictionaries(
 @settings(max_examples=15)
 @given(st.lists(manifests, min_size=2, max_size=3))
 def test_limits_end_as_the_last_manifest_says(wanted):
-    machines = clusters.room()
+    machines = clusters.simulated_hosts()
     for resources in wanted:
-        cluster = clusters.cluster(resources=resources)
-        the_world = world(cluster, machines)
+        cluster = clusters.make_ceph_cluster(resources=resources)
+        the_world = make_world(cluster, machines)
         result = converge(cluster.key, the_world, WaitLimit(seconds=5, sleep=lambda _: None))
         assert result.plan.converged, (result.plan, result.outcome)
         assert plan_for(cluster.spec, the_world.cache.facts[cluster.key]).steps == ()

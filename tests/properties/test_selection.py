@@ -1,8 +1,8 @@
 """Whatever the manifest says, no device with content is selected, and no device is used twice.
 
-`decisions(storage, *disks)` returns a `Decision` for each device of one host, given the manifest's
-`spec.storage`. Its `wanted` has the OSD settings of a selected device, and `osds` the OSDs already
-on it. A device's `osd` is its OSD label. `facts.OURS` is this cluster's fsid.
+`decide_disks(storage, *disks)` returns a `Decision` for each device of one host, given the
+manifest's `spec.storage`. Its `wanted` has the OSD settings of a selected device, and `osds` the
+OSDs already on it. A device's `osd` is its OSD label. `facts.OUR_FSID` is this cluster's fsid.
 """
 
 from dataclasses import replace
@@ -15,13 +15,13 @@ from orchestrator.model.facts import Device, OsdLabel
 from orchestrator.model.names import OsdId
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk
-from tests.fakes.selecting import ALL, decisions
+from tests.fakes.selecting import USE_ALL_DEVICES, decide_disks
 
 LABELS = st.builds(
     OsdLabel,
     id=st.integers(-1, 3),
-    uuid=st.sampled_from([facts.uuid(1), facts.uuid(2)]),
-    fsid=st.sampled_from([facts.OURS, facts.OTHER, ""]),
+    uuid=st.sampled_from([facts.osd_uuid(1), facts.osd_uuid(2)]),
+    fsid=st.sampled_from([facts.OUR_FSID, facts.FOREIGN_FSID, ""]),
 )
 NAMES = ("sda", "sdb", "sdb1", "dm-0", "loop1", "sr0", "nvme0n1")
 DEVICES = st.builds(
@@ -46,7 +46,7 @@ CONFIGS = st.dictionaries(
     st.sampled_from(["osdsPerDevice", "limit"]), st.sampled_from(["1", "2"])
 ) | st.sampled_from([{}, {"metadataDevice": "sdb"}, {"encryptedDevice": "true"}, {"size": "1G:"}])
 STORAGES = st.one_of(
-    st.builds(lambda config: {**ALL, "config": config}, CONFIGS),
+    st.builds(lambda config: {**USE_ALL_DEVICES, "config": config}, CONFIGS),
     st.builds(lambda config: {"useAllNodes": True, "deviceFilter": ".", "config": config}, CONFIGS),
     st.builds(
         lambda config: {
@@ -69,7 +69,7 @@ def test_a_device_with_any_content_is_never_selected(
     *, storage: dict[str, object], disks: list[Device], loops: bool
 ) -> None:
     by_name = {device.name: device for device in disks}
-    for decision in decisions(storage, *disks, allow_loop_devices=loops):
+    for decision in decide_disks(storage, *disks, allow_loop_devices=loops):
         if decision.state is not State.SELECTED:
             assert decision.wanted is None
             continue
@@ -77,7 +77,7 @@ def test_a_device_with_any_content_is_never_selected(
         assert decision.wanted
         assert not any((*device.mountpoints, device.error, device.read_only, device.removable))
         assert device.size >= 5 * GIB
-        assert device.osd is None or device.osd.fsid == facts.OURS
+        assert device.osd is None or device.osd.fsid == facts.OUR_FSID
         # Only a device whose preparation is to be continued may have content.
         if decision.code != "PartlyPrepared":
             assert not any((device.osd, device.filesystem, *device.signatures, *device.holders))
@@ -111,10 +111,10 @@ SETTINGS = st.fixed_dictionaries(
 def test_after_preparing_the_same_manifest_selects_nothing_more(
     config: dict[str, str], disks: list[Device]
 ) -> None:
-    storage = {**ALL, "config": config}
-    first = decisions(storage, *disks)
+    storage = {**USE_ALL_DEVICES, "config": config}
+    first = decide_disks(storage, *disks)
 
-    second = decisions(storage, *prepared(first))
+    second = decide_disks(storage, *prepared(first))
 
     assert [decision for decision in second if decision.state is State.SELECTED] == []
     osd_ids = {osd for decision in second for osd in decision.osds}
@@ -142,7 +142,7 @@ def prepared(found: tuple[Decision, ...]) -> list[Device]:
 
 def label(number: int) -> OsdLabel:
     """Return the label of an OSD of this cluster."""
-    return OsdLabel(id=OsdId(number), uuid=facts.uuid(number), fsid=facts.OURS)
+    return OsdLabel(id=OsdId(number), uuid=facts.osd_uuid(number), fsid=facts.OUR_FSID)
 
 
 def in_volumes(whole: Device, labels: list[OsdLabel]) -> list[Device]:

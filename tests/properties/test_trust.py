@@ -1,7 +1,7 @@
 """A run makes exactly the changes that the plan lists, on the same hosts and in the same order.
 
-`room(hosts, disks)` simulates hosts, and `world` connects the reconcile loop to them. `converge`
-makes one pass, and calls `on_step` for each step.
+`simulated_hosts(hosts, disks)` simulates hosts, and `make_world` connects the reconcile loop to
+them. `converge` makes one pass, and calls `on_step` for each step.
 """
 
 from typing import Any
@@ -13,9 +13,9 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan, Step
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import World, get_or_gather_facts
-from tests.fakes.clusters import cluster, room
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import world
+from tests.fakes.stores import make_world
 
 KEY = ClusterKey("rook-ceph", "test")
 PATIENCE = WaitLimit(seconds=4, sleep=lambda _seconds: None)
@@ -75,9 +75,9 @@ def planned(the_world: World) -> Plan:
 @settings(max_examples=30)
 @given(specs=st.lists(manifests(), min_size=2, max_size=3))
 def test_a_run_does_what_the_plan_lists_and_nothing_else(specs: list[dict[str, Any]]) -> None:
-    the_world = world(cluster(**specs[0]), room(HOSTS, DISKS))
+    the_world = make_world(make_ceph_cluster(**specs[0]), simulated_hosts(hosts=HOSTS, disks=DISKS))
     for spec in specs:
-        the_world.specs.cluster = cluster(**spec)  # type: ignore[attr-defined]
+        the_world.specs.cluster = make_ceph_cluster(**spec)  # type: ignore[attr-defined]
         announced = planned(the_world)
         done: list[Step] = []
         the_world.on_step = lambda _plan, step, done=done: done.append(step)  # type: ignore[misc]

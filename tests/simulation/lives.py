@@ -1,10 +1,11 @@
 """Makes lives from seeds, and shortens one that fails.
 
 `PYTHONPATH=.venv/collections python -m tests.simulation.lives FIRST LAST` plays these seeds, and
-prints each failure as a case for test_lives.py. With `full` after them, it uses `of_full_seed`.
+prints each failure as a case for test_lives.py. With `full` after them, it uses
+`random_full_scenario`.
 
-A life is a shape (see `play`) and a list of events. An event is the name of a method of `Life`, and
-a number that picks its host, OSD or daemon.
+A life is a shape (see `play_scenario`) and a list of events. An event is the name of a method of
+`Life`, and a number that picks its host, OSD or daemon.
 """
 
 import random
@@ -16,8 +17,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
 from tests.fakes.machines.commands import Crush
 from tests.fakes.machines.pools import POOLS, REPLICATED
 from tests.simulation.life import Life
-from tests.simulation.on_nodes import LifeOnNodes
-from tests.simulation.with_clients import LifeWithClients
+from tests.simulation.on_nodes import SimulationOnNodes
+from tests.simulation.with_clients import SimulationWithClients
 
 EVENTS = (
     *("drain_osd", "remove_osd", "replace_osd", "cancel_osd", "drain_host", "maintenance"),
@@ -37,7 +38,7 @@ FULL_SHAPES = (("clients",), ("erasure",), ("clients", "erasure"), ("erasure", "
 LENGTH = 20
 
 
-def of_seed(seed):
+def random_scenario(seed):
     """Return a random shape and events. Only some kinds of events occur, so they meet often."""
     chance = random.Random(seed)  # noqa: S311 - it must repeat
     shape = (chance.randint(3, 5), chance.randint(1, 2), 3, chance.random() < 0.5)
@@ -50,8 +51,8 @@ def of_seed(seed):
     return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
 
 
-def of_full_seed(seed):
-    """Like `of_seed`, for a cluster that also has clients, an erasure-coded pool, or both."""
+def random_full_scenario(seed):
+    """Like `random_scenario`, for a cluster with clients, an erasure-coded pool, or both."""
     chance = random.Random(f"full {seed}")  # noqa: S311 - it must repeat
     words = FULL_SHAPES[seed % len(FULL_SHAPES)]
     hosts = chance.randint(4 if "erasure" in words else 3, 5)
@@ -63,20 +64,26 @@ def of_full_seed(seed):
     return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
 
 
-def of_text(text):
+def parse_events(text):
     """Read events such as `maintenance:2 run`."""
     words = (word.partition(":") for word in text.split())
     return [(name, int(number or 0)) for name, _, number in words]
 
 
-def play(shape, events):
+def play_scenario(shape, events):
     """Play a life to its end, and return it.
 
     `shape` has the numbers of hosts, their disks and mons, and whether moves are gentle. Words may
     follow: "erasure" for a second pool, and either "nodes" for Kubernetes or "clients" for MDS,
     gateways and NFS servers.
     """
-    kind = LifeOnNodes if "nodes" in shape else LifeWithClients if "clients" in shape else Life
+    kind = (
+        SimulationOnNodes
+        if "nodes" in shape
+        else SimulationWithClients
+        if "clients" in shape
+        else Life
+    )
     pools = POOLS if "erasure" in shape else (REPLICATED,)
     with mock.patch.object(maps, "CrushMap", Crush):
         life = kind(*shape[:4], pools=pools)
@@ -89,10 +96,10 @@ def play(shape, events):
     return life
 
 
-def failure(shape, events):
+def failure_message(shape, events):
     """Play a life, and return the message of the check that fails, or None."""
     try:
-        play(shape, events)
+        play_scenario(shape, events)
     except AssertionError as error:
         return str(error)
     return None
@@ -103,15 +110,17 @@ def shortened(shape, events):
     for size in (8, 4, 2, 1):
         for start in reversed(range(0, len(events), size)):
             fewer = events[:start] + events[start + size :]
-            if failure(shape, fewer) is not None:
+            if failure_message(shape, fewer) is not None:
                 events = fewer
     return events
 
 
 if __name__ == "__main__":
     for number in range(int(sys.argv[1]), int(sys.argv[2]) + 1):
-        cluster, story = (of_full_seed if sys.argv[3:] == ["full"] else of_seed)(number)
-        if failure(cluster, story) is not None:
+        cluster, story = (random_full_scenario if sys.argv[3:] == ["full"] else random_scenario)(
+            number
+        )
+        if failure_message(cluster, story) is not None:
             story = shortened(cluster, story)
             text = " ".join(f"{name}:{pick}" for name, pick in story)
-            sys.stdout.write(f"{number}: {failure(cluster, story)}\n    {cluster, text},\n")
+            sys.stdout.write(f"{number}: {failure_message(cluster, story)}\n    {cluster, text},\n")

@@ -13,7 +13,7 @@ from tests.fakes.machines.nodes import Nodes
 from tests.simulation.life import Life, pick
 
 
-class LifeOnNodes(Life):
+class SimulationOnNodes(Life):
     MODEL = Nodes
     SPEC = MappingProxyType(
         {"disruptionManagement": {"managePodBudgets": True}, "network": {"provider": "host"}}

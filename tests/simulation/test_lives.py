@@ -3,7 +3,7 @@
 A life is a cluster's shape and a list of events. The shape has the numbers of hosts, disks per host
 and mons, and whether backfills (moves) are throttled. In an event such as `maintenance:2`, the name
 is a method of `Life`, and the number picks a host, OSD or daemon; for `killed_run` it is the number
-of changes before the kill. `lives.play` asserts that no harm is done.
+of changes before the kill. `lives.play_scenario` asserts that no harm is done.
 """
 
 from itertools import combinations
@@ -15,16 +15,16 @@ from orchestrator.cli.maintenance import restart
 from orchestrator.workstation.procedures import mon_playbooks
 from tests.simulation import lives, promises
 
-THREE, FOUR, GENTLE = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
-NODES = (*THREE, "nodes")
-CLIENTS, CODED = (3, 1, 3, False, "clients"), (5, 1, 3, False, "erasure")
+THREE_HOSTS, FOUR_HOSTS, THROTTLED = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
+NODES = (*THREE_HOSTS, "nodes")
+WITH_CLIENTS, ERASURE_CODED = (3, 1, 3, False, "clients"), (5, 1, 3, False, "erasure")
 KNOWN = {
-    "a mon's restart meets a maintenance": (THREE, "maintenance:2 restart_mon:0 run"),
-    "a mon fails after the look": (THREE, "edit_mons host_fails_after_look:2 run"),
-    "a mon fails before another is upgraded": (THREE, "upgrade host_fails_after_look:2 run"),
-    "an upgrade meets a maintenance": (THREE, "maintenance:2 upgrade run"),
-    "a rotation meets a maintenance": (THREE, "rotate_keys killed_run:9 maintenance:2 run"),
-    "a rotation meets a paused upgrade": (THREE, "upgrade pause_upgrade rotate_keys run"),
+    "a mon's restart meets a maintenance": (THREE_HOSTS, "maintenance:2 restart_mon:0 run"),
+    "a mon fails after the look": (THREE_HOSTS, "edit_mons host_fails_after_look:2 run"),
+    "a mon fails before another is upgraded": (THREE_HOSTS, "upgrade host_fails_after_look:2 run"),
+    "an upgrade meets a maintenance": (THREE_HOSTS, "maintenance:2 upgrade run"),
+    "a rotation meets a maintenance": (THREE_HOSTS, "rotate_keys killed_run:9 maintenance:2 run"),
+    "a rotation meets a paused upgrade": (THREE_HOSTS, "upgrade pause_upgrade rotate_keys run"),
     "a rotation meets a dead disk": (
         (3, 1, 3, False, "nodes"),
         "disk_fails rotate_keys waiting_run",
@@ -37,8 +37,8 @@ KNOWN = {
         NODES,
         "cordon:2 edit_mons host_fails:0 host_fails:1 run",
     ),
-    "a host dies beside a maintenance": (THREE, "maintenance:2 host_fails:0 status"),
-    "a disk dies beside a maintenance": (THREE, "maintenance:2 disk_fails:0 status"),
+    "a host dies beside a maintenance": (THREE_HOSTS, "maintenance:2 host_fails:0 status"),
+    "a disk dies beside a maintenance": (THREE_HOSTS, "maintenance:2 disk_fails:0 status"),
     "a recovery meets the restart of a dead disk": (
         (4, 2, 3, False),
         "restart_osd:9 disk_fails:9 stores_fail:1",
@@ -47,40 +47,43 @@ KNOWN = {
         (4, 1, 3, True),
         "maintenance:6 drain_host:2 maintenance:4 run:1 remove_osd:11",
     ),
-    "a recovery meets an upgrade": (THREE, "upgrade stores_fail"),
+    "a recovery meets an upgrade": (THREE_HOSTS, "upgrade stores_fail"),
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
-    "an OSD's restart meets a lost host": (THREE, "restart_osd:0 host_fails:2 waiting_run"),
+    "an OSD's restart meets a lost host": (THREE_HOSTS, "restart_osd:0 host_fails:2 waiting_run"),
     "an OSD's restart meets its replacement": (NODES, "replace_osd:0 restart_osd:0"),
     "a host dies during a paused move": (
-        GENTLE,
+        THROTTLED,
         "add_host killed_run:14 pause_move run host_fails:0 hours_pass",
     ),
     "a dead host is drained after an undo": (
-        GENTLE,
+        THROTTLED,
         "add_host killed_run:14 undo_move run run host_fails:2 drain_host:2 run hours_pass",
     ),
 }
 FULL = {
     "an edit and an upgrade meet a gateway that has crashed": (
-        CLIENTS,
+        WITH_CLIENTS,
         "server_crashes:4 edit_servers:1 upgrade waiting_run",
     ),
-    "a bad edit of gateways meets a reboot": (CLIENTS, "break_gateways run run reboot_host:1"),
+    "a bad edit of gateways meets a reboot": (WITH_CLIENTS, "break_gateways run run reboot_host:1"),
     "restarts of servers meet a maintenance": (
-        CLIENTS,
+        WITH_CLIENTS,
         "maintenance:1 edit_servers:0 edit_servers:1 restart_service:2 waiting_run",
     ),
-    "the last MDS is on a host in maintenance": (CLIENTS, "maintenance:1 server_crashes:0 status"),
+    "the last MDS is on a host in maintenance": (
+        WITH_CLIENTS,
+        "maintenance:1 server_crashes:0 status",
+    ),
     "a new port waits for a maintenance": (
-        CLIENTS,
+        WITH_CLIENTS,
         "maintenance:0 edit_gateway_port status run status",
     ),
     "a new port waits for an upgrade": (
-        CLIENTS,
+        WITH_CLIENTS,
         "pause_upgrade upgrade edit_gateway_port run status",
     ),
-    "a new port fails": (CLIENTS, "edit_gateway_port break_gateways run status"),
+    "a new port fails": (WITH_CLIENTS, "edit_gateway_port break_gateways run status"),
     "shards move gently while a host is lost": (
         (5, 1, 3, True, "erasure"),
         "remove_osd:0 killed_run:9 host_fails:1 restart_osd:2 waiting_run status hours_pass",
@@ -91,25 +94,27 @@ FULL = {
 @pytest.mark.parametrize("name", KNOWN)
 def test_a_life_that_went_wrong(name):
     shape, text = KNOWN[name]
-    lives.play(shape, lives.of_text(text))
+    lives.play_scenario(shape, lives.parse_events(text))
 
 
 @pytest.mark.parametrize("name", FULL)
 def test_a_life_with_clients_or_shards(name):
     shape, text = FULL[name]
-    lives.play(shape, lives.of_text(text))
+    lives.play_scenario(shape, lives.parse_events(text))
 
 
 @pytest.mark.parametrize("seed", range(6))
 def test_a_life_by_chance(seed):
-    lives.play(*lives.of_seed(seed))
+    lives.play_scenario(*lives.random_scenario(seed))
 
 
 @pytest.mark.long
 @pytest.mark.timeout(3 * 3600)
 def test_in_many_lives_every_pair_of_operations_overlaps():
     overlapping_pairs = {
-        pair for seed in range(2000) for pair in lives.play(*lives.of_seed(seed)).overlaps
+        pair
+        for seed in range(2000)
+        for pair in lives.play_scenario(*lives.random_scenario(seed)).overlaps
     }
     assert overlapping_pairs == set(combinations(promises.OPERATIONS, 2))
 
@@ -117,7 +122,7 @@ def test_in_many_lives_every_pair_of_operations_overlaps():
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(400))
 def test_a_life_by_chance_with_clients_or_shards(seed):
-    lives.play(*lives.of_full_seed(seed))
+    lives.play_scenario(*lives.random_full_scenario(seed))
 
 
 def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
@@ -127,7 +132,7 @@ def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
         return maintenance["progress"]
 
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
-        life = lives.play(NODES, [])
+        life = lives.play_scenario(NODES, [])
         life.maintenance(1)
         assert "PodDisruptionBudgets do not protect" in advice()
         life.run()
@@ -137,8 +142,8 @@ def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
 def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
     """During a maintenance, upmaps keep all PGs on the six old OSDs, away from the new host."""
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
-        life = lives.Life(*GENTLE)
-        life.play(lives.of_text("maintenance:0 add_host waiting_run"))
+        life = lives.Life(*THROTTLED)
+        life.play(lives.parse_events("maintenance:0 add_host waiting_run"))
         assert {osd for osds in life.ceph.data.upmaps.values() for osd in osds} == {*range(6)}
         life.end()
 
@@ -146,14 +151,14 @@ def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
 @pytest.mark.parametrize("acts", [1, 2])
 def test_an_upgrade_that_is_killed_gives_the_autoscaler_back(acts):
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
-        life = lives.Life(*THREE)
-        life.play(lives.of_text(f"upgrade killed_run:{acts}"))
+        life = lives.Life(*THREE_HOSTS)
+        life.play(lives.parse_events(f"upgrade killed_run:{acts}"))
         life.end()
     assert "ceph osd set {'key': 'noautoscale'}" in life.ceph.acts
     assert life.ceph.data.flags == set()
 
 
 def test_a_restart_of_all_osds_leaves_out_one_that_waits_for_its_new_disk():
-    workstation = lives.play(NODES, lives.of_text("replace_osd:0")).workstation()
+    workstation = lives.play_scenario(NODES, lives.parse_events("replace_osd:0")).workstation()
     chosen = restart._choose(workstation, mon_playbooks.gather_facts(workstation), (), ["osd"])
     assert chosen == [f"osd.{number}" for number in range(1, 6)]

@@ -32,7 +32,7 @@ def test_a_move_of_format_3_gets_its_weights_and_ends(wish):
         life = Life(3, 1, 3, gently=False)
         data, pace = life.ceph.data, {"ceph-orchestrator/move-share": "20%"}
         life.ceph.config["osd", "osd_crush_initial_weight"] = "0.000000"
-        life.play(lives.of_text("add_host run"))
+        life.play(lives.parse_events("add_host run"))
         data.osds[3].weight = data.osds[0].weight
         seed, goal = next(
             pair for pair in enumerate(crush.firstn(data.tree, (), 3)) if 3 in pair[1]
@@ -44,7 +44,7 @@ def test_a_move_of_format_3_gets_its_weights_and_ends(wish):
             stored | {"options": {"osd/osd_crush_initial_weight": None}}
         )
 
-        life.play(lives.of_text(f"{wish}_move run host_fails hours_pass"))
+        life.play(lives.parse_events(f"{wish}_move run host_fails hours_pass"))
         assert data.osds[3].weight == data.osds[0].weight
         life.end()
 
@@ -63,7 +63,7 @@ def test_a_write_that_fails_leaves_no_flag_behind(good_writes):
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
         life = Life(3, 1, 3, gently=True)
         with mock.patch.object(commands.Client, "do_config_key_set", write_until_the_store_is_full):
-            life.play(lives.of_text("add_host run"))
+            life.play(lives.parse_events("add_host run"))
         assert next(writes) > good_writes
         assert "norebalance" not in life.ceph.data.flags
         life.end()

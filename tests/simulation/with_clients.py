@@ -33,7 +33,7 @@ def _document(kind, name, spec):
     )
 
 
-class LifeWithClients(Life):
+class SimulationWithClients(Life):
     MODEL = Serving
 
     def __init__(self, *shape, **named):

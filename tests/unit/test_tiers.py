@@ -152,7 +152,7 @@ def test_parts_with_the_same_fixture_do_not_remove_each_others_lab(monkeypatch):
     jobs, folders = [job for job in long.jobs(parts.named("all")) if job.has_lab], set()
     for job in jobs:
         monkeypatch.setenv(lab_folders.OWNER, job.environment[lab_folders.OWNER])
-        folders.add(lab_folders.of("nodes"))
+        folders.add(lab_folders.folder_for("nodes"))
     assert len(folders) == len(jobs) > 1
 
 

@@ -19,4 +19,6 @@ def test_the_test_decides_which_answer_is_good():
 
 def test_a_timeout_fails_with_the_last_answer():
     with pytest.raises(AssertionError, match=r"not within 0\.01 s: still no OSD"):
-        eventually(lambda: "no OSD", 0.01, good=lambda _: False, tell="still {}".format, pause=0)
+        eventually(
+            lambda: "no OSD", 0.01, good=lambda _: False, describe="still {}".format, pause=0
+        )

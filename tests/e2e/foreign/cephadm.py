@@ -13,10 +13,10 @@ from tests.e2e.site import ROOT
 from tests.waiting import eventually
 
 # The three blocks of commands in the guide.
-LOOK, TAKE_OVER, GO_BACK = blocks(ROOT / "docs" / "from-cephadm.md")
+INSPECT_BLOCK, TAKE_OVER_BLOCK, GO_BACK_BLOCK = blocks(ROOT / "docs" / "from-cephadm.md")
 
 
-class Cluster:
+class CephadmCluster:
     """A lab whose cluster cephadm has built. `manifest` is the file that the adoption writes."""
 
     def __init__(self, site):
@@ -28,7 +28,9 @@ class Cluster:
 
     def follow(self, block):
         """Run a block of the guide's commands, and check their output."""
-        shown.run([block], self.site.folder, XDG_STATE_HOME=str(self.site.state))
+        shown.run_documented_commands(
+            [block], self.site.folder, XDG_STATE_HOME=str(self.site.state)
+        )
 
     def __call__(self, *words):
         """Run `orchestrator` with the manifest and the inventory of the adoption."""

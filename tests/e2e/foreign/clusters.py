@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from tests.e2e.site import BIN, Done, Site, call
+from tests.e2e.site import VENV_BIN, CommandResult, Site, run_command
 from tests.waiting import eventually
 
 SCRIPT = Path(__file__).with_name("build.sh")
@@ -22,53 +22,60 @@ PLACES = (
 )
 
 
-def build(site: Site, host: str, *words: str) -> None:
+def run_build_step(site: Site, host: str, *words: str) -> None:
     """Run one function of build.sh on a host."""
     site.ssh(host, shlex.join(["bash", "-c", SCRIPT.read_text(), "build.sh", *words]))
 
 
-def addresses(site: Site) -> dict[str, str]:
+def host_addresses(site: Site) -> dict[str, str]:
     hosts = yaml.safe_load(site.inventory.read_text())["all"]["hosts"]
     return {name.partition(".")[0]: host["ansible_host"] for name, host in hosts.items()}
 
 
-def first_host(site: Site, conf: str, osd: str) -> str:
+def build_first_host(site: Site, conf: str, osd: str) -> str:
     """Make a mon, a mgr and an OSD on ceph-1, and return the fsid.
 
     `conf` and `osd` name functions of build.sh. Its `habits` adds what an admin would have set
     up by hand: a rack, a weight, an option, a pool and a user.
     """
-    fsid, address = str(uuid.uuid4()), addresses(site)["ceph-1"]
+    fsid, address = str(uuid.uuid4()), host_addresses(site)["ceph-1"]
     for words in ((conf, fsid, address), ("mon", fsid, address), ("mgr",), (osd,)):
-        build(site, "ceph-1", *words)
+        run_build_step(site, "ceph-1", *words)
     eventually(lambda: site.ceph("osd", "stat")["num_up_osds"], 300, pause=2)
-    build(site, "ceph-1", "habits")
+    run_build_step(site, "ceph-1", "habits")
     return fsid
 
 
-def second_host(site: Site, fsid: str) -> None:
+def build_second_host(site: Site, fsid: str) -> None:
     """Make an OSD with a location hook, a filesystem and a gateway on ceph-2."""
-    build(site, "ceph-2", "conf", fsid, addresses(site)["ceph-1"])
+    run_build_step(site, "ceph-2", "conf", fsid, host_addresses(site)["ceph-1"])
     keyring = shlex.quote(site.ssh("ceph-1", "cat", ADMIN_KEYRING))
     site.ssh("ceph-2", f"umask 077; printf %s {keyring} > {ADMIN_KEYRING}")
     for part in ("hook", "raw_osd", "filesystem"):
-        build(site, "ceph-2", part)
-    build(site, "ceph-2", "gateway", addresses(site)["ceph-2"])
+        run_build_step(site, "ceph-2", part)
+    run_build_step(site, "ceph-2", "gateway", host_addresses(site)["ceph-2"])
     wait_for_gateway(site)
 
 
 def wait_for_gateway(site: Site, host: str = "ceph-2") -> None:
-    ask = f"curl --silent {addresses(site)[host]}:8080 || true"
+    ask = f"curl --silent {host_addresses(site)[host]}:8080 || true"
     eventually(lambda: "ListAllMyBuckets" in site.ssh("ceph-2", ask), 300, pause=2)
 
 
-def adopt(site: Site, folder: Path, *words: str) -> Done:
-    command = [str(BIN / "orchestrator"), "adopt", "-i", str(site.inventory), "-o", str(folder)]
-    return call([*command, *words], env=site.environment())
+def run_adopt(site: Site, folder: Path, *words: str) -> CommandResult:
+    command = [
+        str(VENV_BIN / "orchestrator"),
+        "adopt",
+        "-i",
+        str(site.inventory),
+        "-o",
+        str(folder),
+    ]
+    return run_command([*command, *words], env=site.environment())
 
 
 @contextmanager
-def osds_return(site: Site, host: str = "ceph-1") -> Iterator[None]:
+def expecting_osd_restarts(site: Site, host: str = "ceph-1") -> Iterator[None]:
     """After the block, wait until every OSD has started again. `host` has the admin's key."""
 
     def starts() -> list[int]:
@@ -88,14 +95,14 @@ def reboot(site: Site, *hosts: str) -> None:
         site.lab("start", host)
 
 
-def options(site: Site) -> dict[str, str]:
+def config_dump(site: Site) -> dict[str, str]:
     return {
         f"{option['section']}/{option['name']}": option["value"]
         for option in site.ceph("config", "dump")
     }
 
 
-def files(site: Site) -> list[str]:
+def list_ceph_files(site: Site) -> list[str]:
     """List Ceph's configuration files, units and keyrings on all hosts.
 
     Each file is listed with its owner, mode and checksum.
@@ -104,16 +111,16 @@ def files(site: Site) -> list[str]:
     return _lines(site, find)
 
 
-def processes(site: Site) -> list[str]:
+def list_ceph_processes(site: Site) -> list[str]:
     return _lines(site, "pgrep --list-name --exact 'ceph-(mon|mgr|osd|mds)|radosgw'")
 
 
 def _lines(site: Site, command: str) -> list[str]:
-    lines_by_host = {host: site.ssh(host, command).splitlines() for host in addresses(site)}
+    lines_by_host = {host: site.ssh(host, command).splitlines() for host in host_addresses(site)}
     return sorted(f"{host}: {line}" for host, lines in lines_by_host.items() for line in lines)
 
 
-def settings(site: Site) -> dict[str, Any]:
+def protected_settings(site: Site) -> dict[str, Any]:
     """Return the Ceph settings that an adoption must never change."""
     monmap, mgrs = site.ceph("mon", "dump"), site.ceph("mgr", "dump")
     users = site.ceph("auth", "ls")["auth_dump"]

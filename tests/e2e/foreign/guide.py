@@ -6,17 +6,20 @@ from handbook.shown import blocks
 from tests import shown
 from tests.e2e.site import ROOT, Site
 
-# The three blocks of commands in the guide. `shown.run` runs blocks and checks their output.
+# The three blocks of commands in the guide. `shown.run_documented_commands` runs blocks and checks
+# their output.
 DESCRIBE, TAKE_OVER, GO_BACK = blocks(ROOT / "docs" / "from-ceph-ansible.md")
 
 
 def adopt(site: Site) -> None:
     _write_ini_inventory(site)
-    shown.run([DESCRIBE, TAKE_OVER], site.folder, XDG_STATE_HOME=str(site.state))
+    shown.run_documented_commands(
+        [DESCRIBE, TAKE_OVER], site.folder, XDG_STATE_HOME=str(site.state)
+    )
 
 
 def release(site: Site) -> None:
-    shown.run([GO_BACK], site.folder, XDG_STATE_HOME=str(site.state))
+    shown.run_documented_commands([GO_BACK], site.folder, XDG_STATE_HOME=str(site.state))
 
 
 def _write_ini_inventory(site: Site) -> None:

@@ -7,10 +7,12 @@ from pathlib import Path
 
 import yaml
 
-from tests.e2e.site import BIN, ROOT, Done, Site, call, checked
+from tests.e2e.site import ROOT, VENV_BIN, CommandResult, Site, assert_succeeded, run_command
 
-CORE, EDGE = ("ceph-1", "ceph-2", "ceph-3"), ("ceph-4", "ceph-5")
-DEMO = {one["kind"]: one for one in yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())}
+CORE_HOSTS, EDGE_HOSTS = ("ceph-1", "ceph-2", "ceph-3"), ("ceph-4", "ceph-5")
+DEMO_MANIFESTS = {
+    one["kind"]: one for one in yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())
+}
 
 
 @dataclass(frozen=True)
@@ -31,11 +33,13 @@ class Admin:
         return f"{self.address('ceph-1').rpartition('.')[0]}.{last}"
 
     def holder(self, address: str) -> str:
-        """Return the host of `EDGE` that has this virtual address now."""
-        (host,) = (host for host in EDGE if f"{address}/" in self.site.ssh(host, "ip address"))
+        """Return the host of `EDGE_HOSTS` that has this virtual address now."""
+        (host,) = (
+            host for host in EDGE_HOSTS if f"{address}/" in self.site.ssh(host, "ip address")
+        )
         return host
 
-    def init(self, *words: str) -> Done:
+    def init(self, *words: str) -> CommandResult:
         ssh = self.site.folder / "ssh"
         login = (
             f"--private-key={ssh}/id_ed25519",
@@ -43,25 +47,27 @@ class Admin:
         )
         return self.site.cli("init", *words, *login, "--user=root", "--allow-loop-devices")
 
-    def tries(self, line: str) -> Done:
+    def tries(self, line: str) -> CommandResult:
         """Run `orchestrator LINE`, which may fail. Return its exit code and output."""
-        return call([str(BIN / "orchestrator"), *line.split()], **self._place)
+        return run_command([str(VENV_BIN / "orchestrator"), *line.split()], **self._place)
 
     def __call__(self, line: str) -> str:
-        return checked(self.tries(line))
+        return assert_succeeded(self.tries(line))
 
     def start(self, line: str, **streams) -> subprocess.Popen:
         """Start `orchestrator LINE` without waiting for it."""
         streams = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, **streams}
-        return subprocess.Popen([BIN / "orchestrator", *line.split()], **streams, **self._place)
+        return subprocess.Popen(
+            [VENV_BIN / "orchestrator", *line.split()], **streams, **self._place
+        )
 
     @property
     def _place(self) -> dict:
         return {"env": self.site.environment(), "cwd": self.folder}
 
-    def assert_sound(self) -> None:
+    def assert_healthy_and_converged(self) -> None:
         """Check that Ceph is healthy and that the plan is empty."""
-        self.site.healthy()
+        self.site.wait_until_healthy()
         self("plan")
 
     def daemons(self) -> dict[str, dict]:

@@ -2,7 +2,7 @@
 
 `admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
 `admin.ask` sets annotations of a manifest, and None removes one.
-`admin.give` provides a Secret. `pem.secret(60)` is a certificate with 60 days left.
+`admin.give` provides a Secret. `pem.make_tls_secret(60)` is a certificate with 60 days left.
 """
 
 import json
@@ -17,10 +17,10 @@ import yaml
 
 from orchestrator.addons import alerting_objects, alerts
 from tests import pem
-from tests.e2e.production.admin import CORE, EDGE
-from tests.e2e.production.test_monitoring import query
-from tests.fakes.clusters import cluster
-from tests.integration.apiserver.monitoring import RULE
+from tests.e2e.production.admin import CORE_HOSTS, EDGE_HOSTS
+from tests.e2e.production.test_monitoring import query_prometheus
+from tests.fakes.clusters import make_ceph_cluster
+from tests.integration.apiserver.monitoring import RULE_SCHEMA
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -63,7 +63,7 @@ def wait_for_alerts(admin, expected, began):
 def wait_for_count(admin, series, count):
     """Wait until the PromQL expression `series` has exactly `count` results."""
     eventually(
-        lambda: query(admin, f"count({series})"),
+        lambda: query_prometheus(admin, f"count({series})"),
         120,
         good=lambda text: f"=> {count} " in text,
         pause=3,
@@ -88,7 +88,7 @@ def watched(admin, store, shares):
     routes = {"route": {"receiver": "hook", "group_by": ["alertname"]}, "receivers": [receiver]}
     admin.give("ceph-alertmanager", {"alertmanager.yaml": json.dumps(routes)})
     if "s3: 60 days left" not in admin.tries("status").text:
-        admin.give("s3", pem.secret(60))
+        admin.give("s3", pem.make_tls_secret(60))
     admin.ask("store", virtual_address=admin.free_address(100))
     admin.ask("nfs", virtual_address=admin.free_address(101))
     admin("run")
@@ -123,17 +123,17 @@ def test_a_healthy_cluster_raises_no_alert(admin):
     wait_for_count(admin, units, 8)
     # An alert is pending for a minute before it fires. So if none is, none can come.
     active = f'ALERTS{{alertname!~"{OF_THE_MACHINE}.*"}}'
-    eventually(lambda: query(admin, active), 60, good=lambda text: not text, pause=3)
+    eventually(lambda: query_prometheus(admin, active), 60, good=lambda text: not text, pause=3)
     names = {alert["labels"]["alertname"] for alert in delivered_alerts(admin)}
     assert {name for name in names if not name.startswith(OF_THE_MACHINE)} == set()
 
 
 def test_stopped_servers_raise_alerts(admin):
     began = time.monotonic()
-    for host in EDGE:
+    for host in EDGE_HOSTS:
         admin.site.ssh(host, "systemctl stop --no-block 'ceph*@rgw.*' '*nfs*@*' 'ceph*@nfs.*'")
     # The mons replace no MDS if all fall silent at once, so Ceph's health does not show this.
-    for host in CORE:
+    for host in CORE_HOSTS:
         admin.site.ssh(host, "systemctl kill --signal=STOP 'ceph-mds@*' 'ceph*@mds.*'")
     expected = {
         ("CephObjectStoreDown", "rgw.objects"),
@@ -145,7 +145,7 @@ def test_stopped_servers_raise_alerts(admin):
     try:
         wait_for_alerts(admin, expected, began)
     finally:
-        for host in CORE:
+        for host in CORE_HOSTS:
             admin.site.ssh(host, "systemctl kill --signal=CONT 'ceph-mds@*' 'ceph*@mds.*'")
         admin("run")
     wait_until_all_serve(admin)
@@ -166,9 +166,9 @@ def test_a_dead_prometheus_host_raises_an_alert(admin):
 def test_the_rules_of_the_installed_package_fit_kubernetes(admin):
     ceph_rules = yaml.safe_load(admin.site.ssh("ceph-2", "cat /etc/prometheus/ceph/*.yml"))
 
-    _, resource = alerting_objects.prometheus_rules(cluster(), ceph_rules["groups"])
+    _, resource = alerting_objects.prometheus_rules(make_ceph_cluster(), ceph_rules["groups"])
 
     rules = [rule for group in resource["spec"]["groups"] for rule in group["rules"]]
-    assert {field for rule in rules for field in rule} <= RULE["properties"].keys()
+    assert {field for rule in rules for field in rule} <= RULE_SCHEMA["properties"].keys()
     jobs = {job for rule in rules for job in re.findall(r'\bjob="(.*?)"', rule["expr"])}
     assert jobs == {"rook-ceph-mgr"}

@@ -13,7 +13,7 @@ import time
 
 import pytest
 
-from tests.e2e.site import BLOCKED
+from tests.e2e.site import EXIT_BLOCKED
 from tests.waiting import eventually
 
 
@@ -96,12 +96,14 @@ def test_a_restart_that_would_stop_clients_is_refused(admin):
     # Until the election, the refusal has another reason.
     eventually(lambda: admin.site.ceph("quorum_status")["quorum_names"] == ["a", "b"], pause=1)
     refused = admin.tries("restart mon.a")
-    assert (refused.code, "mon.c is out of quorum" in refused.err) == (BLOCKED, True), refused.text
+    assert (refused.code, "mon.c is out of quorum" in refused.err) == (EXIT_BLOCKED, True), (
+        refused.text
+    )
     osd = next(
         name for name, row in rows.items() if (row["type"], row["host"]) == ("osd", "ceph-1")
     )
     refused = admin.tries(f"restart {osd}")
-    assert (refused.code, "may not restart" in refused.err) == (BLOCKED, True), refused.text
+    assert (refused.code, "may not restart" in refused.err) == (EXIT_BLOCKED, True), refused.text
     later = admin.tries(f"restart mgr.b {osd}").err
     assert "would become inactive. To give up" in later, later
     assert osd in admin("restart --cancel")

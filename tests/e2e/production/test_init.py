@@ -5,7 +5,7 @@ The fixture is `admin`. `admin("ARGS")` runs `orchestrator ARGS`, and returns it
 
 import pytest
 
-from tests.e2e.site import BLOCKED
+from tests.e2e.site import EXIT_BLOCKED
 
 
 def test_two_commands_lead_to_stored_data(admin):
@@ -25,6 +25,6 @@ def test_no_file_is_written_for_wrong_hosts(admin, tmp_path):
     done = admin.init(
         address, f"{address}:22", f"{address}:23", "--name=other", f"--output={tmp_path}"
     )
-    assert (done.code, list(tmp_path.iterdir())) == (BLOCKED, []), done.text
+    assert (done.code, list(tmp_path.iterdir())) == (EXIT_BLOCKED, []), done.text
     for words in ("has Ceph daemons", "Connection refused", "ceph-1 is the host name of"):
         assert words in done.out

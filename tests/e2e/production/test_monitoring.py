@@ -34,7 +34,7 @@ def give_routes(admin, url):
     )
 
 
-def query(admin, text):
+def query_prometheus(admin, text):
     """Ask Prometheus on ceph-1. Each line of the answer is `SERIES => VALUE @[TIME]`."""
     return admin.site.ssh(
         "ceph-1", f"promtool query instant http://localhost:9095 '{text}'"
@@ -52,7 +52,7 @@ def monitored(admin):
 
 def test_the_alert_of_a_killed_osd_arrives(admin):
     for metric in ("ceph_osd_op_w", 'up{job="ceph"} == 1', 'node_load1{instance="ceph-3"}'):
-        eventually(lambda metric=metric: query(admin, metric), 120, pause=3)
+        eventually(lambda metric=metric: query_prometheus(admin, metric), 120, pause=3)
     admin.site.ssh("ceph-3", "systemctl kill -s KILL 'ceph-osd@*'; systemctl stop 'ceph-osd@*'")
     try:
         eventually(
@@ -73,15 +73,19 @@ def test_targets_follow_the_cluster_and_are_printed(admin):
     # Five node exporters and two mgrs.
     assert len(printed) == 7
     eventually(
-        lambda: query(admin, 'count(up{job=~"node|ceph-mgr"})'),
+        lambda: query_prometheus(admin, 'count(up{job=~"node|ceph-mgr"})'),
         60,
         good=lambda text: "=> 7 " in text,
         pause=3,
     )
     # Only the standby mgr need not answer. The job `ceph` is up if the active one sends samples.
     alive = 'sum(up{job=~"node|ceph"})'
-    eventually(lambda: query(admin, alive), 60, good=lambda text: "=> 6 " in text, pause=3)
-    eventually(lambda: "=> 5 " in query(admin, "count(node_boot_time_seconds)"), 60, pause=3)
+    eventually(
+        lambda: query_prometheus(admin, alive), 60, good=lambda text: "=> 6 " in text, pause=3
+    )
+    eventually(
+        lambda: "=> 5 " in query_prometheus(admin, "count(node_boot_time_seconds)"), 60, pause=3
+    )
     assert f"http://{admin.address('ceph-1')}:9095" in admin("monitoring datasource")
 
 
@@ -103,7 +107,7 @@ def test_all_is_repaired_and_goes_with_the_annotation(admin):
     )
     admin.site.ssh("ceph-2", "dpkg --remove prometheus-node-exporter")
     admin("run")
-    assert query(admin, "up")
+    assert query_prometheus(admin, "up")
     admin.site.ssh("ceph-2", "test -x /usr/bin/prometheus-node-exporter")
     admin.ask("cluster", prometheus_hosts=None)
     admin("run")

@@ -2,7 +2,7 @@
 
 `admin("ARGS")` runs `orchestrator ARGS`. `admin.change` edits the spec of a manifest, `admin.ask`
 sets its annotations (None removes one), and `admin.give` provides a Secret.
-`pem.secret(days)` is a certificate with that many days left.
+`pem.make_tls_secret(days)` is a certificate with that many days left.
 """
 
 import shutil
@@ -12,7 +12,7 @@ import pytest
 from playwright import sync_api
 
 from tests import pem
-from tests.e2e.production.admin import CORE
+from tests.e2e.production.admin import CORE_HOSTS
 from tests.waiting import eventually
 
 CERTIFICATE = "rook-ceph-dashboard-certificate"
@@ -28,7 +28,7 @@ def backend(admin):
 def test_ceph_orch_lists_and_names_the_way_for_changes(admin):
     """Its lists work. A command that would change something fails, and says what to use."""
     ceph = admin.site.ceph
-    assert set(CORE) <= {host["hostname"] for host in ceph("orch host ls")}
+    assert set(CORE_HOSTS) <= {host["hostname"] for host in ceph("orch host ls")}
     known_to_ceph = {name for name in admin.daemons() if not name.startswith("probe.")}
     assert {daemon["daemon_name"] for daemon in ceph("orch ps")} == known_to_ceph
     assert ceph("orch ls mon")[0]["status"]["running"] == 3
@@ -63,7 +63,7 @@ def test_the_dashboard_takes_a_renewed_certificate(admin):
     admin.ask("cluster", prometheus_hosts="ceph-1")
     admin.give("rook-ceph-dashboard-password", {"password": "correct-horse-9"})
     for days in (5, 60):
-        admin.give(CERTIFICATE, secret := pem.secret(days))
+        admin.give(CERTIFICATE, secret := pem.make_tls_secret(days))
         admin("run")
         address = admin.site.ceph("mgr dump")["active_addr"].partition(":")[0]
         assert ssl.get_server_certificate((address, 8443)) == secret["tls.crt"]

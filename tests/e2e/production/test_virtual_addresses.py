@@ -1,10 +1,10 @@
 """One address for the gateways of an object store.
 
 `admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
-`admin.ask` sets annotations of a manifest, and None removes one.
-`admin.give` provides a Secret, and `pem.secret(days)` is a certificate with that many days left.
-`admin.free_address(100)` is the virtual address. `admin.holder` returns the host that has it.
-`writing` uploads objects during its block, and yields the times of the writes and the errors.
+`admin.ask` sets annotations of a manifest, and None removes one. `admin.give` provides a Secret,
+and `pem.make_tls_secret(days)` is a certificate with that many days left. `admin.free_address(100)`
+is the virtual address. `admin.holder` returns the host that has it. `background_writes` uploads
+objects during its block, and yields the times of the writes and the errors.
 """
 
 import json
@@ -15,9 +15,9 @@ from itertools import pairwise
 import pytest
 
 from tests import pem
-from tests.applications.s3_writer import writing
-from tests.e2e.production.admin import EDGE
-from tests.e2e.site import BLOCKED
+from tests.applications.s3_writer import background_writes
+from tests.e2e.production.admin import EDGE_HOSTS
+from tests.e2e.site import EXIT_BLOCKED
 
 
 @pytest.fixture(scope="module")
@@ -30,11 +30,14 @@ def login(admin, store):
 
 def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login):
     assert login["endpoint"] == f"http://{admin.free_address(100)}:80"
-    admin.give("s3", renewed := pem.secret(60))
-    with writing(login) as (_, errors):
+    admin.give("s3", renewed := pem.make_tls_secret(60))
+    with background_writes(login) as (_, errors):
         admin("run")
     assert errors == []
-    for place in ((admin.free_address(100), 443), *((admin.address(host), 8443) for host in EDGE)):
+    for place in (
+        (admin.free_address(100), 443),
+        *((admin.address(host), 8443) for host in EDGE_HOSTS),
+    ):
         assert ssl.get_server_certificate(place) == renewed["tls.crt"]
     ask = "printf 'GET / HTTP/1.0\\r\\n\\r\\n' | openssl s_client -quiet"
     assert "ListAllMyBuckets" in admin.site.ssh(
@@ -45,11 +48,11 @@ def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login
 @pytest.mark.long
 def test_a_bad_certificate_restarts_nothing(admin, login):
     good = {key: (admin.folder / f"s3.{key}").read_text() for key in ("tls.crt", "tls.key")}
-    unfit = {**good, "tls.crt": pem.secret(9)["tls.crt"]}
-    for secret, words in ((pem.secret(-1), "expired at"), (unfit, "does not fit")):
+    unfit = {**good, "tls.crt": pem.make_tls_secret(9)["tls.crt"]}
+    for secret, words in ((pem.make_tls_secret(-1), "expired at"), (unfit, "does not fit")):
         admin.give("s3", secret)
         done = admin.tries("run")
-        assert (done.code, words in done.err) == (BLOCKED, True), done.text
+        assert (done.code, words in done.err) == (EXIT_BLOCKED, True), done.text
     assert "s3: EXPIRED, or refused" in admin("status")
     (admin.folder / "s3.tls.crt").unlink()
     assert "its key tls.crt has a lookup that fails" in admin.tries("plan").text
@@ -60,7 +63,7 @@ def test_a_bad_certificate_restarts_nothing(admin, login):
 
 @pytest.mark.long
 def test_no_request_fails_in_a_restart(admin, login):
-    with writing(login) as (_, errors):
+    with background_writes(login) as (_, errors):
         admin("restart rgw.objects")
     assert errors == []
 
@@ -68,7 +71,7 @@ def test_no_request_fails_in_a_restart(admin, login):
 @pytest.mark.long
 def test_the_address_of_another_machine_is_refused(admin, login):
     admin.ask("store", virtual_address=admin.free_address(1))  # the lab's bridge
-    with writing(login) as (_, errors):
+    with background_writes(login) as (_, errors):
         assert "another machine has" in admin.tries("run").text
     admin.ask("store", virtual_address=admin.free_address(100))
     admin("run")
@@ -104,13 +107,13 @@ def gives_way(admin, holder, sender, target):
 @pytest.mark.long
 def test_only_a_peer_can_take_the_address_away(admin, login):
     holder = admin.holder(admin.free_address(100))
-    (peer,) = set(EDGE) - {holder}
+    (peer,) = set(EDGE_HOSTS) - {holder}
     assert not gives_way(admin, holder, "ceph-1", admin.address(holder))
     assert gives_way(admin, holder, peer, admin.address(holder))
 
     admin.ask("store", virtual_hosts=holder)
     admin("run")
-    with writing(login) as (_, errors):
+    with background_writes(login) as (_, errors):
         for target in (admin.address(holder), "224.0.0.18"):
             assert not gives_way(admin, holder, "ceph-1", target)
     admin.ask("store", virtual_hosts="")
@@ -121,10 +124,10 @@ def test_only_a_peer_can_take_the_address_away(admin, login):
 @pytest.mark.long
 def test_s3_goes_on_after_a_power_cut(admin, login):
     lost = admin.holder(admin.free_address(100))
-    with writing(login, patience=1.5) as (times, _):
+    with background_writes(login, patience=1.5) as (times, _):
         admin.site.lab("kill", lost)
     print(f"longest pause: {max(b - a for a, b in pairwise(times)):.1f} s")  # noqa: T201
-    assert admin.tries("run --timeout 0").code == BLOCKED
+    assert admin.tries("run --timeout 0").code == EXIT_BLOCKED
     admin.site.lab("start", lost)
     admin("run")
     assert admin.holder(admin.free_address(100)) != lost
@@ -135,8 +138,8 @@ def test_the_address_follows_gateways_that_go_and_come(admin, login):
     for count in (1, 2):
         admin.change("store", gateway={"instances": count})
         admin("run")
-        proxies = [admin.site.ssh(host, "pgrep haproxy || true") for host in EDGE]
-        with writing(login) as (_, errors):
+        proxies = [admin.site.ssh(host, "pgrep haproxy || true") for host in EDGE_HOSTS]
+        with background_writes(login) as (_, errors):
             assert sum(map(bool, proxies)) == count
         assert errors == []
 
@@ -146,11 +149,11 @@ def test_a_host_without_a_gateway_has_the_address(admin, login):
     admin.ask("store", virtual_hosts="ceph-1")
     admin("run")
     assert f"{admin.free_address(100)}/" in admin.site.ssh("ceph-1", "ip -brief address")
-    with writing(login) as (_, errors):
+    with background_writes(login) as (_, errors):
         admin("restart rgw.objects")
     admin.ask("store", virtual_hosts="")
     admin("run")
-    assert (errors, admin.holder(admin.free_address(100)) in EDGE) == ([], True)
+    assert (errors, admin.holder(admin.free_address(100)) in EDGE_HOSTS) == ([], True)
 
 
 @pytest.mark.long

@@ -1,7 +1,8 @@
 """One address for NFS. The kernel's client holds a lock, and writes through every failover.
 
 `admin("ARGS")` runs `orchestrator ARGS`, and `admin.ask` sets annotations of a manifest.
-`EDGE` are the two hosts of the NFS servers. `admin.holder` returns the one that has the address.
+`EDGE_HOSTS` are the two hosts of the NFS servers. `admin.holder` returns the one that has the
+address.
 """
 
 import json
@@ -11,8 +12,8 @@ from functools import partial
 
 import pytest
 
-from tests.e2e.production.admin import EDGE
-from tests.e2e.site import thrown_away
+from tests.e2e.production.admin import EDGE_HOSTS
+from tests.e2e.site import temporary_lab
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -51,7 +52,7 @@ def address(admin, shares):
 @pytest.fixture(scope="module")
 def client(address):
     """Mount the export in a second lab and start `WRITER`. Yield a shell of that host."""
-    with thrown_away("nfs-client", "--own-kernel", "--hosts", "1", "--disks", "0") as lab:
+    with temporary_lab("nfs-client", "--own-kernel", "--hosts", "1", "--disks", "0") as lab:
         shell = partial(lab.ssh, "ceph-1")
         shell(f"mount -t nfs -o nfsvers=4.1 {address}:/files /mnt && echo 0 >/run/count")
         shell(f"systemd-run -u writer python3 -c {shlex.quote(WRITER)}")
@@ -92,16 +93,16 @@ def test_a_client_goes_on_after_a_restart(admin, client):
 
 def test_the_mount_works_after_both_hosts_had_the_address(admin, address, client):
     # Wrong MAC addresses cut the two hosts off from each other, so both take the address.
-    for host, other in (EDGE, EDGE[::-1]):
+    for host, other in (EDGE_HOSTS, EDGE_HOSTS[::-1]):
         admin.site.ssh(
             host, f"ip neighbour replace {admin.address(other)} dev eth0 lladdr 2:0:0:0:0:1"
         )
     try:
-        for host in EDGE:
+        for host in EDGE_HOSTS:
             eventually(lambda h=host: admin.site.ssh(h, "pgrep -f '[a]ctive.conf' || true"), 60)
         time.sleep(10)
     finally:
-        for host in EDGE:
+        for host in EDGE_HOSTS:
             admin.site.ssh(host, "ip neighbour flush dev eth0 nud permanent")
     time.sleep(3)
     assert_nothing_is_lost(client)  # a request to the server that was shut out may have failed
@@ -111,19 +112,19 @@ def test_the_mount_works_after_both_hosts_had_the_address(admin, address, client
 def test_all_servers_serve_again_without_the_annotation(admin, address):
     admin.ask("nfs", virtual_address=None)
     admin("run")
-    assert hosts_with_sessions(admin) == list(EDGE)
-    for host in EDGE:
+    assert hosts_with_sessions(admin) == list(EDGE_HOSTS)
+    for host in EDGE_HOSTS:
         assert address not in admin.site.ssh(host, "ip address")
         ask = f"timeout 30 nfs-ls 'nfs://{admin.address(host)}/files?version=4' || true"
         eventually(lambda ask=ask: "lines" in admin.site.ssh("ceph-1", ask), 200, pause=2)
 
 
 def test_a_file_of_a_removed_server_is_read_at_once(admin, address):
-    stays, goes = (f"'nfs://{admin.address(host)}/files/last?version=4'" for host in EDGE)
+    stays, goes = (f"'nfs://{admin.address(host)}/files/last?version=4'" for host in EDGE_HOSTS)
     write = f"echo hello >/tmp/last; nfs-cp /tmp/last {goes} && echo written || true"
     eventually(lambda: "written" in admin.site.ssh("ceph-1", write), pause=2)  # the grace period
     admin.change("nfs", server={"active": 1})
     admin("run")
-    assert hosts_with_sessions(admin) == [EDGE[0]]
+    assert hosts_with_sessions(admin) == [EDGE_HOSTS[0]]
     read = f"timeout 30 nfs-cat {stays} || true"
     eventually(lambda: "hello" in admin.site.ssh("ceph-1", read), 60, pause=2)

@@ -1,7 +1,7 @@
 """The clusters `east` and `west`. Each is built when the first test asks for it.
 
-Each has one host of a temporary lab. `sharing.shared` checks after each test file that the
-cluster is healthy and that its plan is empty.
+Each has one host of a temporary lab. `sharing.checked_after_each_file` checks after each test file
+that the cluster is healthy and that its plan is empty.
 """
 
 from collections.abc import Iterator
@@ -10,25 +10,25 @@ import pytest
 
 from tests import sharing
 from tests.e2e import small_clusters
-from tests.e2e.site import Site, thrown_away
+from tests.e2e.site import Site, temporary_lab
 from tests.e2e.small_clusters import SmallCluster
 
 
 @pytest.fixture(scope="package")
 def small_lab() -> Iterator[Site]:
-    with thrown_away("small", "--hosts", str(len(small_clusters.HOSTS)), "--disks", "1") as site:
+    with temporary_lab("small", "--hosts", str(len(small_clusters.HOSTS)), "--disks", "1") as site:
         yield site
 
 
 @pytest.fixture(scope="package")
 def east(small_lab: Site) -> Iterator[SmallCluster]:
-    cluster = small_clusters.built(small_lab, "east")
-    with sharing.shared("the cluster east", cluster.assert_sound):
+    cluster = small_clusters.get_or_create(small_lab, "east")
+    with sharing.checked_after_each_file("the cluster east", cluster.assert_healthy_and_converged):
         yield cluster
 
 
 @pytest.fixture(scope="package")
 def west(small_lab: Site) -> Iterator[SmallCluster]:
-    cluster = small_clusters.built(small_lab, "west")
-    with sharing.shared("the cluster west", cluster.assert_sound):
+    cluster = small_clusters.get_or_create(small_lab, "west")
+    with sharing.checked_after_each_file("the cluster west", cluster.assert_healthy_and_converged):
         yield cluster

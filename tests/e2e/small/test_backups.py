@@ -1,6 +1,7 @@
 """A backup of a real cluster: opened with age and tar alone, and put back with Ceph's commands.
 
-`east` is a cluster on one host. `checked` asserts that a command succeeded, and returns stdout.
+`east` is a cluster on one host. `assert_succeeded` asserts that a command succeeded, and returns
+stdout.
 """
 
 import base64
@@ -14,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from orchestrator.backups import destination
-from tests.e2e.site import BIN, call, checked
+from tests.e2e.site import VENV_BIN, assert_succeeded, run_command
 from tests.waiting import eventually
 
 BINARY = "test/not-ascii"
@@ -26,7 +27,7 @@ def verify(cluster, file):
     target = ("-f", str(cluster.write_manifest()), "-i", str(cluster.inventory))
     words = ("backup", "verify", str(file), "--identity", str(file.with_name("key")), *target)
     state = {**os.environ, "XDG_STATE_HOME": str(cluster.state)}
-    return call([str(BIN / "orchestrator"), *words], env=state)
+    return run_command([str(VENV_BIN / "orchestrator"), *words], env=state)
 
 
 def save(cluster, file):
@@ -41,16 +42,20 @@ def file(east, tmp_path_factory):
     Its name looks like a Jinja template, which Ansible must not expand.
     """
     file = tmp_path_factory.mktemp("backup") / "east {{ 1 }}.age"
-    checked(call(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(file.with_name("key"))]))
+    assert_succeeded(
+        run_command(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(file.with_name("key"))])
+    )
     luks = f"dm-crypt/osd/{east.ceph('osd', 'dump')['osds'][0]['uuid']}/luks"
     east.ssh(
         "set -e; ceph auth get-or-create client.saved mon 'allow r' -o /root/saved.keyring;"
         f"printf '\\377\\0a' | ceph config-key set {BINARY} -i -;"
         f"ceph config-key set {luks} {DISK_KEY}"
     )
-    checked(save(east, file))
+    assert_succeeded(save(east, file))
     unpack = 'age --decrypt --identity key "$0" | tar -xz'
-    checked(call(["bash", "-o", "pipefail", "-c", unpack, file.name], cwd=file.parent))
+    assert_succeeded(
+        run_command(["bash", "-o", "pipefail", "-c", unpack, file.name], cwd=file.parent)
+    )
     yield file
     east.ssh(f"ceph auth rm client.saved; ceph config-key rm {BINARY}; ceph config-key rm {luks}")
 
@@ -69,7 +74,7 @@ def test_a_client_gets_its_old_key_back_from_a_backup(east, file):
     assert "removed  user client.saved" in outdated.out
     east.ssh(piped(file.with_name("keyring"), "ceph auth import -i -"))
     fsid = east.ssh("ceph --id saved --keyring /root/saved.keyring fsid").strip()
-    output = checked(verify(east, file))
+    output = assert_succeeded(verify(east, file))
     assert f"cluster {fsid}" in output
     assert "1 passphrase" in output
 
@@ -100,9 +105,9 @@ def test_the_workstation_learns_the_time_and_no_secret(east, file):
 @pytest.mark.long
 def test_an_unchanged_run_does_not_outdate_a_backup(east, file):
     east.run()
-    checked(save(east, second := file.with_name("second")))
+    assert_succeeded(save(east, second := file.with_name("second")))
     east.run()
-    checked(verify(east, second))
+    assert_succeeded(verify(east, second))
 
 
 @pytest.mark.long
@@ -112,7 +117,7 @@ def test_the_last_host_is_tried_first_unless_it_has_left_the_inventory(east, fil
     def playbooks(name):
         """Make a backup, and return the playbooks that ran for it."""
         before = set(hint.parent.glob("runs/*"))
-        checked(save(east, file.with_name(name)))
+        assert_succeeded(save(east, file.with_name(name)))
         new = set(hint.parent.glob("runs/*")) - before
         return [run.name.partition("-")[2] for run in sorted(new)]
 
@@ -145,7 +150,9 @@ def test_a_watch_keeps_a_backup_of_each_change_and_outlives_a_failure(east, file
     }
     words = ("run", "--watch", "-o", "json", "-f", east.write_manifest(), "-i", east.inventory)
     with log.open("w") as output:
-        watch = subprocess.Popen([BIN / "orchestrator", *words], env=environment, stdout=output)
+        watch = subprocess.Popen(
+            [VENV_BIN / "orchestrator", *words], env=environment, stdout=output
+        )
 
     def files_after_a_run():
         """Trigger a pass with SIGHUP, wait for it, and return the backups in the folder."""
@@ -165,4 +172,4 @@ def test_a_watch_keeps_a_backup_of_each_change_and_outlives_a_failure(east, file
         watch.terminate()
         watch.wait()
     record = json.loads(east.ssh("ceph config-key get ceph-orchestrator/intents/backup/last"))
-    assert record["made"] in checked(verify(east, second.rename(file.with_name("newest"))))
+    assert record["made"] in assert_succeeded(verify(east, second.rename(file.with_name("newest"))))

@@ -1,7 +1,8 @@
 """An S3 client shows placement, versioning and object lock of claims. The cases run in order.
 
-`application(cluster, "NAMESPACE/CLAIM")` is an S3 client with that claim's variables.
-`delete` deletes claims and returns the output. `buckets.refusal` returns an S3 error code.
+`bucket_client(cluster, "NAMESPACE/CLAIM")` is an S3 client with that claim's variables.
+`delete_claims` deletes claims and returns the output. `buckets.s3_error_code` returns an S3 error
+code.
 """
 
 import json
@@ -13,12 +14,12 @@ import pytest
 from orchestrator.planning.upgrades.known_versions import LATE_OBJECT_LOCK
 from orchestrator.planning.upgrades.releases import parse_version
 from tests.applications import buckets
-from tests.applications.buckets import Application, claim
-from tests.e2e.site import checked
-from tests.e2e.small.test_buckets import application, delete
+from tests.applications.buckets import BucketClient, claim_manifest
+from tests.e2e.site import assert_succeeded
+from tests.e2e.small.test_buckets import bucket_client, delete_claims
 from tests.e2e.small_clusters import SmallCluster
-from tests.laws.cases import document
-from tests.laws.rows.object_stores import POOL
+from tests.laws.cases import make_manifest
+from tests.laws.rows.object_stores import POOL_SPEC
 
 pytestmark = pytest.mark.long
 
@@ -29,14 +30,17 @@ ARCHIVE = {
     "storageClasses": [{"name": "GLACIER", "dataPoolName": "cold"}],
 }
 BASE = [
-    *(document("CephBlockPool", name, application="rgw", **POOL) for name in ("hot", "cold")),
-    document(
+    *(
+        make_manifest("CephBlockPool", name, application="rgw", **POOL_SPEC)
+        for name in ("hot", "cold")
+    ),
+    make_manifest(
         "CephObjectStore",
         "options",
         sharedPools={**SHARED, "poolPlacements": [ARCHIVE]},
         gateway={"port": 8081},
     ),
-    document(
+    make_manifest(
         "CephObjectStoreUser",
         "archivist",
         store="options",
@@ -65,7 +69,7 @@ ZONE = [f"--rgw-{part}=options" for part in ("realm", "zonegroup", "zone")]
 def manifests(**edits: dict[str, str]) -> list[dict[str, Any]]:
     """Return all manifests. A keyword replaces the `additionalConfig` of the claim of its name."""
     claims = (
-        claim(name, "options", bucketName=name, additionalConfig=config)
+        claim_manifest(name, "options", bucketName=name, additionalConfig=config)
         for name, config in (CLAIMS | edits).items()
     )
     return [*BASE, *claims]
@@ -76,22 +80,22 @@ def admin(cluster: SmallCluster, *words: str) -> Any:
     return json.loads(cluster.ssh("radosgw-admin", *words, *ZONE) or "null")
 
 
-def versions(app: Application) -> list[str]:
+def versions(app: BucketClient) -> list[str]:
     return [
         version["VersionId"]
         for version in app.s3.list_object_versions(Bucket=app.bucket)["Versions"]
     ]
 
 
-def lock_of(app: Application) -> Any:
+def lock_of(app: BucketClient) -> Any:
     return app.s3.get_object_lock_configuration(Bucket=app.bucket)["ObjectLockConfiguration"]
 
 
-def assert_locked(app: Application) -> None:
+def assert_locked(app: BucketClient) -> None:
     """Check that the object `ledger` cannot be deleted, even when bypassing governance."""
     (version,) = versions(app)
     named = {"Bucket": app.bucket, "Key": "ledger", "VersionId": version}
-    refused = buckets.refusal(app.s3.delete_object, **named, BypassGovernanceRetention=True)
+    refused = buckets.s3_error_code(app.s3.delete_object, **named, BypassGovernanceRetention=True)
     assert (refused, app.get("ledger")) == ("AccessDenied", b"for the auditor")
 
 
@@ -106,17 +110,19 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
         east.ssh("ceph", "config-key", "rm", key)
     left = east.ceph("config-key", "dump", "ceph-orchestrator/made/ObjectBucketClaim/")
     names = [*(key.partition("made/")[2] for key in left), "CephObjectStoreUser/archivist"]
-    checked(east.orchestrator("delete", "--yes", *names, "CephObjectStore/options"))
+    assert_succeeded(east.orchestrator("delete", "--yes", *names, "CephObjectStore/options"))
     for pool in ("hot", "cold"):
         east.ssh("rados", "purge", pool, "--yes-i-really-really-mean-it")
-    checked(east.orchestrator("delete", "--yes", "CephBlockPool/hot", "CephBlockPool/cold"))
+    assert_succeeded(
+        east.orchestrator("delete", "--yes", "CephBlockPool/hot", "CephBlockPool/cold")
+    )
 
 
 def test_objects_go_where_the_claim_or_the_user_says(cluster):
-    placed = application(cluster, "default/placed")
+    placed = bucket_client(cluster, "default/placed")
     (key,) = admin(cluster, "user", "info", "--uid=archivist")["keys"]
     login = {"AWS_ACCESS_KEY_ID": key["access_key"], "AWS_SECRET_ACCESS_KEY": key["secret_key"]}
-    own = Application({**placed.variables, **login, "BUCKET_NAME": "own"})
+    own = BucketClient({**placed.variables, **login, "BUCKET_NAME": "own"})
     own.s3.create_bucket(Bucket="own")
     for app in (placed, own):
         app.put("old", b"seldom read")
@@ -130,7 +136,7 @@ def test_objects_go_where_the_claim_or_the_user_says(cluster):
 
 
 def test_an_overwritten_object_keeps_its_first_version(cluster):
-    app = application(cluster, "default/versioned")
+    app = bucket_client(cluster, "default/versioned")
     for body in (b"first", b"second"):
         app.put("letter", body)
     read = (
@@ -141,15 +147,15 @@ def test_an_overwritten_object_keeps_its_first_version(cluster):
 
 
 def test_a_new_version_is_locked(cluster):
-    app = application(cluster, "default/locked")
+    app = bucket_client(cluster, "default/locked")
     assert lock_of(app)["Rule"] == {"DefaultRetention": {"Mode": "COMPLIANCE", "Days": 1}}
     app.put("ledger", b"for the auditor")
     assert_locked(app)
-    assert lock_of(application(cluster, "default/empty")) == {"ObjectLockEnabled": "Enabled"}
+    assert lock_of(bucket_client(cluster, "default/empty")) == {"ObjectLockEnabled": "Enabled"}
 
 
 def test_nothing_is_left_to_do_and_a_bucket_does_not_move(cluster):
-    checked(cluster.orchestrator("plan", documents=manifests()))
+    assert_succeeded(cluster.orchestrator("plan", documents=manifests()))
     moved = manifests(placed={"bucketPlacement": "default-placement"})
     output = " ".join(cluster.orchestrator("plan", documents=moved).text.split())
     assert "but bucket placed has archive, and Ceph cannot change that" in output
@@ -157,7 +163,7 @@ def test_nothing_is_left_to_do_and_a_bucket_does_not_move(cluster):
 
 def test_versioning_comes_back_and_the_retention_follows_the_claim(cluster):
     versioned, locked = (
-        application(cluster, f"default/{name}") for name in ("versioned", "locked")
+        bucket_client(cluster, f"default/{name}") for name in ("versioned", "locked")
     )
     off = {"Status": "Suspended"}
     versioned.s3.put_bucket_versioning(Bucket="versioned", VersioningConfiguration=off)
@@ -172,13 +178,15 @@ def test_a_bucket_that_exists_gets_object_lock(cluster):
         pytest.skip("with this Ceph, only a new bucket gets object lock")
     cluster.run(manifests(placed=CLAIMS["placed"] | CLAIMS["versioned"] | LOCK, locked=LOCK))
     for name in ("placed", "locked"):
-        assert lock_of(application(cluster, f"default/{name}")) == {"ObjectLockEnabled": "Enabled"}
+        assert lock_of(bucket_client(cluster, f"default/{name}")) == {
+            "ObjectLockEnabled": "Enabled"
+        }
 
 
 def test_locked_versions_outlive_their_claim(cluster):
-    output = " ".join(delete(cluster, "versioned", "locked", "empty").split())
+    output = " ".join(delete_claims(cluster, "versioned", "locked", "empty").split())
     assert "bucket versioned is deleted with all its objects and their versions" in output
     assert "bucket locked has object lock, so it stays unless it is empty" in output
     assert sorted(admin(cluster, "bucket", "list")) == ["locked", "own", "placed"]
-    cluster.run([*BASE, claim("again", "options", bucketName="locked")])
-    assert_locked(application(cluster, "default/again"))
+    cluster.run([*BASE, claim_manifest("again", "options", bucketName="locked")])
+    assert_locked(bucket_client(cluster, "default/again"))

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
-from tests.laws.cases import document
-from tests.laws.rows.object_stores import POOL
+from tests.laws.cases import make_manifest
+from tests.laws.rows.object_stores import POOL_SPEC
 
 pytestmark = pytest.mark.long
 
@@ -28,8 +28,8 @@ OPTIONS = {
 
 def manifests(options: dict[str, str]) -> list[dict[str, Any]]:
     return [
-        document("CephBlockPool", "texts", application="rgw", **POOL),
-        document(
+        make_manifest("CephBlockPool", "texts", application="rgw", **POOL_SPEC),
+        make_manifest(
             "CephObjectStore",
             "texts",
             sharedPools={"metadataPoolName": "texts", "dataPoolName": "texts"},
@@ -43,15 +43,15 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     """The cluster `east` with a store whose `rgwConfig` is `OPTIONS`."""
     east.run(manifests(OPTIONS))
     yield east
-    checked(east.orchestrator("delete", "--yes", "CephObjectStore/texts"))
+    assert_succeeded(east.orchestrator("delete", "--yes", "CephObjectStore/texts"))
     east.ssh("rados", "purge", "texts", "--yes-i-really-really-mean-it")
-    checked(east.orchestrator("delete", "--yes", "CephBlockPool/texts"))
+    assert_succeeded(east.orchestrator("delete", "--yes", "CephBlockPool/texts"))
 
 
 def test_the_gateway_has_each_value_and_the_plan_is_empty(cluster):
     running = json.loads(cluster.ssh("ceph daemon /run/ceph/*rgw.texts.a*.asok config show"))
     assert {name: running[name] for name in OPTIONS} == OPTIONS
-    checked(cluster.orchestrator("plan", documents=manifests(OPTIONS)))
+    assert_succeeded(cluster.orchestrator("plan", documents=manifests(OPTIONS)))
 
 
 def test_a_new_password_leaves_no_digest_in_the_plan_or_the_files_of_runs(cluster):

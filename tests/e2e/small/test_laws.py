@@ -2,17 +2,17 @@
 
 import pytest
 
-from tests.laws.hosts import Hosts
-from tests.laws.trial import Trial, parameters
+from tests.laws.hosts import HostsPlatform
+from tests.laws.trial import Trial, law_parameters
 
 
 @pytest.fixture(scope="module")
 def trial(east):
-    trial = Trial(Hosts(east))
+    trial = Trial(HostsPlatform(east))
     yield trial
     trial.clear()
 
 
-@pytest.mark.parametrize(("row", "step"), parameters("hosts"))
+@pytest.mark.parametrize(("row", "step"), law_parameters("hosts"))
 def test_law(trial, row, step):
     trial.hold(row, step)

@@ -1,8 +1,9 @@
 """Follows docs/mirroring.md on two real clusters. Each test goes on where the last one ended.
 
-At first `east` has the manifests `SENDING`, and `west` receives. `Data(cluster)` reads and writes
-the mirrored image and directory. `from_guide` checks that the guide has a command, and returns it.
-`status_when` waits until the status of replication has the given words.
+At first `east` has the manifests `SENDER_MANIFESTS`, and `west` receives. `MirroredData(cluster)`
+reads and writes the mirrored image and directory. `command_from_guide` checks that the guide has a
+command, and returns it. `wait_for_status` waits until the status of replication has the given
+words.
 """
 
 import base64
@@ -16,25 +17,25 @@ import yaml
 
 from tests.applications.mirroring import (
     DIRECTORY,
-    DISK,
     FILESYSTEM,
+    IMAGE,
     NAMESPACE,
     POOL,
     SENDING_POOL,
-    Data,
-    from_guide,
+    MirroredData,
+    command_from_guide,
     peer_token,
-    until,
+    retry_until,
 )
 from tests.e2e.mirrored_clusters import (
-    DAEMONS,
-    SENDING,
-    VMS,
-    mirrored,
+    MIRROR_DAEMONS,
+    POOL_SUBJECT,
+    SENDER_MANIFESTS,
+    mirroring_set_up,
     send_the_directory_back,
-    status_when,
+    wait_for_status,
 )
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
 
 pytestmark = pytest.mark.long
@@ -43,7 +44,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture(scope="module")
 def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
     """Set up mirroring from `east` to `west`. Yield the Secrets with the tokens of `west`."""
-    with mirrored(east, west) as secrets:
+    with mirroring_set_up(east, west) as secrets:
         yield secrets
 
 
@@ -64,15 +65,15 @@ def _directory_schedules(cluster: SmallCluster) -> list[tuple[str, Any]]:
 
 @pytest.mark.usefixtures("tokens")
 def test_an_image_and_a_directory_arrive(east: SmallCluster, west: SmallCluster) -> None:
-    east.ssh(f"rbd create --size 8M {DISK}")
-    Data(east).write_disk(0, "first")
-    east.ssh(from_guide("rbd mirror image enable vms/disk snapshot"))
-    Data(east).snapshot("early")
+    east.ssh(f"rbd create --size 8M {IMAGE}")
+    MirroredData(east).write_disk(0, "first")
+    east.ssh(command_from_guide("rbd mirror image enable vms/disk snapshot"))
+    MirroredData(east).snapshot("early")
 
-    until(lambda: Data(west).read_disk(0) == "first")
-    until(lambda: "early" in Data(west).snapshots())
+    retry_until(lambda: MirroredData(west).read_disk(0) == "first")
+    retry_until(lambda: "early" in MirroredData(west).snapshots())
 
-    assert Data(west).files() == {"first": "one"}
+    assert MirroredData(west).files() == {"first": "one"}
     assert _schedules(east) == {"-": ["1h"], "tenant": ["30m"]}
     assert _directory_schedules(east) == [("1h", {"h": 24})]
 
@@ -80,7 +81,7 @@ def test_an_image_and_a_directory_arrive(east: SmallCluster, west: SmallCluster)
 def test_nothing_is_left_to_do_and_no_token_is_stored(
     east: SmallCluster, tokens: dict[str, dict[str, str]]
 ) -> None:
-    planned = east.orchestrator("plan", "--output", "json", documents=SENDING)
+    planned = east.orchestrator("plan", "--output", "json", documents=SENDER_MANIFESTS)
 
     assert (planned.code, json.loads(planned.out)["steps"]) == (0, [])
     stored = [path.read_bytes() for path in Path(east.state).rglob("*") if path.is_file()]
@@ -94,28 +95,28 @@ def test_nothing_is_left_to_do_and_no_token_is_stored(
 def test_the_direction_is_turned_round_and_nothing_is_lost(
     east: SmallCluster, west: SmallCluster
 ) -> None:
-    Data(east).write_disk(1, "last")
-    Data(east).write_file("last", "two")
+    MirroredData(east).write_disk(1, "last")
+    MirroredData(east).write_file("last", "two")
 
-    east.ssh(from_guide("rbd mirror image demote vms/disk"))
-    Data(east).snapshot("switch")
-    until(lambda: "switch" in Data(west).snapshots())
+    east.ssh(command_from_guide("rbd mirror image demote vms/disk"))
+    MirroredData(east).snapshot("switch")
+    retry_until(lambda: "switch" in MirroredData(west).snapshots())
     send_the_directory_back(east, west)
-    until(lambda: west.ssh(from_guide("rbd mirror image promote vms/disk")))
+    retry_until(lambda: west.ssh(command_from_guide("rbd mirror image promote vms/disk")))
 
-    assert [Data(west).read_disk(0), Data(west).read_disk(1)] == ["first", "last"]
-    assert Data(west).files() == {"first": "one", "last": "two"}
+    assert [MirroredData(west).read_disk(0), MirroredData(west).read_disk(1)] == ["first", "last"]
+    assert MirroredData(west).files() == {"first": "one", "last": "two"}
     assert _directory_schedules(east) == []
 
-    Data(west).write_disk(2, "back")
-    west.ssh(f"rbd mirror image snapshot {DISK}")
-    Data(west).write_file("back", "three")
-    Data(west).snapshot("back")
-    until(lambda: "back" in Data(east).snapshots())
-    until(lambda: Data(east).read_disk(2) == "back")
+    MirroredData(west).write_disk(2, "back")
+    west.ssh(f"rbd mirror image snapshot {IMAGE}")
+    MirroredData(west).write_file("back", "three")
+    MirroredData(west).snapshot("back")
+    retry_until(lambda: "back" in MirroredData(east).snapshots())
+    retry_until(lambda: MirroredData(east).read_disk(2) == "back")
 
-    assert Data(east).files() == {"first": "one", "last": "two", "back": "three"}
-    assert {"early", "switch"} <= set(Data(east).snapshots())
+    assert MirroredData(east).files() == {"first": "one", "last": "two", "back": "three"}
+    assert {"early", "switch"} <= set(MirroredData(east).snapshots())
 
 
 def _with(document: dict[str, Any], **section: Any) -> dict[str, Any]:
@@ -146,9 +147,11 @@ def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster
 
     for count in (4, 6):
         kept = [{"path": "/work", "duration": f"{count}w"}]
-        east.run([*DAEMONS, pool, NAMESPACE, _with(FILESYSTEM, **own, snapshotRetention=kept)])
+        east.run(
+            [*MIRROR_DAEMONS, pool, NAMESPACE, _with(FILESYSTEM, **own, snapshotRetention=kept)]
+        )
         assert sorted(_directory_schedules(east)) == [("1w", {"w": count}), ("3d", {"w": count})]
-    east.run([*DAEMONS, pool, NAMESPACE, FILESYSTEM])
+    east.run([*MIRROR_DAEMONS, pool, NAMESPACE, FILESYSTEM])
 
     assert _schedules(east) == {"-": ["1d", "5h"], "tenant": ["30m"]}
     assert _directory_schedules(east) == [("3d", {})]
@@ -157,7 +160,7 @@ def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster
 
 @pytest.mark.usefixtures("tokens")
 def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -> None:
-    done = west.orchestrator("run", documents=[*DAEMONS, _with(POOL)])
+    done = west.orchestrator("run", documents=[*MIRROR_DAEMONS, _with(POOL)])
 
     assert (done.code != 0, "1 image is" in " ".join(done.text.split())) == (True, True)
     assert _info(west, "vms")["mode"] == "image"
@@ -177,7 +180,7 @@ def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> N
     east.run([_with(pool, mode="pool")])
     east.run([_with(pool, enabled=False, snapshotSchedules=[])])
     at_the_end = _info(east, "by-hand")["mode"]
-    checked(east.orchestrator("delete", "CephBlockPool/by-hand", "--yes"))
+    assert_succeeded(east.orchestrator("delete", "CephBlockPool/by-hand", "--yes"))
 
     assert "somebody else has set it up" in " ".join(refused.text.split())
     assert (mode_without_section, at_the_end) == ("pool", "disabled")
@@ -192,8 +195,8 @@ def test_a_token_with_a_new_key_is_imported_but_not_that_of_another_cluster(
     cluster["spec"]["security"] = {"cephx": {"rbdMirrorPeer": policy}}
     rotating = manifest.with_name("rotating.yaml")
     rotating.write_text(yaml.safe_dump_all([cluster, *others]))
-    checked(west.orchestrator("run", "-f", str(rotating)))
-    status_when(east, [SENDING_POOL], {VMS: "Stuck: the peer refuses the token"})
+    assert_succeeded(west.orchestrator("run", "-f", str(rotating)))
+    wait_for_status(east, [SENDING_POOL], {POOL_SUBJECT: "Stuck: the peer refuses the token"})
     token = peer_token(west, "CephBlockPool/vms", [POOL])
     rebuilt = json.dumps(json.loads(base64.b64decode(token)) | {"fsid": "rebuilt"}).encode()
     east.write_inventory(ceph_secrets={"west-vms": {"token": base64.b64encode(rebuilt).decode()}})

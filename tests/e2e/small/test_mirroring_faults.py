@@ -1,9 +1,10 @@
 """Mirroring between two real clusters when things go wrong. The tests follow each other.
 
-At first `east` has the manifests `SENDING`, and `west` receives. `Data(cluster)` reads and writes
-the mirrored image and directory. `from_guide` checks that the guide has a command, and returns it.
-`status_when` waits until the status of replication has the given words.
-`VMS` and `WORK` are the subjects of the pool and of the directory in that status.
+At first `east` has the manifests `SENDER_MANIFESTS`, and `west` receives. `MirroredData(cluster)`
+reads and writes the mirrored image and directory. `command_from_guide` checks that the guide has a
+command, and returns it. `wait_for_status` waits until the status of replication has the given
+words. `POOL_SUBJECT` and `DIRECTORY_SUBJECT` are the subjects of the pool and of the directory in
+that status.
 """
 
 import base64
@@ -17,28 +18,28 @@ import pytest
 from orchestrator.model.formats.times import timestamp
 from orchestrator.status.condition_times import find_condition
 from tests.applications.mirroring import (
-    DISK,
     FILESYSTEM,
+    IMAGE,
     NAMESPACE,
     SENDING_POOL,
-    Data,
-    from_guide,
+    MirroredData,
+    command_from_guide,
     guide_blocks,
     peer_token,
-    until,
+    retry_until,
 )
 from tests.e2e.mirrored_clusters import (
-    DAEMONS,
-    RECEIVING,
-    SENDING,
-    SENDING_BACK,
-    VMS,
-    WORK,
-    mirrored,
+    DIRECTORY_SUBJECT,
+    MIRROR_DAEMONS,
+    POOL_SUBJECT,
+    RECEIVER_MANIFESTS,
+    SEND_BACK_MANIFESTS,
+    SENDER_MANIFESTS,
+    mirroring_set_up,
     send_the_directory_back,
-    status_when,
+    wait_for_status,
 )
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
 
 pytestmark = pytest.mark.usefixtures("tokens")
@@ -49,13 +50,17 @@ RBD_MIRROR, FS_MIRROR = "ceph-rbd-mirror@rbd-mirror.a", "cephfs-mirror@fs-mirror
 @pytest.fixture(scope="module")
 def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
     """Set up mirroring from `east` to `west`. Yield the Secrets with the tokens of `west`."""
-    with mirrored(east, west) as secrets:
+    with mirroring_set_up(east, west) as secrets:
         yield secrets
 
 
 def _last_copies(status: Any) -> list[str]:
     """Return the times of the last copy of the pool and of the directory."""
-    return [entry["lastCopy"] for entry in status["replication"] if entry["subject"] in {VMS, WORK}]
+    return [
+        entry["lastCopy"]
+        for entry in status["replication"]
+        if entry["subject"] in {POOL_SUBJECT, DIRECTORY_SUBJECT}
+    ]
 
 
 def _follow(block: list[tuple[str, str]], *clusters: SmallCluster) -> None:
@@ -76,17 +81,20 @@ def _changed(token: str, **fields: str) -> str:
 
 def test_the_status_has_the_time_of_the_last_copy(east: SmallCluster, west: SmallCluster) -> None:
     began = timestamp(datetime.now(UTC))
-    east.ssh(f"rbd create --size 8M {DISK}")
-    Data(east).write_disk(0, "first")
-    east.ssh(from_guide("rbd mirror image enable vms/disk snapshot"))
-    Data(east).snapshot("early")
+    east.ssh(f"rbd create --size 8M {IMAGE}")
+    MirroredData(east).write_disk(0, "first")
+    east.ssh(command_from_guide("rbd mirror image enable vms/disk snapshot"))
+    MirroredData(east).snapshot("early")
 
-    status = status_when(east, SENDING, {VMS: "OK", WORK: "OK"})
+    status = wait_for_status(east, SENDER_MANIFESTS, {POOL_SUBJECT: "OK", DIRECTORY_SUBJECT: "OK"})
 
-    assert (Data(west).read_disk(0), Data(west).files()) == ("first", {"first": "one"})
+    assert (MirroredData(west).read_disk(0), MirroredData(west).files()) == (
+        "first",
+        {"first": "one"},
+    )
     assert [began <= stamp for stamp in _last_copies(status)] == [True, True]
     assert find_condition(status, "Replicating")["status"] == "True"
-    assert _last_copies(status_when(west, RECEIVING, {VMS: "OK"}))[0] >= began
+    assert _last_copies(wait_for_status(west, RECEIVER_MANIFESTS, {POOL_SUBJECT: "OK"}))[0] >= began
 
 
 @pytest.mark.long
@@ -95,13 +103,18 @@ def test_what_stops_the_copying_at_the_peer_is_a_note(
 ) -> None:
     """A stopped daemon or a snapshot on the peer gives notices, and does not block the plan."""
     west.ssh(f"systemctl stop {RBD_MIRROR}")
-    Data(west).snapshot("backup")
+    MirroredData(west).snapshot("backup")
     try:
-        words = {VMS: "Stuck: the peer does not fetch", WORK: "of its own, /work/.snap/backup"}
-        status = status_when(east, SENDING, words)
-        plan = json.loads(checked(east.orchestrator("plan", "-o", "json", documents=SENDING)))
+        words = {
+            POOL_SUBJECT: "Stuck: the peer does not fetch",
+            DIRECTORY_SUBJECT: "of its own, /work/.snap/backup",
+        }
+        status = wait_for_status(east, SENDER_MANIFESTS, words)
+        plan = json.loads(
+            assert_succeeded(east.orchestrator("plan", "-o", "json", documents=SENDER_MANIFESTS))
+        )
     finally:
-        Data(west).remove_snapshot("backup")
+        MirroredData(west).remove_snapshot("backup")
         _restart(west, RBD_MIRROR)
 
     assert find_condition(status, "Replicating")["status"] == "False"
@@ -117,16 +130,18 @@ def test_refused_tokens_leave_the_peers_as_they_were(
     before, key = east.ssh(listing), east.ssh("ceph auth get-key client.rbd-mirror-peer")
     wrong = {
         "west-vms": {"token": _changed(tokens["west-vms"]["token"], key=key, fsid="north")},
-        "west-projects": {"token": peer_token(east, "CephFilesystem/projects", SENDING)},
+        "west-projects": {"token": peer_token(east, "CephFilesystem/projects", SENDER_MANIFESTS)},
     }
     east.write_inventory(ceph_secrets=wrong)
-    output = " ".join(east.orchestrator("run", documents=SENDING).text.split())
+    output = " ".join(east.orchestrator("run", documents=SENDER_MANIFESTS).text.split())
     east.write_inventory(ceph_secrets=tokens)
 
     assert "no peer was changed: the peer refuses the token" in output
     assert "no peer was changed: the token is this filesystem's own" in output
     assert east.ssh(listing) == before
-    assert "nothing to do" in checked(east.orchestrator("plan", documents=SENDING))
+    assert "nothing to do" in assert_succeeded(
+        east.orchestrator("plan", documents=SENDER_MANIFESTS)
+    )
 
 
 @pytest.mark.long
@@ -137,12 +152,12 @@ def test_keys_of_peers_that_were_removed_by_hand_come_back(
     keys = {key for key in east.ceph("config-key", "ls") if "mirror/peer/" in key}
     east.ssh("; ".join(f"ceph config-key rm {key}" for key in keys))
 
-    east.run(SENDING)
+    east.run(SENDER_MANIFESTS)
     _restart(east, FS_MIRROR)
-    Data(east).snapshot("restarted")
+    MirroredData(east).snapshot("restarted")
 
     assert len(keys & set(east.ceph("config-key", "ls"))) == 2
-    until(lambda: "restarted" in Data(west).snapshots())
+    retry_until(lambda: "restarted" in MirroredData(west).snapshots())
 
 
 @pytest.mark.long
@@ -150,52 +165,65 @@ def test_a_lost_primary_comes_back_and_overwrites_nothing(
     east: SmallCluster, west: SmallCluster
 ) -> None:
     (promotion, resync), (lock_out,) = guide_blocks("Images"), guide_blocks("Directories")
-    Data(east).write_file("first", "older")
-    Data(east).write_disk(1, "never sent")
+    MirroredData(east).write_file("first", "older")
+    MirroredData(east).write_disk(1, "never sent")
     east.site.lab("kill", east.host)
     try:
-        status_when(west, RECEIVING, {VMS: "Stuck: no mon of the peer answers"})
+        wait_for_status(
+            west, RECEIVER_MANIFESTS, {POOL_SUBJECT: "Stuck: no mon of the peer answers"}
+        )
         _follow([*lock_out, *promotion], west)
-        Data(west).snapshot(from_guide("mkdir /work/.snap/takeover").rpartition("/")[2])
-        Data(west).write_file("first", "newer")
-        Data(west).write_disk(0, "newer")
-        assert "converged" in west.run(RECEIVING)
+        MirroredData(west).snapshot(
+            command_from_guide("mkdir /work/.snap/takeover").rpartition("/")[2]
+        )
+        MirroredData(west).write_file("first", "newer")
+        MirroredData(west).write_disk(0, "newer")
+        assert "converged" in west.run(RECEIVER_MANIFESTS)
     finally:
         east.site.lab("start", east.host)
-    until(lambda: "up:active" in east.ssh("timeout 20 ceph mds stat"))
-    Data(east).snapshot("stale")
+    retry_until(lambda: "up:active" in east.ssh("timeout 20 ceph mds stat"))
+    MirroredData(east).snapshot("stale")
 
-    status_when(east, SENDING, {VMS: "primary in both", WORK: "Stuck: the peer refuses the token"})
-    status_when(west, RECEIVING, {VMS: "primary in both"})
+    wait_for_status(
+        east,
+        SENDER_MANIFESTS,
+        {POOL_SUBJECT: "primary in both", DIRECTORY_SUBJECT: "Stuck: the peer refuses the token"},
+    )
+    wait_for_status(west, RECEIVER_MANIFESTS, {POOL_SUBJECT: "primary in both"})
     _follow(resync, east)
 
-    assert (Data(west).files(), "stale" in Data(west).snapshots()) == ({"first": "newer"}, False)
+    assert (MirroredData(west).files(), "stale" in MirroredData(west).snapshots()) == (
+        {"first": "newer"},
+        False,
+    )
     assert east.ssh("grep -ac 'never sent' disk.rescued; rm disk.rescued").strip() == "1"
 
 
 @pytest.mark.long
 def test_the_old_primary_becomes_the_copy(east: SmallCluster, west: SmallCluster) -> None:
     send_the_directory_back(east, west)
-    west.ssh(f"rbd mirror image snapshot {DISK}")
-    Data(west).snapshot("back")
+    west.ssh(f"rbd mirror image snapshot {IMAGE}")
+    MirroredData(west).snapshot("back")
 
-    status_when(west, SENDING_BACK, {VMS: "OK", WORK: "OK"})
+    wait_for_status(west, SEND_BACK_MANIFESTS, {POOL_SUBJECT: "OK", DIRECTORY_SUBJECT: "OK"})
 
-    assert Data(east).files() == Data(west).files() == {"first": "newer"}
-    until(lambda: Data(east).read_disk(0) == "newer")
+    assert MirroredData(east).files() == MirroredData(west).files() == {"first": "newer"}
+    retry_until(lambda: MirroredData(east).read_disk(0) == "newer")
 
 
 @pytest.mark.long
 def test_a_peer_that_is_made_anew_is_named_and_can_be_filled_again(
     east: SmallCluster, west: SmallCluster
 ) -> None:
-    checked(east.orchestrator("delete", "CephFilesystem/projects", "--yes"))
-    east.run([*DAEMONS, SENDING_POOL, NAMESPACE, FILESYSTEM])
+    assert_succeeded(east.orchestrator("delete", "CephFilesystem/projects", "--yes"))
+    east.run([*MIRROR_DAEMONS, SENDING_POOL, NAMESPACE, FILESYSTEM])
 
-    status_when(west, SENDING_BACK, {WORK: "Stuck: the peer's filesystem was made anew"})
-    west.run(RECEIVING)
+    wait_for_status(
+        west, SEND_BACK_MANIFESTS, {DIRECTORY_SUBJECT: "Stuck: the peer's filesystem was made anew"}
+    )
+    west.run(RECEIVER_MANIFESTS)
     assert west.ceph("fs", "snapshot", "mirror", "peer_list", "projects") == {}
     _restart(west, FS_MIRROR)
-    west.run(SENDING_BACK)
+    west.run(SEND_BACK_MANIFESTS)
 
-    until(lambda: Data(east).files() == {"first": "newer"})
+    retry_until(lambda: MirroredData(east).files() == {"first": "newer"})

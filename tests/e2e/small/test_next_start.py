@@ -1,13 +1,13 @@
 """A running mon is not stopped while it could not start again. It is the cluster's only mon.
 
 `east` is a cluster on one host. CAUSES gives the command that damages the mon, the command that
-repairs it, and a text that the refusal must contain. `checked` asserts that a command has
+repairs it, and a text that the refusal must contain. `assert_succeeded` asserts that a command has
 succeeded, and returns its stdout.
 """
 
 import pytest
 
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
 
 pytestmark = pytest.mark.long
@@ -51,5 +51,5 @@ def test_the_restart_is_refused_with_the_cause(east, damage, repair, expected):
 
 def test_without_a_cause_the_mon_restarts(east):
     before = pid(east)
-    checked(east.orchestrator("restart", "mon.a"))
+    assert_succeeded(east.orchestrator("restart", "mon.a"))
     assert pid(east) != before

@@ -2,8 +2,8 @@
 
 `east` is a cluster on one host. Its `run(documents)` applies manifests and must succeed.
 `hosts.vanish` cuts a host's power, and `in_filesystem` returns a command that runs Python with
-CephFS mounted as `fs`. `checked` asserts that a command has succeeded, and returns its stdout.
-`plan` exits with 0 if there is nothing to do. The tests run in order.
+CephFS mounted as `fs`. `assert_succeeded` asserts that a command has succeeded, and returns its
+stdout. `plan` exits with 0 if there is nothing to do. The tests run in order.
 """
 
 import copy
@@ -17,15 +17,15 @@ import pytest
 from lab import hosts
 from lab.settings import Lab
 from tests import guides
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
 from tests.laws.rows.files import in_filesystem
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
 
-FILESYSTEM = guides.manifests("filesystems.md")[0]
-SMALLEST, TWO_EXPORTS, KERBEROS = guides.manifests("nfs.md")
+FILESYSTEM = guides.manifests_in_page("filesystems.md")[0]
+SMALLEST, TWO_EXPORTS, KERBEROS = guides.manifests_in_page("nfs.md")
 UNIT = "ceph-nfs@shares.a"
 # Prints the configuration and the state of the NFS server that comes with the packages.
 PACKAGED = "cat /etc/ganesha/ganesha.conf; systemctl show -p ActiveState,UnitFileState nfs-ganesha"
@@ -93,7 +93,7 @@ def test_exports_change_without_a_restart_and_those_of_ceph_nfs_stay(served: Sma
 
     done = served.orchestrator("run", documents=[FILESYSTEM, TWO_EXPORTS])
 
-    checked(done)
+    assert_succeeded(done)
     assert "still empty: directory /teams/reports" in " ".join(done.text.split())
     assert exports(served) == ["/by-hand", "/files", "/reports"]
     assert "copied" in client.write("/by-hand/teams/reports/may", "good")
@@ -145,7 +145,7 @@ def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(served: SmallC
     assert "1073741824" in served.ssh("systemctl show -p MemoryMax ceph-nfs@secure.a")
     assert "converged" in run(2051)
     assert ":2051" in served.ssh("ss -Htln")
-    checked(served.orchestrator("delete", "CephNFS/secure", "--yes"))
+    assert_succeeded(served.orchestrator("delete", "CephNFS/secure", "--yes"))
 
 
 def wait_for_greeting(cluster: SmallCluster, path: str = "/files/greeting") -> None:
@@ -237,7 +237,7 @@ def test_the_deletion_of_a_filesystem_names_its_exports(served: SmallCluster) ->
 
 
 def test_a_deletion_leaves_only_files_and_exports_of_ceph_nfs(served: SmallCluster) -> None:
-    checked(served.orchestrator("delete", "CephNFS/shares", "--yes"))
+    assert_succeeded(served.orchestrator("delete", "CephNFS/shares", "--yes"))
 
     assert exports(served) == ["/by-hand"]
     assert served.ssh("find /etc/systemd /var/lib/ceph* /etc/ceph -name '*shares*'") == ""

@@ -1,9 +1,10 @@
 """The topics and notifications of docs/notifications.md on hosts. The tests follow each other.
 
-`east` is a cluster on one host. `events.RECEIVER` is an HTTP server whose output goes to OUTPUT.
-`events.IN_URI` and `events.IN_SECRET` are the passwords of the topics `hook` (HTTP) and `stream`
-(Kafka). `events.joining(claim, *names)` labels a bucket claim for exactly these notifications.
-`checked` asserts that a command has succeeded, and returns its stdout.
+`east` is a cluster on one host. `events.RECEIVER_SCRIPT` is an HTTP server whose output goes to
+OUTPUT. `events.PASSWORD_IN_URI` and `events.PASSWORD_IN_SECRET` are the passwords of the topics
+`hook` (HTTP) and `stream` (Kafka). `events.with_notifications(claim, *names)` labels a bucket claim
+for exactly these notifications. `assert_succeeded` asserts that a command has succeeded, and
+returns its stdout.
 """
 
 import base64
@@ -19,8 +20,8 @@ from botocore.config import Config
 
 from tests import guides
 from tests.applications import buckets, events
-from tests.applications.buckets import Application
-from tests.e2e.site import checked
+from tests.applications.buckets import BucketClient
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
 from tests.waiting import eventually
 
@@ -32,7 +33,7 @@ CLEARTEXT = {"rgw_allow_notification_secrets_in_cleartext": "true"}
 HOOK = "arn:aws:sns:buckets::hook"
 ONLY_IN_KUBERNETES = [
     manifest
-    for manifest in guides.manifests("cosi-and-nvmeof.md")
+    for manifest in guides.manifests_in_page("cosi-and-nvmeof.md")
     if manifest["kind"] != "CephBlockPool"
 ]
 
@@ -40,7 +41,7 @@ ONLY_IN_KUBERNETES = [
 @pytest.fixture(scope="module")
 def manifests(east: SmallCluster) -> dict[str, Any]:
     """Return the guide's manifests by name. `buckets` is the store, `uploads` the bucket claim."""
-    by_name = events.of_guide(east.address)
+    by_name = events.guide_manifests(east.address)
     by_name["buckets"]["spec"]["gateway"]["rgwConfig"] = CLEARTEXT
     by_name["hook"]["spec"]["opaqueData"] = 'a&b=<"c +d">'
     return by_name
@@ -50,7 +51,7 @@ def manifests(east: SmallCluster) -> dict[str, Any]:
 def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
     """Start the receiver, apply the manifests, and yield the output of that run."""
     start = ("systemd-run", f"--unit={UNIT}", f"--property=StandardOutput=truncate:{OUTPUT}")
-    east.ssh(shlex.join((*start, "python3", "-c", events.RECEIVER)))
+    east.ssh(shlex.join((*start, "python3", "-c", events.RECEIVER_SCRIPT)))
     east.write_inventory(ceph_secrets={"kafka-login": events.LOGIN})
     try:
         yield east.run([*manifests.values(), *ONLY_IN_KUBERNETES])
@@ -63,10 +64,10 @@ def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
 
 
 @pytest.fixture(scope="module")
-def uploads(east: SmallCluster, first_run: str) -> Iterator[Application]:
+def uploads(east: SmallCluster, first_run: str) -> Iterator[BucketClient]:
     """Yield an S3 client with the bucket and the keys of the claim `uploads`."""
-    application = Application(
-        buckets.variables(east.ssh("cat", "/etc/ceph/buckets/default/uploads.env"))
+    application = BucketClient(
+        buckets.parse_env_file(east.ssh("cat", "/etc/ceph/buckets/default/uploads.env"))
     )
     eventually(lambda: "listening" in east.ssh("cat", OUTPUT), pause=0.5)
     yield application
@@ -84,10 +85,10 @@ def topic_names(cluster: SmallCluster) -> list[str]:
 
 
 def delete(cluster: SmallCluster, *names: str) -> None:
-    checked(cluster.orchestrator("delete", "--yes", *names))
+    assert_succeeded(cluster.orchestrator("delete", "--yes", *names))
 
 
-def configured(application: Application) -> list[str]:
+def configured(application: BucketClient) -> list[str]:
     """Return the ids of the notifications that the application's bucket has."""
     configuration = application.s3.get_bucket_notification_configuration(Bucket=application.bucket)
     return sorted(
@@ -95,7 +96,7 @@ def configured(application: Application) -> list[str]:
     )
 
 
-def configure(application: Application, name: str) -> None:
+def configure(application: BucketClient, name: str) -> None:
     """Add a notification to the bucket through S3, without the orchestrator."""
     own = {"Id": name, "TopicArn": HOOK, "Events": ["s3:ObjectRemoved:*"]}
     application.s3.put_bucket_notification_configuration(
@@ -119,19 +120,23 @@ def test_the_server_receives_the_events_that_pass_the_filters(east, uploads):
         "changes": ["all.jpg", "key.png", "metadata.jpg", "tag.jpg"],
         "pictures": ["all.jpg"],
     }
-    first = events.parse(output)[0]
+    first = events.parse_events(output)[0]
     assert (first["eventName"], first["opaqueData"]) == ("ObjectCreated:Put", 'a&b=<"c +d">')
-    assert base64.b64decode(first["login"].split()[1]).decode() == f"hook:{events.IN_URI}"
+    assert base64.b64decode(first["login"].split()[1]).decode() == f"hook:{events.PASSWORD_IN_URI}"
 
 
 def test_passwords_reach_ceph_and_nothing_else(east, first_run):
     stream = admin(east, "topic", "get", "--topic=stream")["dest"]
-    assert stream["push_endpoint"].startswith(f"kafka://producer:{events.IN_SECRET}@")
+    assert stream["push_endpoint"].startswith(f"kafka://producer:{events.PASSWORD_IN_SECRET}@")
     assert "use-ssl=true" in stream["push_endpoint_args"]
     stored = (path.read_text(errors="replace") for path in east.state.rglob("*") if path.is_file())
     on_host = east.ssh("journalctl --no-pager; ceph config-key dump; cat /var/log/ceph/*.log")
     for text in (first_run, on_host, *stored):
-        assert not [password for password in (events.IN_URI, events.IN_SECRET) if password in text]
+        assert not [
+            password
+            for password in (events.PASSWORD_IN_URI, events.PASSWORD_IN_SECRET)
+            if password in text
+        ]
 
 
 def test_nothing_is_left_to_do_and_two_kinds_have_no_equivalent(east, manifests, first_run):
@@ -144,7 +149,7 @@ def test_nothing_is_left_to_do_and_two_kinds_have_no_equivalent(east, manifests,
 
 def test_a_removed_label_removes_only_its_own_configuration(east, manifests, uploads):
     configure(uploads, "of-the-application")
-    manifests["uploads"] = events.joining(manifests["uploads"], "changes")
+    manifests["uploads"] = events.with_notifications(manifests["uploads"], "changes")
     east.run(list(manifests.values()))
     assert configured(uploads) == ["changes", "of-the-application"]
 
@@ -156,11 +161,13 @@ def test_changes_arrive_and_what_others_made_is_not_taken(east, manifests, uploa
     manifests["hook"]["spec"] |= {"opaqueData": "queued", "persistent": True}
     rival = copy.deepcopy(manifests["hook"])
     rival["metadata"]["namespace"] = "another"
-    both = manifests | {"uploads": events.joining(manifests["uploads"], "changes", "pictures")}
+    both = manifests | {
+        "uploads": events.with_notifications(manifests["uploads"], "changes", "pictures")
+    }
 
     rehearsed = east.orchestrator("plan", "--diff", documents=list(manifests.values()))
     assert "write topic default/hook" in rehearsed.text
-    assert events.IN_URI not in rehearsed.text
+    assert events.PASSWORD_IN_URI not in rehearsed.text
     assert admin(east, "topic", "get", "--topic=hook")["opaqueData"] != "queued"
     done = east.orchestrator("run", "--output", "plain", documents=[*both.values(), rival])
 

@@ -1,9 +1,9 @@
 """After a failed edit of a store, its published address and certificate date are true.
 
-`east` is a cluster on one host. `document(kind, name, **spec)` builds a manifest.
-`pem.secret(days)` returns a TLS Secret whose certificate expires in that many days. `checked`
-asserts that a command has succeeded, and returns its stdout. The orchestrator exits with 1 if it
-has failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
+`east` is a cluster on one host. `make_manifest(kind, name, **spec)` builds a manifest.
+`pem.make_tls_secret(days)` returns a TLS Secret whose certificate expires in that many days.
+`assert_succeeded` asserts that a command has succeeded, and returns its stdout. The orchestrator
+exits with 1 if it has failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
 """
 
 import json
@@ -16,24 +16,24 @@ import pytest
 
 from orchestrator.model import certificates
 from tests import pem
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
-from tests.laws.cases import document
-from tests.laws.rows.object_stores import POOL
+from tests.laws.cases import make_manifest
+from tests.laws.rows.object_stores import POOL_SPEC
 
 pytestmark = pytest.mark.long
 
 PORT, SECURE_PORT = 8083, 8444
-FIRST_CERTIFICATE = pem.secret(9)
+FIRST_CERTIFICATE = pem.make_tls_secret(9)
 
 
 def manifests(port: int = PORT) -> list[dict[str, Any]]:
     pools = {"metadataPoolName": "shown", "dataPoolName": "shown"}
     gateway = {"port": port, "securePort": SECURE_PORT, "sslCertificateRef": "web"}
     return [
-        document("CephBlockPool", "shown", application="rgw", **POOL),
-        document("CephObjectStore", "shown", sharedPools=pools, gateway=gateway),
-        document("CephObjectStoreUser", "reader", store="shown"),
+        make_manifest("CephBlockPool", "shown", application="rgw", **POOL_SPEC),
+        make_manifest("CephObjectStore", "shown", sharedPools=pools, gateway=gateway),
+        make_manifest("CephObjectStoreUser", "reader", store="shown"),
     ]
 
 
@@ -43,17 +43,17 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     east.write_inventory(ceph_secrets={"web": FIRST_CERTIFICATE})
     east.run(manifests())
     yield east
-    checked(east.orchestrator("delete", "--yes", "CephObjectStoreUser/reader"))
-    checked(east.orchestrator("delete", "--yes", "CephObjectStore/shown"))
+    assert_succeeded(east.orchestrator("delete", "--yes", "CephObjectStoreUser/reader"))
+    assert_succeeded(east.orchestrator("delete", "--yes", "CephObjectStore/shown"))
     east.ssh("rados", "purge", "shown", "--yes-i-really-really-mean-it")
-    checked(east.orchestrator("delete", "--yes", "CephBlockPool/shown"))
+    assert_succeeded(east.orchestrator("delete", "--yes", "CephBlockPool/shown"))
     east.write_inventory()
 
 
 def endpoint(cluster: SmallCluster, documents: list[dict[str, Any]]) -> str:
     """Return the address of the store that `orchestrator credentials` publishes."""
     words = ("CephObjectStoreUser/reader", "--output", "json")
-    printed = checked(cluster.orchestrator("credentials", *words, documents=documents))
+    printed = assert_succeeded(cluster.orchestrator("credentials", *words, documents=documents))
     return str(json.loads(printed)["endpoint"])
 
 
@@ -81,12 +81,12 @@ def test_a_new_port_is_published_after_the_run(cluster):
 
 
 def test_a_failed_renewal_keeps_the_date_of_the_served_certificate(cluster):
-    cluster.write_inventory(ceph_secrets={"web": pem.secret(89, bits=1024)})
+    cluster.write_inventory(ceph_secrets={"web": pem.make_tls_secret(89, bits=1024)})
     failed = cluster.orchestrator("run", "--timeout", "0", documents=manifests())
     assert (failed.code, "too weak" in " ".join(failed.text.split())) == (1, True), failed.text
     assert_date_is_served(cluster, FIRST_CERTIFICATE)
 
-    renewed = pem.secret(89)
+    renewed = pem.make_tls_secret(89)
     cluster.write_inventory(ceph_secrets={"web": renewed})
     cluster.run(manifests())
     assert_date_is_served(cluster, renewed)
@@ -95,7 +95,7 @@ def test_a_failed_renewal_keeps_the_date_of_the_served_certificate(cluster):
 def test_the_date_is_that_of_the_process_and_not_of_its_file(cluster):
     served = ssl.get_server_certificate((cluster.address, SECURE_PORT))
     path = cluster.ssh("ls /var/lib/ceph/radosgw/*shown*/given-certificate").strip()
-    cluster.ssh(f"cp {path} /tmp/served.pem; echo '{pem.secret(30)['tls.crt']}' > {path}")
+    cluster.ssh(f"cp {path} /tmp/served.pem; echo '{pem.make_tls_secret(30)['tls.crt']}' > {path}")
     try:
         assert_date_is_served(cluster, {"tls.crt": served})
     finally:

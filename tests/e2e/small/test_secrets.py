@@ -1,8 +1,8 @@
 """Certificates and Secrets that are wrong, on a real cluster. The tests follow each other.
 
-`east` is a cluster on one host. `document(kind, name, **spec)` builds a manifest.
-`pem.secret(days, name)` returns a TLS Secret for that DNS name, which expires in that many days.
-`checked` asserts that a command has succeeded, and returns its stdout.
+`east` is a cluster on one host. `make_manifest(kind, name, **spec)` builds a manifest.
+`pem.make_tls_secret(days, name)` returns a TLS Secret for that DNS name, which expires in that many
+days. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -13,28 +13,28 @@ from typing import Any
 import pytest
 
 from tests import pem
-from tests.e2e.site import BIN, BLOCKED, call, checked
+from tests.e2e.site import EXIT_BLOCKED, VENV_BIN, assert_succeeded, run_command
 from tests.e2e.small_clusters import SmallCluster
-from tests.laws.cases import document
-from tests.laws.rows.object_stores import POOL
+from tests.laws.cases import make_manifest
+from tests.laws.rows.object_stores import POOL_SPEC
 
 pytestmark = pytest.mark.long
 
 PORT = 8445
-S3, WIKI = pem.secret(60, "s3.example.test"), pem.secret(60, "wiki.example.test")
-ALICE = document("CephObjectStoreUser", "alice", store="https")
+S3, WIKI = pem.make_tls_secret(60, "s3.example.test"), pem.make_tls_secret(60, "wiki.example.test")
+ALICE = make_manifest("CephObjectStoreUser", "alice", store="https")
 
 
 def manifests(**annotations: str) -> list[dict[str, Any]]:
     """Return a pool and an object store with TLS. The store gets the annotations."""
-    store = document(
+    store = make_manifest(
         "CephObjectStore",
         "https",
         sharedPools={"metadataPoolName": "https", "dataPoolName": "https"},
         gateway={"port": 8083, "securePort": PORT, "sslCertificateRef": "s3"},
     )
     store["metadata"]["annotations"] = annotations
-    return [document("CephBlockPool", "https", application="rgw", **POOL), store]
+    return [make_manifest("CephBlockPool", "https", application="rgw", **POOL_SPEC), store]
 
 
 @pytest.fixture(scope="module")
@@ -45,9 +45,9 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     yield east
     east.write_inventory()
     for name in ("CephObjectStoreUser/alice", "CephObjectStore/https"):
-        checked(east.orchestrator("delete", "--yes", name))
+        assert_succeeded(east.orchestrator("delete", "--yes", name))
     east.ssh("rados", "purge", "https", "--yes-i-really-really-mean-it")
-    checked(east.orchestrator("delete", "--yes", "CephBlockPool/https"))
+    assert_succeeded(east.orchestrator("delete", "--yes", "CephBlockPool/https"))
 
 
 def served(cluster: SmallCluster) -> str:
@@ -63,17 +63,17 @@ def test_without_the_key_file_all_else_works_and_the_gateway_stays(cluster):
 
     done = cluster.orchestrator("run", "--output", "plain", documents=documents)
 
-    assert done.code == BLOCKED, done.text
+    assert done.code == EXIT_BLOCKED, done.text
     assert "its key tls.key has a lookup that fails" in " ".join(done.text.split())
     assert "alice" in cluster.ssh("radosgw-admin user list --rgw-realm=https")
     assert (cluster.ssh("pidof radosgw"), served(cluster)) == (gateway, S3["tls.crt"])
-    assert "HEALTH_" in checked(cluster.orchestrator("status", documents=documents))
+    assert "HEALTH_" in assert_succeeded(cluster.orchestrator("status", documents=documents))
 
 
 def test_a_certificate_for_another_name_waits_for_its_confirmation(cluster):
     cluster.write_inventory(ceph_secrets={"s3": WIKI})
     waiting = cluster.orchestrator("run", documents=[*manifests(), ALICE])
-    assert (waiting.code, served(cluster)) == (BLOCKED, S3["tls.crt"]), waiting.text
+    assert (waiting.code, served(cluster)) == (EXIT_BLOCKED, S3["tls.crt"]), waiting.text
     assert "clients of s3.example.test would refuse" in " ".join(waiting.text.split())
 
     confirmed = [*manifests(**{"ceph-orchestrator/lose-names": "s3.example.test"}), ALICE]
@@ -94,7 +94,9 @@ def test_a_user_that_no_program_takes_holds_up_no_other_and_no_deletion(cluster)
     arguments = {"users": users, "removed": [{"name": "bob", **place}]}
     module = ("-m", "ceph_orchestrator.ceph.ceph_object_user", "-a", json.dumps(arguments))
 
-    done = call([str(BIN / "ansible"), cluster.host, "-i", str(cluster.inventory), "-b", *module])
+    done = run_command(
+        [str(VENV_BIN / "ansible"), cluster.host, "-i", str(cluster.inventory), "-b", *module]
+    )
 
     assert "user nul of object store https: radosgw-admin could not be started" in done.text
     assert "user create --uid=bob" in done.text

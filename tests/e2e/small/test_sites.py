@@ -3,10 +3,10 @@
 The tests follow each other, and the last one deletes all resources.
 
 `east` and `west` are clusters on one host each. A site's documents are, by index: 0 realm, 1
-zonegroup, 2 zone, 3 store, 4 user. QUICK has options that speed up the sync. `sites.once_synced`
-repeats an S3 request until it succeeds, and `text_of` waits for an object of the bucket `photos`
-and returns its content. `checked` asserts that a command has succeeded, and returns its stdout.
-Exit code 3 means that the command is blocked.
+zonegroup, 2 zone, 3 store, 4 user. QUICK has options that speed up the sync.
+`sites.retry_until_synced` repeats an S3 request until it succeeds, and `read_when_synced` waits for
+an object of the bucket `photos` and returns its content. `assert_succeeded` asserts that a command
+has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
 """
 
 import copy
@@ -26,9 +26,9 @@ from lab import hosts
 from lab.settings import Lab
 from tests import guides
 from tests.applications import sites
-from tests.applications.sites import QUICK, text_of
+from tests.applications.sites import FAST_SYNC_OPTIONS, read_when_synced
 from tests.contract.paths import ROOT
-from tests.e2e.site import checked
+from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import Documents, SmallCluster
 from tests.waiting import eventually
 
@@ -90,26 +90,28 @@ class Zone:
         return eventually(self.replication, 300, good=lambda now: now["health"] == health, pause=5)
 
     def s3(self, keys: dict[str, str]) -> Any:
-        return sites.s3(self.url, keys["access_key"], keys["secret_key"])
+        return sites.s3_client(self.url, keys["access_key"], keys["secret_key"])
 
 
 @pytest.fixture(scope="module", autouse=True)
 def prepared(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
     """Install SPY and set the options of QUICK in both clusters."""
     script = r'#!/bin/sh\necho "$@" >> /root/arguments\nexec /usr/bin/radosgw-admin "$@"\n'
-    quick = "; ".join(f"ceph config set client {name} {value}" for name, value in QUICK.items())
+    quick = "; ".join(
+        f"ceph config set client {name} {value}" for name, value in FAST_SYNC_OPTIONS.items()
+    )
     for cluster in (east, west):
         cluster.ssh(f"set -e; printf '{script}' > {SPY}; chmod +x {SPY}; {quick}")
     yield
     west.write_inventory()
     for cluster in (east, west):
-        cluster.ssh(f"rm {SPY}", *(f"; ceph config rm client {name}" for name in QUICK))
+        cluster.ssh(f"rm {SPY}", *(f"; ceph config rm client {name}" for name in FAST_SYNC_OPTIONS))
 
 
 @pytest.fixture(scope="module")
 def paris(east: SmallCluster) -> Zone:
     """Create the master zone in `east`, with the user marie and the account sales."""
-    documents = [*sites.first_site(), *sites.account("paris-s3")]
+    documents = [*sites.first_site_manifests(), *sites.account_manifests("paris-s3")]
     east.run(documents)
     return Zone("paris", east, documents)
 
@@ -118,14 +120,14 @@ def paris(east: SmallCluster) -> Zone:
 def realm_keys(paris: Zone) -> dict[str, str]:
     """Return the keys of the realm's system user, with which a second site pulls the realm."""
     path = paris.cluster.folder / "realm.yml"
-    checked(paris.ask("credentials", "CephObjectRealm/world", "--file", str(path)))
+    assert_succeeded(paris.ask("credentials", "CephObjectRealm/world", "--file", str(path)))
     return dict(yaml.load(path.read_text(), yaml.BaseLoader)["ceph_secrets"]["world-keys"])  # noqa: S506 - it makes only strings
 
 
 @pytest.fixture(scope="module")
 def berlin(west: SmallCluster, paris: Zone, realm_keys: dict[str, str]) -> Zone:
     """Create the secondary zone in `west`, with the user otto. Keep the output in sites.out."""
-    documents = sites.second_site(paris.url)
+    documents = sites.second_site_manifests(paris.url)
     documents[2]["spec"]["preservePoolsOnDelete"] = False
     west.write_inventory(ceph_secrets={"world-keys": realm_keys})
     (west.folder / "sites.out").write_text(west.run(documents))
@@ -144,7 +146,10 @@ def test_both_zones_know_each_other_and_a_second_run_has_nothing_to_do(
     assert paris.endpoints() == berlin.endpoints() == {"paris": [paris.url], "berlin": [berlin.url]}
     for zone in (paris, berlin):
         assert zone.until("OK")["lastCopy"]
-        assert checked(zone.ask("plan")).strip() == f"rook-ceph/{zone.cluster.name}: nothing to do"
+        assert (
+            assert_succeeded(zone.ask("plan")).strip()
+            == f"rook-ceph/{zone.cluster.name}: nothing to do"
+        )
 
 
 def test_an_upgrade_would_find_the_gateways_with_peers(paris: Zone, berlin: Zone) -> None:
@@ -157,11 +162,11 @@ def test_users_and_objects_arrive_on_the_other_side(
     paris: Zone, berlin: Zone, marie: dict[str, str]
 ) -> None:
     here, there = paris.s3(marie), berlin.s3(marie)
-    sites.once_synced(lambda: here.create_bucket(Bucket="photos"))
+    sites.retry_until_synced(lambda: here.create_bucket(Bucket="photos"))
     here.put_object(Bucket="photos", Key="tower", Body=b"from paris")
-    assert text_of(there, "tower") == b"from paris"
+    assert read_when_synced(there, "tower") == b"from paris"
     there.put_object(Bucket="photos", Key="gate", Body=b"from berlin")
-    assert text_of(here, "gate") == b"from berlin"
+    assert read_when_synced(here, "gate") == b"from berlin"
     there.create_bucket(Bucket="drafts")
     here.head_bucket(Bucket="drafts")
 
@@ -170,14 +175,14 @@ def test_a_user_of_the_second_site_is_made_by_the_master_zone(paris: Zone, berli
     otto = paris.admin("user info --uid=otto")
     assert otto["caps"] == [{"type": "usage", "perm": "read"}]
     assert (otto["user_quota"]["enabled"], otto["user_quota"]["max_objects"]) == (True, 100000)
-    keys = json.loads(checked(berlin.ask("credentials", OTTO, "-o", "json")))
+    keys = json.loads(assert_succeeded(berlin.ask("credentials", OTTO, "-o", "json")))
     assert keys["endpoint"] == berlin.url
     for zone in (paris, berlin):
-        assert sites.once_synced(zone.s3(keys).list_buckets)["Owner"]["ID"] == "otto"
+        assert sites.retry_until_synced(zone.s3(keys).list_buckets)["Owner"]["ID"] == "otto"
 
 
 def test_an_account_has_its_root_user_and_its_user(paris: Zone) -> None:
-    keys = json.loads(checked(paris.ask("credentials", SALES[0], "-o", "json")))
+    keys = json.loads(assert_succeeded(paris.ask("credentials", SALES[0], "-o", "json")))
     account_id = paris.admin("user info --uid=bob")["account_id"]
     client = paris.s3(keys)
     client.create_bucket(Bucket="offers")
@@ -221,10 +226,10 @@ def test_wrong_keys_are_named_and_change_nothing(
 
 
 def test_a_wrong_port_to_pull_from_is_named(paris: Zone, berlin: Zone) -> None:
-    realm = sites.second_site(f"http://{paris.cluster.address}:{PORT + 1}")[0]
+    realm = sites.second_site_manifests(f"http://{paris.cluster.address}:{PORT + 1}")[0]
     refused = replace(berlin, documents=[realm, *berlin.documents[1:]]).ask("run")
     assert "Check host and port in spec.pull.endpoint" in " ".join(refused.text.split())
-    assert "nothing to do" in checked(berlin.ask("plan"))
+    assert "nothing to do" in assert_succeeded(berlin.ask("plan"))
 
 
 def test_a_wrong_endpoint_does_not_replace_one_that_works(paris: Zone, berlin: Zone) -> None:
@@ -233,7 +238,7 @@ def test_a_wrong_endpoint_does_not_replace_one_that_works(paris: Zone, berlin: Z
     refused = replace(berlin, documents=documents).ask("run")
     assert "Correct spec.customEndpoints" in " ".join(refused.text.split())
     assert paris.endpoints()["berlin"] == [berlin.url]
-    assert "nothing to do" in checked(berlin.ask("plan"))
+    assert "nothing to do" in assert_succeeded(berlin.ask("plan"))
 
 
 def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berlin: Zone) -> None:
@@ -271,7 +276,7 @@ def test_sync_that_rook_had_switched_off_is_on_again(
     assert "bridge" not in str(berlin.admin("bucket list --bucket=photos"))
 
     west.run(berlin.documents)
-    assert text_of(berlin.s3(marie), "bridge") == b"late"
+    assert read_when_synced(berlin.s3(marie), "bridge") == b"late"
     west.ssh(f"ceph config rm {option}")
     west.run(berlin.documents)
 
@@ -291,23 +296,23 @@ def promote(new: Zone, old: Zone, keys: dict[str, str]) -> None:
     for step in (1, 2):
         follow_guide(step, new, new=new, old=old)
     client, bucket = new.s3(keys), f"of-{new.name}"
-    sites.once_synced(lambda: client.create_bucket(Bucket=bucket))
-    sites.once_synced(lambda: client.put_object(Bucket=bucket, Key="news", Body=b"promoted"))
+    sites.retry_until_synced(lambda: client.create_bucket(Bucket=bucket))
+    sites.retry_until_synced(lambda: client.put_object(Bucket=bucket, Key="news", Body=b"promoted"))
 
 
 def bring_back(new: Zone, old: Zone, keys: dict[str, str]) -> None:
     """Let `old` follow the new master by steps 3 to 5. It must refuse writes until step 5."""
     client, bucket = old.s3(keys), f"of-{new.name}"
     follow_guide(3, old, new=new, old=old)
-    sites.once_synced(client.list_buckets)
+    sites.retry_until_synced(client.list_buckets)
     with pytest.raises(ClientError, match="AccessDenied"):
         client.put_object(Bucket="photos", Key="tower", Body=b"too early")
     follow_guide(4, old, new=new, old=old)
     assert client.get_object(Bucket=bucket, Key="news")["Body"].read() == b"promoted"
     follow_guide(4, new, new=old, old=new)
     follow_guide(5, old, new=new, old=old)
-    sites.once_synced(lambda: client.put_object(Bucket=bucket, Key="reply", Body=b"back"))
-    assert "nothing to do" in checked(old.ask("plan"))
+    sites.retry_until_synced(lambda: client.put_object(Bucket=bucket, Key="reply", Body=b"back"))
+    assert "nothing to do" in assert_succeeded(old.ask("plan"))
 
 
 def test_a_lost_master_is_replaced_as_the_guide_says_and_gets_all_it_has_missed(
@@ -318,7 +323,7 @@ def test_a_lost_master_is_replaced_as_the_guide_says_and_gets_all_it_has_missed(
     hosts.vanish(Lab.at(east.site.folder), east.host)
     try:
         assert berlin.until("Stuck")["lastCopy"]
-        plan = " ".join(checked(berlin.ask("plan")).split())
+        plan = " ".join(assert_succeeded(berlin.ask("plan")).split())
         assert f"zone paris does not answer at {paris.url}" in plan
         promote(berlin, paris, marie)
     finally:
@@ -335,17 +340,17 @@ def test_the_old_master_is_promoted_again(paris: Zone, berlin: Zone, marie: dict
 def test_an_account_of_the_second_site_stays_while_it_has_buckets(
     paris: Zone, berlin: Zone
 ) -> None:
-    account = sites.account("berlin-s3")[0]
+    account = sites.account_manifests("berlin-s3")[0]
     account["metadata"]["name"], name = "support", "CephObjectStoreAccount/support"
     site = replace(berlin, documents=[*berlin.documents, account])
     site.cluster.run(site.documents)
-    client = paris.s3(json.loads(checked(site.ask("credentials", name, "-o", "json"))))
+    client = paris.s3(json.loads(assert_succeeded(site.ask("credentials", name, "-o", "json"))))
     client.create_bucket(Bucket="tickets")
     eventually(lambda: "tickets" in site.admin("bucket list"), pause=2)
     assert "buckets: [tickets]" in " ".join(site.ask("delete", name, "--yes").out.split())
     client.delete_bucket(Bucket="tickets")
     eventually(lambda: "tickets" not in site.admin("bucket list"), pause=2)
-    checked(site.ask("delete", name, "--yes"))
+    assert_succeeded(site.ask("delete", name, "--yes"))
     assert len(paris.admin("account list")) == 1
 
 
@@ -355,7 +360,7 @@ def test_a_zone_with_the_only_copy_of_an_object_keeps_its_pools(
     client = berlin.s3(marie)
     for name in ("_under", "a b+c/ä%20"):
         client.put_object(Bucket="photos", Key=name, Body=b"odd")
-        text_of(paris.s3(marie), name)
+        read_when_synced(paris.s3(marie), name)
     paris.admin_text("bucket sync disable --bucket=drafts")
     status = "bucket sync status --bucket=drafts"
     eventually(lambda: "disabled" in berlin.admin_text(status), 180, pause=2)
@@ -378,17 +383,17 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
     paris: Zone, berlin: Zone, marie: dict[str, str]
 ) -> None:
     berlin.documents[2]["metadata"]["annotations"] = {"ceph-orchestrator/lose-buckets": "drafts"}
-    checked(berlin.ask("delete", OTTO, *BERLIN, "--yes"))
+    assert_succeeded(berlin.ask("delete", OTTO, *BERLIN, "--yes"))
     assert (paris.endpoints(), berlin.pools()) == ({"paris": [paris.url]}, [])
     assert sorted(paris.admin("user list")) == ["bob", "marie", "root-sales", "world-system-user"]
 
     client = paris.s3(marie)
-    assert text_of(client, "gate") == b"from berlin"
+    assert read_when_synced(client, "gate") == b"from berlin"
     for bucket in (entry["Name"] for entry in client.list_buckets()["Buckets"]):
         for s3_object in client.list_objects_v2(Bucket=bucket).get("Contents", ()):
             client.delete_object(Bucket=bucket, Key=s3_object["Key"])
         client.delete_bucket(Bucket=bucket)
-    checked(paris.ask("delete", MARIE, *SALES, *PARIS, "--yes"))
+    assert_succeeded(paris.ask("delete", MARIE, *SALES, *PARIS, "--yes"))
     kept = paris.pools()
     assert len(kept) == 7
     remove_pools(paris.cluster, *kept)
@@ -404,10 +409,10 @@ def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
     At that time, the realm's period still names the deleted zone as its master.
     """
     # Manifests 10 to 12 of the guide are two pools and a zone that shares them.
-    first, shared = sites.first_site(), guides.manifests(sites.PAGE)[10:13]
+    first, shared = sites.first_site_manifests(), guides.manifests_in_page(sites.PAGE)[10:13]
     first[2]["spec"]["preservePoolsOnDelete"] = False
     east.run(first[:3])
-    checked(east.orchestrator("delete", PARIS[1], "--yes", documents=first[:3]))
+    assert_succeeded(east.orchestrator("delete", PARIS[1], "--yes", documents=first[:3]))
 
     cold = {"name": "cold", "metadataPoolName": "s3-meta", "dataPoolName": "s3-data"}
     shared[2]["spec"]["sharedPools"]["poolPlacements"] = [cold]
@@ -424,5 +429,5 @@ def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
     for bucket in places:
         client.delete_object(Bucket=bucket, Key="tower")
         client.delete_bucket(Bucket=bucket)
-    checked(zone.ask("delete", MARIE, *PARIS, "--yes"))
+    assert_succeeded(zone.ask("delete", MARIE, *PARIS, "--yes"))
     remove_pools(east, "s3-meta", "s3-data")

@@ -5,7 +5,7 @@ The tests are in `StoreCases`. This class tells them how to reach `east`, a clus
 
 import pytest
 
-from tests.laws.hosts import Hosts
+from tests.laws.hosts import HostsPlatform
 from tests.laws.stores import StoreCases
 
 pytestmark = pytest.mark.long
@@ -16,7 +16,7 @@ class TestStores(StoreCases):
     @classmethod
     def platform(cls, east):
         cls.state = east.state
-        yield Hosts(east)
+        yield HostsPlatform(east)
         east.write_inventory()
 
     @pytest.fixture(scope="class")

@@ -7,7 +7,7 @@ from typing import Any
 from orchestrator.model.mons import endpoints
 from orchestrator.planning.users import caps
 from tests.fakes.machines.hosts import Disk, Machine, Unit
-from tests.fakes.mon_store import Store
+from tests.fakes.mon_store import FakeConfigStore
 
 NO_DASHBOARD = {"certificate": False, "users": [], "password": ""}
 
@@ -30,7 +30,7 @@ class Ceph:
     machines: dict[str, Machine]
     members_in_map: dict[str, str] = field(default_factory=dict)
     osds: list[dict[str, Any]] = field(default_factory=list)
-    store: Store = field(default_factory=Store)
+    store: FakeConfigStore = field(default_factory=FakeConfigStore)
     modules: set[str] = field(default_factory=set)
     fsids: set[str] = field(default_factory=set)
     lowest_quorum: list[str] = field(default_factory=list)

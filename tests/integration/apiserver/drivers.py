@@ -3,15 +3,15 @@
 The server drops undefined fields, so a test notices a wrong field name. As in the real
 CRDs, the RADOS namespace cannot be changed.
 
-`fields` builds the schema of an object from its properties. `made` creates an object unless it
-exists.
+`object_schema` builds the schema of an object from its properties. `made` creates an object unless
+it exists.
 """
 
 from typing import Any
 
 from orchestrator.stores.kubernetes.client_profiles import CEPH_CONNECTION, CLIENT_PROFILE
 from orchestrator.stores.kubernetes.connection import Connection, Kind, Object
-from tests.integration.apiserver.monitoring import STRING, STRINGS, fields
+from tests.integration.apiserver.monitoring import STRING, STRINGS, object_schema
 from tests.integration.apiserver.site import CRD, made
 from tests.waiting import eventually
 
@@ -20,26 +20,26 @@ FIXED = {
     **STRING,
     "x-kubernetes-validations": [{"rule": "self == oldSelf", "message": "field is immutable"}],
 }
-SECRET = {"x-kubernetes-map-type": "atomic", **fields(name=STRING, namespace=STRING)}
-SECRETS = fields(controllerPublishSecret=SECRET, nodePublishSecret=SECRET)
+SECRET = {"x-kubernetes-map-type": "atomic", **object_schema(name=STRING, namespace=STRING)}
+SECRETS = object_schema(controllerPublishSecret=SECRET, nodePublishSecret=SECRET)
 SPECS = {
     CEPH_CONNECTION: {
         "required": ["monitors"],
-        **fields(
+        **object_schema(
             monitors=LISTED,
             rbdMirrorDaemonCount={"type": "integer", "minimum": 1},
             readAffinity={
                 "required": ["crushLocationLabels"],
-                **fields(crushLocationLabels=LISTED),
+                **object_schema(crushLocationLabels=LISTED),
             },
         ),
     },
     CLIENT_PROFILE: {
         "required": ["cephConnectionRef"],
-        **fields(
-            cephConnectionRef=fields(name=STRING),
-            rbd=fields(radosNamespace=FIXED, cephCsiSecrets=SECRETS),
-            cephFs=fields(
+        **object_schema(
+            cephConnectionRef=object_schema(name=STRING),
+            rbd=object_schema(radosNamespace=FIXED, cephCsiSecrets=SECRETS),
+            cephFs=object_schema(
                 subVolumeGroup=STRING,
                 radosNamespace=FIXED,
                 kernelMountOptions=STRINGS,
@@ -51,7 +51,7 @@ SPECS = {
 }
 
 
-def definition(kind: Kind, spec: dict[str, Any]) -> Object:
+def make_crd(kind: Kind, spec: dict[str, Any]) -> Object:
     """Return the CRD of a kind whose `spec` has this schema."""
     group, _, version = kind.api_version.partition("/")
     singular = kind.name.lower()
@@ -70,15 +70,20 @@ def definition(kind: Kind, spec: dict[str, Any]) -> Object:
     }
 
 
-def serve(connection: Connection) -> None:
+def install_crds(connection: Connection) -> None:
     """Create the CRDs of the CSI operator, and wait until the API server serves them."""
     for kind, spec in SPECS.items():
-        made(connection, CRD, definition(kind, spec))
+        made(connection, CRD, make_crd(kind, spec))
     eventually(lambda: set(SPECS) <= set(connection.served(CLIENT_PROFILE.api_version)))
 
 
-def remove(connection: Connection) -> None:
+def remove_crds(connection: Connection) -> None:
     """Delete the CRDs of the CSI operator, because other tests share the API server."""
     for kind, spec in SPECS.items():
-        connection.delete(CRD, "", definition(kind, spec)["metadata"]["name"])
+        connection.delete(CRD, "", make_crd(kind, spec)["metadata"]["name"])
     eventually(lambda: not connection.served(CLIENT_PROFILE.api_version))
+
+
+# Former names, until the last tests that use them are renamed.
+serve = install_crds
+remove = remove_crds

@@ -18,20 +18,20 @@ STRING = {"type": "string"}
 STRINGS = {"type": "object", "additionalProperties": STRING}
 
 
-def fields(**properties: Any) -> dict[str, Any]:
+def object_schema(**properties: Any) -> dict[str, Any]:
     """Return the OpenAPI schema of an object with these properties."""
     return {"type": "object", "properties": properties}
 
 
 DURATION = {"type": "string", "pattern": "^([0-9]+(ms|s|m|h|d|w|y))+$"}
-RELABELING = fields(
+RELABELING = object_schema(
     targetLabel=STRING,
     replacement=STRING,
     action=STRING,
     regex=STRING,
     sourceLabels={"type": "array", "items": STRING},
 )
-ENDPOINT = fields(
+ENDPOINT = object_schema(
     port=STRING,
     path=STRING,
     interval=DURATION,
@@ -39,12 +39,12 @@ ENDPOINT = fields(
     relabelings={"type": "array", "items": RELABELING},
     metricRelabelings={"type": "array", "items": RELABELING},
 )
-SPEC = fields(
-    namespaceSelector=fields(matchNames={"type": "array", "items": STRING}),
-    selector=fields(matchLabels=STRINGS),
+SPEC = object_schema(
+    namespaceSelector=object_schema(matchNames={"type": "array", "items": STRING}),
+    selector=object_schema(matchLabels=STRINGS),
     endpoints={"type": "array", "items": ENDPOINT},
 )
-DEFINITION = {
+SERVICE_MONITOR_CRD = {
     "apiVersion": CRD.api_version,
     "kind": CRD.name,
     "metadata": {"name": "servicemonitors.monitoring.coreos.com"},
@@ -75,19 +75,25 @@ DEFINITION = {
 }
 
 
-def serve(kubeconfig: Path) -> None:
+def install_service_monitor_crd(kubeconfig: Path) -> None:
     """Create the ServiceMonitor CRD, and wait until the API server serves it."""
     connection = connect(kubeconfig)
-    made(connection, CRD, DEFINITION)
+    made(connection, CRD, SERVICE_MONITOR_CRD)
     eventually(lambda: SERVICE_MONITOR in connection.served(SERVICE_MONITOR.api_version))
 
 
-RULE = fields(alert=STRING, record=STRING, expr=STRING, labels=STRINGS, annotations=STRINGS)
-RULE["properties"]["for"] = DURATION
-GROUP = fields(name=STRING, rules={"type": "array", "items": RULE})
-RULE_DEFINITION = copy.deepcopy(DEFINITION)
-RULE_DEFINITION["metadata"]["name"] = "prometheusrules.monitoring.coreos.com"
-RULE_DEFINITION["spec"]["names"] = {"kind": "PrometheusRule", "plural": "prometheusrules"}
-RULE_DEFINITION["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"] = fields(
-    groups={"type": "array", "items": GROUP}
+RULE_SCHEMA = object_schema(
+    alert=STRING, record=STRING, expr=STRING, labels=STRINGS, annotations=STRINGS
 )
+RULE_SCHEMA["properties"]["for"] = DURATION
+GROUP = object_schema(name=STRING, rules={"type": "array", "items": RULE_SCHEMA})
+PROMETHEUS_RULE_CRD = copy.deepcopy(SERVICE_MONITOR_CRD)
+PROMETHEUS_RULE_CRD["metadata"]["name"] = "prometheusrules.monitoring.coreos.com"
+PROMETHEUS_RULE_CRD["spec"]["names"] = {"kind": "PrometheusRule", "plural": "prometheusrules"}
+PROMETHEUS_RULE_CRD["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"] = (
+    object_schema(groups={"type": "array", "items": GROUP})
+)
+
+
+# Former names, until the last tests that use them are renamed.
+serve = install_service_monitor_crd

@@ -3,7 +3,7 @@
 `site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
 `site.apply(**spec)` creates or edits the CephCluster `c1`. `OBJECTS` has the kind and name of each
 object that the operator creates for alerting. `PROBE` names those of the probe exporter.
-`DEFINITION` and `RULE_DEFINITION` are the CRDs of ServiceMonitor and PrometheusRule.
+`SERVICE_MONITOR_CRD` and `PROMETHEUS_RULE_CRD` are the CRDs of ServiceMonitor and PrometheusRule.
 """
 
 import json
@@ -25,7 +25,7 @@ from orchestrator.stores.kubernetes.connection import (
     Kind,
     Object,
 )
-from tests.integration.apiserver.monitoring import DEFINITION, RULE_DEFINITION
+from tests.integration.apiserver.monitoring import PROMETHEUS_RULE_CRD, SERVICE_MONITOR_CRD
 from tests.integration.apiserver.site import CRD, Site, made
 from tests.waiting import eventually
 
@@ -41,11 +41,11 @@ def _prometheus_operator(
     (tmp_path / "ceph.yml").write_text(yaml.safe_dump({"groups": groups}))
     monkeypatch.setattr(alerting, "CEPH_RULES", tmp_path)
     monkeypatch.setattr(alerting, "PAUSE_SECONDS", 0.2)
-    for definition in (DEFINITION, RULE_DEFINITION):
+    for definition in (SERVICE_MONITOR_CRD, PROMETHEUS_RULE_CRD):
         made(connection, CRD, definition)
     eventually(lambda: len(set(connection.served(PROMETHEUS_RULE.api_version))) == 2)
     yield
-    for definition in (DEFINITION, RULE_DEFINITION):
+    for definition in (SERVICE_MONITOR_CRD, PROMETHEUS_RULE_CRD):
         connection.delete(CRD, "", definition["metadata"]["name"])
     eventually(lambda: not connection.served(PROMETHEUS_RULE.api_version))
 

@@ -3,8 +3,8 @@
 The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
 CephCluster on simulated hosts. A test that requests it late creates its objects before the operator
 starts. `pools` has the helpers of test_pools.py. `CHILDREN` are all kinds besides CephCluster, and
-`TENANTS` those that may be in another namespace than their cluster. `VALID` has a valid spec for
-most kinds.
+`TENANTS` those that may be in another namespace than their cluster. `VALID_SPECS` has a valid spec
+for most kinds.
 """
 
 import base64
@@ -29,7 +29,7 @@ from orchestrator.stores.kubernetes.connection import (
 )
 from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE
 from tests.integration.apiserver import test_pools as pools
-from tests.unit.kinds.test_field_effects import VALID
+from tests.unit.kinds.test_field_effects import VALID_SPECS
 from tests.waiting import eventually
 
 built = pools.built
@@ -43,9 +43,9 @@ def api_kind(name):
     return Kind(KINDS[name].api_version, name)
 
 
-def sound_spec(site, kind):
+def valid_spec(site, kind):
     """Return a valid spec for the kind with this name."""
-    spec = VALID.get(kind, {"storageClassName": "a", "bucketName": "abc"})
+    spec = VALID_SPECS.get(kind, {"storageClassName": "a", "bucketName": "abc"})
     return {**spec, "objectStoreNamespace": site.namespace} if kind == TOPIC else spec
 
 
@@ -65,7 +65,7 @@ class Scene:
             **meta,
         }
         body = {"apiVersion": KINDS[kind].api_version, "kind": kind, "metadata": metadata}
-        spec = {**sound_spec(self.site, kind), **(spec or {})}
+        spec = {**valid_spec(self.site, kind), **(spec or {})}
         self.made.append((kind, namespace, name))
         return self.site.connection.create(api_kind(kind), {**body, "spec": spec})
 
@@ -83,8 +83,8 @@ class Scene:
 
     def serve_a_pool(self, name="good"):
         """Create a valid pool and wait until it is ready, to show that the operator works."""
-        pools.apply(self.site, name, replicated={"size": 3})
-        eventually(lambda: pools.is_in(self.site, name, "Ready"))
+        pools.create_pool(self.site, name, replicated={"size": 3})
+        eventually(lambda: pools.is_pool_in_phase(self.site, name, "Ready"))
 
     def clear(self):
         """Delete all created objects, without waiting for their finalizers."""
@@ -225,8 +225,8 @@ def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_list
 
     scene.serve_a_pool()
     scene.expect(store, "s3", trouble)
-    site.connection.delete(pools.POOL, site.namespace, "good")
-    eventually(lambda: not pools.get(site, "good"))
+    site.connection.delete(pools.POOL_KIND, site.namespace, "good")
+    eventually(lambda: not pools.get_pool(site, "good"))
     assert "status" not in scene.get(USER, "tenant")
     assert trouble.startswith("500") or len(failed_lists) == 1  # no pass asks again in the meantime
 
@@ -289,7 +289,7 @@ def defective():
     def planner(kind, wanted, facts):
         """Divide by zero if an object is named "plan". Else plan only the pool "good"."""
         _ = 1 / (not wanted.named(kind.name, "plan"))
-        pools_only = replace(wanted, children=tuple(wanted.named(pools.POOL.name, "good")))
+        pools_only = replace(wanted, children=tuple(wanted.named(pools.POOL_KIND.name, "good")))
         return kind.plan(pools_only, facts) if pools_only.of(kind.name) else ObjectPlan()
 
     for kind, sound in before:
@@ -324,11 +324,15 @@ def test_an_exception_for_one_object_of_any_kind_fails_that_object(defective, sc
 
 def test_a_deleted_object_that_cannot_be_read_removes_nothing(defective, scene, built):
     scene.serve_a_pool()
-    scene.create(pools.POOL.name, "context", {"name": ".mgr"})
-    built.connection.delete(pools.POOL, built.namespace, "context")
-    eventually(lambda: pools.is_in(built, "context", "Deleting"))
-    scene.expect(pools.POOL.name, "context", DEFECT)
+    scene.create(pools.POOL_KIND.name, "context", {"name": ".mgr"})
+    built.connection.delete(pools.POOL_KIND, built.namespace, "context")
+    eventually(lambda: pools.is_pool_in_phase(built, "context", "Deleting"))
+    scene.expect(pools.POOL_KIND.name, "context", DEFECT)
 
-    built.connection.delete(pools.POOL, built.namespace, "good")
-    eventually(lambda: not pools.get(built, "good"))
-    assert pools.get(built, "context")["metadata"]["finalizers"] == [pools.FINALIZER]
+    built.connection.delete(pools.POOL_KIND, built.namespace, "good")
+    eventually(lambda: not pools.get_pool(built, "good"))
+    assert pools.get_pool(built, "context")["metadata"]["finalizers"] == [pools.FINALIZER]
+
+
+# Former names, until the last tests that use them are renamed.
+sound_spec = valid_spec

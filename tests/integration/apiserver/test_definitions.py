@@ -198,7 +198,7 @@ def test_rooks_examples_are_accepted(site: Site, control_plane: ControlPlane):
     examples = [
         {key: example[key] for key in ("apiVersion", "kind", "spec")}
         | {"metadata": {"name": example["metadata"]["name"], "namespace": site.namespace}}
-        for example in (*rook_examples.clusters().values(), *rook_examples.STORED_CHILDREN)
+        for example in (*rook_examples.clusters_by_shape().values(), *rook_examples.STORED_CHILDREN)
         if example["apiVersion"] == CEPH_CLUSTER.api_version
     ]
     create = ("create", "--dry-run=server", "--filename", "-")

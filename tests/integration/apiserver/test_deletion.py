@@ -23,7 +23,7 @@ from orchestrator.stores.kubernetes.connection import (
     Connection,
     Kind,
 )
-from tests.fakes.operators import Scripted
+from tests.fakes.operators import ScriptedRunner
 from tests.integration.apiserver.site import CRD, Site, made
 from tests.waiting import eventually
 
@@ -196,7 +196,7 @@ def test_the_confirmation_alone_deletes_nothing(built: Site) -> None:
 
 
 def test_a_deletion_in_mid_run_cancels_it(site: Site) -> None:
-    def hold(runner: Scripted) -> None:
+    def hold(runner: ScriptedRunner) -> None:
         runner.held.set()
 
     site.runners.prepare = hold

@@ -12,12 +12,12 @@ from typing import Any
 
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, SERVICE, Kind
 from orchestrator.stores.kubernetes.external_metrics import ENDPOINTS
-from tests.fakes.operators import Scripted
+from tests.fakes.operators import ScriptedRunner
 from tests.integration.apiserver.site import Site
 from tests.waiting import eventually
 
 FSID = "4775d533-ceb4-44b1-bd6d-0ebf5e7f5f33"
-ANSWER = {
+CEPH_ANSWER = {
     "fsid": FSID,
     "quorum_names": ["a"],
     "mons": [{"name": "a", "rank": 0, "addrs": ["[v2:10.9.0.1:3300]"]}],
@@ -26,7 +26,7 @@ ANSWER = {
 }
 
 
-def imported(site: Site) -> None:
+def create_imported_objects(site: Site) -> None:
     """Create the objects that Rook's import script creates."""
     secret: dict[str, Any] = {"stringData": {"fsid": FSID, "ceph-username": "client.healthchecker"}}
     bodies: tuple[tuple[Kind, str, dict[str, Any]], ...] = (
@@ -40,14 +40,14 @@ def imported(site: Site) -> None:
         site.connection.create(kind, body)
 
 
-def answering(runner: Scripted) -> None:
-    """Make the simulated external cluster report `ANSWER`."""
-    runner.answer = ANSWER
+def make_ceph_answer(runner: ScriptedRunner) -> None:
+    """Make the simulated external cluster report `CEPH_ANSWER`."""
+    runner.answer = CEPH_ANSWER
 
 
 def test_it_is_connected_and_looked_at_and_nothing_is_deployed(site: Site) -> None:
-    site.runners.prepare = answering
-    imported(site)
+    site.runners.prepare = make_ceph_answer
+    create_imported_objects(site)
     with site.managed():
         site.apply(external={"enable": True})
         eventually(lambda: site.status().get("phase") == "Connected")
@@ -84,8 +84,8 @@ def passed(site: Site) -> None:
 
 
 def test_prometheus_finds_the_active_mgr(site: Site) -> None:
-    site.runners.prepare = answering
-    imported(site)
+    site.runners.prepare = make_ceph_answer
+    create_imported_objects(site)
     with site.managed():
         site.apply(external={"enable": True}, monitoring=MONITORED)
         eventually(lambda: site.passes("converged"))
@@ -100,7 +100,7 @@ def test_prometheus_finds_the_active_mgr(site: Site) -> None:
         assert warning[1] == "ServiceMonitorsNotServed"
 
         mgr = {"available": True, "active": "b", "address": "10.9.0.2"}
-        site.runner().answer = {**ANSWER, "mgr": mgr}
+        site.runner().answer = {**CEPH_ANSWER, "mgr": mgr}
         passed(site)
         assert metrics(site) == ([port], ["10.9.0.2"])
         version = service["metadata"]["resourceVersion"]
@@ -112,8 +112,8 @@ def test_prometheus_finds_the_active_mgr(site: Site) -> None:
 
 
 def test_the_service_of_somebody_else_is_not_taken_away(site: Site) -> None:
-    site.runners.prepare = answering
-    imported(site)
+    site.runners.prepare = make_ceph_answer
+    create_imported_objects(site)
     meta = {"name": "rook-ceph-mgr-external", "namespace": site.namespace}
     body = {"apiVersion": "v1", "kind": "Service", "metadata": meta}
     site.connection.create(SERVICE, {**body, "spec": {"ports": [{"name": "x", "port": 1}]}})
@@ -130,13 +130,13 @@ def test_a_silent_cluster_is_reported_and_asked_again(site: Site) -> None:
 
         assert "Secret rook-ceph-mon must hold fsid" in site.status()["message"]
         assert site.runner().machines.runs == []
-        site.runner().answer = ANSWER
+        site.runner().answer = CEPH_ANSWER
         eventually(lambda: site.status()["phase"] == "Connected")
 
 
 def test_its_deletion_removes_only_addresses_and_keys(site: Site) -> None:
-    site.runners.prepare = answering
-    imported(site)
+    site.runners.prepare = make_ceph_answer
+    create_imported_objects(site)
     with site.managed():
         site.apply(external={"enable": True})
         eventually(lambda: site.status().get("phase") == "Connected")
@@ -148,3 +148,9 @@ def test_its_deletion_removes_only_addresses_and_keys(site: Site) -> None:
         assert site.connection.get(CONFIG_MAP, site.namespace, "rook-ceph-mon-endpoints") is None
         assert site.connection.get(SECRET, site.namespace, "mine")
         assert runner.machines.runs == []
+
+
+# Former names, until the last tests that use them are renamed.
+ANSWER = CEPH_ANSWER
+imported = create_imported_objects
+answering = make_ceph_answer

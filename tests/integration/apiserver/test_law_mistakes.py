@@ -12,7 +12,7 @@ import yaml
 from lab.kubernetes import demo, kubectl
 from lab.proc import LabError
 from tests import guides
-from tests.laws.cases import Mistake, patched
+from tests.laws.cases import InvalidEdit, merge_patched
 from tests.laws.kubernetes import names_mistake
 from tests.laws.rows import ROWS
 
@@ -24,7 +24,7 @@ def error_of(site, control_plane):
     def ask(manifest, spec):
         is_cluster = manifest["kind"] == "CephCluster"
         whole = yaml.safe_load(demo.EXAMPLE.read_text()) if is_cluster else manifest
-        edited = patched(whole, {"metadata": {"namespace": site.namespace}, "spec": spec})
+        edited = merge_patched(whole, {"metadata": {"namespace": site.namespace}, "spec": spec})
         text = yaml.safe_dump(edited if is_cluster else guides.with_single_copies(edited))
         try:
             kubectl.run(control_plane.kubeconfig, "create", "--dry-run=server", "-f-", stdin=text)
@@ -48,5 +48,5 @@ def test_each_mistake_that_the_server_refuses_is_named_by_its_field(error_of):
 def test_an_error_in_another_field_is_no_refusal(error_of):
     (pool,) = (row.manifest for row in ROWS if row.kind == "CephBlockPool")
     error = error_of(pool, {"failureDomain": 7})
-    assert names_mistake(error, Mistake(spec={"failureDomain": 7}, says=""))
-    assert not names_mistake(error, Mistake(spec={"replicated": {"size": 9}}, says=""))
+    assert names_mistake(error, InvalidEdit(spec={"failureDomain": 7}, says=""))
+    assert not names_mistake(error, InvalidEdit(spec={"replicated": {"size": 9}}, says=""))

@@ -16,25 +16,25 @@ from orchestrator.stores.kubernetes.connection import Kind
 from tests.integration.apiserver.site import Site
 from tests.waiting import eventually
 
-POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
+POOL_KIND = Kind("ceph.rook.io/v1", "CephBlockPool")
 TENANT = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
 HASH_DIGITS = 32
 FINALIZER = "cephblockpool.ceph.rook.io"
 
 
-def apply(site: Site, name: str, **spec: Any) -> None:
+def create_pool(site: Site, name: str, **spec: Any) -> None:
     """Create a CephBlockPool."""
     meta = {"name": name, "namespace": site.namespace}
-    body = {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta}
-    site.connection.create(POOL, {**body, "spec": spec})
+    body = {"apiVersion": POOL_KIND.api_version, "kind": POOL_KIND.name, "metadata": meta}
+    site.connection.create(POOL_KIND, {**body, "spec": spec})
 
 
-def get(site: Site, name: str) -> dict[str, Any]:
-    return site.connection.get(POOL, site.namespace, name) or {}
+def get_pool(site: Site, name: str) -> dict[str, Any]:
+    return site.connection.get(POOL_KIND, site.namespace, name) or {}
 
 
 def status(site: Site, name: str) -> dict[str, Any]:
-    return get(site, name).get("status") or {}
+    return get_pool(site, name).get("status") or {}
 
 
 def tenant(site: Site) -> dict[str, Any]:
@@ -43,7 +43,7 @@ def tenant(site: Site) -> dict[str, Any]:
     return rados_namespace.get("status") or {}
 
 
-def is_in(site: Site, name: str, phase: str) -> bool:
+def is_pool_in_phase(site: Site, name: str, phase: str) -> bool:
     """Return whether the CephBlockPool is in this phase."""
     return status(site, name).get("phase") == phase
 
@@ -60,13 +60,17 @@ def built(site: Site):
 
 @pytest.mark.first
 def test_a_pool_is_made_and_reported_and_an_invalid_one_harms_nobody(built: Site) -> None:
-    apply(built, "bad", replicated={"size": 1, "requireSafeReplicaSize": True})
-    apply(built, "good", replicated={"size": 3})
-    eventually(lambda: is_in(built, "good", "Ready") and is_in(built, "bad", "Failure"))
+    create_pool(built, "bad", replicated={"size": 1, "requireSafeReplicaSize": True})
+    create_pool(built, "good", replicated={"size": 3})
+    eventually(
+        lambda: (
+            is_pool_in_phase(built, "good", "Ready") and is_pool_in_phase(built, "bad", "Failure")
+        )
+    )
 
     pools = built.runner().machines.pools
     assert list(pools) == ["good"]
-    good = get(built, "good")
+    good = get_pool(built, "good")
     assert good["metadata"]["finalizers"] == [FINALIZER]
     assert good["status"]["observedGeneration"] == good["metadata"]["generation"]
     assert good["status"]["poolID"] == pools["good"]["id"]
@@ -86,23 +90,23 @@ def test_a_pool_does_not_wait_for_a_long_pass_over_the_cluster(built: Site) -> N
     runner.held.set()
     built.apply(mgr={"count": 1})
     eventually(runner.busy.is_set)
-    apply(built, "urgent", replicated={"size": 3})
-    eventually(lambda: is_in(built, "urgent", "Ready"))
+    create_pool(built, "urgent", replicated={"size": 3})
+    eventually(lambda: is_pool_in_phase(built, "urgent", "Ready"))
     assert runner.busy.is_set()
     assert built.status()["phase"] == "Progressing"
 
 
 @pytest.mark.empty_strings
 def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
-    apply(built, "images", replicated={"size": 3})
-    eventually(lambda: is_in(built, "images", "Ready"))
+    create_pool(built, "images", replicated={"size": 3})
+    eventually(lambda: is_pool_in_phase(built, "images", "Ready"))
     meta = {"name": "blue", "namespace": built.namespace}
     body = {"apiVersion": TENANT.api_version, "kind": TENANT.name, "metadata": meta}
     built.connection.create(TENANT, {**body, "spec": {"blockPoolName": "images"}})
     eventually(lambda: tenant(built).get("phase") == "Ready")
     assert len(tenant(built)["info"]["clusterID"]) == HASH_DIGITS
-    built.connection.delete(POOL, built.namespace, "images")
-    eventually(lambda: is_in(built, "images", "Deleting"))
+    built.connection.delete(POOL_KIND, built.namespace, "images")
+    eventually(lambda: is_pool_in_phase(built, "images", "Deleting"))
 
     blocked = {condition["type"]: condition for condition in status(built, "images")["conditions"]}[
         "DeletionIsBlocked"
@@ -111,36 +115,36 @@ def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
     assert blocked["message"].endswith("CephBlockPoolRadosNamespaces: [blue]")
     assert list(built.runner().machines.pools) == ["images"]
     built.connection.delete(TENANT, built.namespace, "blue")
-    eventually(lambda: not get(built, "images"))
+    eventually(lambda: not get_pool(built, "images"))
 
 
 def test_with_a_cluster_that_is_destroyed_a_pool_goes_without_a_word_to_ceph(built: Site) -> None:
-    apply(built, "images", replicated={"size": 3})
-    eventually(lambda: is_in(built, "images", "Ready"))
+    create_pool(built, "images", replicated={"size": 3})
+    eventually(lambda: is_pool_in_phase(built, "images", "Ready"))
     runs_before = built.runner().machines.runs.count("objects.yml")
     built.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
     built.delete()
-    built.connection.delete(POOL, built.namespace, "images")
-    eventually(lambda: not get(built, "images"))
+    built.connection.delete(POOL_KIND, built.namespace, "images")
+    eventually(lambda: not get_pool(built, "images"))
     assert built.runner().machines.runs.count("objects.yml") == runs_before
     eventually(lambda: not built.get())
 
 
 def test_a_deleted_pool_does_not_wait_for_a_cluster_that_is_gone(site: Site) -> None:
-    apply(site, "images", replicated={"size": 3})
+    create_pool(site, "images", replicated={"size": 3})
     with_finalizer = {"metadata": {"finalizers": [FINALIZER]}}
-    site.connection.patch(POOL, site.namespace, "images", with_finalizer)
-    site.connection.delete(POOL, site.namespace, "images")
-    assert get(site, "images")
+    site.connection.patch(POOL_KIND, site.namespace, "images", with_finalizer)
+    site.connection.delete(POOL_KIND, site.namespace, "images")
+    assert get_pool(site, "images")
     with site.managed():
-        eventually(lambda: not get(site, "images"))
+        eventually(lambda: not get_pool(site, "images"))
 
 
 def test_a_deleted_pool_goes_from_ceph_and_then_its_object(built: Site) -> None:
-    apply(built, "images", replicated={"size": 3})
-    eventually(lambda: is_in(built, "images", "Ready"))
-    built.connection.delete(POOL, built.namespace, "images")
-    eventually(lambda: not get(built, "images"))
+    create_pool(built, "images", replicated={"size": 3})
+    eventually(lambda: is_pool_in_phase(built, "images", "Ready"))
+    built.connection.delete(POOL_KIND, built.namespace, "images")
+    eventually(lambda: not get_pool(built, "images"))
 
     assert built.runner().machines.pools == {}
     assert built.ready()
@@ -153,8 +157,8 @@ def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
     machines.keep_pool({"name": "rooks", "size": 2, "application": "rbd", "owner": ""})
     # `inside` has the reasons that the simulated Ceph gives against a removal.
     machines.inside["blue"] = "namespace blue of pool rooks: it is not empty: images: disk"
-    apply(built, "rooks", replicated={"size": 3})
-    eventually(lambda: is_in(built, "rooks", "Failure"))
+    create_pool(built, "rooks", replicated={"size": 3})
+    eventually(lambda: is_pool_in_phase(built, "rooks", "Failure"))
     meta = {"name": "blue", "namespace": built.namespace}
     body = {"apiVersion": TENANT.api_version, "kind": TENANT.name, "metadata": meta}
     body["metadata"] = {**meta, "finalizers": ["cephblockpoolradosnamespace.ceph.rook.io"]}
@@ -174,11 +178,11 @@ def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
 
 def test_a_note_is_an_event_of_its_own_object(built: Site) -> None:
     """A notice about one pool becomes an Event of that CephBlockPool only."""
-    apply(built, "fits", replicated={"size": 3})
+    create_pool(built, "fits", replicated={"size": 3})
     coded = {"name": "wide", "data_chunks": 2, "coding_chunks": 1, "application": "rbd"}
     built.runner().machines.keep_pool({**coded, "owner": "CephBlockPool=wide"})
-    apply(built, "wide", replicated={"size": 3})
-    eventually(lambda: is_in(built, "fits", "Ready") and built.events("wide"))
+    create_pool(built, "wide", replicated={"size": 3})
+    eventually(lambda: is_pool_in_phase(built, "fits", "Ready") and built.events("wide"))
 
     reasons = ([event[1] for event in built.events(name)] for name in ("wide", "fits", "c1"))
     assert [event_reasons.count("PoolDiffers") for event_reasons in reasons] == [1, 0, 0]
@@ -190,7 +194,12 @@ def test_less_safety_gets_a_warning_and_a_condition(built: Site) -> None:
     own = {"name": "images", "size": 3, "application": "rbd", "owner": "CephBlockPool=images"}
     built.runner().machines.keep_pool(own)
     pools["images"]["stored"] = 4096
-    apply(built, "images", replicated={"size": 1})
-    eventually(lambda: is_in(built, "images", "Ready"))
+    create_pool(built, "images", replicated={"size": 1})
+    eventually(lambda: is_pool_in_phase(built, "images", "Ready"))
     assert status(built, "images")["conditions"][-1]["reason"] == "OneFailureCanLoseData"
     assert ("Warning", "LessSafe") in [event[:2] for event in built.events()]
+
+
+# Former names, until the last tests that use them are renamed.
+apply = create_pool
+is_in = is_pool_in_phase

@@ -29,7 +29,7 @@ SECONDS = 30
 
 
 @dataclass
-class Operator:
+class OperatorProcess:
     """One replica of the operator. Its log is a file of JSON lines."""
 
     name: str
@@ -39,7 +39,7 @@ class Operator:
     port: int = 0
     process: subprocess.Popen[bytes] = field(init=False)
 
-    def start(self) -> "Operator":
+    def start(self) -> "OperatorProcess":
         self.home.mkdir()
         with socket.socket() as port_finder:
             port_finder.bind(("127.0.0.1", 0))
@@ -87,10 +87,10 @@ class Operator:
 @pytest.fixture
 def start(site: Site, control_plane: ControlPlane, tmp_path: Path) -> Iterator[Callable]:
     """Yield a function that starts a replica. With `holding`, its playbooks pause."""
-    started: list[Operator] = []
+    started: list[OperatorProcess] = []
 
-    def one(name: str, *, holding: bool = False) -> Operator:
-        replica = Operator(name, tmp_path / name, site, control_plane.kubeconfig)
+    def one(name: str, *, holding: bool = False) -> OperatorProcess:
+        replica = OperatorProcess(name, tmp_path / name, site, control_plane.kubeconfig)
         started.append(replica)
         replica.start()
         if holding:
@@ -235,3 +235,7 @@ def test_a_replica_that_slept_stops_its_run_and_touches_nothing_more(
     assert len(sleeper.logged("step begins")) == 1
     assert site.get()["metadata"]["resourceVersion"] == before
     assert holder(site) == "pod-b"
+
+
+# Former names, until the last tests that use them are renamed.
+Operator = OperatorProcess

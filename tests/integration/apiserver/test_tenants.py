@@ -48,12 +48,12 @@ def frozen(site: Site) -> Iterator[None]:
         "objectSelector": {"matchLabels": {"frozen": "yes"}},
         "rules": [{**rule, "operations": ["UPDATE"]}],
     }
-    pools.apply(site, "frozen", replicated={"size": 3})
+    pools.create_pool(site, "frozen", replicated={"size": 3})
 
     def is_refused() -> bool:
         labels = {"metadata": {"labels": {"frozen": "yes"}}}
         try:
-            return not site.connection.patch(pools.POOL, site.namespace, "frozen", labels)
+            return not site.connection.patch(pools.POOL_KIND, site.namespace, "frozen", labels)
         except StoreError:
             return True
 
@@ -65,8 +65,8 @@ def frozen(site: Site) -> Iterator[None]:
 
 
 def test_an_object_that_cannot_be_written_holds_up_no_other(frozen, built):
-    pools.apply(built, "good", replicated={"size": 3})
-    eventually(lambda: pools.is_in(built, "good", "Ready"))
+    pools.create_pool(built, "good", replicated={"size": 3})
+    eventually(lambda: pools.is_pool_in_phase(built, "good", "Ready"))
     assert list(built.runner().machines.pools) == ["good"]
     assert "cannot write CephBlockPool" in eventually(lambda: built.events("frozen"))[0][2]
 
@@ -76,12 +76,14 @@ def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, 
     deep = json.dumps(claim(built, "deep", additionalConfig={"a": "NESTED"}))
     (tmp_path / "deep.json").write_text(deep.replace('"NESTED"', '{"a":' * 1100 + "1" + "}" * 1100))
     kubectl.run(control_plane.kubeconfig, "create", "--filename", str(tmp_path / "deep.json"))
-    pools.apply(built, "good", replicated={"size": 3})
-    eventually(lambda: pools.is_in(built, "good", "Ready"))
+    pools.create_pool(built, "good", replicated={"size": 3})
+    eventually(lambda: pools.is_pool_in_phase(built, "good", "Ready"))
     for name, words in (("long", "has 1,000,000 characters"), ("deep", "more than 32 levels")):
         # Each kind has its own watch, so the pool's pass may come before that of the claims.
         read = partial(built.connection.get, CLAIM, built.namespace, name)
-        assert words in str(eventually(read, good=lambda raw: "status" in raw, tell=list)["status"])
+        assert words in str(
+            eventually(read, good=lambda raw: "status" in raw, describe=list)["status"]
+        )
         built.connection.delete(CLAIM, built.namespace, name)
 
 

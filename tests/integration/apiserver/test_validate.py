@@ -1,8 +1,8 @@
 """`validate --kubernetes` refuses the new objects that a real API server refuses.
 
-`BY_SERVER` is a table of manifests that the server must refuse, and `BY_KIND` has the CEL rules of
-each kind. `cluster()` is a valid CephCluster, and `ROWS` has valid manifests of the kinds.
-`validate` runs the command, whose exit code 2 means invalid.
+`REFUSED_BY_API_SERVER` is a table of manifests that the server must refuse, and `BY_KIND` has the
+CEL rules of each kind. `cluster_with_image()` is a valid CephCluster, and `ROWS` has valid
+manifests of the kinds. `run_validate` runs the command, whose exit code 2 means invalid.
 """
 
 import json
@@ -14,7 +14,11 @@ from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model.crd import structural
 from orchestrator.model.crd.validations import BY_KIND
 from orchestrator.model.manifest import Platform, SpecError, parse_manifest
-from tests.fakes.refused_in_kubernetes import BY_SERVER, cluster, validate
+from tests.fakes.refused_in_kubernetes import (
+    REFUSED_BY_API_SERVER,
+    cluster_with_image,
+    run_validate,
+)
 from tests.integration.apiserver.test_definitions import needs_cel
 from tests.laws.rows import ROWS
 
@@ -43,8 +47,8 @@ def error_of(site, control_plane):
 
 @needs_cel
 def test_the_server_refuses_each_object_of_the_table(error_of):
-    errors = {words: error_of(manifest) for words, manifest in BY_SERVER.items()}
-    assert error_of(cluster()) == ""
+    errors = {words: error_of(manifest) for words, manifest in REFUSED_BY_API_SERVER.items()}
+    assert error_of(cluster_with_image()) == ""
     assert [words for words, error in errors.items() if not error] == []
     of_new_objects = (rule for rule in BY_KIND["CephCluster"] if "oldSelf" not in rule.rule)
     assert [rule for rule in of_new_objects if rule.message[:30] not in str(errors)] == []
@@ -96,7 +100,9 @@ def is_parsed(manifest):
 
     Return whether our parser accepts the manifest.
     """
-    documents = [manifest] if manifest["kind"] == "CephCluster" else [cluster(), manifest]
+    documents = (
+        [manifest] if manifest["kind"] == "CephCluster" else [cluster_with_image(), manifest]
+    )
     text = "\n---\n".join(map(json.dumps, documents))
     try:
         parse_manifest(text, source="", platform=Platform.KUBERNETES, kinds=CHILDREN)
@@ -107,8 +113,8 @@ def is_parsed(manifest):
 
 @pytest.mark.long
 def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path):
-    """If the server refuses a variant, `validate` refuses it or warns of a missing cluster."""
-    sound = {row.kind: row.manifest for row in ROWS} | {"CephCluster": cluster()}
+    """If the server refuses a variant, `run_validate` refuses it or warns of a missing cluster."""
+    sound = {row.kind: row.manifest for row in ROWS} | {"CephCluster": cluster_with_image()}
     tried = set()
     edited = (
         sound[kind.name] | {"spec": spec}
@@ -118,6 +124,6 @@ def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path):
         )
     )
     refused = [manifest for manifest in edited if is_parsed(manifest) and error_of(manifest)]
-    results = ((manifest, validate(tmp_path, manifest)) for manifest in refused)
+    results = ((manifest, run_validate(tmp_path, manifest)) for manifest in refused)
     assert refused
     assert [doc for doc, done in results if done.exit_code != 2 and OTHERS not in done.stderr] == []

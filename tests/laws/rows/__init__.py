@@ -3,9 +3,9 @@
 import importlib
 import pkgutil
 
-from tests.laws.cases import Row
+from tests.laws.cases import KindCases
 
-ROWS: list[Row] = [
+ROWS: list[KindCases] = [
     row
     for module in pkgutil.iter_modules(__path__)
     for row in importlib.import_module(f"{__name__}.{module.name}").ROWS

@@ -1,15 +1,23 @@
 """The CephCluster: its options, mgr modules and daemons. The client needs mon, mgr and OSD.
 
-tests/laws/cases.py explains the fields of a `Row` and its cases. `SHARED` is the pool `law-shared`.
-The client stores the text "kept" there, and must always read it back.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases. `SHARED_POOL` is the pool
+`law-shared`. The client stores the text "kept" there, and must always read it back.
 """
 
-from tests.laws.cases import MORE_MEMORY, ByHand, Edit, HeldBack, Mistake, Row, document
-from tests.laws.rows.pools import SHARED
+from tests.laws.cases import (
+    MORE_MEMORY,
+    DeferredRestart,
+    Edit,
+    InvalidEdit,
+    KindCases,
+    ManualChange,
+    make_manifest,
+)
+from tests.laws.rows.pools import SHARED_POOL
 
 ROWS = [
-    Row(
-        manifest=document(
+    KindCases(
+        manifest=make_manifest(
             "CephCluster",
             "laws",
             cephConfig={"osd": {"osd_max_scrubs": "2"}},
@@ -17,7 +25,7 @@ ROWS = [
             # A pod restarts for a new key, and the pools here have a single copy.
             skipUpgradeChecks=True,
         ),
-        needs=[SHARED],
+        needs=[SHARED_POOL],
         fill="printf kept | rados --pool law-shared put note -",
         empty="rados --pool law-shared rm note",
         use="""ceph osd df > /dev/null; rados --pool law-shared setxattr note used yes
@@ -29,7 +37,9 @@ ROWS = [
             ceph health --format json | grep -c OSD_NEARFULL || true
             for user in mgr.a osd.0 client.crash; do ceph auth get $user | grep caps; done""",
         daemons=["mon", "mgr", "osd"],
-        held_back={"memory": HeldBack(spec={"resources": {"mgr": MORE_MEMORY}}, daemon="mgr")},
+        held_back={
+            "memory": DeferredRestart(spec={"resources": {"mgr": MORE_MEMORY}}, daemon="mgr")
+        },
         edits={
             "settings": Edit(
                 spec={
@@ -50,25 +60,25 @@ ROWS = [
             ),
         },
         mistakes={
-            "good and bad option": Mistake(
+            "good and bad option": InvalidEdit(
                 spec={
                     "cephConfig": {"osd": {"osd_max_scrubs": "few", "osd_scrub_begin_hour": "3"}}
                 },
                 says="osd_max_scrubs",
             ),
-            "ratios out of order": Mistake(
+            "ratios out of order": InvalidEdit(
                 spec={"storage": {"backfillFullRatio": 0.99}}, says="0.99"
             ),
         },
         by_hand={
-            "settings": ByHand(
+            "settings": ManualChange(
                 do="""ceph config rm osd osd_max_scrubs; ceph osd set-backfillfull-ratio 0.93
                     ceph mgr module disable prometheus""",
                 says="0.91 instead of 0.93",
             ),
-            "users": ByHand(do="ceph auth rm mgr.a; ceph auth rm client.crash", says="mgr.a"),
-            "user of an OSD": ByHand(do="ceph auth rm osd.0", says="user osd.0"),
-            "stopped OSD": ByHand(do="systemctl stop ceph-osd@0", says="osd.0", only="hosts"),
+            "users": ManualChange(do="ceph auth rm mgr.a; ceph auth rm client.crash", says="mgr.a"),
+            "user of an OSD": ManualChange(do="ceph auth rm osd.0", says="user osd.0"),
+            "stopped OSD": ManualChange(do="systemctl stop ceph-osd@0", says="osd.0", only="hosts"),
         },
     )
 ]

@@ -1,18 +1,27 @@
 """The cases of filesystems, subvolume groups and NFS.
 
-tests/laws/cases.py explains the fields of a `Row` and its cases. In short, `fill` stores data,
-`use` must then return `sees`, and `says` is expected in the plan or the refusal.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases. In short, `fill` stores
+data, `use` must then return `sees`, and `says` is expected in the plan or the refusal.
 """
 
 import json
 import shlex
 
 from tests.applications.use import PYTHON
-from tests.laws.cases import MORE_MEMORY, ByHand, Client, Edit, HeldBack, Mistake, Row, document
+from tests.laws.cases import (
+    MORE_MEMORY,
+    Client,
+    DeferredRestart,
+    Edit,
+    InvalidEdit,
+    KindCases,
+    ManualChange,
+    make_manifest,
+)
 
 POOL = {"replicated": {"size": 3, "requireSafeReplicaSize": True}}
 DATA, COLD = POOL | {"name": "data"}, POOL | {"name": "cold"}
-FILESYSTEM = document(
+FILESYSTEM = make_manifest(
     "CephFilesystem", "home", metadataPool=POOL, dataPools=[DATA], metadataServer={"activeCount": 1}
 )
 DESTROY = """
@@ -45,7 +54,7 @@ def _filesystem_shape(client: Client) -> list[object]:
     return [mdsmap[name] for name in ("max_mds", "flags", "standby_count_wanted")]
 
 
-_FILESYSTEM = Row(
+_FILESYSTEM = KindCases(
     manifest=FILESYSTEM,
     fill=in_filesystem("write('/note', b'kept')"),
     use=in_filesystem("write('/scratch', b'new'); print(read('/note'))"),
@@ -53,26 +62,28 @@ _FILESYSTEM = Row(
     shape=_filesystem_shape,
     daemons=["mds"],
     held_back={
-        "memory": HeldBack(spec={"metadataServer": {"resources": MORE_MEMORY}}, daemon="mds")
+        "memory": DeferredRestart(spec={"metadataServer": {"resources": MORE_MEMORY}}, daemon="mds")
     },
     edits={
         "standby": Edit(spec={"metadataServer": {"activeStandby": True}}),
         "two ranks": Edit(spec={"metadataServer": {"activeCount": 2}}),
     },
     mistakes={
-        "renamed pool": Mistake(spec={"dataPools": [COLD]}, says="give it its old name again"),
-        "tiny memory": Mistake(
+        "renamed pool": InvalidEdit(spec={"dataPools": [COLD]}, says="give it its old name again"),
+        "tiny memory": InvalidEdit(
             spec={"metadataServer": {"resources": {"limits": {"memory": "4Mi"}}}}, says="memory"
         ),
     },
     by_hand={
-        "down": ByHand(do="ceph fs set home down true", says="max_mds of filesystem home"),
-        "removed": ByHand(do=DESTROY, says="filesystem home", loses_data=True),
+        "down": ManualChange(do="ceph fs set home down true", says="max_mds of filesystem home"),
+        "removed": ManualChange(do=DESTROY, says="filesystem home", loses_data=True),
     },
 )
 
-_GROUP = Row(
-    manifest=document("CephFilesystemSubVolumeGroup", "team", filesystemName="home", quota="1Gi"),
+_GROUP = KindCases(
+    manifest=make_manifest(
+        "CephFilesystemSubVolumeGroup", "team", filesystemName="home", quota="1Gi"
+    ),
     needs=[FILESYSTEM],
     fill=in_filesystem("fs.chown('/volumes/team', 7, 7); write('/volumes/team/note', b'kept')"),
     empty=in_filesystem("fs.unlink('/volumes/team/note')"),
@@ -89,18 +100,18 @@ _GROUP = Row(
         "pinned": Edit(spec={"pinning": {"export": 0}}),
     },
     mistakes={
-        "short pool name": Mistake(
+        "short pool name": InvalidEdit(
             spec={"quota": "2Gi", "dataPoolName": "data"}, says="Write one of home-data"
         ),
-        "pin above the limit": Mistake(
+        "pin above the limit": InvalidEdit(
             spec={"quota": "2Gi", "pinning": {"random": 0.5}}, says="subvolumegroup pin"
         ),
     },
     by_hand={
-        "resized": ByHand(
+        "resized": ManualChange(
             do="ceph fs subvolumegroup resize home team infinite", says="instead of no limit"
         ),
-        "removed": ByHand(
+        "removed": ManualChange(
             do=in_filesystem("fs.unlink('/volumes/team/note'); fs.rmdir('/volumes/team')"),
             says="group team",
             loses_data=True,
@@ -141,8 +152,8 @@ def _exports(client: Client) -> dict[str, object]:
     }
 
 
-_NFS = Row(
-    manifest=document("CephNFS", "office", server={"active": 1}, exports=[DOCS, NESTED]),
+_NFS = KindCases(
+    manifest=make_manifest("CephNFS", "office", server={"active": 1}, exports=[DOCS, NESTED]),
     needs=[FILESYSTEM],
     fill=in_filesystem("write('/docs/note', b'new'); write('/archive/note', b'older')")
     + "; "
@@ -152,7 +163,7 @@ _NFS = Row(
     sees=["3", "5", "writable"],
     shape=_exports,
     daemons=["nfs"],
-    held_back={"port": HeldBack(spec={"server": {"port": 2050}}, daemon="nfs")},
+    held_back={"port": DeferredRestart(spec={"server": {"port": 2050}}, daemon="nfs")},
     settle_seconds=100,
     short=True,
     edits={
@@ -164,47 +175,49 @@ _NFS = Row(
         ),
     },
     mistakes={
-        "path of a file": Mistake(
+        "path of a file": InvalidEdit(
             spec={"exports": [DOCS | {"path": "/docs/note"}, NESTED]},
             says="must be a directory",
             short=True,
         ),
-        "path of a link": Mistake(
+        "path of a link": InvalidEdit(
             spec={"exports": [DOCS, NESTED | {"path": "/link"}]}, says="must be a directory"
         ),
-        "renamed onto a file": Mistake(
+        "renamed onto a file": InvalidEdit(
             spec={"exports": [DOCS, NESTED | {"pseudoPath": "/docs/note"}]},
             says="must be a directory",
         ),
     },
     by_hand={
-        "removed": ByHand(
+        "removed": ManualChange(
             do="ceph nfs export rm office /docs/old", says="it is gone from Ceph", short=True
         ),
-        "changed": ByHand(
+        "changed": ManualChange(
             do="ceph nfs export info office /docs | sed s/RW/RO/"
             " | ceph nfs export apply office -i -",
             says="somebody has changed its access",
         ),
-        "directory removed": ByHand(
+        "directory removed": ManualChange(
             do=in_filesystem("fs.rename('/archive', '/lost-%d' % fs.stat('/archive').st_ino)"),
             says="its directory /archive is gone",
             loses_data=True,
         ),
-        "key removed": ByHand(
+        "key removed": ManualChange(
             do="ceph auth ls | grep '^client.nfs.office' | xargs -n1 ceph auth rm",
             says="no longer has its key",
         ),
-        "caps taken": ByHand(
+        "caps taken": ManualChange(
             do="ceph auth ls | grep '^client.nfs.office' | xargs -I {} ceph auth caps {}"
             " mon 'allow r' mds 'allow r' osd 'allow r'",
             says="has lost caps",
         ),
-        "server unregistered": ByHand(
+        "server unregistered": ManualChange(
             do="rados -p .nfs -N office rmomapkey grace office.a", says="could not start"
         ),
-        "filesystem removed": ByHand(do=DESTROY, says="export /docs of office", loses_data=True),
-        "pool removed": ByHand(
+        "filesystem removed": ManualChange(
+            do=DESTROY, says="export /docs of office", loses_data=True
+        ),
+        "pool removed": ManualChange(
             do="ceph osd pool rm .nfs .nfs --yes-i-really-really-mean-it", says="pool .nfs"
         ),
     },

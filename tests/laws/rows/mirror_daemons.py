@@ -2,8 +2,8 @@
 
 Peers and schedules need two clusters: see tests/e2e/small/test_mirroring_faults.py.
 
-tests/laws/cases.py explains the fields of a `Row` and its cases. `Data` writes, reads and snapshots
-the test directory of one filesystem.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases. `MirroredData` writes, reads
+and snapshots the test directory of one filesystem.
 """
 
 import json
@@ -12,8 +12,17 @@ from functools import partial
 from typing import Any
 from uuid import uuid4
 
-from tests.applications.mirroring import DIRECTORY, FILESYSTEM, Data, until
-from tests.laws.cases import MORE_MEMORY, ByHand, Client, Edit, HeldBack, Mistake, Row, document
+from tests.applications.mirroring import DIRECTORY, FILESYSTEM, MirroredData, retry_until
+from tests.laws.cases import (
+    MORE_MEMORY,
+    Client,
+    DeferredRestart,
+    Edit,
+    InvalidEdit,
+    KindCases,
+    ManualChange,
+    make_manifest,
+)
 from tests.waiting import eventually
 
 SOURCE, COPY = "laws-source", "laws-copy"
@@ -21,12 +30,12 @@ MIRROR = "ceph fs snapshot mirror"
 LIMIT = Edit(spec={"resources": {"limits": {"memory": "1Gi"}}})
 _NO_HOST = {"matchExpressions": [{"key": "nobody-has-this", "operator": "Exists"}]}
 _AFFINITY = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [_NO_HOST]}}
-NOWHERE = Mistake(spec={"placement": {"nodeAffinity": _AFFINITY}}, says="no host", only="hosts")
+NOWHERE = InvalidEdit(spec={"placement": {"nodeAffinity": _AFFINITY}}, says="no host", only="hosts")
 
 
 @dataclass(frozen=True)
 class _Shell:
-    """Gives a `Client` the method `ssh`, through which `Data` runs its commands."""
+    """Gives a `Client` the method `ssh`, through which `MirroredData` runs its commands."""
 
     client: Client
 
@@ -38,12 +47,12 @@ def _caps(user: str, client: Client) -> Any:
     return json.loads(client.sh(f"ceph auth get {user} --format json"))[0]["caps"]
 
 
-def _by_hand(user: str, stop: str) -> dict[str, ByHand]:
+def _by_hand(user: str, stop: str) -> dict[str, ManualChange]:
     """Return the cases that break a mirror daemon. `stop` is the script that stops it."""
     return {
-        "stopped": ByHand(do=stop, says="-mirror", only="hosts"),
-        "user removed": ByHand(do=f"ceph auth rm {user}", says="-mirror"),
-        "rights taken": ByHand(do=f"ceph auth caps {user} mon 'allow r'", says="-mirror"),
+        "stopped": ManualChange(do=stop, says="-mirror", only="hosts"),
+        "user removed": ManualChange(do=f"ceph auth rm {user}", says="-mirror"),
+        "rights taken": ManualChange(do=f"ceph auth caps {user} mon 'allow r'", says="-mirror"),
     }
 
 
@@ -60,7 +69,7 @@ def _rbd_mirror_reports(client: Client) -> bool:
 
 def _connect(client: Client) -> None:
     """Mirror the test directory from the filesystem `SOURCE` to `COPY` in the same cluster."""
-    Data(_Shell(client), SOURCE).write_file("note", "first")
+    MirroredData(_Shell(client), SOURCE).write_file("note", "first")
     if COPY not in client.sh(f"{MIRROR} peer_list {SOURCE}"):
         token = json.loads(client.sh(f"{MIRROR} peer_bootstrap create {COPY} client.mirror copy"))
         client.sh(f"{MIRROR} peer_bootstrap import {SOURCE} {token['token']}")
@@ -69,37 +78,45 @@ def _connect(client: Client) -> None:
 
 def _a_file_arrives(client: Client) -> bool:
     """Write a file and take a snapshot. Return whether the file reaches the copy."""
-    source, copy, word = Data(_Shell(client), SOURCE), Data(_Shell(client), COPY), uuid4().hex
+    source, copy, word = (
+        MirroredData(_Shell(client), SOURCE),
+        MirroredData(_Shell(client), COPY),
+        uuid4().hex,
+    )
     source.write_file("note", word)
     source.snapshot(word)
-    until(lambda: word in copy.snapshots())
+    retry_until(lambda: word in copy.snapshots())
     return copy.files() == {"note": word}
 
 
 ROWS = [
-    Row(
-        manifest=document("CephRBDMirror", "rbd-mirror", count=1),
+    KindCases(
+        manifest=make_manifest("CephRBDMirror", "rbd-mirror", count=1),
         use=_rbd_mirror_reports,
         sees=True,
         shape=partial(_caps, "client.rbd-mirror.a"),
         daemons=["rbd-mirror"],
-        held_back={"memory": HeldBack(spec={"resources": MORE_MEMORY}, daemon="rbd-mirror")},
+        held_back={"memory": DeferredRestart(spec={"resources": MORE_MEMORY}, daemon="rbd-mirror")},
         edits={"memory limit": LIMIT},
         mistakes={
             "no such host": NOWHERE,
-            "no such Secret": Mistake(spec={"peers": {"secretNames": ["typo"]}}, says="no Secret"),
+            "no such Secret": InvalidEdit(
+                spec={"peers": {"secretNames": ["typo"]}}, says="no Secret"
+            ),
         },
         by_hand=_by_hand("client.rbd-mirror.a", "systemctl stop ceph-rbd-mirror@rbd-mirror.a"),
     ),
-    Row(
-        manifest=document("CephFilesystemMirror", "cephfs-mirror"),
-        needs=[document("CephFilesystem", name, **FILESYSTEM["spec"]) for name in (COPY, SOURCE)],
+    KindCases(
+        manifest=make_manifest("CephFilesystemMirror", "cephfs-mirror"),
+        needs=[
+            make_manifest("CephFilesystem", name, **FILESYSTEM["spec"]) for name in (COPY, SOURCE)
+        ],
         fill=_connect,
         use=_a_file_arrives,
         sees=True,
         shape=partial(_caps, "client.fs-mirror"),
         daemons=["fs-mirror"],
-        held_back={"memory": HeldBack(spec={"resources": MORE_MEMORY}, daemon="fs-mirror")},
+        held_back={"memory": DeferredRestart(spec={"resources": MORE_MEMORY}, daemon="fs-mirror")},
         edits={"memory limit": LIMIT},
         mistakes={"no such host": NOWHERE},
         by_hand=_by_hand(

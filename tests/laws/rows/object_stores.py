@@ -1,8 +1,8 @@
 """Object stores, and what is in them. The client is boto3.
 
-tests/laws/cases.py explains the fields of a `Row` and its cases. In short, `fill` stores data,
-`use` must then return `sees`, and `says` is expected in the plan or the refusal. `claim` returns an
-ObjectBucketClaim, given its name and StorageClass.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases. In short, `fill` stores
+data, `use` must then return `sees`, and `says` is expected in the plan or the refusal.
+`claim_manifest` returns an ObjectBucketClaim, given its name and StorageClass.
 """
 
 import json
@@ -11,24 +11,24 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from tests.applications.buckets import claim
+from tests.applications.buckets import claim_manifest
 from tests.laws.cases import (
-    ByHand,
     Client,
+    DeferredRestart,
     Edit,
-    HeldBack,
-    Mistake,
-    Row,
-    deleted,
-    document,
-    patched,
+    InvalidEdit,
+    KindCases,
+    ManualChange,
+    delete_objects,
+    make_manifest,
+    merge_patched,
 )
 
 PORT = 8080
 """Gateways in pods listen here too, whatever port their Service has."""
-ADMIN = "radosgw-admin --rgw-realm=laws --rgw-zonegroup=laws --rgw-zone=laws"
+RADOSGW_ADMIN = "radosgw-admin --rgw-realm=laws --rgw-zonegroup=laws --rgw-zone=laws"
 ACCOUNT_ID = "RGW00000000000000042"
-PRELUDE = """
+BOTO_PRELUDE = """
 import boto3, botocore.config, botocore.exceptions, json
 config = botocore.config.Config(
     proxies={{}}, retries={{"max_attempts": 0}}, connect_timeout=5,
@@ -49,13 +49,13 @@ def put(bucket, key, body):
 """
 
 
-def admin(client: Client, words: str) -> Any:
+def radosgw_admin(client: Client, words: str) -> Any:
     """Run `radosgw-admin` in the store's zone, and return the parsed JSON."""
-    return json.loads(client.sh(f"{ADMIN} {words}"))
+    return json.loads(client.sh(f"{RADOSGW_ADMIN} {words}"))
 
 
 @dataclass(frozen=True)
-class Application:
+class BucketClient:
     """An S3 client that works with one bucket.
 
     It has the keys that `resource` and its Secret give out, or else those of `user` in Ceph.
@@ -68,7 +68,7 @@ class Application:
 
     def _keys(self, client: Client) -> list[str]:
         if self.user:
-            key = admin(client, f"user info --uid={self.user}")["keys"][0]
+            key = radosgw_admin(client, f"user info --uid={self.user}")["keys"][0]
             return [key["access_key"], key["secret_key"]]
         given = client.credentials(self.resource, self.secret)
         names = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AccessKey", "SecretKey")
@@ -77,19 +77,19 @@ class Application:
     def does(self, program: str) -> Callable[[Client], str]:
         """Return an action that runs the Python program and returns what it prints.
 
-        The program can use `bucket`, and `s3`, `sns` and `put` of `PRELUDE`.
+        The program can use `bucket`, and `s3`, `sns` and `put` of `BOTO_PRELUDE`.
         """
 
         def run(client: Client) -> str:
             url = f"http://{client.address('rook-ceph-rgw-laws')}:{PORT}"
-            prelude = PRELUDE.format(url=url, keys=self._keys(client))
+            prelude = BOTO_PRELUDE.format(url=url, keys=self._keys(client))
             return client.python(f"{prelude}bucket = {self.bucket!r}\n{program}").strip()
 
         return run
 
     @property
     def purge(self) -> str:
-        return f"{ADMIN} bucket rm --bucket={self.bucket} --purge-objects"
+        return f"{RADOSGW_ADMIN} bucket rm --bucket={self.bucket} --purge-objects"
 
 
 KEEP = "assert put(bucket, 'kept', b'kept') == 'stored'"
@@ -115,40 +115,40 @@ def fields(found: dict[str, Any], *names: str) -> list[Any]:
 
 def user_shape(client: Client, name: str) -> list[Any]:
     """Return the settings of an RGW user. The display name is the first."""
-    user = admin(client, f"user info --uid={name}")
+    user = radosgw_admin(client, f"user info --uid={name}")
     return fields(user, "display_name", "caps", "op_mask", "max_buckets", "user_quota")
 
 
 def revoke_key(client: Client, name: str) -> None:
-    (key,) = admin(client, f"user info --uid={name}")["keys"]
-    client.sh(f"{ADMIN} key rm --uid={name} --key-type=s3 --access-key={key['access_key']}")
+    (key,) = radosgw_admin(client, f"user info --uid={name}")["keys"]
+    client.sh(f"{RADOSGW_ADMIN} key rm --uid={name} --key-type=s3 --access-key={key['access_key']}")
 
 
-POOL = {"replicated": {"size": 3, "requireSafeReplicaSize": True}}
-STORE = document(
+POOL_SPEC = {"replicated": {"size": 3, "requireSafeReplicaSize": True}}
+STORE = make_manifest(
     "CephObjectStore",
     "laws",
-    metadataPool=POOL,
-    dataPool=POOL,
+    metadataPool=POOL_SPEC,
+    dataPool=POOL_SPEC,
     gateway={"port": PORT, "rgwConfig": {"rgw_topic_persistency_sleep_duration": "600"}},
 )
-VISITOR = Application("visited", user="visitor")
+VISITOR = BucketClient("visited", user="visitor")
 
 
 def fill_store(client: Client) -> None:
-    client.sh(f"{ADMIN} user create --uid=visitor --display-name=visitor || true")
+    client.sh(f"{RADOSGW_ADMIN} user create --uid=visitor --display-name=visitor || true")
     VISITOR.does(FILL)(client)
 
 
-STORES = Row(
+STORES = KindCases(
     manifest=STORE,
     fill=fill_store,
-    empty=f"{ADMIN} user rm --uid=visitor --purge-data",
+    empty=f"{RADOSGW_ADMIN} user rm --uid=visitor --purge-data",
     use=VISITOR.does(USE),
     sees=SERVED,
     shape=lambda client: [
-        fields(admin(client, "zone get"), "domain_root", "placement_pools"),
-        [zone["name"] for zone in admin(client, "zonegroup get")["zones"]],
+        fields(radosgw_admin(client, "zone get"), "domain_root", "placement_pools"),
+        [zone["name"] for zone in radosgw_admin(client, "zonegroup get")["zones"]],
         client.sh(
             "ceph osd pool get-quota laws.rgw.buckets.data -f json | grep -o 'max_bytes[^,]*'"
         ),
@@ -162,26 +162,30 @@ STORES = Row(
         "quota": Edit(spec={"dataPool": {"quotas": {"maxSize": "1Gi"}}}),
     },
     mistakes={
-        "port of ssh": Mistake(spec={"gateway": {"port": 22}}, says="port 22", only="hosts"),
-        "other zone": Mistake(spec={"zone": {"name": "nowhere"}}, says="zone"),
+        "port of ssh": InvalidEdit(spec={"gateway": {"port": 22}}, says="port 22", only="hosts"),
+        "other zone": InvalidEdit(spec={"zone": {"name": "nowhere"}}, says="zone"),
     },
     held_back={
-        "port": HeldBack(
+        "port": DeferredRestart(
             spec={"gateway": {"port": PORT + 1}},
             daemon="rgw",
-            readers=[document("CephObjectStoreUser", "reader", store="laws")],
+            readers=[make_manifest("CephObjectStoreUser", "reader", store="laws")],
         )
     },
     by_hand={
-        "zone removed": ByHand(do=f"{ADMIN} zone delete", says="Ceph lacks its zone"),
-        "zone group removed": ByHand(do=f"{ADMIN} zonegroup delete", says="lacks its zone group"),
-        "realm removed": ByHand(do=f"{ADMIN} realm rm", says="Ceph lacks its realm"),
+        "zone removed": ManualChange(do=f"{RADOSGW_ADMIN} zone delete", says="Ceph lacks its zone"),
+        "zone group removed": ManualChange(
+            do=f"{RADOSGW_ADMIN} zonegroup delete", says="lacks its zone group"
+        ),
+        "realm removed": ManualChange(do=f"{RADOSGW_ADMIN} realm rm", says="Ceph lacks its realm"),
     },
 )
 
-ALICE = Application("of-alice", "CephObjectStoreUser/alice", "rook-ceph-object-user-laws-alice")
-USERS = Row(
-    manifest=document("CephObjectStoreUser", "alice", store="laws", capabilities={"usage": "*"}),
+ALICE = BucketClient("of-alice", "CephObjectStoreUser/alice", "rook-ceph-object-user-laws-alice")
+USERS = KindCases(
+    manifest=make_manifest(
+        "CephObjectStoreUser", "alice", store="laws", capabilities={"usage": "*"}
+    ),
     needs=[STORE],
     fill=ALICE.does(FILL),
     empty=ALICE.purge,
@@ -197,65 +201,71 @@ USERS = Row(
         ),
     },
     mistakes={
-        "unknown account": Mistake(spec={"accountRef": {"name": "nobody"}}, says="accountRef"),
-        "unknown store": Mistake(spec={"store": "lwas"}, says="lwas"),
+        "unknown account": InvalidEdit(spec={"accountRef": {"name": "nobody"}}, says="accountRef"),
+        "unknown store": InvalidEdit(spec={"store": "lwas"}, says="lwas"),
     },
     by_hand={
-        "removed": ByHand(
-            do=f"{ADMIN} user rm --uid=alice --purge-data", says="user alice", loses_data=True
+        "removed": ManualChange(
+            do=f"{RADOSGW_ADMIN} user rm --uid=alice --purge-data",
+            says="user alice",
+            loses_data=True,
         ),
-        "Secret deleted": deleted(f"secret/{ALICE.secret}"),
-        "made read-only": ByHand(
-            do=f"{ADMIN} user modify --uid=alice --op-mask=read", says="opMask", thorough=True
+        "Secret deleted": delete_objects(f"secret/{ALICE.secret}"),
+        "made read-only": ManualChange(
+            do=f"{RADOSGW_ADMIN} user modify --uid=alice --op-mask=read",
+            says="opMask",
+            thorough=True,
         ),
-        "key revoked": ByHand(do=lambda client: revoke_key(client, "alice"), says="no key left"),
+        "key revoked": ManualChange(
+            do=lambda client: revoke_key(client, "alice"), says="no key left"
+        ),
     },
 )
 
-SALES = Application("of-sales", "CephObjectStoreAccount/sales", "rook-ceph-object-root-user-sales")
+SALES = BucketClient("of-sales", "CephObjectStoreAccount/sales", "rook-ceph-object-root-user-sales")
 OF_SALES = f"--account-id={ACCOUNT_ID}"
 
 
 def root_user(client: Client) -> str:
     """Return the id of the root user of the account `sales`."""
-    names = admin(client, f"user list {OF_SALES}")
+    names = radosgw_admin(client, f"user list {OF_SALES}")
     assert names, "the account has no user"
     return str(names[0])
 
 
 def remove_root_user(client: Client) -> None:
-    client.sh(f"{ADMIN} user rm --uid={root_user(client)}")
+    client.sh(f"{RADOSGW_ADMIN} user rm --uid={root_user(client)}")
 
 
 def remove_account(client: Client) -> None:
-    user = f"{ADMIN} user rm --uid={root_user(client)}"
-    client.sh(f"{SALES.purge}; {user}; {ADMIN} account rm {OF_SALES}")
+    user = f"{RADOSGW_ADMIN} user rm --uid={root_user(client)}"
+    client.sh(f"{SALES.purge}; {user}; {RADOSGW_ADMIN} account rm {OF_SALES}")
 
 
-ACCOUNTS = Row(
-    manifest=document("CephObjectStoreAccount", "sales", store="laws", accountID=ACCOUNT_ID),
-    needs=[STORE, document("CephObjectStoreAccount", "rivals", store="laws")],
+ACCOUNTS = KindCases(
+    manifest=make_manifest("CephObjectStoreAccount", "sales", store="laws", accountID=ACCOUNT_ID),
+    needs=[STORE, make_manifest("CephObjectStoreAccount", "rivals", store="laws")],
     fill=SALES.does(FILL),
     empty=SALES.purge,
     use=SALES.does(USE),
     sees=SERVED,
     shape=lambda client: [
-        admin(client, f"account get {OF_SALES}"),
+        radosgw_admin(client, f"account get {OF_SALES}"),
         user_shape(client, root_user(client)),
     ],
     daemons=["rgw"],
     edits={"names": Edit(spec={"name": "trade", "rootUser": {"displayName": "boss"}})},
     mistakes={
-        "name of another": Mistake(
+        "name of another": InvalidEdit(
             spec={"name": "rivals", "rootUser": {"skipCreate": True}}, says="account sales"
         ),
     },
     by_hand={
-        "removed": ByHand(do=remove_account, says="account sales", loses_data=True),
-        "Secret deleted": deleted(f"secret/{SALES.secret}"),
-        "root user removed": ByHand(do=remove_root_user, says="its root user is gone"),
-        "renamed": ByHand(
-            do=f"{ADMIN} account modify {OF_SALES} --account-name=x", says="differs in name"
+        "removed": ManualChange(do=remove_account, says="account sales", loses_data=True),
+        "Secret deleted": delete_objects(f"secret/{SALES.secret}"),
+        "root user removed": ManualChange(do=remove_root_user, says="its root user is gone"),
+        "renamed": ManualChange(
+            do=f"{RADOSGW_ADMIN} account modify {OF_SALES} --account-name=x", says="differs in name"
         ),
     },
 )
@@ -286,7 +296,7 @@ CLASS = {
     "reclaimPolicy": "Delete",
     "parameters": {"objectStoreName": "laws", "objectStoreNamespace": "rook-ceph"},
 }
-CLAIMED = Application("claimed", "ObjectBucketClaim/claimed", "claimed")
+CLAIMED = BucketClient("claimed", "ObjectBucketClaim/claimed", "claimed")
 CONFIG = {
     "bucketMaxSize": "1G",
     "bucketPolicy": denying("locked"),
@@ -296,7 +306,7 @@ CONFIG = {
 
 def claimed(client: Client) -> Any:
     """Return the stats of the bucket `claimed`."""
-    return admin(client, "bucket stats --bucket=claimed")
+    return radosgw_admin(client, "bucket stats --bucket=claimed")
 
 
 def claim_shape(client: Client) -> list[Any]:
@@ -316,15 +326,17 @@ def change_bucket(client: Client) -> None:
 s3.put_bucket_policy(Bucket=bucket, Policy={denying("large")!r})
 s3.put_bucket_lifecycle_configuration(Bucket=bucket, LifecycleConfiguration={expiring(1)})
 """)(client)
-    client.sh(f"{ADMIN} quota set --bucket=claimed --quota-scope=bucket --max-size=1024")
+    client.sh(f"{RADOSGW_ADMIN} quota set --bucket=claimed --quota-scope=bucket --max-size=1024")
 
 
 def remove_claims_user(client: Client) -> None:
-    client.sh(f"{ADMIN} user rm --uid={claimed(client)['owner']} --purge-data")
+    client.sh(f"{RADOSGW_ADMIN} user rm --uid={claimed(client)['owner']} --purge-data")
 
 
-CLAIMS = Row(
-    manifest=claim("claimed", "laws", "rook-ceph", bucketName="claimed", additionalConfig=CONFIG),
+CLAIMS = KindCases(
+    manifest=claim_manifest(
+        "claimed", "laws", "rook-ceph", bucketName="claimed", additionalConfig=CONFIG
+    ),
     needs=[STORE, CLASS],
     fill=CLAIMED.does(KEEP),
     use=CLAIMED.does(USE),
@@ -339,11 +351,11 @@ CLAIMS = Row(
         ),
     },
     mistakes={
-        "misspelt action": Mistake(
+        "misspelt action": InvalidEdit(
             spec={"additionalConfig": {"maxSize": "1k", "bucketPolicy": denying("x", "s3:Putt")}},
             says="bucket claim rook-ceph/claimed",
         ),
-        "no days": Mistake(
+        "no days": InvalidEdit(
             spec={
                 "additionalConfig": {
                     "bucketPolicy": denying("large"),
@@ -354,10 +366,14 @@ CLAIMS = Row(
         ),
     },
     by_hand={
-        "bucket and user removed": ByHand(do=remove_claims_user, says="is gone", loses_data=True),
-        "Secret deleted": deleted("secret/claimed", "configmap/claimed"),
-        "settings": ByHand(do=change_bucket, says="bucketMaxSize, bucketPolicy, bucketLifecycle"),
-        "key revoked": ByHand(
+        "bucket and user removed": ManualChange(
+            do=remove_claims_user, says="is gone", loses_data=True
+        ),
+        "Secret deleted": delete_objects("secret/claimed", "configmap/claimed"),
+        "settings": ManualChange(
+            do=change_bucket, says="bucketMaxSize, bucketPolicy, bucketLifecycle"
+        ),
+        "key revoked": ManualChange(
             do=lambda client: revoke_key(client, claimed(client)["owner"]), says="differs in keys"
         ),
     },
@@ -366,10 +382,10 @@ CLAIMS = Row(
 CLAIMS_OF_TENANTS = replace(
     CLAIMS,
     only="kubernetes",
-    manifest=claim("claimed", "laws", "rook-ceph", bucketName="claimed"),
+    manifest=claim_manifest("claimed", "laws", "rook-ceph", bucketName="claimed"),
     shape=lambda client: user_shape(client, claimed(client)["owner"])[1:],
     edits={"quota": CLAIMS.edits["quota"]},
-    mistakes={"other bucket": Mistake(spec={"bucketName": "other"}, says="cannot change")},
+    mistakes={"other bucket": InvalidEdit(spec={"bucketName": "other"}, says="cannot change")},
     by_hand={name: case for name, case in CLAIMS.by_hand.items() if name != "settings"},
 )
 
@@ -379,7 +395,7 @@ def topic(name: str) -> dict[str, Any]:
 
     The gateway sends to itself and refuses the events, so they stay in the topic's queue.
     """
-    return document(
+    return make_manifest(
         "CephBucketTopic",
         name,
         objectStoreName="laws",
@@ -394,7 +410,7 @@ def events(client: Client, *topics: str) -> list[str]:
     """Store an object, and return the opaque data of each event about it."""
     key = f"{uuid.uuid4()}.jpg"
     WATCHED.does(f"assert put(bucket, {key!r}, b'x') == 'stored'")(client)
-    queues = (admin(client, f"topic dump --topic={name}") for name in topics)
+    queues = (radosgw_admin(client, f"topic dump --topic={name}") for name in topics)
     queued = (entry["entry"]["event"] for queue in queues for entry in queue)
     return [event["opaqueData"] for event in queued if event["s3"]["object"]["key"] == key]
 
@@ -406,44 +422,48 @@ def subscription(name: str, event: str) -> Callable[[Client], str]:
     Bucket=bucket, NotificationConfiguration={{"TopicConfigurations": [{own}]}})""")
 
 
-WATCHED = Application("watched", "ObjectBucketClaim/watched", "watched")
-WATCHED_CLAIM = patched(
-    claim("watched", "laws", "rook-ceph", bucketName="watched"),
+WATCHED = BucketClient("watched", "ObjectBucketClaim/watched", "watched")
+WATCHED_CLAIM = merge_patched(
+    claim_manifest("watched", "laws", "rook-ceph", bucketName="watched"),
     {"metadata": {"labels": {"bucket-notification-uploads": "uploads"}}},
 )
-UNSUBSCRIBE = f"{ADMIN} notification rm --bucket=watched"
-TOPICS = Row(
+UNSUBSCRIBE = f"{RADOSGW_ADMIN} notification rm --bucket=watched"
+TOPICS = KindCases(
     manifest=topic("first"),
     needs=[STORE, CLASS, WATCHED_CLAIM],
     fill=subscription("own", "s3:ObjectCreated:*"),
     empty=UNSUBSCRIBE,
     use=lambda client: events(client, "first"),
     sees=["first"],
-    shape=lambda client: fields(admin(client, "topic get --topic=first"), "dest", "opaqueData"),
+    shape=lambda client: fields(
+        radosgw_admin(client, "topic get --topic=first"), "dest", "opaqueData"
+    ),
     daemons=["rgw"],
     edits={"opaque data": Edit(spec={"opaqueData": "a&b=%41 +"}, sees=["a&b=%41 +"])},
     mistakes={
-        "password without TLS": Mistake(
+        "password without TLS": InvalidEdit(
             spec={"endpoint": {"http": {"uri": f"http://me:word@127.0.0.1:{PORT}/no-bucket"}}},
             says="only over HTTPS",
         ),
     },
     by_hand={
-        "removed": ByHand(do=f"{ADMIN} topic rm --topic=first", says="is gone", loses_data=True),
-        "changed": ByHand(
-            do=Application(user="rgw-admin-ops-user").does("""sns.set_topic_attributes(
+        "removed": ManualChange(
+            do=f"{RADOSGW_ADMIN} topic rm --topic=first", says="is gone", loses_data=True
+        ),
+        "changed": ManualChange(
+            do=BucketClient(user="rgw-admin-ops-user").does("""sns.set_topic_attributes(
     TopicArn="arn:aws:sns:laws::first", AttributeName="OpaqueData", AttributeValue="other")"""),
             says="opaqueData",
         ),
     },
 )
 
-NOTIFICATIONS = Row(
-    manifest=document("CephBucketNotification", "uploads", topic="first"),
+NOTIFICATIONS = KindCases(
+    manifest=make_manifest("CephBucketNotification", "uploads", topic="first"),
     needs=[STORE, CLASS, WATCHED_CLAIM, topic("first"), topic("second")],
     use=lambda client: events(client, "first", "second"),
     sees=["first"],
-    shape=f"{ADMIN} notification list --bucket=watched",
+    shape=f"{RADOSGW_ADMIN} notification list --bucket=watched",
     daemons=["rgw"],
     edits={
         "topic": Edit(spec={"topic": "second"}, sees=["second"]),
@@ -452,15 +472,15 @@ NOTIFICATIONS = Row(
         ),
     },
     mistakes={
-        "unknown topic": Mistake(spec={"topic": "third"}, says="third"),
-        "event of a later Ceph": Mistake(
+        "unknown topic": InvalidEdit(spec={"topic": "third"}, says="third"),
+        "event of a later Ceph": InvalidEdit(
             spec={"topic": "second", "events": ["s3:ObjectRestore:*"]},
             says="notification rook-ceph/uploads",
         ),
     },
     by_hand={
-        "removed": ByHand(do=UNSUBSCRIBE, says="is gone"),
-        "changed": ByHand(
+        "removed": ManualChange(do=UNSUBSCRIBE, says="is gone"),
+        "changed": ManualChange(
             do=subscription("uploads", "s3:ObjectRemoved:*"), says="differs in events"
         ),
     },

@@ -1,18 +1,18 @@
 """Pools, their namespaces and their users, each with a client that writes and reads an image.
 
-tests/laws/cases.py explains the fields of a `Row` and its cases. In short, `fill` stores data,
-`use` must then return `sees`, and `says` is expected in the plan or the refusal.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases. In short, `fill` stores
+data, `use` must then return `sees`, and `says` is expected in the plan or the refusal.
 """
 
-from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
+from tests.laws.cases import Client, Edit, InvalidEdit, KindCases, ManualChange, make_manifest
 
-SHARED = document("CephBlockPool", "law-shared", replicated={"size": 1})
+SHARED_POOL = make_manifest("CephBlockPool", "law-shared", replicated={"size": 1})
 SURE = "--yes-i-really-really-mean-it"
 CAPS = {"mon": "profile rbd", "osd": "profile rbd pool=law-shared"}
 
 
 def with_image(place: str) -> dict[str, str]:
-    """Return the fields of a `Row` whose client uses an RBD image in this pool or namespace."""
+    """Return fields of `KindCases` whose client uses an RBD image in this pool or namespace."""
     return {
         "fill": f"echo kept | rbd import --no-progress - {place}/kept",
         "empty": f"rbd rm --no-progress {place}/kept",
@@ -37,8 +37,8 @@ def read_and_write(client: Client) -> str:
 
 
 ROWS = [
-    Row(
-        manifest=document(
+    KindCases(
+        manifest=make_manifest(
             "CephBlockPool",
             "law-images",
             replicated={"size": 1},
@@ -67,42 +67,44 @@ ROWS = [
             "fewer fields": Edit(spec={"parameters": None}),
         },
         mistakes={
-            "good and bad parameter": Mistake(
+            "good and bad parameter": InvalidEdit(
                 spec={"parameters": {"compression_algorithm": "zstd", "csum_type": "crc33"}},
                 says="crc33",
             ),
-            "class without disks": Mistake(
+            "class without disks": InvalidEdit(
                 spec={"deviceClass": "tape", "enableCrushUpdates": True}, says="tape"
             ),
         },
         by_hand={
-            "parameter": ByHand(
+            "parameter": ManualChange(
                 do="ceph osd pool set law-images compression_mode force",
                 says="passive instead of force",
             ),
-            "removed": ByHand(
+            "removed": ManualChange(
                 do=f"ceph osd pool rm law-images law-images {SURE}",
                 says="pool law-images",
                 loses_data=True,
             ),
         },
     ),
-    Row(
-        manifest=document("CephBlockPoolRadosNamespace", "law-team", blockPoolName="law-shared"),
-        needs=[SHARED],
+    KindCases(
+        manifest=make_manifest(
+            "CephBlockPoolRadosNamespace", "law-team", blockPoolName="law-shared"
+        ),
+        needs=[SHARED_POOL],
         **with_image("law-shared/law-team"),
         shape="rbd namespace ls law-shared",
         daemons=["osd"],
         mistakes={
-            "unknown pool": Mistake(spec={"blockPoolName": "law-typo"}, says="blockPoolName")
+            "unknown pool": InvalidEdit(spec={"blockPoolName": "law-typo"}, says="blockPoolName")
         },
         by_hand={
-            "removed": ByHand(
+            "removed": ManualChange(
                 do="rbd rm law-shared/law-team/kept; rbd namespace remove law-shared/law-team",
                 says="namespace law-team",
                 loses_data=True,
             ),
-            "pool removed": ByHand(
+            "pool removed": ManualChange(
                 do=f"ceph osd pool rm law-shared law-shared {SURE}",
                 says="pool law-shared, namespace law-team of pool law-shared are gone",
                 loses_data=True,
@@ -110,9 +112,9 @@ ROWS = [
         },
         lacks={"edits": "only its mirroring can change, and that needs a second cluster"},
     ),
-    Row(
-        manifest=document("CephClient", "law-app", caps=CAPS),
-        needs=[SHARED],
+    KindCases(
+        manifest=make_manifest("CephClient", "law-app", caps=CAPS),
+        needs=[SHARED_POOL],
         fill="printf reads | rados --pool law-shared put note -",
         empty="rm -f /tmp/law-app.keyring; rados --pool law-shared rm note",
         use=read_and_write,
@@ -125,16 +127,20 @@ ROWS = [
             )
         },
         mistakes={
-            "misspelt cap": Mistake(spec={"caps": {"osd": "allow rw pol=law-shared"}}, says="pol="),
-            "other Secret": Mistake(
+            "misspelt cap": InvalidEdit(
+                spec={"caps": {"osd": "allow rw pol=law-shared"}}, says="pol="
+            ),
+            "other Secret": InvalidEdit(
                 spec={"secretName": "rook-csi-rbd-node"},
                 says="is immutable",
                 only="kubernetes",
             ),
         },
         by_hand={
-            "caps": ByHand(do="ceph auth caps client.law-app mon 'allow r'", says="caps of user"),
-            "removed": ByHand(
+            "caps": ManualChange(
+                do="ceph auth caps client.law-app mon 'allow r'", says="caps of user"
+            ),
+            "removed": ManualChange(
                 do="ceph auth rm client.law-app", says="old key no longer works", loses_data=True
             ),
         },

@@ -1,20 +1,20 @@
 """Realms, zone groups and zones in one cluster. tests/e2e/small/test_sites.py has two clusters.
 
-tests/laws/cases.py explains the fields of a `Row` and its cases. All three rows are variants of
-`SITE`, whose client reads one S3 object through the zone's gateway.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases. All three rows are variants
+of `SITE`, whose client reads one S3 object through the zone's gateway.
 """
 
 import json
 from dataclasses import replace
 from typing import Any
 
-from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
+from tests.laws.cases import Client, Edit, InvalidEdit, KindCases, ManualChange, make_manifest
 
 PORT = 8020
 POOL = {"replicated": {"size": 3}}
-REALM = document("CephObjectRealm", "earth")
-GROUP = document("CephObjectZoneGroup", "africa", realm="earth")
-ZONE = document(
+REALM = make_manifest("CephObjectRealm", "earth")
+GROUP = make_manifest("CephObjectZoneGroup", "africa", realm="earth")
+ZONE = make_manifest(
     "CephObjectZone",
     "cairo",
     zoneGroup="africa",
@@ -22,7 +22,7 @@ ZONE = document(
     dataPool=POOL,
     preservePoolsOnDelete=False,
 )
-STORE = document("CephObjectStore", "cairo-s3", zone={"name": "cairo"}, gateway={"port": PORT})
+STORE = make_manifest("CephObjectStore", "cairo-s3", zone={"name": "cairo"}, gateway={"port": PORT})
 ADMIN = "radosgw-admin --rgw-realm=earth --rgw-zonegroup=africa --rgw-zone=cairo"
 # An endpoint at which no gateway listens.
 NOBODY = "http://127.0.0.1:8021"
@@ -68,7 +68,7 @@ def shape(client: Client) -> Any:
     }
 
 
-SITE = Row(
+SITE = KindCases(
     manifest=ZONE,
     fill=fill,
     empty=f"{ADMIN} user rm --uid=amira --purge-data",
@@ -83,16 +83,16 @@ ROWS = [
         manifest=REALM,
         served_by=(GROUP, ZONE, STORE),
         edits={"default": Edit(spec={"defaultRealm": True})},
-        mistakes={"no scheme": Mistake(spec={"pull": {"endpoint": "cairo:80"}}, says="URL")},
-        by_hand={"removed": ByHand(do=f"{ADMIN} realm rm", says="realm earth")},
+        mistakes={"no scheme": InvalidEdit(spec={"pull": {"endpoint": "cairo:80"}}, says="URL")},
+        by_hand={"removed": ManualChange(do=f"{ADMIN} realm rm", says="realm earth")},
     ),
     replace(
         SITE,
         manifest=GROUP,
         needs=(REALM,),
         served_by=(ZONE, STORE),
-        mistakes={"other realm": Mistake(spec={"realm": "mars"}, says="mars")},
-        by_hand={"removed": ByHand(do=f"{ADMIN} zonegroup delete", says="zone group africa")},
+        mistakes={"other realm": InvalidEdit(spec={"realm": "mars"}, says="mars")},
+        by_hand={"removed": ManualChange(do=f"{ADMIN} zonegroup delete", says="zone group africa")},
         lacks={"edits": "its only field cannot change"},
     ),
     replace(
@@ -101,7 +101,7 @@ ROWS = [
         served_by=(STORE,),
         edits={"endpoints": Edit(spec={"customEndpoints": [f"http://127.0.0.1:{PORT}"]})},
         mistakes={
-            "other pools": Mistake(
+            "other pools": InvalidEdit(
                 spec={
                     "sharedPools": {
                         "metadataPoolName": "cairo.rgw.meta",
@@ -112,12 +112,12 @@ ROWS = [
             )
         },
         by_hand={
-            "removed": ByHand(do=f"{ADMIN} zone delete", says="zone cairo"),
-            "endpoints": ByHand(
+            "removed": ManualChange(do=f"{ADMIN} zone delete", says="zone cairo"),
+            "endpoints": ManualChange(
                 do=f"{ADMIN} zone modify --endpoints={NOBODY}; {ADMIN} period update --commit",
                 says=f"its endpoints were changed to {NOBODY}",
             ),
-            "system user": ByHand(
+            "system user": ManualChange(
                 do=f"{ADMIN} user rm --uid=earth-system-user", says="no user has the keys"
             ),
         },

@@ -29,14 +29,16 @@ from orchestrator.reconcile import planner
 from tests.fakes import facts
 from tests.fakes.stores import NOW
 from tests.properties.foreign_text import roles, scenes, targets
-from tests.properties.foreign_text.scenes import CLUSTER, SOUND
-from tests.properties.foreign_text.values import HEAD, shown
+from tests.properties.foreign_text.scenes import CLUSTER, VALID_NAME
+from tests.properties.foreign_text.values import START_MARK, short_repr
 
-CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")  # a tab steers nothing
+CONTROL_CHARACTERS = re.compile(
+    "[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]"
+)  # a tab steers nothing
 
 
 @dataclass
-class Journey:
+class Trace:
     """All that came of some manifests.
 
     `errors`, `warnings` and the `refused` resources come from parsing. `sent` is what the modules
@@ -53,61 +55,61 @@ class Journey:
     def work_for_sound(self) -> set[str]:
         """The planned changes of the sound object, each as its action and subject."""
         changes = (change for plan in self.plans for change in plan.changes)
-        return {f"{c.action} {c.subject}" for c in changes if SOUND in str(c.subject)}
+        return {f"{c.action} {c.subject}" for c in changes if VALID_NAME in str(c.subject)}
 
 
-def travel(odd: dict, kind: str, platform: Platform, *, mark: str = HEAD) -> Journey:
+def trace_object(odd: dict, kind: str, platform: Platform, *, mark: str = START_MARK) -> Trace:
     """Parse and plan an object with its neighbours. Follow each step that has the mark."""
-    journey, others = Journey(), _neighbours(kind)
+    journey, others = Trace(), _neighbours(kind)
     cluster, resources = (odd, others) if kind == CLUSTER else (usual_cluster(), [odd, *others])
     parse = _parse_objects if platform is Platform.KUBERNETES else _parse_files
     try:
         objects = parse(cluster, resources, journey)
     except SpecError as error:  # files are taken as a whole, and nothing is without its cluster
-        return Journey(errors=list(error.problems))
+        return Trace(errors=list(error.problems))
     if journey.errors:
         _remove_refused(journey)
         assert objects == _left(kind)[0], "another object is refused or changed with it"
-        return Journey(errors=journey.errors, plans=[_left(kind)[1]])
-    if platform is Platform.KUBERNETES and (profile := scenes.BY_NAME[kind].profile):
+        return Trace(errors=journey.errors, plans=[_left(kind)[1]])
+    if platform is Platform.KUBERNETES and (profile := scenes.KINDS_BY_NAME[kind].profile):
         journey.sent.objects.append(asdict(profile(objects.children[0])))
     for scene_facts, mode in _scenes(kind, platform):
         plan = planner.plan(objects, scene_facts, planner.Memory(mode=mode))
         journey.plans.append(plan)
         check_output(objects, scene_facts, plan)
         for step in plan.steps:
-            follow(step, scene_facts, cluster, mark, journey)
+            trace_step(step, scene_facts, cluster, mark, journey)
     return journey
 
 
-def _remove_refused(journey: Journey) -> None:
+def _remove_refused(journey: Trace) -> None:
     """The operator also plans the removal of an invalid object, when somebody deletes it."""
     for child in journey.refused:
-        kind = scenes.BY_NAME[child.key.kind]
+        kind = scenes.KINDS_BY_NAME[child.key.kind]
         states.deleting_state(kind, child)
         if kind.remove:
-            kind.remove(child, running(Platform.KUBERNETES))
+            kind.remove(child, facts_with_topic(Platform.KUBERNETES))
 
 
 @cache
 def _left(kind: str) -> tuple[Objects, Plan]:
     """Return the objects that stay when the odd one is refused, and their plan."""
     objects, scene_facts = (
-        parsed(_neighbours(kind), Platform.KUBERNETES),
-        running(Platform.KUBERNETES),
+        parse_resources(_neighbours(kind), Platform.KUBERNETES),
+        facts_with_topic(Platform.KUBERNETES),
     )
     return objects, planner.plan(objects, scene_facts, planner.Memory(mode=planner.Resources()))
 
 
-def parsed(resources: list[dict], platform: Platform) -> Objects:
+def parse_resources(resources: list[dict], platform: Platform) -> Objects:
     """Parse the resources with the usual cluster, as this platform does."""
     parse = _parse_objects if platform is Platform.KUBERNETES else _parse_files
-    return parse(usual_cluster(), [without_word(raw) for raw in resources], Journey())
+    return parse(usual_cluster(), [with_harmless_word(raw) for raw in resources], Trace())
 
 
-def errors_of(odd: dict, kind: str) -> list[Problem]:
+def parse_errors(odd: dict, kind: str) -> list[Problem]:
     """Only parse an object, as the operator does."""
-    journey = Journey()
+    journey = Trace()
     try:
         _parse_objects(*((odd, []) if kind == CLUSTER else (usual_cluster(), [odd])), journey)
     except SpecError as error:
@@ -118,34 +120,36 @@ def errors_of(odd: dict, kind: str) -> list[Problem]:
 def _scenes(kind: str, platform: Platform) -> Iterator[tuple[Facts, Any]]:
     """Yield the facts and the planner's mode for each plan that this kind gets."""
     if kind == CLUSTER:
-        yield scenes.new_hosts(platform), None
+        yield scenes.empty_host_facts(platform), None
     plans_only_resources = platform is Platform.KUBERNETES and kind != CLUSTER
-    yield running(platform), planner.Resources() if plans_only_resources else None
+    yield facts_with_topic(platform), planner.Resources() if plans_only_resources else None
 
 
 @cache
-def running(platform: Platform) -> Facts:
+def facts_with_topic(platform: Platform) -> Facts:
     """Return the healthy cluster, in which the topic of the notifications is as its object says."""
-    objects = parsed(_neighbours("CephBucketNotification"), Platform.KUBERNETES)
-    planned = scenes.BY_NAME["CephBucketTopic"].plan(objects, scenes.running(platform))
+    objects = parse_resources(_neighbours("CephBucketNotification"), Platform.KUBERNETES)
+    planned = scenes.KINDS_BY_NAME["CephBucketTopic"].plan(
+        objects, scenes.running_cluster_facts(platform)
+    )
     (topic,) = planned.roles["notifications"]["notifications_topics"]
-    return scenes.running(platform, topic["record"])
+    return scenes.running_cluster_facts(platform, topic["record"])
 
 
-def without_word(document: dict) -> dict:
-    """Return a copy in which a harmless word replaces the placeholder `scenes.TEXT`."""
-    return json.loads(json.dumps(document).replace(scenes.TEXT, "some"))
+def with_harmless_word(document: dict) -> dict:
+    """Return a copy in which a harmless word replaces the placeholder `scenes.PLACEHOLDER`."""
+    return json.loads(json.dumps(document).replace(scenes.PLACEHOLDER, "some"))
 
 
 @cache
 def _neighbours(kind: str) -> list[dict]:
-    return [without_word(document) for document in scenes.neighbours(kind)]
+    return [with_harmless_word(document) for document in scenes.supporting_manifests(kind)]
 
 
 @cache
 def usual_cluster() -> dict:
     """Return the CephCluster without any awkward value."""
-    return without_word(scenes.document(CLUSTER, "c"))
+    return with_harmless_word(scenes.valid_manifest(CLUSTER, "c"))
 
 
 @cache
@@ -153,7 +157,7 @@ def _usual_manifest() -> Manifest:
     return parse_object(usual_cluster(), source="c")
 
 
-def _parse_files(cluster: dict, resources: list[dict], journey: Journey) -> Objects:
+def _parse_files(cluster: dict, resources: list[dict], journey: Trace) -> Objects:
     """Read as the command line does: one invalid document raises SpecError for all."""
     listed = (cluster, scenes.STORAGE_CLASS, *resources)
     files = {f"{number}.json": json.dumps(document) for number, document in enumerate(listed)}
@@ -162,7 +166,7 @@ def _parse_files(cluster: dict, resources: list[dict], journey: Journey) -> Obje
     return Objects(cluster=manifest.cluster, children=manifest.children)
 
 
-def _parse_objects(cluster: dict, resources: list[dict], journey: Journey) -> Objects:
+def _parse_objects(cluster: dict, resources: list[dict], journey: Trace) -> Objects:
     """Read as the operator does: an invalid resource is left out, and the others go on."""
     manifest = (
         _usual_manifest() if cluster is usual_cluster() else parse_object(cluster, source="c")
@@ -180,7 +184,7 @@ def _parse_objects(cluster: dict, resources: list[dict], journey: Journey) -> Ob
         settings=OperatorSettings(claim_config=None),
     )
     for raw in resources:
-        prepared = children.from_api_object(raw, scenes.BY_NAME[raw["kind"]], surroundings)
+        prepared = children.from_api_object(raw, scenes.KINDS_BY_NAME[raw["kind"]], surroundings)
         child, errors, warnings = children.parse_one(prepared, manifest.cluster)
         journey.errors += errors
         journey.warnings += warnings
@@ -191,20 +195,22 @@ def _parse_objects(cluster: dict, resources: list[dict], journey: Journey) -> Ob
 def check_output(objects: Objects, seen: Facts, plan: Plan) -> None:
     """Print the plan and make every status. No control character may reach a terminal."""
     text = escaping.paragraph(plans.plan_text(objects.cluster.key, plan))
-    assert "the orchestrator has failed on it" not in text, shown(text.partition("failed on it")[2])
+    assert "the orchestrator has failed on it" not in text, short_repr(
+        text.partition("failed on it")[2]
+    )
     assert "\n[global]" not in text, "a value has its own line in the plan"
-    assert not CONTROL.search(text), (
-        f"the plan prints {shown(text[CONTROL.search(text).start() - 60 :])}"
+    assert not CONTROL_CHARACTERS.search(text), (
+        f"the plan prints {short_repr(text[CONTROL_CHARACTERS.search(text).start() - 60 :])}"
     )
     for child in (child for child in objects.children if child.key in plan.resources):
-        kind = scenes.BY_NAME[child.key.kind]
+        kind = scenes.KINDS_BY_NAME[child.key.kind]
         state = states.compute_after_run(kind, child, plan.resources[child.key], seen, ())
         json.dumps(states.build_status(state, {}, 1, NOW))
 
 
-def follow(step: Step, seen: Facts, cluster: dict, mark: str, journey: Journey) -> None:
+def trace_step(step: Step, seen: Facts, cluster: dict, mark: str, journey: Trace) -> None:
     """Make a step's variables, and give them to the roles on the first host that gets the mark."""
-    run = variables.for_step(step, seen, facts.OURS)
+    run = variables.for_step(step, seen, facts.OUR_FSID)
     common, extra = {}, run.extra
     if seen.platform is Platform.KUBERNETES:
         common = inventory.step_inventory(run, cluster, {})["all"]["vars"]
@@ -215,6 +221,6 @@ def follow(step: Step, seen: Facts, cluster: dict, mark: str, journey: Journey) 
     # Each daemon of a new cluster gets the CephCluster, so the later steps need not show that.
     if mark not in str({**given, "daemon_cluster": ""} if seen.cluster else given):
         return
-    for name, arguments in roles.calls(run.playbook, host, unsafe.mark_strings(given)):
+    for name, arguments in roles.module_calls(run.playbook, host, unsafe.mark_strings(given)):
         if mark in str(arguments):
             targets.deliver(name, arguments, journey.sent)

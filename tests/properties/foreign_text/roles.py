@@ -26,14 +26,14 @@ Call = tuple[str, dict[str, Any]]
 _OURS, _BUILTIN = "ceph_orchestrator.ceph.", "ansible.builtin."
 _OMIT = "omit this argument"
 _EXPRESSION = re.compile(r"\{\{((?:(?!\{\{).)*)\}\}\s*", re.DOTALL)
-_OSD = {"id": 0, "uuid": facts.uuid(0), "path": "/dev/sdb", "mode": "raw", "encrypted": False}
+_OSD = {"id": 0, "uuid": facts.osd_uuid(0), "path": "/dev/sdb", "mode": "raw", "encrypted": False}
 _OSD |= {"new": True, "running": False, "device_class": "hdd", "device_type": "hdd"}
 _OSD |= dict.fromkeys(("metadata_device", "wal_device", "initial_weight", "primary_affinity"), "")
 _SECRETS = {"some": dict.fromkeys(("some", "token", "cert", "key", "tls.crt", "tls.key"), "secret")}
 # Variables that Ansible or an earlier task would have set.
 _RESULTS = {
     "ceph_secrets": _SECRETS,
-    "_mon_identity": {"fsid": facts.OURS, "new": True, "mon_key": "k", "admin_key": "k"},
+    "_mon_identity": {"fsid": facts.OUR_FSID, "new": True, "mon_key": "k", "admin_key": "k"},
     "_osd_result": {"osds": [_OSD], "refused": []},
     "ansible_check_mode": False,
     "omit": _OMIT,
@@ -127,7 +127,7 @@ class _Scope:
         return {name: self._rendered[name] for name in names}
 
 
-def calls(playbook: str, host: str, variables: Mapping[str, Any]) -> Iterator[Call]:
+def module_calls(playbook: str, host: str, variables: Mapping[str, Any]) -> Iterator[Call]:
     """Yield the calls of our modules on one host. `variables` are as Ansible gets them."""
     names = {"inventory_hostname": host, "inventory_hostname_short": host, "groups": {}}
     names |= {"ansible_play_hosts": [host], "hostvars": {host: {}}}
@@ -135,7 +135,7 @@ def calls(playbook: str, host: str, variables: Mapping[str, Any]) -> Iterator[Ca
     scope = _Scope(templates, _RESULTS | names)
     for play in _read(f"playbooks/{playbook}"):
         if play.get(f"{_BUILTIN}import_playbook") == "services.yml":
-            yield from calls("services.yml", host, variables)
+            yield from module_calls("services.yml", host, variables)
         for role in play.get("roles", ()):
             yield from _role({"name": role["role"]}, scope)
         yield from _tasks(play.get("tasks", ()), "playbooks", scope)

@@ -1,7 +1,7 @@
 """Sound objects of every kind, and facts in which each of them has work to do.
 
-The object `odd` gets the awkward value, and `sound` stands beside it. Where a sound value has the
-word TEXT, the awkward value replaces only that word.
+The object `manifest_for_field` gets the awkward value, and `sound` stands beside it. Where a sound
+value has the word TEXT, the awkward value replaces only that word.
 
 *Sound* means valid and harmless. `SPECS` has a minimal spec of each kind, and `_NEEDS` the kind and
 name of the objects that it depends on. `facts` builds made-up facts.
@@ -21,9 +21,9 @@ from tests.collection import ROOT
 from tests.fakes import facts
 from tests.properties.foreign_text.slots import Schema
 
-ODD, SOUND, NAMESPACE, TEXT = "odd", "sound", "rook-ceph", "TEXT"
+ODD_NAME, VALID_NAME, NAMESPACE, PLACEHOLDER = "odd", "sound", "rook-ceph", "TEXT"
 CLUSTER = "CephCluster"
-BY_NAME = {kind.name: kind for kind in KINDS}
+KINDS_BY_NAME = {kind.name: kind for kind in KINDS}
 _POOL = {"replicated": {"size": 3}}
 _IN_PAIRS = json.dumps({"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"})
 _POOLS = {"metadataPool": _POOL, "dataPool": _POOL}
@@ -222,15 +222,17 @@ _BESIDE = {
 """The annotations without which another has no effect."""
 
 
-def document(kind: str, name: str) -> dict:
-    """Return a valid manifest of this kind. It may still hold the placeholder `TEXT`."""
+def valid_manifest(kind: str, name: str) -> dict:
+    """Return a valid manifest of this kind. It may still hold the placeholder `PLACEHOLDER`."""
     metadata = {"name": name, "namespace": NAMESPACE, "uid": f"{name:0<8}".encode().hex()}
     spec = SPECS[kind]
     if (kind, name) == _CLAIM:
-        metadata["labels"] = {f"bucket-notification-{wanted}": wanted for wanted in (ODD, SOUND)}
-    elif name == SOUND:
+        metadata["labels"] = {
+            f"bucket-notification-{wanted}": wanted for wanted in (ODD_NAME, VALID_NAME)
+        }
+    elif name == VALID_NAME:
         spec = {**spec, **_APART.get(kind, {})}
-    head = {"apiVersion": BY_NAME[kind].api_version, "kind": kind}
+    head = {"apiVersion": KINDS_BY_NAME[kind].api_version, "kind": kind}
     return {**head, "metadata": metadata, "spec": spec}
 
 
@@ -238,9 +240,9 @@ _APART = {"CephObjectStore": {"gateway": {"port": 81}}}
 """What the sound object must not share with the odd one."""
 
 
-def odd(kind: str, field: str) -> dict:
+def manifest_for_field(kind: str, field: str) -> dict:
     """Return the object in which this field has an effect."""
-    whole = document(kind, ODD)
+    whole = valid_manifest(kind, ODD_NAME)
     whole["metadata"]["annotations"] = _BESIDE.get(field.rpartition(".")[2], {})
     for start, sections in _ONLY_WITH.get(kind, {}).items():
         whole["spec"] = whole["spec"] | (sections if field.startswith(f"spec.{start}") else {})
@@ -249,16 +251,16 @@ def odd(kind: str, field: str) -> dict:
     return whole
 
 
-def neighbours(kind: str) -> list[dict]:
+def supporting_manifests(kind: str) -> list[dict]:
     """Return what the odd object needs, and last the sound one."""
-    sound = document("CephClient" if kind in _SINGLE else kind, SOUND)
-    return [*(document(*needed) for needed in _NEEDS.get(kind, ())), sound]
+    sound = valid_manifest("CephClient" if kind in _SINGLE else kind, VALID_NAME)
+    return [*(valid_manifest(*needed) for needed in _NEEDS.get(kind, ())), sound]
 
 
 @cache
-def schema(kind: str) -> Schema:
+def schema_of_kind(kind: str) -> Schema:
     """Return the schema of a kind's metadata and spec, with its keys and samples."""
-    spec = BY_NAME[kind].spec.model_json_schema(by_alias=True)
+    spec = KINDS_BY_NAME[kind].spec.model_json_schema(by_alias=True)
     fields = Metadata.model_json_schema(by_alias=True)["properties"]
     written = {name: fields[name] for name in ("annotations", "labels", "name", "namespace")}
     parts = {"metadata": {"type": "object", "properties": written}, "spec": spec}
@@ -269,7 +271,7 @@ def schema(kind: str) -> Schema:
 
 
 _PROGRAMS = ("ceph-mds", "radosgw", "radosgw-admin", "ganesha.nfsd", "rbd-mirror", "cephfs-mirror")
-_PROGRAMS += (*facts.PROGRAMS, "ceph", "rbd", "ceph-crash", "ceph-exporter")
+_PROGRAMS += (*facts.CEPH_PROGRAMS, "ceph", "rbd", "ceph-crash", "ceph-exporter")
 _SECRET = dict.fromkeys(("some", "token", "cert", "key", "tls.crt", "tls.key"), "sha256:0")
 
 
@@ -279,18 +281,18 @@ def _with_hosts(seen: Facts, platform: Platform, **fields: object) -> Facts:
     is_node = platform is Platform.KUBERNETES
     fields |= {"claims": ()} if is_node else {}
     hosts = (replace(host, pods=is_node, **fields) for host in seen.hosts.values())
-    return facts.changed(seen, *hosts)
+    return facts.with_changes(seen, *hosts)
 
 
 @cache
-def new_hosts(platform: Platform) -> Facts:
+def empty_host_facts(platform: Platform) -> Facts:
     """Return the facts of three hosts that have an empty disk and no cluster."""
-    empty = facts.empty("store-a", "store-b", "store-c")
+    empty = facts.empty_hosts("store-a", "store-b", "store-c")
     return _with_hosts(empty, platform, devices=(facts.disk("sdb"),))
 
 
 @cache
-def running(platform: Platform, topic_record: str = "") -> Facts:
+def running_cluster_facts(platform: Platform, topic_record: str = "") -> Facts:
     """Return a healthy cluster that has what `_NEEDS` names."""
     owners = {
         "CephObjectStore=objects": (".rgw.root", *zone_pools.pool_names("objects")),
@@ -299,14 +301,16 @@ def running(platform: Platform, topic_record: str = "") -> Facts:
     }
     named = [(name, owner) for owner, names in owners.items() for name in names]
     pools = [Pool(id=1, name=name, rule=name, owner=owner) for name, owner in named]
-    healthy = facts.healthy()
+    healthy = facts.healthy_cluster()
     osds = [
-        Osd(id=number, uuid=facts.uuid(number), up=True, in_=True, host=host, device_class="hdd")
+        Osd(
+            id=number, uuid=facts.osd_uuid(number), up=True, in_=True, host=host, device_class="hdd"
+        )
         for number, host in enumerate(healthy.hosts)
     ]
     binding = {"store": "objects", "bucket": "b", "user": "u", "storage_class": "buckets"}
-    uid = document(*_CLAIM)["metadata"]["uid"]
-    view = facts.view(
+    uid = valid_manifest(*_CLAIM)["metadata"]["uid"]
+    view = facts.ceph_state(
         osds=tuple(osds),
         crush_hosts={host: {"root": "default"} for host in healthy.hosts},
         pools=tuple(pools),
@@ -325,5 +329,5 @@ def running(platform: Platform, topic_record: str = "") -> Facts:
         },
     )
     if platform is Platform.KUBERNETES:  # users, buckets and topics wait until the store answers
-        healthy = facts.with_daemons(healthy, facts.gateway_pods("objects"))
+        healthy = facts.with_extra_daemons(healthy, facts.gateway_pods("objects"))
     return _with_hosts(replace(healthy, cluster=view), platform)

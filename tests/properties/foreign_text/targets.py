@@ -27,7 +27,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 
 from tests.fakes import api_server
 from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS
-from tests.unit.plugins.modules.conftest import FakeCluster, ModuleExit, refusal
+from tests.unit.plugins.modules.conftest import FakeCluster, ModuleExit, ceph_error
 
 _MODULES = "ansible_collections.ceph_orchestrator.ceph.plugins.modules"
 RUN = frozenset(
@@ -86,7 +86,7 @@ def _ceph() -> FakeCluster:
         "status": {},
         "config dump": [],
         "config-key dump": {},
-        "auth get": refusal(errno.ENOENT, "no such user"),
+        "auth get": ceph_error(errno.ENOENT, "no such user"),
         "auth get-or-create": [{"key": "AQ=="}],
         "auth get-or-create-key": {"key": "AQ=="},
     }

@@ -3,8 +3,9 @@
 The texts come from the types of the facts, and from Ceph's raw answers where these have no type.
 
 A `part` is "host" or "cluster": the half of the facts that gets the text. A `Slot` is one place in
-it. `HEAD` and `TAIL` mark the ends of a text. `values.share(label, choices, count)` picks choices
-by the seed. `work_for_sound` is the planned work for a CephClient that the text must not hold up.
+it. `START_MARK` and `END_MARK` mark the ends of a text. `values.random_sample(label, choices,
+count)` picks choices by the seed. `work_for_sound` is the planned work for a CephClient that the
+text must not hold up.
 """
 
 import io
@@ -34,21 +35,21 @@ from tests.fakes import facts
 from tests.fakes.stores import NOW
 from tests.properties.foreign_text import journey, scenes, values
 from tests.properties.foreign_text.slots import Schema, Slot, schema_of
-from tests.properties.foreign_text.values import HEAD, TAIL
-from tests.properties.test_odd_answers import SEEN
+from tests.properties.foreign_text.values import END_MARK, START_MARK
+from tests.properties.test_odd_answers import CEPH_ANSWERS
 
 HOST = "store-b"
 TEXTS = (
-    f"{HEAD}\0\x1b[2K\x9b\u202e\r\n[global]\n{TAIL}",
-    f"\ud800{TAIL}",  # no module gets this one, because Ansible passes on only UTF-8
-    f"--{HEAD} '\"#;\\{{{{ 7 }}}}{{% x {{id}}$x%s[/x]/../:=,({TAIL}",
-    f"{HEAD}{'x' * 100_000}{TAIL}",
-    *values.UNMARKED,
+    f"{START_MARK}\0\x1b[2K\x9b\u202e\r\n[global]\n{END_MARK}",
+    f"\ud800{END_MARK}",  # no module gets this one, because Ansible passes on only UTF-8
+    f"--{START_MARK} '\"#;\\{{{{ 7 }}}}{{% x {{id}}$x%s[/x]/../:=,({END_MARK}",
+    f"{START_MARK}{'x' * 100_000}{END_MARK}",
+    *values.UNMARKED_TEXTS,
 )
 """Nothing refuses a fact, so one value can have all marks of a sort."""
 
 TYPES = {"host": TypeAdapter(Host), "cluster": TypeAdapter(Cluster)}
-_RAW = {name: SEEN[name] for name in ("status", "versions", "df")}
+_RAW = {name: CEPH_ANSWERS[name] for name in ("status", "versions", "df")}
 _KEYS = {
     "realms": ("earth",),
     "mirroring": ("pool/images",),
@@ -57,7 +58,7 @@ _KEYS = {
     f"crush_hosts.{HOST}": ("root", "rack"),
     "sections": ("global",),
     "running_options": ("osd.1",),
-    "made": tuple(scenes.running(Platform.HOSTS).cluster.made),
+    "made": tuple(scenes.running_cluster_facts(Platform.HOSTS).cluster.made),
 }
 _SAMPLES = {"services[]": {"name": "crash", "installed": True}}
 _OF_RESOURCES = re.compile(
@@ -73,7 +74,7 @@ IDENTITY |= {"host containers.obstacles[]", "host data_dirs[]"}
 @cache
 def report(part: str, platform: Platform) -> dict[str, Any]:
     """Return one part of a healthy cluster's facts, in the form that the module reports."""
-    healthy = journey.running(platform)
+    healthy = journey.facts_with_topic(platform)
     if part == "cluster":
         return TYPES[part].dump_python(healthy.cluster, mode="json", by_alias=True) | _RAW
     ids = {DaemonType.MDS: "files-a", DaemonType.RGW: "objects.a", DaemonType.NFS: "share.a"}
@@ -97,27 +98,29 @@ def objects(platform: Platform, *, all_kinds: bool) -> Objects:
     names |= {"CephObjectRealm": "earth", "ObjectBucketClaim": "uploads", "CephNFS": "share"}
     names |= {"CephBucketTopic": "hook", "CephObjectStoreUser": "jo", "CephCOSIDriver": "cosi"}
     names |= {"CephFilesystemSubVolumeGroup": "group", "CephBlockPoolRadosNamespace": "team"}
-    wanted = {**(names if all_kinds else {}), "CephClient": scenes.SOUND}
-    return journey.parsed([scenes.document(*pair) for pair in wanted.items()], platform)
+    wanted = {**(names if all_kinds else {}), "CephClient": scenes.VALID_NAME}
+    return journey.parse_resources(
+        [scenes.valid_manifest(*pair) for pair in wanted.items()], platform
+    )
 
 
 def seen_with(part: str, raw: dict[str, Any], platform: Platform) -> Facts:
     """Return the healthy cluster's facts, with this part parsed from the report `raw`."""
-    healthy = journey.running(platform)
+    healthy = journey.facts_with_topic(platform)
     if part == "cluster":
         return replace(healthy, cluster=answers.parse_cluster(raw))
-    return facts.changed(healthy, replace(answers.parse_host(HOST, raw), pods=raw["pods"]))
+    return facts.with_changes(healthy, replace(answers.parse_host(HOST, raw), pods=raw["pods"]))
 
 
 def try_text(part: str, slot: Slot, text: str, platform: Platform) -> None:
     """Put the text into one slot of the facts, and check plans, statuses and output."""
     # The element that gets the text in each list on the way, modulo the list's length.
-    (index,) = values.share((slot.name, text[:9], platform), range(60), 1)
+    (index,) = values.random_sample((slot.name, text[:9], platform), range(60), 1)
     odd_facts = seen_with(
         part, schema(part).put(report(part, platform), slot, text, index), platform
     )
     manifests = objects(platform, all_kinds=bool(_OF_RESOURCES.fullmatch(slot.path[0])))
-    trip = journey.Journey(plans=[planner.plan(manifests, odd_facts, planner.Memory())])
+    trip = journey.Trace(plans=[planner.plan(manifests, odd_facts, planner.Memory())])
     if platform is Platform.KUBERNETES:
         trip.plans.append(
             planner.plan(manifests, odd_facts, planner.Memory(mode=planner.Resources()))
@@ -126,7 +129,7 @@ def try_text(part: str, slot: Slot, text: str, platform: Platform) -> None:
         journey.check_output(manifests, odd_facts, plan)
     show(manifests, odd_facts, trip.plans[0])
     for step in trip.plans[0].steps:
-        journey.follow(step, odd_facts, journey.usual_cluster(), HEAD, trip)
+        journey.trace_step(step, odd_facts, journey.usual_cluster(), START_MARK, trip)
     reasons = [reason.code for plan in trip.plans for reason in plan.blocked]
     assert trip.work_for_sound or f"{part} {slot.name}" in IDENTITY, f"held up: {reasons}"
 
@@ -136,26 +139,26 @@ def show(wanted: Objects, seen: Facts, plan: Plan) -> None:
     condition = status.end_of_pass_condition(plan, None)
     written = status.build_status(wanted.cluster, seen, condition, {}, NOW)
     of_objects = [
-        states.status_fields(scenes.BY_NAME[c.key.kind], c, seen) for c in wanted.children
+        states.status_fields(scenes.KINDS_BY_NAME[c.key.kind], c, seen) for c in wanted.children
     ]
     json.dumps([written, *map(dict, of_objects)], allow_nan=False)
     console = styled.console(width=200)
     console.file = io.StringIO()
-    if TAIL in str(written):
+    if END_MARK in str(written):
         console.print(statuses.status_table(wanted.cluster.key, written), crop=False)
-    if TAIL in str(rows := [*roster.rows(seen), *roster.auxiliary_processes(seen)]):
+    if END_MARK in str(rows := [*roster.rows(seen), *roster.auxiliary_processes(seen)]):
         console.print(daemons.table(rows))
-    if TAIL in str(plan.devices):
+    if END_MARK in str(plan.devices):
         console.print(devices.devices_table(Listing(devices=plan.devices)))
     printed = console.file.getvalue() + documents.dumps(documents.plan_document(plan), "json")
-    assert not journey.CONTROL.search(printed), f"prints {values.shown(printed)}"
+    assert not journey.CONTROL_CHARACTERS.search(printed), f"prints {values.short_repr(printed)}"
 
 
 def try_all(part: str, cases: Iterable[tuple[Slot, str]]) -> None:
     """Try each text in its slot on one of the platforms, and report all failures at the end."""
-    with values.all_failures() as attempt:
+    with values.collecting_failures() as attempt:
         for slot, text in cases:
-            (platform,) = values.share((slot.name, text[:9]), tuple(Platform), 1)
+            (platform,) = values.random_sample((slot.name, text[:9]), tuple(Platform), 1)
             with attempt(f"{part} {platform} {slot.name}", text):
                 try_text(part, slot, text, platform)
 
@@ -171,7 +174,7 @@ def slots(part: str) -> list[Slot]:
 def test_a_sixth_of_the_texts_with_one_awkward_value(part):
     chosen = slots(part)[values.SEED % 6 :: 6]
 
-    try_all(part, ((slot, *values.share(slot.name, TEXTS, 1)) for slot in chosen))
+    try_all(part, ((slot, *values.random_sample(slot.name, TEXTS, 1)) for slot in chosen))
 
 
 @pytest.mark.long

@@ -4,8 +4,9 @@ The fields come from the schemas, so a new field needs no line here. If a test s
 no effect, `scenes.py` lacks what it needs. `TEXTS_SEED` chooses other values for the short tests.
 
 A `Slot` is one place in a manifest. Its `field` is the same wherever a model such as Placement is
-used. `TEXTS` are the awkward values; they begin with the `UNFIT` ones, which no field takes.
-`PLAIN` is a harmless word. `values.share(label, choices, count)` picks choices by the seed.
+used. `AWKWARD_TEXTS` are the awkward values; they begin with the `UNPRINTABLE_TEXTS` ones, which no
+field takes. `HARMLESS_TEXT` is a harmless word. `values.random_sample(label, choices, count)` picks
+choices by the seed.
 """
 
 import re
@@ -21,11 +22,11 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.platform import Platform
 from tests.properties.foreign_text import journey, scenes, values, verdicts
 from tests.properties.foreign_text.slots import Slot
-from tests.properties.foreign_text.values import PLAIN, TEXTS, UNFIT
+from tests.properties.foreign_text.values import AWKWARD_TEXTS, HARMLESS_TEXT, UNPRINTABLE_TEXTS
 from tests.properties.foreign_text.verdicts import Verdict
 
 Case = tuple[Slot, object, Platform]
-KINDS = tuple(scenes.BY_NAME)
+KINDS = tuple(scenes.KINDS_BY_NAME)
 PLATFORMS = tuple(Platform)
 
 IDLE = {
@@ -64,7 +65,7 @@ SHAPES = (twice, empty, with_null)
 
 @cache
 def slots(kind: str) -> tuple[Slot, ...]:
-    return tuple(scenes.schema(kind).slots())
+    return tuple(scenes.schema_of_kind(kind).slots())
 
 
 @cache
@@ -81,10 +82,16 @@ def dealt(kind: str, *, whole: bool) -> Iterator[Case]:
     Otherwise each field gets one value that parsing may let through.
     """
     for name, places in uses().items():
-        awkward = SHAPES if places[0][1].is_list else TEXTS if whole else TEXTS[len(UNFIT) :]
+        awkward = (
+            SHAPES
+            if places[0][1].is_list
+            else AWKWARD_TEXTS
+            if whole
+            else AWKWARD_TEXTS[len(UNPRINTABLE_TEXTS) :]
+        )
         pairs = [(value, platform) for value in awkward for platform in PLATFORMS]
         count = max(len(pairs), len(places)) if whole else 1
-        shuffled = (cycle(values.share(name, part, len(part))) for part in (places, pairs))
+        shuffled = (cycle(values.random_sample(name, part, len(part))) for part in (places, pairs))
         for _, (owner, slot), pair in zip(range(count), *shuffled, strict=False):
             yield from [(slot, *pair)] if owner == kind else []
 
@@ -92,17 +99,19 @@ def dealt(kind: str, *, whole: bool) -> Iterator[Case]:
 def judge_all(kind: str, cases: Iterable[Case]) -> dict[Case, Verdict]:
     """Return what became of each case's value. Fail at the end if any case broke a rule."""
     judged = {}
-    with values.all_failures() as attempt:
+    with values.collecting_failures() as attempt:
         for slot, value, platform in cases:
             with attempt(f"{kind} {platform} {slot.name}", value):
-                judged[slot, value, platform] = verdicts.judge(kind, slot, value, platform)
+                judged[slot, value, platform] = verdicts.try_value(kind, slot, value, platform)
     return judged
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_slots_cover_each_field_of_the_manual_that_can_hold_text(kind):
     names = {slot.name for slot in slots(kind)}
-    textual = (field for field in fields(scenes.BY_NAME[kind].spec) if not _is_number(field.type))
+    textual = (
+        field for field in fields(scenes.KINDS_BY_NAME[kind].spec) if not _is_number(field.type)
+    )
     patterns = (re.escape(f"spec.{field.path}").replace(r"\*", "[^.]+") for field in textual)
 
     assert [start for start in patterns if not any(re.match(start, name) for name in names)] == []
@@ -115,15 +124,15 @@ def _is_number(words: str) -> bool:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_no_string_and_no_key_takes_a_control_character(kind):
-    with values.all_failures() as attempt:
+    with values.collecting_failures() as attempt:
         for slot in slots(kind):
             if slot.is_list or re.match(
                 r"metadata\.annotations\.(?!ceph-orchestrator/)", slot.name
             ):
                 continue
-            (value,) = values.share(slot.name, UNFIT, 1)
+            (value,) = values.random_sample(slot.name, UNPRINTABLE_TEXTS, 1)
             with attempt(f"{kind} {slot.name}", value):
-                errors = journey.errors_of(verdicts.odd_object(kind, slot, value), kind)
+                errors = journey.parse_errors(verdicts.manifest_with_value(kind, slot, value), kind)
                 assert any(" holds " in error for error in map(str, errors)), "it is accepted"
 
 
@@ -140,7 +149,9 @@ def test_each_field_with_one_awkward_value():
 def test_each_field_is_in_effect(kind):
     """Without this, a value could pass only because nothing ever looks at it."""
     texts = [slot for slot in slots(kind) if not slot.is_list]
-    judged = judge_all(kind, [(slot, PLAIN, platform) for slot in texts for platform in PLATFORMS])
+    judged = judge_all(
+        kind, [(slot, HARMLESS_TEXT, platform) for slot in texts for platform in PLATFORMS]
+    )
     idle = (case for case, verdict in judged.items() if verdict is Verdict.IDLE)
     names = (f"{kind} {platform} {slot.name}" for slot, _, platform in idle)
 

@@ -10,27 +10,34 @@ from pathlib import Path
 
 import pytest
 
-HEAD, TAIL = "zqa", "zqz"
-PLAIN = HEAD + TAIL
+START_MARK, END_MARK = "zqa", "zqz"
+HARMLESS_TEXT = START_MARK + END_MARK
 SEED = int(os.environ.get("TEXTS_SEED", "0"))
 
-UNFIT = tuple(f"{HEAD}{text}{TAIL}" for text in ("\0", "\x1b[2K", "\x9b2K", "\ud800"))
+UNPRINTABLE_TEXTS = tuple(
+    f"{START_MARK}{text}{END_MARK}" for text in ("\0", "\x1b[2K", "\x9b2K", "\ud800")
+)
 """No field of a manifest takes these."""
-UNMARKED = ("", "\u00b2", "9" * 5_000)
+UNMARKED_TEXTS = ("", "\u00b2", "9" * 5_000)
 """Python says that two of these are digits, but `int` refuses both."""
 _INNER = (
     *("\n[global]\n", "\r\t", "\u202e", "x" * 16_000, "x" * 300_000),
     *("{{ 7 * 7 }}", "{% raw %}{id}{#", "$x$$$(x)%s =,/../[/x]<a>&é"),
 )
-TEXTS = (
-    *UNFIT,
-    *(f"{HEAD}{text}{TAIL}" for text in _INNER),
-    *(f"'{HEAD}\"{TAIL}", f"{HEAD}#;\\{TAIL}\\", f"--{PLAIN}", f"{PLAIN}\n"),
-    *UNMARKED,
+AWKWARD_TEXTS = (
+    *UNPRINTABLE_TEXTS,
+    *(f"{START_MARK}{text}{END_MARK}" for text in _INNER),
+    *(
+        f"'{START_MARK}\"{END_MARK}",
+        f"{START_MARK}#;\\{END_MARK}\\",
+        f"--{HARMLESS_TEXT}",
+        f"{HARMLESS_TEXT}\n",
+    ),
+    *UNMARKED_TEXTS,
 )
 
 
-def share(label: object, choices: Sequence, count: int) -> list:
+def random_sample(label: object, choices: Sequence, count: int) -> list:
     """Return `count` random choices.
 
     They depend on the seed and the label alone, so that a new field changes no other's values.
@@ -38,28 +45,28 @@ def share(label: object, choices: Sequence, count: int) -> list:
     return random.Random(f"{SEED} {label}").sample(choices, count)  # noqa: S311 - no secret
 
 
-def strings(value: object, skipped: frozenset[str] = frozenset()) -> Iterator[str]:
+def all_strings(value: object, skipped: frozenset[str] = frozenset()) -> Iterator[str]:
     """Yield all keys and strings in a nested value, but nothing below the `skipped` keys."""
     if isinstance(value, str):
         yield value
     elif isinstance(value, Mapping):
         for key, inner in value.items():
             if key not in skipped:
-                yield from strings(key)
-                yield from strings(inner, skipped)
+                yield from all_strings(key)
+                yield from all_strings(inner, skipped)
     elif isinstance(value, list | tuple):
         for inner in value:
-            yield from strings(inner, skipped)
+            yield from all_strings(inner, skipped)
 
 
-def shown(value: object) -> str:
+def short_repr(value: object) -> str:
     """Return the value as short ASCII text, for the message of a failure."""
     text = re.sub("xxxxx+|99999+", lambda run: f"{run[0][:3]}…", ascii(value))
     return text if len(text) < 200 else f"{text[:120]}…{text[-60:]}"
 
 
 @contextmanager
-def all_failures() -> Iterator[Callable[[str, object], AbstractContextManager[None]]]:
+def collecting_failures() -> Iterator[Callable[[str, object], AbstractContextManager[None]]]:
     """Yield a context for each case. The test fails at its end, and names every failed case."""
     failures = []
 
@@ -71,8 +78,10 @@ def all_failures() -> Iterator[Callable[[str, object], AbstractContextManager[No
             frames = traceback.extract_tb(error.__traceback__)
             last = [frame for frame in frames if not re.search(r"/lib/python", frame.filename)][-1]
             where = f"{Path(last.filename).name}:{last.lineno}"
-            what = f"{type(error).__name__} at {where}: {shown(str(error).partition(chr(10))[0])}"
-            failures.append(f"{place} = {shown(getattr(value, '__name__', value))}: {what}")
+            what = (
+                f"{type(error).__name__} at {where}: {short_repr(str(error).partition(chr(10))[0])}"
+            )
+            failures.append(f"{place} = {short_repr(getattr(value, '__name__', value))}: {what}")
 
     yield attempt
     if failures:

@@ -1,8 +1,9 @@
 """Judges what became of a value. Each rule that is broken raises AssertionError.
 
 The *odd* object has the awkward value in a `Slot`, which is one place in its manifest. The *sound*
-object is a valid neighbour that must not be affected. A `Journey` has the errors, the plans and
-what the modules `sent`. `HEAD` and `TAIL` mark the ends of a value, and `PLAIN` is a harmless one.
+object is a valid neighbour that must not be affected. A `Trace` has the errors, the plans and what
+the modules `sent`. `START_MARK` and `END_MARK` mark the ends of a value, and `HARMLESS_TEXT` is a
+harmless one.
 """
 
 import configparser
@@ -22,11 +23,17 @@ from orchestrator.ansible.arguments import unsafe
 from orchestrator.model.platform import Platform
 from tests.properties.foreign_text import journey as journeys
 from tests.properties.foreign_text import scenes
-from tests.properties.foreign_text.journey import CONTROL, Journey
-from tests.properties.foreign_text.scenes import ODD, SOUND, TEXT
+from tests.properties.foreign_text.journey import CONTROL_CHARACTERS, Trace
+from tests.properties.foreign_text.scenes import ODD_NAME, PLACEHOLDER, VALID_NAME
 from tests.properties.foreign_text.slots import ITEM, KEY, Slot
 from tests.properties.foreign_text.targets import Sent
-from tests.properties.foreign_text.values import HEAD, PLAIN, TAIL, shown, strings
+from tests.properties.foreign_text.values import (
+    END_MARK,
+    HARMLESS_TEXT,
+    START_MARK,
+    all_strings,
+    short_repr,
+)
 
 # What is below these keys is not searched for the value.
 _ONLY_COMPARED = frozenset({"described", "descriptions", "restart_on", "cluster"})
@@ -40,33 +47,41 @@ class Verdict(StrEnum):
     IDLE = "changed nothing"
 
 
-def odd_object(kind: str, slot: Slot, value: object) -> dict:
-    """Return the manifest with the value in the slot, or in place of `TEXT` if that is there."""
+def manifest_with_value(kind: str, slot: Slot, value: object) -> dict:
+    """Return the manifest with the value in the slot, or in place of `PLACEHOLDER` if that is
+    there.
+    """
 
     def filled(old: object) -> object:
-        return old.replace(TEXT, value) if isinstance(old, str) and TEXT in old else value
+        return (
+            old.replace(PLACEHOLDER, value)
+            if isinstance(old, str) and PLACEHOLDER in old
+            else value
+        )
 
     edit = value if callable(value) else filled
-    return journeys.without_word(scenes.schema(kind).put(scenes.odd(kind, slot.name), slot, edit))
+    return journeys.with_harmless_word(
+        scenes.schema_of_kind(kind).put(scenes.manifest_for_field(kind, slot.name), slot, edit)
+    )
 
 
-def judge(kind: str, slot: Slot, value: object, platform: Platform) -> Verdict:
+def try_value(kind: str, slot: Slot, value: object, platform: Platform) -> Verdict:
     """Put the value into the odd object, and follow it. A function as `value` edits a list."""
-    journey = journeys.travel(odd_object(kind, slot, value), kind, platform)
+    journey = journeys.trace_object(manifest_with_value(kind, slot, value), kind, platform)
     for problem in (*journey.errors, *journey.warnings):
         message = str(problem).removeprefix(problem.source)
-        assert not CONTROL.search(message), f"a message is {shown(message)}"
+        assert not CONTROL_CHARACTERS.search(message), f"a message is {short_repr(message)}"
     if journey.errors:
         assert journey.work_for_sound or not journey.plans, "the plan leaves the sound object out"
-        _check_refusal(journey, slot, exactly=value == PLAIN)
+        _check_refusal(journey, slot, exactly=value == HARMLESS_TEXT)
         return Verdict.REFUSED
     usual = _usual(kind, platform)
     # All resources depend on their cluster, and its namespace says which they are.
     if kind != scenes.CLUSTER or not (journey.plans[-1].blocked or slot.path[-1] == "namespace"):
         _check_neighbour(journey, usual)
-    if isinstance(value, str) and HEAD in value and check_arrival(journey.sent, value, slot):
+    if isinstance(value, str) and START_MARK in value and check_arrival(journey.sent, value, slot):
         return Verdict.ARRIVED
-    if any(HEAD in text for text in _refusals_of_plan(journey)):
+    if any(START_MARK in text for text in _refusals_of_plan(journey)):
         return Verdict.REFUSED
     if [w.message for w in journey.warnings] != [w.message for w in usual.warnings]:
         return Verdict.WARNED
@@ -74,22 +89,22 @@ def judge(kind: str, slot: Slot, value: object, platform: Platform) -> Verdict:
 
 
 @cache
-def _usual(kind: str, platform: Platform) -> Journey:
+def _usual(kind: str, platform: Platform) -> Trace:
     """Return the journey of the same objects without an awkward value, for comparison."""
-    odd = journeys.without_word(scenes.document(kind, ODD))
-    usual = journeys.travel(odd, kind, platform, mark="")
+    odd = journeys.with_harmless_word(scenes.valid_manifest(kind, ODD_NAME))
+    usual = journeys.trace_object(odd, kind, platform, mark="")
     assert (usual.errors, usual.sent.failures) == ([], [])
     assert usual.work_for_sound, "the sound object has nothing to lose"
     return usual
 
 
-def _refusals_of_plan(journey: Journey) -> Iterator[str]:
+def _refusals_of_plan(journey: Trace) -> Iterator[str]:
     """Yield the messages of blocked plans and of failed modules."""
     yield from (reason.message for plan in journey.plans for reason in plan.blocked)
     yield from journey.sent.failures
 
 
-def _check_refusal(journey: Journey, slot: Slot, *, exactly: bool) -> None:
+def _check_refusal(journey: Trace, slot: Slot, *, exactly: bool) -> None:
     """An error must name the slot. Unless `exactly`, it may name its section or a field in that."""
     first = journey.errors[0].message
     if "is not valid YAML" in first and (slot.path[-1] == KEY or "Unicode" in first):
@@ -97,22 +112,22 @@ def _check_refusal(journey: Journey, slot: Slot, *, exactly: bool) -> None:
     steps = [step for step in slot.path if step != ITEM]
     needed = steps if exactly else steps[:-1]
     pattern = ".*".join(re.escape(step) for step in needed if step != KEY)
-    assert any(re.match(pattern, error.path) or HEAD in str(error) for error in journey.errors), (
-        f"refused, but not by name: {shown(str(journey.errors[0]))}"
-    )
+    assert any(
+        re.match(pattern, error.path) or START_MARK in str(error) for error in journey.errors
+    ), f"refused, but not by name: {short_repr(str(journey.errors[0]))}"
     longest = max(len(str(error)) - len(error.source) for error in journey.errors)
     assert longest < 2_000, "the error repeats it all"
 
 
-def _check_neighbour(journey: Journey, usual: Journey) -> None:
+def _check_neighbour(journey: Trace, usual: Trace) -> None:
     """The sound object must get all changes and commands that it usually gets."""
     assert journey.work_for_sound >= usual.work_for_sound, "the plan leaves the sound object out"
     lacking = {
         call
-        for module, calls in journey.sent.by_module(SOUND).items()
-        for call in usual.sent.by_module(SOUND).get(module, set()) - calls
+        for module, calls in journey.sent.by_module(VALID_NAME).items()
+        for call in usual.sent.by_module(VALID_NAME).get(module, set()) - calls
     }
-    assert not lacking, f"the sound object lacks {shown(lacking)}"
+    assert not lacking, f"the sound object lacks {short_repr(lacking)}"
 
 
 def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
@@ -120,9 +135,9 @@ def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
     for text, settings in sent.confs:
         _check_conf(text, settings)
     for argv in sent.programs:
-        assert value not in argv or not value.startswith("-"), f"an option: {shown(argv)}"
+        assert value not in argv or not value.startswith("-"), f"an option: {short_repr(argv)}"
     targets = (sent.arguments, sent.commands, sent.programs, sent.objects)
-    texts = [text for text in _decoded(targets) if HEAD in text or TAIL in text]
+    texts = [text for text in _decoded(targets) if START_MARK in text or END_MARK in text]
     whole = value.rstrip("\n")
     forms = (whole, shlex.quote(whole)[1:-1] if "'" in whole else whole)
     if slot.path[-1] == KEY:  # in the name of an option, Ceph reads dashes and spaces as `_`
@@ -132,7 +147,7 @@ def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
     if ".rgwCommandFlags." in slot.name and sent.objects:  # the kubelet reads `$$` as `$`
         texts = [text.replace("$$", "$") if text.startswith("--") else text for text in texts]
     for text in texts:
-        assert any(form in text for form in forms), f"arrives as {shown(_around_mark(text))}"
+        assert any(form in text for form in forms), f"arrives as {short_repr(_around_mark(text))}"
     if texts:
         assert _through_ansible(value) == value, "Ansible reads something else from its files"
     return bool(texts)
@@ -140,18 +155,20 @@ def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
 
 def _around_mark(text: str) -> str:
     """Return the part of the text around the value's start."""
-    start = max(text.find(HEAD), 0)
+    start = max(text.find(START_MARK), 0)
     return text[max(0, start - 40) : start + 100]
 
 
 def _decoded(value: object) -> Iterator[str]:
     """Yield all strings, and for a document in JSON or INI the strings in it."""
-    for text in strings(value, _ONLY_COMPARED):
+    for text in all_strings(value, _ONLY_COMPARED):
         document = None
-        if text[:1] in '{["' and HEAD in text:
+        if text[:1] in '{["' and START_MARK in text:
             with suppress(ValueError):
                 document = json.loads(text)
-        if "\n[spdk]\n" in text and HEAD in text and document is None:  # NVMe-oF reads its file so
+        if (
+            "\n[spdk]\n" in text and START_MARK in text and document is None
+        ):  # NVMe-oF reads its file so
             parser = configparser.ConfigParser()
             parser.read_string(text)
             document = {name: dict(section) for name, section in parser.items()}
@@ -164,7 +181,7 @@ def _check_conf(text: str, settings: dict[str, dict[str, str]]) -> None:
     assert read.keys() <= settings.keys(), f"ceph.conf has the sections {list(read)}"
     for section, options in settings.items():
         given = {ceph_conf.option_name(name): v.strip() for name, v in options.items() if v}
-        assert read.get(section, {}) == given, f"ceph.conf has {shown(read.get(section))}"
+        assert read.get(section, {}) == given, f"ceph.conf has {short_repr(read.get(section))}"
 
 
 @cache

@@ -1,10 +1,11 @@
 """Which hosts and servers are watched, also while they are stopped, dead or drained.
 
-Helpers from `test_planning`: `wish(address)` returns a cluster and an object store with this
-virtual IP, or with none for "". `on_hosts` also names the hosts for that IP. `with_gateways` adds
-RGWs to the facts, `plan` plans the add-ons, and `converged` returns the facts once they are
-installed. `facts.silent` is an unreachable host, and `facts.changed` replaces hosts in the facts.
-`host_services.ready` is a running service, and `.lines` lists the planned changes of services.
+Helpers from `test_planning`: `make_objects(address)` returns a cluster and an object store with
+this virtual IP, or with none for "". `objects_with_ip_on` also names the hosts for that IP.
+`with_gateways` adds RGWs to the facts, `plan_addons` plans the add-ons, and `converged_facts`
+returns the facts once they are installed. `facts.unreachable_host` is an unreachable host, and
+`facts.with_changes` replaces hosts in the facts. `host_services.running_service` is a running
+service, and `.lines` lists the planned changes of services.
 """
 
 import json
@@ -26,11 +27,18 @@ from orchestrator.model.stored_requests.retirements import (
     OsdRequest,
 )
 from tests.fakes import facts
-from tests.unit.addons.test_planning import ADDRESS, converged, on_hosts, plan, wish, with_gateways
+from tests.unit.addons.test_planning import (
+    VIRTUAL_IP,
+    converged_facts,
+    make_objects,
+    objects_with_ip_on,
+    plan_addons,
+    with_gateways,
+)
 from tests.unit.planning.services import test_host_services as host_services
 
 HOSTS = addon_requests.PROMETHEUS_HOSTS
-ON_TWO_HOSTS = wish("", **{HOSTS: "store-a, store-c"})
+ON_TWO_HOSTS = make_objects("", **{HOSTS: "store-a, store-c"})
 RGW_A, RGW_B = "rgw.s3.a=http://store-a:8080", "rgw.s3.b=http://store-b:8080"
 
 
@@ -40,7 +48,7 @@ def targets(objects, state, earlier=""):
 
 
 def with_host(state, name, **values):
-    return facts.changed(state, replace(state.hosts[name], **values))
+    return facts.with_changes(state, replace(state.hosts[name], **values))
 
 
 def with_request(state, request):
@@ -70,25 +78,28 @@ def listener(port, address=""):
     ],
 )
 def test_an_rgw_is_probed_where_it_listens_or_last_listened(held_ports, earlier, expected):
-    state = with_host(with_gateways(facts.healthy(), "a"), "store-a", held_ports=held_ports)
-    assert targets(wish(""), state, earlier) == expected
+    state = with_host(with_gateways(facts.healthy_cluster(), "a"), "store-a", held_ports=held_ports)
+    assert targets(make_objects(""), state, earlier) == expected
 
 
 def test_an_rgw_of_a_dead_host_stays_a_target_and_a_removed_one_does_not():
-    state, earlier = with_gateways(facts.healthy(), "a"), f"{RGW_A} {RGW_B}"
-    assert targets(wish(""), facts.changed(state, facts.silent("store-b")), earlier) == [
-        *(RGW_A, RGW_B)
-    ]
-    assert targets(wish(""), state, earlier) == [RGW_A]
+    state, earlier = with_gateways(facts.healthy_cluster(), "a"), f"{RGW_A} {RGW_B}"
+    assert targets(
+        make_objects(""), facts.with_changes(state, facts.unreachable_host("store-b")), earlier
+    ) == [*(RGW_A, RGW_B)]
+    assert targets(make_objects(""), state, earlier) == [RGW_A]
 
 
 def test_a_store_that_has_lost_all_rgws_is_watched_until_it_leaves_the_manifest():
-    assert targets(wish(""), facts.healthy(), RGW_A) == [RGW_A]
-    assert targets(replace(wish(""), children=()), facts.healthy(), RGW_A) == []
+    assert targets(make_objects(""), facts.healthy_cluster(), RGW_A) == [RGW_A]
+    assert targets(replace(make_objects(""), children=()), facts.healthy_cluster(), RGW_A) == []
 
 
 def test_a_virtual_ip_is_probed_where_it_is_installed():
-    assert targets(wish("192.0.2.101"), converged(wish()))[-1] == f"http://{ADDRESS}:80"
+    assert (
+        targets(make_objects("192.0.2.101"), converged_facts(make_objects()))[-1]
+        == f"http://{VIRTUAL_IP}:80"
+    )
 
 
 def ceph_nfs(annotations):
@@ -98,13 +109,13 @@ def ceph_nfs(annotations):
 
 @pytest.mark.parametrize("active", ["a", "b"])
 def test_a_failover_of_nfs_changes_no_target(active):
-    state, url = facts.healthy(), f"nfs://{ADDRESS}:2049"
+    state, url = facts.healthy_cluster(), f"nfs://{VIRTUAL_IP}:2049"
     for letter in "ab":
         address = "" if letter == active else "::ffff:127.0.0.1"
         port = HeldPort(port=2049, address=address, daemon=f"nfs.n.{letter}")
         server = facts.daemon(DaemonType.NFS, f"n.{letter}")
         state = with_host(state, f"store-{letter}", daemons=(server,), held_ports=(port,))
-    objects = replace(ON_TWO_HOSTS, children=(ceph_nfs({addon_requests.ADDRESS: ADDRESS}),))
+    objects = replace(ON_TWO_HOSTS, children=(ceph_nfs({addon_requests.ADDRESS: VIRTUAL_IP}),))
     assert targets(objects, state) == [f"nfs.n.active={url}", url]
 
 
@@ -112,7 +123,7 @@ def test_nfs_servers_and_mdss_reach_the_exporter():
     nfs = ceph_nfs({})
     daemons = (facts.daemon(DaemonType.NFS, "n.a"), facts.daemon(DaemonType.MDS, "files-a"))
     ports = tuple(HeldPort(port=port, daemon="nfs.n.a") for port in (875, 2049))
-    state = with_host(facts.healthy(), "store-b", daemons=daemons, held_ports=ports)
+    state = with_host(facts.healthy_cluster(), "store-b", daemons=daemons, held_ports=ports)
 
     groups = monitoring.groups(replace(ON_TWO_HOSTS, children=(nfs,)), state)
 
@@ -128,7 +139,7 @@ def test_nfs_servers_and_mdss_reach_the_exporter():
     ("hosts", "codes"), [("store-a", ["PrometheusAlone"]), ("store-a store-b", [])]
 )
 def test_one_prometheus_gets_a_warning(hosts, codes):
-    proposal = plan(wish("", **{HOSTS: hosts}), facts.healthy())
+    proposal = plan_addons(make_objects("", **{HOSTS: hosts}), facts.healthy_cluster())
     assert [notice.code for notice in proposal.notices] == codes
 
 
@@ -138,13 +149,15 @@ def drained(state, name, condition):
     if condition == "reachable":
         return with_host(state, name, daemons=())
     if condition == "dead":
-        return facts.changed(state, facts.silent(name))
+        return facts.with_changes(state, facts.unreachable_host(name))
     return state.with_hosts({other: host for other, host in state.hosts.items() if other != name})
 
 
 @pytest.mark.parametrize("condition", ["reachable", "dead", "unlisted"])
 def test_a_drained_host_is_called_drained_and_the_other_prometheus_follows(condition):
-    proposal = plan(ON_TWO_HOSTS, drained(converged(ON_TWO_HOSTS), "store-c", condition))
+    proposal = plan_addons(
+        ON_TWO_HOSTS, drained(converged_facts(ON_TWO_HOSTS), "store-c", condition)
+    )
 
     assert proposal.blocked == ()
     assert [notice.code for notice in proposal.notices] == [
@@ -157,18 +170,18 @@ def test_a_drained_host_is_called_drained_and_the_other_prometheus_follows(condi
 
 
 def test_the_only_prometheus_stays_on_its_drained_host():
-    objects = wish("", **{HOSTS: "store-c"})
-    proposal = plan(objects, drained(converged(objects), "store-c", "reachable"))
+    objects = make_objects("", **{HOSTS: "store-c"})
+    proposal = plan_addons(objects, drained(converged_facts(objects), "store-c", "reachable"))
     assert [change for change in changes(proposal) if change.startswith("remove")] == []
 
 
 def test_a_drained_host_does_not_freeze_a_virtual_ip():
-    state = drained(with_gateways(facts.healthy(), "ab"), "store-c", "dead")
-    assert plan(on_hosts("store-a store-c"), state).blocked == ()
+    state = drained(with_gateways(facts.healthy_cluster(), "ab"), "store-c", "dead")
+    assert plan_addons(objects_with_ip_on("store-a store-c"), state).blocked == ()
 
 
 def osd_request(goal, **values):
-    return OsdRequest(id=1, uuid=facts.uuid(1), goal=goal, host="store-b", disks={}, **values)
+    return OsdRequest(id=1, uuid=facts.osd_uuid(1), goal=goal, host="store-b", disks={}, **values)
 
 
 @pytest.mark.parametrize(
@@ -180,15 +193,17 @@ def osd_request(goal, **values):
     ],
 )
 def test_a_host_that_waits_for_a_disk_stays_watched(request_of_osd, stays):
-    collector = host_services.ready(facts.spec(), "crash")
-    state = with_host(converged(ON_TWO_HOSTS), "store-b", daemons=(), services=(collector,))
+    collector = host_services.running_service(facts.make_spec(), "crash")
+    state = with_host(converged_facts(ON_TWO_HOSTS), "store-b", daemons=(), services=(collector,))
     state = with_request(state, request_of_osd)
 
     scraped = json.dumps(monitoring.targets(ON_TWO_HOSTS.cluster, state))
 
     assert ("store-b:9100" in scraped) == stays
-    assert ("remove node-exporter store-b" not in changes(plan(ON_TWO_HOSTS, state))) == stays
-    assert (host_services.lines(state) == []) == stays
+    assert (
+        "remove node-exporter store-b" not in changes(plan_addons(ON_TWO_HOSTS, state))
+    ) == stays
+    assert (host_services.service_change_lines(state) == []) == stays
 
 
 @pytest.mark.parametrize(
@@ -200,9 +215,14 @@ def test_a_host_that_waits_for_a_disk_stays_watched(request_of_osd, stays):
     ],
 )
 def test_only_operations_that_should_end_can_stall(host_request, kinds):
-    operations = alerts.open_operations(facts.spec(), with_request(facts.healthy(), host_request))
+    operations = alerts.open_operations(
+        facts.make_spec(), with_request(facts.healthy_cluster(), host_request)
+    )
     assert [operation["kind"] for operation in operations] == kinds
 
 
 def test_operations_are_unknown_without_a_quorum():
-    assert alerts.open_operations(facts.spec(), replace(facts.healthy(), cluster=None)) is None
+    assert (
+        alerts.open_operations(facts.make_spec(), replace(facts.healthy_cluster(), cluster=None))
+        is None
+    )

@@ -1,9 +1,10 @@
 """What hosts get beside Ceph, and what keeps them from it.
 
 These add-ons are programs such as haproxy, keepalived and Prometheus. `seen` and `state` are facts.
-`facts.healthy()` has store-a to store-c, at 192.0.2.1 to 192.0.2.3, and `facts.changed` replaces
-hosts in the facts. A plan has `steps`, of which `first` runs next, the changes that come `later`,
-and the reasons why something is `blocked`. `step.hosts` has each host's role variables.
+`facts.healthy_cluster()` has store-a to store-c, at 192.0.2.1 to 192.0.2.3, and
+`facts.with_changes` replaces hosts in the facts. A plan has `steps`, of which `first` runs next,
+the changes that come `later`, and the reasons why something is `blocked`. `step.hosts` has each
+host's role variables.
 """
 
 import re
@@ -21,42 +22,42 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import propose_with
 
-ADDRESS = "192.0.2.100"
+VIRTUAL_IP = "192.0.2.100"
 
 
-def wish(address=ADDRESS, port=8080, **annotations):
+def make_objects(address=VIRTUAL_IP, port=8080, **annotations):
     """Return a cluster with these annotations, and an object store with this virtual IP, if any."""
     store = Child(
         key=ObjectKey("CephObjectStore", "rook-ceph", "s3"),
         spec=ObjectStoreSpec.model_validate({"gateway": {"port": port}}),
         annotations={addon_requests.ADDRESS: address} if address else {},
     )
-    return Objects(cluster=replace(cluster(), annotations=annotations), children=(store,))
+    return Objects(cluster=replace(make_ceph_cluster(), annotations=annotations), children=(store,))
 
 
 def with_gateways(seen, letters):
     """Return the facts with an RGW on each of these hosts: "ab" means store-a and store-b."""
     for host in (seen.hosts[f"store-{letter}"] for letter in letters):
         daemons = (*host.daemons, facts.daemon(DaemonType.RGW, f"s3.{host.name[-1]}"))
-        seen = facts.changed(
+        seen = facts.with_changes(
             seen, replace(host, daemons=daemons, interfaces={host.addresses[0]: "eth0"})
         )
     return seen
 
 
-def plan(objects, seen):
+def plan_addons(objects, seen):
     return propose_with(
-        planning.propose, objects, seen, Layout(admin_host="store-a", fsid=facts.OURS)
+        planning.propose, objects, seen, Layout(admin_host="store-a", fsid=facts.OUR_FSID)
     )
 
 
-def converged(objects):
+def converged_facts(objects):
     """Return the facts of a cluster with two RGWs, after all planned add-ons are installed."""
-    state = with_gateways(facts.healthy(), "ab")
-    while step := plan(objects, state).first:
+    state = with_gateways(facts.healthy_cluster(), "ab")
+    while step := plan_addons(objects, state).first:
         for name, host_variables in step.hosts.items():
             new = (
                 FoundAddon(
@@ -67,40 +68,40 @@ def converged(objects):
                 )
                 for addon in host_variables["addons_wanted"]
             )
-            state = facts.changed(
+            state = facts.with_changes(
                 state, replace(state.hosts[name], addons=(*state.hosts[name].addons, *new))
             )
     return state
 
 
 def test_nothing_comes_unasked():
-    assert plan(wish(""), with_gateways(facts.healthy(), "ab")).converged
+    assert plan_addons(make_objects(""), with_gateways(facts.healthy_cluster(), "ab")).converged
 
 
 def test_one_host_tries_a_new_address_first():
-    (step,) = plan(wish("192.0.2.101"), converged(wish())).steps
+    (step,) = plan_addons(make_objects("192.0.2.101"), converged_facts(make_objects())).steps
     assert list(step.hosts) == ["store-a"]
     assert step.hosts["store-a"]["addons_wanted"][0]["free_address"] == "192.0.2.101"
 
 
 def test_the_others_learn_of_a_new_host_before_it_starts():
-    planned = plan(wish(), with_gateways(converged(wish()), "c"))
+    planned = plan_addons(make_objects(), with_gateways(converged_facts(make_objects()), "c"))
     assert list(planned.first.hosts) == ["store-a", "store-b"]
     assert {change.host for change in planned.later} == {"store-c"}
 
 
-def on_hosts(names):
-    """Return the objects of `wish()`, with the virtual IP restricted to these hosts."""
-    (store,) = (objects := wish()).children
+def objects_with_ip_on(names):
+    """Return the objects of `make_objects()`, with the virtual IP restricted to these hosts."""
+    (store,) = (objects := make_objects()).children
     store = replace(store, annotations={**store.annotations, addon_requests.HOSTS: names})
     return replace(objects, children=(store,))
 
 
 def test_a_host_without_a_gateway_can_have_the_address():
-    state = with_gateways(facts.healthy(), "ab")
+    state = with_gateways(facts.healthy_cluster(), "ab")
     front = state.hosts["store-c"]
-    state = facts.changed(state, replace(front, interfaces={front.addresses[0]: "eth0"}))
-    (group,) = virtual_addresses.groups(on_hosts("store-c"), state)
+    state = facts.with_changes(state, replace(front, interfaces={front.addresses[0]: "eth0"}))
+    (group,) = virtual_addresses.groups(objects_with_ip_on("store-c"), state)
     assert [f"{addon.name.partition('.')[0]} {addon.host.name[-1]}" for addon in group.addons] == [
         *("haproxy c", "keepalived c", "haproxy a", "drain a", "haproxy b", "drain b")
     ]
@@ -111,9 +112,11 @@ def test_a_host_without_a_gateway_can_have_the_address():
     )
 
 
-@pytest.mark.parametrize(("hosts", "peer"), [("ab", "192.0.2.2"), ("a", ADDRESS)])
+@pytest.mark.parametrize(("hosts", "peer"), [("ab", "192.0.2.2"), ("a", VIRTUAL_IP)])
 def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
-    (group,) = virtual_addresses.groups(wish(), with_gateways(facts.healthy(), hosts))
+    (group,) = virtual_addresses.groups(
+        make_objects(), with_gateways(facts.healthy_cluster(), hosts)
+    )
     keepalived = next(addon for addon in group.addons if addon.protocol)
     (conf,) = keepalived.files.values()
     words = re.sub(r"#.*", "", conf).split()
@@ -126,56 +129,60 @@ def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
     [("a", {}, False), ("ab", {}, True), ("a", {"VRRP from": "peers"}, True)],
 )
 def test_a_lone_keepalived_of_an_earlier_release_keeps_its_address(hosts, described, is_unicast):
-    state = with_gateways(facts.healthy(), hosts)
+    state = with_gateways(facts.healthy_cluster(), hosts)
     lone = FoundAddon(name="keepalived.rgw.s3", peers={"store-a": "192.0.2.1"}, described=described)
-    state = facts.changed(state, replace(state.hosts["store-a"], addons=(lone,)))
-    (group,) = virtual_addresses.groups(wish(), state)
+    state = facts.with_changes(state, replace(state.hosts["store-a"], addons=(lone,)))
+    (group,) = virtual_addresses.groups(make_objects(), state)
     (conf,) = next(addon for addon in group.addons if addon.protocol).files.values()
     assert ("unicast_peer" in conf) == is_unicast
 
 
 def test_a_silent_host_stays_a_peer():
-    state = facts.changed(converged(wish()), facts.host("store-b", reachable=False))
-    assert plan(wish(), state).steps == ()
+    state = facts.with_changes(
+        converged_facts(make_objects()), facts.host("store-b", reachable=False)
+    )
+    assert plan_addons(make_objects(), state).steps == ()
 
 
 def test_a_silent_host_stays_a_target():
-    objects = wish("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
-    state = facts.changed(converged(objects), facts.host("store-b", reachable=False))
-    assert plan(objects, state).steps == ()
+    objects = make_objects("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
+    state = facts.with_changes(converged_facts(objects), facts.host("store-b", reachable=False))
+    assert plan_addons(objects, state).steps == ()
 
 
 @pytest.mark.parametrize(
     ("objects", "words"),
     [
-        (wish("198.51.100.7"), "in no network of store-a"),
-        (wish("192.0.2.3"), "store-c has it already"),
-        (wish("192.0.2.255"), "last address"),
-        (wish(port=80), "both want port 80"),
+        (make_objects("198.51.100.7"), "in no network of store-a"),
+        (make_objects("192.0.2.3"), "store-c has it already"),
+        (make_objects("192.0.2.255"), "last address"),
+        (make_objects(port=80), "both want port 80"),
     ],
 )
 def test_a_wrong_edit_leaves_the_address(objects, words):
-    planned = plan(objects, converged(wish()))
+    planned = plan_addons(objects, converged_facts(make_objects()))
     assert (planned.steps, words in planned.blocked[0].message) == ((), True)
 
 
 def test_a_mistyped_host_leaves_the_address():
-    planned = plan(on_hosts("stroe-c"), converged(wish()))
+    planned = plan_addons(objects_with_ip_on("stroe-c"), converged_facts(make_objects()))
     assert (planned.steps, "stroe-c, which" in planned.blocked[0].message) == ((), True)
 
 
 def test_the_port_of_another_program_is_not_taken():
-    state = with_gateways(facts.healthy(), "ab")
+    state = with_gateways(facts.healthy_cluster(), "ab")
     busy = replace(state.hosts["store-b"], held_ports=(HeldPort(port=80, program="nginx"),))
-    planned = plan(wish(), facts.changed(state, busy))
+    planned = plan_addons(make_objects(), facts.with_changes(state, busy))
     assert (planned.steps, planned.blocked[0].code) == ((), "PortInUse")
 
 
 def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
     """Dropping the annotation removes three add-ons from two hosts. Omitting the store does not."""
-    state = converged(wish())
-    assert [change.action for change in plan(wish(""), state).changes] == ["remove"] * 6
-    assert plan(replace(wish(), children=()), state).converged
+    state = converged_facts(make_objects())
+    assert [change.action for change in plan_addons(make_objects(""), state).changes] == [
+        "remove"
+    ] * 6
+    assert plan_addons(replace(make_objects(), children=()), state).converged
 
 
 @pytest.mark.parametrize(
@@ -184,7 +191,7 @@ def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
         ("virtual-address", "192.0.2.9:80"),
         ("virtual-port", "0"),
         ("orch-backend", "yes"),
-        ("virtual-adress", ADDRESS),
+        ("virtual-adress", VIRTUAL_IP),
     ],
 )
 def test_mistakes_in_annotations(name, value):
@@ -194,28 +201,30 @@ def test_mistakes_in_annotations(name, value):
 def test_a_muted_check_gives_no_alert():
     policies = {"OSD_DOWN": {"policy": "unmute"}, "MON_DISK_LOW": {"policy": "mute"}}
     asked = replace(
-        cluster(healthCheck={"muteHealthWarning": policies}),
+        make_ceph_cluster(healthCheck={"muteHealthWarning": policies}),
         annotations={addon_requests.PROMETHEUS_HOSTS: "store-a"},
     )
-    text = str([step.hosts for step in plan(Objects(cluster=asked), facts.healthy()).steps])
+    text = str(
+        [step.hosts for step in plan_addons(Objects(cluster=asked), facts.healthy_cluster()).steps]
+    )
     assert ("ceph_health_detail;MON_DISK_LOW" in text, "OSD_DOWN" in text) == (True, False)
 
 
 def on_all(seen, **values):
     """Return the facts with these values set on every host."""
-    return facts.changed(seen, *(replace(host, **values) for host in seen.hosts.values()))
+    return facts.with_changes(seen, *(replace(host, **values) for host in seen.hosts.values()))
 
 
 def test_needrestart_is_told_to_leave_packaged_daemons_alone():
-    state = on_all(facts.healthy(), system=System(needrestart=True))
-    container = facts.daemon(DaemonType.MON, "b", unit=f"ceph-{facts.OURS}@mon.b.service")
-    state = facts.changed(
+    state = on_all(facts.healthy_cluster(), system=System(needrestart=True))
+    container = facts.daemon(DaemonType.MON, "b", unit=f"ceph-{facts.OUR_FSID}@mon.b.service")
+    state = facts.with_changes(
         state,
         replace(state.hosts["store-b"], daemons=(container,)),
         replace(state.hosts["store-c"], daemons=()),
     )
 
-    (step,) = plan(wish(""), state).steps
+    (step,) = plan_addons(make_objects(""), state).steps
 
     assert (list(step.hosts), list(step.roles)) == (["store-a"], ["addons"])
     (entry,) = step.hosts["store-a"]["addons_wanted"]
@@ -228,30 +237,41 @@ SELINUX = System(selinux=True, limits_haproxy=True)
 
 def entries(objects, seen):
     """Return the add-ons that the first step gives store-a, by the name of their program."""
-    wanted = plan(objects, seen).first.hosts["store-a"]["addons_wanted"]
+    wanted = plan_addons(objects, seen).first.hosts["store-a"]["addons_wanted"]
     return {addon["name"].partition(".")[0]: addon for addon in wanted}
 
 
 @pytest.mark.parametrize(("system", "is_there"), [(System(), True), (SELINUX, False)])
 def test_selinux_may_move_haproxy_and_keepalived_into_their_domains(system, is_there):
-    addons = entries(wish(), on_all(with_gateways(facts.healthy(), "ab"), system=system))
+    addons = entries(
+        make_objects(), on_all(with_gateways(facts.healthy_cluster(), "ab"), system=system)
+    )
     units = [addons[name]["unit"] for name in ("haproxy", "keepalived")]
     assert ["NoNewPrivileges=true" in unit for unit in units] == [is_there] * 2
 
 
 def test_an_address_that_is_set_up_does_not_restart_for_selinux():
-    assert plan(wish(port=7480), on_all(converged(wish(port=7480)), system=SELINUX)).steps == ()
+    assert (
+        plan_addons(
+            make_objects(port=7480),
+            on_all(converged_facts(make_objects(port=7480)), system=SELINUX),
+        ).steps
+        == ()
+    )
 
 
 def test_a_port_that_selinux_refuses_is_named():
-    state = with_gateways(facts.healthy(), "a")
-    planned = plan(wish(port=7480), on_all(state, system=SELINUX))
+    state = with_gateways(facts.healthy_cluster(), "a")
+    planned = plan_addons(make_objects(port=7480), on_all(state, system=SELINUX))
     assert planned.steps == ()
     assert planned.blocked[0].message.endswith(
         "SELinux keeps haproxy on store-a from port 7480; run `setsebool -P haproxy_connect_any "
         "on` there, or use only 80, 443, 8080 and 8443"
     )
-    assert plan(wish(port=7480), on_all(state, system=System(selinux=True))).blocked == ()
+    assert (
+        plan_addons(make_objects(port=7480), on_all(state, system=System(selinux=True))).blocked
+        == ()
+    )
 
 
 @pytest.mark.parametrize(
@@ -265,41 +285,43 @@ def test_keepalived_calls_a_script_that_may_use_systemctl(system, command, first
     nfs = Child(
         key=ObjectKey("CephNFS", "rook-ceph", "n"),
         spec=NfsSpec.model_validate({"server": {"active": 1}}),
-        annotations={addon_requests.ADDRESS: ADDRESS},
+        annotations={addon_requests.ADDRESS: VIRTUAL_IP},
     )
-    state = with_gateways(facts.healthy(), "a")
+    state = with_gateways(facts.healthy_cluster(), "a")
     host = replace(
         state.hosts["store-a"], system=system, daemons=(facts.daemon(DaemonType.NFS, "n.a"),)
     )
 
-    files = entries(replace(wish(), children=(nfs,)), facts.changed(state, host))["keepalived"][
-        "files"
-    ]
+    files = entries(replace(make_objects(), children=(nfs,)), facts.with_changes(state, host))[
+        "keepalived"
+    ]["files"]
 
     assert files[command.split()[-1]].startswith(first_line)
     conf = files["/etc/ceph-orchestrator/keepalived.nfs.n/keepalived.conf"]
     assert f'  notify_master "{command} active"' in conf.splitlines()
 
 
-MONITORED = wish("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
+MONITORED = make_objects("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
 
 
 def test_only_hosts_with_dnf_are_asked_for_the_packages_of_monitoring():
     def queries(seen, manager):
         seen = on_all(seen, packages=Packages(manager=manager), ceph_version="20.2.4")
-        return plan(MONITORED, seen).package_queries
+        return plan_addons(MONITORED, seen).package_queries
 
     others = ("alertmanager", "ceph-prometheus-alerts", "node-exporter", "prometheus")
-    assert queries(facts.healthy(), "dnf")["store-a"] == PackageRequest(
+    assert queries(facts.healthy_cluster(), "dnf")["store-a"] == PackageRequest(
         names=(), others=others, release="20.2.4"
     )
-    assert queries(facts.healthy(), "apt") == queries(converged(MONITORED), "dnf") == {}
+    assert (
+        queries(facts.healthy_cluster(), "apt") == queries(converged_facts(MONITORED), "dnf") == {}
+    )
 
 
 def test_both_repositories_that_prometheus_lacks_are_named():
     offers = Offers(missing=("ceph-prometheus-alerts", "prometheus"))
-    planned = plan(
-        MONITORED, on_all(facts.healthy(), packages=Packages(manager="dnf", offers=offers))
+    planned = plan_addons(
+        MONITORED, on_all(facts.healthy_cluster(), packages=Packages(manager="dnf", offers=offers))
     )
 
     installed = {change.subject.name for change in planned.changes}

@@ -1,9 +1,10 @@
 """`adopt` must describe a cluster exactly, or say why it cannot.
 
 A description has `manifests`, `notes` for the admin, and the reasons why it was `refused`.
-`untouched()` returns the facts (`seen`, `state`) of a healthy cluster that we do not manage yet.
-`on_hosts(state, "ab", ...)` sets fields of store-a and store-b, and `with_line` gives them a line
-in ceph.conf. `facts.silent` is an unreachable host, and `facts.empty` has hosts without Ceph.
+`facts_before_adoption()` returns the facts (`seen`, `state`) of a healthy cluster that we do not
+manage yet. `with_host_fields(state, "ab", ...)` sets fields of store-a and store-b, and
+`with_conf_line` gives them a line in ceph.conf. `facts.unreachable_host` is an unreachable host,
+and `facts.empty_hosts` has hosts without Ceph.
 """
 
 from dataclasses import replace
@@ -21,7 +22,7 @@ from orchestrator.model.platform import Platform
 from orchestrator.planning.handover import file_options
 from tests.fakes import facts
 from tests.fakes import facts as fake
-from tests.fakes.foreign import ADMIN, on_hosts, untouched, with_line
+from tests.fakes.foreign import ADMIN_USER, facts_before_adoption, with_conf_line, with_host_fields
 from tests.fakes.plans import plan_for
 
 RULES = (
@@ -54,9 +55,13 @@ def pool(name, application="rbd", rule="plain", **values):
 
 
 def test_counts_release_and_disks_are_those_of_the_cluster_and_no_blank_disk_is_taken():
-    spec = specs(on_hosts(untouched(), "a", devices=(facts.osd_disk("sdb", 0), facts.disk("sdc"))))[
-        "ceph"
-    ]
+    spec = specs(
+        with_host_fields(
+            facts_before_adoption(),
+            "a",
+            devices=(facts.osd_disk("sdb", osd_id=0), facts.disk("sdc")),
+        )
+    )["ceph"]
     assert (spec["mon"]["count"], spec["mgr"]["count"]) == (3, 2)
     assert spec["cephVersion"] == {"image": "quay.io/ceph/ceph:v20.2.4"}
     assert spec["storage"]["nodes"][0]["devices"] == [{"name": "/dev/disk/by-id/wwn-sdb"}]
@@ -65,14 +70,14 @@ def test_counts_release_and_disks_are_those_of_the_cluster_and_no_blank_disk_is_
 @pytest.mark.parametrize(
     ("volume", "named"),
     [
-        (f"/dev/ceph-1/osd-block-{facts.uuid(0)}", "/dev/disk/by-id/wwn-sdb"),
+        (f"/dev/ceph-1/osd-block-{facts.osd_uuid(0)}", "/dev/disk/by-id/wwn-sdb"),
         ("/dev/vg/data", "/dev/vg/data"),
     ],
 )
 @pytest.mark.parametrize(
     ("db", "db_devices", "db_named"),
     [
-        (f"/dev/ceph-2/osd-db-{facts.uuid(0)}", ("/dev/sdc",), "/dev/disk/by-id/wwn-sdc"),
+        (f"/dev/ceph-2/osd-db-{facts.osd_uuid(0)}", ("/dev/sdc",), "/dev/disk/by-id/wwn-sdc"),
         ("/dev/db-vg1/db-lv1", ("/dev/sdc",), "/dev/db-vg1/db-lv1"),
         ("/dev/ceph-db/osd-db-1", ("/dev/sdc",), "/dev/ceph-db/osd-db-1"),
         ("/dev/disk/by-partuuid/0a1b2c3d-01", (), "/dev/disk/by-partuuid/0a1b2c3d-01"),
@@ -83,8 +88,8 @@ def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(
 ):
     osd = model.LvmOsd(
         id=0,
-        uuid=facts.uuid(0),
-        fsid=facts.OURS,
+        uuid=facts.osd_uuid(0),
+        fsid=facts.OUR_FSID,
         path=volume,
         devices=("/dev/sdb",),
         db=db,
@@ -92,9 +97,9 @@ def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(
         encrypted=True,
     )
     disks = tuple(facts.disk(name, filesystem="LVM2_member") for name in ("sdb", "sdc"))
-    node = specs(on_hosts(untouched(), "a", devices=disks, osds_lvm=(osd,)))["ceph"]["storage"][
-        "nodes"
-    ][0]
+    node = specs(with_host_fields(facts_before_adoption(), "a", devices=disks, osds_lvm=(osd,)))[
+        "ceph"
+    ]["storage"]["nodes"][0]
     config = {"metadataDevice": db_named, "encryptedDevice": "true"}
     assert node["devices"] == [{"name": named, "config": config}]
 
@@ -102,9 +107,11 @@ def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(
 @pytest.mark.parametrize("port", ["", "9443", "443"])
 def test_a_dashboard_keeps_tls_port_and_users_and_the_admin_keeps_its_caps(port):
     setting = model.Setting(section="mgr", name="mgr/dashboard/ssl_server_port", value=port)
-    state = untouched(
+    state = facts_before_adoption(
         config=(setting,) if port else (),
-        mgr=replace(facts.view().mgr, services={"dashboard": f"https://192.0.2.1:{port or 8443}/"}),
+        mgr=replace(
+            facts.ceph_state().mgr, services={"dashboard": f"https://192.0.2.1:{port or 8443}/"}
+        ),
         mgr_modules=model.MgrModules(enabled=("dashboard",), always_on=("balancer",)),
         dashboard=model.Dashboard(certificate=True, users=("boss",)),
     )
@@ -119,21 +126,27 @@ def test_a_dashboard_keeps_tls_port_and_users_and_the_admin_keeps_its_caps(port)
 
 
 def test_networks_keep_their_spelling_so_that_the_file_does_not_block_the_plan():
-    state = with_line(untouched(), "abc", "global", "public_network", "192.0.2.0/24, 10.0.0.0/8")
+    state = with_conf_line(
+        facts_before_adoption(), "abc", "global", "public_network", "192.0.2.0/24, 10.0.0.0/8"
+    )
     assert specs(state)["ceph"]["network"] == {
         "addressRanges": {"public": ["192.0.2.0/24", "10.0.0.0/8"]}
     }
 
 
 def test_mons_with_only_v2_give_clients_no_new_option():
-    state = untouched(mons=tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.view().mons))
+    state = facts_before_adoption(
+        mons=tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.ceph_state().mons)
+    )
     assert specs(state)["ceph"]["network"] == {"connections": {"requireMsgr2": True}}
     assert "set" not in {change.action for change in first_plan(state).changes}
 
 
 def test_pools_that_a_manifest_would_change_are_left_out_and_named():
     coded = pool("cold", erasure_coded=True, data_chunks=2)
-    state = untouched(crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big 1")))
+    state = facts_before_adoption(
+        crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big 1"))
+    )
     assert list(specs(state)) == ["ceph", "cold"]
     assert specs(state)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
     assert "- CephBlockPool own: " in described(state).notes
@@ -141,7 +154,7 @@ def test_pools_that_a_manifest_would_change_are_left_out_and_named():
 
 
 def test_a_name_that_kubernetes_refuses_is_kept_on_hosts_with_an_annotation():
-    state = untouched(crush_rules=RULES, pools=(pool("My_pool"),))
+    state = facts_before_adoption(crush_rules=RULES, pools=(pool("My_pool"),))
     assert [change.subject for change in first_plan(state).steps[-1].changes] == ["pool My_pool"]
     with pytest.raises(SpecError, match="must be a DNS name"):
         first_plan(state, lambda text: text.replace("keep-name", "other"))
@@ -154,20 +167,22 @@ def test_a_name_that_kubernetes_refuses_is_kept_on_hosts_with_an_annotation():
 def test_only_users_of_applications_become_clients():
     names = ("app", "bootstrap-rbd", "osd-lockbox.1234", "rgw.a")
     users = (model.AuthEntity(entity=f"client.{name}", caps={"mon": "allow r"}) for name in names)
-    assert list(specs(untouched(auth=(ADMIN, *users)))) == ["ceph", "app"]
+    assert list(specs(facts_before_adoption(auth=(ADMIN_USER, *users)))) == ["ceph", "app"]
 
 
 def with_services():
     """Return the facts of a cluster that also has a filesystem, two MDSs and two RGWs."""
     pools = (pool("fs_meta", "cephfs"), pool("fs_data", "cephfs"), pool("default.rgw.meta", "rgw"))
     files = model.Filesystem(name="cephfs", metadata_pool="fs_meta", data_pools=("fs_data",))
-    state = untouched(crush_rules=RULES, pools=pools, filesystems=(files,))
+    state = facts_before_adoption(crush_rules=RULES, pools=pools, filesystems=(files,))
     for letter in "ab":
         servers = (
             facts.daemon(model.DaemonType(kind), f"store-{letter}") for kind in ("mds", "rgw")
         )
-        state = on_hosts(state, letter, daemons=(*state.hosts[f"store-{letter}"].daemons, *servers))
-    return on_hosts(state, "abc", binaries=(*facts.PROGRAMS, "ceph-mds", "radosgw"))
+        state = with_host_fields(
+            state, letter, daemons=(*state.hosts[f"store-{letter}"].daemons, *servers)
+        )
+    return with_host_fields(state, "abc", binaries=(*facts.CEPH_PROGRAMS, "ceph-mds", "radosgw"))
 
 
 def test_no_second_mds_gateway_zone_or_pool_is_made():
@@ -196,10 +211,10 @@ def test_mds_and_gateways_can_be_added():
 
 
 def test_options_are_taken_only_on_request():
-    state = with_line(untouched(), "abc", "osd", "osd_max_scrubs", "2")
+    state = with_conf_line(facts_before_adoption(), "abc", "osd", "osd_max_scrubs", "2")
     assert "cephConfig" not in specs(state)["ceph"]
     assert specs(state, take_options=True)["ceph"]["cephConfig"] == {"osd": {"osd_max_scrubs": "2"}}
-    unused = on_hosts(state, "abc", running_options={})
+    unused = with_host_fields(state, "abc", running_options={})
     assert "may be obsolete): osd_max_scrubs" in described(unused, take_options=True).notes
 
 
@@ -218,25 +233,27 @@ def test_options_are_taken_only_on_request():
     ],
 )
 def test_an_option_that_cannot_move_is_named_with_the_reason(line, why):
-    description = described(with_line(untouched(), *line), take_options=True)
+    description = described(with_conf_line(facts_before_adoption(), *line), take_options=True)
     assert line[2] not in description.manifests
     assert f"({why}): {line[2]}" in description.notes
 
 
 def test_variables_of_ceph_ansible_are_named_once_and_others_not_at_all():
     names = ("monitor_address", "disable_transparent_hugepage", "my_own")
-    notes = described(untouched(), variables=names).notes
+    notes = described(facts_before_adoption(), variables=names).notes
     assert [notes.count(f"`{name}`") for name in names] == [1, 1, 0]
 
 
 def kept_by(keeper):
     """Return the facts of a host with a mon of another cluster, which `keeper` manages."""
-    other = model.OtherCluster(fsid=facts.OTHER, keeper=keeper, path="/x", daemons=("mon.a",))
-    return on_hosts(facts.empty("store-a"), "a", other_clusters=(other,))
+    other = model.OtherCluster(
+        fsid=facts.FOREIGN_FSID, keeper=keeper, path="/x", daemons=("mon.a",)
+    )
+    return with_host_fields(facts.empty_hosts("store-a"), "a", other_clusters=(other,))
 
 
 PORT = model.Listener(address="192.0.2.1", port=3300, program="ceph-mon")
-V1 = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
+V1 = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.ceph_state().mons)
 TWO = {"overall": {"ceph version 18.2.7 (a)": 1, "ceph version 20.2.4 (b)": 1}}
 # A part of each refusal's message, with the facts that cause it.
 REFUSED = {
@@ -244,20 +261,26 @@ REFUSED = {
     "are stopped": kept_by("ceph-ansible"),
     "is not called ceph": kept_by("another name"),
     "Rook has made": kept_by("Rook"),
-    "listens on port 3300": on_hosts(facts.empty("store-a"), "a", mon_ports=(PORT,)),
-    "no reachable host has a mon": facts.empty("store-a"),
-    "no quorum": replace(untouched(), cluster=None),
-    "connection timed out": facts.changed(untouched(), facts.silent("store-c")),
-    "mon.c, osd.2: part of the cluster": on_hosts(untouched(), "c", daemons=()),
-    "mon.c is out of quorum": untouched(quorum_names=("a", "b")),
-    "enable-msgr2": untouched(mons=V1),
-    "finish the upgrade": untouched(versions=TWO),
-    "did not answer": untouched(pools=None),
-    "FileStore": on_hosts(untouched(), "a", devices=()),
-    "cephx is off": with_line(untouched(), "a", "global", "auth_cluster_required", "none"),
-    "ExecStartPre": on_hosts(untouched(), "a", adoption=HostAdoption(start_commands=("/a.conf",))),
-    "would start osd.0": facts.with_daemon(
-        untouched(), "store-a", model.DaemonType.OSD, active="inactive"
+    "listens on port 3300": with_host_fields(facts.empty_hosts("store-a"), "a", mon_ports=(PORT,)),
+    "no reachable host has a mon": facts.empty_hosts("store-a"),
+    "no quorum": replace(facts_before_adoption(), cluster=None),
+    "connection timed out": facts.with_changes(
+        facts_before_adoption(), facts.unreachable_host("store-c")
+    ),
+    "mon.c, osd.2: part of the cluster": with_host_fields(facts_before_adoption(), "c", daemons=()),
+    "mon.c is out of quorum": facts_before_adoption(quorum_names=("a", "b")),
+    "enable-msgr2": facts_before_adoption(mons=V1),
+    "finish the upgrade": facts_before_adoption(versions=TWO),
+    "did not answer": facts_before_adoption(pools=None),
+    "FileStore": with_host_fields(facts_before_adoption(), "a", devices=()),
+    "cephx is off": with_conf_line(
+        facts_before_adoption(), "a", "global", "auth_cluster_required", "none"
+    ),
+    "ExecStartPre": with_host_fields(
+        facts_before_adoption(), "a", adoption=HostAdoption(start_commands=("/a.conf",))
+    ),
+    "would start osd.0": facts.with_daemon_fields(
+        facts_before_adoption(), "store-a", model.DaemonType.OSD, active="inactive"
     ),
 }
 
@@ -270,7 +293,7 @@ def test_what_is_not_understood_is_refused_with_the_reason(words):
 
 
 def test_only_the_mons_apply_the_section_of_a_service():
-    _, mgr = fake.healthy().daemons(DaemonType.MGR)[0]
+    _, mgr = fake.healthy_cluster().daemons(DaemonType.MGR)[0]
     mds, values = replace(mgr, type=DaemonType.MDS, id="files.a"), {"mds.files": "1", "mds": "2"}
     assert file_options.value_for(mds, values, {}) == "2"
     assert file_options.value_for(mds, {}, values) == "1"

@@ -1,8 +1,8 @@
 """Test where the lock for a step is stored, and when it is taken and released.
 
 `HOSTS` is the facts of a healthy cluster on store-a to store-c, and of an empty store-d.
-`facts.empty` gives hosts without a cluster, and `facts.changed` adds or replaces hosts. `last`
-marks the last playbook of a plan, and `kept` means that we already hold the lock.
+`facts.empty_hosts` gives hosts without a cluster, and `facts.with_changes` adds or replaces hosts.
+`last` marks the last playbook of a plan, and `kept` means that we already hold the lock.
 """
 
 from orchestrator.ansible import locking
@@ -11,7 +11,7 @@ from orchestrator.model.facts import Lock
 from orchestrator.model.owner import Owner
 from tests.fakes import facts
 
-HOSTS = facts.changed(facts.healthy(), facts.host("store-d"))
+HOSTS = facts.with_changes(facts.healthy_cluster(), facts.host("store-d"))
 US = Owner(name="root@here", id="ours", seconds=60.0)
 
 
@@ -51,7 +51,7 @@ def test_with_a_quorum_the_lock_is_the_clusters_and_one_host_asks_for_it():
 
 def test_before_there_is_a_quorum_the_lock_is_on_each_host_that_is_worked_on():
     lock_variables, _ = lock_of(
-        "mon.yml", "store-a", "store-b", seen=facts.empty("store-a", "store-b")
+        "mon.yml", "store-a", "store-b", seen=facts.empty_hosts("store-a", "store-b")
     )
 
     assert lock_variables["lock_hosts"] == ["store-a", "store-b"]
@@ -62,7 +62,7 @@ def test_a_creation_is_locked_on_the_hosts_of_its_mons():
     names = ("store-a", "store-b", "store-c")
     creation = run("site.yml", *names, mon_targets=["store-a", "store-b"])
 
-    assert locking.hosts_to_lock(creation, facts.empty(*names)) == ("store-a", "store-b")
+    assert locking.hosts_to_lock(creation, facts.empty_hosts(*names)) == ("store-a", "store-b")
 
 
 def test_mons_are_locked_on_their_hosts_too_as_the_quorum_may_go_meanwhile():
@@ -75,7 +75,7 @@ def test_mons_are_locked_on_their_hosts_too_as_the_quorum_may_go_meanwhile():
 
 
 def test_the_last_run_releases_the_lock_wherever_it_is_ours():
-    with_locks = facts.changed(
+    with_locks = facts.with_changes(
         HOSTS,
         facts.host("store-c", lock=Lock(owner="root@here", id="ours", seconds_left=9.0)),
         facts.host("store-d", lock=Lock(owner="root@there", id="theirs", seconds_left=9.0)),
@@ -105,7 +105,7 @@ def test_a_run_can_release_the_lock_on_all_its_hosts():
 
 
 def test_the_end_releases_the_lock_wherever_it_was_taken():
-    before = facts.empty("store-a", "store-b")
+    before = facts.empty_hosts("store-a", "store-b")
     first = locking.add_lock_variables(run("mon.yml", "store-b"), before, US, last=False)
     then = locking.add_lock_variables(run("osd.yml", "store-c"), HOSTS, US, last=False)
 

@@ -7,10 +7,9 @@ from orchestrator.audit import Severity
 from orchestrator.audit.table import CHECKS
 from orchestrator.planning.upgrades import known_versions
 from tests.fakes.ceph_reports import (
-    findings,
-    made_up,
-    raise_check,
-    real_and_sound,
+    add_health_check,
+    findings_by_check,
+    real_healthy_report,
     remove_gateways,
     set_mds_state,
     set_metadata,
@@ -19,6 +18,7 @@ from tests.fakes.ceph_reports import (
     set_pg_states,
     set_pool,
     set_version,
+    synthetic_report,
 )
 
 GIB = 1 << 30
@@ -26,17 +26,17 @@ HINT, WARNING, CRITICAL = Severity
 
 
 def all_osds_down():
-    return set_pg_states(set_osds(real_and_sound(), range(5), up=0), {"stale+down": 100})
+    return set_pg_states(set_osds(real_healthy_report(), range(5), up=0), {"stale+down": 100})
 
 
 def with_pool_stats(**sums):
-    report = made_up(fill=0.2)
+    report = synthetic_report(fill=0.2)
     report["pool_stats"][0]["stat_sum"] |= sums
     return report
 
 
 def with_heavy_host(fill, hosts=3, factor=3):
-    report = made_up(hosts=hosts, fill=fill)
+    report = synthetic_report(hosts=hosts, fill=fill)
     root, first_host, *_ = report["crushmap"]["buckets"]
     for item in (*first_host["items"], root["items"][0]):
         item["weight"] *= factor
@@ -45,7 +45,7 @@ def with_heavy_host(fill, hosts=3, factor=3):
 
 def with_class_rule():
     """Return a report whose second pool has a rule with a device class."""
-    report = made_up(pools={"data": 32, "fast": 32})
+    report = synthetic_report(pools={"data": 32, "fast": 32})
     crush = report["crushmap"]
     for bucket in list(crush["buckets"]):
         items = [item | {"id": item["id"] - 100 * (item["id"] < 0)} for item in bucket["items"]]
@@ -59,7 +59,7 @@ def with_class_rule():
 
 
 def with_old_tunable():
-    report = made_up()
+    report = synthetic_report()
     report["crushmap"]["tunables"] = report["crushmap"]["tunables"] | {"chooseleaf_stable": 0}
     return report
 
@@ -70,28 +70,30 @@ def with_erasure_code(report):
 
 
 def created_by(version):
-    return set_metadata(made_up(), ceph_version_when_created=f"ceph version {version} (0a) squid")
+    return set_metadata(
+        synthetic_report(), ceph_version_when_created=f"ceph version {version} (0a) squid"
+    )
 
 
 def with_maps(count):
-    return made_up() | {"osdmap_first_committed": 1, "osdmap_last_committed": 1 + count}
+    return synthetic_report() | {"osdmap_first_committed": 1, "osdmap_last_committed": 1 + count}
 
 
 def on_system(distro, version):
-    report = set_metadata(made_up(), distro=distro, distro_version=version)
+    report = set_metadata(synthetic_report(), distro=distro, distro_version=version)
     for metadata in report["osd_metadata"]:
         del metadata["container_image"]
     return report
 
 
 def with_sticky_mute():
-    report = made_up()
+    report = synthetic_report()
     report["health"]["mutes"] = [{"code": "OSD_FULL", "sticky": True}]
     return report
 
 
 def with_message(code, summary, detail="", *, muted=False):
-    report = raise_check(made_up(), code, muted=muted)
+    report = add_health_check(synthetic_report(), code, muted=muted)
     texts = {"summary": {"message": summary}, "detail": [{"message": detail}]}
     report["health"]["checks"][code] |= texts
     return report
@@ -103,7 +105,7 @@ def slow_ops(seconds, *, muted=False):
 
 
 def with_dead_osd():
-    return set_osds(made_up(hosts=8), [0], up=0, weight=0, **{"in": 0})
+    return set_osds(synthetic_report(hosts=8), [0], up=0, weight=0, **{"in": 0})
 
 
 SLOW_MDS = "mds.a(mds.0): 3 slow metadata IOs are blocked > 30 secs, oldest blocked for 900 secs"
@@ -131,62 +133,162 @@ CASES = [
         "FullRatiosRaised",
         WARNING,
         "nearfull is 0.89",
-        set_osd_map(made_up(pgs=16, fill=0.78), nearfull_ratio=0.89),
+        set_osd_map(synthetic_report(pgs=16, fill=0.78), nearfull_ratio=0.89),
     ),
-    ("ClusterStopped", CRITICAL, "1 of 3 mons", made_up() | {"quorum": [0]}),
-    ("ClusterStopped", CRITICAL, "pause", set_osd_map(made_up(), flags_set=["pausewr"])),
-    ("ClusterStopped", CRITICAL, "on osd.2", set_osds(made_up(), [2], state=["up", "full"])),
-    ("ClusterStopped", CRITICAL, "(muted)", raise_check(made_up(), "OSD_FULL", "ERR", muted=True)),
+    ("ClusterStopped", CRITICAL, "1 of 3 mons", synthetic_report() | {"quorum": [0]}),
+    ("ClusterStopped", CRITICAL, "pause", set_osd_map(synthetic_report(), flags_set=["pausewr"])),
+    (
+        "ClusterStopped",
+        CRITICAL,
+        "on osd.2",
+        set_osds(synthetic_report(), [2], state=["up", "full"]),
+    ),
+    (
+        "ClusterStopped",
+        CRITICAL,
+        "(muted)",
+        add_health_check(synthetic_report(), "OSD_FULL", "ERR", muted=True),
+    ),
     ("PoolStopped", CRITICAL, "is stopped", all_osds_down()),
-    ("PoolStopped", CRITICAL, "pool data is stopped", set_osds(made_up(), range(4), up=0)),
-    ("PoolStopped", CRITICAL, "1 PG as incomplete", set_pg_states(made_up(), {"incomplete": 1})),
-    ("PoolStopped", WARNING, "PG_AVAILABILITY", raise_check(made_up(), "PG_AVAILABILITY")),
-    ("PoolStopped", WARNING, "quota", set_pool(made_up(), flags_names="hashpspool,full")),
-    ("PoolStopped", WARNING, ".mgr", set_osds(made_up(pools={".mgr": 1}), range(8), up=0)),
-    ("FilesystemStopped", CRITICAL, "no MDS", set_mds_state(real_and_sound(), "up:replay")),
+    ("PoolStopped", CRITICAL, "pool data is stopped", set_osds(synthetic_report(), range(4), up=0)),
+    (
+        "PoolStopped",
+        CRITICAL,
+        "1 PG as incomplete",
+        set_pg_states(synthetic_report(), {"incomplete": 1}),
+    ),
+    (
+        "PoolStopped",
+        WARNING,
+        "PG_AVAILABILITY",
+        add_health_check(synthetic_report(), "PG_AVAILABILITY"),
+    ),
+    ("PoolStopped", WARNING, "quota", set_pool(synthetic_report(), flags_names="hashpspool,full")),
+    ("PoolStopped", WARNING, ".mgr", set_osds(synthetic_report(pools={".mgr": 1}), range(8), up=0)),
+    ("FilesystemStopped", CRITICAL, "no MDS", set_mds_state(real_healthy_report(), "up:replay")),
     ("FilesystemStopped", CRITICAL, "so is its pool", all_osds_down()),
     ("ObjectStoreStopped", CRITICAL, "so is its pool", all_osds_down()),
-    ("ObjectStoreStopped", WARNING, "no RGW", remove_gateways(real_and_sound())),
+    ("ObjectStoreStopped", WARNING, "no RGW", remove_gateways(real_healthy_report())),
     ("DataDamaged", CRITICAL, "2 unfound objects", with_pool_stats(num_objects_unfound=2)),
-    ("DataDamaged", CRITICAL, "OBJECT_UNFOUND", raise_check(made_up(), "OBJECT_UNFOUND")),
-    ("DataDamaged", CRITICAL, "(muted)", raise_check(made_up(), "PG_DAMAGED", "ERR", muted=True)),
-    ("DataDamaged", CRITICAL, "1 PG", set_pg_states(made_up(), {"active+inconsistent": 1})),
-    ("HealthCheckRaised", CRITICAL, "HEALTH_ERR", raise_check(made_up(), "OF_TOMORROW", "ERR")),
-    ("HealthCheckRaised", WARNING, "HEALTH_ERR", raise_check(made_up(), "MGR_MODULE_ERROR", "ERR")),
-    ("HealthCheckRaised", WARNING, "NEARFULL", raise_check(made_up(), "OSD_NEARFULL", muted=True)),
-    ("HealthCheckRaised", HINT, "RECENT_CRASH", raise_check(made_up(), "RECENT_CRASH")),
-    ("RedundancyReduced", WARNING, "1 of 8 OSDs", set_osds(made_up(), [3], up=0)),
-    ("RedundancyReduced", WARNING, "mon.c", made_up() | {"quorum": [0, 1]}),
-    ("RedundancyReduced", WARNING, "MGR_DOWN", raise_check(made_up(), "MGR_DOWN")),
+    (
+        "DataDamaged",
+        CRITICAL,
+        "OBJECT_UNFOUND",
+        add_health_check(synthetic_report(), "OBJECT_UNFOUND"),
+    ),
+    (
+        "DataDamaged",
+        CRITICAL,
+        "(muted)",
+        add_health_check(synthetic_report(), "PG_DAMAGED", "ERR", muted=True),
+    ),
+    (
+        "DataDamaged",
+        CRITICAL,
+        "1 PG",
+        set_pg_states(synthetic_report(), {"active+inconsistent": 1}),
+    ),
+    (
+        "HealthCheckRaised",
+        CRITICAL,
+        "HEALTH_ERR",
+        add_health_check(synthetic_report(), "OF_TOMORROW", "ERR"),
+    ),
+    (
+        "HealthCheckRaised",
+        WARNING,
+        "HEALTH_ERR",
+        add_health_check(synthetic_report(), "MGR_MODULE_ERROR", "ERR"),
+    ),
+    (
+        "HealthCheckRaised",
+        WARNING,
+        "NEARFULL",
+        add_health_check(synthetic_report(), "OSD_NEARFULL", muted=True),
+    ),
+    (
+        "HealthCheckRaised",
+        HINT,
+        "RECENT_CRASH",
+        add_health_check(synthetic_report(), "RECENT_CRASH"),
+    ),
+    ("RedundancyReduced", WARNING, "1 of 8 OSDs", set_osds(synthetic_report(), [3], up=0)),
+    ("RedundancyReduced", WARNING, "mon.c", synthetic_report() | {"quorum": [0, 1]}),
+    ("RedundancyReduced", WARNING, "MGR_DOWN", add_health_check(synthetic_report(), "MGR_DOWN")),
     ("SeriousCheckMuted", WARNING, "OSD_FULL is muted", with_sticky_mute()),
-    ("NearlyFull", WARNING, "all OSDs are 82% full", made_up(fill=0.82)),
-    ("FullRatiosRaised", WARNING, "full is 0.97", set_osd_map(made_up(), full_ratio=0.97)),
-    ("FullRatiosRaised", HINT, "nearfull is 0.88", set_osd_map(made_up(), nearfull_ratio=0.88)),
+    ("NearlyFull", WARNING, "all OSDs are 82% full", synthetic_report(fill=0.82)),
+    ("FullRatiosRaised", WARNING, "full is 0.97", set_osd_map(synthetic_report(), full_ratio=0.97)),
+    (
+        "FullRatiosRaised",
+        HINT,
+        "nearfull is 0.88",
+        set_osd_map(synthetic_report(), nearfull_ratio=0.88),
+    ),
     ("OsdMapsNotTrimmed", WARNING, "33,433", with_maps(33_433)),
     ("OsdMapsNotTrimmed", HINT, "1,501", with_maps(1_501)),
-    ("VersionWithFault", WARNING, "53729", set_version(made_up(), "16.2.10", "pacific")),
-    ("VersionWithFault", WARNING, "fixed in 17.2.4", set_version(made_up(), "17.2.3", "quincy")),
-    ("VersionWithFault", HINT, "57627", set_version(made_up(), "16.2.11", "pacific")),
+    ("VersionWithFault", WARNING, "53729", set_version(synthetic_report(), "16.2.10", "pacific")),
+    (
+        "VersionWithFault",
+        WARNING,
+        "fixed in 17.2.4",
+        set_version(synthetic_report(), "17.2.3", "quincy"),
+    ),
+    ("VersionWithFault", HINT, "57627", set_version(synthetic_report(), "16.2.11", "pacific")),
     ("VersionWithFault", WARNING, "after an upgrade", with_erasure_code(created_by("19.2.2"))),
     (
         "VersionWithFault",
         WARNING,
         "erasure-coded",
-        with_erasure_code(set_version(made_up(), "19.2.2", "squid")),
+        with_erasure_code(set_version(synthetic_report(), "19.2.2", "squid")),
     ),
-    ("VersionEndOfLife", WARNING, "2025-01-13", set_version(made_up(), "17.2.9", "quincy")),
-    ("VersionEndOfLife", HINT, "planned", made_up() | {"timestamp": "2027-07-01T00:00:00+0000"}),
+    (
+        "VersionEndOfLife",
+        WARNING,
+        "2025-01-13",
+        set_version(synthetic_report(), "17.2.9", "quincy"),
+    ),
+    (
+        "VersionEndOfLife",
+        HINT,
+        "planned",
+        synthetic_report() | {"timestamp": "2027-07-01T00:00:00+0000"},
+    ),
     ("OperatingSystemEndOfLife", HINT, "ubuntu 18.04", on_system("ubuntu", "18.04")),
-    ("CephxInsecure", WARNING, "CVE-2025-30156", set_version(made_up(), "20.2.3", "tentacle")),
-    ("CephxInsecure", WARNING, "fixed in 19.2.6", set_version(made_up(), "19.2.5", "squid")),
-    ("MemoryOverpromised", WARNING, "whatever", set_metadata(made_up(), mem_total_kb=3 << 20)),
-    ("MemoryOverpromised", HINT, "its default", set_metadata(made_up(), mem_total_kb=6 << 20)),
-    ("FileStoreInUse", WARNING, "8 OSDs", set_metadata(made_up(), osd_objectstore="filestore")),
+    (
+        "CephxInsecure",
+        WARNING,
+        "CVE-2025-30156",
+        set_version(synthetic_report(), "20.2.3", "tentacle"),
+    ),
+    (
+        "CephxInsecure",
+        WARNING,
+        "fixed in 19.2.6",
+        set_version(synthetic_report(), "19.2.5", "squid"),
+    ),
+    (
+        "MemoryOverpromised",
+        WARNING,
+        "whatever",
+        set_metadata(synthetic_report(), mem_total_kb=3 << 20),
+    ),
+    (
+        "MemoryOverpromised",
+        HINT,
+        "its default",
+        set_metadata(synthetic_report(), mem_total_kb=6 << 20),
+    ),
+    (
+        "FileStoreInUse",
+        WARNING,
+        "8 OSDs",
+        set_metadata(synthetic_report(), osd_objectstore="filestore"),
+    ),
     (
         "CacheTierInUse",
         WARNING,
         "of pool a",
-        set_pool(made_up(pools={"a": 8, "b": 8}), 1, tier_of=1),
+        set_pool(synthetic_report(pools={"a": 8, "b": 8}), 1, tier_of=1),
     ),
     ("FailureDomainsUnequal", WARNING, "cannot use 40%", with_heavy_host(0.5)),
     ("FailureDomainsUnequal", HINT, "host h0 weighs 6,", with_heavy_host(0.1)),
@@ -198,24 +300,29 @@ CASES = [
         "AllocationUnitLarge",
         HINT,
         "64.0 KiB",
-        set_metadata(made_up(), bluestore_min_alloc_size=65536),
+        set_metadata(synthetic_report(), bluestore_min_alloc_size=65536),
     ),
-    ("OsdDbSlowOrSmall", HINT, "on an HDD", set_metadata(made_up(), rotational=1)),
+    ("OsdDbSlowOrSmall", HINT, "on an HDD", set_metadata(synthetic_report(), rotational=1)),
     (
         "OsdDbSlowOrSmall",
         HINT,
         "2.0 GiB for 1.0 TiB",
-        set_metadata(made_up(), bluefs_dedicated_db=1, bluefs_db_size=2 * GIB),
+        set_metadata(synthetic_report(), bluefs_dedicated_db=1, bluefs_db_size=2 * GIB),
     ),
     ("TunablesOld", HINT, "chooseleaf_stable is 0", with_old_tunable()),
-    ("TunablesOld", HINT, "pglog_hardlimit", set_osd_map(made_up(), flags_set=["sortbitwise"])),
+    (
+        "TunablesOld",
+        HINT,
+        "pglog_hardlimit",
+        set_osd_map(synthetic_report(), flags_set=["sortbitwise"]),
+    ),
     (
         "NoSpareFailureDomain",
         HINT,
         "without rack/r0",
-        set_pool(made_up(hosts=6, racks=3), crush_rule=2),
+        set_pool(synthetic_report(hosts=6, racks=3), crush_rule=2),
     ),
-    ("ReweightsLeftOver", HINT, "osd.1 0.80", set_osds(made_up(), [1], weight=0.8)),
+    ("ReweightsLeftOver", HINT, "osd.1 0.80", set_osds(synthetic_report(), [1], weight=0.8)),
 ]
 
 
@@ -223,7 +330,7 @@ CASES = [
     ("code", "severity", "evidence", "report"), CASES, ids=[case[0] for case in CASES]
 )
 def test_a_fault_is_found(code, severity, evidence, report):
-    finding = findings(report)[code]
+    finding = findings_by_check(report)[code]
     assert (finding.severity, evidence in " ".join(finding.evidence)) == (severity, True), finding
 
 
@@ -241,52 +348,58 @@ def test_each_check_has_a_case():
 @pytest.mark.parametrize(
     "report",
     [
-        made_up(),
+        synthetic_report(),
         created_by("19.2.2"),
-        raise_check(made_up(), "RECENT_CRASH", muted=True),
-        set_pg_states(made_up(), {"active+clean": 60, "peering": 2, "creating+activating": 2}),
+        add_health_check(synthetic_report(), "RECENT_CRASH", muted=True),
+        set_pg_states(
+            synthetic_report(), {"active+clean": 60, "peering": 2, "creating+activating": 2}
+        ),
         slow_ops(95, muted=True),
-        set_metadata(made_up(), rotational=1, bluefs_dedicated_db=1, bluefs_db_size=40 * GIB),
+        set_metadata(
+            synthetic_report(), rotational=1, bluefs_dedicated_db=1, bluefs_db_size=40 * GIB
+        ),
         with_maps(1_500),
         on_system("debian", "12"),
-        set_metadata(made_up(), distro="centos", distro_version=8),
+        set_metadata(synthetic_report(), distro="centos", distro_version=8),
         with_heavy_host(0.001, hosts=12, factor=2),
     ],
     ids=range(10),
 )
 def test_what_is_harmless_is_no_finding(report):
-    assert findings(report) == {}
+    assert findings_by_check(report) == {}
 
 
 def test_a_real_sound_cluster_has_only_hints():
     """It has three hosts, of which one has a single OSD."""
-    severities = {code: found.severity for code, found in findings(real_and_sound()).items()}
+    severities = {
+        code: found.severity for code, found in findings_by_check(real_healthy_report()).items()
+    }
     assert severities == {"NoSpareFailureDomain": HINT, "FailureDomainsUnequal": HINT}
 
 
 @pytest.mark.parametrize("ratio", [0.9, 0.92, 0.949, 0.99])
 def test_a_raised_backfillfull_ratio_hides_no_lack_of_capacity(ratio):
-    report = made_up(pgs=512, fill=0.6)
-    by_default = findings(report)["NoRoomToRecover"]
+    report = synthetic_report(pgs=512, fill=0.6)
+    by_default = findings_by_check(report)["NoRoomToRecover"]
     assert "osd.4 to 92%" in by_default.evidence[0]
-    raised = findings(set_osd_map(report, backfillfull_ratio=ratio))["NoRoomToRecover"]
+    raised = findings_by_check(set_osd_map(report, backfillfull_ratio=ratio))["NoRoomToRecover"]
     assert (raised.severity, raised.evidence) == (WARNING, by_default.evidence)
 
 
 def test_down_osds_do_not_count_as_empty():
-    report = set_osds(made_up(pgs=512, fill=0.5), [0, 1], up=0)
-    assert "CapacityLostToImbalance" not in findings(report)
+    report = set_osds(synthetic_report(pgs=512, fill=0.5), [0, 1], up=0)
+    assert "CapacityLostToImbalance" not in findings_by_check(report)
 
 
 def test_a_renamed_zone_is_served_from_its_old_pools():
-    report = real_and_sound()
+    report = real_healthy_report()
     for gateway in report_hosts.gateways(report):
         gateway["metadata"]["zone_name"] = "renamed"
     set_pool(report, -2, pool_name="default.rgw.buckets.data")
     report["pool_stats"] = [
         stats | {"stat_sum": stats["stat_sum"] | {"num_bytes": 1}} for stats in report["pool_stats"]
     ]
-    assert "ObjectStoreStopped" not in findings(report)
+    assert "ObjectStoreStopped" not in findings_by_check(report)
 
 
 @pytest.mark.parametrize(
@@ -302,7 +415,7 @@ def test_a_renamed_zone_is_served_from_its_old_pools():
 )
 def test_a_worn_disk_is_found_through_a_host(disk, severity):
     listed = [{"devid": "SSD_1", "daemons": ["osd.1"], **disk}]
-    finding = findings(made_up(), device_ls=listed).get("DiskWorn")
+    finding = findings_by_check(synthetic_report(), device_ls=listed).get("DiskWorn")
     assert (finding and finding.severity) == severity
 
 

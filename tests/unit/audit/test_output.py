@@ -7,12 +7,12 @@ from click.testing import CliRunner
 from orchestrator.cli import cli
 from orchestrator.planning.upgrades import known_versions
 from tests.fakes.ceph_reports import (
-    made_up,
-    real_and_sound,
+    real_healthy_report,
     set_metadata,
     set_osds,
     set_pool,
     set_version,
+    synthetic_report,
 )
 
 
@@ -21,7 +21,7 @@ def audit(report, *options):
 
 
 def test_what_is_broken_comes_first_and_hints_are_folded():
-    report = set_version(set_osds(real_and_sound(), range(5), up=0), "16.2.10", "pacific")
+    report = set_version(set_osds(real_healthy_report(), range(5), up=0), "16.2.10", "pacific")
     set_metadata(report, bluestore_min_alloc_size=65536)
     done = audit(report)
     lines = done.stdout.splitlines()
@@ -32,7 +32,7 @@ def test_what_is_broken_comes_first_and_hints_are_folded():
 
 
 def test_each_format_has_the_effect_of_a_command_and_what_must_come_first(tmp_path):
-    report, page = made_up(pools={"free": 32, "locked": 32}), tmp_path / "audit.html"
+    report, page = synthetic_report(pools={"free": 32, "locked": 32}), tmp_path / "audit.html"
     set_pool(set_pool(report, 0, size=2), 1, size=2, flags_names="hashpspool,nosizechange")
     outputs = [audit(report, "--all").stdout, audit(report, "-o", "json", "--report", page).stdout]
     for output in (*outputs, page.read_text()):

@@ -5,15 +5,15 @@ import re
 import pytest
 
 from tests.fakes.ceph_reports import (
-    findings,
-    made_up,
-    raise_check,
+    add_health_check,
+    findings_by_check,
     set_metadata,
     set_osd_map,
     set_osds,
     set_pg_states,
     set_pool,
     set_version,
+    synthetic_report,
 )
 
 RECLAIM = "AUTH_INSECURE_GLOBAL_ID_RECLAIM"
@@ -21,7 +21,7 @@ RECLAIM = "AUTH_INSECURE_GLOBAL_ID_RECLAIM"
 
 def with_two_replicas(fill=0.001, **shape):
     """Return a report in which each pool has size 2, and all together fill the disks so far."""
-    report = made_up(fill=fill, **shape)
+    report = synthetic_report(fill=fill, **shape)
     for index, stats in enumerate(report["pool_stats"]):
         set_pool(report, index, size=2, min_size=1)
         stats["stat_sum"]["num_bytes"] = stats["store_stats"]["allocated"] // 2
@@ -29,11 +29,11 @@ def with_two_replicas(fill=0.001, **shape):
 
 
 def with_few_pgs(**pool):
-    return set_pool(made_up(pgs=16, fill=0.4), **pool)
+    return set_pool(synthetic_report(pgs=16, fill=0.4), **pool)
 
 
 def with_noout(fill):
-    report = set_osds(made_up(hosts=3, fill=fill), [0], up=0)
+    report = set_osds(synthetic_report(hosts=3, fill=fill), [0], up=0)
     return set_osd_map(report, flags_set=["noout", "pglog_hardlimit"])
 
 
@@ -42,15 +42,15 @@ def degraded(report):
 
 
 def with_min_size_one():
-    return set_pool(made_up(), min_size=1)
+    return set_pool(synthetic_report(), min_size=1)
 
 
 def uneven():
-    return made_up(pgs=16, fill=0.4)
+    return synthetic_report(pgs=16, fill=0.4)
 
 
 def quincy():
-    return set_version(made_up(), "17.2.6", "quincy")
+    return set_version(synthetic_report(), "17.2.6", "quincy")
 
 
 def on_one_rack():
@@ -62,13 +62,13 @@ def on_one_rack():
 
 def with_one_coding_chunk(data_chunks, hosts, **pool):
     profile = {"k": str(data_chunks), "m": "1", "plugin": "isa"}
-    report = set_osd_map(made_up(hosts=hosts), erasure_code_profiles={"ec": profile})
+    report = set_osd_map(synthetic_report(hosts=hosts), erasure_code_profiles={"ec": profile})
     sizes = {"size": data_chunks + 1, "min_size": data_chunks}
     return set_pool(report, type=3, erasure_code_profile="ec", **sizes, **pool)
 
 
 def with_cache_tier():
-    report = set_pool(made_up(pools={"a": 8, "b": 8}), 1, tier_of=1)
+    report = set_pool(synthetic_report(pools={"a": 8, "b": 8}), 1, tier_of=1)
     return set_version(report, "16.2.10", "pacific")
 
 
@@ -88,24 +88,40 @@ WITHHELD = [
     ("TooFewCopies", "can stop at once", degraded(with_two_replicas())),
     ("MinSizeTooLow", "bring back osd.0, osd.2", set_osds(with_min_size_one(), [0, 2], up=0)),
     ("MinSizeTooLow", "get their replicas", degraded(with_min_size_one())),
-    ("RuleSpreadsTooLittle", "osd.0", set_osds(set_pool(made_up(), crush_rule=1), [0], up=0)),
+    (
+        "RuleSpreadsTooLittle",
+        "osd.0",
+        set_osds(set_pool(synthetic_report(), crush_rule=1), [0], up=0),
+    ),
     ("TooFewPGs", "upgrade to 16.2.11", set_version(with_few_pgs(), "16.2.10", "pacific")),
     ("TooFewPGs", "nopgchange", with_few_pgs(flags_names="hashpspool,nopgchange")),
     ("TooFewPGs", "pg_num_max", with_few_pgs(options={"pg_num_max": 32})),
-    ("TooManyPGs", "upgrade to 17.2.4", set_version(made_up(pgs=1024), "17.2.3", "quincy")),
+    (
+        "TooManyPGs",
+        "upgrade to 17.2.4",
+        set_version(synthetic_report(pgs=1024), "17.2.3", "quincy"),
+    ),
     ("CapacityLostToImbalance", "jewel", set_osd_map(uneven(), require_min_compat_client="jewel")),
     ("FlagLeftOn", "% full, and Ceph stops", with_noout(0.6)),
-    ("FullRatiosRaised", "under 90%", set_osd_map(made_up(fill=0.94), full_ratio=0.97)),
-    ("FullRatiosRaised", "all PGs clean", degraded(set_osd_map(made_up(), full_ratio=0.97))),
+    ("FullRatiosRaised", "under 90%", set_osd_map(synthetic_report(fill=0.94), full_ratio=0.97)),
+    (
+        "FullRatiosRaised",
+        "all PGs clean",
+        degraded(set_osd_map(synthetic_report(), full_ratio=0.97)),
+    ),
     ("VersionEndOfLife", "with BlueStore", set_metadata(quincy(), osd_objectstore="filestore")),
-    ("VersionEndOfLife", "end PG_DAMAGED", raise_check(quincy(), "PG_DAMAGED", "ERR", muted=True)),
+    (
+        "VersionEndOfLife",
+        "end PG_DAMAGED",
+        add_health_check(quincy(), "PG_DAMAGED", "ERR", muted=True),
+    ),
     ("VersionEndOfLife", "osd.1", set_osds(quincy(), [1], up=0)),
 ]
 
 
 @pytest.mark.parametrize(("code", "first", "report"), WITHHELD, ids=[case[0] for case in WITHHELD])
 def test_a_harmful_command_is_replaced_by_what_must_come_first(code, first, report):
-    finding = findings(report)[code]
+    finding = findings_by_check(report)[code]
     assert (finding.commands, first in " ".join(finding.first)) == ((), True), finding
 
 
@@ -119,17 +135,21 @@ PRINTED = [
         with_one_coding_chunk(4, 3, crush_rule=1),
     ),
     ("MinSizeTooLow", "osd pool set data min_size 2", set_osds(with_min_size_one(), [0], up=0)),
-    ("TooFewCopies", "osd pool set data size 2", set_pool(made_up(), size=1, min_size=1)),
+    ("TooFewCopies", "osd pool set data size 2", set_pool(synthetic_report(), size=1, min_size=1)),
     ("FlagLeftOn", "osd unset noout", with_noout(0.2)),
-    ("FullRatiosRaised", "osd set-full-ratio 0.95", set_osd_map(made_up(), full_ratio=0.97)),
+    (
+        "FullRatiosRaised",
+        "osd set-full-ratio 0.95",
+        set_osd_map(synthetic_report(), full_ratio=0.97),
+    ),
     ("CapacityLostToImbalance", "balancer mode upmap", uneven()),
-    ("ReweightsLeftOver", "osd reweight 1 1", set_osds(made_up(), [1], weight=0.8)),
+    ("ReweightsLeftOver", "osd reweight 1 1", set_osds(synthetic_report(), [1], weight=0.8)),
 ]
 
 
 @pytest.mark.parametrize(("code", "command", "report"), PRINTED, ids=[case[0] for case in PRINTED])
 def test_a_safe_command_is_printed(code, command, report):
-    finding = findings(report)[code]
+    finding = findings_by_check(report)[code]
     assert (finding.commands[:1], finding.first) == ((f"ceph {command}",), ()), finding
 
 
@@ -143,13 +163,15 @@ def test_a_safe_command_is_printed(code, command, report):
     ],
 )
 def test_all_findings_name_one_upgrade_that_ceph_allows(version, release, target):
-    by_code = findings(set_version(made_up(), version, release))
+    by_code = findings_by_check(set_version(synthetic_report(), version, release))
     commands = {command for finding in by_code.values() for command in finding.commands}
     assert commands == {f"ceph orch upgrade start --ceph-version {target}"}
 
 
 def test_a_cluster_without_cephadm_gets_the_version_but_no_command():
-    finding = findings(set_metadata(quincy(), pod_name="rook-ceph-osd-0"))["VersionEndOfLife"]
+    finding = findings_by_check(set_metadata(quincy(), pod_name="rook-ceph-osd-0"))[
+        "VersionEndOfLife"
+    ]
     assert (finding.commands, "19.2.7" in finding.effects[0]) == ((), True)
 
 
@@ -159,7 +181,7 @@ def test_a_cluster_without_cephadm_gets_the_version_but_no_command():
         ("TooFewCopies", with_two_replicas(0.4, pgs=256), "1.6 TiB", range(60, 72)),
         (
             "RuleSpreadsTooLittle",
-            set_pool(made_up(fill=0.4), crush_rule=1),
+            set_pool(synthetic_report(fill=0.4), crush_rule=1),
             "631.5 GiB",
             range(40, 56),
         ),
@@ -167,34 +189,36 @@ def test_a_cluster_without_cephadm_gets_the_version_but_no_command():
     ],
 )
 def test_a_remedy_says_what_moves_and_how_full_the_osds_get(code, report, moved, fullest):
-    (effect,) = findings(report)[code].effects
+    (effect,) = findings_by_check(report)[code].effects
     percent = int(re.search(r"with (\d+)%", effect)[1])
     assert (f"{moved};" in effect, percent in fullest) == (True, True), effect
 
 
 def test_remedies_that_fit_only_alone_are_not_both_printed():
-    finding = findings(with_two_replicas(0.62, pools={"a": 256, "b": 256}))["TooFewCopies"]
+    finding = findings_by_check(with_two_replicas(0.62, pools={"a": 256, "b": 256}))["TooFewCopies"]
     assert finding.commands == ("ceph osd pool set a size 3", "ceph osd pool set a min_size 2")
     assert finding.first[0].startswith("before more replicas for pool b: add disks")
 
 
 def test_a_new_rule_does_not_take_the_name_of_another():
-    report = set_pool(made_up(), crush_rule=1)
+    report = set_pool(synthetic_report(), crush_rule=1)
     report["crushmap"]["rules"][1]["rule_name"] = "default_host"
-    commands = findings(report)["RuleSpreadsTooLittle"].commands
+    commands = findings_by_check(report)["RuleSpreadsTooLittle"].commands
     assert commands[-1] == "ceph osd pool set data crush_rule default_host_2"
 
 
 def test_a_balancer_that_has_run_is_not_turned_on():
     upmaps = [{"pgid": "1.0", "mappings": []}]
     report = set_osd_map(uneven(), pg_upmap_items=upmaps)
-    assert findings(report)["CapacityLostToImbalance"].commands == ("ceph balancer status",)
-    turned_off = findings(report, balancer_status={"active": False})
+    assert findings_by_check(report)["CapacityLostToImbalance"].commands == (
+        "ceph balancer status",
+    )
+    turned_off = findings_by_check(report, balancer_status={"active": False})
     assert "ceph balancer on" in turned_off["CapacityLostToImbalance"].commands
 
 
 def test_cephx_is_not_tightened_while_that_locks_clients_out():
-    report = raise_check(raise_check(made_up(), RECLAIM), f"{RECLAIM}_ALLOWED")
+    report = add_health_check(add_health_check(synthetic_report(), RECLAIM), f"{RECLAIM}_ALLOWED")
     without_cephx = {"section": "global", "name": "auth_client_required", "value": "none"}
-    finding = findings(report, config_dump=[without_cephx])["CephxInsecure"]
+    finding = findings_by_check(report, config_dump=[without_cephx])["CephxInsecure"]
     assert (finding.commands, len(finding.first)) == (("ceph health detail",), 2)

@@ -5,8 +5,8 @@ from click.testing import CliRunner
 
 from orchestrator import cli
 from orchestrator.workstation import on_hosts
-from tests.fakes.clusters import room
-from tests.fakes.commands import MANIFEST, Runner
+from tests.fakes.clusters import simulated_hosts
+from tests.fakes.commands import CLUSTER_MANIFEST, FakeRunner
 
 
 @pytest.fixture
@@ -15,7 +15,9 @@ def fake(monkeypatch):
 
     Return its class. The attribute `machines` holds the hosts, store-1 to store-3.
     """
-    runner_class = type("FakeRunner", (Runner,), {"machines": room(3, 1)})
+    runner_class = type(
+        "FakeRunner", (FakeRunner,), {"machines": simulated_hosts(hosts=3, disks=1)}
+    )
     monkeypatch.setattr(on_hosts, "Runner", runner_class)
     return runner_class
 
@@ -27,7 +29,7 @@ def orchestrator(tmp_path, monkeypatch, fake):
     Among the arguments, "F" and "I" stand for the paths of the manifest and the inventory.
     """
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
-    (tmp_path / "cluster.yaml").write_text(MANIFEST)
+    (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST)
     (tmp_path / "hosts.yml").write_text("")
     paths = {"F": str(tmp_path / "cluster.yaml"), "I": str(tmp_path / "hosts.yml")}
 

@@ -13,9 +13,9 @@ import pytest
 
 from orchestrator.cli import watch
 from orchestrator.cli.common import confirmation, workstations
-from tests.fakes.commands import MANIFEST
+from tests.fakes.commands import CLUSTER_MANIFEST
 
-POOL = """\
+POOL_MANIFEST = """\
 ---
 apiVersion: ceph.rook.io/v1
 kind: CephBlockPool
@@ -41,14 +41,14 @@ def beside(tmp_path):
     path = tmp_path / "cluster.yaml"
 
     def write(text):
-        path.write_text(MANIFEST + text)
+        path.write_text(CLUSTER_MANIFEST + text)
         return path
 
     return write
 
 
 def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
-    beside(POOL)
+    beside(POOL_MANIFEST)
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert (result.exit_code, result.stderr) == (10, "")
@@ -59,7 +59,7 @@ def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
 
 
 def test_a_run_makes_it_and_then_nothing_is_to_be_done(orchestrator, beside):
-    beside(POOL)
+    beside(POOL_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
 
     result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
@@ -83,7 +83,7 @@ def test_a_filesystem_is_made_grows_shrinks_and_goes_with_its_cluster(orchestrat
 def test_a_mistake_in_a_pool_is_told_with_its_place_before_any_host_is_touched(
     orchestrator, beside
 ):
-    path = beside(POOL.replace("3}", "1, requireSafeReplicaSize: true}"))
+    path = beside(POOL_MANIFEST.replace("3}", "1, requireSafeReplicaSize: true}"))
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert result.exit_code == 2
@@ -94,14 +94,14 @@ def test_a_mistake_in_a_pool_is_told_with_its_place_before_any_host_is_touched(
 
 
 def test_a_deletion_speaks_of_no_pool_that_was_never_made(built, beside):
-    beside(POOL)
+    beside(POOL_MANIFEST)
     result = built("delete", "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 0
     assert "CephBlockPool" not in result.output
 
 
-CLIENT = """\
+CLIENT_MANIFEST = """\
 ---
 apiVersion: ceph.rook.io/v1
 kind: CephClient
@@ -115,7 +115,7 @@ spec:
 
 
 def test_a_user_and_its_keyring_are_made_beside_a_pool_in_one_run(orchestrator, beside, fake):
-    beside(POOL + CLIENT)
+    beside(POOL_MANIFEST + CLIENT_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
     assert list(fake.machines.machines["store-2"].keyrings) == ["/etc/ceph/ceph.client.app.keyring"]
 
@@ -131,10 +131,10 @@ WARNING = "warning: with the new size of pool replicapool, any failed disk loses
 @pytest.fixture
 def filled(orchestrator, beside, fake):
     """Return a pool with data and three copies, whose manifest now asks for one."""
-    beside(POOL)
+    beside(POOL_MANIFEST)
     assert orchestrator(*RUN).exit_code == 0
     fake.machines.pools["replicapool"]["stored"] = 4096
-    beside(POOL.replace("size: 3", "size: 1"))
+    beside(POOL_MANIFEST.replace("size: 3", "size: 1"))
     return fake.machines.pools["replicapool"]
 
 

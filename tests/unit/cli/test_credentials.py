@@ -140,7 +140,7 @@ def test_a_wrong_file_is_refused(shown, tmp_path, name, text):
 
 
 def test_it_says_which_clients_can_use_the_key():
-    cluster = facts.view(auth=(AuthEntity(entity="client.app", caps={}, key_type="aes256k"),))
+    cluster = facts.ceph_state(auth=(AuthEntity(entity="client.app", caps={}, key_type="aes256k"),))
     access = with_key_needs(Access(user="client.app"), cluster)
 
     assert credentials.as_text(Credentials(access=access)).splitlines()[:3] == [

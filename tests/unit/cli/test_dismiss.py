@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
 
 from orchestrator.workstation.procedures import BlockedError, dismissal
-from tests.fakes.retirement import cluster, in_ceph
+from tests.fakes.retirement import three_host_facts, with_ceph_state
 
 STORED = {
     "host/store-a": {"goal": "maintenance", "host": "store-a"},
@@ -20,7 +20,7 @@ STORED = {
 
 def removed(name, **state):
     """Return the keys that `dismiss NAME` would remove. `state` replaces fields of Ceph's state."""
-    facts = in_ceph(cluster(), **state)
+    facts = with_ceph_state(three_host_facts(), **state)
     return dismissal.store_keys(facts, facts.cluster, name)
 
 

@@ -8,8 +8,8 @@ means wrong input, 3 blocked, and 10 changes pending.
 
 import pytest
 
-from tests.fakes.commands import MANIFEST
-from tests.unit.cli.test_children import CLIENT, POOL
+from tests.fakes.commands import CLUSTER_MANIFEST
+from tests.unit.cli.test_children import CLIENT_MANIFEST, POOL_MANIFEST
 
 NAME = "CephBlockPool/replicapool"
 
@@ -19,7 +19,7 @@ def manifest(tmp_path):
     """Return a function that writes a manifest with the CephCluster and the given objects."""
 
     def write(*objects):
-        (tmp_path / "cluster.yaml").write_text(MANIFEST + "".join(objects))
+        (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST + "".join(objects))
 
     return write
 
@@ -27,7 +27,7 @@ def manifest(tmp_path):
 @pytest.fixture
 def pool(orchestrator, manifest):
     """Build a cluster with one pool, and return the `orchestrator` fixture."""
-    manifest(POOL)
+    manifest(POOL_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
     return orchestrator
 
@@ -65,7 +65,7 @@ def test_what_is_still_in_the_manifest_is_deleted_and_told_to_come_back(pool):
 
 
 def test_several_that_are_still_in_the_manifest_share_one_note(pool, manifest):
-    manifest(POOL, POOL.replace("replicapool", "other"))
+    manifest(POOL_MANIFEST, POOL_MANIFEST.replace("replicapool", "other"))
     assert pool("run", "-f", "F", "-i", "I").exit_code == 0
 
     result = pool("delete", NAME, "CephBlockPool/other", "-f", "F", "-i", "I", "--check")
@@ -128,7 +128,7 @@ def test_the_cluster_can_be_looked_at_before_its_deletion(pool, fake):
 
 
 def test_a_user_goes_with_its_keyring(orchestrator, manifest, fake):
-    manifest(POOL, CLIENT)
+    manifest(POOL_MANIFEST, CLIENT_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
 
     result = orchestrator("delete", "cephcl/app", NAME, "-f", "F", "-i", "I", "--yes")

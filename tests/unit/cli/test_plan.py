@@ -3,7 +3,7 @@
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
 manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
 replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran. `home` returns the state folder.
+that ran. `state_home` returns the state folder.
 """
 
 import json
@@ -14,14 +14,14 @@ import yaml
 
 from orchestrator.model.plan import Reason
 from orchestrator.reconcile import planner
-from tests.fakes.commands import home
+from tests.fakes.commands import state_home
 
 
 def test_a_plan_with_changes_exits_with_10_and_changes_nothing(orchestrator, fake, tmp_path):
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert result.exit_code == 10
-    assert not home(tmp_path).root.exists()
+    assert not state_home(tmp_path).root.exists()
     assert fake.machines.runs == ["facts.yml"]
     assert result.stderr == ""
     lines = result.stdout.splitlines()

@@ -2,11 +2,11 @@
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
 manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. With
-`fake.broken = "ansible"`, gathering facts fails. `home` returns the state folder.
+`fake.broken = "ansible"`, gathering facts fails. `state_home` returns the state folder.
 """
 
 from orchestrator.stores import files
-from tests.fakes.commands import KEY, home
+from tests.fakes.commands import CLUSTER_KEY, state_home
 
 
 def test_a_run_can_be_reported(built, tmp_path):
@@ -58,7 +58,7 @@ def test_without_a_run_there_is_nothing_to_report_and_no_file_is_made(orchestrat
 
 
 def test_an_invalid_record_gives_no_traceback(built, tmp_path):
-    files.LastRunFile(home(tmp_path)).put(KEY, {"from": "the future"})
+    files.LastRunFile(state_home(tmp_path)).put(CLUSTER_KEY, {"from": "the future"})
     result = built("report", "-o", "-")
 
     assert result.exit_code == 3

@@ -1,9 +1,10 @@
 """Test `orchestrator osd` and `orchestrator host`: confirmation, waiting, exit codes.
 
-The imported helpers return facts. `cluster()` has three hosts with one OSD each. `asked(goal)` adds
-a stored request for osd.2, and `out`, `destroyed` and `purged` are the later stages of that OSD.
-`in_ceph` replaces fields of Ceph's state, and `with_host` fields of store-c. Exit code 2 means
-wrong input, 3 blocked, and 10 changes pending.
+The imported helpers return facts. `three_host_facts()` has three hosts with one OSD each.
+`with_osd2_request(goal)` adds a stored request for osd.2, and `with_osd2_out`,
+`with_osd2_destroyed` and `with_osd2_purged` are the later stages of that OSD. `with_ceph_state`
+replaces fields of Ceph's state, and `with_store_c` fields of store-c. Exit code 2 means wrong
+input, 3 blocked, and 10 changes pending.
 """
 
 import json
@@ -20,11 +21,20 @@ from orchestrator.stores import BusyError
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import requests
 from tests.fakes import facts
-from tests.fakes.commands import KEY
-from tests.fakes.retirement import asked, cluster, destroyed, in_ceph, out, plan, purged, with_host
+from tests.fakes.commands import CLUSTER_KEY
+from tests.fakes.retirement import (
+    make_plan,
+    three_host_facts,
+    with_ceph_state,
+    with_osd2_destroyed,
+    with_osd2_out,
+    with_osd2_purged,
+    with_osd2_request,
+    with_store_c,
+)
 
-MOVING = out(asked("remove"), "7 placement groups left")
-REMOVED = purged(asked("remove"))
+MOVING = with_osd2_out(with_osd2_request("remove"), "7 placement groups left")
+REMOVED = with_osd2_purged(with_osd2_request("remove"))
 
 
 class Script:
@@ -36,13 +46,13 @@ class Script:
     """
 
     def __init__(self):
-        self.states, self.stored, self.now = [cluster()], [], 0.0
+        self.states, self.stored, self.now = [three_host_facts()], [], 0.0
         self.failure, self.busy, self.in_status = "", False, []
         self.flags = ("noout",)
 
     def plan(self, workstation):
-        workstation.world.cache.facts[KEY] = self.states[0]
-        return replace(plan(self.states[0]), steps=()), None
+        workstation.world.cache.facts[CLUSTER_KEY] = self.states[0]
+        return replace(make_plan(self.states[0]), steps=()), None
 
     def request(self, _station, step, *, check):
         if self.failure:
@@ -66,7 +76,7 @@ class Script:
         """Gather facts after `host maintenance store-c`. The host's bucket has `flags`."""
         self.in_status = list(self.stored)
         stored = host_requests.maintenance(self.states[0], "store-c").predict_facts(self.states[0])
-        self.states = [in_ceph(stored, osd_flags={"store-c": self.flags})]
+        self.states = [with_ceph_state(stored, osd_flags={"store-c": self.flags})]
         self.plan(station)
 
     def monotonic(self):
@@ -126,8 +136,8 @@ def test_only_the_word_yes_confirms(ask, script, monkeypatch, answer, expected):
 
 
 def test_other_pending_changes_are_shown_before_the_question(ask, script):
-    disks = (*cluster().hosts["store-c"].devices, facts.disk("sdx"))
-    script.states = [with_host(cluster(), devices=disks)]
+    disks = (*three_host_facts().hosts["store-c"].devices, facts.disk("sdx"))
+    script.states = [with_store_c(three_host_facts(), devices=disks)]
     assert "wwn-sdx" in ask("osd drain 2").stdout.partition("The rest of the plan")[2]
 
 
@@ -151,15 +161,18 @@ def test_wait_shows_the_progress_also_if_another_run_does_the_work(ask, script, 
 
 
 def test_wait_ends_when_a_person_must_swap_the_disk(ask):
-    done = ask("osd replace 2 -y --wait", destroyed(asked("replace")))
+    done = ask("osd replace 2 -y --wait", with_osd2_destroyed(with_osd2_request("replace")))
     assert (done.exit_code, "OsdAwaitsDisk" in done.stderr) == (0, True)
 
 
 @pytest.mark.parametrize(
     ("state", "text"),
     [
-        (cluster(), "taken it back"),
-        (in_ceph(MOVING, pools=cluster(copies=3).cluster.pools), "OsdDataCannotMove"),
+        (three_host_facts(), "taken it back"),
+        (
+            with_ceph_state(MOVING, pools=three_host_facts(copies=3).cluster.pools),
+            "OsdDataCannotMove",
+        ),
     ],
 )
 def test_wait_ends_at_once_if_time_cannot_help(ask, script, state, text):
@@ -167,7 +180,9 @@ def test_wait_ends_at_once_if_time_cannot_help(ask, script, state, text):
     assert (done.exit_code, text in done.stderr, script.now) == (3, True, 0)
 
 
-@pytest.mark.parametrize(("state", "seconds"), [(MOVING, 10), (destroyed(asked("remove")), 6)])
+@pytest.mark.parametrize(
+    ("state", "seconds"), [(MOVING, 10), (with_osd2_destroyed(with_osd2_request("remove")), 6)]
+)
 def test_only_moving_data_is_awaited_until_the_timeout(ask, script, monkeypatch, state, seconds):
     """Without steps or moving data, the wait ends after `STALLED_SECONDS`."""
     monkeypatch.setattr(requests, "STALLED_SECONDS", 5)

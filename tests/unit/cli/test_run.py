@@ -4,7 +4,7 @@ Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for 
 manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
 replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
 that ran. Its `cut_after` makes a playbook fail after so many operations. `fake.interrupt` names the
-playbook before which SIGINT arrives. `home` returns the state folder.
+playbook before which SIGINT arrives. `state_home` returns the state folder.
 """
 
 import json
@@ -13,7 +13,7 @@ import os
 import pytest
 
 from orchestrator.stores import files
-from tests.fakes.commands import KEY, MANIFEST, home
+from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 
 
 @pytest.fixture
@@ -22,7 +22,7 @@ def two_runs(orchestrator, tmp_path):
 
     The second run sets up the dashboard, after the cluster was created.
     """
-    (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}  dashboard: {{enabled: true}}\n")
+    (tmp_path / "cluster.yaml").write_text(f"{CLUSTER_MANIFEST}  dashboard: {{enabled: true}}\n")
     return orchestrator
 
 
@@ -79,7 +79,7 @@ def test_a_run_that_fails_exits_with_1_and_says_where_to_read_on(orchestrator, f
 
 
 def test_a_failed_run_says_what_it_blocks(built, fake, tmp_path):
-    (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}  skipUpgradeChecks: true\n")
+    (tmp_path / "cluster.yaml").write_text(f"{CLUSTER_MANIFEST}  skipUpgradeChecks: true\n")
     # An outdated config hash (`record`) makes each OSD restart, and `deadly` makes it crash then.
     for _, unit in fake.machines.units("osd"):
         unit.record = "0000.net"
@@ -127,7 +127,7 @@ def test_a_blocked_run_exits_with_3_and_shows_its_reasons(orchestrator, fake):
 
 
 def test_a_run_that_meets_another_exits_with_3(built, tmp_path):
-    with files.FileLock(home(tmp_path)).hold(KEY):
+    with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
         result = built("run", "-f", "F", "-i", "I")
 
     assert result.exit_code == 3
@@ -145,7 +145,7 @@ def test_a_rehearsal_exits_with_10_and_changes_nothing(two_runs, fake, tmp_path,
     assert fake.machines.runs == ["facts.yml", "site.yml --check", "mgr.yml --check"]
     assert "rook-ceph/test: 16 changes in 2 steps" in result.stdout
     assert "step 2: mgr modules\nno file and no option differs" in result.stdout
-    assert not home(tmp_path).root.exists()
+    assert not state_home(tmp_path).root.exists()
 
 
 def test_a_rehearsal_of_a_converged_cluster_exits_with_0(built, fake):

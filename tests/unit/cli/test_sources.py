@@ -17,7 +17,7 @@ from orchestrator import cli
 from orchestrator.cli.common.sources import Sources
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.watching import loop
-from tests.fakes.commands import MANIFEST
+from tests.fakes.commands import CLUSTER_MANIFEST
 
 
 def pool(name, size=3):
@@ -43,7 +43,7 @@ def planned(result):
 def folder(tmp_path, monkeypatch):
     """Work in a folder whose `ceph` has a cluster, three pools, and files without manifests."""
     monkeypatch.chdir(tmp_path)
-    write("ceph/cluster.yaml", MANIFEST)
+    write("ceph/cluster.yaml", CLUSTER_MANIFEST)
     write("ceph/images.yml", pool("images"))
     write("ceph/vms.JSON", json.dumps(yaml.safe_load(pool("vms")), indent="\t"))
     write("ceph/more/deep.yaml", pool("deep"))
@@ -73,7 +73,7 @@ def test_standard_input_is_one_of_several(built):
 
 
 def test_a_later_file_replaces_an_object_but_a_copy_in_a_folder_is_refused(built):
-    write("later.yaml", f"{MANIFEST}---\n{pool('images', 2)}")
+    write("later.yaml", f"{CLUSTER_MANIFEST}---\n{pool('images', 2)}")
     result = built("plan", "-f", "ceph", "-f", "later.yaml", "-i", "I")
 
     assert "pool images 2 replicas" in " ".join(result.stdout.split())
@@ -119,7 +119,7 @@ def test_every_command_names_the_file_and_line_of_a_mistake(orchestrator, words,
     ],
 )
 def test_a_value_that_gives_no_file_is_refused(orchestrator, value, message):
-    write("outer/inner/cluster.yaml", MANIFEST)
+    write("outer/inner/cluster.yaml", CLUSTER_MANIFEST)
     result = orchestrator("plan", "-f", value, "-i", "I")
 
     assert result.exit_code == 2

@@ -3,7 +3,7 @@
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
 manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
 replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran. `home` returns the state folder.
+that ran. `state_home` returns the state folder.
 """
 
 import json
@@ -12,18 +12,18 @@ import yaml
 
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import files
-from tests.fakes.commands import KEY, home
+from tests.fakes.commands import CLUSTER_KEY, state_home
 
 
 def test_the_status_of_a_killed_run_says_that_no_run_is_at_work(orchestrator, tmp_path):
     message = "Configuring Ceph OSDs"
     stale_status = {"phase": "Progressing", "state": "Creating", "message": message}
-    files.StatusFile(home(tmp_path)).put(KEY, stale_status)
+    files.StatusFile(state_home(tmp_path)).put(CLUSTER_KEY, stale_status)
 
     result = orchestrator("status", "-f", "F", "-o", "json")
 
     assert json.loads(result.stdout)["status"]["state"] == "Error"
-    with files.FileLock(home(tmp_path)).hold(KEY):
+    with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
         result = orchestrator("status", "-f", "F", "-o", "json")
     assert json.loads(result.stdout)["status"] == stale_status
 
@@ -84,7 +84,7 @@ def test_a_cluster_of_which_nothing_is_known_exits_with_1(orchestrator):
 
 
 def test_which_cluster_is_asked_when_there_are_several(built, tmp_path):
-    files.StatusFile(home(tmp_path)).put(ClusterKey("a", "b"), {"phase": "Ready"})
+    files.StatusFile(state_home(tmp_path)).put(ClusterKey("a", "b"), {"phase": "Ready"})
 
     result = built("status")
 

@@ -12,14 +12,14 @@ import pytest
 from click.testing import CliRunner
 
 from orchestrator import cli
-from tests.fakes.commands import MANIFEST
+from tests.fakes.commands import CLUSTER_MANIFEST
 
 
 @pytest.fixture
 def piped(orchestrator, tmp_path):
     """Return a function that runs a command with a manifest on its standard input."""
 
-    def call(*words, text=MANIFEST):
+    def call(*words, text=CLUSTER_MANIFEST):
         paths = {"I": str(tmp_path / "hosts.yml")}
         return CliRunner().invoke(cli.cli, [paths.get(word, word) for word in words], input=text)
 
@@ -64,7 +64,7 @@ def test_a_pipe_by_name_is_read_once_for_a_command_that_asks_twice(built, tmp_pa
     """A named pipe can be read only once, although `status -i` needs the manifest twice."""
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
-    writer = threading.Thread(target=pipe.write_text, args=(MANIFEST,), daemon=True)
+    writer = threading.Thread(target=pipe.write_text, args=(CLUSTER_MANIFEST,), daemon=True)
     writer.start()
 
     assert built("status", "-f", str(pipe), "-i", "I").exit_code == 0
@@ -88,6 +88,6 @@ def test_encodings_that_name_themselves_and_all_ends_of_lines_are_read(
     orchestrator, tmp_path, encoding, end
 ):
     expected = orchestrator("plan", "-f", "F", "-i", "I").stdout
-    (tmp_path / "cluster.yaml").write_bytes(MANIFEST.replace("\n", end).encode(encoding))
+    (tmp_path / "cluster.yaml").write_bytes(CLUSTER_MANIFEST.replace("\n", end).encode(encoding))
 
     assert orchestrator("plan", "-f", "F", "-i", "I").stdout == expected

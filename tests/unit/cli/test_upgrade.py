@@ -1,8 +1,9 @@
 """Test `orchestrator upgrade`. A pause is stored in the mons without taking the lock.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `home`
-returns the state folder. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster.
+`state_home` returns the state folder. Exit code 2 means wrong input, 3 blocked, and 10 changes
+pending.
 """
 
 import json
@@ -11,7 +12,7 @@ import pytest
 
 from orchestrator.model.outcome import Outcome
 from orchestrator.stores import files
-from tests.fakes.commands import KEY, MANIFEST, home
+from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 
 HOSTS = ("-f", "F", "-i", "I")
 USER_WITHOUT_STORE = """apiVersion: ceph.rook.io/v1
@@ -37,11 +38,11 @@ def runs(built, fake, monkeypatch):
 def annotated(value):
     """Return the manifest with this value of the annotation `pause-upgrade`."""
     annotations = f"annotations: {{ceph-orchestrator/pause-upgrade: {value}}}"
-    return MANIFEST.replace("name: test", f"name: test, {annotations}")
+    return CLUSTER_MANIFEST.replace("name: test", f"name: test, {annotations}")
 
 
 def test_a_pause_is_stored_while_another_run_works(built, runs, tmp_path):
-    with files.FileLock(home(tmp_path)).hold(KEY):
+    with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
         assert built("upgrade", "pause", "--before", "osd", *HOSTS).exit_code == 0
     assert built("upgrade", "resume", *HOSTS).exit_code == 0
     stored = [(extra["upgrade_paused"], extra["upgrade_pause_before"]) for extra in runs]
@@ -80,7 +81,7 @@ def test_the_status_shows_a_pause_that_lies_ahead(built, tmp_path, value, before
 
 
 def test_without_an_upgrade_a_blocked_resource_is_no_obstacle(built, tmp_path):
-    (path := tmp_path / "user.yaml").write_text(f"{MANIFEST}\n---\n{USER_WITHOUT_STORE}")
+    (path := tmp_path / "user.yaml").write_text(f"{CLUSTER_MANIFEST}\n---\n{USER_WITHOUT_STORE}")
     target = ("-f", str(path), "-i", "I")
     assert "blocked" in built("plan", *target).stdout
     result = built("upgrade", "status", *target)

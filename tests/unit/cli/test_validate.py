@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from tests.fakes import new_clusters
-from tests.fakes.commands import MANIFEST
-from tests.fakes.new_clusters import annotated
+from tests.fakes.commands import CLUSTER_MANIFEST
+from tests.fakes.new_clusters import with_annotations
 
 EXAMPLES = Path(__file__).parents[3] / "examples"
 
@@ -29,7 +29,7 @@ EXAMPLES = Path(__file__).parents[3] / "examples"
     ],
 )
 def test_a_manifest_needs_no_inventory(orchestrator, tmp_path, *, mon, words, code, text):
-    (tmp_path / "cluster.yaml").write_text(MANIFEST.replace("count: 3", mon))
+    (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST.replace("count: 3", mon))
     done = orchestrator("validate", "-f", "F", *words)
     assert (done.exit_code, text in done.output) == (code, True), done.output
     assert not (tmp_path / "state").exists()
@@ -59,13 +59,13 @@ def test_the_schema_takes_the_examples_and_marks_mistakes(orchestrator):
         ]
 
     assert [place for path in EXAMPLES.glob("*.yaml") for place in marked(path.read_text())] == []
-    assert marked(MANIFEST.replace("count: 3", "count: many")) == ["$.spec.mon.count"]
-    assert marked(MANIFEST.replace("count: 3", "cuont: 3")) == ["$.spec.mon"]
-    assert marked(MANIFEST.replace("count: 3", "count: null")) == []
+    assert marked(CLUSTER_MANIFEST.replace("count: 3", "count: many")) == ["$.spec.mon.count"]
+    assert marked(CLUSTER_MANIFEST.replace("count: 3", "cuont: 3")) == ["$.spec.mon"]
+    assert marked(CLUSTER_MANIFEST.replace("count: 3", "count: null")) == []
 
 
 def test_a_node_that_the_inventory_lacks_is_named(orchestrator, tmp_path):
-    cluster = yaml.safe_load(MANIFEST)
+    cluster = yaml.safe_load(CLUSTER_MANIFEST)
     cluster["spec"] |= {"mon": {"count": 1}, "mgr": {"count": 1}}
     cluster["spec"]["storage"] = {"useAllDevices": True, "nodes": [{"name": "on"}]}
     (tmp_path / "cluster.yaml").write_text(yaml.safe_dump(cluster))
@@ -85,15 +85,15 @@ def test_a_mistyped_parent_is_named(orchestrator, tmp_path, pool, code):
         | {"metadata": {"name": name, "namespace": "rook-ceph"}}
         for (kind, name), spec in specs.items()
     ]
-    (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}\n---\n{yaml.safe_dump_all(more)}")
+    (tmp_path / "cluster.yaml").write_text(f"{CLUSTER_MANIFEST}\n---\n{yaml.safe_dump_all(more)}")
     done = orchestrator("validate", "-f", "F", "--strict")
     warning = f"RadosNamespaceWaits: namespace blue of pool {pool}: no CephBlockPool describes"
     assert (done.exit_code, warning in done.stderr) == (code, bool(code)), done.output
 
 
 def test_a_mistake_is_named_with_its_file_and_code(orchestrator, tmp_path):
-    store = annotated(new_clusters.store(port=80), virtual_address="192.0.2.100")
-    pool = new_clusters.pool(erasureCoded={"dataChunks": 4, "codingChunks": 2})
+    store = with_annotations(new_clusters.store_manifest(port=80), virtual_address="192.0.2.100")
+    pool = new_clusters.pool_manifest(erasureCoded={"dataChunks": 4, "codingChunks": 2})
     (tmp_path / "more.yaml").write_text(yaml.safe_dump_all([store, pool]))
     secrets = {"unused": {"key": "ENC[AES256_GCM,data:x]"}}
     hosts = {"vars": {"ceph_secrets": secrets}, "hosts": dict.fromkeys("abc")}

@@ -39,13 +39,15 @@ def run(command, report, *words):
 
 
 STOPPED = {
-    "pause is set": fake.set_osd_map(fake.made_up(), flags_set=["pauserd", "pausewr"]),
-    "no capacity on osd.2": fake.set_osds(fake.made_up(), [2], state=["up", "full"]),
-    "OSD_FULL (muted)": fake.raise_check(fake.made_up(), "OSD_FULL", "ERR", muted=True),
-    "POOL_FULL": fake.raise_check(fake.made_up(), "POOL_FULL"),
-    "its quota": fake.set_pool(fake.made_up(), flags_names="hashpspool,full"),
-    "as incomplete": fake.set_pg_states(fake.made_up(), {"incomplete": 1}),
-    "no MDS is active": fake.set_mds_state(fake.real_and_sound(), "up:replay"),
+    "pause is set": fake.set_osd_map(fake.synthetic_report(), flags_set=["pauserd", "pausewr"]),
+    "no capacity on osd.2": fake.set_osds(fake.synthetic_report(), [2], state=["up", "full"]),
+    "OSD_FULL (muted)": fake.add_health_check(
+        fake.synthetic_report(), "OSD_FULL", "ERR", muted=True
+    ),
+    "POOL_FULL": fake.add_health_check(fake.synthetic_report(), "POOL_FULL"),
+    "its quota": fake.set_pool(fake.synthetic_report(), flags_names="hashpspool,full"),
+    "as incomplete": fake.set_pg_states(fake.synthetic_report(), {"incomplete": 1}),
+    "no MDS is active": fake.set_mds_state(fake.real_healthy_report(), "up:replay"),
 }
 
 
@@ -60,12 +62,12 @@ def test_what_the_audit_finds_stopped_stops_clients(cause, words):
 
 @pytest.mark.parametrize(("code", "exit_code"), [("PG_AVAILABILITY", 1), ("RECENT_CRASH", 0)])
 def test_only_a_possible_outage_leaves_the_answer_open(code, exit_code):
-    report = fake.raise_check(fake.made_up(), code)
+    report = fake.add_health_check(fake.synthetic_report(), code)
     assert run("what-if", report, "--lose", "osd.3").exit_code == exit_code
 
 
 def test_mons_in_unknown_places_are_not_called_a_quorum():
-    report = fake.set_metadata(fake.made_up(), pod_name="rook-ceph-osd")
+    report = fake.set_metadata(fake.synthetic_report(), pod_name="rook-ceph-osd")
     for number, mon in enumerate(report["monmap"]["mons"]):
         address = f"192.0.2.{number + 1}:6789"
         mon |= {"addr": f"{address}/0", "public_addr": f"{address}/0"}
@@ -81,7 +83,7 @@ def test_mons_in_unknown_places_are_not_called_a_quorum():
     [({"data"}, "too few failure domains"), (set(), "CRUSH finds no OSD")],
 )
 def test_each_obstacle_of_a_recovery_is_named(pools_without_domains, cause):
-    source = sources._of_answers("-", {"report": fake.made_up(hosts=3, fill=0.1)})
+    source = sources._of_answers("-", {"report": fake.synthetic_report(hosts=3, fill=0.1)})
     evaluator = LossEvaluator(source.facts, source.cluster)
     part = evaluator.find("host/h0" if pools_without_domains else "osd.0")
     loss = evaluator.verdict([part], Damage(healing=Healing(short_pgs={"data": 2}, overfull=(1,))))
@@ -104,4 +106,6 @@ def test_a_page_replaces_an_empty_file_or_a_page(tmp_path):
     page = tmp_path / "page.html"
     page.touch()
     for command in ("audit", "what-if", "audit"):
-        assert "the page is in" in run(command, fake.made_up(), "--report", str(page)).stderr
+        assert (
+            "the page is in" in run(command, fake.synthetic_report(), "--report", str(page)).stderr
+        )

@@ -1,8 +1,9 @@
 """From the facts of a bad day to what `orchestrator status` prints at 80 columns.
 
-The imported helpers return facts. `facts.silent` is an unreachable host, and `facts.changed` adds
-or replaces hosts. `retirement.in_ceph` replaces fields of Ceph's state. `retirement.asked` stores a
-request for osd.2, and `retirement.noted` adds values to that request.
+The imported helpers return facts. `facts.unreachable_host` is an unreachable host, and
+`facts.with_changes` adds or replaces hosts. `retirement.with_ceph_state` replaces fields of Ceph's
+state. `retirement.with_osd2_request` stores a request for osd.2, and
+`retirement.with_request_fields` adds values to that request.
 """
 
 import io
@@ -21,10 +22,12 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest, OsdGoal
 from orchestrator.planning import operations
 from tests.fakes import facts, retirement
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
-CLUSTER = cluster(mon={"count": 3}, mgr={"count": 2})
-HEALTHY = retirement.in_ceph(facts.healthy(), status={"health": {"status": "HEALTH_OK"}})
+CLUSTER = make_ceph_cluster(mon={"count": 3}, mgr={"count": 2})
+HEALTHY = retirement.with_ceph_state(
+    facts.healthy_cluster(), status={"health": {"status": "HEALTH_OK"}}
+)
 
 
 def look(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
@@ -48,7 +51,9 @@ def shown(stored):
 
 def test_without_a_quorum_old_numbers_have_their_age_and_the_reason_stands_once():
     reason = Reason(code="NoQuorum", message=" ".join(["because"] * 60))
-    lost = facts.changed(HEALTHY, facts.silent("store-b"), facts.silent("store-c"), cluster=None)
+    lost = facts.with_changes(
+        HEALTHY, facts.unreachable_host("store-b"), facts.unreachable_host("store-c"), cluster=None
+    )
 
     lines = shown(look(lost, look(HEALTHY, hours_ago=3), blocked=(reason,)))
 
@@ -61,7 +66,9 @@ def test_without_a_quorum_old_numbers_have_their_age_and_the_reason_stands_once(
 
 
 def test_a_maintenance_is_told_from_a_failure():
-    off = facts.changed(HEALTHY, facts.silent("store-c"), facts.silent("store-d"))
+    off = facts.with_changes(
+        HEALTHY, facts.unreachable_host("store-c"), facts.unreachable_host("store-d")
+    )
 
     lines = shown(
         look(with_requests(off, [HostRequest(host="store-c", goal=HostGoal.MAINTENANCE)]))
@@ -73,20 +80,22 @@ def test_a_maintenance_is_told_from_a_failure():
 
 def test_a_gateway_that_runs_and_does_not_serve_does_not_count():
     gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, not_serving="no answer")
-    with_gateway = facts.changed(HEALTHY, facts.host("store-d", daemons=(gateway,)))
+    with_gateway = facts.with_changes(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
     assert "rgw 0 of 2 serving; down: rgw.s3.a" in shown(look(with_gateway, gateways=2))
 
 
 def test_a_removal_is_listed_until_it_is_done():
-    with_removal = retirement.asked(OsdGoal.REMOVE)
+    with_removal = retirement.with_osd2_request(OsdGoal.REMOVE)
 
     assert any(line.startswith("request remove osd.") for line in shown(look(with_removal)))
-    assert look(retirement.noted(with_removal, done=True))["overview"]["requests"] == []
+    assert (
+        look(retirement.with_request_fields(with_removal, done=True))["overview"]["requests"] == []
+    )
 
 
 def test_an_open_operation_is_shown_once_with_its_commands():
-    with_removal = retirement.asked(OsdGoal.REMOVE)
+    with_removal = retirement.with_osd2_request(OsdGoal.REMOVE)
 
     text = "\n".join(shown(operations.into_status(look(with_removal), CLUSTER.spec, with_removal)))
 
@@ -126,7 +135,7 @@ def test_the_health_check_forgets_a_mon_that_is_back_and_the_place_of_a_moved_mg
 
 
 def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
-    with_silent_host = facts.changed(HEALTHY, facts.silent("store-d"))
+    with_silent_host = facts.with_changes(HEALTHY, facts.unreachable_host("store-d"))
 
     assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in shown(
         look(with_silent_host, gateways=1)
@@ -134,7 +143,7 @@ def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
 
 
 def test_daemons_beyond_the_list_of_those_that_are_down_are_not_called_unseen():
-    stored = look(facts.changed(HEALTHY, facts.silent("store-d")))
+    stored = look(facts.with_changes(HEALTHY, facts.unreachable_host("store-d")))
     (osds,) = (row for row in stored[overview.FIELD]["daemons"] if row["type"] == "osd")
     osds.update(wanted=100, running=40, down=list(map(str, range(overview.MOST_NAMES))))
 

@@ -1,7 +1,7 @@
 """A line of the plan is ticked off only when it is true.
 
-`facts.changed` adds hosts to facts, and `retirement.in_ceph` replaces fields of Ceph's state.
-`Restarts.waiting` lists the OSDs that still have to restart.
+`facts.with_changes` adds hosts to facts, and `retirement.with_ceph_state` replaces fields of Ceph's
+state. `Restarts.waiting` lists the OSDs that still have to restart.
 """
 
 from dataclasses import replace
@@ -22,7 +22,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.reconcile.one_round import Result
 from tests.fakes import facts, retirement
 
-HEALTHY = facts.healthy()
+HEALTHY = facts.healthy_cluster()
 
 
 def change(action, noun, name, **values):
@@ -58,7 +58,7 @@ def look(lines, seen=HEALTHY, **plan):
 def test_a_mon_is_done_when_it_is_in_quorum():
     checklist = run(MON)
 
-    assert look(checklist, retirement.in_ceph(HEALTHY, quorum_names=("b", "c"))) == []
+    assert look(checklist, retirement.with_ceph_state(HEALTHY, quorum_names=("b", "c"))) == []
     assert look(checklist, replace(HEALTHY, cluster=None)) == []
     assert look(checklist) == ["[1/1] mon.a on store-a: in quorum, 4 s"]
     assert look(checklist) == []
@@ -95,7 +95,7 @@ def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
 def test_a_gateway_is_done_when_it_answers():
     def with_gateway(why):
         gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=1, not_serving=why)
-        return facts.changed(HEALTHY, facts.host("store-d", daemons=(gateway,)))
+        return facts.with_changes(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
     checklist = run(
         change(Action.UPDATE, DaemonType.RGW, "s3.a", differs=(Delta("port", "81", "80"),))
@@ -110,7 +110,10 @@ def test_a_gateway_is_done_when_it_answers():
 def test_an_mds_that_runs_is_not_done_while_the_mons_do_not_list_it():
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=1)
     host = facts.host("store-d", daemons=(mds,))
-    checklist, seen = run(change(Action.CREATE, mds.type, mds.id)), facts.changed(HEALTHY, host)
+    checklist, seen = (
+        run(change(Action.CREATE, mds.type, mds.id)),
+        facts.with_changes(HEALTHY, host),
+    )
 
     assert look(checklist, seen, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)) == []
     assert look(checklist, seen) == ["[1/1] mds.files-a: serves, 4 s"]

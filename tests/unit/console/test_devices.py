@@ -12,11 +12,11 @@ from orchestrator.console.devices import devices_document, devices_table
 from orchestrator.model.disks.device_report import Listing
 from orchestrator.model.plan import Reason
 from tests.fakes import facts
-from tests.fakes.selecting import ALL, decisions
+from tests.fakes.selecting import USE_ALL_DEVICES, decide_disks
 
-FOUND = decisions(
-    ALL,
-    facts.osd_disk("sdb", 3),
+FOUND = decide_disks(
+    USE_ALL_DEVICES,
+    facts.osd_disk("sdb", osd_id=3),
     facts.disk("sdc", model="ST4000"),
     facts.disk("sdd", filesystem="ext4", model="odd [bold]name"),
 )
@@ -43,7 +43,7 @@ def test_devices_are_rows_and_other_reasons_are_lines():
     assert head == "HOST DEVICE SIZE MODEL STATE CODE REASON"
     by_id = "store-a /dev/disk/by-id/wwn"
     assert rows == [
-        f"{by_id}-sdb 10.0 GiB osd.3 ExistingOsd osd.3, uuid {facts.uuid(3)}",
+        f"{by_id}-sdb 10.0 GiB osd.3 ExistingOsd osd.3, uuid {facts.osd_uuid(3)}",
         f"{by_id}-sdc 10.0 GiB ST4000 selected Selected matched by useAllDevices",
         f"{by_id}-sdd 10.0 GiB odd [bold]name skipped Filesystem holds ext4",
         "store-b: HostUnreachable: nothing is done: timed out",
@@ -67,7 +67,7 @@ def test_the_document_has_plain_values():
         "model": "",
         "state": "osd.3",
         "code": "ExistingOsd",
-        "reason": f"osd.3, uuid {facts.uuid(3)}",
+        "reason": f"osd.3, uuid {facts.osd_uuid(3)}",
     }
     assert document["hosts"] == [
         {

@@ -7,7 +7,7 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import ConfigStep, MgrStep
 from tests.fakes import facts
 
-BASE = {"changes": (), "fsid": facts.OURS, "mons": (), "admin_host": HostName("store-a")}
+BASE = {"changes": (), "fsid": facts.OUR_FSID, "mons": (), "admin_host": HostName("store-a")}
 CONFIG = ConfigStep(phase=Phase.SETTINGS, settings=(), **BASE)
 MGR = MgrStep(phase=Phase.MGRS, targets=(), modules=(), **BASE)
 CHANGED = Difference(

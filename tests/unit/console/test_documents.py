@@ -10,24 +10,24 @@ from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ConfigSetting, ConfigStep, Plan, Reason
 from orchestrator.reconcile.one_round import Result
-from tests.fakes.facts import MONS, OURS
+from tests.fakes.facts import MONS, OUR_FSID
 
 STEP = ConfigStep(
     phase=Phase.SETTINGS,
     changes=(Change(action=Action.SET, subject="config mon/x", reason="1 instead of 2"),),
     settings=(ConfigSetting(section="mon", name="x", value="1"),),
-    fsid=OURS,
+    fsid=OUR_FSID,
     mons=MONS,
     admin_host="store-a",
 )
 PLAN = Plan(
     steps=(STEP,),
     blocked=(Reason(code="HostUnreachable", host="store-c", message="timed out"),),
-    fsid=OURS,
+    fsid=OUR_FSID,
 )
 HELP = "docs/troubleshooting.md#hostunreachable"
 DOCUMENT = {
-    "fsid": OURS,
+    "fsid": OUR_FSID,
     "steps": [
         {
             "playbook": "config",

@@ -1,7 +1,7 @@
 """Foreign text can neither steer the terminal nor forge a line, in any view.
 
-`awkward` has sample strings: `STEERING` with control characters, `LINE_BREAKS` with line breaks,
-and `PRINTABLE` with odd but harmless text. A view is a function that prints such a string.
+`awkward` has sample strings: `TERMINAL_CONTROLS` with control characters, `LINE_BREAKS` with line
+breaks, and `PRINTABLE` with odd but harmless text. A view is a function that prints such a string.
 """
 
 import io
@@ -24,7 +24,7 @@ from orchestrator.model.subjects import Noun, Subject
 from tests import awkward
 
 KEY = ClusterKey(namespace="rook-ceph", name="main")
-CONTROLS = (*awkward.STEERING, *awkward.LINE_BREAKS)
+CONTROLS = (*awkward.TERMINAL_CONTROLS, *awkward.LINE_BREAKS)
 
 
 def plan_with(text):

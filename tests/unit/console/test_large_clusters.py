@@ -110,8 +110,8 @@ def test_a_note_for_each_host_is_cut_to_examples():
 def test_a_run_reports_each_tenth_with_the_time_that_is_left():
     clock, printed = SimpleNamespace(now=0), []
     view = progress.Plain(printed.append, clock=lambda: clock.now)
-    osds = tuple(Osd(id=osd, uuid=facts.uuid(osd), up=True) for osd in range(OSDS))
-    gathered = replace(facts.healthy(), cluster=facts.view(osds=osds))
+    osds = tuple(Osd(id=osd, uuid=facts.osd_uuid(osd), up=True) for osd in range(OSDS))
+    gathered = replace(facts.healthy_cluster(), cluster=facts.ceph_state(osds=osds))
 
     def plan_from(first):
         """Return the plan when the OSDs with ids below `first` have restarted."""

@@ -39,8 +39,8 @@ def test_a_change_has_no_inner_name(action, subject, expected):
 
 @pytest.mark.parametrize("verbose", [False, True])
 def test_the_default_options_of_a_new_cluster_are_one_line_unless_asked_for(verbose):
-    spec = facts.spec(cephConfig={"osd": {"osd_max_backfills": "2"}})
-    plan = plan_for(spec, facts.empty(*new_clusters.NAMES))
+    spec = facts.make_spec(cephConfig={"osd": {"osd_max_backfills": "2"}})
+    plan = plan_for(spec, facts.empty_hosts(*new_clusters.HOST_NAMES))
     text = plans.plan_text(ClusterKey("rook-ceph", "test"), plan, verbose=verbose)
     assert "config osd/osd_max_backfills" in text
     assert ("default options" in text, "mon_allow_pool_delete" in text) == (not verbose, verbose)

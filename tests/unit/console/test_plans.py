@@ -6,10 +6,10 @@ from orchestrator.console.plans import plan_text, reason_text
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, Plan, Reason
-from tests.fakes.facts import MONS, OURS
+from tests.fakes.facts import MONS, OUR_FSID
 
 KEY = ClusterKey("rook-ceph", "test")
-BASE = {"fsid": OURS, "mons": MONS, "admin_host": "store-a", "targets": ()}
+BASE = {"fsid": OUR_FSID, "mons": MONS, "admin_host": "store-a", "targets": ()}
 MON = MonStep(
     changes=(
         Change(action=Action.START, subject="mon.a", host="store-a", reason="it is failed"),

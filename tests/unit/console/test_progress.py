@@ -12,7 +12,7 @@ from orchestrator.console import progress
 from orchestrator.console.terminal import Terminal
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, OsdStep, Plan
-from tests.fakes.facts import MONS, OURS
+from tests.fakes.facts import MONS, OUR_FSID
 
 FOUR = [f"prepare osd {n} on store-{n}" for n in range(4)]
 
@@ -24,7 +24,7 @@ def step(count):
         for n in range(count)
     )
     return OsdStep(
-        phase=Phase.OSDS, changes=changes, hosts=(), fsid=OURS, mons=MONS, admin_host="store-a"
+        phase=Phase.OSDS, changes=changes, hosts=(), fsid=OUR_FSID, mons=MONS, admin_host="store-a"
     )
 
 

@@ -8,7 +8,7 @@ from rich.console import Console
 
 from orchestrator.console.statuses import _age_suffix, status_table
 from orchestrator.model.names import ClusterKey
-from tests.fakes.facts import OURS
+from tests.fakes.facts import OUR_FSID
 
 STATUS = {
     "phase": "Ready",
@@ -23,7 +23,7 @@ STATUS = {
     ],
     "ceph": {
         "health": "HEALTH_WARN",
-        "fsid": OURS,
+        "fsid": OUR_FSID,
         "details": {"OSD_DOWN": {"severity": "HEALTH_WARN", "message": "1 osds [down]"}},
         "capacity": {"bytesTotal": 32212254720, "bytesUsed": 1073741824},
         "versions": {
@@ -74,7 +74,7 @@ def test_the_table_has_kubectls_columns_and_cephs_details():
 
     assert lines[0] == ["NAMESPACE", "NAME", "PHASE", "HEALTH"]
     assert lines[2] == ["rook-ceph", "test", "Ready", "HEALTH_WARN"]
-    assert ["fsid", OURS] in lines
+    assert ["fsid", OUR_FSID] in lines
     assert ["mon", "3", "on", "20.2.4"] in lines
     assert ["capacity", "1.0", "of", "30.0", "GiB", "used"] in lines
     assert ["OSD_DOWN", "1", "osds", "[down]"] in lines

@@ -6,12 +6,12 @@ The environment has priority, then the spec, then Rook's defaults.
 import pytest
 
 from orchestrator.controller.background.health_intervals import Intervals, intervals
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 
 def checks(**daemons):
     """Return the `healthCheck` of a CephCluster with these entries in `daemonHealth`."""
-    return cluster(healthCheck={"daemonHealth": daemons}).spec.health_check
+    return make_ceph_cluster(healthCheck={"daemonHealth": daemons}).spec.health_check
 
 
 def test_rooks_defaults():

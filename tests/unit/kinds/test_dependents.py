@@ -1,9 +1,9 @@
 """A deletion names what depends on the resource.
 
-`seen(exports, sender=...)` returns the facts of the CephNFS `shares` and the filesystem `files`.
-Our manifest made the export `/docs` (STORED), and somebody else made `/theirs`. `sender` is the
-fsid of a cluster that mirrors into the filesystem. `with_view` replaces what Ceph reports. The
-names `tea` and `disk` check that a prefix of a name does not match.
+`facts_with_exports(exports, sender=...)` returns the facts of the CephNFS `shares` and the
+filesystem `files`. Our manifest made the export `/docs` (STORED), and somebody else made `/theirs`.
+`sender` is the fsid of a cluster that mirrors into the filesystem. `with_ceph_state` replaces what
+Ceph reports. The names `tea` and `disk` check that a prefix of a name does not match.
 """
 
 import pytest
@@ -17,12 +17,12 @@ from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.facts import AuthEntity
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from tests.unit.kinds.nfs.test_nfs_drift import STORED, seen
-from tests.unit.kinds.nfs.test_nfs_planning import with_view
+from tests.unit.kinds.nfs.test_nfs_drift import STORED_EXPORT, facts_with_exports
+from tests.unit.kinds.nfs.test_nfs_planning import with_ceph_state
 
 IN_GROUP = NfsExport(filesystem="files", path="/volumes/team/a", rules=())
-FACTS = with_view(
-    seen({"/docs": STORED, "/theirs": IN_GROUP}, sender="e4"),
+FACTS = with_ceph_state(
+    facts_with_exports({"/docs": STORED_EXPORT, "/theirs": IN_GROUP}, sender="e4"),
     auth=(
         AuthEntity(entity="client.vm", caps={"osd": "profile rbd pool=disks, allow r pool=b"}),
         AuthEntity(entity="client.web", caps={"osd": "allow rw tag cephfs data=files"}),

@@ -1,8 +1,8 @@
 """Every field of every kind has an effect, or a warning names it.
 
-`parsed(kind, platform, spec=...)` parses a manifest with one such resource. VALID has a minimal
-spec of each kind, and `server` overrides a filesystem's metadataServer. In OUTRANKED, a parameter
-overrides compressionMode.
+`parse_resource(kind, platform, spec=...)` parses a manifest with one such resource. VALID has a
+minimal spec of each kind, and `metadata_server_fields` overrides a filesystem's metadataServer. In
+OUTRANKED, a parameter overrides compressionMode.
 
 A kind's `effects` is its table of fields: those with an effect `everywhere`, those with one only
 `in_pods`, and those `in_plan`, about which the planner warns itself. `unsupported(spec)` returns
@@ -13,15 +13,18 @@ import pytest
 
 from handbook.fields import fields
 from orchestrator.model.platform import Platform
-from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, server
-from tests.unit.kinds.test_invalid_specs import KINDS, parsed
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    FILESYSTEM_SPEC,
+    metadata_server_fields,
+)
+from tests.unit.kinds.test_invalid_specs import KINDS, parse_resource
 
 STORE, FILES = "CephObjectStore", "CephFilesystem"
 POOL = {"replicated": {"size": 3}}
 OUTRANKED = {**POOL, "compressionMode": "none", "parameters": {"compression_mode": "force"}}
-VALID = {
+VALID_SPECS = {
     STORE: {"gateway": {"port": 80}},
-    FILES: SPEC,
+    FILES: FILESYSTEM_SPEC,
     "CephClient": {"caps": {"mon": "allow r"}},
     "CephBlockPool": POOL,
     "CephBlockPoolRadosNamespace": {"blockPoolName": "a"},
@@ -47,7 +50,9 @@ VALID = {
 
 def warnings(kind, spec, platform):
     """Return, as one text, the warnings about a valid resource with these further fields."""
-    return "\n".join(map(str, parsed(kind, platform, spec={**VALID[kind], **spec}).warnings))
+    return "\n".join(
+        map(str, parse_resource(kind, platform, spec={**VALID_SPECS[kind], **spec}).warnings)
+    )
 
 
 def gateway(**values):
@@ -74,7 +79,10 @@ def test_a_field_without_effect_is_named_once(kind, spec, path, platform):
 
 @pytest.mark.parametrize(
     ("kind", "spec"),
-    [(FILES, server(priorityClassName="high")), (STORE, gateway(priorityClassName="high"))],
+    [
+        (FILES, metadata_server_fields(priorityClassName="high")),
+        (STORE, gateway(priorityClassName="high")),
+    ],
 )
 def test_a_field_for_pods_is_named_only_on_hosts(kind, spec):
     assert "priorityClassName" in warnings(kind, spec, Platform.HOSTS)
@@ -130,3 +138,7 @@ def test_every_field_is_either_in_the_table_or_named(kind, platform):
 def test_the_table_lists_single_fields_so_that_a_new_field_gets_a_warning(kind):
     table = kind.effects
     assert {*table.everywhere, *table.in_pods} <= {field.path for field in fields(kind.spec)}
+
+
+# Former names, until the last tests that use them are renamed.
+VALID = VALID_SPECS

@@ -31,7 +31,7 @@ from orchestrator.model.facts import (
 from orchestrator.model.manifest import Platform, SpecError, parse_files
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
-from tests.fakes.commands import MANIFEST
+from tests.fakes.commands import CLUSTER_MANIFEST
 
 FEW, MANY = 10, 40
 KINDS = {kind.name: kind for kind in CHILDREN}
@@ -101,9 +101,9 @@ def squares(prepare):
     return sorted(line for line in many if many[line] > 2 * MANY / FEW * max(few[line], FEW))
 
 
-def files(number, single=()):
+def manifest_files(number, single=()):
     """Return manifests by file name: `number` of each kind, but one of the kinds in `single`."""
-    texts = {"cluster.yaml": MANIFEST, "class.yaml": STORAGE_CLASS}
+    texts = {"cluster.yaml": CLUSTER_MANIFEST, "class.yaml": STORAGE_CLASS}
     for kind in CHILDREN:
         metadata = {
             "name": "site-NAME" if kind.name in OF_SITES else "NAME",
@@ -146,7 +146,7 @@ def cluster_with(number):
                 {**binding, "storage_class": "buckets"}
             ),
         }
-    return facts.view(
+    return facts.ceph_state(
         pools=tuple(pools),
         made=made,
         crush_rules=tuple(CrushRule(name=name, failure_domain="osd") for name in names),
@@ -160,25 +160,25 @@ def cluster_with(number):
     )
 
 
-def facts_with(number, *, pods):
+def facts_with_objects(number, *, pods):
     """Return the facts of hosts and a cluster that already have this many objects of each kind."""
     host_fields = {
         "pods": pods,
-        "binaries": (*facts.PROGRAMS, "radosgw", "radosgw-admin", "ceph-mds", "ganesha.nfsd"),
+        "binaries": (*facts.CEPH_PROGRAMS, "radosgw", "radosgw-admin", "ceph-mds", "ganesha.nfsd"),
         "keyrings": tuple(Keyring(path=f"/etc/ceph/{index}") for index in range(number)),
         "user_secrets": tuple(
             UserSecret(name=f"n{index}", owner=f"CephClient-n{index}") for index in range(number)
         ),
     }
-    hosts = (replace(host, **host_fields) for host in facts.healthy().hosts.values())
-    return facts.changed(facts.healthy(), *hosts, cluster=cluster_with(number))
+    hosts = (replace(host, **host_fields) for host in facts.healthy_cluster().hosts.values())
+    return facts.with_changes(facts.healthy_cluster(), *hosts, cluster=cluster_with(number))
 
 
 def test_reading():
     """In each test, `prepare(number)` builds the input and returns the function to measure."""
 
     def prepare(number):
-        texts = files(number)
+        texts = manifest_files(number)
         return lambda: parse_files(texts, source="all", kinds=CHILDREN)
 
     assert squares(prepare) == []
@@ -189,7 +189,7 @@ def test_reading_a_long_list_with_or_without_mistakes(entry):
     def read(number):
         nodes = [{"name": f"n{index}", **entry} for index in range(number)]
         spec = {"storage": {"nodes": nodes}, **{f"x{index:03}": 1 for index in range(number)}}
-        text = f"{MANIFEST.partition('spec:')[0]}spec: {json.dumps(spec)}"
+        text = f"{CLUSTER_MANIFEST.partition('spec:')[0]}spec: {json.dumps(spec)}"
         with suppress(SpecError):
             parse_files({"a": text}, source="a")
 
@@ -200,12 +200,18 @@ def test_reading_a_long_list_with_or_without_mistakes(entry):
 @pytest.mark.parametrize("exist", [False, True])
 def test_planning(platform, exist):
     def prepare(number):
-        manifest = parse_files(files(number), source="all", kinds=CHILDREN, platform=platform)
+        manifest = parse_files(
+            manifest_files(number), source="all", kinds=CHILDREN, platform=platform
+        )
         wanted = Objects(cluster=manifest.cluster, children=manifest.children)
-        cluster_facts = facts_with(number if exist else 0, pods=platform is Platform.KUBERNETES)
+        cluster_facts = facts_with_objects(
+            number if exist else 0, pods=platform is Platform.KUBERNETES
+        )
         if platform is Platform.KUBERNETES:
             stores = (store.key.name for store in wanted.of("CephObjectStore"))
-            cluster_facts = facts.with_daemons(cluster_facts, *map(facts.gateway_pods, stores))
+            cluster_facts = facts.with_extra_daemons(
+                cluster_facts, *map(facts.gateway_pods, stores)
+            )
 
         def work():
             plans = dict(
@@ -228,9 +234,9 @@ def test_the_status_of_many_objects_that_are_not_ready():
     single |= {"CephCOSIDriver", "CephFilesystemMirror", "CephRBDMirror"}
 
     def prepare(number):
-        manifest = parse_files(files(number, single), source="all", kinds=CHILDREN)
+        manifest = parse_files(manifest_files(number, single), source="all", kinds=CHILDREN)
         wanted = Objects(cluster=manifest.cluster, children=manifest.children)
-        cluster_facts = facts_with(number, pods=True)
+        cluster_facts = facts_with_objects(number, pods=True)
         cluster_facts = replace(
             cluster_facts,
             cluster=replace(

@@ -1,8 +1,8 @@
 """Missing fields and impossible resources give clear errors, for every kind.
 
-SPEC is a valid spec of a CephFilesystem, and `server` overrides its metadataServer. `served()`
-returns the facts of a cluster with the filesystem `files`. `parse_one` returns the resource and
-then its errors. `kind.called(resource)` is its name in Ceph.
+SPEC is a valid spec of a CephFilesystem, and `metadata_server_fields` overrides its metadataServer.
+`facts_with_filesystem()` returns the facts of a cluster with the filesystem `files`. `parse_one`
+returns the resource and then its errors. `kind.called(resource)` is its name in Ceph.
 """
 
 import json
@@ -12,8 +12,12 @@ import pytest
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import SpecError, children, parse_manifest
 from orchestrator.model.platform import Platform
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, served, server
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    FILESYSTEM_SPEC,
+    facts_with_filesystem,
+    metadata_server_fields,
+)
 
 KINDS = {kind.name: kind for kind in CHILDREN}
 REQUIRED = {
@@ -27,27 +31,27 @@ REQUIRED = {
 ONE_IN_A_CLUSTER = ("CephRBDMirror", "CephFilesystemMirror")
 
 
-def document(kind, **rest):
+def resource_manifest(kind, **rest):
     """Return the manifest of a resource named `x`, with these top-level fields."""
     meta = {"name": "x", "namespace": "rook-ceph", "generation": 1}
     version = KINDS[kind].api_version if kind in KINDS else "ceph.rook.io/v1"
     return {"apiVersion": version, "kind": kind, "metadata": meta, **rest}
 
 
-def parsed(kind, platform=Platform.HOSTS, **rest):
+def parse_resource(kind, platform=Platform.HOSTS, **rest):
     """Parse a manifest with a CephCluster and one resource of this kind."""
     kubernetes_spec = {"cephVersion": {"image": "ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
-    ceph_cluster = document(
+    ceph_cluster = resource_manifest(
         "CephCluster", spec=kubernetes_spec if platform is Platform.KUBERNETES else {}
     )
-    text = f"{json.dumps(ceph_cluster)}\n---\n{json.dumps(document(kind, **rest))}"
+    text = f"{json.dumps(ceph_cluster)}\n---\n{json.dumps(resource_manifest(kind, **rest))}"
     return parse_manifest(text, source="f", platform=platform, kinds=CHILDREN)
 
 
-def errors(kind, **rest):
+def resource_errors(kind, **rest):
     """Return the errors in such a manifest as texts."""
     try:
-        parsed(kind, **rest)
+        parse_resource(kind, **rest)
     except SpecError as error:
         return [str(problem) for problem in error.problems]
     return []
@@ -57,30 +61,34 @@ def errors(kind, **rest):
 @pytest.mark.parametrize("rest", [{}, {"spec": None}, {"spec": []}, {"spec": "text"}])
 def test_an_object_without_a_spec_is_refused(kind, rest):
     if KINDS[kind].needs_spec or rest.get("spec") is not None:
-        assert "spec" in "".join(errors(kind, **rest))
+        assert "spec" in "".join(resource_errors(kind, **rest))
     else:
-        assert errors(kind, **rest) == []
+        assert resource_errors(kind, **rest) == []
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_an_empty_spec_names_what_is_required(kind):
-    assert REQUIRED.get(kind, "") in "".join(errors(kind, spec={}))
+    assert REQUIRED.get(kind, "") in "".join(resource_errors(kind, spec={}))
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
 def test_deleting_an_object_with_an_empty_spec_removes_nothing_else(kind):
-    raw = document(kind.name, spec={})
-    child = children.parse_one(children.from_api_object(raw, kind), cluster())[0]
+    raw = resource_manifest(kind.name, spec={})
+    child = children.parse_one(children.from_api_object(raw, kind), make_ceph_cluster())[0]
     assert "x" in kind.called(child) or kind.name in ONE_IN_A_CLUSTER
-    assert kind.remove(child, served()).changes == ()
+    assert kind.remove(child, facts_with_filesystem()).changes == ()
 
 
 def test_a_wrong_required_field_is_one_error_and_the_valid_fields_stay():
-    spec = {**SPEC, **server(activeCount=0), "preserveFilesystemOnDelete": True}
+    spec = {
+        **FILESYSTEM_SPEC,
+        **metadata_server_fields(activeCount=0),
+        "preserveFilesystemOnDelete": True,
+    }
     api_document = children.from_api_object(
-        document("CephFilesystem", spec=spec), KINDS["CephFilesystem"]
+        resource_manifest("CephFilesystem", spec=spec), KINDS["CephFilesystem"]
     )
-    child, (problem,), *_ = children.parse_one(api_document, cluster())
+    child, (problem,), *_ = children.parse_one(api_document, make_ceph_cluster())
     assert "spec.metadataServer.activeCount" in str(problem)
     assert child.spec.preserve_filesystem_on_delete
 
@@ -95,7 +103,13 @@ def test_a_wrong_required_field_is_one_error_and_the_valid_fields_stay():
 )
 def test_resources_with_which_a_daemon_cannot_run_are_refused(given, texts):
     for messages in (
-        errors("CephFilesystem", spec={**SPEC, **server(resources=given)}),
-        errors("CephObjectStore", spec={"gateway": {"port": 80, "resources": given}}),
+        resource_errors(
+            "CephFilesystem", spec={**FILESYSTEM_SPEC, **metadata_server_fields(resources=given)}
+        ),
+        resource_errors("CephObjectStore", spec={"gateway": {"port": 80, "resources": given}}),
     ):
         assert all(text in message for text, message in zip(texts, messages, strict=True))
+
+
+# Former names, until the last tests that use them are renamed.
+document = resource_manifest

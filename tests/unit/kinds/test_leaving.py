@@ -1,10 +1,11 @@
 """Test which objects can be deleted on hosts, and what prevents a deletion.
 
-`room(*pools)` returns facts with these pools, and `served()` facts with the filesystem FILES. We
-know what we created by a pool's `owner` tag, and by our markers in the mons (`made`). `group()` is
-the subvolume group that MADE marks. `propose_with` runs a single planner, and KNOWN tells it on
-which host Ceph's commands run. `deletion_plan(to delete, manifest, facts, layout)` plans a
-deletion. `report_unlisted` warns about what we created and the manifest no longer has.
+`pool_facts(*pools)` returns facts with these pools, and `facts_with_filesystem()` facts with the
+filesystem FILES. We know what we created by a pool's `owner` tag, and by our markers in the mons
+(`made`). `make_subvolume_group()` is the subvolume group that MADE marks. `propose_with` runs a
+single planner, and KNOWN tells it on which host Ceph's commands run. `deletion_plan(to delete,
+manifest, facts, layout)` plans a deletion. `report_unlisted` warns about what we created and the
+manifest no longer has.
 """
 
 from dataclasses import replace
@@ -17,20 +18,23 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Layout
 from orchestrator.reconcile import planner
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import deletion_plan, plan_for, propose_with
-from tests.unit.kinds.filesystems.test_filesystem_planning import served
-from tests.unit.kinds.filesystems.test_group_planning import FILES, group
-from tests.unit.kinds.pools.test_pool_planning import IMAGES, room
+from tests.unit.kinds.filesystems.test_filesystem_planning import facts_with_filesystem
+from tests.unit.kinds.filesystems.test_group_planning import (
+    FILESYSTEM_RESOURCE,
+    make_subvolume_group,
+)
+from tests.unit.kinds.pools.test_pool_planning import IMAGES_POOL, pool_facts
 
-OURS = replace(IMAGES, owner="CephBlockPool=images")
+OURS = replace(IMAGES_POOL, owner="CephBlockPool=images")
 MADE = {"CephFilesystemSubVolumeGroup/files/team-a": "5e-0"}
 KNOWN = Layout(admin_host=HostName("store-a"))
 
 
 def wanted(*children):
     """Return a CephCluster with these resources."""
-    return Objects(cluster=cluster(), children=children)
+    return Objects(cluster=make_ceph_cluster(), children=children)
 
 
 def names(children):
@@ -40,25 +44,28 @@ def names(children):
 
 def test_only_what_was_made_here_is_told_to_be_deletable():
     """IMAGES is tagged for the resource `images`, so a pool named `theirs` does not count."""
-    assert names(leaving.created_resources(room(OURS, replace(IMAGES, id=2, name="theirs")))) == [
-        "CephBlockPool/images"
-    ]
-    assert names(leaving.created_resources(served(made=MADE, pools=()))) == [
+    assert names(
+        leaving.created_resources(pool_facts(OURS, replace(IMAGES_POOL, id=2, name="theirs")))
+    ) == ["CephBlockPool/images"]
+    assert names(leaving.created_resources(facts_with_filesystem(made=MADE, pools=()))) == [
         "CephFilesystemSubVolumeGroup/files/team-a"
     ]
 
 
 def test_an_object_of_the_manifest_gets_no_notice():
-    cluster_facts = served(made=MADE, pools=())
+    cluster_facts = facts_with_filesystem(made=MADE, pools=())
     assert (
-        propose_with(leaving.report_unlisted, wanted(group()), cluster_facts, KNOWN).notices == ()
+        propose_with(
+            leaving.report_unlisted, wanted(make_subvolume_group()), cluster_facts, KNOWN
+        ).notices
+        == ()
     )
     (notice,) = propose_with(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
     assert notice.code == "NotInManifest"
 
 
 def test_in_kubernetes_users_delete_objects_themselves():
-    cluster_facts = room(OURS)
+    cluster_facts = pool_facts(OURS)
     pods = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     assert (
         propose_with(
@@ -69,28 +76,37 @@ def test_in_kubernetes_users_delete_objects_themselves():
 
 
 def test_without_a_quorum_nothing_is_deleted_and_the_plan_says_why():
-    deletion = planner.Memory(mode=planner.ObjectDeletion(leaving.created_resources(room(OURS))))
-    plan = plan_for(facts.spec(), replace(facts.healthy(), cluster=None), memory=deletion)
+    deletion = planner.Memory(
+        mode=planner.ObjectDeletion(leaving.created_resources(pool_facts(OURS)))
+    )
+    plan = plan_for(
+        facts.make_spec(), replace(facts.healthy_cluster(), cluster=None), memory=deletion
+    )
     assert (plan.steps, [reason.code for reason in plan.blocked]) == ((), ["NoQuorum"])
 
 
 @pytest.mark.parametrize("size", [0, 3 * 1024**3])
 def test_the_plan_says_how_much_data_is_lost(size):
-    cluster_facts = room(replace(OURS, stored=size))
+    cluster_facts = pool_facts(replace(OURS, stored=size))
     plan = deletion_plan(leaving.created_resources(cluster_facts), wanted(), cluster_facts, KNOWN)
     (change,) = plan.changes
     assert change.reason == ("3.0 GiB of data are lost" if size else "it has no data")
 
 
 def test_a_group_is_deleted_alone():
-    cluster_facts = served(made=MADE, pools=())
-    plan = deletion_plan([group()], wanted(FILES, group()), cluster_facts, KNOWN)
+    cluster_facts = facts_with_filesystem(made=MADE, pools=())
+    plan = deletion_plan(
+        [make_subvolume_group()],
+        wanted(FILESYSTEM_RESOURCE, make_subvolume_group()),
+        cluster_facts,
+        KNOWN,
+    )
     assert [change.subject for change in plan.changes] == ["group team-a of filesystem files"]
 
 
 def test_what_needs_others_goes_first():
     """A resource is deleted before those that it depends on."""
-    (pool,) = leaving.created_resources(room(OURS))
+    (pool,) = leaving.created_resources(pool_facts(OURS))
     key = pool.key
     kinds = ("CephBlockPool", "CephObjectStore", "CephObjectStoreUser")
     resources = [replace(pool, key=replace(key, kind=kind)) for kind in kinds]
@@ -100,6 +116,6 @@ def test_what_needs_others_goes_first():
 
 
 def test_several_that_have_left_are_one_notice_with_one_command():
-    cluster_facts = room(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
+    cluster_facts = pool_facts(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
     (notice,) = propose_with(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
     assert "`orchestrator delete CephBlockPool/images CephBlockPool/more`" in notice.message

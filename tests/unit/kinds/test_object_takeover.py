@@ -2,12 +2,12 @@
 
 The user can also allow the takeover explicitly.
 
-The modules `pools`, `files`, `stores` and `clients` supply resources, and with `room` and `served`
-the facts of clusters that have them. A pool's `owner` is our tag on it: empty if it is not ours,
-and ending in `=taken` if we took it over. `made` has our markers in the mons, which begin with
-`taken-` after a takeover. `NewPool/...` marks a creation that has begun. `df` says which pools have
-data. A plan's `checks` are roles that must succeed in check mode before a deleted resource loses
-its finalizer.
+The modules `pools`, `files`, `stores` and `clients` supply resources, and with `facts_with_users`
+and `facts_with_filesystem` the facts of clusters that have them. A pool's `owner` is our tag on it:
+empty if it is not ours, and ending in `=taken` if we took it over. `made` has our markers in the
+mons, which begin with `taken-` after a takeover. `NewPool/...` marks a creation that has begun.
+`df` says which pools have data. A plan's `checks` are roles that must succeed in check mode before
+a deleted resource loses its finalizer.
 """
 
 from dataclasses import replace
@@ -21,12 +21,12 @@ from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.clients import test_client_planning as clients
 from tests.unit.kinds.filesystems import test_filesystem_planning as files
-from tests.unit.kinds.filesystems.test_group_planning import group
+from tests.unit.kinds.filesystems.test_group_planning import make_subvolume_group
 from tests.unit.kinds.object_stores import test_object_store_planning as stores
-from tests.unit.kinds.object_stores.test_object_users import META, alice
+from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_alice
 from tests.unit.kinds.pools import test_pool_planning as pools
 
 KINDS = {kind.name: kind for kind in CHILDREN}
@@ -53,7 +53,9 @@ def noted(found, owner=""):
 
 def planned(child, found, *others):
     """Plan the resource `child`, beside `others`, against the facts `found`."""
-    return KINDS[child.key.kind].plan(Objects(cluster=cluster(), children=(*others, child)), found)
+    return KINDS[child.key.kind].plan(
+        Objects(cluster=make_ceph_cluster(), children=(*others, child)), found
+    )
 
 
 def deleted(child, found):
@@ -62,17 +64,20 @@ def deleted(child, found):
     return KINDS[child.key.kind].remove(child, replace(found, hosts=nodes))
 
 
-POOL = noted(pools.room(pools.IMAGES))
-FILES = noted(files.served(*files.BOTH))
-STORE = noted(stores.room(*stores.POOLS))
-CLIENT = noted(clients.room(clients.GLANCE, owned=()))
+POOL = noted(pools.pool_facts(pools.IMAGES_POOL))
+FILES = noted(files.facts_with_filesystem(*files.BOTH_MDS))
+STORE = noted(stores.store_facts(*stores.STORE_POOLS))
+CLIENT = noted(clients.facts_with_users(clients.GLANCE_USER, owned=()))
 DIFFERING = {
     "2 replicas instead of 3": (pool(**TWO), POOL),
     "failure domain host": (pool(failureDomain="osd"), POOL),
-    "max_mds": (files.child(metadataServer={"activeCount": 2}), FILES),
-    "size of pool files-data0": (files.child(dataPools=[TWO]), FILES),
-    "buckets.data": (stores.child("objects", {**stores.SMALLEST, "dataPool": TWO}), STORE),
-    "mon allow r instead of profile rbd": (clients.client(caps={"mon": "allow r"}), CLIENT),
+    "max_mds": (files.make_filesystem(metadataServer={"activeCount": 2}), FILES),
+    "size of pool files-data0": (files.make_filesystem(dataPools=[TWO]), FILES),
+    "buckets.data": (
+        stores.make_store("objects", {**stores.MINIMAL_STORE_SPEC, "dataPool": TWO}),
+        STORE,
+    ),
+    "mon allow r instead of profile rbd": (clients.make_client(caps={"mon": "allow r"}), CLIENT),
 }
 
 
@@ -80,7 +85,11 @@ DIFFERING = {
 def test_a_difference_blocks_until_the_annotation_allows_it(difference):
     child, cluster_facts = DIFFERING[difference]
     plan = planned(child, cluster_facts)
-    assert (plan.changes, plan.roles, files.codes(plan.blocked)) == ((), {}, ["TakeoverRefused"])
+    assert (plan.changes, plan.roles, files.reason_codes(plan.blocked)) == (
+        (),
+        {},
+        ["TakeoverRefused"],
+    )
     assert difference in plan.blocked[0].message
     plan = planned(replace(child, annotations=CONSENT), cluster_facts)
     assert (bool(plan.changes), plan.blocked) == (True, ())
@@ -102,8 +111,10 @@ def test_a_pool_that_agrees_is_taken_over_and_later_edits_apply():
 
 
 def test_the_pools_of_ceph_itself_need_no_takeover():
-    cluster_facts = noted(pools.room(replace(pools.IMAGES, name=".mgr", applications=("mgr",))))
-    assert files.lines(planned(pool(name=".mgr", **TWO), cluster_facts)) == [
+    cluster_facts = noted(
+        pools.pool_facts(replace(pools.IMAGES_POOL, name=".mgr", applications=("mgr",)))
+    )
+    assert files.change_lines(planned(pool(name=".mgr", **TWO), cluster_facts)) == [
         "set size of pool .mgr"
     ]
 
@@ -117,31 +128,36 @@ def test_an_interrupted_creation_is_ours_and_is_finished():
 
 
 def test_a_filesystem_without_described_pools_is_recorded():
-    child = files.child(dataPools=[])
+    child = files.make_filesystem(dataPools=[])
     (entry,) = planned(child, FILES).roles["filesystems"]["filesystems_wanted"]
     assert entry["taken_over"] is True
     assert planned(child, seen(FILES, made={"CephFilesystem/files": "taken-0"})).changes == ()
 
 
 def test_a_client_that_agrees_is_recorded():
-    (entry,) = planned(clients.client(), CLIENT).roles["clients"]["clients_wanted"]
+    (entry,) = planned(clients.make_client(), CLIENT).roles["clients"]["clients_wanted"]
     assert entry["taken_over"] is True
     taken = seen(CLIENT, made={"CephClient/client.glance": "taken-sha256:1"})
-    assert (planned(clients.client(), taken).changes, leaving.created_resources(taken)) == ((), ())
-    assert planned(clients.client(caps={"mon": "allow r"}), taken).changes
+    assert (planned(clients.make_client(), taken).changes, leaving.created_resources(taken)) == (
+        (),
+        (),
+    )
+    assert planned(clients.make_client(caps={"mon": "allow r"}), taken).changes
 
 
 def test_a_user_that_was_taken_over_was_not_made_here():
-    text = f"taken-{users.module_input(alice())['record']}-{META.id}"
+    text = f"taken-{users.module_input(user_alice())['record']}-{META_POOL.id}"
     cluster_facts = seen(STORE, made={"CephObjectStoreUser/objects/alice": text})
     assert leaving.created_resources(cluster_facts) == ()
-    store = stores.child("objects", stores.SMALLEST)
-    assert planned(alice(), cluster_facts, store).changes == ()
+    store = stores.make_store("objects", stores.MINIMAL_STORE_SPEC)
+    assert planned(user_alice(), cluster_facts, store).changes == ()
 
 
 def test_the_group_csi_comes_with_our_filesystem():
     """The subvolume group `csi` counts as ours exactly if we created its filesystem."""
-    child = replace(group(), spec=group().spec.model_copy(update={"name": "csi"}))
+    child = replace(
+        make_subvolume_group(), spec=make_subvolume_group().spec.model_copy(update={"name": "csi"})
+    )
     for owner, ours in (("CephFilesystem=files", True), ("", False)):
         roles = planned(child, noted(FILES, owner)).roles
         assert roles["subvolume_groups"]["subvolume_groups_wanted"][0].get("ours", False) is ours
@@ -154,16 +170,19 @@ def test_without_its_filesystem_a_pool_goes_only_if_it_is_empty_or_ours():
         ("CephFilesystem=files=taken", ["files-metadata"]),
         ("CephFilesystem=files", ["files-metadata", "files-data0"]),
     ):
-        roles = deleted(files.child(), noted(cluster_facts, owner)).roles
+        roles = deleted(files.make_filesystem(), noted(cluster_facts, owner)).roles
         assert roles["filesystems"]["filesystems_removed"][0]["pools"] == gone
 
 
 def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
     """Only two of the store's pools are left. The one with data was taken over, so it stays."""
     data = "objects.rgw.buckets.data"
-    cluster_facts = noted(stores.room(*stores.POOLS[-2:]), "CephObjectStore=objects=taken")
+    cluster_facts = noted(
+        stores.store_facts(*stores.STORE_POOLS[-2:]), "CephObjectStore=objects=taken"
+    )
     plan = deleted(
-        stores.child("objects", stores.SMALLEST), seen(cluster_facts, df={"pools": {data: 7}})
+        stores.make_store("objects", stores.MINIMAL_STORE_SPEC),
+        seen(cluster_facts, df={"pools": {data: 7}}),
     )
     gone = plan.roles["object_stores"]["object_stores_removed"][0]["pools"]
     assert (data in gone, "objects.rgw.otp" in gone) == (False, True)
@@ -174,12 +193,12 @@ def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
     [
         (pool(**TWO), POOL, {}),
         (
-            files.child(),
+            files.make_filesystem(),
             FILES,
             {"filesystems": {"filesystems_removed": [{"name": "files", "preserve": True}]}},
         ),
         (
-            stores.child("objects", stores.SMALLEST),
+            stores.make_store("objects", stores.MINIMAL_STORE_SPEC),
             STORE,
             {"object_stores": {"object_stores_removed": [{"name": "objects"}]}},
         ),

@@ -1,9 +1,9 @@
 """Test the table of kinds, and the plan for all objects other than the CephCluster.
 
 `propose_with` runs a single planner. LAYOUT tells it the fsid, the mons, and the `admin_host` on
-which Ceph's commands run. An Outlook says whether OSDs will restart. `room()` returns the facts of
-a cluster with three OSDs. A step's `roles` and `hosts` have the Ansible variables by role and by
-host, and steps run in the order of their `phase`.
+which Ceph's commands run. An Outlook says whether OSDs will restart. `mds_host_facts()` returns the
+facts of a cluster with three OSDs. A step's `roles` and `hosts` have the Ansible variables by role
+and by host, and steps run in the order of their `phase`.
 """
 
 import re
@@ -25,20 +25,20 @@ from orchestrator.model.plan import (
 from orchestrator.model.view import View
 from orchestrator.planning.outlook import Outlook
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import propose_with
-from tests.unit.kinds.filesystems.test_filesystem_planning import room
+from tests.unit.kinds.filesystems.test_filesystem_planning import mds_host_facts
 
 FACTS = View(hosts={})
 ADMIN = HostName("store-a")
-LAYOUT = Layout(fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN)
+LAYOUT = Layout(fsid=facts.OUR_FSID, mons=facts.MONS, admin_host=ADMIN)
 WAITS = Reason(code="Waits", message="for a pool")
 
 
 def wanted(*names, kind="CephBlockPool"):
     """Return a CephCluster with resources of this kind, which have these names and no spec."""
     children = tuple(Child(key=ObjectKey(kind, "rook-ceph", name), spec=None) for name in names)
-    return Objects(cluster=cluster(), children=children)
+    return Objects(cluster=make_ceph_cluster(), children=children)
 
 
 def kind(role, subject):
@@ -58,13 +58,13 @@ def kind(role, subject):
 def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("clients", "B")])
     objects = Objects(
-        cluster=cluster(),
+        cluster=make_ceph_cluster(),
         children=(*wanted("a", kind="A").children, *wanted("b", kind="B").children),
     )
     plan = propose_with(all_resources.propose, objects, FACTS, LAYOUT)
 
     (step,) = plan.steps
-    assert (step.fsid, step.mons, step.admin_host) == (facts.OURS, facts.MONS, ADMIN)
+    assert (step.fsid, step.mons, step.admin_host) == (facts.OUR_FSID, facts.MONS, ADMIN)
     assert [change.subject for change in step.changes] == ["A", "B"]
     assert list(step.roles) == ["pools", "clients"]
     assert plan.blocked == (WAITS,)
@@ -74,7 +74,7 @@ def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
     both = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
     plan = propose_with(
-        all_resources.propose, Objects(cluster=cluster(), children=both), FACTS, LAYOUT
+        all_resources.propose, Objects(cluster=make_ceph_cluster(), children=both), FACTS, LAYOUT
     )
     assert plan.steps[-1].roles == {"pools": {"pools_wanted": ["a", "b", "a", "b"]}}
 
@@ -88,7 +88,10 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
     monkeypatch.setattr(all_resources, "CHILDREN", [planned("A"), planned("B")])
     children = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
     plan = propose_with(
-        all_resources.propose, Objects(cluster=cluster(), children=children), FACTS, LAYOUT
+        all_resources.propose,
+        Objects(cluster=make_ceph_cluster(), children=children),
+        FACTS,
+        LAYOUT,
     )
     assert plan.steps[-1].hosts == {ADMIN: {"A": 1, "B": 1}}
 
@@ -126,7 +129,10 @@ def test_placement_groups_of_all_kinds_count_together(pg_num, told):
         for row, spec in ((pools.BLOCK_POOL, large), (filesystems.FILESYSTEM, files))
     )
     plan = propose_with(
-        all_resources.propose, Objects(cluster=cluster(), children=children), room(), LAYOUT
+        all_resources.propose,
+        Objects(cluster=make_ceph_cluster(), children=children),
+        mds_host_facts(),
+        LAYOUT,
     )
     assert plan.blocked == ()
     assert re.findall(r"each OSD would have \d+", str(plan.notices)) == told

@@ -4,7 +4,7 @@ They are described once, and repaired when they differ from that description.
 
 A daemon's `record` is the hash of its applied description, and `drifted` lists what was changed by
 hand. `staying` is how many daemons must keep running while nodes are drained.
-`changed(healthy(), host)` adds a host to the facts of a healthy cluster.
+`with_changes(healthy(), host)` adds a host to the facts of a healthy cluster.
 """
 
 from dataclasses import replace
@@ -16,7 +16,7 @@ from orchestrator.kinds.filesystems.spec import MetadataServer
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from tests.fakes.facts import changed, daemon, healthy, host
+from tests.fakes.facts import daemon, healthy_cluster, host, with_changes
 
 KEY = ObjectKey("CephFilesystem", "rook-ceph", "files")
 
@@ -56,7 +56,9 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
 def test_a_daemon_is_made_and_repaired(found, change):
     """`found` has the facts of the existing daemon, or is None if there is none."""
     existing_daemons = () if found is None else (daemon(DaemonType.MDS, "files-a", **found),)
-    facts = changed(healthy(), replace(host("node-9"), pods=True, daemons=existing_daemons))
+    facts = with_changes(
+        healthy_cluster(), replace(host("node-9"), pods=True, daemons=existing_daemons)
+    )
     changes = pod_daemons.plan_change(DaemonType.MDS, wanted(), facts, "one is wanted")
     change_texts = [
         f"{planned_change.action} {planned_change.subject}: {planned_change.reason}"

@@ -2,13 +2,13 @@ from dataclasses import replace
 
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
-from tests.unit.kinds.nfs.test_nfs_planning import nfs
+from tests.unit.kinds.nfs.test_nfs_planning import make_nfs
 
 
 def test_resources_get_no_advice_while_no_host_answers():
-    seen = facts.healthy()
-    seen = replace(facts.changed(seen, *map(facts.silent, seen.hosts)), cluster=None)
+    seen = facts.healthy_cluster()
+    seen = replace(facts.with_changes(seen, *map(facts.unreachable_host, seen.hosts)), cluster=None)
 
-    plan = plan_for(facts.spec(), seen, children=(nfs(),))
+    plan = plan_for(facts.make_spec(), seen, children=(make_nfs(),))
 
     assert {reason.code for reason in (*plan.blocked, *plan.notices)} == {"ClusterStateUnknown"}

@@ -1,8 +1,8 @@
 """Test the status of an object after a reconcile pass.
 
-`room(*pools)` returns the facts of a healthy cluster with these pools. A `Cause` is the failure of
-one item in a run: its subject, a code and a message. `State.held` has the conditions about a
-deletion, each as (type, is blocked, reason, message).
+`pool_facts(*pools)` returns the facts of a healthy cluster with these pools. A `Cause` is the
+failure of one item in a run: its subject, a code and a message. `State.held` has the conditions
+about a deletion, each as (type, is blocked, reason, message).
 """
 
 from dataclasses import replace
@@ -18,13 +18,13 @@ from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Cause, Failure
 from orchestrator.model.plan import ObjectPlan
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.pools.test_pool_planning import room
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.pools.test_pool_planning import pool_facts
 
 NOON, LATER = (datetime(2026, 1, 1, hour, tzinfo=UTC) for hour in (12, 13))
 
 
-def child(name):
+def make_pool(name):
     """Return a CephBlockPool with this name and three replicas."""
     spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}})
     return Child(key=ObjectKey("CephBlockPool", "rook-ceph", name), spec=spec)
@@ -37,11 +37,13 @@ def failed(*causes, message="the text of the whole run"):
 
 def judged(name, found, failures=()):
     """Return the state of pool `name` after a run that ended with the facts `found`."""
-    wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
+    wanted = Objects(
+        cluster=make_ceph_cluster(), children=(make_pool("images"), make_pool("other"))
+    )
     remaining_plans = all_resources.by_object(all_resources.plan_each_kind(wanted, found), wanted)
     public_failures = states.without_private_messages(failures, remaining_plans.values())
     return states.compute_after_run(
-        BLOCK_POOL, child(name), remaining_plans[child(name).key], found, public_failures
+        BLOCK_POOL, make_pool(name), remaining_plans[make_pool(name).key], found, public_failures
     )
 
 
@@ -50,22 +52,22 @@ def test_an_object_is_ready_although_another_one_failed():
         id=7, name="images", rule="images", applications=("rbd",), owner="CephBlockPool=images"
     )
     failures = failed(Cause("pool other", "Failed", "no such rule"))
-    ready = judged("images", room(pool), failures)
+    ready = judged("images", pool_facts(pool), failures)
     assert (ready.phase, ready.fields["poolID"]) == (Phase.READY, 7)
 
-    other = judged("other", room(pool), failures)
+    other = judged("other", pool_facts(pool), failures)
     assert (other.phase, other.message) == (Phase.FAILURE, "pool other: no such rule")
 
 
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
     profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
     kind = replace(BLOCK_POOL, profile=lambda _child: profile)
-    cluster_facts = room(Pool(id=1, name="images", rule="by-osd"))
+    cluster_facts = pool_facts(Pool(id=1, name="images", rule="by-osd"))
     rules = (CrushRule(name="by-osd", failure_domain="osd"),)
     cluster_facts = replace(
         cluster_facts, cluster=replace(cluster_facts.cluster, crush_rules=rules)
     )
-    state = states.compute_after_run(kind, child("images"), ObjectPlan(), cluster_facts, ())
+    state = states.compute_after_run(kind, make_pool("images"), ObjectPlan(), cluster_facts, ())
     assert state.fields["info"] == {
         "type": "Replicated",
         "failureDomain": "osd",  # as in Ceph, although the manifest says host
@@ -75,17 +77,19 @@ def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
 
 def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
     both = failed(Cause("pool images", "Failed", "no"), Cause("pool other", "Failed", "a; b"))
-    assert judged("other", room(), both).message == "pool other: a; b"
-    assert judged("other", room(), failed(message="no mon answers")).message == "no mon answers"
-    assert "create pool other is still needed" in judged("other", room()).message
+    assert judged("other", pool_facts(), both).message == "pool other: a; b"
+    assert (
+        judged("other", pool_facts(), failed(message="no mon answers")).message == "no mon answers"
+    )
+    assert "create pool other is still needed" in judged("other", pool_facts()).message
 
 
 def test_nobody_reads_the_error_of_another_object_and_no_error_is_lost():
     """An error is hidden if another resource owns the failed pool, and shown if none does."""
     others = failed(Cause("pool images", "Failed", "no"))
-    assert "failed at another resource" in judged("other", room(), others).message
+    assert "failed at another resource" in judged("other", pool_facts(), others).message
     nobodys = failed(Cause("pool .mgr", "Failed", "no"))
-    assert judged("other", room(), nobodys).message == "the text of the whole run"
+    assert judged("other", pool_facts(), nobodys).message == "the text of the whole run"
 
 
 def test_a_status_is_only_changed_by_another_state():
@@ -104,18 +108,23 @@ def test_a_status_is_only_changed_by_another_state():
 
 def test_a_removed_pool_is_gone_and_one_with_images_is_named():
     pool = Pool(id=7, name="images", rule="images")
-    assert states.state_after_removal(BLOCK_POOL, child("images"), room(crush_rules=()), ()) is None
+    assert (
+        states.state_after_removal(BLOCK_POOL, make_pool("images"), pool_facts(crush_rules=()), ())
+        is None
+    )
 
     for cause in (
         Cause("pool other", "NotEmpty", ""),
         Cause("pool images", "Failed", "is not empty"),
     ):
         assert not states.state_after_removal(
-            BLOCK_POOL, child("images"), room(pool), failed(cause)
+            BLOCK_POOL, make_pool("images"), pool_facts(pool), failed(cause)
         ).held
 
     cause, text = Cause("pool images", "NotEmpty", "any words"), "pool images: any words"
-    state = states.state_after_removal(BLOCK_POOL, child("images"), room(pool), failed(cause))
+    state = states.state_after_removal(
+        BLOCK_POOL, make_pool("images"), pool_facts(pool), failed(cause)
+    )
     assert state
     assert state.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
 
@@ -129,26 +138,32 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
 
 
 def test_a_forced_deletion_deletes_the_images_too():
-    cluster_facts = room(Pool(id=7, name="images", rule="images", owner="CephBlockPool=images"))
+    cluster_facts = pool_facts(
+        Pool(id=7, name="images", rule="images", owner="CephBlockPool=images")
+    )
     nodes = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
-    forced = replace(child("images"), annotations={"rook.io/force-deletion": "true"})
-    for resource, emptied in ((forced, ["images"]), (child("images"), [])):
+    forced = replace(make_pool("images"), annotations={"rook.io/force-deletion": "true"})
+    for resource, emptied in ((forced, ["images"]), (make_pool("images"), [])):
         plan = BLOCK_POOL.remove(resource, replace(cluster_facts, hosts=nodes))
         assert plan.roles["pools"].get("pools_emptied", []) == emptied
 
 
 def test_a_pool_of_ceph_itself_stays_when_its_object_goes():
-    mgr_resource = child("builtin-mgr")
+    mgr_resource = make_pool("builtin-mgr")
     mgr_resource = replace(mgr_resource, spec=mgr_resource.spec.model_copy(update={"name": ".mgr"}))
     mgr = Pool(id=1, name=".mgr", rule="replicated_rule")
-    assert states.state_after_removal(BLOCK_POOL, mgr_resource, room(mgr), ()) is None
+    assert states.state_after_removal(BLOCK_POOL, mgr_resource, pool_facts(mgr), ()) is None
 
 
 def test_dependents_are_named_by_kind():
     state = states.blocked_by_dependents_state(
-        BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ("a", "b")}
+        BLOCK_POOL, make_pool("images"), {"CephBlockPoolRadosNamespaces": ("a", "b")}
     )
     assert state.message == (
         'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
         "CephBlockPoolRadosNamespaces: [a b]"
     )
+
+
+# Former names, until the last tests that use them are renamed.
+child = make_pool

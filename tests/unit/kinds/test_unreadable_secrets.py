@@ -1,8 +1,8 @@
 """A Secret that cannot be used holds up what uses it, by name, and is never taken for absent.
 
-`sites`, `mirroring` and `test_dashboard` are other test modules. Their `seen` and `known` build
-facts, as `pods` does for Kubernetes. Their `objects` builds the resources of a manifest, and
-`planned` a plan. `ALL` stands for every Secret.
+`sites`, `mirroring` and `test_dashboard` are other test modules. Their `seen` and `mirroring_facts`
+build facts, as `node_facts` does for Kubernetes. Their `objects` builds the resources of a
+manifest, and `plan_mirroring` a plan. `ALL` stands for every Secret.
 """
 
 import base64
@@ -20,10 +20,10 @@ from orchestrator.planning.mgrs import dashboard
 from orchestrator.reconcile import planner
 from orchestrator.shared.secret_values import ALL, Secrets
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds import test_site_planning as sites
 from tests.unit.kinds.mirroring import test_pool_mirroring as mirroring
-from tests.unit.kinds.object_stores.test_pod_gateways import pods
+from tests.unit.kinds.object_stores.test_pod_gateways import node_facts
 from tests.unit.planning.mgrs import test_dashboard
 
 FAILS = UnreadableSecret(problem="its key k has a lookup that fails")
@@ -34,7 +34,7 @@ POOLS = {name: {"replicated": {"size": 3}} for name in ("metadataPool", "dataPoo
 def with_unreadable(seen, name, cause=FAILS):
     """Return the facts `seen`, in which every host reports the Secret `name` as unreadable."""
     hosts = (replace(host, unreadable_secrets={name: cause}) for host in seen.hosts.values())
-    return facts.changed(seen, *hosts)
+    return facts.with_changes(seen, *hosts)
 
 
 def resource(kind, name, **spec):
@@ -42,15 +42,15 @@ def resource(kind, name, **spec):
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
-def store(**gateway):
+def store_manifest(**gateway):
     """Return the manifest of the object store s3 with these gateway settings."""
     return resource("CephObjectStore", "s3", **POOLS, gateway={"port": 80, **gateway})
 
 
-def wish(*documents, annotations=(), **spec):
+def make_objects(*documents, annotations=(), **spec):
     """Return the desired state: a CephCluster with `spec`, and the resources in `documents`."""
-    own = replace(cluster(), spec=facts.spec(**spec), annotations=dict(annotations))
-    return Objects(cluster=own, children=sites.objects(list(documents)).children)
+    own = replace(make_ceph_cluster(), spec=facts.make_spec(**spec), annotations=dict(annotations))
+    return Objects(cluster=own, children=sites.parse_objects(list(documents)).children)
 
 
 MOUNT = {"subPath": "a", "volumeSource": {"secret": {"secretName": "mine", "optional": True}}}
@@ -60,27 +60,47 @@ KAFKA = {"kafka": {"uri": "kafka://k:9093", "useSSL": True, "passwordSecretRef":
 TOPIC = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph", "endpoint": KAFKA}
 # For each use: the Secret's name, the desired state, and the subject of the change that waits.
 USES = {
-    "option": ("mine", wish(cephConfigFromSecret={"global": {"a": OPTIONAL}}), "config global/a"),
-    "password": (dashboard.PASSWORD.name, wish(dashboard={"enabled": True}), "dashboard user"),
+    "option": (
+        "mine",
+        make_objects(cephConfigFromSecret={"global": {"a": OPTIONAL}}),
+        "config global/a",
+    ),
+    "password": (
+        dashboard.PASSWORD.name,
+        make_objects(dashboard={"enabled": True}),
+        "dashboard user",
+    ),
     "dashboard": (
         certificates.DASHBOARD,
-        wish(dashboard={"enabled": True, "ssl": True}),
+        make_objects(dashboard={"enabled": True, "ssl": True}),
         "dashboard certificate",
     ),
     "alertmanager": (
         monitoring.ROUTES.name,
-        wish(annotations={addon_requests.PROMETHEUS_HOSTS: "store-a"}),
+        make_objects(annotations={addon_requests.PROMETHEUS_HOSTS: "store-a"}),
         "alertmanager",
     ),
-    "https": ("mine", wish(store(securePort=443, sslCertificateRef="mine")), "rgw."),
-    "authorities": ("mine", wish(store(caBundleRef="mine")), "rgw."),
-    "gateway option": ("mine", wish(store(rgwConfigFromSecret={"a": OPTIONAL})), "rgw."),
-    "mount": ("mine", wish(store(additionalVolumeMounts=(MOUNT,))), "rgw."),
-    "user": ("mine", wish(store(), USER), "user u"),
-    "topic": ("mine", wish(store(), resource("CephBucketTopic", "t", **TOPIC)), "topic"),
-    "realm": ("world-keys", wish(resource("CephObjectRealm", "world")), "realm world"),
-}  # fmt: skip
-OTHER = sites.objects([resource("CephBlockPool", "other", replicated={"size": 3})]).children
+    "https": (
+        "mine",
+        make_objects(store_manifest(securePort=443, sslCertificateRef="mine")),
+        "rgw.",
+    ),
+    "authorities": ("mine", make_objects(store_manifest(caBundleRef="mine")), "rgw."),
+    "gateway option": (
+        "mine",
+        make_objects(store_manifest(rgwConfigFromSecret={"a": OPTIONAL})),
+        "rgw.",
+    ),
+    "mount": ("mine", make_objects(store_manifest(additionalVolumeMounts=(MOUNT,))), "rgw."),
+    "user": ("mine", make_objects(store_manifest(), USER), "user u"),
+    "topic": (
+        "mine",
+        make_objects(store_manifest(), resource("CephBucketTopic", "t", **TOPIC)),
+        "topic",
+    ),
+    "realm": ("world-keys", make_objects(resource("CephObjectRealm", "world")), "realm world"),
+}
+OTHER = sites.parse_objects([resource("CephBlockPool", "other", replicated={"size": 3})]).children
 
 
 @pytest.mark.parametrize("use", USES)
@@ -88,7 +108,7 @@ OTHER = sites.objects([resource("CephBlockPool", "other", replicated={"size": 3}
 def test_only_what_uses_the_secret_waits(use, whole):
     name, objects, subject = USES[use]
     objects = replace(objects, children=(*objects.children, *OTHER))
-    cluster_facts = with_unreadable(sites.seen(), ALL if whole else name)
+    cluster_facts = with_unreadable(sites.site_facts(), ALL if whole else name)
     plan = planner.plan(objects, cluster_facts, planner.Memory())
 
     reasons = [reason for reason in plan.blocked if reason.code.startswith("Secret")]
@@ -101,7 +121,9 @@ def test_only_what_uses_the_secret_waits(use, whole):
 
 
 def test_a_secret_that_nothing_uses_is_only_named():
-    plan = planner.plan(wish(), with_unreadable(facts.healthy(), "mine"), planner.Memory())
+    plan = planner.plan(
+        make_objects(), with_unreadable(facts.healthy_cluster(), "mine"), planner.Memory()
+    )
     assert plan.blocked == ()
     assert [notice.message for notice in plan.notices if notice.code == "SecretUnreadable"] == [
         f"the Secret mine cannot be used: {FAILS.problem}; correct it in ceph_secrets"
@@ -110,20 +132,26 @@ def test_a_secret_that_nothing_uses_is_only_named():
 
 def test_no_password_is_invented_for_a_certificate_s_sake():
     """With an unreadable password Secret, no dashboard setup is planned, even if SSL is on."""
-    cluster_facts = with_unreadable(test_dashboard.seen(Dashboard()), dashboard.PASSWORD.name)
-    context = facts.context(cluster_facts, dashboard=test_dashboard.SSL)
+    cluster_facts = with_unreadable(
+        test_dashboard.dashboard_facts(Dashboard()), dashboard.PASSWORD.name
+    )
+    context = facts.planner_context(cluster_facts, dashboard=test_dashboard.SSL_DASHBOARD)
     assert dashboard.plan_setup(context) == (None, ())
     assert not list(dashboard.still_starting_reasons(context))
 
 
 def test_the_peer_of_a_mirror_daemon_stays():
     spec = {"count": 1, "peers": {"secretNames": ("west",)}}
-    daemon = mirroring.child("CephRBDMirror", mirroring.RbdMirrorSpec, "mirror", spec)
+    daemon = mirroring.make_resource("CephRBDMirror", mirroring.RbdMirrorSpec, "mirror", spec)
     record = {"peers": [{"secret": "west", "digest": "d", "kept": True}]}
-    cluster_facts = with_unreadable(mirroring.known(record), "west")
-    plan = mirroring.planned(cluster_facts, mirroring.pool(mirroring.ON), daemon)
+    cluster_facts = with_unreadable(mirroring.mirroring_facts(record), "west")
+    plan = mirroring.plan_mirroring(
+        cluster_facts, mirroring.make_pool(mirroring.IMAGE_MIRRORING), daemon
+    )
     assert not [change for change in plan.changes if "peer" in change.subject]
-    reasons = mirroring.peers.daemon_reasons(daemon, mirroring.objects(daemon), cluster_facts)
+    reasons = mirroring.peers.daemon_reasons(
+        daemon, mirroring.cluster_with_resources(daemon), cluster_facts
+    )
     assert [reason.code for reason in reasons] == ["SecretUnreadable"]
 
 
@@ -157,5 +185,5 @@ def test_the_secret_of_a_tenant_is_judged_by_the_same_rule():
             return {"data": {"k": base64.b64encode(b"ENC[AES256_GCM,data:aA==]").decode()}}
 
     secret = given_secrets.read({"metadata": {"namespace": "app"}}, OPTIONAL, Around())
-    reason = given_secrets.unusable_reason("mine", secret, "user u", pods())
+    reason = given_secrets.unusable_reason("mine", secret, "user u", node_facts())
     assert (reason.code, "still encrypted with SOPS" in reason.message) == ("SecretEncrypted", True)

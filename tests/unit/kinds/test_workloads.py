@@ -19,12 +19,12 @@ from orchestrator.model.objects import Objects
 from tests import guides
 from tests.fakes import facts, manifests
 
-DRIVER, _, GATEWAYS = guides.manifests("cosi-and-nvmeof.md")
-CLUSTER = manifests.whole({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
+DRIVER, _, GATEWAYS = guides.manifests_in_page("cosi-and-nvmeof.md")
+CLUSTER = manifests.cluster_document({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
 A, B = "rook-ceph-nvmeof-blocks-a", "rook-ceph-nvmeof-blocks-b"
 
 
-def edited(document, name="", **spec):
+def with_spec_fields(document, name="", **spec):
     """Return the manifest with these spec fields replaced, and renamed if `name` is given."""
     metadata = document["metadata"] | ({"name": name} if name else {})
     return document | {"metadata": metadata, "spec": document["spec"] | spec}
@@ -35,31 +35,31 @@ def text(*documents):
     return yaml.safe_dump_all([CLUSTER, *documents])
 
 
-def room(*there, pods=True, pools=("nvmeof",)):
-    """Return facts with the workloads `there`, in Kubernetes unless `pods` is false."""
-    view = facts.view(pools=tuple(Pool(id=1, name=name) for name in pools))
-    cluster_facts = replace(facts.empty(), cluster=view)
-    return facts.changed(cluster_facts, facts.host("node-a", pods=pods, workloads=there))
+def facts_with_workloads(*existing, pods=True, pools=("nvmeof",)):
+    """Return facts with the workloads `existing`, in Kubernetes unless `pods` is false."""
+    view = facts.ceph_state(pools=tuple(Pool(id=1, name=name) for name in pools))
+    cluster_facts = replace(facts.empty_hosts(), cluster=view)
+    return facts.with_changes(cluster_facts, facts.host("node-a", pods=pods, workloads=existing))
 
 
-def wanted(*documents):
+def parse_objects(*documents):
     """Return the desired state that is parsed from the CephCluster and these manifests."""
-    parsed = manifests.parse(text(*documents), kinds=CHILDREN)
+    parsed = manifests.parse_text(text(*documents), kinds=CHILDREN)
     return Objects(cluster=parsed.cluster, children=parsed.children)
 
 
-def plan(*documents, on):
+def plan_workloads(*documents, on):
     """Return the plan for these manifests, which are of one kind, given the facts `on`."""
-    (kind_plan,) = all_resources.plan_each_kind(wanted(*documents), on)
+    (kind_plan,) = all_resources.plan_each_kind(parse_objects(*documents), on)
     return kind_plan
 
 
-def entries(found):
-    """Return the desired Deployments that the plan `found` passes to the Ansible role."""
-    return found.roles["workloads"]["workloads_wanted"]
+def desired_deployments(workload_plan):
+    """Return the desired Deployments that the plan `workload_plan` passes to the Ansible role."""
+    return workload_plan.roles["workloads"]["workloads_wanted"]
 
 
-def running(document):
+def workloads_after_apply(document):
     """Return the workloads that exist after this manifest was applied."""
     return [
         Workload(
@@ -68,7 +68,7 @@ def running(document):
             owner=entry["object"]["name"],
             record=entry["record"],
         )
-        for entry in entries(plan(document, on=room()))
+        for entry in desired_deployments(plan_workloads(document, on=facts_with_workloads()))
     ]
 
 
@@ -81,58 +81,72 @@ def lines(found):
 
 @pytest.mark.parametrize("document", [DRIVER, GATEWAYS])
 def test_hosts_get_a_notice_and_nothing_else(document):
-    kind_plan = plan(document, on=room(pods=False))
+    kind_plan = plan_workloads(document, on=facts_with_workloads(pods=False))
     assert (kind_plan.changes, kind_plan.blocked) == ((), ())
     assert [notice.code for notice in kind_plan.notices] == ["NoEquivalentOnHosts"]
 
 
 @pytest.mark.parametrize("document", [DRIVER, GATEWAYS])
 def test_what_runs_needs_nothing(document):
-    kind_plan = plan(document, on=room(*running(document)))
+    kind_plan = plan_workloads(document, on=facts_with_workloads(*workloads_after_apply(document)))
     assert (kind_plan.changes, kind_plan.blocked, kind_plan.notices) == ((), (), ())
 
 
 def test_gateways_restart_one_after_the_other():
-    changed = edited(GATEWAYS, image="other")
-    (old_a, old_b), (new_a, _) = running(GATEWAYS), running(changed)
-    assert lines(plan(changed, on=room(old_a, old_b))) == [f"update {A}"]
-    waiting = plan(changed, on=room(replace(new_a, problem="it starts"), old_b))
+    changed = with_spec_fields(GATEWAYS, image="other")
+    (old_a, old_b), (new_a, _) = workloads_after_apply(GATEWAYS), workloads_after_apply(changed)
+    assert lines(plan_workloads(changed, on=facts_with_workloads(old_a, old_b))) == [f"update {A}"]
+    waiting = plan_workloads(
+        changed, on=facts_with_workloads(replace(new_a, problem="it starts"), old_b)
+    )
     assert (waiting.changes, [reason.transient for reason in waiting.blocked]) == ((), [True])
-    assert lines(plan(changed, on=room(new_a, old_b))) == [f"update {B}"]
+    assert lines(plan_workloads(changed, on=facts_with_workloads(new_a, old_b))) == [f"update {B}"]
 
 
 def test_a_broken_gateway_is_changed_before_a_ready_one():
-    a, b = running(GATEWAYS)
-    kind_plan = plan(edited(GATEWAYS, image="other"), on=room(a, replace(b, problem="no image")))
+    a, b = workloads_after_apply(GATEWAYS)
+    kind_plan = plan_workloads(
+        with_spec_fields(GATEWAYS, image="other"),
+        on=facts_with_workloads(a, replace(b, problem="no image")),
+    )
     assert lines(kind_plan) == [f"update {B}"]
 
 
 def test_a_marked_deployment_stays_as_it_is():
-    a, b = (replace(workload, held=True) for workload in running(GATEWAYS))
-    kind_plan = plan(edited(GATEWAYS, image="other", instances=1), on=room(a, b))
+    a, b = (replace(workload, held=True) for workload in workloads_after_apply(GATEWAYS))
+    kind_plan = plan_workloads(
+        with_spec_fields(GATEWAYS, image="other", instances=1), on=facts_with_workloads(a, b)
+    )
     assert (kind_plan.changes, len(kind_plan.notices)) == ((), 2)
 
 
 def test_fewer_instances_and_a_deletion_remove_gateways():
-    cluster_facts = room(*running(GATEWAYS))
-    assert lines(plan(edited(GATEWAYS, instances=1), on=cluster_facts)) == [f"remove {B}"]
-    (child,) = wanted(GATEWAYS).children
+    cluster_facts = facts_with_workloads(*workloads_after_apply(GATEWAYS))
+    assert lines(plan_workloads(with_spec_fields(GATEWAYS, instances=1), on=cluster_facts)) == [
+        f"remove {B}"
+    ]
+    (child,) = parse_objects(GATEWAYS).children
     assert lines(workloads.plan_removal(child, cluster_facts)) == [f"remove {A}", f"remove {B}"]
 
 
 def test_gateways_wait_for_their_pool_and_need_a_name_for_a_service():
-    assert [reason.code for reason in plan(GATEWAYS, on=room(pools=())).blocked] == [
-        "WorkloadWaits"
-    ]
-    (reason,) = plan(edited(GATEWAYS, "a.b"), on=room()).blocked
+    assert [
+        reason.code
+        for reason in plan_workloads(GATEWAYS, on=facts_with_workloads(pools=())).blocked
+    ] == ["WorkloadWaits"]
+    (reason,) = plan_workloads(with_spec_fields(GATEWAYS, "a.b"), on=facts_with_workloads()).blocked
     assert reason.code == "WorkloadImpossible"
 
 
 def test_options_and_ports_reach_the_configuration_file():
     options = {"gateway": {"Enable_Auth": "True"}, "own": {"a": "b = c"}}
-    changed = edited(GATEWAYS, nvmeofConfig=options, ports={"discoveryPort": 9})
+    changed = with_spec_fields(GATEWAYS, nvmeofConfig=options, ports={"discoveryPort": 9})
     config = configparser.ConfigParser()
-    config.read_string(entries(plan(changed, on=room()))[1]["settings"]["config"])
+    config.read_string(
+        desired_deployments(plan_workloads(changed, on=facts_with_workloads()))[1]["settings"][
+            "config"
+        ]
+    )
     assert (config["gateway"]["name"], config["gateway"]["enable_auth"]) == (B, "True")
     assert (config["discovery"]["port"], config["own"]["a"]) == ("9", "b = c")
 
@@ -148,23 +162,33 @@ def test_options_and_ports_reach_the_configuration_file():
     ],
 )
 def test_wrong_gateways_are_refused(spec, words):
-    (problem,) = manifests.refusals(text(edited(GATEWAYS, **spec)), kinds=CHILDREN)
+    (problem,) = manifests.error_messages(text(with_spec_fields(GATEWAYS, **spec)), kinds=CHILDREN)
     assert words in problem
 
 
 def test_the_strategy_decides_whether_the_driver_runs():
-    auto, never = (edited(DRIVER, deploymentStrategy=strategy) for strategy in ("Auto", "Never"))
-    store = guides.manifests("object-stores.md")[0]
-    assert plan(auto, on=room()).changes == ()
-    assert lines(all_resources.plan_each_kind(wanted(auto, store), room())[0]) == [
-        "create ceph-cosi-driver"
-    ]
-    assert plan(auto, on=room(*running(DRIVER))).changes == ()
-    assert lines(plan(never, on=room(*running(DRIVER)))) == ["remove ceph-cosi-driver"]
+    auto, never = (
+        with_spec_fields(DRIVER, deploymentStrategy=strategy) for strategy in ("Auto", "Never")
+    )
+    store = guides.manifests_in_page("object-stores.md")[0]
+    assert plan_workloads(auto, on=facts_with_workloads()).changes == ()
+    assert lines(
+        all_resources.plan_each_kind(parse_objects(auto, store), facts_with_workloads())[0]
+    ) == ["create ceph-cosi-driver"]
+    assert (
+        plan_workloads(auto, on=facts_with_workloads(*workloads_after_apply(DRIVER))).changes == ()
+    )
+    assert lines(
+        plan_workloads(never, on=facts_with_workloads(*workloads_after_apply(DRIVER)))
+    ) == ["remove ceph-cosi-driver"]
 
 
 def test_a_second_driver_is_refused_and_the_running_one_stays():
-    kind_plan = plan(edited(DRIVER, "another"), DRIVER, on=room(*running(DRIVER)))
+    kind_plan = plan_workloads(
+        with_spec_fields(DRIVER, "another"),
+        DRIVER,
+        on=facts_with_workloads(*workloads_after_apply(DRIVER)),
+    )
     assert kind_plan.changes == ()
     assert [reason.message.split(":")[0] for reason in kind_plan.blocked] == [
         "CephCOSIDriver another"
@@ -172,8 +196,23 @@ def test_a_second_driver_is_refused_and_the_running_one_stays():
 
 
 def test_a_surplus_gateway_serves_until_the_one_that_stays_does():
-    changed = edited(GATEWAYS, image="other", instances=1)
-    (old_a, b), (new_a,) = running(GATEWAYS), running(changed)
-    assert lines(plan(changed, on=room(old_a, b))) == [f"update {A}"]
-    assert lines(plan(changed, on=room(replace(new_a, problem="ErrImagePull"), b))) == []
-    assert lines(plan(changed, on=room(new_a, b))) == [f"remove {B}"]
+    changed = with_spec_fields(GATEWAYS, image="other", instances=1)
+    (old_a, b), (new_a,) = workloads_after_apply(GATEWAYS), workloads_after_apply(changed)
+    assert lines(plan_workloads(changed, on=facts_with_workloads(old_a, b))) == [f"update {A}"]
+    assert (
+        lines(
+            plan_workloads(
+                changed, on=facts_with_workloads(replace(new_a, problem="ErrImagePull"), b)
+            )
+        )
+        == []
+    )
+    assert lines(plan_workloads(changed, on=facts_with_workloads(new_a, b))) == [f"remove {B}"]
+
+
+# Former names, until the last tests that use them are renamed.
+edited = with_spec_fields
+room = facts_with_workloads
+wanted = parse_objects
+plan = plan_workloads
+running = workloads_after_apply

@@ -1,9 +1,9 @@
 """Test what plan and status make of the realms and zones that Ceph really has.
 
 `DOCUMENTS` has the manifests of the first site: realm world, zone group europe, zone paris and its
-store. Of the imported helpers, `objects` parses manifests, `seen` builds facts, `planned` returns
-the plan, and `subjects` lists the realms, zone groups and zones that a plan changes. `recorded`
-returns what the first run stores about them.
+store. Of the imported helpers, `parse_objects` parses manifests, `site_facts` builds facts,
+`plan_sites` returns the plan, and `changed_subjects` lists the realms, zone groups and zones that a
+plan changes. `markers_after_first_run` returns what the first run stores about them.
 """
 
 from dataclasses import replace
@@ -18,15 +18,15 @@ from orchestrator.model.facts import Setting
 from tests.applications import sites as guide
 from tests.unit.kinds.test_site_planning import (
     ZONE_POOLS,
-    objects,
-    planned,
-    recorded,
-    seen,
-    subjects,
+    changed_subjects,
+    markers_after_first_run,
+    parse_objects,
+    plan_sites,
+    site_facts,
 )
 
 NOON = "2026-01-31T12:00:00Z"
-DOCUMENTS = guide.first_site()
+DOCUMENTS = guide.first_site_manifests()
 DOCUMENTS[2]["spec"]["customEndpoints"] = ("http://paris",)
 PARIS = Zone(checked=NOON, endpoints=("http://paris",), sources=())
 WORLD = Realm(groups=("europe",), members={"paris": "europe", "berlin": "europe"})
@@ -42,7 +42,11 @@ def world(**changes):
 
 def facts(realm):
     """Return the facts after the first run, with `realm` as Ceph's report of the realm."""
-    return seen(*ZONE_POOLS, made=recorded(DOCUMENTS), realms={"world": realm} if realm else {})
+    return site_facts(
+        *ZONE_POOLS,
+        made=markers_after_first_run(DOCUMENTS),
+        realms={"world": realm} if realm else {},
+    )
 
 
 @pytest.mark.parametrize(
@@ -61,7 +65,7 @@ def facts(realm):
     ],
 )
 def test_a_change_by_hand_is_in_the_plan_although_the_record_agrees(realm, changed):
-    assert subjects(planned(DOCUMENTS, facts(realm))) == changed
+    assert changed_subjects(plan_sites(DOCUMENTS, facts(realm))) == changed
 
 
 @pytest.mark.parametrize(
@@ -81,12 +85,14 @@ def test_health_and_last_copy_follow_from_sync_status(printed, expected):
     head = "  metadata sync no sync (zone is master)\n      data sync source: 4f-1a (berlin)\n   "
     progress = sync_status.parse(head + printed)[1]["berlin"]
     source = TypeAdapter(Source).validate_python({"zone": "berlin", **progress})
-    states = zones.ZONE.replicated(objects(DOCUMENTS).children[2], facts(world(sources=(source,))))
+    states = zones.ZONE.replicated(
+        parse_objects(DOCUMENTS).children[2], facts(world(sources=(source,)))
+    )
     assert [(state.health, state.last_copy) for state in states] == expected
 
 
 def test_a_deletion_names_the_zones_of_other_sites():
-    *parents, zone = objects(DOCUMENTS[:3]).children
+    *parents, zone = parse_objects(DOCUMENTS[:3]).children
     reasons = {zones.REALM.remove(parent, facts(world())).changes[0].reason for parent in parents}
     assert reasons == {"this cluster forgets it; other sites keep it for berlin"}
     (notice,) = dependents.notices(zones.ZONE, zone, facts(world()))
@@ -96,9 +102,9 @@ def test_a_deletion_names_the_zones_of_other_sites():
 @pytest.mark.parametrize(("store", "expected"), [("paris-s3", "true"), ("other", None)])
 def test_sync_that_the_mons_switch_off_is_switched_on_in_ceph_conf(store, expected):
     off = Setting(section=f"client.rgw.{store}.a", name="rgw_run_sync_thread", value="false")
-    (variables,) = planned(DOCUMENTS, seen(config=(off,))).steps[0].hosts.values()
+    (variables,) = plan_sites(DOCUMENTS, site_facts(config=(off,))).steps[0].hosts.values()
     assert variables["rgw_daemons"][0]["settings"].get(off.name) == expected
 
 
 def test_the_plan_says_that_gateways_of_a_restored_realm_need_a_restart():
-    assert "Restart them after the run" in str(planned(DOCUMENTS, facts(Realm(exists=False))))
+    assert "Restart them after the run" in str(plan_sites(DOCUMENTS, facts(Realm(exists=False))))

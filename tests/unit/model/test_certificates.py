@@ -1,8 +1,9 @@
 """A new certificate is shown, and waits for a confirmation if it lacks a name that is served.
 
-The imported test modules build desired states (`wish`) and facts (`seen`, `pods`, `converged`).
-Each `of_*` function returns the plan for a server that serves a certificate for `S3`, while its
-Secret `web` now has one for `WIKI`. Its argument has the annotations that may confirm the loss.
+The imported test modules build desired states (`make_objects`) and facts (`seen`, `pods`,
+`converged_facts`). Each `of_*` function returns the plan for a server that serves a certificate for
+`S3`, while its Secret `web` now has one for `WIKI`. Its argument has the annotations that may
+confirm the loss.
 """
 
 from dataclasses import replace
@@ -39,7 +40,7 @@ def _quick_keys(monkeypatch):
 @cache
 def given(*names, subject="CN=ceph"):
     """Return the data of a TLS Secret whose certificate has these alternative names."""
-    return pem.secret(30, *names, subject=subject)
+    return pem.make_tls_secret(30, *names, subject=subject)
 
 
 def with_secret(seen, *names, **more):
@@ -51,7 +52,7 @@ def with_secret(seen, *names, **more):
         replace(host, secrets=secret_facts["secrets"], certificates=parsed, **more)
         for host in seen.hosts.values()
     )
-    return facts.changed(seen, *hosts)
+    return facts.with_changes(seen, *hosts)
 
 
 @pytest.mark.parametrize(
@@ -73,7 +74,7 @@ def with_secret(seen, *names, **more):
 def test_which_names_are_lost(old, new, lost):
     served, cluster_facts = (
         certificates.read(given(*old)["tls.crt"]).names,
-        with_secret(facts.healthy(), *new),
+        with_secret(facts.healthy_cluster(), *new),
     )
     reasons = list(certificates.lost_names("web", "it", served, (), cluster_facts))
     assert [reason.message.rpartition("lose-names: ")[2] for reason in reasons] == (
@@ -84,22 +85,26 @@ def test_which_names_are_lost(old, new, lost):
 
 
 def of_dashboard(annotations):
-    state = replace(test_dashboard.DONE, served=given(S3)["tls.crt"])
-    asked = {**test_dashboard.SSL, "sslCertificateRef": "web"}
-    cluster_facts = with_secret(test_dashboard.seen(state), WIKI)
+    state = replace(test_dashboard.CONFIGURED_DASHBOARD, served=given(S3)["tls.crt"])
+    asked = {**test_dashboard.SSL_DASHBOARD, "sslCertificateRef": "web"}
+    cluster_facts = with_secret(test_dashboard.dashboard_facts(state), WIKI)
     return planner.plan(
-        wishes.wish(annotations=annotations, dashboard=asked), cluster_facts, planner.Memory()
+        wishes.make_objects(annotations=annotations, dashboard=asked),
+        cluster_facts,
+        planner.Memory(),
     )
 
 
 def of_gateways(annotations):
-    objects = wishes.wish(wishes.store(**HTTPS))
+    objects = wishes.make_objects(wishes.store_manifest(**HTTPS))
     objects = replace(objects, children=(replace(objects.children[0], annotations=annotations),))
     old = {"environment.GIVEN_SECRETS": "old"}
     cluster_facts = wishes.sites.seen()
     host = cluster_facts.hosts["store-a"]
     gateway = facts.daemon(DaemonType.RGW, "s3.a", record="old", described=old)
-    cluster_facts = facts.changed(cluster_facts, replace(host, daemons=(*host.daemons, gateway)))
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(host, daemons=(*host.daemons, gateway))
+    )
     cluster_facts = with_secret(
         cluster_facts, WIKI, served_certificates={"rgw.s3.a": given(S3)["tls.crt"]}
     )
@@ -107,30 +112,37 @@ def of_gateways(annotations):
 
 
 def of_proxies(annotations):
-    objects = addons.wish()
+    objects = addons.make_objects()
     (store,) = objects.children
     store = replace(
         store,
         spec=ObjectStoreSpec.model_validate({"gateway": {"port": 8080, **HTTPS}}),
-        annotations={addon_requests.ADDRESS: addons.ADDRESS, **annotations},
+        annotations={addon_requests.ADDRESS: addons.VIRTUAL_IP, **annotations},
     )
     objects = replace(objects, children=(store,))
     served = {"haproxy.rgw.s3": given(S3)["tls.crt"]}
-    cluster_facts = with_secret(addons.converged(addons.wish()), WIKI, served_certificates=served)
-    return addons.plan(objects, cluster_facts)
+    cluster_facts = with_secret(
+        addons.converged_facts(addons.make_objects()), WIKI, served_certificates=served
+    )
+    return addons.plan_addons(objects, cluster_facts)
 
 
-SECURE = pods.with_gateway(**HTTPS)
+SECURE = pods.spec_with_gateway(**HTTPS)
 
 
 def in_pods(name, intents, annotations=()):
     """Plan a gateway pod whose Secret is for `name`. `intents` are the records in the mons."""
     cluster_facts = with_secret(
-        pods.pods(*pods.POOLS, daemons=[pods.served(SECURE)], config=pods.OPTIONS), name
+        pods.node_facts(
+            *pods.POD_STORE_POOLS,
+            daemons=[pods.running_gateway_pods(SECURE)],
+            config=pods.GATEWAY_OPTIONS,
+        ),
+        name,
     )
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=intents))
-    store = replace(pods.child(SECURE), annotations=dict(annotations))
-    return pods.planning.plan(replace(wishes.wish(), children=(store,)), cluster_facts)
+    store = replace(pods.make_pod_store(SECURE), annotations=dict(annotations))
+    return pods.planning.plan(replace(wishes.make_objects(), children=(store,)), cluster_facts)
 
 
 def of_pods(annotations):
@@ -164,12 +176,14 @@ def test_the_note_of_an_earlier_release_gets_its_names_without_a_restart():
 def test_the_certificate_that_ceph_made_may_go():
     """The dashboard's self-signed certificate has no name whose loss needs a confirmation."""
     own = given(subject="O=IT,CN=ceph-dashboard")["tls.crt"]
-    assert certificates.names_of_dashboard(test_dashboard.seen(Dashboard(served=own))) == ()
+    assert (
+        certificates.names_of_dashboard(test_dashboard.dashboard_facts(Dashboard(served=own))) == ()
+    )
 
 
 def test_the_end_of_an_unreadable_secret_is_that_of_what_is_served():
     """If the Secret is unreadable, the expiry time comes from the certificate that is served."""
-    cluster_facts = test_dashboard.seen(Dashboard(served=given(S3)["tls.crt"]))
+    cluster_facts = test_dashboard.dashboard_facts(Dashboard(served=given(S3)["tls.crt"]))
     expiries = certificates.expiries(wishes.with_unreadable(cluster_facts, "web"), "web")
     assert expiries == certificates.expiries(with_secret(cluster_facts, S3), "web") != {}
 

@@ -1,6 +1,7 @@
 """Test `derived`, which caches a function's result for as long as its argument exists.
 
-`known.pools` is such a function: it indexes the pools. `facts.view` builds the state of a cluster.
+`known.pools` is such a function: it indexes the pools. `facts.ceph_state` builds the state of a
+cluster.
 """
 
 import weakref
@@ -13,7 +14,7 @@ from tests.fakes import facts
 
 
 def test_an_index_is_computed_once_and_anew_for_changed_facts():
-    cluster = facts.view(pools=(Pool(id=1, name="a"),))
+    cluster = facts.ceph_state(pools=(Pool(id=1, name="a"),))
 
     assert known.pools(cluster) is known.pools(cluster)
     assert known.pools(replace(cluster, pools=())) == {}
@@ -21,7 +22,7 @@ def test_an_index_is_computed_once_and_anew_for_changed_facts():
 
 def test_an_index_goes_with_its_facts():
     names = derived(lambda cluster: set(cluster.quorum_names))
-    cluster = facts.view()
+    cluster = facts.ceph_state()
     index = weakref.ref(names(cluster))
     assert index() == {"a", "b", "c"}
 

@@ -2,7 +2,7 @@ from decimal import Decimal
 
 from orchestrator.model.manifest.checks import config_rules
 from orchestrator.shared import quantities
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 
 def test_a_tiny_quantity_is_no_crash():
@@ -12,7 +12,11 @@ def test_a_tiny_quantity_is_no_crash():
 def test_options_of_mclock_are_known_with_dashes_and_spaces():
     def warnings(options):
         return len(
-            list(config_rules.warn_mclock_options(cluster(cephConfig={"osd": options}).spec))
+            list(
+                config_rules.warn_mclock_options(
+                    make_ceph_cluster(cephConfig={"osd": options}).spec
+                )
+            )
         )
 
     assert warnings({"osd-max-backfills": "2"}) == 1

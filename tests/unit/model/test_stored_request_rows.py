@@ -213,14 +213,14 @@ def test_an_invalid_or_misplaced_request_is_unreadable_and_is_not_lost(key, docu
 
 
 def test_unknown_requests_differ_from_none():
-    unknown, empty = facts.view(intents=None).requests, facts.view(intents={}).requests
+    unknown, empty = facts.ceph_state(intents=None).requests, facts.ceph_state(intents={}).requests
 
     assert (unknown.are_known, empty.are_known) == (False, True)
     assert unknown.hosts == empty.hosts == {}
 
 
 def test_each_cluster_parses_its_own_documents_once():
-    cluster = facts.view(intents={"host/a": HOST})
+    cluster = facts.ceph_state(intents={"host/a": HOST})
 
     assert cluster.requests.hosts["a"] is cluster.requests.hosts["a"]
     assert replace(cluster, intents={}).requests.hosts == {}

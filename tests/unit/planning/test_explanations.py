@@ -1,7 +1,7 @@
 """Test the explanation of why each host was or was not chosen for mons, mgrs and OSDs.
 
 A host's `standing` is one word, such as `holds` (it has the daemon), `chosen` (it gets one) or
-`leaves` (its daemon is removed). `facts.silent` returns an unreachable host.
+`leaves` (its daemon is removed). `facts.unreachable_host` returns an unreachable host.
 """
 
 from dataclasses import replace
@@ -17,7 +17,7 @@ ALL = {"useAllNodes": True, "useAllDevices": True}
 
 def verdicts(found, **spec):
     """Return the explanation for each pair of daemon type and host name."""
-    wanted = facts.spec(**{"mgr": {"count": 2}, "storage": ALL, **spec})
+    wanted = facts.make_spec(**{"mgr": {"count": 2}, "storage": ALL, **spec})
     plan = plan_for(wanted, found)
     return {
         (str(verdict.daemon), str(verdict.host)): verdict
@@ -26,11 +26,11 @@ def verdicts(found, **spec):
 
 
 def test_every_host_has_a_standing_and_a_reason():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     tainted = replace(cluster_facts.hosts["store-b"], taints=(Taint(key="db", effect="NoExecute"),))
-    silent = facts.silent("store-d")
+    silent = facts.unreachable_host("store-d")
     only_mon_installed = facts.host("store-e", binaries=("ceph-mon",))
-    cluster_facts = facts.changed(cluster_facts, tainted, silent, only_mon_installed)
+    cluster_facts = facts.with_changes(cluster_facts, tainted, silent, only_mon_installed)
 
     explanations = {
         key: (str(verdict.standing), verdict.reason)
@@ -52,7 +52,7 @@ def test_every_host_has_a_standing_and_a_reason():
 
 def test_a_host_outside_storage_nodes_is_excluded_from_storage():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
-    cluster_facts = facts.changed(facts.healthy(), facts.host("store-e"))
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), facts.host("store-e"))
 
     explanations = verdicts(cluster_facts, storage=named, dataDirHostPath="/a")
 
@@ -62,7 +62,7 @@ def test_a_host_outside_storage_nodes_is_excluded_from_storage():
 
 def test_the_explanation_can_be_shown_as_a_table_and_as_a_document():
     store_a_verdicts = [
-        verdict for key, verdict in verdicts(facts.healthy()).items() if key[1] == "store-a"
+        verdict for key, verdict in verdicts(facts.healthy_cluster()).items() if key[1] == "store-a"
     ]
 
     assert placements_text(store_a_verdicts) == (

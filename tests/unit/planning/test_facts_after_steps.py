@@ -11,11 +11,11 @@ from orchestrator.planning.daemons import daemon_repair
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-STALE = Conf(present=True, fsid=facts.OURS, mon_host="192.0.2.1")
+STALE = Conf(present=True, fsid=facts.OUR_FSID, mon_host="192.0.2.1")
 STEP = MgrStep(
     phase=Phase.MGRS,
     changes=(),
-    fsid=facts.OURS,
+    fsid=facts.OUR_FSID,
     mons=facts.MONS,
     admin_host=HostName("store-a"),
     targets=(PlacedDaemon(id="c", host=HostName("store-b"), record=""),),
@@ -34,9 +34,9 @@ def lacking(context):
 
 
 def test_a_step_only_writes_the_ceph_conf_of_its_own_hosts():
-    healthy = facts.healthy()
+    healthy = facts.healthy_cluster()
     stale = [replace(host, conf=STALE) for host in healthy.hosts.values()]
-    context = facts.context(facts.changed(healthy, *stale))
+    context = facts.planner_context(facts.with_changes(healthy, *stale))
 
     assert lacking(context) == ["store-a", "store-b", "store-c"]
     assert lacking(facts_after_steps.predict_context(context, [STEP])) == ["store-a", "store-c"]
@@ -48,9 +48,9 @@ def test_if_a_mon_is_removed_the_next_kind_of_daemon_maintains_ceph_conf():
 
     The plan lists that change after the removal, so it matches what the run does.
     """
-    spec = facts.spec(mon={"count": 2}, mgr={"count": 2})
+    spec = facts.make_spec(mon={"count": 2}, mgr={"count": 2})
 
-    plan = plan_for(spec, facts.healthy())
+    plan = plan_for(spec, facts.healthy_cluster())
 
     changes = [(change.subject, change.host) for change in plan.changes]
     assert changes[0] == ("mon.c", "store-c")

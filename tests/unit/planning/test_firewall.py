@@ -13,14 +13,14 @@ ALL = ("3300/tcp", "6789/tcp", "6800-7568/tcp")
 
 def named(found, **spec):
     """Return the message of the notice `PortsClosed` for each host that has one."""
-    plan = plan_for(facts.spec(**{"mgr": {"count": 2}, **spec}), found)
+    plan = plan_for(facts.make_spec(**{"mgr": {"count": 2}, **spec}), found)
     return {notice.host: notice.message for notice in plan.notices if notice.code == "PortsClosed"}
 
 
 def test_a_host_with_a_mon_and_osds_needs_all_ports():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     name = next(iter(cluster_facts.hosts))
-    closed = facts.changed(cluster_facts, replace(cluster_facts.hosts[name], closed_ports=ALL))
+    closed = facts.with_changes(cluster_facts, replace(cluster_facts.hosts[name], closed_ports=ALL))
     assert named(cluster_facts) == {}
     assert list(named(closed)) == [name]
     assert (
@@ -30,14 +30,16 @@ def test_a_host_with_a_mon_and_osds_needs_all_ports():
 
 
 def test_a_host_without_daemons_needs_no_port():
-    cluster_facts = facts.changed(facts.healthy(), facts.host("store-x", closed_ports=ALL))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), facts.host("store-x", closed_ports=ALL)
+    )
     assert named(cluster_facts) == {}
 
 
 def closing(*ports, **values):
     """Return a healthy cluster in which store-a has these ports closed, and these fields."""
-    cluster_facts = facts.healthy()
-    return facts.changed(
+    cluster_facts = facts.healthy_cluster()
+    return facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], closed_ports=ports, **values)
     )
 
@@ -62,13 +64,13 @@ def test_ports_that_the_manifest_turns_off_are_not_named():
 
 
 def test_an_unmanaged_firewall_causes_no_step():
-    assert plan_for(facts.spec(mgr={"count": 2}), closing("9283/tcp")).steps == ()
+    assert plan_for(facts.make_spec(mgr={"count": 2}), closing("9283/tcp")).steps == ()
 
 
 def test_a_managed_firewall_is_opened_for_a_running_mgr_without_a_new_description():
     """The step opens the port, and the hash of the mgr's settings (`record`) stays the same."""
     cluster_facts = closing("7569-65535/tcp", firewall_managed=True)
-    (step,) = plan_for(facts.spec(mgr={"count": 2}), cluster_facts).steps
+    (step,) = plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts).steps
     (mgr,) = (daemon for daemon in cluster_facts.hosts["store-a"].daemons if daemon.name == "mgr.a")
     assert [change.reason for change in step.changes] == ["open 9283/tcp for mgr.a"]
     assert host_variables.variables_by_host(step, cluster_facts) == {
@@ -85,9 +87,11 @@ def test_a_managed_firewall_is_reported_if_no_step_opens_it():
 
 def new_cluster(*ports, names=("store-a", "store-b", "store-c"), **values):
     """Return the plan for a new cluster in which store-a has these ports closed."""
-    cluster_facts = facts.empty(*names)
+    cluster_facts = facts.empty_hosts(*names)
     host = replace(cluster_facts.hosts["store-a"], closed_ports=ports, **values)
-    return plan_for(facts.spec(mon={"count": len(names)}), facts.changed(cluster_facts, host))
+    return plan_for(
+        facts.make_spec(mon={"count": len(names)}), facts.with_changes(cluster_facts, host)
+    )
 
 
 def test_a_new_cluster_does_not_begin_behind_closed_ports():

@@ -1,11 +1,12 @@
 """Each condition of the gate has a plan that is wrong without it.
 
 The gate delays each step that would stop a daemon which the cluster needs now. A case starts from
-`cluster()`, in which each letter is a host: by default mons on a, b and c, mgrs on a and b, and
-osd.0 to osd.2 on a to c. Then it applies edits, which are functions from facts to facts. `restart`
-and `maintenance` store such requests, and `stored` any request. `outdated` gives a daemon old
-settings, and `old_keys` gives old keys to types of daemons. `pods` moves the cluster to Kubernetes.
-`mons_belong_on` sets the inventory group `mons`. `ceph`, `host` and `daemon` replace fields.
+`make_facts()`, in which each letter is a host: by default mons on a, b and c, mgrs on a and b, and
+osd.0 to osd.2 on a to c. Then it applies edits, which are functions from facts to facts.
+`request_restart` and `start_maintenance` store such requests, and `store_requests` any request.
+`make_outdated` gives a daemon old settings, and `make_keys_old` gives old keys to types of daemons.
+`run_as_pods` moves the cluster to Kubernetes. `mons_belong_on` sets the inventory group `mons`.
+`set_ceph_state`, `set_host_fields` and `set_daemon_fields` replace fields.
 
 In the names of cases, a count is the check whether an OSD's placement groups (PGs) have enough
 other copies; `may_stop` and `may_not_stop` are its answers. A look is a gathering of facts, and a
@@ -28,40 +29,40 @@ from orchestrator.planning.decommissioning import osd_requests
 from orchestrator.reconcile import planner
 from tests.fakes import clusters
 from tests.fakes.gate_cases import (
-    ceph,
-    cluster,
     cordon,
-    daemon,
-    host,
-    maintenance,
+    make_facts,
+    make_keys_old,
+    make_outdated,
     may_not_stop,
     may_stop,
     mons_belong_on,
-    old_keys,
     osd_down,
-    outdated,
-    pgs,
-    pods,
-    restart,
-    stored,
+    request_restart,
+    run_as_pods,
+    set_ceph_state,
+    set_daemon_fields,
+    set_host_fields,
+    set_pg_states,
+    start_maintenance,
+    store_requests,
 )
-from tests.fakes.retirement import asked, out
+from tests.fakes.retirement import with_osd2_out, with_osd2_request
 
 DAEMON = re.compile(r"\b(?:mon|mgr|osd)\.\w+$")
 DELAY = re.compile(r"the change of (.*?) waits while (.*)")
 NEW_KEYS = {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}}
 TOLERANT = {"all": {"tolerations": [{"operator": "Exists"}]}}
-DEGRADED = pgs("active+undersized+degraded")
-EVICTED = (pods, cordon("c"), osd_down(2), daemon("osd.2", running_seconds=-1.0))
-FOUR, FIVE = cluster("abcd"), cluster("abcde", mons="abcde")
-THREE_MGRS = cluster(mgrs="abc")
+DEGRADED = set_pg_states("active+undersized+degraded")
+EVICTED = (run_as_pods, cordon("c"), osd_down(2), set_daemon_fields("osd.2", running_seconds=-1.0))
+FOUR, FIVE = make_facts("abcd"), make_facts("abcde", mons="abcde")
+THREE_MGRS = make_facts(mgrs="abc")
 
 
 def plan(*edits, seen=None, mode=None, **spec):
     """Plan for a cluster with as many mons and mgrs as `seen` has, unless `spec` differs."""
-    seen = seen or cluster()
+    seen = seen or make_facts()
     counts = {kind: {"count": len(seen.daemons(DaemonType(kind)))} for kind in ("mon", "mgr")}
-    manifest = clusters.cluster(**{**counts, **spec})
+    manifest = clusters.make_ceph_cluster(**{**counts, **spec})
     edited = reduce(lambda facts, edit: edit(facts), edits, seen)
     return planner.plan(Objects(cluster=manifest, children=()), edited, planner.Memory(mode=mode))
 
@@ -82,7 +83,8 @@ def delays(planned):
 class Case:
     """`now` has the changes of daemons that are admitted, and `waits` the gate's reasons.
 
-    `seen` has the facts before the `edits`, or is None for `cluster()`. `spec` has manifest fields.
+    `seen` has the facts before the `edits`, or is None for `make_facts()`. `spec` has manifest
+    fields.
     """
 
     edits: list
@@ -94,14 +96,14 @@ class Case:
 
 def forced_removal(seen):
     """Request the removal of osd.2 with force, and mark it out."""
-    return out(asked("remove", seen, force=True))
+    return with_osd2_out(with_osd2_request("remove", seen, force=True))
 
 
 def emptied(seen):
     """Let osd.1 be removed too, without force. Its data has left it."""
-    seen = ceph(pools=(replace(seen.cluster.pools[0], size=1),))(seen)
+    seen = set_ceph_state(pools=(replace(seen.cluster.pools[0], size=1),))(seen)
     seen = osd_requests.decommission(seen, [1], OsdGoal.REMOVE).predict_facts(seen)
-    return ceph(
+    return set_ceph_state(
         osds=tuple(replace(osd, in_=osd.id == 0) for osd in seen.cluster.osds),
         crush_weights={0: 0.01, 1: 0, 2: 0},
         request_states=dict.fromkeys(seen.cluster.intents, RequestState(objection="")),
@@ -111,15 +113,17 @@ def emptied(seen):
 def claim(*, deleting):
     """Return an edit that puts mon.a on a PVC, which may be in deletion."""
     volume = VolumeClaim(name="rook-ceph-mon-a", mon="a", volume="pv", deleting=deleting)
-    return lambda seen: host("a", claims=(volume,))(daemon("mon.a", claim=volume.name)(seen))
+    return lambda seen: set_host_fields("a", claims=(volume,))(
+        set_daemon_fields("mon.a", claim=volume.name)(seen)
+    )
 
 
 def rejected_mon(seen):
     """Since the monmap changed, mon.c finds no peer that lets it in."""
     for _, mon in seen.daemons(DaemonType.MON):
-        seen = daemon(mon.name, running_seconds=3600.0, monmap_age=100.0)(seen)
+        seen = set_daemon_fields(mon.name, running_seconds=3600.0, monmap_age=100.0)(seen)
     outage = Outage(since=datetime(2030, 1, 1, tzinfo=UTC), seconds=100.0)
-    return replace(daemon("mon.c", mon_state="probing")(seen), outages={"c": outage})
+    return replace(set_daemon_fields("mon.c", mon_state="probing")(seen), outages={"c": outage})
 
 
 def no_quorum(seen):
@@ -131,253 +135,291 @@ def new_packages(seen):
     """Let all hosts have the packages of 20.2.5, while the daemons still run 20.2.4."""
     for placed in seen.hosts.values():
         daemons = tuple(replace(running, version="20.2.4") for running in placed.daemons)
-        seen = host(placed.name[-1], ceph_version="20.2.5", daemons=daemons)(seen)
-    seen = host("abc", package_policy=Policy.UNMANAGED)(seen)
+        seen = set_host_fields(placed.name[-1], ceph_version="20.2.5", daemons=daemons)(seen)
+    seen = set_host_fields("abc", package_policy=Policy.UNMANAGED)(seen)
     counts = {"mon": 3, "mgr": 2, "osd": 3, "overall": 8}
     versions = {kind: {"ceph version 20.2.4 (a)": count} for kind, count in counts.items()}
     status = {**seen.cluster.status, "health": {"status": "HEALTH_OK"}}
-    return ceph(versions=versions, status=status, required_osd_release="tentacle")(seen)
+    return set_ceph_state(versions=versions, status=status, required_osd_release="tentacle")(seen)
 
 
 MONMAP = {
     "a removal must not leave the quorum to a host in maintenance": Case(
-        [mons_belong_on("ac"), maintenance("c")],
+        [mons_belong_on("ac"), start_maintenance("c")],
         waits="mon.b: HostInMaintenance",
         spec={"mon": {"count": 2}},
     ),
     "an addition does not overtake that removal": Case(
-        [mons_belong_on("cd"), maintenance("c")],
+        [mons_belong_on("cd"), start_maintenance("c")],
         waits="mon.b, mon.a: HostInMaintenance",
         seen=FOUR,
         spec={"mon": {"count": 2}},
     ),
     "other work does overtake it": Case(
-        [mons_belong_on("ac"), maintenance("c")],
+        [mons_belong_on("ac"), start_maintenance("c")],
         now="create mgr.b",
         waits="mon.b: HostInMaintenance",
-        seen=cluster(mgrs="a"),
+        seen=make_facts(mgrs="a"),
         spec={"mon": {"count": 2}, "mgr": {"count": 2}},
     ),
     "the repair of a mon overtakes it too": Case(
-        [mons_belong_on("ac"), maintenance("c"), daemon("mon.a", enabled=False)],
+        [mons_belong_on("ac"), start_maintenance("c"), set_daemon_fields("mon.a", enabled=False)],
         now="repair mon.a",
         waits="mon.b: HostInMaintenance",
         spec={"mon": {"count": 2}},
     ),
     "a mon that is added first counts for the removal": Case(
-        [mons_belong_on("acd"), maintenance("c")], now="create mon.d, remove mon.b", seen=FOUR
+        [mons_belong_on("acd"), start_maintenance("c")], now="create mon.d, remove mon.b", seen=FOUR
     ),
     "an addition overtakes a restart that waits": Case(
-        [mons_belong_on("acd"), maintenance("c"), outdated("mon.a")],
+        [mons_belong_on("acd"), start_maintenance("c"), make_outdated("mon.a")],
         now="create mon.d, remove mon.b",
         waits="mon.a: HostInMaintenance",
         seen=FOUR,
     ),
     "a quorum that depends on a maintenance already may lose a mon that is out": Case(
-        [maintenance("c")],
+        [start_maintenance("c")],
         now="remove mon.e, remove mon.d",
-        seen=cluster("abcde", mons="abcde", out_of_quorum="de"),
+        seen=make_facts("abcde", mons="abcde", out_of_quorum="de"),
         spec={"mon": {"count": 3}},
     ),
     "a mon that is stopped does not count for a removal": Case(
-        [maintenance("c"), daemon("mon.d", active="inactive")],
+        [start_maintenance("c"), set_daemon_fields("mon.d", active="inactive")],
         waits="mon.e: HostInMaintenance",
-        seen=cluster("abcde", mons="abcde", out_of_quorum="d"),
+        seen=make_facts("abcde", mons="abcde", out_of_quorum="d"),
         spec={"mon": {"count": 3}},
     ),
     "a new mon does not make up for one that is out": Case(
-        [mons_belong_on("acd"), maintenance("c")],
+        [mons_belong_on("acd"), start_maintenance("c")],
         now="create mon.d, remove mon.b",
-        seen=cluster("abcd", out_of_quorum="b"),
+        seen=make_facts("abcd", out_of_quorum="b"),
     ),
 }
 MONS = {
     "a mon restarts to let another into the quorum": Case(
-        [rejected_mon], now="restart mon.b", seen=cluster(out_of_quorum="c")
+        [rejected_mon], now="restart mon.b", seen=make_facts(out_of_quorum="c")
     ),
     "but not while its host is in maintenance": Case(
-        [rejected_mon, maintenance("b")],
+        [rejected_mon, start_maintenance("b")],
         waits="mon.b: HostInMaintenance",
-        seen=cluster(out_of_quorum="c"),
+        seen=make_facts(out_of_quorum="c"),
     ),
     "even if the quorum could spare it": Case(
-        [rejected_mon, maintenance("b")],
+        [rejected_mon, start_maintenance("b")],
         waits="mon.b: HostInMaintenance",
-        seen=cluster("abcde", mons="abcde", out_of_quorum="c"),
+        seen=make_facts("abcde", mons="abcde", out_of_quorum="c"),
     ),
-    "without a quorum no mon is needed": Case([outdated("mon.a"), no_quorum], now="update mon.a"),
+    "without a quorum no mon is needed": Case(
+        [make_outdated("mon.a"), no_quorum], now="update mon.a"
+    ),
     "a lone mon does not hold up a mgr": Case(
-        [mons_belong_on("a"), restart("mgr.a")],
+        [mons_belong_on("a"), request_restart("mgr.a")],
         now="restart mgr.a",
-        seen=cluster(mons="a"),
+        seen=make_facts(mons="a"),
         spec={"mon": {"count": 3}},
     ),
     "but it does not restart before the others are made": Case(
-        [mons_belong_on("a"), restart("mon.a")],
+        [mons_belong_on("a"), request_restart("mon.a")],
         waits="mon.a: RestartWaits",
-        seen=cluster(mons="a"),
+        seen=make_facts(mons="a"),
         spec={"mon": {"count": 3}},
     ),
     "two do not either": Case(
-        [mons_belong_on("ab"), restart("mon.a")],
+        [mons_belong_on("ab"), request_restart("mon.a")],
         waits="mon.a: RestartWaits",
-        seen=cluster(mons="ab"),
+        seen=make_facts(mons="ab"),
         spec={"mon": {"count": 3}},
     ),
     "two do if no more are wanted": Case(
-        [restart("mon.a")], now="restart mon.a", seen=cluster(mons="ab")
+        [request_restart("mon.a")], now="restart mon.a", seen=make_facts(mons="ab")
     ),
     "three do while two more are wanted": Case(
-        [restart("mon.a")], now="restart mon.a", spec={"mon": {"count": 5}}
+        [request_restart("mon.a")], now="restart mon.a", spec={"mon": {"count": 5}}
     ),
     "two of three in quorum stay": Case(
-        [outdated("mon.a")], waits="mon.a: MonOutOfQuorum", seen=cluster(out_of_quorum="c")
+        [make_outdated("mon.a")], waits="mon.a: MonOutOfQuorum", seen=make_facts(out_of_quorum="c")
     ),
     "the third may restart": Case(
-        [restart("mon.c")], now="restart mon.c", seen=cluster(out_of_quorum="c")
+        [request_restart("mon.c")], now="restart mon.c", seen=make_facts(out_of_quorum="c")
     ),
     "half of the mons are no majority": Case(
-        [maintenance("c"), restart("mon.a")],
+        [start_maintenance("c"), request_restart("mon.a")],
         waits="mon.a: HostInMaintenance",
-        seen=cluster("abcd", mons="abcd"),
+        seen=make_facts("abcd", mons="abcd"),
     ),
     "five can spare two": Case(
-        [maintenance("c"), restart("mon.a")], now="restart mon.a", seen=FIVE
+        [start_maintenance("c"), request_restart("mon.a")], now="restart mon.a", seen=FIVE
     ),
     "but not the one on a cordoned node": Case(
-        [pods, cordon("c"), restart("mon.c")], waits="mon.c: NodeCordoned", seen=FIVE
+        [run_as_pods, cordon("c"), request_restart("mon.c")], waits="mon.c: NodeCordoned", seen=FIVE
     ),
     "a cordon that it tolerates is none": Case(
-        [cordon("c"), restart("mon.a")], now="restart mon.a", spec={"placement": TOLERANT}
+        [cordon("c"), request_restart("mon.a")], now="restart mon.a", spec={"placement": TOLERANT}
     ),
     "a mon keeps its pod while its PVC is deleted": Case(
-        [pods, claim(deleting=True), restart("mon.a")], waits="mon.a: RestartWaits"
+        [run_as_pods, claim(deleting=True), request_restart("mon.a")], waits="mon.a: RestartWaits"
     ),
     "a PVC alone is no objection": Case(
-        [pods, claim(deleting=False), restart("mon.a")], now="restart mon.a"
+        [run_as_pods, claim(deleting=False), request_restart("mon.a")], now="restart mon.a"
     ),
     "the request names the mons of a node in maintenance": Case(
-        [pods, maintenance("c"), restart("mon.a")], waits="mon.a: HostInMaintenance"
+        [run_as_pods, start_maintenance("c"), request_restart("mon.a")],
+        waits="mon.a: HostInMaintenance",
     ),
     "a mon without a quorum could not start again on a cordoned node": Case(
-        [pods, cordon("a"), outdated("mon.a"), no_quorum], waits="mon.a: NodeCordoned"
+        [run_as_pods, cordon("a"), make_outdated("mon.a"), no_quorum], waits="mon.a: NodeCordoned"
     ),
     "one whose pod is gone already may get new settings": Case(
-        [pods, cordon("a"), outdated("mon.a"), daemon("mon.a", running_seconds=-1.0), no_quorum],
+        [
+            run_as_pods,
+            cordon("a"),
+            make_outdated("mon.a"),
+            set_daemon_fields("mon.a", running_seconds=-1.0),
+            no_quorum,
+        ],
         now="update mon.a",
     ),
 }
 MGRS = {
     "the last one outside a maintenance stays": Case(
-        [maintenance("b"), outdated("mgr.a")], waits="mgr.a: HostInMaintenance"
+        [start_maintenance("b"), make_outdated("mgr.a")], waits="mgr.a: HostInMaintenance"
     ),
     "and is not removed": Case(
-        [maintenance("a")], waits="mgr.b: HostInMaintenance", spec={"mgr": {"count": 1}}
+        [start_maintenance("a")], waits="mgr.b: HostInMaintenance", spec={"mgr": {"count": 1}}
     ),
     "a third mgr stands in": Case(
-        [maintenance("b"), outdated("mgr.a")], now="update mgr.a", seen=THREE_MGRS
+        [start_maintenance("b"), make_outdated("mgr.a")], now="update mgr.a", seen=THREE_MGRS
     ),
     "unless Ceph does not list it": Case(
         [
-            maintenance("b"),
-            outdated("mgr.a"),
-            ceph(mgr=Mgr(available=True, active="a", standbys=("b",))),
+            start_maintenance("b"),
+            make_outdated("mgr.a"),
+            set_ceph_state(mgr=Mgr(available=True, active="a", standbys=("b",))),
         ],
         waits="mgr.a: HostInMaintenance",
         seen=THREE_MGRS,
     ),
     "the OSDs in maintenance do not keep a surplus mgr": Case(
-        [maintenance("c")], now="remove mgr.b", spec={"mgr": {"count": 1}}
+        [start_maintenance("c")], now="remove mgr.b", spec={"mgr": {"count": 1}}
     ),
     "Kubernetes moves the mgr of a node in maintenance": Case(
-        [pods, maintenance("b"), restart("mgr.a")], now="restart mgr.a"
+        [run_as_pods, start_maintenance("b"), request_restart("mgr.a")], now="restart mgr.a"
     ),
-    "and that of a cordoned node": Case([pods, cordon("b"), restart("mgr.a")], now="restart mgr.a"),
+    "and that of a cordoned node": Case(
+        [run_as_pods, cordon("b"), request_restart("mgr.a")], now="restart mgr.a"
+    ),
     "a request that cannot be read holds up no mgr": Case(
-        [stored({"host/store-c": {"goal": "zzz"}}), restart("mgr.a")], now="restart mgr.a"
+        [store_requests({"host/store-c": {"goal": "zzz"}}), request_restart("mgr.a")],
+        now="restart mgr.a",
     ),
 }
 OSDS = {
     "a maintenance without OSDs holds up none": Case(
-        [maintenance("d"), restart("osd.0")], now="restart osd.0", seen=FIVE
+        [start_maintenance("d"), request_restart("osd.0")], now="restart osd.0", seen=FIVE
     ),
     "the request names the OSDs of a node in maintenance": Case(
-        [pods, maintenance("c"), restart("osd.0")], waits="osd.0: HostInMaintenance"
+        [run_as_pods, start_maintenance("c"), request_restart("osd.0")],
+        waits="osd.0: HostInMaintenance",
     ),
     "a forced removal waits for the maintenance of another host": Case(
-        [forced_removal, maintenance("a")], waits="osd.2: HostInMaintenance"
+        [forced_removal, start_maintenance("a")], waits="osd.2: HostInMaintenance"
     ),
     "the reason leaves out an empty one that goes with it": Case(
-        [forced_removal, emptied, maintenance("a")],
+        [forced_removal, emptied, start_maintenance("a")],
         waits="osd.2: HostInMaintenance",
     ),
     "a forced removal does not wait for its own host": Case(
-        [forced_removal, maintenance("c")], now="destroy osd.2"
+        [forced_removal, start_maintenance("c")], now="destroy osd.2"
     ),
     "a roll and a mon each get their reason": Case(
-        [maintenance("c"), outdated("mon.a"), outdated("osd.0")],
+        [start_maintenance("c"), make_outdated("mon.a"), make_outdated("osd.0")],
         waits="osd.0: HostInMaintenance; mon.a: HostInMaintenance",
     ),
     "one that is evicted holds up the others": Case(
-        [*EVICTED, restart("osd.0")],
+        [*EVICTED, request_restart("osd.0")],
         waits="osd.0: NodeCordoned",
     ),
     "one that is down gets new settings during a maintenance": Case(
-        [maintenance("b"), outdated("osd.0"), outdated("osd.2"), osd_down(2), may_stop(2)],
+        [
+            start_maintenance("b"),
+            make_outdated("osd.0"),
+            make_outdated("osd.2"),
+            osd_down(2),
+            may_stop(2),
+        ],
         now="update osd.2",
     ),
     "those that Ceph has not listed may serve": Case(
-        [maintenance("c"), ceph(osds=(), unanswered=("osds",)), restart("osd.0")],
+        [
+            start_maintenance("c"),
+            set_ceph_state(osds=(), unanswered=("osds",)),
+            request_restart("osd.0"),
+        ],
         waits="osd.0: HostInMaintenance",
     ),
     "one that is down needs a count, whatever the PGs last said": Case(
-        [osd_down(2), restart("osd.0")], waits="osd.0: RestartWaits"
+        [osd_down(2), request_restart("osd.0")], waits="osd.0: RestartWaits"
     ),
     "a roll needs no count for the rest of its batch": Case(
-        [DEGRADED, outdated("osd.0"), outdated("osd.1"), may_stop(1, 0)],
+        [DEGRADED, make_outdated("osd.0"), make_outdated("osd.1"), may_stop(1, 0)],
         now="update osd.0, update osd.1",
     ),
     "one that is down may be destroyed during a maintenance": Case(
-        [forced_removal, osd_down(2), maintenance("a")], now="destroy osd.2"
+        [forced_removal, osd_down(2), start_maintenance("a")], now="destroy osd.2"
     ),
     "one that has failed on a cordoned node may restart": Case(
-        [cordon("c"), osd_down(2), daemon("osd.2", active="failed"), restart("osd.2")],
+        [
+            cordon("c"),
+            osd_down(2),
+            set_daemon_fields("osd.2", active="failed"),
+            request_restart("osd.2"),
+        ],
         now="start osd.2, restart osd.2",
     ),
     "and it is not taken for evicted": Case(
-        [cordon("c"), osd_down(2), daemon("osd.2", active="failed"), may_stop(0), restart("osd.0")],
+        [
+            cordon("c"),
+            osd_down(2),
+            set_daemon_fields("osd.2", active="failed"),
+            may_stop(0),
+            request_restart("osd.0"),
+        ],
         now="start osd.2, restart osd.0",
     ),
     "the manifest may ask for clean PGs": Case(
-        [pgs("active+remapped+backfilling"), restart("osd.0")],
+        [set_pg_states("active+remapped+backfilling"), request_restart("osd.0")],
         waits="osd.0: PgsNotClean",
         spec={"upgradeOSDRequiresHealthyPGs": True},
     ),
     "and gets them": Case(
-        [pgs("active+clean"), restart("osd.0")],
+        [set_pg_states("active+clean"), request_restart("osd.0")],
         now="restart osd.0",
         spec={"upgradeOSDRequiresHealthyPGs": True},
     ),
     "PGs that only move need no count": Case(
-        [pgs("active+remapped+backfilling"), restart("osd.0")], now="restart osd.0"
+        [set_pg_states("active+remapped+backfilling"), request_restart("osd.0")],
+        now="restart osd.0",
     ),
     **{
         f"PGs that are {state} need a count": Case(
-            [pgs("active+clean", state), restart("osd.0")], waits="osd.0: RestartWaits"
+            [set_pg_states("active+clean", state), request_restart("osd.0")],
+            waits="osd.0: RestartWaits",
         )
         for state in ("active+degraded", "active+undersized", "stale+active", "down", "incomplete")
     },
     "unless the manifest skips the checks": Case(
-        [DEGRADED, restart("osd.0")], now="restart osd.0", spec={"skipUpgradeChecks": True}
+        [DEGRADED, request_restart("osd.0")], now="restart osd.0", spec={"skipUpgradeChecks": True}
     ),
-    "or the OSD is down": Case([DEGRADED, osd_down(0), restart("osd.0")], now="restart osd.0"),
-    "or it is no OSD": Case([DEGRADED, restart("mon.a")], now="restart mon.a"),
+    "or the OSD is down": Case(
+        [DEGRADED, osd_down(0), request_restart("osd.0")], now="restart osd.0"
+    ),
+    "or it is no OSD": Case([DEGRADED, request_restart("mon.a")], now="restart mon.a"),
     "the count for another OSD says nothing": Case(
-        [DEGRADED, may_stop(1), restart("osd.0")], waits="osd.0: RestartWaits"
+        [DEGRADED, may_stop(1), request_restart("osd.0")], waits="osd.0: RestartWaits"
     ),
     **{
         f"odd states of PGs are no objection: {states}": Case(
-            [ceph(status={"pgmap": {"pgs_by_state": states}}), restart("osd.0")],
+            [set_ceph_state(status={"pgmap": {"pgs_by_state": states}}), request_restart("osd.0")],
             now="restart osd.0",
         )
         for states in (None, ["odd"])
@@ -385,18 +427,18 @@ OSDS = {
 }
 KEYS = {
     "a key does not overtake one that waits": Case(
-        [pods, old_keys("mon", "mgr"), cordon("c")],
+        [run_as_pods, make_keys_old("mon", "mgr"), cordon("c")],
         waits="mon.a, mon.b, mon.c: NodeCordoned",
         spec={"security": NEW_KEYS},
     ),
     "other work does overtake it": Case(
-        [pods, old_keys("mon"), cordon("c"), restart("mgr.a")],
+        [run_as_pods, make_keys_old("mon"), cordon("c"), request_restart("mgr.a")],
         now="restart mgr.a",
         waits="mon.a, mon.b, mon.c: NodeCordoned",
         spec={"security": NEW_KEYS},
     ),
     "a key overtakes other work that waits": Case(
-        [pods, old_keys("mgr"), cordon("c"), outdated("mon.a")],
+        [run_as_pods, make_keys_old("mgr"), cordon("c"), make_outdated("mon.a")],
         now="rotate mgr.b, rotate mgr.a",
         waits="mon.a: NodeCordoned",
         spec={"security": NEW_KEYS},
@@ -404,14 +446,17 @@ KEYS = {
 }
 NEW_CEPH = {"cephVersion": {"image": "example.test/ceph:v20.2.5"}}
 MONS_UPGRADE = "upgrade mon.a, upgrade mon.b, upgrade mon.c"
-BEGUN_KEY = [old_keys("mgr"), stored({"keys/mgr/mgr.b": {"keyGeneration": 2, "oldKey": "old"}})]
+BEGUN_KEY = [
+    make_keys_old("mgr"),
+    store_requests({"keys/mgr/mgr.b": {"keyGeneration": 2, "oldKey": "old"}}),
+]
 UPGRADE = {
     "a daemon restarts in its turn": Case([new_packages], now=MONS_UPGRADE, spec=NEW_CEPH),
     "and not before, for its key": Case(
         [*BEGUN_KEY, new_packages], now=MONS_UPGRADE, waits="mgr.b: RestartWaits", spec=NEW_CEPH
     ),
     "unless it does not serve": Case(
-        [*BEGUN_KEY, new_packages, ceph(mgr=Mgr(available=True, active="a"))],
+        [*BEGUN_KEY, new_packages, set_ceph_state(mgr=Mgr(available=True, active="a"))],
         now=f"rotate mgr.b, {MONS_UPGRADE}",
         spec=NEW_CEPH,
     ),
@@ -428,18 +473,18 @@ def test_what_the_gate_admits(case):
 
 
 def test_changes_of_the_monmap_that_wait_keep_their_order():
-    planned = plan(mons_belong_on("cd"), maintenance("c"), seen=FOUR, mon={"count": 2})
+    planned = plan(mons_belong_on("cd"), start_maintenance("c"), seen=FOUR, mon={"count": 2})
     assert of_daemons(planned.later) == "remove mon.b, create mon.d, remove mon.a"
 
 
 def test_a_delay_keeps_the_changes_that_were_to_follow():
-    planned = plan(maintenance("c"), restart("mon.a", "mon.b"))
+    planned = plan(start_maintenance("c"), request_restart("mon.a", "mon.b"))
     assert of_daemons(planned.later) == "restart mon.a, restart mon.b"
 
 
 @pytest.mark.parametrize("name", ["mon.a", "osd.0"])
 def test_a_request_that_cannot_be_read_is_told_once(name):
-    planned = plan(stored({"host/store-c": {"goal": "zzz"}}), restart(name))
+    planned = plan(store_requests({"host/store-c": {"goal": "zzz"}}), request_restart(name))
     assert (planned.steps, [reason.code for reason in planned.blocked]) == (
         (),
         ["RequestUnreadable"],
@@ -447,20 +492,20 @@ def test_a_request_that_cannot_be_read_is_told_once(name):
 
 
 def test_a_mon_that_is_not_in_the_monmap_is_no_lone_mon():
-    edits = (restart("mon.b"), ceph(mons=cluster(mons="a").cluster.mons))
-    seen = cluster(mons="ab", out_of_quorum="b")
+    edits = (request_restart("mon.b"), set_ceph_state(mons=make_facts(mons="a").cluster.mons))
+    seen = make_facts(mons="ab", out_of_quorum="b")
     planned = plan(*edits, seen=seen, mode=planner.Restarts(), mon={"count": 3})
     assert of_daemons(planned.changes) == "restart mon.b"
 
 
-@pytest.mark.parametrize(("edit", "is_told"), [(restart, True), (outdated, False)])
+@pytest.mark.parametrize(("edit", "is_told"), [(request_restart, True), (make_outdated, False)])
 def test_only_a_requested_restart_can_be_given_up(edit, is_told):
-    (reason,) = plan(maintenance("c"), edit("mon.a")).blocked
+    (reason,) = plan(start_maintenance("c"), edit("mon.a")).blocked
     assert reason.message.endswith("orchestrator restart --cancel") is is_told
 
 
 def test_the_reason_has_cephs_answer():
-    (reason,) = plan(DEGRADED, may_not_stop(0), restart("osd.0")).blocked
+    (reason,) = plan(DEGRADED, may_not_stop(0), request_restart("osd.0")).blocked
     assert reason.message.startswith("the change of osd.0 waits while pg 1.0 would become inactive")
 
 
@@ -474,20 +519,32 @@ def test_the_reason_has_cephs_answer():
     ],
 )
 def test_pgs_of_unknown_state_are_not_clean(pgmap, words):
-    edits = (ceph(status={"pgmap": pgmap}), restart("osd.0"))
+    edits = (set_ceph_state(status={"pgmap": pgmap}), request_restart("osd.0"))
     (reason,) = plan(*edits, upgradeOSDRequiresHealthyPGs=True).blocked
     assert f"placement groups are not clean ({words})" in reason.message
 
 
-ROLL = outdated("osd.1")
+ROLL = make_outdated("osd.1")
 QUESTIONS = {
-    "nothing is in doubt": ([restart("osd.0")], (), False),
-    "a restart asks": ([DEGRADED, restart("osd.0")], (0,), True),
-    "and waits with the answer": ([DEGRADED, may_not_stop(0), restart("osd.0")], (0,), False),
-    "it asks beside other work": ([DEGRADED, outdated("mgr.a"), restart("osd.0")], (0,), True),
-    "a roll asks first": ([DEGRADED, ROLL, restart("osd.0")], (1,), True),
-    "and goes on": ([DEGRADED, ROLL, may_stop(1), restart("osd.0")], (1,), False),
-    "unless it is refused": ([DEGRADED, ROLL, may_not_stop(1), restart("osd.0")], (0,), True),
+    "nothing is in doubt": ([request_restart("osd.0")], (), False),
+    "a restart asks": ([DEGRADED, request_restart("osd.0")], (0,), True),
+    "and waits with the answer": (
+        [DEGRADED, may_not_stop(0), request_restart("osd.0")],
+        (0,),
+        False,
+    ),
+    "it asks beside other work": (
+        [DEGRADED, make_outdated("mgr.a"), request_restart("osd.0")],
+        (0,),
+        True,
+    ),
+    "a roll asks first": ([DEGRADED, ROLL, request_restart("osd.0")], (1,), True),
+    "and goes on": ([DEGRADED, ROLL, may_stop(1), request_restart("osd.0")], (1,), False),
+    "unless it is refused": (
+        [DEGRADED, ROLL, may_not_stop(1), request_restart("osd.0")],
+        (0,),
+        True,
+    ),
 }
 
 
@@ -501,6 +558,6 @@ def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, asks):
 @pytest.mark.parametrize(("groups", "osd"), [(["osd"], 0), (["mon", "osd"], 2)])
 def test_the_count_is_for_the_first_step_that_could_run(groups, osd):
     """The keys of the OSDs come after those of the mons, which wait for the cordon."""
-    edits = (pods, old_keys(*groups), cordon("d"), DEGRADED, restart("osd.2"))
-    planned = plan(*edits, seen=cluster("abcd", mons="abd"), security=NEW_KEYS)
+    edits = (run_as_pods, make_keys_old(*groups), cordon("d"), DEGRADED, request_restart("osd.2"))
+    planned = plan(*edits, seen=make_facts("abcd", mons="abd"), security=NEW_KEYS)
     assert (planned.restarts.waiting, planned.asks) == ((osd,), True)

@@ -34,7 +34,7 @@ MONS = MonStep(**BASE, changes=(change("mon.a"),), targets=(), new_cluster=True)
 MGRS = MgrStep(phase=Phase.MGRS, **BASE, changes=(change("mgr.a"),), targets=(), modules=())
 OSDS = OsdStep(phase=Phase.OSDS, **BASE, changes=(change("osd"),), hosts=())
 CONFIG = ConfigStep(phase=Phase.SETTINGS, **BASE, changes=(change("config"),))
-HOSTS = facts.empty("store-a", "store-b")
+HOSTS = facts.empty_hosts("store-a", "store-b")
 
 
 def kinds(steps):
@@ -68,7 +68,7 @@ def test_mons_mgrs_and_osds_that_follow_each_other_are_one_run(steps, expected):
     "other",
     [
         replace(MGRS, admin_host="store-b"),
-        replace(MGRS, fsid=facts.OURS),
+        replace(MGRS, fsid=facts.OUR_FSID),
         replace(MGRS, dashboard=DashboardSetup(certificate=True)),
         replace(
             OSDS, hosts=(OsdHost(host="store-a", crush_location="", record="", restarts=(1,)),)
@@ -96,7 +96,7 @@ def test_the_changes_keep_their_order():
 
 
 def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():
-    pods = facts.changed(HOSTS, *(replace(host, pods=True) for host in HOSTS.hosts.values()))
+    pods = facts.with_changes(HOSTS, *(replace(host, pods=True) for host in HOSTS.hosts.values()))
 
     assert kinds(joined_steps.merge_creation_steps([MONS, MGRS, OSDS], pods)) == [
         MonStep,
@@ -106,6 +106,6 @@ def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():
 
 
 def test_a_new_cluster_without_disks_sets_up_its_services_in_their_own_run():
-    plan = plan_for(facts.spec(), facts.empty("store-a", "store-b", "store-c"))
+    plan = plan_for(facts.make_spec(), facts.empty_hosts("store-a", "store-b", "store-c"))
 
     assert kinds(plan.steps)[0] == [MonStep, MgrStep]

@@ -18,12 +18,12 @@ def seen(*held, owner="ours"):
     `owner` is the ID with which this workstation locks.
     """
     hosts = [facts.host(f"store-{'abc'[number]}", lock=lock) for number, lock in enumerate(held)]
-    return replace(facts.changed(facts.empty(), *hosts), owner=owner)
+    return replace(facts.with_changes(facts.empty_hosts(), *hosts), owner=owner)
 
 
 def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
     cluster_facts = seen(THEIRS, None)
-    plan = plan_for(facts.spec(mon={"count": 1}), cluster_facts)
+    plan = plan_for(facts.make_spec(mon={"count": 1}), cluster_facts)
     assert plan.steps
 
     locked_plan = locks.block_if_locked(replace(plan, later=plan.changes), cluster_facts)
@@ -37,9 +37,9 @@ def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
 
 
 def test_unfinished_work_of_somebody_else_is_not_reported_as_faulty():
-    begun = facts.host("store-a", lock=THEIRS, conf=facts.Conf(present=True, fsid=facts.OURS))
-    cluster_facts = replace(facts.changed(facts.empty(), begun), owner="ours")
-    plan = plan_for(facts.spec(mon={"count": 1}), cluster_facts)
+    begun = facts.host("store-a", lock=THEIRS, conf=facts.Conf(present=True, fsid=facts.OUR_FSID))
+    cluster_facts = replace(facts.with_changes(facts.empty_hosts(), begun), owner="ours")
+    plan = plan_for(facts.make_spec(mon={"count": 1}), cluster_facts)
     assert [reason.code for reason in plan.blocked] == ["MonsLost"]
 
     assert [reason.code for reason in locks.block_if_locked(plan, cluster_facts).blocked] == [
@@ -73,7 +73,7 @@ def test_an_owner_is_named_once_with_the_longest_lock():
 
 def test_the_lock_in_the_cluster_counts_too():
     cluster_facts = seen(None)
-    cluster_facts = replace(cluster_facts, cluster=facts.view(locks=(THEIRS,)))
+    cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(locks=(THEIRS,)))
 
     assert [reason.code for reason in locks.foreign_lock_reasons(cluster_facts)] == ["Locked"]
 

@@ -1,10 +1,10 @@
 """`status` and `release` know the same open operations.
 
-`cluster()` returns the facts of three hosts with one OSD each. `asked(goal)` adds a stored request
-for osd.2, `out` marks that OSD out, and `purged` completes its removal. `in_ceph` replaces fields
-of Ceph's state, and `with_host` those of store-c. `intents` is what is stored in the mons:
-requests, and the progress of key rotations. `operations.unfinished` returns what delays the command
-`release`.
+`three_host_facts()` returns the facts of three hosts with one OSD each. `with_osd2_request(goal)`
+adds a stored request for osd.2, `with_osd2_out` marks that OSD out, and `with_osd2_purged`
+completes its removal. `with_ceph_state` replaces fields of Ceph's state, and `with_store_c` those
+of store-c. `intents` is what is stored in the mons: requests, and the progress of key rotations.
+`operations.unfinished` returns what delays the command `release`.
 """
 
 import pytest
@@ -14,7 +14,14 @@ from orchestrator.planning import operations
 from orchestrator.planning.decommissioning import host_requests
 from orchestrator.shared.stored import MOVE_REQUEST
 from tests.fakes import facts
-from tests.fakes.retirement import asked, cluster, in_ceph, out, purged, with_host
+from tests.fakes.retirement import (
+    three_host_facts,
+    with_ceph_state,
+    with_osd2_out,
+    with_osd2_purged,
+    with_osd2_request,
+    with_store_c,
+)
 
 ROTATING = {
     "security": {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}}
@@ -24,48 +31,55 @@ NEW = {"keyGeneration": 2}
 
 def listed(found, **spec):
     """Return the open operations as the status lists them."""
-    return operations.into_status({}, facts.spec(**spec), found)["overview"]["operations"]
+    return operations.into_status({}, facts.make_spec(**spec), found)["overview"]["operations"]
 
 
 @pytest.mark.parametrize(
     ("found", "kind", "resume", "cancel"),
     [
-        (asked("drain"), "drain", "run", "osd cancel 2"),
-        (out(asked("drain")), "drain", "", "osd cancel 2"),
-        (asked("replace"), "replace", "run", "osd cancel 2"),
-        (in_ceph(cluster(), intents={"restart/mon.a": {}}), "restart", "run", "restart --cancel"),
+        (with_osd2_request("drain"), "drain", "run", "osd cancel 2"),
+        (with_osd2_out(with_osd2_request("drain")), "drain", "", "osd cancel 2"),
+        (with_osd2_request("replace"), "replace", "run", "osd cancel 2"),
         (
-            in_ceph(cluster(), intents={"reboot/store-a": {}}),
+            with_ceph_state(three_host_facts(), intents={"restart/mon.a": {}}),
+            "restart",
+            "run",
+            "restart --cancel",
+        ),
+        (
+            with_ceph_state(three_host_facts(), intents={"reboot/store-a": {}}),
             *("reboot", "host reboot --all", "host reboot --cancel"),
         ),
         (
-            host_requests.maintenance(cluster(), "store-c").predict_facts(cluster()),
+            host_requests.maintenance(three_host_facts(), "store-c").predict_facts(
+                three_host_facts()
+            ),
             *("maintenance", "", "host return store-c"),
         ),
         (
-            in_ceph(cluster(), intents={"keys/mgr/mgr.a": {"oldKey": "x"}}),
+            with_ceph_state(three_host_facts(), intents={"keys/mgr/mgr.a": {"oldKey": "x"}}),
             "key rotation",
             "run",
             "",
         ),
-        (with_host(cluster(), recovering=True), "recovery", "recover", ""),
+        (with_store_c(three_host_facts(), recovering=True), "recovery", "recover", ""),
     ],
 )
 def test_an_open_operation_names_its_commands_and_holds_a_release(found, kind, resume, cancel):
     (operation,) = listed(found)
     commands = [operation[name].removeprefix("orchestrator ") for name in ("resume", "cancel")]
     assert [operation["kind"], *commands] == [kind, resume, cancel]
-    assert operations.unfinished(facts.spec(), found) == [f"{kind} of {operation['subject']}"]
+    assert operations.unfinished(facts.make_spec(), found) == [f"{kind} of {operation['subject']}"]
 
 
 def test_what_is_done_is_not_listed():
-    assert listed(in_ceph(cluster(), intents={"restart/mon.gone": {}})) == []
-    assert listed(cluster()) == listed(purged(asked("remove"))) == []
+    assert listed(with_ceph_state(three_host_facts(), intents={"restart/mon.gone": {}})) == []
+    assert listed(three_host_facts()) == listed(with_osd2_purged(with_osd2_request("remove"))) == []
 
 
 def test_daemons_of_two_versions_show_an_upgrade():
     overall = {"ceph version 20.2.4 (x)": 3, "ceph version 19.2.3 (y)": 5, "": 1}
-    (operation,) = listed(in_ceph(cluster(), versions={"overall": overall}))
+    (operation,) = listed(with_ceph_state(three_host_facts(), versions={"overall": overall}))
     assert (operation["kind"], operation["progress"]) == (
         "upgrade",
         "daemons: 5 of 19.2.3, 3 of 20.2.4",
@@ -74,20 +88,35 @@ def test_daemons_of_two_versions_show_an_upgrade():
 
 def test_a_rotation_shows_between_two_keys():
     """A rotation is listed after the mons got their new key, until the OSDs have theirs too."""
-    (operation,) = listed(in_ceph(cluster(), intents={"keys/mon": NEW}), **ROTATING)
+    (operation,) = listed(
+        with_ceph_state(three_host_facts(), intents={"keys/mon": NEW}), **ROTATING
+    )
     assert operation["progress"].startswith("4 of ")
-    assert listed(in_ceph(cluster(), intents={"keys/mon": NEW, "keys/osd": NEW}), **ROTATING) == []
+    assert (
+        listed(
+            with_ceph_state(three_host_facts(), intents={"keys/mon": NEW, "keys/osd": NEW}),
+            **ROTATING,
+        )
+        == []
+    )
 
 
 def test_the_last_list_stays_while_the_mons_do_not_answer():
     before = {"overview": {"operations": [{"kind": "reboot"}]}}
-    assert operations.into_status(before, facts.spec(), in_ceph(cluster(), intents=None)) == before
+    assert (
+        operations.into_status(
+            before, facts.make_spec(), with_ceph_state(three_host_facts(), intents=None)
+        )
+        == before
+    )
 
 
 def test_a_drain_under_a_paused_move_goes_on_with_the_move():
-    cluster_facts = asked("drain")
+    cluster_facts = with_osd2_request("drain")
     stored = {**cluster_facts.cluster.intents, MOVE_REQUEST: {"wish": "pause"}}
-    drain, _ = listed(in_ceph(cluster_facts, move=Move(osds=(2,), waiting_pgs=3), intents=stored))
+    drain, _ = listed(
+        with_ceph_state(cluster_facts, move=Move(osds=(2,), waiting_pgs=3), intents=stored)
+    )
     assert (drain["progress"], drain["resume"]) == (
         "its data waits for the backfill",
         "orchestrator move resume",
@@ -95,17 +124,21 @@ def test_a_drain_under_a_paused_move_goes_on_with_the_move():
 
 
 def test_a_drain_says_that_it_ends_a_maintenance():
-    resting = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
+    resting = host_requests.maintenance(three_host_facts(), "store-c").predict_facts(
+        three_host_facts()
+    )
     assert "  end its maintenance" in host_requests.drain(resting, "store-c").lines
 
 
 def test_a_rotation_that_has_not_begun_is_listed_and_holds_no_release():
-    (operation,) = listed(cluster(), **ROTATING)
+    (operation,) = listed(three_host_facts(), **ROTATING)
     assert (operation["kind"], operation["progress"][:4]) == ("key rotation", "0 of")
-    assert operations.unfinished(facts.spec(**ROTATING), cluster()) == []
+    assert operations.unfinished(facts.make_spec(**ROTATING), three_host_facts()) == []
 
 
 def test_nobody_is_told_to_run_beside_the_operator():
     """The operator resumes operations itself, so its status names no command for that."""
-    status = operations.into_status({}, facts.spec(), asked("drain"), by_operator=True)
+    status = operations.into_status(
+        {}, facts.make_spec(), with_osd2_request("drain"), by_operator=True
+    )
     assert [operation["resume"] for operation in status["overview"]["operations"]] == [""]

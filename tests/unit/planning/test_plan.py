@@ -1,8 +1,9 @@
 """Test the order of the parts of a plan, and what blocks the whole plan.
 
-`facts.healthy()` has three mons, two mgrs and three OSDs on store-a to store-c. `facts.empty`
-returns hosts without a cluster, and `facts.silent` an unreachable host. `facts.view` is Ceph's
-state; `cluster=None` means that the mons did not answer. A `transient` obstacle may end by itself.
+`facts.healthy_cluster()` has three mons, two mgrs and three OSDs on store-a to store-c.
+`facts.empty_hosts` returns hosts without a cluster, and `facts.unreachable_host` an unreachable
+host. `facts.ceph_state` is Ceph's state; `cluster=None` means that the mons did not answer. A
+`transient` obstacle may end by itself.
 """
 
 from dataclasses import replace
@@ -19,7 +20,7 @@ from orchestrator.model.plan import ConfigStep, CreationStep, MgrStep, MonStep, 
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-SPEC = facts.spec(mgr={"count": 2})
+SPEC = facts.make_spec(mgr={"count": 2})
 
 
 def codes(plan):
@@ -28,18 +29,18 @@ def codes(plan):
 
 
 def test_a_healthy_cluster_is_converged():
-    plan = plan_for(SPEC, facts.healthy())
+    plan = plan_for(SPEC, facts.healthy_cluster())
 
     assert plan.converged
     assert plan.notices == ()
-    assert plan.fsid == facts.OURS
+    assert plan.fsid == facts.OUR_FSID
 
 
 def test_a_new_cluster_gets_mons_mgrs_and_osds_in_one_run():
-    cluster_facts = facts.empty("store-a", "store-b", "store-c")
+    cluster_facts = facts.empty_hosts("store-a", "store-b", "store-c")
     hosts = (replace(host, devices=(facts.disk("sdb"),)) for host in cluster_facts.hosts.values())
 
-    plan = plan_for(SPEC, facts.changed(cluster_facts, *hosts))
+    plan = plan_for(SPEC, facts.with_changes(cluster_facts, *hosts))
 
     assert [type(step) for step in plan.steps] == [CreationStep]
     assert [type(part) for part in plan.first.parts] == [MonStep, MgrStep, OsdStep]
@@ -49,10 +50,10 @@ def test_a_new_cluster_gets_mons_mgrs_and_osds_in_one_run():
 
 
 def test_options_come_between_mons_and_mgrs():
-    spec = facts.spec(mgr={"count": 2}, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
-    cluster_facts = facts.healthy()
+    spec = facts.make_spec(mgr={"count": 2}, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
+    cluster_facts = facts.healthy_cluster()
     for kind in DaemonType:
-        cluster_facts = facts.with_daemon(cluster_facts, "store-a", kind, active="failed")
+        cluster_facts = facts.with_daemon_fields(cluster_facts, "store-a", kind, active="failed")
 
     plan = plan_for(spec, cluster_facts)
 
@@ -68,15 +69,19 @@ def test_options_come_between_mons_and_mgrs():
     ],
 )
 def test_fields_that_this_release_cannot_apply_are_refused(spec, found, code):
-    plan = plan_for(facts.spec(**spec), found or facts.healthy())
+    plan = plan_for(facts.make_spec(**spec), found or facts.healthy_cluster())
 
     assert codes(plan) == [(code, None)]
     assert plan.steps == ()
 
 
 def test_without_a_quorum_only_stopped_mons_are_started():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MON, active="failed"
+    )
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-b", DaemonType.OSD, active="failed"
+    )
 
     plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
 
@@ -87,7 +92,9 @@ def test_without_a_quorum_only_stopped_mons_are_started():
 
 @pytest.mark.parametrize("active", ["active", "failed"])
 def test_without_a_quorum_no_object_is_taken_for_missing(active):
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active=active)
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MON, active=active
+    )
     plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
     pool = Child(
         key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
@@ -99,8 +106,8 @@ def test_without_a_quorum_no_object_is_taken_for_missing(active):
 
 
 def test_running_mons_without_a_quorum_are_awaited():
-    cluster_facts = facts.with_daemon(
-        facts.healthy(), "store-a", DaemonType.MON, mon_state="electing"
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MON, mon_state="electing"
     )
 
     plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
@@ -127,19 +134,21 @@ def test_running_mons_without_a_quorum_are_awaited():
 def test_missing_answers_are_put_down_to_an_election_only_while_the_quorum_changes(
     state, quorum, errors, electing
 ):
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for host, own in (("store-a", "leader"), ("store-b", "peon"), ("store-c", state)):
-        cluster_facts = facts.with_daemon(cluster_facts, host, DaemonType.MON, mon_state=own)
+        cluster_facts = facts.with_daemon_fields(cluster_facts, host, DaemonType.MON, mon_state=own)
     cluster_facts = replace(
-        cluster_facts, cluster=facts.view(quorum_names=tuple(quorum), errors=errors)
+        cluster_facts, cluster=facts.ceph_state(quorum_names=tuple(quorum), errors=errors)
     )
 
     assert planning.electing(cluster_facts) is electing
 
 
 def test_a_silent_host_is_reported_and_the_others_continue():
-    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-c"))
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-c"))
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-b", DaemonType.OSD, active="failed"
+    )
 
     plan = plan_for(SPEC, cluster_facts)
 
@@ -148,9 +157,11 @@ def test_a_silent_host_is_reported_and_the_others_continue():
 
 
 def test_a_machine_with_another_name_is_refused_under_its_own_code():
-    strange = replace(facts.silent("store-c"), refusal="HostnameMismatch", error="calls itself x")
+    strange = replace(
+        facts.unreachable_host("store-c"), refusal="HostnameMismatch", error="calls itself x"
+    )
 
-    plan = plan_for(SPEC, facts.changed(facts.healthy(), strange))
+    plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), strange))
 
     assert codes(plan) == [("HostnameMismatch", "store-c")]
     assert plan.blocked[0].message == "nothing is done on this host: calls itself x"
@@ -159,11 +170,11 @@ def test_a_machine_with_another_name_is_refused_under_its_own_code():
 
 
 def test_disks_are_judged_even_if_no_plan_can_be_made():
-    cluster_facts = facts.empty("store-a", "store-b", "store-c")
-    disks = facts.changed(
+    cluster_facts = facts.empty_hosts("store-a", "store-b", "store-c")
+    disks = facts.with_changes(
         cluster_facts,
         replace(cluster_facts.hosts["store-a"], devices=(facts.disk("sdb"),)),
-        facts.silent("store-c"),
+        facts.unreachable_host("store-c"),
     )
 
     survey, host_problems = planning.survey(SPEC, disks)
@@ -176,7 +187,9 @@ def test_disks_are_judged_even_if_no_plan_can_be_made():
 
 
 def test_our_osds_are_known_even_if_the_mons_do_not_answer():
-    silent = facts.changed(facts.healthy(), *(facts.silent(f"store-{letter}") for letter in "bc"))
+    silent = facts.with_changes(
+        facts.healthy_cluster(), *(facts.unreachable_host(f"store-{letter}") for letter in "bc")
+    )
 
     survey, _ = planning.survey(SPEC, replace(silent, cluster=None))
 
@@ -184,7 +197,9 @@ def test_our_osds_are_known_even_if_the_mons_do_not_answer():
 
 
 def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
-    cluster_facts = facts.changed(facts.empty("store-x", "store-y"), cluster=facts.view())
+    cluster_facts = facts.with_changes(
+        facts.empty_hosts("store-x", "store-y"), cluster=facts.ceph_state()
+    )
 
     plan = plan_for(SPEC, cluster_facts)
 
@@ -193,9 +208,9 @@ def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
 
 
 def test_missing_answers_of_ceph_are_awaited():
-    view = facts.view(unanswered=("osds", "config"), errors=("osd dump: timed out",))
+    view = facts.ceph_state(unanswered=("osds", "config"), errors=("osd dump: timed out",))
 
-    plan = plan_for(SPEC, replace(facts.healthy(), cluster=view))
+    plan = plan_for(SPEC, replace(facts.healthy_cluster(), cluster=view))
 
     assert codes(plan) == [("CephUnanswered", None)]
     assert plan.blocked[0].transient
@@ -205,14 +220,14 @@ def test_missing_answers_of_ceph_are_awaited():
 
 
 def test_too_few_hosts_for_a_new_cluster_prevent_all_of_it():
-    plan = plan_for(SPEC, facts.empty("store-a", "store-b"))
+    plan = plan_for(SPEC, facts.empty_hosts("store-a", "store-b"))
 
     assert codes(plan) == [("MonPlacement", None)]
     assert plan.steps == ()
 
 
 def test_the_same_facts_give_the_same_plan():
-    cluster_facts = facts.empty("store-a", "store-b", "store-c")
+    cluster_facts = facts.empty_hosts("store-a", "store-b", "store-c")
 
     assert plan_for(SPEC, cluster_facts) == plan_for(SPEC, cluster_facts)
 
@@ -223,9 +238,9 @@ def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
         for name in ("store-b", "store-c", "store-d")
     ]
     manager = facts.host("mgmt-a", groups=("manager",), devices=(facts.disk("sdb", wwn="other"),))
-    spec = facts.spec(storage={"useAllNodes": True, "useAllDevices": True})
+    spec = facts.make_spec(storage={"useAllNodes": True, "useAllDevices": True})
 
-    plan = plan_for(spec, Facts(hosts=facts.hosts(manager, *stores)))
+    plan = plan_for(spec, Facts(hosts=facts.hosts_by_name(manager, *stores)))
 
     made = {
         (change.subject.partition(" ")[0], change.host) for change in plan.changes if change.host
@@ -245,13 +260,13 @@ def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
 
 
 def test_daemons_outside_a_group_with_another_name_stay():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     outsider = replace(cluster_facts.hosts["store-a"], groups=("manager",))
     members = [
         replace(cluster_facts.hosts[name], groups=("ceph_mon", "ceph_mgr", "ceph_osd"))
         for name in ("store-b", "store-c")
     ]
 
-    plan = plan_for(SPEC, facts.changed(cluster_facts, outsider, *members))
+    plan = plan_for(SPEC, facts.with_changes(cluster_facts, outsider, *members))
 
     assert plan.converged

@@ -2,7 +2,7 @@
 
 `STATES` has what can happen to a mon: it is intact but without a quorum (`whole`), its host has a
 new address (`moved`), its store is corrupt (`damaged`), its disk is `full`, or its data is `gone`.
-A `silent` host is unreachable.
+A `unreachable_host` host is unreachable.
 
 Among the steps, `ASIDE` stops mons and renames their folders, `REDUCE` makes one mon the only
 member of its monmap, `EXPORT` saves an OSD's maps, and `REBUILD` builds a mon's store from them.
@@ -26,7 +26,7 @@ from orchestrator.planning.recovery import membership, on_hosts
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-SPEC = facts.spec(mgr={"count": 2})
+SPEC = facts.make_spec(mgr={"count": 2})
 UNREADABLE = {"fsid": "", "monmap": (), "monmap_epoch": -1, "active": "failed", "mon_state": ""}
 STATES = {
     "whole": {"mon_state": "probing"},
@@ -39,20 +39,22 @@ STATES = {
 
 def day(states):
     """Return facts without a quorum. `states` has one word each for mon.a, mon.b and mon.c."""
-    cluster_facts = replace(facts.healthy(), cluster=None)
+    cluster_facts = replace(facts.healthy_cluster(), cluster=None)
     for number, (name, state) in enumerate(
         zip(list(cluster_facts.hosts), states.split(), strict=True), 1
     ):
         if state == "silent":
-            cluster_facts = facts.changed(
-                cluster_facts, replace(facts.silent(name), address=f"192.0.2.{number}")
+            cluster_facts = facts.with_changes(
+                cluster_facts, replace(facts.unreachable_host(name), address=f"192.0.2.{number}")
             )
             continue
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, **STATES[state])
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, name, DaemonType.MON, **STATES[state]
+        )
         if state == "moved":
             new = f"198.51.100.{number}"
             host = replace(cluster_facts.hosts[name], address=new, addresses=(f"{new}/24",))
-            cluster_facts = facts.changed(cluster_facts, host)
+            cluster_facts = facts.with_changes(cluster_facts, host)
     return cluster_facts
 
 
@@ -103,12 +105,12 @@ def test_a_quorum_that_may_return_is_not_called_lost(states):
 
 
 def test_a_cluster_that_has_lost_nothing_is_refused():
-    assert "have a quorum" in refusal(plan(facts.healthy()))
+    assert "have a quorum" in refusal(plan(facts.healthy_cluster()))
     assert "nothing is lost" in refusal(plan(day("whole whole gone")))
 
 
 def test_with_a_quorum_a_begun_recovery_stops_nothing():
-    assert set(steps(plan(facts.healthy(), begun=True))) == {
+    assert set(steps(plan(facts.healthy_cluster(), begun=True))) == {
         StepKind.NETWORKS,
         StepKind.START,
         StepKind.SERVE,
@@ -131,9 +133,9 @@ def test_a_killed_move_needs_no_word_about_the_mons_that_it_has_put_aside():
     """An interrupted recovery continues without `--lost` for the mons that it has put aside."""
     cluster_facts = day("moved moved moved")
     for name in "bc":
-        aside = (PutAside(type=DaemonType.MON, id=name, fsid=facts.OURS),)
+        aside = (PutAside(type=DaemonType.MON, id=name, fsid=facts.OUR_FSID),)
         host = replace(cluster_facts.hosts[f"store-{name}"], daemons=(), put_aside=aside)
-        cluster_facts = facts.changed(cluster_facts, host)
+        cluster_facts = facts.with_changes(cluster_facts, host)
     assert StepKind.REDUCE in steps(plan(cluster_facts))
 
 
@@ -191,15 +193,15 @@ def test_no_osd_stops_that_could_not_be_opened_again():
 
 def test_no_later_run_restarts_such_an_osd():
     """An encrypted OSD whose passphrase is lost is not restarted by a normal run either."""
-    cluster_facts = facts.healthy()
-    volume = LvmOsd(id=0, uuid=facts.uuid(0), fsid=facts.OURS, encrypted=True)
-    cluster_facts = facts.changed(
+    cluster_facts = facts.healthy_cluster()
+    volume = LvmOsd(id=0, uuid=facts.osd_uuid(0), fsid=facts.OUR_FSID, encrypted=True)
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], osds_lvm=(volume,))
     )
     cluster_facts = replace(
-        cluster_facts, cluster=facts.view(auth=(AuthEntity(entity="osd.0", caps={}),))
+        cluster_facts, cluster=facts.ceph_state(auth=(AuthEntity(entity="osd.0", caps={}),))
     )
-    waiting = osd_restarts.plan_round(facts.context(cluster_facts), [0], 3, None)
+    waiting = osd_restarts.plan_round(facts.planner_context(cluster_facts), [0], 3, None)
     assert ([reason.code for reason in waiting.blocked], waiting.batch.osds) == (
         ["PassphraseLost"],
         (),
@@ -207,21 +209,23 @@ def test_no_later_run_restarts_such_an_osd():
 
 
 def test_a_lost_mon_that_runs_again_goes_before_a_new_one_takes_its_ports():
-    alone = facts.view(mons=facts.view().mons[:1], quorum_names=("a",))
-    changes = plan_for(SPEC, replace(facts.healthy(), cluster=alone)).changes
+    alone = facts.ceph_state(mons=facts.ceph_state().mons[:1], quorum_names=("a",))
+    changes = plan_for(SPEC, replace(facts.healthy_cluster(), cluster=alone)).changes
     actions = [str(change.action) for change in changes if str(change.subject).startswith("mon.")]
     assert actions == ["remove", "remove", "create", "create"]
 
 
 def test_two_quorums_stop_all_work():
-    cluster_facts = facts.with_daemon(
-        facts.healthy(), "store-b", DaemonType.MON, mon_state="leader"
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-b", DaemonType.MON, mon_state="leader"
     )
     alone = {"mon_state": "leader", "monmap_epoch": 1002, "monmap": facts.MONMAP[:1]}
-    planned = plan_for(SPEC, facts.with_daemon(cluster_facts, "store-a", DaemonType.MON, **alone))
+    planned = plan_for(
+        SPEC, facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.MON, **alone)
+    )
     assert ([reason.code for reason in planned.blocked], planned.steps) == (["TwoQuorums"], ())
 
 
 def test_the_cluster_is_known_without_a_mon():
-    assert membership.fsid(day("gone gone gone")) == facts.OURS
-    assert membership.fsid(facts.empty("store-a")).code == "RecoveryRefused"
+    assert membership.fsid(day("gone gone gone")) == facts.OUR_FSID
+    assert membership.fsid(facts.empty_hosts("store-a")).code == "RecoveryRefused"

@@ -15,7 +15,7 @@ from tests.fakes import facts
 def step(kind, *subjects, **more):
     """Return a step of the class `kind`, with one change for each subject."""
     changes = tuple(Change(action=Action.SET, subject=name, reason="as asked") for name in subjects)
-    base = {"changes": changes, "fsid": facts.OURS, "mons": facts.MONS, "admin_host": "store-a"}
+    base = {"changes": changes, "fsid": facts.OUR_FSID, "mons": facts.MONS, "admin_host": "store-a"}
     return kind(phase=Phase.SETTINGS, **base, **more)
 
 

@@ -85,12 +85,12 @@ def test_a_pattern_in_the_manifest_replaces_the_default():
     ],
 )
 def test_the_manifest_decides_whether_restarts_wait_for_placement_groups(settings, waits):
-    assert bool(ok_to_stop.pg_wait_message(facts.spec(**settings), DIRTY)) is waits
-    assert ok_to_stop.pg_wait_message(facts.spec(**settings), CLEAN) == ""
+    assert bool(ok_to_stop.pg_wait_message(facts.make_spec(**settings), DIRTY)) is waits
+    assert ok_to_stop.pg_wait_message(facts.make_spec(**settings), CLEAN) == ""
 
 
 def test_the_reason_names_the_states():
-    spec = facts.spec(upgradeOSDRequiresHealthyPGs=True)
+    spec = facts.make_spec(upgradeOSDRequiresHealthyPGs=True)
 
     assert ok_to_stop.pg_wait_message(spec, DIRTY) == (
         "placement groups are not clean (640 active+clean, "
@@ -200,4 +200,4 @@ def test_without_checks_osds_restart_one_at_a_time_without_a_question():
 )
 def test_the_manifest_decides_whether_ceph_is_asked(settings, osds, expected):
     """`osds` is the number of OSDs in the cluster, or None if it is unknown."""
-    assert ok_to_stop.restart_policy(facts.spec(**settings), osds) == expected
+    assert ok_to_stop.restart_policy(facts.make_spec(**settings), osds) == expected

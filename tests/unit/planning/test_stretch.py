@@ -25,7 +25,9 @@ TAINT = {"key": "control-plane", "operator": "Exists"}
 
 def stretched(count=5, **more):
     """Return the spec of a stretch cluster with `count` mons."""
-    return clusters.cluster(mon={"count": count, "stretchCluster": {"zones": SITES}}, **more).spec
+    return clusters.make_ceph_cluster(
+        mon={"count": count, "stretchCluster": {"zones": SITES}}, **more
+    ).spec
 
 
 def labelled(zones, start=None):
@@ -39,7 +41,7 @@ def labelled(zones, start=None):
         replace(known.get(name) or facts.host(name), labels={LABEL: zone})
         for name, zone in zip(names, zones, strict=False)
     )
-    return facts.changed(start or Facts(hosts={}), *hosts)
+    return facts.with_changes(start or Facts(hosts={}), *hosts)
 
 
 def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
@@ -64,7 +66,7 @@ def test_a_site_with_too_few_hosts_is_named():
 def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
     cluster_facts = labelled("yzx")
     taints = (Taint(key="control-plane", effect="NoSchedule"),)
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-c"], taints=taints)
     )
     assert plan_for(stretched(3), cluster_facts).mons == ()
@@ -73,8 +75,8 @@ def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
 
 
 def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
-    spec = clusters.cluster(mon={"zones": [{"name": name} for name in "xyz"]}).spec
-    moves = mon_places.of_existing_cluster(spec, labelled("xxyxz", facts.healthy())).moves
+    spec = clusters.make_ceph_cluster(mon={"zones": [{"name": name} for name in "xyz"]}).spec
+    moves = mon_places.of_existing_cluster(spec, labelled("xxyxz", facts.healthy_cluster())).moves
     assert [(isinstance(move, Add), move.mon.host) for move in moves] == [
         (True, "store-e"),
         (False, "store-b"),
@@ -98,11 +100,13 @@ def ready(osd_zones="yyzz", **view):
     """
     osds = [Osd(id=n, uuid="", up=True, in_=True, host=f"h{n}") for n in range(len(osd_zones))]
     above = {osd.host: {"zone": zone} for osd, zone in zip(osds, osd_zones, strict=True)}
-    view = facts.view(osds=osds, crush_hosts=above, **{"pools": (), **view})
-    cluster_facts = replace(labelled("yxz", facts.healthy()), cluster=view)
+    view = facts.ceph_state(osds=osds, crush_hosts=above, **{"pools": (), **view})
+    cluster_facts = replace(labelled("yxz", facts.healthy_cluster()), cluster=view)
     for mon, zone in zip(facts.MONS, "yxz", strict=True):
         record = mons.mon_config_hash(replace(mon, zone=zone, location=f"zone={zone}"))
-        cluster_facts = facts.with_daemon(cluster_facts, mon.host, DaemonType.MON, record=record)
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, mon.host, DaemonType.MON, record=record
+        )
     return cluster_facts
 
 
@@ -139,7 +143,7 @@ def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
     steps = ("take default", "choose firstn 0 type zone", "chooseleaf firstn 2 type osd", "emit")
     rule = CrushRule(name=stretch.RULE, failure_domain="zone", steps=steps)
     spec = PoolSpec(replicated=Replicated(size=4), crush_root="default")
-    cluster = facts.view(crush_rules=(rule,), tiebreaker="a")
+    cluster = facts.ceph_state(crush_rules=(rule,), tiebreaker="a")
     assert crush_steps.rule_steps(crush_steps.in_stretch_mode(spec, cluster)) == steps
     assert crush_steps.in_stretch_mode(spec, replace(cluster, tiebreaker="")) is spec
 

@@ -15,10 +15,10 @@ from tests.fakes.plans import plan_for
 
 def somebodys(name="store-a", **conf):
     """Return a healthy cluster where somebody else has set up the named host."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     host = cluster_facts.hosts[name]
     daemons = tuple(replace(daemon, record="") for daemon in host.daemons)
-    return facts.changed(
+    return facts.with_changes(
         cluster_facts, replace(host, daemons=daemons, conf=replace(host.conf, **conf))
     )
 
@@ -27,7 +27,7 @@ def noted(found):
     """Return the code, host and message of each notice about a takeover."""
     return [
         (notice.code, notice.host, notice.message)
-        for notice in takeover.notices(facts.context(found), found)
+        for notice in takeover.notices(facts.planner_context(found), found)
     ]
 
 
@@ -49,14 +49,14 @@ def test_a_host_without_a_mon_gets_no_keys():
     host = cluster_facts.hosts["store-a"]
     osd = tuple(daemon for daemon in host.daemons if daemon.type == "osd")
 
-    ((_, _, text),) = noted(facts.changed(cluster_facts, replace(host, daemons=osd)))
+    ((_, _, text),) = noted(facts.with_changes(cluster_facts, replace(host, daemons=osd)))
 
     assert "takes over osd.0 without" in text
     assert "keyring" not in text
 
 
 def test_our_own_hosts_and_interrupted_creations_are_not_taken_over():
-    assert noted(facts.healthy()) == []
+    assert noted(facts.healthy_cluster()) == []
     assert noted(somebodys(ours="all")) == []
 
 
@@ -71,7 +71,7 @@ def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
 
 
 def test_the_plan_shows_it_as_a_notice():
-    plan = plan_for(facts.spec(mgr={"count": 2}), somebodys(mon_host="192.0.2.1"))
+    plan = plan_for(facts.make_spec(mgr={"count": 2}), somebodys(mon_host="192.0.2.1"))
 
     (note,) = (notice for notice in plan.notices if notice.code == "TakenOver")
     assert note.host == "store-a"

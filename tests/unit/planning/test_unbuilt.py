@@ -14,8 +14,10 @@ CLAIM = {"metadata": {"name": "data"}, "spec": BLOCK}
 
 def in_pods():
     """Return the facts of a healthy cluster in Kubernetes."""
-    healthy = facts.healthy()
-    return facts.changed(healthy, *(replace(host, pods=True) for host in healthy.hosts.values()))
+    healthy = facts.healthy_cluster()
+    return facts.with_changes(
+        healthy, *(replace(host, pods=True) for host in healthy.hosts.values())
+    )
 
 
 ASKED = [
@@ -33,7 +35,7 @@ ASKED = [
 
 @pytest.mark.parametrize(("asked", "field"), ASKED)
 def test_nothing_is_done_if_a_field_would_be_replaced_by_something_else(asked, field):
-    plan = plan_for(facts.spec(**asked), in_pods())
+    plan = plan_for(facts.make_spec(**asked), in_pods())
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code) == ((), "NotBuiltYet")
@@ -42,15 +44,18 @@ def test_nothing_is_done_if_a_field_would_be_replaced_by_something_else(asked, f
 
 @pytest.mark.parametrize(("asked", "_field"), ASKED)
 def test_on_bare_hosts_such_a_field_only_causes_a_warning(asked, _field):
-    assert list(unsupported_fields.blocking_reasons(facts.spec(**asked), facts.healthy())) == []
+    assert (
+        list(unsupported_fields.blocking_reasons(facts.make_spec(**asked), facts.healthy_cluster()))
+        == []
+    )
 
 
 def test_supported_fields_are_not_refused():
-    spec = facts.spec(mon={"count": 3}, network={"provider": "host"})
+    spec = facts.make_spec(mon={"count": 3}, network={"provider": "host"})
     assert list(unsupported_fields.blocking_reasons(spec, in_pods())) == []
 
 
 def test_a_deletion_is_not_refused():
-    spec = facts.spec(storage={"volumeClaimTemplates": [CLAIM]})
+    spec = facts.make_spec(storage={"volumeClaimTemplates": [CLAIM]})
     plan = plan_for(spec, in_pods(), deleting=True)
     assert "NotBuiltYet" not in [reason.code for reason in plan.blocked]

@@ -2,8 +2,8 @@
 
 `machines` simulates the hosts and Ansible. Its `runs` lists the playbooks that ran, `broken` names
 the hosts on which they fail, and `cut_after` makes the next one fail after that many operations.
-`room(3, 1)` is three hosts with one blank disk each. `the_world` has all that a reconcile depends
-on. A "look" is a run of facts.yml, and `patience` is the time limit for waiting.
+`simulated_hosts(3, 1)` is three hosts with one blank disk each. `the_world` has all that a
+reconcile depends on. A "look" is a run of facts.yml, and `patience` is the time limit for waiting.
 """
 
 from dataclasses import replace
@@ -17,9 +17,9 @@ from orchestrator.model.outcome import Cause, Failure, Outcome
 from orchestrator.model.plan import Action, Change, CreationStep, Plan, Reason
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
-from tests.fakes.clusters import cluster, room
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Disk, daemons
-from tests.fakes.stores import world
+from tests.fakes.stores import make_world
 
 KEY = ClusterKey("rook-ceph", "test")
 
@@ -40,12 +40,12 @@ class Naps:
 
 @pytest.fixture
 def machines():
-    return room(3, 1)
+    return simulated_hosts(hosts=3, disks=1)
 
 
 @pytest.fixture
 def the_world(machines):
-    return world(cluster(mon={"count": 3}, mgr={"count": 2}), machines)
+    return make_world(make_ceph_cluster(mon={"count": 3}, mgr={"count": 2}), machines)
 
 
 def test_a_new_cluster_takes_one_look_and_one_run(the_world, machines):
@@ -85,7 +85,7 @@ def test_a_failure_that_no_host_is_named_for_ends_it(the_world, machines):
 
 def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines):
     machines.broken = {"store-3"}
-    the_world.specs.cluster = cluster(mon={"count": 1}, mgr={"count": 1})
+    the_world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 1})
 
     result = converge(KEY, the_world, Naps().patience)
 
@@ -102,7 +102,7 @@ def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines)
 
 
 def test_later_steps_go_on_without_a_failed_host(the_world, machines):
-    the_world.specs.cluster = cluster(mon={"count": 1}, mgr={"count": 2})
+    the_world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 2})
     machines.broken = {"store-2"}
 
     result = converge(KEY, the_world, Naps().patience)
@@ -194,7 +194,7 @@ def with_a_new_disk(the_world, machines, **config):
     assert converge(KEY, the_world, Naps().patience).plan.converged
     machines.machines["store-1"].disks.append(Disk("sdz"))
     changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}
-    the_world.specs.cluster = cluster(**changed)
+    the_world.specs.cluster = make_ceph_cluster(**changed)
     the_world.cache.facts.clear()
     machines.runs.clear()
 
@@ -386,7 +386,7 @@ def test_a_failed_run_releases_the_lock(the_world, machines):
 
 
 def test_a_blocked_run_releases_the_lock(the_world, machines, monkeypatch):
-    the_world.specs.cluster = cluster(mon={"count": 3}, dashboard={"enabled": True})
+    the_world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
     silent = lambda _plan, step: isinstance(step, CreationStep) and silence(machines, monkeypatch)  # noqa: E731
     the_world.on_step = silent
 
@@ -398,7 +398,7 @@ def test_a_blocked_run_releases_the_lock(the_world, machines, monkeypatch):
 
 
 def test_a_run_interrupted_between_steps_releases_the_lock(the_world, machines, monkeypatch):
-    the_world.specs.cluster = cluster(mon={"count": 3}, dashboard={"enabled": True})
+    the_world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
     silence(machines, monkeypatch)
     cut = Outcome(ok=False, run="3", playbook="facts.yml", canceled=True)
     end = lambda _count: monkeypatch.setattr(type(machines), "observe", lambda *_: cut)  # noqa: E731
@@ -413,8 +413,8 @@ def test_a_run_interrupted_between_steps_releases_the_lock(the_world, machines, 
 
 def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
     """The leading mon is replaced when its host is no longer in the inventory."""
-    machines = room(4, 1)
-    the_world = world(cluster(mon={"count": 3}), machines)
+    machines = simulated_hosts(hosts=4, disks=1)
+    the_world = make_world(make_ceph_cluster(mon={"count": 3}), machines)
     converge(KEY, the_world, Naps().patience)
     machines.machines[machines.leader()].listed = False
     the_world.cache.facts.clear()

@@ -1,8 +1,8 @@
 """A resource that makes a planner raise is left out of the plan, and the others are planned.
 
-`child(name)` is a CephBlockPool, and `room()` returns the facts of a healthy cluster. `BAD` has no
-spec, so its planner raises. The mode `planner.Resources` plans only child resources; its argument
-lists those to remove.
+`make_pool(name)` is a CephBlockPool, and `mds_host_facts()` returns the facts of a healthy cluster.
+`BAD` has no spec, so its planner raises. The mode `planner.Resources` plans only child resources;
+its argument lists those to remove.
 """
 
 from dataclasses import replace
@@ -14,18 +14,18 @@ from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.model import defects
 from orchestrator.model.objects import Objects
 from orchestrator.reconcile import planner
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.filesystems.test_filesystem_planning import room
-from tests.unit.kinds.test_states import child
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import mds_host_facts
+from tests.unit.kinds.test_states import make_pool
 
-GOOD, BAD = child("good"), replace(child("bad"), spec=None)
+GOOD, BAD = make_pool("good"), replace(make_pool("bad"), spec=None)
 
 
 @pytest.mark.parametrize("mode", [None, planner.Resources()])
 def test_the_others_get_the_plan_that_they_would_have_alone(mode):
     def plan(*children):
-        objects = Objects(cluster=cluster(), children=children)
-        return planner.plan(objects, room(), planner.Memory(mode=mode))
+        objects = Objects(cluster=make_ceph_cluster(), children=children)
+        return planner.plan(objects, mds_host_facts(), planner.Memory(mode=mode))
 
     both, alone = plan(BAD, GOOD), plan(GOOD)
     (reason,) = set(both.blocked) - set(alone.blocked)
@@ -37,8 +37,10 @@ def test_the_others_get_the_plan_that_they_would_have_alone(mode):
 
 def test_a_removal_that_raises_holds_up_no_new_pool(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [replace(BLOCK_POOL, remove=lambda *_: 1 / 0)])
-    memory = planner.Memory(mode=planner.Resources((child("deleted"),)))
-    plan = planner.plan(Objects(cluster=cluster(), children=(GOOD,)), room(), memory)
+    memory = planner.Memory(mode=planner.Resources((make_pool("deleted"),)))
+    plan = planner.plan(
+        Objects(cluster=make_ceph_cluster(), children=(GOOD,)), mds_host_facts(), memory
+    )
     assert plan.resources[GOOD.key].changes
     assert [reason.object.name for reason in plan.blocked] == ["deleted"]
 

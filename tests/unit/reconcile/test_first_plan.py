@@ -1,8 +1,9 @@
 """The first plan shows what later rounds will do, and what they will refuse.
 
-`first_plan` plans these manifests on three empty hosts, store-a to store-c. `store()` is a
-CephObjectStore, and `annotated` adds `ceph-orchestrator/` annotations. A plan has the `changes` of
-its steps, those that `later` rounds will make, and in `blocked` the reasons for refusals.
+`plan_new_cluster` plans these manifests on three empty hosts, store-a to store-c.
+`store_manifest()` is a CephObjectStore, and `with_annotations` adds `ceph-orchestrator/`
+annotations. A plan has the `changes` of its steps, those that `later` rounds will make, and in
+`blocked` the reasons for refusals.
 """
 
 from dataclasses import replace
@@ -15,16 +16,16 @@ from orchestrator.planning import new_daemons
 from orchestrator.reconcile import planner
 from tests.fakes import facts
 from tests.fakes.new_clusters import (
-    NAMES,
-    annotated,
-    cluster,
+    HOST_NAMES,
+    cluster_manifest,
     empty_host,
-    filesystem,
-    first_plan,
-    nfs,
-    objects,
-    pool,
-    store,
+    filesystem_manifest,
+    nfs_manifest,
+    parse_objects,
+    plan_new_cluster,
+    pool_manifest,
+    store_manifest,
+    with_annotations,
 )
 
 ADDRESS = "192.0.2.100"
@@ -42,11 +43,13 @@ def refusals(plan):
 
 
 def test_all_addons_are_listed_with_their_packages():
-    plan = first_plan(
-        annotated(cluster(), prometheus_hosts="store-c", orch_backend="true"),
-        annotated(store(), virtual_address=ADDRESS),
-        annotated(nfs(), virtual_address="192.0.2.101"),
-        hosts=[empty_host(name, system=System(needrestart=name == "store-c")) for name in NAMES],
+    plan = plan_new_cluster(
+        with_annotations(cluster_manifest(), prometheus_hosts="store-c", orch_backend="true"),
+        with_annotations(store_manifest(), virtual_address=ADDRESS),
+        with_annotations(nfs_manifest(), virtual_address="192.0.2.101"),
+        hosts=[
+            empty_host(name, system=System(needrestart=name == "store-c")) for name in HOST_NAMES
+        ],
     )
     addons_on_two_hosts = (
         "haproxy.rgw.s3",
@@ -58,9 +61,9 @@ def test_all_addons_are_listed_with_their_packages():
         *(
             f"{name} {host}"
             for name in (*addons_on_two_hosts, "orch-backend")
-            for host in NAMES[:2]
+            for host in HOST_NAMES[:2]
         ),
-        *(f"node-exporter {host}" for host in NAMES),
+        *(f"node-exporter {host}" for host in HOST_NAMES),
         *(f"{name} store-c" for name in ("prometheus", "alertmanager", "probe", "needrestart")),
         "mgr module ceph_orchestrator",
     }
@@ -72,27 +75,38 @@ def test_all_addons_are_listed_with_their_packages():
 
 
 def test_a_cluster_without_addons_has_nothing_for_later():
-    assert first_plan(cluster(), store(), nfs(), filesystem()).later == ()
+    assert (
+        plan_new_cluster(
+            cluster_manifest(), store_manifest(), nfs_manifest(), filesystem_manifest()
+        ).later
+        == ()
+    )
 
 
 def test_a_container_needs_no_protection_from_needrestart():
     """A new daemon in a container is predicted to have a unit, which marks it as a container."""
     host = empty_host("store-a", runtime=Runtime.PODMAN)
-    daemon_creations = list(new_daemons.daemon_creations(first_plan(cluster()).changes))
-    after = new_daemons.with_daemons(facts.changed(facts.empty(), host), daemon_creations)
+    daemon_creations = list(
+        new_daemons.daemon_creations(plan_new_cluster(cluster_manifest()).changes)
+    )
+    after = new_daemons.with_daemons(
+        facts.with_changes(facts.empty_hosts(), host), daemon_creations
+    )
     assert {bool(daemon.unit) for daemon in after.hosts["store-a"].daemons} == {True}
 
 
 def test_a_new_store_of_an_existing_cluster_shows_its_addons():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for host in tuple(cluster_facts.hosts.values()):
         equipped_host = empty_host(host.name)
         host = replace(host, binaries=equipped_host.binaries, interfaces=equipped_host.interfaces)  # noqa: PLW2901
-        cluster_facts = facts.changed(cluster_facts, host)
+        cluster_facts = facts.with_changes(cluster_facts, host)
     cluster_facts = replace(
         cluster_facts, cluster=replace(cluster_facts.cluster, pools=(), made={})
     )
-    manifest_objects = objects(cluster(), annotated(store(), virtual_address=ADDRESS))
+    manifest_objects = parse_objects(
+        cluster_manifest(), with_annotations(store_manifest(), virtual_address=ADDRESS)
+    )
     plan = planner.plan(manifest_objects, cluster_facts, planner.Memory())
     assert {"haproxy.rgw.s3 store-a", "keepalived.rgw.s3 store-b"} <= places(plan.later)
 
@@ -101,67 +115,76 @@ def test_a_new_store_of_an_existing_cluster_shows_its_addons():
     ("documents", "refusal"),
     [
         (
-            [cluster(), annotated(store(port=80), virtual_address=ADDRESS)],
+            [
+                cluster_manifest(),
+                with_annotations(store_manifest(port=80), virtual_address=ADDRESS),
+            ],
             "haproxy and RGWs share hosts, and both want port 80",
         ),
         (
-            [cluster(), annotated(store(), virtual_address="198.51.100.1")],
+            [
+                cluster_manifest(),
+                with_annotations(store_manifest(), virtual_address="198.51.100.1"),
+            ],
             "it is in no network of store-a",
         ),
         (
-            [annotated(cluster(), prometheus_hosts="store-z")],
+            [with_annotations(cluster_manifest(), prometheus_hosts="store-z")],
             "names store-z, which is no host of the inventory",
         ),
         (
-            [annotated(cluster(), host_metrics="true"), store(port=9100)],
+            [with_annotations(cluster_manifest(), host_metrics="true"), store_manifest(port=9100)],
             "node-exporter: rgw.s3.a uses port 9100",
         ),
         (
             [
-                cluster(dashboard=DASHBOARD),
-                annotated(store(), virtual_address=ADDRESS, virtual_port="8443"),
+                cluster_manifest(dashboard=DASHBOARD),
+                with_annotations(store_manifest(), virtual_address=ADDRESS, virtual_port="8443"),
             ],
             "mgr.a uses port 8443; choose another port in ceph-orchestrator/virtual-port,",
         ),
         (
             [
-                cluster(),
-                annotated(store(), virtual_address=ADDRESS),
-                annotated(store("other", port=8081), virtual_address="192.0.2.101"),
+                cluster_manifest(),
+                with_annotations(store_manifest(), virtual_address=ADDRESS),
+                with_annotations(store_manifest("other", port=8081), virtual_address="192.0.2.101"),
             ],
             "haproxy.rgw.other: haproxy.rgw.s3 uses port 80;",
         ),
         (
-            [cluster(), store(port=6789)],
+            [cluster_manifest(), store_manifest(port=6789)],
             "mon.a uses port 6789; choose another port in spec.gateway",
         ),
-        ([cluster(), store(port=2049, instances=3), nfs()], "rgw.s3.a uses port 2049"),
         (
-            [cluster(), pool(erasureCoded={"dataChunks": 4, "codingChunks": 2})],
+            [cluster_manifest(), store_manifest(port=2049, instances=3), nfs_manifest()],
+            "rgw.s3.a uses port 2049",
+        ),
+        (
+            [cluster_manifest(), pool_manifest(erasureCoded={"dataChunks": 4, "codingChunks": 2})],
             "PoolImpossible: pool images needs 6 failure domains of the type host, and there are 3",
         ),
         (
-            [cluster(), pool(replicated={"size": 3}, deviceClass="tape")],
+            [cluster_manifest(), pool_manifest(replicated={"size": 3}, deviceClass="tape")],
             "there are 0 hosts with OSDs of the class tape",
         ),
         (
-            [cluster(), pool(replicated={"size": 3}, failureDomain="rack")],
+            [cluster_manifest(), pool_manifest(replicated={"size": 3}, failureDomain="rack")],
             "there are 0 racks with OSDs",
         ),
     ],
 )
 def test_a_refusal_is_there_before_anything_is_built(documents, refusal):
-    plan = first_plan(*documents)
+    plan = plan_new_cluster(*documents)
     assert any(refusal in line for line in refusals(plan)), refusals(plan)
     assert "mon.a store-a" in places(plan.changes)
 
 
 def test_a_program_on_the_port_of_an_addon_is_named():
     taken = (HeldPort(port=80, program="nginx"),)
-    plan = first_plan(
-        cluster(),
-        annotated(store(), virtual_address=ADDRESS),
-        hosts=[empty_host(name, held_ports=taken) for name in NAMES],
+    plan = plan_new_cluster(
+        cluster_manifest(),
+        with_annotations(store_manifest(), virtual_address=ADDRESS),
+        hosts=[empty_host(name, held_ports=taken) for name in HOST_NAMES],
     )
     assert "another program uses port 80 (nginx)" in refusals(plan)[0]
     assert plan.later == ()
@@ -169,31 +192,41 @@ def test_a_program_on_the_port_of_an_addon_is_named():
 
 def test_a_clash_of_the_secure_port_names_that_field():
     secrets = {"secrets": {"tls": {"cert": "sha256:0"}}}
-    plan = first_plan(
-        cluster(dashboard=DASHBOARD, mgr={"count": 3}),
-        store(securePort=8443, sslCertificateRef="tls"),
-        hosts=[empty_host(name, **secrets) for name in NAMES],
+    plan = plan_new_cluster(
+        cluster_manifest(dashboard=DASHBOARD, mgr={"count": 3}),
+        store_manifest(securePort=8443, sslCertificateRef="tls"),
+        hosts=[empty_host(name, **secrets) for name in HOST_NAMES],
     )
     assert "uses port 8443; choose another port in spec.gateway.securePort," in refusals(plan)[0]
 
 
 def test_an_impossible_pool_holds_back_only_its_resource():
     wide = {"erasureCoded": {"dataChunks": 4, "codingChunks": 2}}
-    plan = first_plan(cluster(), pool(), filesystem(dataPools=[{"replicated": {"size": 3}}, wide]))
+    plan = plan_new_cluster(
+        cluster_manifest(),
+        pool_manifest(),
+        filesystem_manifest(dataPools=[{"replicated": {"size": 3}}, wide]),
+    )
     assert {change.object.name for change in plan.changes if change.object} == {"images"}
 
 
 def test_a_pool_may_have_each_class_that_ceph_may_give_a_disk():
-    flash = [empty_host(name, devices=(facts.disk("sdb", rotational=False),)) for name in NAMES]
-    pools = (pool(name, replicated={"size": 3}, deviceClass=name) for name in ("ssd", "nvme"))
-    assert first_plan(cluster(), *pools, hosts=flash).blocked == ()
+    flash = [
+        empty_host(name, devices=(facts.disk("sdb", rotational=False),)) for name in HOST_NAMES
+    ]
+    pools = (
+        pool_manifest(name, replicated={"size": 3}, deviceClass=name) for name in ("ssd", "nvme")
+    )
+    assert plan_new_cluster(cluster_manifest(), *pools, hosts=flash).blocked == ()
 
 
 def test_racks_in_the_hosts_own_ceph_conf_count():
-    crush_locations = {name: f"root=default rack=of-{name} host={name}" for name in NAMES}
-    hosts = [empty_host(name, conf=Conf(crush_location=crush_locations[name])) for name in NAMES]
-    in_racks = pool(replicated={"size": 3}, failureDomain="rack")
-    assert first_plan(cluster(), in_racks, hosts=hosts).blocked == ()
+    crush_locations = {name: f"root=default rack=of-{name} host={name}" for name in HOST_NAMES}
+    hosts = [
+        empty_host(name, conf=Conf(crush_location=crush_locations[name])) for name in HOST_NAMES
+    ]
+    in_racks = pool_manifest(replicated={"size": 3}, failureDomain="rack")
+    assert plan_new_cluster(cluster_manifest(), in_racks, hosts=hosts).blocked == ()
 
 
 def test_the_resources_of_a_stretch_cluster_are_listed():
@@ -202,6 +235,6 @@ def test_the_resources_of_a_stretch_cluster_are_listed():
         empty_host(f"store-{letter}", labels={"topology.kubernetes.io/zone": zone})
         for letter, zone in zip("abcde", "abbcc", strict=True)
     ]
-    stretched = cluster(mon={"count": 5, "stretchCluster": {"zones": zones}})
-    plan = first_plan(stretched, pool(replicated={"size": 4}), hosts=hosts)
+    stretched = cluster_manifest(mon={"count": 5, "stretchCluster": {"zones": zones}})
+    plan = plan_new_cluster(stretched, pool_manifest(replicated={"size": 4}), hosts=hosts)
     assert (places(plan.later), "pool images" in places(plan.changes)) == ({"pool images"}, False)

@@ -1,8 +1,8 @@
 """All planners share one view, steps declare their effects, and preparations follow their steps.
 
 A change's `stops` names the daemon that it stops for a while, and `ends` the one that it stops for
-good. `store()` is a CephObjectStore, `annotated` adds `ceph-orchestrator/` annotations, and
-`facts.silent` is an unreachable host.
+good. `store_manifest()` is a CephObjectStore, `with_annotations` adds `ceph-orchestrator/`
+annotations, and `facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -17,7 +17,14 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning import preparations, skipped_steps
 from orchestrator.reconcile import planner
 from tests.fakes import facts, new_clusters
-from tests.fakes.new_clusters import annotated, cluster, empty_host, filesystem, nfs, store
+from tests.fakes.new_clusters import (
+    cluster_manifest,
+    empty_host,
+    filesystem_manifest,
+    nfs_manifest,
+    store_manifest,
+    with_annotations,
+)
 from tests.fakes.plans import plan_for
 
 MON, POD = Subject(DaemonType.MON, "a"), Subject(Noun.DEPLOYMENT, "nvmeof-a")
@@ -53,7 +60,7 @@ def test_a_step_says_what_it_destroys(action, subject, destroys):
 
 def config_step(change, **more):
     """Return a step that makes this one change in Ceph's settings."""
-    place = {"fsid": facts.OURS, "mons": (), "admin_host": "store-a"}
+    place = {"fsid": facts.OUR_FSID, "mons": (), "admin_host": "store-a"}
     return ConfigStep(phase=Phase.SETTINGS, changes=(change,), **place, **more)
 
 
@@ -82,16 +89,18 @@ def test_a_preparation_runs_once_before_the_first_step_that_is_left(failed, expe
     "stranger",
     [
         empty_host("localhost", hostname="laptop"),
-        empty_host("other", conf=Conf(present=True, fsid=facts.OTHER)),
+        empty_host("other", conf=Conf(present=True, fsid=facts.FOREIGN_FSID)),
     ],
     ids=["the admin's workstation", "a host of another cluster"],
 )
 def test_no_planner_puts_anything_on_a_host_that_is_not_the_clusters(stranger):
-    ours = (empty_host(name) for name in new_clusters.NAMES)
-    identity = StoredIdentity(fsid=facts.OURS, established=False)
-    cluster_facts = Facts(hosts=facts.hosts(stranger, *ours), identity=identity)
-    monitored = annotated(cluster(), prometheus_hosts="store-c")
-    objects = new_clusters.objects(monitored, filesystem(), store(), nfs())
+    ours = (empty_host(name) for name in new_clusters.HOST_NAMES)
+    identity = StoredIdentity(fsid=facts.OUR_FSID, established=False)
+    cluster_facts = Facts(hosts=facts.hosts_by_name(stranger, *ours), identity=identity)
+    monitored = with_annotations(cluster_manifest(), prometheus_hosts="store-c")
+    objects = new_clusters.parse_objects(
+        monitored, filesystem_manifest(), store_manifest(), nfs_manifest()
+    )
     plan = planner.plan(objects, cluster_facts, planner.Memory())
     changes = (*plan.changes, *plan.later)
     assert {DaemonType.MDS, DaemonType.RGW, DaemonType.NFS} <= {
@@ -102,27 +111,33 @@ def test_no_planner_puts_anything_on_a_host_that_is_not_the_clusters(stranger):
 
 def with_hosts(*hosts):
     """Return a healthy cluster whose inventory has groups for its mons and OSDs, and more hosts."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     members = (
         replace(host, groups=("mons", "osds"), binaries=(*host.binaries, "radosgw"))
         for host in cluster_facts.hosts.values()
     )
     users = (AuthEntity(entity="client.rgw.s3.a", caps={}),)
-    return facts.changed(
+    return facts.with_changes(
         cluster_facts, *members, *hosts, cluster=replace(cluster_facts.cluster, auth=users)
     )
 
 
 def test_a_gateway_on_an_unreachable_host_without_a_group_is_not_created_again():
-    cluster_facts = with_hosts(facts.silent("gateway-a"))
-    plan = planner.plan(new_clusters.objects(cluster(), store()), cluster_facts, planner.Memory())
+    cluster_facts = with_hosts(facts.unreachable_host("gateway-a"))
+    plan = planner.plan(
+        new_clusters.parse_objects(cluster_manifest(), store_manifest()),
+        cluster_facts,
+        planner.Memory(),
+    )
     assert DaemonType.RGW not in {change.subject.noun for change in plan.changes}
     assert "NoDaemonLeft" in {reason.code for reason in plan.blocked}
 
 
 def test_the_admins_workstation_gets_a_keyring_that_the_manifest_sends_there():
-    client = new_clusters.document("CephClient", "app", caps={"mon": "allow r"})
-    objects = new_clusters.objects(cluster(), annotated(client, keyring_hosts="localhost"))
+    client = new_clusters.make_manifest("CephClient", "app", caps={"mon": "allow r"})
+    objects = new_clusters.parse_objects(
+        cluster_manifest(), with_annotations(client, keyring_hosts="localhost")
+    )
     cluster_facts = with_hosts(empty_host("localhost", hostname="laptop"))
     plan = planner.plan(objects, cluster_facts, planner.Memory())
     assert "localhost" in {change.host for change in plan.changes}
@@ -130,6 +145,6 @@ def test_the_admins_workstation_gets_a_keyring_that_the_manifest_sends_there():
 
 def test_the_released_entry_gives_the_plan_of_the_product():
     """The public `planning.plan` gives the same plan as the planner that a run uses."""
-    host_facts, spec = facts.empty(*new_clusters.NAMES), facts.spec()
+    host_facts, spec = facts.empty_hosts(*new_clusters.HOST_NAMES), facts.make_spec()
     assert planning.plan(spec, host_facts).steps
     assert planning.plan(spec, host_facts) == plan_for(spec, host_facts)

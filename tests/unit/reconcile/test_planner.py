@@ -1,7 +1,8 @@
 """The whole plan follows from objects, facts and memory alone.
 
-`room(3)` simulates three empty hosts, and `world` joins them with fake stores. `Memory` is what a
-run remembers between its rounds, such as the hosts and the steps that have failed.
+`simulated_hosts(3)` simulates three empty hosts, and `make_world` joins them with fake stores.
+`Memory` is what a run remembers between its rounds, such as the hosts and the steps that have
+failed.
 """
 
 from copy import deepcopy
@@ -14,17 +15,19 @@ from orchestrator.model.plan import CreationStep
 from orchestrator.planning.skipped_steps import change_keys
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.one_round import get_or_gather_facts
-from tests.fakes.clusters import cluster, room
-from tests.fakes.stores import world
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
+from tests.fakes.stores import make_world
 
-OBJECTS = Objects(cluster=cluster(mon={"count": 3}), children=())
+OBJECTS = Objects(cluster=make_ceph_cluster(mon={"count": 3}), children=())
 
 
 @pytest.fixture
 def facts():
     """Return the facts that are gathered from three empty hosts."""
     ceph_cluster = OBJECTS.cluster
-    return get_or_gather_facts(ceph_cluster.key, world(ceph_cluster, room(3)), ceph_cluster)[0]
+    return get_or_gather_facts(
+        ceph_cluster.key, make_world(ceph_cluster, simulated_hosts(hosts=3)), ceph_cluster
+    )[0]
 
 
 def test_a_failed_host_is_skipped_and_the_arguments_stay_as_they_were(facts):

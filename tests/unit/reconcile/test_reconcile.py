@@ -2,8 +2,8 @@
 
 The tests also check the status at every stage.
 
-`world` joins simulated hosts with fake stores. `machines.runs` lists the playbooks that ran, and
-`machines.cut_after = n` interrupts the next one after n actions. `identities.made` counts the
+`make_world` joins simulated hosts with fake stores. `machines.runs` lists the playbooks that ran,
+and `machines.cut_after = n` interrupts the next one after n actions. `identities.made` counts the
 generated fsids; an identity is `established` once its mons had a quorum. A result has the `step`
 that ran, its Ansible `outcome`, and the `plan` that remains. A "look" is a run of facts.yml.
 """
@@ -24,8 +24,8 @@ from orchestrator.reconcile.one_round import (
     reconcile,
     refresh_status,
 )
-from tests.fakes.clusters import cluster, room
-from tests.fakes.stores import NOW, world
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
+from tests.fakes.stores import NOW, make_world
 
 KEY = ClusterKey("rook-ceph", "test")
 THREE = {"mon": {"count": 3}, "mgr": {"count": 2}}
@@ -39,13 +39,13 @@ The first run creates the cluster.
 @pytest.fixture
 def machines():
     """Return three simulated hosts, store-1 to store-3, with one blank disk each."""
-    return room(3, 1)
+    return simulated_hosts(hosts=3, disks=1)
 
 
 @pytest.fixture
 def the_world(machines):
     """Return a world whose manifest asks for three mons and two mgrs."""
-    return world(cluster(**THREE), machines)
+    return make_world(make_ceph_cluster(**THREE), machines)
 
 
 def passes(the_world, count):
@@ -61,7 +61,7 @@ def phases(the_world):
 @pytest.fixture
 def with_dashboard(machines):
     """Return a world like `the_world`, whose manifest also enables the dashboard."""
-    return world(cluster(**THREE, **DASHBOARD), machines)
+    return make_world(make_ceph_cluster(**THREE, **DASHBOARD), machines)
 
 
 def test_a_pass_runs_one_step_and_plans_again(with_dashboard, machines):
@@ -114,7 +114,7 @@ def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(the
 
 def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(the_world, machines):
     passes(the_world, 4)
-    new_workstation = world(cluster(**THREE), machines)
+    new_workstation = make_world(make_ceph_cluster(**THREE), machines)
 
     result = reconcile(KEY, new_workstation)
 
@@ -125,7 +125,7 @@ def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(the_world, 
 
 def test_another_clusters_stored_identity_is_not_written_over(the_world, machines):
     passes(the_world, 4)
-    new_workstation = world(cluster(**THREE), machines)
+    new_workstation = make_world(make_ceph_cluster(**THREE), machines)
     new_workstation.identities.stored = StoredIdentity(fsid="ffffffff", established=False)
 
     result = reconcile(KEY, new_workstation)
@@ -280,7 +280,9 @@ def test_a_rehearsal_checks_each_step_and_remembers_nothing(with_dashboard, mach
     [({}, {}), ({"allowOsdCrushWeightUpdate": True}, {"facts_grown_osds": True})],
 )
 def test_sizes_of_osds_are_asked_for_only_where_the_manifest_needs_them(machines, storage, asked):
-    ceph_cluster = cluster(**THREE, storage={"useAllNodes": True, "useAllDevices": True, **storage})
-    refresh_status(KEY, world(ceph_cluster, machines))
+    ceph_cluster = make_ceph_cluster(
+        **THREE, storage={"useAllNodes": True, "useAllDevices": True, **storage}
+    )
+    refresh_status(KEY, make_world(ceph_cluster, machines))
     # `machines.asked` has the extra variables of the last playbook.
     assert machines.asked == asked

@@ -2,8 +2,8 @@
 
 Ceph must allow each restart, and may refuse for 10 minutes.
 
-`world` joins simulated hosts with fake stores. `machines.refusals` has Ceph's reason for each OSD
-that may not stop, and `machines.together` says how many may stop at once. `machines.restarted`
+`make_world` joins simulated hosts with fake stores. `machines.refusals` has Ceph's reason for each
+OSD that may not stop, and `machines.together` says how many may stop at once. `machines.restarted`
 lists the batches of restarted OSDs, and `machines.runs` the playbooks. facts.yml (a "look") gathers
 facts and can ask Ceph which OSDs may stop; `plan.asks` means that this answer is needed.
 """
@@ -15,9 +15,9 @@ import pytest
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.reconcile.one_round import compute_plan, get_or_gather_facts, reconcile
-from tests.fakes.clusters import cluster, room
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Disk
-from tests.fakes.stores import NOW, world
+from tests.fakes.stores import NOW, make_world
 
 KEY = ClusterKey("rook-ceph", "test")
 THREE = {"mon": {"count": 3}, "mgr": {"count": 2}}
@@ -26,7 +26,7 @@ THREE = {"mon": {"count": 3}, "mgr": {"count": 2}}
 @pytest.fixture
 def machines():
     """Return three simulated hosts, store-1 to store-3, with one blank disk each."""
-    return room(3, 1)
+    return simulated_hosts(hosts=3, disks=1)
 
 
 def passes(the_world, count):
@@ -45,7 +45,7 @@ def outdate(machines, *osds):
 @pytest.fixture
 def built(machines):
     """Build a complete cluster whose OSDs all run with outdated settings."""
-    the_world = world(cluster(**THREE), machines)
+    the_world = make_world(make_ceph_cluster(**THREE), machines)
     passes(the_world, 4)
     outdate(machines, 0, 1, 2)
     the_world.cache.facts.clear()
@@ -92,7 +92,9 @@ def test_it_is_tried_again_later_and_asked_with_the_look(built, machines):
 
 def going_on(built):
     """Edit the manifest so that an OSD restarts anyway after ten minutes of refusals."""
-    built.specs.cluster = cluster(**THREE, continueUpgradeAfterChecksEvenIfNotHealthy=True)
+    built.specs.cluster = make_ceph_cluster(
+        **THREE, continueUpgradeAfterChecksEvenIfNotHealthy=True
+    )
 
 
 def after(built, minutes):

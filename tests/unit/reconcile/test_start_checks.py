@@ -1,9 +1,10 @@
 """Kubernetes is asked only when a stop is due, and its answer holds whichever operation stops.
 
 The question is whether a daemon could start again after a stop. An "edit" is a function that
-changes the facts of a healthy cluster: `cases.pods` turns the daemons into pods, `cases.restart`
-requests a restart, `cases.daemon` sets fields of a daemon, `cases.may_stop` lets Ceph allow the
-stop of an OSD, and `cases.old_keys` makes keys due for rotation.
+changes the facts of a healthy cluster: `cases.run_as_pods` turns the daemons into pods,
+`cases.request_restart` requests a restart, `cases.set_daemon_fields` sets fields of a daemon,
+`cases.may_stop` lets Ceph allow the stop of an OSD, and `cases.make_keys_old` makes keys due for
+rotation.
 """
 
 from functools import partial
@@ -27,7 +28,7 @@ def plan_with(edits, refused=(), **fields):
 
     `refused` names the daemons that could not start again. `fields` go into the cluster's spec.
     """
-    cluster_facts, asked = cases.cluster(), []
+    cluster_facts, asked = cases.make_facts(), []
     for edit in edits:
         cluster_facts = edit(cluster_facts)
 
@@ -35,7 +36,7 @@ def plan_with(edits, refused=(), **fields):
         asked.extend(question)
         return {name: TAINT for name in question if name in refused}
 
-    plan_again = partial(plan_for, facts.spec(mgr={"count": 2}, **fields))
+    plan_again = partial(plan_for, facts.make_spec(mgr={"count": 2}, **fields))
     _, plan = start_checks.plan_with_answers(
         cluster_facts, plan_again(cluster_facts), plan_again, ask, all_steps=True
     )
@@ -49,20 +50,22 @@ def stops(plan):
 
 def edited(name):
     """Return an edit that gives the daemon outdated settings, so that it needs an update."""
-    return cases.daemon(name, record="earlier.settings", described={"labels.team": "other"})
+    return cases.set_daemon_fields(
+        name, record="earlier.settings", described={"labels.team": "other"}
+    )
 
 
 @pytest.mark.parametrize(
     ("name", "edits", "fields"),
     [
-        *((name, [cases.restart(name)], {}) for name in ("mon.a", "mgr.a", "osd.0")),
+        *((name, [cases.request_restart(name)], {}) for name in ("mon.a", "mgr.a", "osd.0")),
         *((name, [edited(name), cases.may_stop(0)], {}) for name in ("mon.a", "mgr.a", "osd.0")),
-        ("mgr.a", [cases.old_keys("mgr")], NEW_KEYS),
+        ("mgr.a", [cases.make_keys_old("mgr")], NEW_KEYS),
     ],
 )
 def test_no_operation_stops_a_daemon_that_could_not_start_again(name, edits, fields):
-    assert name in stops(plan_with([cases.pods, *edits], **fields)[0])
-    plan, asked = plan_with([cases.pods, *edits], refused=[name], **fields)
+    assert name in stops(plan_with([cases.run_as_pods, *edits], **fields)[0])
+    plan, asked = plan_with([cases.run_as_pods, *edits], refused=[name], **fields)
     (reason,) = (reason for reason in plan.blocked if reason.code == "CannotStartAgain")
     assert name not in stops(plan)
     assert asked.count(name) == 1
@@ -70,17 +73,24 @@ def test_no_operation_stops_a_daemon_that_could_not_start_again(name, edits, fie
 
 
 def test_the_other_mons_go_on():
-    plan, _ = plan_with([cases.pods, edited("mon.a"), edited("mon.b")], refused=["mon.a"])
+    plan, _ = plan_with([cases.run_as_pods, edited("mon.a"), edited("mon.b")], refused=["mon.a"])
     assert stops(plan) == ["mon.b"]
 
 
 @pytest.mark.parametrize(
     "edits",
     [
-        [cases.pods],
-        [cases.restart("mgr.a")],
-        [cases.pods, cases.daemon("mgr.a", drifted=("Service rook-ceph-mgr: missing",))],
-        [cases.pods, edited("mgr.a"), cases.daemon("mgr.a", running_seconds=-1.0)],
+        [cases.run_as_pods],
+        [cases.request_restart("mgr.a")],
+        [
+            cases.run_as_pods,
+            cases.set_daemon_fields("mgr.a", drifted=("Service rook-ceph-mgr: missing",)),
+        ],
+        [
+            cases.run_as_pods,
+            edited("mgr.a"),
+            cases.set_daemon_fields("mgr.a", running_seconds=-1.0),
+        ],
     ],
     ids=["no stop", "on hosts", "repair", "already down"],
 )
@@ -90,8 +100,8 @@ def test_kubernetes_is_not_asked(edits):
 
 @pytest.mark.parametrize("name", ["mon.a", "mgr.a", "osd.0"])
 def test_on_hosts_the_facts_have_the_answer(name):
-    masked = cases.daemon(name, cannot_start="its unit is masked")
-    for operation in (cases.restart(name), edited(name)):
+    masked = cases.set_daemon_fields(name, cannot_start="its unit is masked")
+    for operation in (cases.request_restart(name), edited(name)):
         assert name in stops(plan_with([operation, cases.may_stop(0)])[0])
         plan, _ = plan_with([operation, cases.may_stop(0), masked])
         assert name not in stops(plan)

@@ -6,14 +6,14 @@ from hypothesis import strategies as st
 from markupsafe import Markup
 
 from orchestrator.report.cleaning import clean
-from tests.fakes.reports import KEY
+from tests.fakes.reports import CEPHX_KEY
 
 
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        (f"[client.admin]\n\tkey = {KEY}\n", "[client.admin]\n\tkey = ********\n"),
-        (f"auth: {KEY} refused", "auth: ******** refused"),
+        (f"[client.admin]\n\tkey = {CEPHX_KEY}\n", "[client.admin]\n\tkey = ********\n"),
+        (f"auth: {CEPHX_KEY} refused", "auth: ******** refused"),
         ("a\x00b\x1b[31m", "a\\u0000b\\u001b[31m"),
         ("evil\u202egnp.exe", "evil\\u202egnp.exe"),
         ("zero\u200bwidth", "zero\\u200bwidth"),

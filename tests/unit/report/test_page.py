@@ -1,8 +1,8 @@
 """The page is valid HTML, escaped, needs no other files, and is accessible.
 
-`reports.full` is the record of a failed run that fills every section. Its texts contain a given
-word, by default "plain". `reports.HOSTILE` is text that must be escaped, and `reports.KEY` looks
-like a cephx key.
+`reports.full_run_record` is the record of a failed run that fills every section. Its texts contain
+a given word, by default "plain". `reports.HOSTILE_TEXT` is text that must be escaped, and
+`reports.CEPHX_KEY` looks like a cephx key.
 """
 
 import itertools
@@ -58,11 +58,11 @@ class Page(HTMLParser):
 
 def made(tmp_path, names=NAMES, word="plain", record=None, status=None):
     """Return the HTML of the report for the hosts `names`, with `word` in its texts."""
-    record = record or reports.full(names, word)
+    record = record or reports.full_run_record(names, word)
     for run in record.runs:
-        reports.write_events(tmp_path, run.run, reports.events(names, word))
+        reports.write_events(tmp_path, run.run, reports.task_events(names, word))
     tasks_by_run = {run.run: tasks.read(tmp_path, run.run, run.playbook) for run in record.runs}
-    status = reports.status(names, word) if status is None else status
+    status = reports.cluster_status(names, word) if status is None else status
     return pages.page(record, tasks_by_run, status, MADE)
 
 
@@ -110,8 +110,8 @@ def test_every_section_shows_its_data(tmp_path):
 
 def test_hostile_names_stay_text(tmp_path):
     plain = Page(made(tmp_path / "plain"))
-    names = [f"store-1{reports.HOSTILE}", "store-2"]
-    hostile = Page(made(tmp_path / "hostile", names, reports.HOSTILE))
+    names = [f"store-1{reports.HOSTILE_TEXT}", "store-2"]
+    hostile = Page(made(tmp_path / "hostile", names, reports.HOSTILE_TEXT))
 
     assert [tag for tag, _ in hostile.elements] == [tag for tag, _ in plain.elements]
     assert [set(attrs) for _, attrs in hostile.elements] == [
@@ -145,10 +145,10 @@ def test_nothing_is_fetched_and_nothing_runs(tmp_path):
 
 
 def test_no_key_reaches_the_page(tmp_path):
-    text = made(tmp_path, word=f"key = {reports.KEY}")
+    text = made(tmp_path, word=f"key = {reports.CEPHX_KEY}")
 
     assert "a result that is not for the page" not in text
-    assert reports.KEY not in text
+    assert reports.CEPHX_KEY not in text
     assert "********" in text
 
 
@@ -183,7 +183,7 @@ def test_codes_link_to_their_explanation_on_the_page(tmp_path):
 
 
 def test_a_code_without_an_explanation_has_no_link(tmp_path):
-    record = reports.full(NAMES)
+    record = reports.full_run_record(NAMES)
     other = replace(record.blocked[0], code="OfALaterRelease")
     page = Page(made(tmp_path, record=replace(record, blocked=(other,))))
 
@@ -217,7 +217,7 @@ def test_texts_and_bars_have_enough_contrast(scheme):
 
 
 def test_a_run_that_found_nothing_to_do_says_so(tmp_path):
-    text = " ".join(Page(made(tmp_path, record=reports.record(), status={})).texts)
+    text = " ".join(Page(made(tmp_path, record=reports.make_run_record(), status={})).texts)
 
     assert "Nothing was planned" in text
     assert "was killed: the next run goes on from here" in text
@@ -238,6 +238,8 @@ def test_a_large_cluster_stays_a_page(tmp_path):
 
 
 def test_a_running_run_looks_different_from_a_killed_one():
-    assert "still goes on" in pages.page(reports.record(), {}, {}, MADE, running=True)
-    assert "still goes on" not in pages.page(reports.full(NAMES), {}, {}, MADE, running=True)
-    assert "No playbook ran." in pages.page(reports.record(), {}, {}, MADE)
+    assert "still goes on" in pages.page(reports.make_run_record(), {}, {}, MADE, running=True)
+    assert "still goes on" not in pages.page(
+        reports.full_run_record(NAMES), {}, {}, MADE, running=True
+    )
+    assert "No playbook ran." in pages.page(reports.make_run_record(), {}, {}, MADE)

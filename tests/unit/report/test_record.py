@@ -1,8 +1,9 @@
 """The record of a run is read back unchanged, and agrees with what `run` has printed.
 
-`reports.record()` is the record of a run that has just begun, and `reports.full(hosts)` that of a
-failed run with all fields filled. `document` turns a record into JSON data, and `with_end` adds the
-result; `left` then has the changes that were not made. `fakes.silent` is an unreachable host.
+`reports.make_run_record()` is the record of a run that has just begun, and
+`reports.full_run_record(hosts)` that of a failed run with all fields filled. `document` turns a
+record into JSON data, and `with_end` adds the result; `left` then has the changes that were not
+made. `fakes.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -29,16 +30,16 @@ from tests.fakes import reports
 BLOCKED = Reason(code="NoHosts", message="check -i")
 STEP = OsdStep(
     phase=Phase.OSDS,
-    changes=(reports.change("osd on /dev/sdb"),),
+    changes=(reports.create_change("osd on /dev/sdb"),),
     hosts=(),
-    fsid=fakes.OURS,
+    fsid=fakes.OUR_FSID,
     mons=fakes.MONS,
     admin_host="store-a",
 )
 
 
 def test_a_record_survives_its_file() -> None:
-    record = reports.full(["store-1", "store-2"])
+    record = reports.full_run_record(["store-1", "store-2"])
     assert parse(document(record)) == record
 
 
@@ -48,7 +49,7 @@ def test_a_record_of_another_form_is_ignored(broken: dict[str, object]) -> None:
 
 
 def test_a_field_of_a_later_version_is_passed_over() -> None:
-    record = reports.record()
+    record = reports.make_run_record()
     assert parse({**document(record), "later": 1}) == record
 
 
@@ -66,21 +67,23 @@ def test_the_ending_is_the_one_of_the_exit_code(
     plan: Plan, outcome: Outcome | None, ending: Ending
 ) -> None:
     result = Result(plan=plan, outcome=outcome)
-    assert with_end(reports.record(), result, "now").ending is ending
+    assert with_end(reports.make_run_record(), result, "now").ending is ending
 
 
 def test_the_end_adds_what_is_left_and_a_run_without_progress() -> None:
     """`with_end` adds the remaining changes, and a playbook that failed before any event."""
     failure = Failure(host="localhost", task="", message="ERROR! no module named x")
     outcome = Outcome(ok=False, run="9-osd", playbook="osd.yml", failures=(failure,))
-    record = with_end(reports.record(), Result(plan=Plan(steps=(STEP,)), outcome=outcome), "now")
+    record = with_end(
+        reports.make_run_record(), Result(plan=Plan(steps=(STEP,)), outcome=outcome), "now"
+    )
     assert record.runs == (PlaybookRun(run="9-osd", playbook="osd.yml"),)
     assert (record.left, record.failures, record.ended) == (STEP.changes, (failure,), "now")
 
 
 def test_a_failed_run_leaves_the_hosts_of_an_earlier_look() -> None:
     """A result without facts keeps the hosts that the record already has."""
-    before = reports.full(["store-1"])
+    before = reports.full_run_record(["store-1"])
     outcome = Outcome(ok=False, run="1", playbook="osd.yml")
     assert with_end(before, Result(plan=Plan(), outcome=outcome), "now").hosts == before.hosts
 
@@ -96,13 +99,16 @@ def test_hosts_say_what_systemd_and_ceph_say_of_their_daemons() -> None:
         fakes.daemon(DaemonType.OSD, "99"),
     )
     cluster = Cluster(
-        fsid=fakes.OURS,
+        fsid=fakes.OUR_FSID,
         quorum_names=("a",),
         mons=(MonMember(name="a", rank=0),),
         mgr=Mgr(available=True, active="a", standbys=("b",)),
         osds=(Osd(id=3, uuid="", up=True, in_=True), Osd(id=4, uuid="", up=False)),
     )
-    hosts = {"store-a": fakes.host("store-a", daemons=daemons), "store-b": fakes.silent("store-b")}
+    hosts = {
+        "store-a": fakes.host("store-a", daemons=daemons),
+        "store-b": fakes.unreachable_host("store-b"),
+    }
     facts = Facts(hosts=MappingProxyType(hosts), cluster=cluster)
 
     reachable, unreachable = host_summaries(facts)

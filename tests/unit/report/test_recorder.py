@@ -11,15 +11,15 @@ from orchestrator.report.record import Ending, RunRecord
 from orchestrator.report.recorder import Recorder
 from tests.fakes import facts as fakes
 from tests.fakes import reports
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 NOW = datetime(2030, 1, 2, 3, 4, 5, 678901, tzinfo=UTC)
 STEP = MgrStep(
     phase=Phase.MGRS,
-    changes=(reports.change("mgr.a"),),
+    changes=(reports.create_change("mgr.a"),),
     targets=(),
     modules=(),
-    fsid=fakes.OURS,
+    fsid=fakes.OUR_FSID,
     mons=fakes.MONS,
     admin_host="store-a",
 )
@@ -51,7 +51,7 @@ def recorder() -> tuple[Recorder, ProgressView, list[RunRecord]]:
 
 def test_each_run_is_noted_once_with_the_changes_of_its_step():
     run_recorder, view, written = recorder()
-    run_recorder.begin(cluster())
+    run_recorder.begin(make_ceph_cluster())
     run_recorder.on_progress(progress("1-facts"))
     run_recorder.on_progress(progress("1-facts"))
     run_recorder.on_step(Plan(steps=(STEP,)), STEP)
@@ -71,7 +71,7 @@ def test_each_run_is_noted_once_with_the_changes_of_its_step():
 
 def test_a_killed_run_leaves_a_record_without_an_end():
     run_recorder, _, written = recorder()
-    run_recorder.begin(cluster())
+    run_recorder.begin(make_ceph_cluster())
     run_recorder.on_progress(progress("1-facts"))
 
     assert (written[-1].ending, written[-1].ended) == (Ending.OPEN, "")
@@ -79,7 +79,7 @@ def test_a_killed_run_leaves_a_record_without_an_end():
 
 def test_the_end_is_noted_and_the_result_given_on():
     run_recorder, _, written = recorder()
-    run_recorder.begin(cluster())
+    run_recorder.begin(make_ceph_cluster())
     result = Result(plan=Plan())
 
     assert run_recorder.end(result) is result
@@ -90,7 +90,7 @@ def test_looks_that_are_no_runs_are_not_noted():
     """Playbooks that run before `begin` or after `end` are displayed, but not recorded."""
     run_recorder, view, written = recorder()
     run_recorder.on_progress(progress("1-facts"))
-    run_recorder.begin(cluster())
+    run_recorder.begin(make_ceph_cluster())
     run_recorder.end(Result(plan=Plan()))
     run_recorder.on_progress(progress("2-facts"))
 
@@ -104,7 +104,7 @@ def test_a_killed_run_leaves_the_hosts_of_its_last_look():
     written = []
     facts = Facts(hosts={"store-a": fakes.host("store-a")})
     run_recorder = Recorder(ProgressView(), written.append, lambda: NOW, lambda: facts)
-    run_recorder.begin(cluster())
+    run_recorder.begin(make_ceph_cluster())
     run_recorder.on_progress(progress("2-mon", "mon.yml"))
 
     assert [host.name for host in written[-1].hosts] == ["store-a"]

@@ -1,7 +1,7 @@
 """Only task names, times and states are read from ansible-runner's files.
 
-`result(host)` is an ansible-runner event of the task "Make the mon", which starts 1 s after `BEGIN`
-and takes 0.5 s. `reports.KEY` looks like a cephx key.
+`task_event(host)` is an ansible-runner event of the task "Make the mon", which starts 1 s after
+`START_TIME` and takes 0.5 s. `reports.CEPHX_KEY` looks like a cephx key.
 """
 
 from dataclasses import fields
@@ -11,7 +11,7 @@ import pytest
 
 from orchestrator.report.tasks import TaskResult, TaskState, read
 from tests.fakes import reports
-from tests.fakes.reports import BEGIN, result
+from tests.fakes.reports import START_TIME, task_event
 
 
 def states(found: tuple[TaskResult, ...]) -> list[tuple[str, str]]:
@@ -20,26 +20,26 @@ def states(found: tuple[TaskResult, ...]) -> list[tuple[str, str]]:
 
 
 def test_results_are_read_in_their_order(tmp_path: Path) -> None:
-    events = [result(f"store-{number}", changed=number == 11) for number in range(12)]
+    events = [task_event(f"store-{number}", changed=number == 11) for number in range(12)]
     reports.write_events(tmp_path, "1-mon", events)
     tasks = read(tmp_path, "1-mon", "mon.yml")
     assert [task.host for task in tasks] == [f"store-{number}" for number in range(12)]
     assert (tasks[0].state, tasks[11].state) == (TaskState.OK, TaskState.CHANGED)
     assert (tasks[0].role, tasks[0].task) == ("mon", "Make the mon")
-    assert (tasks[0].start - BEGIN.timestamp(), tasks[0].seconds) == (1.0, 0.5)
+    assert (tasks[0].start - START_TIME.timestamp(), tasks[0].seconds) == (1.0, 0.5)
 
 
 def test_states_are_those_that_the_progress_view_has_shown(tmp_path: Path) -> None:
     """Skipped tasks, argument validation, ignored errors and other events are left out."""
     events = [
-        result("a", kind="runner_on_failed", changed=True),
-        result("b", kind="runner_on_unreachable"),
-        result("c", kind="runner_on_skipped"),
-        result("d", "Validating arguments against arg spec main"),
+        task_event("a", kind="runner_on_failed", changed=True),
+        task_event("b", kind="runner_on_unreachable"),
+        task_event("c", kind="runner_on_skipped"),
+        task_event("d", "Validating arguments against arg spec main"),
         {"event": "playbook_on_stats", "event_data": {}},
         {"event": "verbose"},
     ]
-    events.append(result("e", kind="runner_on_failed"))
+    events.append(task_event("e", kind="runner_on_failed"))
     events[-1]["event_data"]["ignore_errors"] = True
     reports.write_events(tmp_path, "1-mon", events)
     tasks = read(tmp_path, "1-mon", "mon.yml")
@@ -48,21 +48,21 @@ def test_states_are_those_that_the_progress_view_has_shown(tmp_path: Path) -> No
 
 def test_results_of_tasks_are_never_read(tmp_path: Path) -> None:
     """What a module returned is never read, because it may hold a secret."""
-    secret = f"key = {reports.KEY}"
+    secret = f"key = {reports.CEPHX_KEY}"
     events = [
-        result("a", stdout=secret, msg=secret),
-        result("a", kind="runner_on_failed", msg=secret),
+        task_event("a", stdout=secret, msg=secret),
+        task_event("a", kind="runner_on_failed", msg=secret),
     ]
     reports.write_events(tmp_path, "1-mon", events)
     tasks = read(tmp_path, "1-mon", "mon.yml")
     assert len(tasks) == 2
-    assert reports.KEY not in repr(tasks)
+    assert reports.CEPHX_KEY not in repr(tasks)
     names = {field.name for field in fields(TaskResult)}
     assert names == {"run", "role", "task", "host", "start", "seconds", "state"}
 
 
 def test_files_that_a_kill_cut_off_are_passed_over(tmp_path: Path) -> None:
-    reports.write_events(tmp_path, "1-mon", [result("a")])
+    reports.write_events(tmp_path, "1-mon", [task_event("a")])
     directory = tmp_path / "1-mon" / "job_events"
     (directory / "2-0000-aa.json").write_text('{"event": "runner_on_ok", "event_data": {"ho')
     (directory / "3-0000-aa.json").write_bytes(b"\xff\xfe")
@@ -74,18 +74,18 @@ def test_files_that_a_kill_cut_off_are_passed_over(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("start", [None, "", "soon"])
 def test_a_result_without_a_time_is_skipped(tmp_path: Path, start: str | None) -> None:
-    event = result("a")
+    event = task_event("a")
     event["event_data"]["start"] = start
     reports.write_events(tmp_path, "1-mon", [event])
     assert read(tmp_path, "1-mon", "mon.yml") == ()
 
 
 def test_a_time_without_a_zone_is_utc(tmp_path: Path) -> None:
-    event = result("a", after=0)
-    event["event_data"]["start"] = BEGIN.replace(tzinfo=None).isoformat()
+    event = task_event("a", after=0)
+    event["event_data"]["start"] = START_TIME.replace(tzinfo=None).isoformat()
     reports.write_events(tmp_path, "1-mon", [event])
     (task,) = read(tmp_path, "1-mon", "mon.yml")
-    assert task.start == BEGIN.timestamp()
+    assert task.start == START_TIME.timestamp()
 
 
 def test_a_run_that_was_rotated_away_has_no_results(tmp_path: Path) -> None:

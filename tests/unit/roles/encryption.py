@@ -14,18 +14,18 @@ program, https, stores, luks, plain, azure = (
     for name in ("encryption", "https", "key_stores", "luks", "on_claims", "azure")
 )
 
-CLAIM = "set1-data-0abcde"
-NAME = f"rook-ceph-osd-encryption-key-{CLAIM}"
+CLAIM_NAME = "set1-data-0abcde"
+SECRET_NAME = f"rook-ceph-osd-encryption-key-{CLAIM_NAME}"
 
 
-class Secrets(stores.Secrets):
-    """Secrets in memory. The Secret for the key of `CLAIM` exists and is empty.
+class FakeSecrets(stores.Secrets):
+    """Secrets in memory. The Secret for the key of `CLAIM_NAME` exists and is empty.
 
     `held` maps the name of each Secret to its data, which is not base64-encoded.
     """
 
     def __init__(self, **given):
-        self.held = {NAME: {}, **given}
+        self.held = {SECRET_NAME: {}, **given}
 
     def get(self, name):
         data = {

@@ -1,8 +1,8 @@
 """Test the clients for Azure Key Vault and IBM Key Protect with fake servers.
 
-A key store holds the LUKS key of the OSD on the PVC `CLAIM`; `NAME` is the name of that key.
-`Secrets` holds Kubernetes Secrets in memory, and `program.save` writes a key to a store. "Is no
-missing key" means that the store raises an error instead of reading "".
+A key store holds the LUKS key of the OSD on the PVC `CLAIM_NAME`; `SECRET_NAME` is the name of that
+key. `FakeSecrets` holds Kubernetes Secrets in memory, and `program.save` writes a key to a store.
+"Is no missing key" means that the store raises an error instead of reading "".
 """
 
 import datetime as dt
@@ -17,7 +17,15 @@ from cryptography.hazmat.primitives.serialization import pkcs12
 
 from lab.kubernetes import certificates
 from tests.fakes import key_clouds
-from tests.unit.roles.encryption import CLAIM, NAME, Secrets, azure, https, program, stores
+from tests.unit.roles.encryption import (
+    CLAIM_NAME,
+    SECRET_NAME,
+    FakeSecrets,
+    azure,
+    https,
+    program,
+    stores,
+)
 
 PEM, OPEN = serialization.Encoding.PEM, serialization.NoEncryption()
 
@@ -51,7 +59,7 @@ def pair(tmp_path, monkeypatch):
 @pytest.fixture
 def vault(pair, monkeypatch):
     """Yield a fake Azure Key Vault that accepts the login with `OURS`."""
-    with key_clouds.serving(key_clouds.Azure(OURS.certificate), pair) as cloud:
+    with key_clouds.serving(key_clouds.FakeAzureVault(OURS.certificate), pair) as cloud:
         monkeypatch.setattr(azure, "LOGIN_SERVERS", {"azurepubliccloud": cloud.url})
         yield cloud
 
@@ -59,13 +67,13 @@ def vault(pair, monkeypatch):
 @pytest.fixture
 def ibm(pair):
     """Yield a fake IBM Key Protect."""
-    with key_clouds.serving(key_clouds.Ibm(), pair) as cloud:
+    with key_clouds.serving(key_clouds.FakeIbmKeyProtect(), pair) as cloud:
         yield cloud
 
 
 def in_azure(vault, credential=None, **details):
     """Return a key store that has logged in to the fake vault, by default with `OURS`."""
-    secrets = Secrets(login={"CLIENT_CERT": credential or OURS.private() + OURS.public})
+    secrets = FakeSecrets(login={"CLIENT_CERT": credential or OURS.private() + OURS.public})
     details = {
         "AZURE_VAULT_URL": f"{vault.url}/",
         "AZURE_TENANT_ID": key_clouds.TENANT,
@@ -73,12 +81,12 @@ def in_azure(vault, credential=None, **details):
         "AZURE_CERT_SECRET_NAME": "login",
         **details,
     }
-    return stores.store_for(secrets, CLAIM, {"provider": "azure-kv", "details": details})
+    return stores.store_for(secrets, CLAIM_NAME, {"provider": "azure-kv", "details": details})
 
 
 def ibm_secrets(api_key=f"{key_clouds.API_KEY}\n"):
     """Return Secrets that hold the API key for IBM."""
-    return Secrets(login={"IBM_KP_SERVICE_API_KEY": api_key})
+    return FakeSecrets(login={"IBM_KP_SERVICE_API_KEY": api_key})
 
 
 def in_ibm(ibm, secrets, instance=key_clouds.INSTANCE):
@@ -86,7 +94,7 @@ def in_ibm(ibm, secrets, instance=key_clouds.INSTANCE):
     urls = {"IBM_KP_BASE_URL": ibm.url, "IBM_KP_TOKEN_URL": f"{ibm.url}/oidc/token"}
     details = {**urls, "IBM_KP_SERVICE_INSTANCE_ID": instance}
     settings = {"provider": "ibmkeyprotect", "details": details, "secret": "login"}
-    return stores.store_for(secrets, CLAIM, settings)
+    return stores.store_for(secrets, CLAIM_NAME, settings)
 
 
 def refusal(work):
@@ -104,15 +112,15 @@ def test_azure_has_each_key_in_rooks_form(vault):
     program.save(store, "first")
     program.save(store, "second")
 
-    assert [json.loads(version) for version in vault.secrets[NAME]] == [
-        {NAME: "first"},
-        {NAME: "second"},
+    assert [json.loads(version) for version in vault.secrets[SECRET_NAME]] == [
+        {SECRET_NAME: "first"},
+        {SECRET_NAME: "second"},
     ]
 
 
 @pytest.mark.parametrize("value", ["precious", '"precious"', '{"other": "precious"}'])
 def test_a_secret_of_another_form_is_no_missing_key(vault, value):
-    vault.secrets[NAME] = [value]
+    vault.secrets[SECRET_NAME] = [value]
     assert "must have the form" in refusal(in_azure(vault).read)
 
 
@@ -168,7 +176,9 @@ def test_ibm_has_the_first_key_where_rook_looks_for_it(ibm):
 
     key = program.save(store, program.new_key())
 
-    assert [(entry["aliases"], entry["payload"]) for entry in ibm.keys.values()] == [([CLAIM], key)]
+    assert [(entry["aliases"], entry["payload"]) for entry in ibm.keys.values()] == [
+        ([CLAIM_NAME], key)
+    ]
 
 
 @pytest.mark.parametrize("id_was_saved", [True, False])
@@ -180,7 +190,9 @@ def test_ibm_gets_the_new_key_and_loses_the_old(ibm, id_was_saved):
 
     second = program.save(in_ibm(ibm, secrets), program.new_key())
 
-    assert [(entry["name"], entry["payload"]) for entry in ibm.keys.values()] == [(CLAIM, second)]
+    assert [(entry["name"], entry["payload"]) for entry in ibm.keys.values()] == [
+        (CLAIM_NAME, second)
+    ]
 
 
 def test_a_rotation_ends_although_ibm_keeps_the_old_key(ibm, capsys):

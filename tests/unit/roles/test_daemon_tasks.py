@@ -102,7 +102,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return directory
 
 
-def calls(folder: Path, case: str, module: str) -> list[dict[str, Any]]:
+def module_calls(folder: Path, case: str, module: str) -> list[dict[str, Any]]:
     """Return the arguments of each call of `module` in this case."""
     lines = (folder / f"{case}.calls").read_text().splitlines()
     return [arguments for name, arguments in map(json.loads, lines) if name == module]
@@ -118,12 +118,12 @@ def calls(folder: Path, case: str, module: str) -> list[dict[str, Any]]:
     ],
 )
 def test_ports_are_opened_only_if_the_inventory_allows_it(folder, case, opened):
-    assert calls(folder, case, "ceph_firewall") == opened
+    assert module_calls(folder, case, "ceph_firewall") == opened
 
 
 def test_ports_are_not_part_of_a_daemons_description(folder):
-    (managed_setup,) = calls(folder, "mgr_managed", "ceph_systemd_daemon")
-    assert calls(folder, "mgr_unmanaged", "ceph_systemd_daemon") == [managed_setup]
+    (managed_setup,) = module_calls(folder, "mgr_managed", "ceph_systemd_daemon")
+    assert module_calls(folder, "mgr_unmanaged", "ceph_systemd_daemon") == [managed_setup]
 
 
 @pytest.mark.parametrize(
@@ -136,11 +136,13 @@ def test_ports_are_not_part_of_a_daemons_description(folder):
 )
 def test_a_creation_that_failed_leaves_nothing_enabled(folder, case, at_once, later):
     """The mons of a new cluster are enabled at boot only after they have a quorum."""
-    assert [setup["enabled"] for setup in calls(folder, case, "ceph_systemd_daemon")] == [at_once]
-    assert calls(folder, case, "systemd_service") == later
+    assert [setup["enabled"] for setup in module_calls(folder, case, "ceph_systemd_daemon")] == [
+        at_once
+    ]
+    assert module_calls(folder, case, "systemd_service") == later
 
 
 def test_bootstrap_users_are_removed_only_from_a_new_cluster(folder):
-    (removal,) = calls(folder, "mon_created", "ceph_auth")
+    (removal,) = module_calls(folder, "mon_created", "ceph_auth")
     assert {"entity": "client.bootstrap-mds", "state": "absent"} in removal["users"]
-    assert calls(folder, "mon_taken_over", "ceph_auth") == []
+    assert module_calls(folder, "mon_taken_over", "ceph_auth") == []

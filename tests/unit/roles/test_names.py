@@ -3,7 +3,8 @@
 The real Ansible runs a copy of the roles, whose modules only record their arguments.
 
 The host `one` already has mon.a and mgr.a, but is left out by --limit. `two` has mon.b and mgr.b,
-`new` has no daemon, and `off` is unreachable. `calls` returns the arguments of a module's calls.
+`new` has no daemon, and `off` is unreachable. `module_calls` returns the arguments of a module's
+calls.
 """
 
 import json
@@ -14,9 +15,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.fakes.members import MONMAP, NEW, ONE, TWO
+from tests.fakes.members import FIRST_MEMBER, MONMAP, NEW_HOST, SECOND_MEMBER
 from tests.privileges import needs_root
-from tests.unit.roles.test_daemon_tasks import RECORDER, calls, copy_collection
+from tests.unit.roles.test_daemon_tasks import RECORDER, copy_collection, module_calls
 
 IDENTITY = {
     "fsid": MONMAP["fsid"],
@@ -27,7 +28,12 @@ IDENTITY = {
     "admin_key": "k",
     "offer": {},
 }
-HOSTS = {"off": {"unreachable": True, "msg": "no route"}, "new": NEW, "two": TWO, "one": ONE}
+HOSTS = {
+    "off": {"unreachable": True, "msg": "no route"},
+    "new": NEW_HOST,
+    "two": SECOND_MEMBER,
+    "one": FIRST_MEMBER,
+}
 # What each fake module returns. A string is Python code that the module evaluates.
 ANSWERS = {
     "ceph_members_info": f"{HOSTS}[task_vars['_daemon_host']]",
@@ -80,14 +86,14 @@ def folder(tmp_path_factory):
 )
 @needs_root
 def test_names_do_not_follow_the_order_or_the_limit(folder, host, expected):
-    setups = calls(folder, host, "ceph_systemd_daemon")
+    setups = module_calls(folder, host, "ceph_systemd_daemon")
     daemons = [daemon for setup in setups for daemon in setup["daemons"]]
     assert [f"{daemon['type']}.{daemon['id']}" for daemon in daemons] == expected
 
 
 @needs_root
 def test_present_mons_keep_their_addresses_and_their_order_in_ceph_conf(folder):
-    setups = calls(folder, "two", "ceph_systemd_daemon")
+    setups = module_calls(folder, "two", "ceph_systemd_daemon")
     assert {setup["conf"]["global"]["mon_host"] for setup in setups} == {
         "[v2:192.0.2.1:3300],[v2:192.0.2.2:3300],[v2:192.0.2.3:3300,v1:192.0.2.3:6789]"
     }

@@ -2,8 +2,8 @@
 
 The real cryptsetup runs. Files replace the volumes.
 
-`program` is the program for encrypted OSDs, and `plain` the one for other OSDs on PVCs. `OURS` and
-`OTHER` are fsids of clusters, and `uuid(n)` is the uuid of an OSD.
+`program` is the program for encrypted OSDs, and `plain` the one for other OSDs on PVCs. `OUR_FSID`
+and `FOREIGN_FSID` are fsids of clusters, and `osd_uuid(n)` is the uuid of an OSD.
 """
 
 import json
@@ -13,7 +13,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.fakes.facts import OTHER, OURS, uuid
+from tests.fakes.facts import FOREIGN_FSID, OUR_FSID, osd_uuid
 from tests.unit.roles.encryption import https, luks, plain, program
 
 
@@ -63,7 +63,7 @@ def volumes(tmp_path):
 def store(volumes):
     """Encrypt the volumes, and return the store that has their key."""
     key_store = Store()
-    program.encrypt(volumes, key_store, OURS, uuid(1))
+    program.encrypt(volumes, key_store, OUR_FSID, osd_uuid(1))
     return key_store
 
 
@@ -82,12 +82,12 @@ def test_new_volumes_get_the_stored_key_and_rooks_marks(volumes, store):
 
     assert opened_by(store.key, volumes) == [True, True]
     assert "pvc_name=set1-data-0abcde" in header
-    assert f"ceph_fsid={OURS}" in header
+    assert f"ceph_fsid={OUR_FSID}" in header
 
 
 def test_a_second_attempt_writes_nothing(volumes, store):
     before = (store.key, contents(volumes))
-    program.encrypt(volumes, store, OURS, uuid(1))
+    program.encrypt(volumes, store, OUR_FSID, osd_uuid(1))
     assert (store.key, contents(volumes)) == before
 
 
@@ -96,7 +96,7 @@ def test_nothing_is_written_if_the_store_does_not_keep_the_key(volumes):
     forgetful.write = lambda _key: None
 
     with pytest.raises(https.StoreError, match="does not give back the key"):
-        program.encrypt(volumes, forgetful, OURS, uuid(1))
+        program.encrypt(volumes, forgetful, OUR_FSID, osd_uuid(1))
     assert not any(content.strip(b"\0") for content in contents(volumes))
 
 
@@ -105,22 +105,22 @@ def test_one_used_volume_keeps_all_unwritten(volumes):
     before, store = contents(volumes), Store()
 
     with pytest.raises(plain.RefusedError, match="the wal volume holds swap"):
-        program.encrypt(volumes, store, OURS, uuid(1))
+        program.encrypt(volumes, store, OUR_FSID, osd_uuid(1))
     assert (store.key, contents(volumes)) == ("", before)
 
 
-@pytest.mark.parametrize(("fsid", "osd"), [(OURS, uuid(2)), (OTHER, uuid(1))])
+@pytest.mark.parametrize(("fsid", "osd"), [(OUR_FSID, osd_uuid(2)), (FOREIGN_FSID, osd_uuid(1))])
 def test_the_volumes_of_another_osd_are_refused(volumes, store, fsid, osd):
     with pytest.raises(plain.RefusedError, match="the data volume holds crypto_LUKS"):
         program.encrypt(volumes, store, fsid, osd)
 
 
 def test_a_lost_key_never_leads_to_a_new_header_once_the_osd_has_run(volumes, store, osd_map):
-    osd_map.append({"osd": 4, "uuid": uuid(1), "up_from": 12})
+    osd_map.append({"osd": 4, "uuid": osd_uuid(1), "up_from": 12})
     before = contents(volumes)
 
     with pytest.raises(plain.RefusedError, match=r"osd\.4 has run on it"):
-        program.encrypt(volumes, Store(), OURS, uuid(1))
+        program.encrypt(volumes, Store(), OUR_FSID, osd_uuid(1))
     assert contents(volumes) == before
 
 

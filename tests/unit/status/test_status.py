@@ -1,10 +1,12 @@
 """Test the status fields that match Rook's: conditions, phases and messages.
 
-`summary(facts, condition, previous, now)` builds a CephCluster's status, by default with the
-condition `READY` at the time `NOW`, which is `STAMP` as text. `healthy()` returns the facts of a
-running cluster, and `condition(status, type)` one condition. `MON` is a step that creates mons,
-`BASE` has the fields that each step needs, and `SILENT` is the reason for an unreachable store-c.
-`decisions(storage, *disks)` says which disks become OSDs; the storage spec `ALL` asks for all.
+`build_status(facts, condition, previous, now)` builds a CephCluster's status, by default with the
+condition `READY_CONDITION` at the time `NOW`, which is `NOW_AS_TEXT` as text.
+`running_cluster_facts()` returns the facts of a running cluster, and
+`condition_of_type(status, type)` one condition. `MON_STEP` is a step that creates mons,
+`STEP_FIELDS` has the fields that each step needs, and `HOST_UNREACHABLE` is the reason for an
+unreachable store-c. `decide_disks(storage, *disks)` says which disks become OSDs; the storage spec
+`USE_ALL_DEVICES` asks for all.
 """
 
 import json
@@ -19,24 +21,26 @@ from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, ConfigStep, MgrStep, OsdHost, OsdStep, Plan, Reason
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
-from tests.fakes.selecting import ALL, decisions
+from tests.fakes.clusters import make_ceph_cluster
+from tests.fakes.selecting import USE_ALL_DEVICES, decide_disks
 from tests.fakes.statuses import (
-    BASE,
-    MON,
+    HOST_UNREACHABLE,
+    MON_STEP,
     NOW,
-    READY,
-    SILENT,
-    STAMP,
-    TENTACLE,
-    condition,
-    healthy,
-    summary,
+    NOW_AS_TEXT,
+    READY_CONDITION,
+    STEP_FIELDS,
+    TENTACLE_VERSION,
+    build_status,
+    condition_of_type,
+    running_cluster_facts,
 )
 
 
 def test_a_converged_cluster_has_rooks_whole_status():
-    reported = summary(healthy(), cephVersion={"image": "quay.io/ceph/ceph:v20.2.4"})
+    reported = build_status(
+        running_cluster_facts(), cephVersion={"image": "quay.io/ceph/ceph:v20.2.4"}
+    )
 
     assert reported == {
         "phase": "Ready",
@@ -48,40 +52,40 @@ def test_a_converged_cluster_has_rooks_whole_status():
                 "status": "True",
                 "reason": "HealthOk",
                 "message": "HEALTH_OK",
-                "lastHeartbeatTime": STAMP,
-                "lastTransitionTime": STAMP,
+                "lastHeartbeatTime": NOW_AS_TEXT,
+                "lastTransitionTime": NOW_AS_TEXT,
             },
             {
                 "type": "UpToDate",
                 "status": "True",
                 "reason": "AsDescribed",
                 "message": "the hosts are as the manifest says",
-                "lastHeartbeatTime": STAMP,
-                "lastTransitionTime": STAMP,
+                "lastHeartbeatTime": NOW_AS_TEXT,
+                "lastTransitionTime": NOW_AS_TEXT,
             },
             {
                 "type": "Ready",
                 "status": "True",
                 "reason": "ClusterCreated",
                 "message": "Cluster created successfully",
-                "lastHeartbeatTime": STAMP,
-                "lastTransitionTime": STAMP,
+                "lastHeartbeatTime": NOW_AS_TEXT,
+                "lastTransitionTime": NOW_AS_TEXT,
             },
         ],
         "orchestratorVersion": __version__,
         "observedGeneration": 1,
         "ceph": {
             "health": "HEALTH_OK",
-            "lastChecked": STAMP,
+            "lastChecked": NOW_AS_TEXT,
             "details": {},
             "capacity": {
                 "bytesTotal": 300,
                 "bytesUsed": 10,
                 "bytesAvailable": 290,
-                "lastUpdated": STAMP,
+                "lastUpdated": NOW_AS_TEXT,
             },
-            "versions": {"mon": {TENTACLE: 3}, "overall": {TENTACLE: 8}},
-            "fsid": facts.OURS,
+            "versions": {"mon": {TENTACLE_VERSION: 3}, "overall": {TENTACLE_VERSION: 8}},
+            "fsid": facts.OUR_FSID,
         },
         "mgr": {"active": "a", "available": True, "host": "store-a", "standbys": ["b"]},
         "storage": {"deviceClasses": [], "osd": {"storeType": {"bluestore": 3}}},
@@ -97,23 +101,23 @@ def restarting(host, *osds):
 
 def test_asking_an_image_has_rooks_message():
     """While the Ceph version of an image is detected, the status has Rook's message."""
-    reported = summary(None, status.detecting_version_condition())
+    reported = build_status(None, status.detecting_version_condition())
     assert (reported["phase"], reported["state"]) == ("Progressing", "Creating")
-    progressing = condition(reported, "Progressing")
+    progressing = condition_of_type(reported, "Progressing")
     assert (progressing["status"], progressing["reason"]) == ("True", "ClusterProgressing")
     assert progressing["message"] == "Detecting Ceph version"
 
 
 def test_a_thousand_osds_make_no_long_message():
-    step = OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", *range(1000)),), **BASE)
-    assert len(summary(None, status.running_step_condition(step))["message"]) <= 2000
+    step = OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", *range(1000)),), **STEP_FIELDS)
+    assert len(build_status(None, status.running_step_condition(step))["message"]) <= 2000
 
 
 def test_interrupted_restarts_are_not_called_progress():
-    left = summary(
+    left = build_status(
         None,
         status.running_step_condition(
-            OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", 0),), **BASE)
+            OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", 0),), **STEP_FIELDS)
         ),
     )
     assert status.mark_no_active_run(left, NOW)["message"].startswith("no run is active; ")
@@ -122,16 +126,22 @@ def test_interrupted_restarts_are_not_called_progress():
 @pytest.mark.parametrize(
     ("step", "message"),
     [
-        (MON, "Configuring Ceph Mons"),
-        (ConfigStep(phase=Phase.SETTINGS, settings=(), **BASE), "Configuring the Ceph cluster"),
-        (MgrStep(phase=Phase.MGRS, targets=(), modules=(), **BASE), "Configuring Ceph Mgr(s)"),
-        (AbsentStep(phase=Phase.MONS, **BASE), "Removing Ceph daemons"),
-        (OsdStep(phase=Phase.OSDS, hosts=(), **BASE), "Configuring Ceph OSDs"),
+        (MON_STEP, "Configuring Ceph Mons"),
+        (
+            ConfigStep(phase=Phase.SETTINGS, settings=(), **STEP_FIELDS),
+            "Configuring the Ceph cluster",
+        ),
+        (
+            MgrStep(phase=Phase.MGRS, targets=(), modules=(), **STEP_FIELDS),
+            "Configuring Ceph Mgr(s)",
+        ),
+        (AbsentStep(phase=Phase.MONS, **STEP_FIELDS), "Removing Ceph daemons"),
+        (OsdStep(phase=Phase.OSDS, hosts=(), **STEP_FIELDS), "Configuring Ceph OSDs"),
         (
             OsdStep(
                 phase=Phase.OSDS,
                 hosts=(restarting("node-1", 0), restarting("node-2", 3, 4)),
-                **BASE,
+                **STEP_FIELDS,
             ),
             (
                 'Processing OSD 0 on node "node-1", Processing OSD 3 on node "node-2", '
@@ -141,14 +151,14 @@ def test_interrupted_restarts_are_not_called_progress():
     ],
 )
 def test_each_step_has_rooks_message(step, message):
-    reported = summary(None, status.running_step_condition(step))
+    reported = build_status(None, status.running_step_condition(step))
 
     assert (reported["phase"], reported["state"], reported["message"]) == (
         "Progressing",
         "Creating",
         message,
     )
-    progressing = condition(reported, "Progressing")
+    progressing = condition_of_type(reported, "Progressing")
     assert (progressing["status"], progressing["reason"]) == ("True", "ClusterProgressing")
     assert "observedGeneration" not in reported
     assert "ceph" not in reported
@@ -171,9 +181,9 @@ def test_each_step_has_rooks_message(step, message):
             "store-a: EACCES; store-b: gone",
         ),
         (Plan(), Outcome(ok=False, run="1", playbook="mon.yml", canceled=True), "canceled"),
-        (Plan(blocked=(SILENT,)), None, "store-c: nothing is done: timed out"),
+        (Plan(blocked=(HOST_UNREACHABLE,)), None, "store-c: nothing is done: timed out"),
         (
-            Plan(blocked=(SILENT, Reason(code="MonPlacement", message="too few"))),
+            Plan(blocked=(HOST_UNREACHABLE, Reason(code="MonPlacement", message="too few"))),
             None,
             "store-c: nothing is done: timed out; too few",
         ),
@@ -181,31 +191,34 @@ def test_each_step_has_rooks_message(step, message):
     ids=["failed", "canceled", "blocked", "blocked twice"],
 )
 def test_an_error_is_progressing_false_with_the_text(plan, outcome, message):
-    reported = summary(healthy(), status.end_of_pass_condition(plan, outcome))
+    reported = build_status(running_cluster_facts(), status.end_of_pass_condition(plan, outcome))
 
     assert (reported["phase"], reported["state"], reported["message"]) == (
         "Progressing",
         "Error",
         message,
     )
-    assert condition(reported, "Progressing")["status"] == "False"
+    assert condition_of_type(reported, "Progressing")["status"] == "False"
 
 
 def test_a_transient_block_is_progress_and_no_error():
     electing = Reason(code="NoQuorum", message="the mons elect a leader", transient=True)
 
-    passing = summary(None, status.end_of_pass_condition(Plan(blocked=(electing,)), None))
-    mixed = summary(None, status.end_of_pass_condition(Plan(blocked=(electing, SILENT)), None))
+    passing = build_status(None, status.end_of_pass_condition(Plan(blocked=(electing,)), None))
+    mixed = build_status(
+        None, status.end_of_pass_condition(Plan(blocked=(electing, HOST_UNREACHABLE)), None)
+    )
 
     assert (passing["state"], passing["message"]) == ("Creating", "the mons elect a leader")
-    assert condition(passing, "Progressing")["status"] == "True"
+    assert condition_of_type(passing, "Progressing")["status"] == "True"
     assert mixed["state"] == "Error"
 
 
 def test_a_pass_with_steps_left_is_at_the_next_of_them():
     """The status has the message of the next step, although something else is blocked."""
-    reported = summary(
-        healthy(), status.end_of_pass_condition(Plan(steps=(MON,), blocked=(SILENT,)), None)
+    reported = build_status(
+        running_cluster_facts(),
+        status.end_of_pass_condition(Plan(steps=(MON_STEP,), blocked=(HOST_UNREACHABLE,)), None),
     )
 
     assert reported["message"] == "Configuring Ceph Mons"
@@ -215,39 +228,47 @@ def test_a_long_text_is_cut():
     text = Reason(code="x", message="y" * 5000)
 
     assert (
-        len(summary(None, status.end_of_pass_condition(Plan(blocked=(text,)), None))["message"])
+        len(
+            build_status(None, status.end_of_pass_condition(Plan(blocked=(text,)), None))["message"]
+        )
         == 2000
     )
 
 
 def test_ready_stays_true_while_work_goes_on_and_progressing_goes_when_it_ends():
-    ready = summary(healthy())
-    working = summary(None, status.running_step_condition(MON), ready, NOW + timedelta(seconds=1))
-    done = summary(healthy(), READY, working, NOW + timedelta(seconds=2))
+    ready = build_status(running_cluster_facts())
+    working = build_status(
+        None, status.running_step_condition(MON_STEP), ready, NOW + timedelta(seconds=1)
+    )
+    done = build_status(
+        running_cluster_facts(), READY_CONDITION, working, NOW + timedelta(seconds=2)
+    )
 
     kinds = ["Healthy", "Ready", "UpToDate", "Progressing"]
     assert [entry["type"] for entry in working["conditions"]] == kinds
-    assert condition(working, "Ready")["status"] == "True"
+    assert condition_of_type(working, "Ready")["status"] == "True"
     assert working["phase"] == "Progressing"
     assert working["ceph"] == ready["ceph"]
     assert [entry["type"] for entry in done["conditions"]] == ["Healthy", "UpToDate", "Ready"]
-    assert condition(done, "Ready")["lastTransitionTime"] == STAMP
-    assert condition(done, "Ready")["lastHeartbeatTime"] == "2030-01-02T03:04:07Z"
+    assert condition_of_type(done, "Ready")["lastTransitionTime"] == NOW_AS_TEXT
+    assert condition_of_type(done, "Ready")["lastHeartbeatTime"] == "2030-01-02T03:04:07Z"
 
 
 def test_a_transition_is_another_status_or_another_message():
     """`lastTransitionTime` moves only if the condition's status or message changes."""
-    first = summary(None, status.running_step_condition(MON))
-    same = summary(None, status.running_step_condition(MON), first, NOW + timedelta(minutes=1))
-    other = summary(
+    first = build_status(None, status.running_step_condition(MON_STEP))
+    same = build_status(
+        None, status.running_step_condition(MON_STEP), first, NOW + timedelta(minutes=1)
+    )
+    other = build_status(
         None,
-        status.running_step_condition(OsdStep(phase=Phase.OSDS, hosts=(), **BASE)),
+        status.running_step_condition(OsdStep(phase=Phase.OSDS, hosts=(), **STEP_FIELDS)),
         same,
         NOW + timedelta(minutes=2),
     )
 
-    assert condition(same, "Progressing")["lastTransitionTime"] == STAMP
-    assert condition(other, "Progressing")["lastTransitionTime"] == "2030-01-02T03:06:05Z"
+    assert condition_of_type(same, "Progressing")["lastTransitionTime"] == NOW_AS_TEXT
+    assert condition_of_type(other, "Progressing")["lastTransitionTime"] == "2030-01-02T03:06:05Z"
 
 
 @pytest.mark.parametrize("kind", ["Deleting", "DeletionIsBlocked", "Connected"])
@@ -256,26 +277,34 @@ def test_conditions_that_rook_keeps_are_kept(kind):
     old = {"conditions": [{"type": kind, "status": "True", "reason": reason, "message": "m"}]}
 
     assert (
-        condition(summary(None, status.running_step_condition(MON), old), kind)
+        condition_of_type(build_status(None, status.running_step_condition(MON_STEP), old), kind)
         == old["conditions"][0]
     )
 
 
 def test_the_generation_is_that_of_the_manifest_that_was_reached():
     """`observedGeneration` follows the manifest only when the cluster is ready."""
-    edited_cluster = replace(cluster(), generation=7)
+    edited_cluster = replace(make_ceph_cluster(), generation=7)
 
     working = status.build_status(
-        edited_cluster, None, status.running_step_condition(MON), {"observedGeneration": 6}, NOW
+        edited_cluster,
+        None,
+        status.running_step_condition(MON_STEP),
+        {"observedGeneration": 6},
+        NOW,
     )
-    ready = status.build_status(edited_cluster, healthy(), READY, working, NOW)
+    ready = status.build_status(
+        edited_cluster, running_cluster_facts(), READY_CONDITION, working, NOW
+    )
 
     assert (working["observedGeneration"], ready["observedGeneration"]) == (6, 7)
 
 
 def test_the_verdicts_on_devices_are_in_the_status_and_stay_while_there_are_no_new_ones():
-    first = status.with_devices(summary(healthy()), decisions(ALL, facts.disk("sdb")))
-    later = status.with_devices(summary(healthy(), previous=first), ())
+    first = status.with_devices(
+        build_status(running_cluster_facts()), decide_disks(USE_ALL_DEVICES, facts.disk("sdb"))
+    )
+    later = status.with_devices(build_status(running_cluster_facts(), previous=first), ())
 
     assert first["storage"]["deviceCounts"] == {"osd": 0, "selected": 1, "skipped": 0}
     assert first["storage"]["osd"] == {"storeType": {"bluestore": 3}}
@@ -283,17 +312,19 @@ def test_the_verdicts_on_devices_are_in_the_status_and_stay_while_there_are_no_n
 
 
 def test_a_killed_run_is_known_whatever_its_message_was():
-    dead = {**summary(None, status.running_step_condition(MON)), "message": "other words"}
+    dead = {**build_status(None, status.running_step_condition(MON_STEP)), "message": "other words"}
 
     assert status.mark_no_active_run(dead, NOW)["message"].endswith("with this: other words")
 
 
 def test_a_killed_run_is_not_called_progress():
-    dead = status.build_status(cluster(), None, status.running_step_condition(MON), {}, NOW)
+    dead = status.build_status(
+        make_ceph_cluster(), None, status.running_step_condition(MON_STEP), {}, NOW
+    )
 
     marked = status.mark_no_active_run(dead, NOW)
 
-    progressing = condition(marked, "Progressing")
+    progressing = condition_of_type(marked, "Progressing")
     assert progressing["status"] == "False"
     assert marked["message"] == (
         "no run is active; `orchestrator run` continues with this: Configuring Ceph Mons"
@@ -308,18 +339,26 @@ def test_other_statuses_of_a_killed_run_stay(found):
     assert status.mark_no_active_run(found, NOW) == found
 
 
-DELETING = replace(cluster(), deleting=True)
+DELETING = replace(make_ceph_cluster(), deleting=True)
 # The condition at the end of a deletion that nothing blocks.
 GONE = status.end_of_pass_condition(Plan(), None, deleting=True)
 
 
 def test_deleting_is_final():
     begun = status.build_status(
-        DELETING, healthy(), status.running_step_condition(MON, deleting=True), {}, NOW
+        DELETING,
+        running_cluster_facts(),
+        status.running_step_condition(MON_STEP, deleting=True),
+        {},
+        NOW,
     )
-    ready = status.build_status(DELETING, healthy(), READY, begun, NOW)
-    stale = status.build_status(cluster(), healthy("HEALTH_WARN"), READY, ready, NOW)
-    failed = status.build_status(cluster(), None, status.running_step_condition(MON), stale, NOW)
+    ready = status.build_status(DELETING, running_cluster_facts(), READY_CONDITION, begun, NOW)
+    stale = status.build_status(
+        make_ceph_cluster(), running_cluster_facts("HEALTH_WARN"), READY_CONDITION, ready, NOW
+    )
+    failed = status.build_status(
+        make_ceph_cluster(), None, status.running_step_condition(MON_STEP), stale, NOW
+    )
 
     for reported in (begun, ready, stale, failed):
         assert (reported["phase"], reported["state"], reported["message"]) == (
@@ -327,7 +366,7 @@ def test_deleting_is_final():
             "Deleting",
             "Deleting the CephCluster",
         )
-        assert condition(reported, "Deleting")["reason"] == "ClusterDeleting"
+        assert condition_of_type(reported, "Deleting")["reason"] == "ClusterDeleting"
         assert not {"Ready", "Progressing"} & {entry["type"] for entry in reported["conditions"]}
         assert "observedGeneration" not in reported
     assert stale["ceph"]["health"] == "HEALTH_WARN"
@@ -336,8 +375,8 @@ def test_deleting_is_final():
 def test_a_blocked_deletion_says_why():
     failure = Failure(host="store-a", task="Clear", message="EIO")
     outcome = Outcome(ok=False, run="1", playbook="cleanup.yml", failures=(failure,))
-    blocked = status.end_of_pass_condition(Plan(blocked=(SILENT,)), None, deleting=True)
-    failed = status.end_of_pass_condition(Plan(steps=(MON,)), outcome, deleting=True)
+    blocked = status.end_of_pass_condition(Plan(blocked=(HOST_UNREACHABLE,)), None, deleting=True)
+    failed = status.end_of_pass_condition(Plan(steps=(MON_STEP,)), outcome, deleting=True)
 
     assert blocked.message == "Deleting the CephCluster: store-c: nothing is done: timed out"
     assert failed.message == "Deleting the CephCluster: store-a: EIO"
@@ -348,8 +387,8 @@ def test_a_blocked_deletion_says_why():
     ("plan", "outcome", "expected"),
     [
         (Plan(), None, ("True", "AsDescribed")),
-        (Plan(steps=(MON,)), None, ("False", "ChangesPending")),
-        (Plan(blocked=(SILENT,)), None, ("False", "Blocked")),
+        (Plan(steps=(MON_STEP,)), None, ("False", "ChangesPending")),
+        (Plan(blocked=(HOST_UNREACHABLE,)), None, ("False", "Blocked")),
         (
             Plan(blocked=(Reason(code="NoQuorum", message="m", transient=True),)),
             None,
@@ -360,45 +399,53 @@ def test_a_blocked_deletion_says_why():
     ids=["converged", "steps left", "blocked", "waiting", "failed"],
 )
 def test_up_to_date_says_whether_the_hosts_are_as_the_manifest_says(plan, outcome, expected):
-    reported = summary(
-        healthy("HEALTH_WARN"), status.end_of_pass_condition(plan, outcome), summary(healthy())
+    reported = build_status(
+        running_cluster_facts("HEALTH_WARN"),
+        status.end_of_pass_condition(plan, outcome),
+        build_status(running_cluster_facts()),
     )
 
-    up_to_date = condition(reported, "UpToDate")
+    up_to_date = condition_of_type(reported, "UpToDate")
     assert (up_to_date["status"], up_to_date["reason"]) == expected
 
 
 def test_a_host_with_only_refused_disks_is_not_up_to_date():
     disks = [facts.disk(name, filesystem="xfs") for name in ("sdb", "sdc")]
-    refused = decisions(
+    refused = decide_disks(
         {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdc"}]}, *disks
     )
-    reported = summary(
-        healthy(), status.end_of_pass_condition(Plan(devices=refused), None), summary(healthy())
+    reported = build_status(
+        running_cluster_facts(),
+        status.end_of_pass_condition(Plan(devices=refused), None),
+        build_status(running_cluster_facts()),
     )
 
-    up_to_date = condition(reported, "UpToDate")
+    up_to_date = condition_of_type(reported, "UpToDate")
     assert (up_to_date["status"], up_to_date["reason"]) == ("False", "DisksRefused")
     assert up_to_date["message"].startswith(
         "store-a: no disk that the manifest asks for is used: /dev/disk/by-id/wwn-sdb: "
     )
     assert up_to_date["message"].endswith(", and 1 more")
-    assert condition(reported, "Ready")["message"] == "Cluster created successfully"
+    assert condition_of_type(reported, "Ready")["message"] == "Cluster created successfully"
 
 
 @pytest.mark.parametrize(
-    "storage", [ALL, {"useAllNodes": True, "deviceFilter": "^sd"}], ids=["all", "filter"]
+    "storage",
+    [USE_ALL_DEVICES, {"useAllNodes": True, "deviceFilter": "^sd"}],
+    ids=["all", "filter"],
 )
 def test_a_refused_disk_does_not_matter_if_others_are_used(storage):
-    disk_decisions = decisions(storage, facts.disk("sda", filesystem="xfs"), facts.disk("sdb"))
+    disk_decisions = decide_disks(storage, facts.disk("sda", filesystem="xfs"), facts.disk("sdb"))
     ended = status.end_of_pass_condition(Plan(devices=disk_decisions), None)
     assert ended.cause == "AsDescribed"
 
 
 def test_a_manifest_that_is_not_understood_is_not_up_to_date():
-    reported = status.for_invalid_manifest("spec.mon.count: -1", summary(healthy()), NOW)
+    reported = status.for_invalid_manifest(
+        "spec.mon.count: -1", build_status(running_cluster_facts()), NOW
+    )
 
-    up_to_date = condition(reported, "UpToDate")
+    up_to_date = condition_of_type(reported, "UpToDate")
     assert (up_to_date["status"], up_to_date["reason"], up_to_date["message"]) == (
         "False",
         "ManifestInvalid",
@@ -407,7 +454,7 @@ def test_a_manifest_that_is_not_understood_is_not_up_to_date():
 
 
 def test_a_full_osd_is_named_with_its_host_and_the_ways_out():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     check = {"severity": "HEALTH_ERR", "summary": {"message": "1 full osd(s)"}}
     health = {"status": "HEALTH_ERR", "checks": {"OSD_FULL": check}}
     osds = tuple(
@@ -417,7 +464,7 @@ def test_a_full_osd_is_named_with_its_host_and_the_ways_out():
         cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds, status={"health": health})
     )
 
-    assert summary(cluster_facts)["ceph"]["details"]["OSD_FULL"]["message"] == (
+    assert build_status(cluster_facts)["ceph"]["details"]["OSD_FULL"]["message"] == (
         "1 full osd(s): no capacity is left in osd.1 on store-b, "
         "so the pools there take no writes. "
         "Add disks, delete data, or raise spec.storage.fullRatio a little to gain time"
@@ -425,7 +472,7 @@ def test_a_full_osd_is_named_with_its_host_and_the_ways_out():
 
 
 def test_a_lost_quorum_is_said_before_the_errors_of_hosts():
-    plan = Plan(blocked=(SILENT, Reason(code="NoQuorum", message="no quorum")))
+    plan = Plan(blocked=(HOST_UNREACHABLE, Reason(code="NoQuorum", message="no quorum")))
 
     assert status.end_of_pass_condition(plan, None).message.startswith("no quorum; store-c")
 
@@ -437,6 +484,8 @@ def test_a_lost_quorum_is_said_before_the_errors_of_hosts():
 def test_the_new_image_is_reported_as_soon_as_one_mon_runs_it(of_mons, image):
     versions = {"mon": {f"ceph version {version} (0123) tentacle": 1 for version in of_mons}}
     host = facts.host("store-a", ceph_version="20.2.4")
-    gathered = facts.changed(facts.empty(), host, cluster=facts.view(versions=versions))
-    wanted = SimpleNamespace(spec=facts.spec(cephVersion={"image": "new"}))
+    gathered = facts.with_changes(
+        facts.empty_hosts(), host, cluster=facts.ceph_state(versions=versions)
+    )
+    wanted = SimpleNamespace(spec=facts.make_spec(cephVersion={"image": "new"}))
     assert status._version(wanted, gathered, {"image": "old"})["image"] == image

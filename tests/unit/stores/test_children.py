@@ -5,7 +5,7 @@ import pytest
 from orchestrator.stores import StoreError, StoreUnavailableError
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.connection import Kind
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
 
@@ -26,7 +26,7 @@ class Server:
         return (POOL,) if self.pools is not None and api_version == POOL.api_version else ()
 
     def list(self, kind, namespace):
-        assert (kind, namespace) == (POOL, cluster().key.namespace)
+        assert (kind, namespace) == (POOL, make_ceph_cluster().key.namespace)
         if self.error:
             raise self.error
         return self.pools
@@ -34,14 +34,14 @@ class Server:
 
 def names(server):
     """Return the kind, namespace and name of each valid resource that is read from the server."""
-    return [str(child.key) for child in children.list_valid_resources(server, cluster())]
+    return [str(child.key) for child in children.list_valid_resources(server, make_ceph_cluster())]
 
 
 def test_valid_objects_are_read_and_null_is_absent():
     pools = [pool("a", replicated={"size": 3}, quotas=None), pool("b", replicated={"size": -1})]
 
     assert names(Server(pools)) == ["CephBlockPool rook-ceph/a"]
-    (child,) = children.list_valid_resources(Server(pools), cluster())
+    (child,) = children.list_valid_resources(Server(pools), make_ceph_cluster())
     assert (child.uid, child.source) == ("a", "CephBlockPool rook-ceph/a")
 
 
@@ -68,5 +68,5 @@ def test_a_server_that_is_silent_is_never_taken_for_one_without_objects():
 
 def test_the_key_generation_in_the_status_reaches_the_plan():
     rotated = {**pool("a", replicated={"size": 3}), "status": {"cephx": {"keyGeneration": 2}}}
-    (child,) = children.list_valid_resources(Server([rotated]), cluster())
+    (child,) = children.list_valid_resources(Server([rotated]), make_ceph_cluster())
     assert child.cephx_status == {"keyGeneration": 2}

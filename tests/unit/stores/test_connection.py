@@ -2,7 +2,7 @@
 
 Only one thread at a time may look up resource kinds. Error messages must be clear.
 
-`CONFIG` is a kubeconfig for 127.0.0.1:1, where nothing listens.
+`KUBECONFIG_TEXT` is a kubeconfig for 127.0.0.1:1, where nothing listens.
 """
 
 import socket
@@ -31,7 +31,7 @@ from orchestrator.stores.kubernetes.connection import (
     connect,
     translate_errors,
 )
-from tests.fakes.kubeconfigs import CONFIG
+from tests.fakes.kubeconfigs import KUBECONFIG_TEXT
 
 
 class Discoverer:
@@ -83,7 +83,7 @@ def test_an_invalid_kubeconfig_is_named_with_a_remedy(tmp_path, text, reason):
 
 def test_a_server_that_does_not_answer_is_named_in_one_short_sentence(tmp_path):
     path = tmp_path / "config"
-    path.write_text(CONFIG)
+    path.write_text(KUBECONFIG_TEXT)
 
     with pytest.raises(StoreUnavailableError) as caught:
         connect(path).list(SECRET, "rook-ceph")
@@ -124,7 +124,7 @@ def silent(tmp_path):
     with socket.create_server(("127.0.0.1", 0), backlog=64) as server:
         port = server.getsockname()[1]
         path = tmp_path / "kubeconfig"
-        path.write_text(CONFIG.replace("https://127.0.0.1:1", f"http://127.0.0.1:{port}"))
+        path.write_text(KUBECONFIG_TEXT.replace("https://127.0.0.1:1", f"http://127.0.0.1:{port}"))
         yield path
 
 

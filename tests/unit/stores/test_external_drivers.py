@@ -22,7 +22,7 @@ def seen(*mons, version="20.2.4"):
         for rank, (name, addrs) in enumerate(zip("ba", mons, strict=False))
     )
     versions = {"osd": {f"ceph version {version} (abc) tentacle (stable)": 3}}
-    return replace(facts.view(), mons=members, versions=versions)
+    return replace(facts.ceph_state(), mons=members, versions=versions)
 
 
 @pytest.mark.parametrize(
@@ -40,7 +40,7 @@ def seen(*mons, version="20.2.4"):
     ],
 )
 def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, options):
-    cluster, ceph_state = facts.cluster(**spec), seen(*mons)
+    cluster, ceph_state = facts.make_ceph_cluster(**spec), seen(*mons)
     assert external_drivers.ceph_connection_spec(cluster, ceph_state)["monitors"] == addresses
     mounting = external_drivers.client_profile_spec(cluster, ceph_state)["cephFs"]
     assert mounting.get("kernelMountOptions") == options
@@ -57,7 +57,7 @@ def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, opt
 def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected):
     """Read affinity is configured, except for Ceph 20.2.0, where it could lose data."""
     asked = {"enabled": True, "crushLocationLabels": labels}
-    cluster = facts.cluster(csi={"readAffinity": asked})
+    cluster = facts.make_ceph_cluster(csi={"readAffinity": asked})
     read_affinity = external_drivers.ceph_connection_spec(cluster, seen(BOTH, version=version))[
         "readAffinity"
     ]
@@ -78,7 +78,8 @@ def test_msgr2_without_a_mode_for_rbd_gets_a_warning(spec, section, unanswered, 
     option = Setting(section=section, name="rbd_default_map_options", value="ms_mode=crc")
     ceph_state = replace(seen(BOTH), config=(option,), unanswered=unanswered)
     assert [
-        warning.message for warning in external_drivers.map_warnings(facts.spec(**spec), ceph_state)
+        warning.message
+        for warning in external_drivers.map_warnings(facts.make_spec(**spec), ceph_state)
     ] == [
         f"spec.network.connections asks for msgr2, and the external cluster {verb} ms_mode in "
         "rbd_default_map_options, without which nodes cannot map RBD volumes. There, run `ceph "

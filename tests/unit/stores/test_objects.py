@@ -10,9 +10,9 @@ import pytest
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.stores.kubernetes.connection import Kind
 from orchestrator.stores.kubernetes.objects import ChildResource, Objects
-from tests.unit.kinds.test_states import child
+from tests.unit.kinds.test_states import make_pool
 
-# The CephBlockPool that is deleted, as the API server has it. `child` builds its parsed form.
+# The CephBlockPool that is deleted, as the API server has it. `make_pool` builds its parsed form.
 RAW = {"metadata": {"namespace": "rook-ceph", "name": "shared"}}
 CLASSES = [{"name": "COLD", "dataPoolName": "shared"}]
 
@@ -44,5 +44,5 @@ def test_objects_that_store_data_in_a_pool_need_it(kind, spec, expected):
         served=lambda _version: (Kind(version, kind),), list=lambda _kind, _namespace: [other]
     )
     store = Objects(connection=connection, now=None, profiles=None)
-    pool = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("shared"))
+    pool = ChildResource(kind=BLOCK_POOL, raw=RAW, child=make_pool("shared"))
     assert store.dependents(pool) == ({f"{kind}s": ("user",)} if expected else {})

@@ -1,8 +1,9 @@
 """For each code that files decide, `validate` says what the plan says on real hosts.
 
 A code names a kind of reason, such as PoolImpossible. `codes.NEEDS` says which input decides each
-code. `store()` is a CephObjectStore, `annotated` adds `ceph-orchestrator/` annotations, and
-`patched` merges fields into a manifest. `ROWS` are the manifests that tests/laws runs on clusters.
+code. `store_manifest()` is a CephObjectStore, `with_annotations` adds `ceph-orchestrator/`
+annotations, and `merge_patched` merges fields into a manifest. `ROWS` are the manifests that
+tests/laws runs on clusters.
 """
 
 from dataclasses import dataclass, field, replace
@@ -17,18 +18,18 @@ from orchestrator.reconcile import planner
 from orchestrator.validation import codes, inventory, reasons
 from orchestrator.validation.codes import Input
 from tests.fakes.new_clusters import (
-    COPIES,
-    NAMES,
-    annotated,
-    cluster,
+    HOST_NAMES,
+    THREE_REPLICAS,
+    cluster_manifest,
     empty_host,
-    filesystem,
-    nfs,
-    objects,
-    pool,
-    store,
+    filesystem_manifest,
+    nfs_manifest,
+    parse_objects,
+    pool_manifest,
+    store_manifest,
+    with_annotations,
 )
-from tests.laws.cases import document, patched
+from tests.laws.cases import make_manifest, merge_patched
 from tests.laws.rows import ROWS
 
 MISTAKE, WARNING = "mistakes", "warnings"
@@ -57,7 +58,7 @@ class Case:
     code: str
     verdict: str
     documents: list
-    hosts: dict = field(default_factory=lambda: {name: {} for name in NAMES})
+    hosts: dict = field(default_factory=lambda: {name: {} for name in HOST_NAMES})
     secrets: object = field(default_factory=dict)
     pods: bool = False
 
@@ -65,8 +66,8 @@ class Case:
     def objects(self):
         """Return the parsed documents, with a default CephCluster unless the first is one."""
         has_cluster = self.documents[:1] and self.documents[0]["kind"] == "CephCluster"
-        documents = self.documents if has_cluster else [cluster(), *self.documents]
-        return objects(*documents, platform=self.platform)
+        documents = self.documents if has_cluster else [cluster_manifest(), *self.documents]
+        return parse_objects(*documents, platform=self.platform)
 
     @property
     def platform(self):
@@ -97,12 +98,12 @@ class Case:
 
 def user(**spec):
     """Return a CephObjectStoreUser, by default of the store s3."""
-    return document("CephObjectStoreUser", "alice", **({"store": "s3"} | spec))
+    return make_manifest("CephObjectStoreUser", "alice", **({"store": "s3"} | spec))
 
 
 def client(name="app", /, **spec):
     """Return a CephClient."""
-    return document("CephClient", name, caps=CAPS, **spec)
+    return make_manifest("CephClient", name, caps=CAPS, **spec)
 
 
 def claim(**parameters):
@@ -113,7 +114,9 @@ def claim(**parameters):
         "provisioner": "rook-ceph.ceph.rook.io/bucket",
         "parameters": parameters,
     }
-    asked = document("ObjectBucketClaim", "photos", storageClassName="buckets", bucketName="photos")
+    asked = make_manifest(
+        "ObjectBucketClaim", "photos", storageClassName="buckets", bucketName="photos"
+    )
     return [bucket_class, asked | {"apiVersion": CLAIM}]
 
 
@@ -123,64 +126,73 @@ def notified(documents, value="events"):
     place = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph"}
     return [
         documents[0],
-        patched(documents[1], labels),
-        document("CephBucketTopic", "news", **place, endpoint={"http": {"uri": "http://a.test"}}),
-        document("CephBucketNotification", "events", topic="news"),
+        merge_patched(documents[1], labels),
+        make_manifest(
+            "CephBucketTopic", "news", **place, endpoint={"http": {"uri": "http://a.test"}}
+        ),
+        make_manifest("CephBucketNotification", "events", topic="news"),
     ]
 
 
 def with_spec(manifest, **spec):
     """Return the manifest with these fields merged into its spec."""
-    return patched(manifest, {"spec": spec})
+    return merge_patched(manifest, {"spec": spec})
 
 
 def labelled(*labels):
     """Return inventory variables that give each of the three hosts its labels."""
-    return {name: {"ceph_labels": own} for name, own in zip(NAMES, labels, strict=True)}
+    return {name: {"ceph_labels": own} for name, own in zip(HOST_NAMES, labels, strict=True)}
 
 
 def image(tag, **spec):
     """Return a CephCluster with this tag of Ceph's image."""
-    return cluster(cephVersion={"image": f"quay.io/ceph/ceph:{tag}"}, **spec)
+    return cluster_manifest(cephVersion={"image": f"quay.io/ceph/ceph:{tag}"}, **spec)
 
 
 def gateways(name="nvme", **spec):
     """Return a CephNVMeOFGateway for the pool images."""
-    return document(
+    return make_manifest(
         "CephNVMeOFGateway", name, **{"instances": 1, "group": "a", "pool": "images"} | spec
     )
 
 
 def group(**spec):
     """Return a subvolume group of the filesystem files."""
-    return document("CephFilesystemSubVolumeGroup", "csi", filesystemName="files", **spec)
+    return make_manifest("CephFilesystemSubVolumeGroup", "csi", filesystemName="files", **spec)
 
 
 def namespace():
     """Return a RADOS namespace in the pool images."""
-    return document("CephBlockPoolRadosNamespace", "blue", blockPoolName="images")
+    return make_manifest("CephBlockPoolRadosNamespace", "blue", blockPoolName="images")
 
 
 EXPORT = {"exports": [{"pseudoPath": "/files", "filesystemName": "files"}]}
-PODMAN = {name: {"ceph_runtime": "podman"} for name in NAMES}
-REALM = document("CephObjectRealm", "earth")
-ZONE_GROUP = document("CephObjectZoneGroup", "europe", realm="earth")
+PODMAN = {name: {"ceph_runtime": "podman"} for name in HOST_NAMES}
+REALM = make_manifest("CephObjectRealm", "earth")
+ZONE_GROUP = make_manifest("CephObjectZoneGroup", "europe", realm="earth")
 FROM_SECRET = {"global": {"mgr_ttl": {"name": "options", "key": "ttl"}}}
 CASES = [
     Case(
         "AmbiguousNode",
         MISTAKE,
-        [cluster(storage={"useAllDevices": True, "nodes": [{"name": "a"}]})],
+        [cluster_manifest(storage={"useAllDevices": True, "nodes": [{"name": "a"}]})],
         hosts={"a.east": {}, "a.west": {}, "b": {}},
     ),
-    Case("AnnotationIgnored", WARNING, [annotated(pool(), virtual_address=ADDRESS)]),
-    Case("AnnotationIgnored", WARNING, [annotated(cluster(), prometheus_hosts="a")], pods=True),
-    Case("BucketClaimFieldUnused", WARNING, [store(), *claim(bucketName="other")]),
+    Case(
+        "AnnotationIgnored", WARNING, [with_annotations(pool_manifest(), virtual_address=ADDRESS)]
+    ),
+    Case(
+        "AnnotationIgnored",
+        WARNING,
+        [with_annotations(cluster_manifest(), prometheus_hosts="a")],
+        pods=True,
+    ),
+    Case("BucketClaimFieldUnused", WARNING, [store_manifest(), *claim(bucketName="other")]),
     Case("BucketClaimImpossible", WARNING, claim()),
     Case(
         "BucketFileNotWritten",
         MISTAKE,
-        [store(), claim()[0], annotated(claim()[1], credentials_hosts="gone")],
+        [store_manifest(), claim()[0], with_annotations(claim()[1], credentials_hosts="gone")],
     ),
     Case(
         "CephadmIsOn",
@@ -188,20 +200,25 @@ CASES = [
         [image("v20.2.4", mgr={"modules": [{"name": "cephadm", "enabled": True}]})],
         hosts=PODMAN,
     ),
-    Case("CertificateRefused", MISTAKE, [store(**HTTPS)], secrets={"tls": {"cert": "no PEM"}}),
+    Case(
+        "CertificateRefused",
+        MISTAKE,
+        [store_manifest(**HTTPS)],
+        secrets={"tls": {"cert": "no PEM"}},
+    ),
     Case(
         "CleanupConfirmed",
         WARNING,
-        [cluster(cleanupPolicy={"confirmation": "yes-really-destroy-data"})],
+        [cluster_manifest(cleanupPolicy={"confirmation": "yes-really-destroy-data"})],
     ),
     Case("ClientRefused", MISTAKE, [client(), client("other", name="app")]),
     Case("CrushHostTaken", WARNING, [], hosts={"store.a": {}, "store-a": {}, "store-b": {}}),
-    Case("ExternalCluster", MISTAKE, [cluster(external={"enable": True}, storage={})]),
+    Case("ExternalCluster", MISTAKE, [cluster_manifest(external={"enable": True}, storage={})]),
     Case(
         "FilesystemImpossible",
         WARNING,
         [
-            document(
+            make_manifest(
                 "CephFilesystem",
                 "files",
                 metadataPool={},
@@ -210,141 +227,195 @@ CASES = [
             )
         ],
     ),
-    Case("FilesystemIncomplete", WARNING, [filesystem(), group(clusterID="east")]),
-    Case("GatewayPlacement", WARNING, [store(instances=4)]),
-    Case("GatewayPlacement", MISTAKE, [store(instances=3), store("other")]),
-    Case("HostExcluded", MISTAKE, [cluster(placement={"mon": ON_FAST})]),
-    Case("HostExcluded", MISTAKE, [store(placement=ON_FAST)]),
-    Case("HostExcluded", WARNING, [cluster(placement={"osd": ON_FAST})]),
-    Case("ImageNeeded", MISTAKE, [cluster(cephVersion={"image": "ceph:v20"})], hosts=PODMAN),
+    Case("FilesystemIncomplete", WARNING, [filesystem_manifest(), group(clusterID="east")]),
+    Case("GatewayPlacement", WARNING, [store_manifest(instances=4)]),
+    Case("GatewayPlacement", MISTAKE, [store_manifest(instances=3), store_manifest("other")]),
+    Case("HostExcluded", MISTAKE, [cluster_manifest(placement={"mon": ON_FAST})]),
+    Case("HostExcluded", MISTAKE, [store_manifest(placement=ON_FAST)]),
+    Case("HostExcluded", WARNING, [cluster_manifest(placement={"osd": ON_FAST})]),
+    Case(
+        "ImageNeeded", MISTAKE, [cluster_manifest(cephVersion={"image": "ceph:v20"})], hosts=PODMAN
+    ),
     Case(
         "KeyringNotWritten",
         MISTAKE,
-        [annotated(client(), keyring_hosts="store-a", keyring_path="app.keyring")],
+        [with_annotations(client(), keyring_hosts="store-a", keyring_path="app.keyring")],
     ),
-    Case("KeyringNotWritten", WARNING, [annotated(client(), keyring_hosts="a")], pods=True),
+    Case("KeyringNotWritten", WARNING, [with_annotations(client(), keyring_hosts="a")], pods=True),
     Case("ImageNotFollowed", WARNING, [image("latest")]),
     Case(
         "FilesystemImpossible",
         MISTAKE,
-        [patched(filesystem(), {"metadata": {"name": "f" * 62}})],
+        [merge_patched(filesystem_manifest(), {"metadata": {"name": "f" * 62}})],
         pods=True,
     ),
-    Case("MgrPortsClash", MISTAKE, [cluster(dashboard={"enabled": True, "port": 9283})]),
-    Case("MdsNoStandby", WARNING, [filesystem(metadataServer={"activeCount": 1})]),
-    Case("MdsPlacement", WARNING, [with_spec(filesystem(), metadataServer={"placement": ON_FAST})]),
-    Case("MdsTogether", WARNING, [with_spec(filesystem(), metadataServer={"activeCount": 2})]),
-    Case("MemoryLimitLow", WARNING, [cluster(resources={"osd": {"limits": {"memory": "1200Mi"}}})]),
-    Case("MgrPlacement", WARNING, [cluster(mon={"count": 1})], hosts={"store-a": {}}),
+    Case("MgrPortsClash", MISTAKE, [cluster_manifest(dashboard={"enabled": True, "port": 9283})]),
+    Case("MdsNoStandby", WARNING, [filesystem_manifest(metadataServer={"activeCount": 1})]),
+    Case(
+        "MdsPlacement",
+        WARNING,
+        [with_spec(filesystem_manifest(), metadataServer={"placement": ON_FAST})],
+    ),
+    Case(
+        "MdsTogether",
+        WARNING,
+        [with_spec(filesystem_manifest(), metadataServer={"activeCount": 2})],
+    ),
+    Case(
+        "MemoryLimitLow",
+        WARNING,
+        [cluster_manifest(resources={"osd": {"limits": {"memory": "1200Mi"}}})],
+    ),
+    Case("MgrPlacement", WARNING, [cluster_manifest(mon={"count": 1})], hosts={"store-a": {}}),
     Case(
         "MirroringImpossible",
         MISTAKE,
         [
-            cluster(mgr={"modules": [{"name": "mirroring", "enabled": False}]}),
-            filesystem(mirroring={"enabled": True}),
+            cluster_manifest(mgr={"modules": [{"name": "mirroring", "enabled": False}]}),
+            filesystem_manifest(mirroring={"enabled": True}),
         ],
     ),
-    Case("MirrorPlacement", MISTAKE, [document("CephRBDMirror", "copy", count=4)]),
+    Case("MirrorPlacement", MISTAKE, [make_manifest("CephRBDMirror", "copy", count=4)]),
     Case(
         "MonitoringRefused",
         MISTAKE,
-        [annotated(cluster(monitoring={"metricsDisabled": True}), prometheus_hosts="store-a")],
+        [
+            with_annotations(
+                cluster_manifest(monitoring={"metricsDisabled": True}), prometheus_hosts="store-a"
+            )
+        ],
     ),
-    Case("MonPlacement", MISTAKE, [cluster(mon={"count": 5})]),
+    Case("MonPlacement", MISTAKE, [cluster_manifest(mon={"count": 5})]),
     Case(
         "MonZone",
         MISTAKE,
-        [cluster(mon={"zones": [{"name": name} for name in "abc"]})],
+        [cluster_manifest(mon={"zones": [{"name": name} for name in "abc"]})],
         hosts=labelled({ZONE: "a"}, {ZONE: "b"}, {ZONE: "b"}),
     ),
-    Case("NfsExportWaits", WARNING, [with_spec(nfs(), **EXPORT)]),
+    Case("NfsExportWaits", WARNING, [with_spec(nfs_manifest(), **EXPORT)]),
     Case(
         "NfsExportWaits",
         MISTAKE,
         [
-            cluster(mgr={"modules": [{"name": "nfs", "enabled": False}]}),
-            filesystem(),
-            with_spec(nfs(), **EXPORT),
+            cluster_manifest(mgr={"modules": [{"name": "nfs", "enabled": False}]}),
+            filesystem_manifest(),
+            with_spec(nfs_manifest(), **EXPORT),
         ],
     ),
-    Case("NfsName", MISTAKE, [nfs("with.dots")]),
-    Case("NfsPlacement", MISTAKE, [nfs(active=3), nfs("other")]),
+    Case("NfsName", MISTAKE, [nfs_manifest("with.dots")]),
+    Case("NfsPlacement", MISTAKE, [nfs_manifest(active=3), nfs_manifest("other")]),
     Case(
         "NodeNotFound",
         WARNING,
-        [cluster(storage={"useAllDevices": True, "nodes": [{"name": "gone"}]})],
+        [cluster_manifest(storage={"useAllDevices": True, "nodes": [{"name": "gone"}]})],
     ),
     Case("NoEquivalentOnHosts", WARNING, [gateways()]),
-    Case("NoObjectApi", WARNING, [store(rgwConfig={"rgw_enable_apis": "admin"})]),
+    Case("NoObjectApi", WARNING, [store_manifest(rgwConfig={"rgw_enable_apis": "admin"})]),
     Case(
         "NotBuiltYet",
         MISTAKE,
-        [cluster(network={"provider": "multus", "selectors": {"public": "a"}})],
+        [cluster_manifest(network={"provider": "multus", "selectors": {"public": "a"}})],
         pods=True,
     ),
     Case(
         "NotificationImpossible",
         WARNING,
-        [document("CephBucketNotification", "events", topic="news")],
+        [make_manifest("CephBucketNotification", "events", topic="news")],
     ),
     Case("NotificationImpossible", WARNING, notified(claim())[2:3]),
-    Case("NotificationImpossible", MISTAKE, [store(), *notified(claim(bucketName="shared"))]),
+    Case(
+        "NotificationImpossible", MISTAKE, [store_manifest(), *notified(claim(bucketName="shared"))]
+    ),
     Case(
         "NotificationImpossible",
         MISTAKE,
-        [store(), store("other", port=81), *notified(claim(objectStoreName="other"))],
+        [
+            store_manifest(),
+            store_manifest("other", port=81),
+            *notified(claim(objectStoreName="other")),
+        ],
     ),
-    Case("NotificationLabelIgnored", WARNING, [store(), *notified(claim(), "true")]),
+    Case("NotificationLabelIgnored", WARNING, [store_manifest(), *notified(claim(), "true")]),
     Case(
-        "ObjectStoreImpossible", WARNING, [document("CephObjectStore", "s3", gateway={"port": 80})]
+        "ObjectStoreImpossible",
+        WARNING,
+        [make_manifest("CephObjectStore", "s3", gateway={"port": 80})],
     ),
-    Case("ObjectStoreImpossible", MISTAKE, [REALM, store("earth")]),
-    Case("ObjectStoreImpossible", MISTAKE, [store("with.dots")], pods=True),
-    Case("ObjectStoreImpossible", MISTAKE, [store(securePort=443)], pods=True),
-    Case("ObjectStoreIncomplete", WARNING, [store(securePort=443)]),
-    Case("ObjectStoreNotBuilt", MISTAKE, [store(port=0, **HTTPS)]),
+    Case("ObjectStoreImpossible", MISTAKE, [REALM, store_manifest("earth")]),
+    Case("ObjectStoreImpossible", MISTAKE, [store_manifest("with.dots")], pods=True),
+    Case("ObjectStoreImpossible", MISTAKE, [store_manifest(securePort=443)], pods=True),
+    Case("ObjectStoreIncomplete", WARNING, [store_manifest(securePort=443)]),
+    Case("ObjectStoreNotBuilt", MISTAKE, [store_manifest(port=0, **HTTPS)]),
     Case("ObjectUserImpossible", WARNING, [user()]),
-    Case("ObjectUserImpossible", WARNING, [store(), user(defaultPlacement="cold")]),
-    Case("ObjectUserImpossible", WARNING, [store(), user(accountRef={"name": "team"})]),
-    Case("ObjectUserImpossible", WARNING, [document("CephObjectStoreAccount", "team", store="s3")]),
+    Case("ObjectUserImpossible", WARNING, [store_manifest(), user(defaultPlacement="cold")]),
+    Case("ObjectUserImpossible", WARNING, [store_manifest(), user(accountRef={"name": "team"})]),
+    Case(
+        "ObjectUserImpossible",
+        WARNING,
+        [make_manifest("CephObjectStoreAccount", "team", store="s3")],
+    ),
     Case(
         "ObjectUserImpossible",
         MISTAKE,
-        [store(), patched(user(clusterNamespace="rook-ceph"), {"metadata": {"namespace": "team"}})],
+        [
+            store_manifest(),
+            merge_patched(user(clusterNamespace="rook-ceph"), {"metadata": {"namespace": "team"}}),
+        ],
         pods=True,
     ),
-    Case("ObjectUserNotBuilt", MISTAKE, [store(), user(opMask=[])]),
+    Case("ObjectUserNotBuilt", MISTAKE, [store_manifest(), user(opMask=[])]),
     Case(
         "OptionTakenBack",
         WARNING,
         [image("v19.2.1", cephConfig={"osd": {"osd_max_backfills": "4"}})],
     ),
-    Case("PeerTokenMissing", WARNING, [pool(**COPIES, mirroring=MIRRORED | {"peers": PEERS})]),
+    Case(
+        "PeerTokenMissing",
+        WARNING,
+        [pool_manifest(**THREE_REPLICAS, mirroring=MIRRORED | {"peers": PEERS})],
+    ),
     Case(
         "PeerWithoutPool",
         MISTAKE,
-        [document("CephRBDMirror", "copy", count=1, peers=PEERS)],
+        [make_manifest("CephRBDMirror", "copy", count=1, peers=PEERS)],
         secrets={"west": {"token": "t", "pool": "gone"}},
     ),
-    Case("PoolImpossible", MISTAKE, [pool(**WIDE)]),
-    Case("PoolImpossible", MISTAKE, [filesystem(dataPools=[COPIES, WIDE])]),
-    Case("PoolImpossible", MISTAKE, [with_spec(store(), dataPool={"replicated": None, **WIDE})]),
-    Case("PoolImpossible", WARNING, [pool(**COPIES, failureDomain="rack")]),
+    Case("PoolImpossible", MISTAKE, [pool_manifest(**WIDE)]),
+    Case("PoolImpossible", MISTAKE, [filesystem_manifest(dataPools=[THREE_REPLICAS, WIDE])]),
+    Case(
+        "PoolImpossible",
+        MISTAKE,
+        [with_spec(store_manifest(), dataPool={"replicated": None, **WIDE})],
+    ),
+    Case("PoolImpossible", WARNING, [pool_manifest(**THREE_REPLICAS, failureDomain="rack")]),
     Case(
         "PoolImpossible",
         WARNING,
-        [cluster(storage={"useAllDevices": True, "nodes": [{"name": "store-a"}]}), pool()],
+        [
+            cluster_manifest(storage={"useAllDevices": True, "nodes": [{"name": "store-a"}]}),
+            pool_manifest(),
+        ],
     ),
-    Case("PoolIncomplete", WARNING, [filesystem(dataPools=[COPIES | {"mirroring": MIRRORED}])]),
-    Case("PoolUndersized", WARNING, [pool(replicated={"size": 4})]),
     Case(
-        "PortInUse", WARNING, [cluster(dashboard={"enabled": True, "ssl": True}), store(port=8443)]
+        "PoolIncomplete",
+        WARNING,
+        [filesystem_manifest(dataPools=[THREE_REPLICAS | {"mirroring": MIRRORED}])],
     ),
-    Case("PortInUse", WARNING, [annotated(cluster(), host_metrics="true"), nfs(port=9100)]),
+    Case("PoolUndersized", WARNING, [pool_manifest(replicated={"size": 4})]),
+    Case(
+        "PortInUse",
+        WARNING,
+        [cluster_manifest(dashboard={"enabled": True, "ssl": True}), store_manifest(port=8443)],
+    ),
+    Case(
+        "PortInUse",
+        WARNING,
+        [with_annotations(cluster_manifest(), host_metrics="true"), nfs_manifest(port=9100)],
+    ),
     Case(
         "RadosNamespaceImpossible",
         MISTAKE,
-        [pool(erasureCoded={"dataChunks": 2, "codingChunks": 1}), namespace()],
+        [pool_manifest(erasureCoded={"dataChunks": 2, "codingChunks": 1}), namespace()],
     ),
     Case("RadosNamespaceWaits", WARNING, [namespace()]),
     Case(
@@ -353,24 +424,24 @@ CASES = [
         [image("v20.2.0", csi={"readAffinity": {"enabled": True}})],
         pods=True,
     ),
-    Case("SecondMirror", MISTAKE, [document("CephRBDMirror", name, count=1) for name in "ab"]),
+    Case("SecondMirror", MISTAKE, [make_manifest("CephRBDMirror", name, count=1) for name in "ab"]),
     Case(
         "SecretEncrypted",
         MISTAKE,
-        [cluster(cephConfigFromSecret=FROM_SECRET)],
+        [cluster_manifest(cephConfigFromSecret=FROM_SECRET)],
         secrets={"options": {"ttl": "ENC[AES256_GCM,data:x]"}},
     ),
-    Case("SecretMissing", MISTAKE, [cluster(cephConfigFromSecret=FROM_SECRET)]),
+    Case("SecretMissing", MISTAKE, [cluster_manifest(cephConfigFromSecret=FROM_SECRET)]),
     Case(
         "SecretMissing",
         MISTAKE,
-        [cluster(dashboard={"enabled": True, "ssl": True, "sslCertificateRef": "tls"})],
+        [cluster_manifest(dashboard={"enabled": True, "ssl": True, "sslCertificateRef": "tls"})],
     ),
-    Case("SecretMissing", MISTAKE, [store(**HTTPS)]),
+    Case("SecretMissing", MISTAKE, [store_manifest(**HTTPS)]),
     Case("SecretMissing", MISTAKE, [with_spec(REALM, pull={"endpoint": "http://a.test"})]),
-    Case("SecretUnreadable", MISTAKE, [store(**HTTPS)], secrets={"tls": "a text"}),
+    Case("SecretUnreadable", MISTAKE, [store_manifest(**HTTPS)], secrets={"tls": "a text"}),
     Case("SubVolumeGroupWaits", WARNING, [group()]),
-    Case("SubVolumeGroupWaits", WARNING, [filesystem(), group(dataPoolName="gone")]),
+    Case("SubVolumeGroupWaits", WARNING, [filesystem_manifest(), group(dataPoolName="gone")]),
     Case(
         "TopologyConflict",
         MISTAKE,
@@ -378,33 +449,44 @@ CASES = [
         hosts=labelled({ZONE: "a", RACK: "r"}, {ZONE: "b", RACK: "r"}, {}),
     ),
     Case("VersionNotAdvised", WARNING, [image("v19.2.1")]),
-    Case("VirtualAddressRefused", MISTAKE, [annotated(store(port=80), virtual_address=ADDRESS)]),
     Case(
         "VirtualAddressRefused",
         MISTAKE,
-        [annotated(child, virtual_address=ADDRESS) for child in (store(), nfs())],
+        [with_annotations(store_manifest(port=80), virtual_address=ADDRESS)],
     ),
-    Case("WorkloadImpossible", MISTAKE, [pool(), gateways("with.dots")], pods=True),
+    Case(
+        "VirtualAddressRefused",
+        MISTAKE,
+        [
+            with_annotations(child, virtual_address=ADDRESS)
+            for child in (store_manifest(), nfs_manifest())
+        ],
+    ),
+    Case("WorkloadImpossible", MISTAKE, [pool_manifest(), gateways("with.dots")], pods=True),
     Case("WorkloadWaits", WARNING, [gateways()], pods=True),
     Case(
         "ZoneImpossible",
         WARNING,
-        [REALM, ZONE_GROUP, document("CephObjectZone", "east", zoneGroup="europe")],
+        [REALM, ZONE_GROUP, make_manifest("CephObjectZone", "east", zoneGroup="europe")],
     ),
     Case("ZoneWaits", WARNING, [ZONE_GROUP]),
 ]
 ONLY_WITH_INVENTORY = [
-    Case("KeyringNotWritten", MISTAKE, [annotated(client(), keyring_hosts="gone")]),
-    Case("MonitoringRefused", MISTAKE, [annotated(cluster(), prometheus_hosts="gone")]),
+    Case("KeyringNotWritten", MISTAKE, [with_annotations(client(), keyring_hosts="gone")]),
+    Case(
+        "MonitoringRefused",
+        MISTAKE,
+        [with_annotations(cluster_manifest(), prometheus_hosts="gone")],
+    ),
     Case(
         "FilesystemImpossible",
         MISTAKE,
-        [with_spec(filesystem(), metadataServer={"placement": ON_FAST})],
+        [with_spec(filesystem_manifest(), metadataServer={"placement": ON_FAST})],
     ),
     Case(
         "VirtualAddressRefused",
         MISTAKE,
-        [annotated(store(), virtual_address=ADDRESS, virtual_hosts="gone")],
+        [with_annotations(store_manifest(), virtual_address=ADDRESS, virtual_hosts="gone")],
     ),
 ]
 BEFORE_ANY_PLAN = {"VariableMistyped", "ImageUnusable", "SeveralClusters"}
@@ -460,39 +542,56 @@ VAULT = {"__ansible_vault": "$ANSIBLE_VAULT;1.1;AES256\n6134"}
     [
         (
             [
-                annotated(store(), virtual_address="2001:db8::9"),
-                annotated(nfs(), virtual_address="10.0.0.1"),
+                with_annotations(store_manifest(), virtual_address="2001:db8::9"),
+                with_annotations(nfs_manifest(), virtual_address="10.0.0.1"),
             ],
             {},
         ),
         (
             [
-                cluster(
+                cluster_manifest(
                     network={"ipFamily": "IPv6", "addressRanges": {"public": ["2001:db8::/127"]}}
                 )
             ],
             {},
         ),
-        ([pool(**WIDE, failureDomain="osd"), pool("fast", **COPIES, deviceClass="tape")], {}),
         (
-            [patched(store(), ADOPTED), user(), *notified(claim()), patched(filesystem(), ADOPTED)],
+            [
+                pool_manifest(**WIDE, failureDomain="osd"),
+                pool_manifest("fast", **THREE_REPLICAS, deviceClass="tape"),
+            ],
             {},
         ),
         (
             [
-                store(),
+                merge_patched(store_manifest(), ADOPTED),
                 user(),
                 *notified(claim()),
-                filesystem(),
-                group(),
-                with_spec(nfs(), **EXPORT),
+                merge_patched(filesystem_manifest(), ADOPTED),
             ],
             {},
         ),
-        ([store(**HTTPS)], "{{ lookup('community.sops.sops', 'secrets.yml') | from_yaml }}"),
-        ([store(**HTTPS)], {"tls": "{{ from_the_play }}"}),
-        ([store(**HTTPS)], {"{{ name }}": {"cert": VAULT}}),
-        ([store(**HTTPS)], {"tls": {"tls.crt": "{{ lookup('file', 'a') }}", "tls.key": VAULT}}),
+        (
+            [
+                store_manifest(),
+                user(),
+                *notified(claim()),
+                filesystem_manifest(),
+                group(),
+                with_spec(nfs_manifest(), **EXPORT),
+            ],
+            {},
+        ),
+        (
+            [store_manifest(**HTTPS)],
+            "{{ lookup('community.sops.sops', 'secrets.yml') | from_yaml }}",
+        ),
+        ([store_manifest(**HTTPS)], {"tls": "{{ from_the_play }}"}),
+        ([store_manifest(**HTTPS)], {"{{ name }}": {"cert": VAULT}}),
+        (
+            [store_manifest(**HTTPS)],
+            {"tls": {"tls.crt": "{{ lookup('file', 'a') }}", "tls.key": VAULT}},
+        ),
     ],
 )
 def test_what_is_right_on_some_hosts_raises_no_alarm(documents, secrets):
@@ -500,26 +599,31 @@ def test_what_is_right_on_some_hosts_raises_no_alarm(documents, secrets):
 
 
 def test_a_variable_that_holds_a_secret_is_followed():
-    hosts = {name: {"vault": {"ttl": "ENC[AES256_GCM,data:x]"}} for name in NAMES}
+    hosts = {name: {"vault": {"ttl": "ENC[AES256_GCM,data:x]"}} for name in HOST_NAMES}
     case = Case("", "", [], hosts=hosts, secrets={"options": {"ttl": "{{ vault.ttl }}"}})
     assert [why.code for why in case.judge().mistakes] == ["SecretEncrypted"]
 
 
 def test_the_address_of_a_host_is_no_virtual_one():
-    hosts = {name: {"ansible_host": f"192.0.2.{n}"} for n, name in enumerate(NAMES, start=100)}
-    case = Case("", "", [annotated(store(), virtual_address=ADDRESS)], hosts=hosts)
+    hosts = {name: {"ansible_host": f"192.0.2.{n}"} for n, name in enumerate(HOST_NAMES, start=100)}
+    case = Case("", "", [with_annotations(store_manifest(), virtual_address=ADDRESS)], hosts=hosts)
     (mistake,) = case.judge().mistakes
     assert mistake.message.endswith("store-a has it already; choose a free address")
 
 
 def test_the_workstation_in_an_inventory_is_no_mistake():
-    hosts = {"localhost": {"ansible_connection": "local"}, **{name: {} for name in NAMES}}
-    assert Case("", "", [pool()], hosts=hosts).judge() == reasons.ValidationResult()
+    hosts = {"localhost": {"ansible_connection": "local"}, **{name: {} for name in HOST_NAMES}}
+    assert Case("", "", [pool_manifest()], hosts=hosts).judge() == reasons.ValidationResult()
 
 
 def test_a_refused_cluster_hides_no_mistake_of_a_resource():
     case = Case(
-        "", "", [cluster(mon={"count": 5}), annotated(store(port=80), virtual_address=ADDRESS)]
+        "",
+        "",
+        [
+            cluster_manifest(mon={"count": 5}),
+            with_annotations(store_manifest(port=80), virtual_address=ADDRESS),
+        ],
     )
     assert [why.code for why in case.judge().mistakes] == ["MonPlacement", "VirtualAddressRefused"]
 
@@ -534,5 +638,5 @@ def test_what_the_laws_have_run_on_real_clusters_has_no_mistake(row, pods):
 
 
 def test_a_mistyped_variable_is_a_warning():
-    case = Case("VariableMistyped", WARNING, [], {name: {"ceph_lables": {}} for name in NAMES})
+    case = Case("VariableMistyped", WARNING, [], {name: {"ceph_lables": {}} for name in HOST_NAMES})
     assert [warning.code for warning in case.judge().warnings] == [case.code]

@@ -8,14 +8,16 @@ from orchestrator.model.objects import Child
 from orchestrator.model.spec.base import Section
 from orchestrator.workstation import on_nodes
 from orchestrator.workstation.on_nodes import KubernetesWorkstation
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 
 def test_a_resource_from_the_manifest_keeps_its_stored_key_generation():
     edited = Child(key=ObjectKey("CephClient", "rook-ceph", "app"), spec=Section(), source="file")
     stored = replace(edited, source="server", cephx_status={"keyGeneration": 2})
 
-    (merged,) = on_nodes._merged_children_lister(lambda _: (stored,), (edited,))(cluster())
+    (merged,) = on_nodes._merged_children_lister(lambda _: (stored,), (edited,))(
+        make_ceph_cluster()
+    )
 
     assert (merged.source, merged.cephx_status) == ("file", {"keyGeneration": 2})
 

@@ -1,6 +1,7 @@
 """Test the variables that one host gets in a step: its devices and daemons.
 
-A `record` is a daemon's config hash. In `facts.healthy()`, store-c has mon c and no other mon.
+A `record` is a daemon's config hash. In `facts.healthy_cluster()`, store-c has mon c and no other
+mon.
 """
 
 import pytest
@@ -23,7 +24,7 @@ from orchestrator.model.plan import (
 )
 from tests.fakes import facts
 
-BASE = {"changes": (), "fsid": facts.OURS, "mons": facts.MONS, "admin_host": "store-a"}
+BASE = {"changes": (), "fsid": facts.OUR_FSID, "mons": facts.MONS, "admin_host": "store-a"}
 AMOUNTS = DaemonResources(memory_limit=7, memory_request=5, cpu_limit=1500)
 
 
@@ -31,7 +32,7 @@ def osds(**values):
     """Return the variables of store-d in an OSD step. `values` are fields of its `OsdHost`."""
     host = OsdHost(host="store-d", crush_location="", record="r", **values)
     return host_variables.variables_by_host(
-        OsdStep(phase=Phase.OSDS, hosts=(host,), **BASE), facts.healthy()
+        OsdStep(phase=Phase.OSDS, hosts=(host,), **BASE), facts.healthy_cluster()
     )["store-d"]
 
 
@@ -46,9 +47,9 @@ def test_device_options_are_plain_values_for_yaml():
         initial_weight="0",
     )
 
-    osd_variables = osds(devices=(full,), ignored=(facts.uuid(3),))
+    osd_variables = osds(devices=(full,), ignored=(facts.osd_uuid(3),))
 
-    assert osd_variables["osd_ignored_uuids"] == [facts.uuid(3)]
+    assert osd_variables["osd_ignored_uuids"] == [facts.osd_uuid(3)]
     assert yaml.safe_load(yaml.safe_dump(osd_variables))["osd_devices"] == [
         {
             "path": "/dev/sdb",
@@ -75,7 +76,7 @@ def test_the_keys_leave_a_host_with_its_last_mon_and_its_data(name, data, expect
     mon = RemovedDaemon(type=DaemonType.MON, id=name, host="store-c", data=data)
 
     by_host = host_variables.variables_by_host(
-        AbsentStep(phase=Phase.MONS, daemons=(mon,), **BASE), facts.healthy()
+        AbsentStep(phase=Phase.MONS, daemons=(mon,), **BASE), facts.healthy_cluster()
     )
 
     assert by_host["store-c"].get("mon_keys_removed", False) is expected
@@ -85,7 +86,7 @@ def test_only_limits_are_given_to_the_supervisor():
     target = PlacedDaemon(id="a", host="store-d", record="r", resources=AMOUNTS)
 
     by_host = host_variables.variables_by_host(
-        MgrStep(phase=Phase.MGRS, targets=(target,), modules=(), **BASE), facts.healthy()
+        MgrStep(phase=Phase.MGRS, targets=(target,), modules=(), **BASE), facts.healthy_cluster()
     )
 
     limits = {"memory_limit": 7, "cpu_limit": 1500}
@@ -113,7 +114,7 @@ def test_a_type_whose_role_takes_nothing_away_goes_with_its_whole_description(mo
     gone = RemovedDaemon(type=DaemonType.MGR, id="b", host="store-b", data=DataPolicy.DELETE)
 
     by_host = host_variables.variables_by_host(
-        AbsentStep(phase=Phase.MONS, daemons=(gone,), **BASE), facts.healthy()
+        AbsentStep(phase=Phase.MONS, daemons=(gone,), **BASE), facts.healthy_cluster()
     )
 
     assert by_host == {

@@ -1,8 +1,8 @@
 """Test the Ansible variables of each kind of step.
 
-A `record` is a daemon's config hash. The admin host runs Ceph's commands. `facts.healthy()` has
-mons on store-a to store-c, `facts.changed` adds or replaces hosts, and `facts.silent` is an
-unreachable host.
+A `record` is a daemon's config hash. The admin host runs Ceph's commands. `facts.healthy_cluster()`
+has mons on store-a to store-c, `facts.with_changes` adds or replaces hosts, and
+`facts.unreachable_host` is an unreachable host.
 """
 
 import pytest
@@ -33,7 +33,12 @@ from orchestrator.model.plan import (
 )
 from tests.fakes import facts
 
-BASE = {"changes": (), "fsid": facts.OURS, "mons": facts.MONS, "admin_host": HostName("store-a")}
+BASE = {
+    "changes": (),
+    "fsid": facts.OUR_FSID,
+    "mons": facts.MONS,
+    "admin_host": HostName("store-a"),
+}
 
 
 def vector(number):
@@ -67,12 +72,12 @@ COMMON = {
     ],
     "ceph_admin_host": "store-a",
 }
-HOSTS = facts.changed(facts.healthy(), facts.host("store-d"))
+HOSTS = facts.with_changes(facts.healthy_cluster(), facts.host("store-d"))
 
 
 def for_step(step, seen=HOSTS):
     """Return a step's playbook, target hosts, variables by host, and extra variables."""
-    step_variables = variables.for_step(step, seen, facts.OURS)
+    step_variables = variables.for_step(step, seen, facts.OUR_FSID)
     return (
         step_variables.playbook,
         step_variables.targets,
@@ -204,7 +209,7 @@ def test_an_osd_step_names_devices_without_empty_fields():
 def test_a_mon_host_that_does_not_answer_is_not_in_the_limit():
     step = ConfigStep(phase=Phase.SETTINGS, settings=(SETTING,), **BASE)
 
-    _, _, hosts, _ = for_step(step, facts.changed(HOSTS, facts.silent("store-b")))
+    _, _, hosts, _ = for_step(step, facts.with_changes(HOSTS, facts.unreachable_host("store-b")))
 
     assert list(hosts) == ["store-a", "store-c"]
 
@@ -229,7 +234,7 @@ def test_after_a_step_for_objects_only_the_leading_mon_reports():
         phase=Phase.RESOURCES, roles={"pools": {"pools_wanted": []}}, hosts={}, **BASE
     )
     assert set(for_step(step)[2]) == {"store-a", "store-b", "store-c"}  # nobody leads
-    led = facts.with_daemon(HOSTS, "store-b", DaemonType.MON, mon_state="leader")
+    led = facts.with_daemon_fields(HOSTS, "store-b", DaemonType.MON, mon_state="leader")
 
     _, targets, hosts, _ = for_step(step, led)
 
@@ -334,14 +339,14 @@ def test_restarts_and_whom_to_ask_about_next_are_named_only_when_there_are_any()
         phase=Phase.OSDS,
         hosts=hosts,
         changes=(),
-        fsid=facts.OURS,
+        fsid=facts.OUR_FSID,
         mons=(),
         admin_host="store-a",
         need_consent=False,
         next=Restarts(waiting=(28, 27), begun=(26, 27, 28), at_once=20),
     )
 
-    step_variables = variables.for_step(step, facts.healthy(), facts.OURS)
+    step_variables = variables.for_step(step, facts.healthy_cluster(), facts.OUR_FSID)
 
     assert step_variables.hosts["store-a"]["osd_restarts"] == [26]
     assert "osd_restarts" not in step_variables.hosts["store-b"]

@@ -4,7 +4,7 @@ import gc
 import json
 
 from orchestrator.ansible.private import TMPFS
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 
 def notes(tmp_path):
@@ -13,7 +13,7 @@ def notes(tmp_path):
 
 
 def test_it_is_removed_with_its_runner(tmp_path):
-    runner = cluster_runner(tmp_path)
+    runner = make_cluster_runner(tmp_path)
     (note,) = notes(tmp_path)
     home = json.loads(note.read_text())["private"]
     assert home.startswith(f"{TMPFS}/ceph-orchestrator-")
@@ -24,13 +24,13 @@ def test_it_is_removed_with_its_runner(tmp_path):
 
 
 def test_the_next_runner_removes_that_of_a_killed_one(tmp_path):
-    killed = cluster_runner(tmp_path)
+    killed = make_cluster_runner(tmp_path)
     (note,) = notes(tmp_path)
     text = json.loads(note.read_text())
     note.write_text(json.dumps({**text, "parent": {"pid": 1, "started": 1}}))
     left = TMPFS / text["private"].rpartition("/")[2]
     assert left.is_dir()
-    following = cluster_runner(tmp_path)
+    following = make_cluster_runner(tmp_path)
     assert not left.exists()
     assert [note] != notes(tmp_path)
     assert len(notes(tmp_path)) == 1

@@ -2,7 +2,8 @@
 
 The real search script runs. Shell scripts replace Ceph's programs.
 
-`OURS` and `OTHER` are fsids. A `Folder` has a mon's name, its fsid, and the digest of its key.
+`OUR_FSID` and `FOREIGN_FSID` are fsids. A `Folder` has a mon's name, its fsid, and the digest of
+its key.
 """
 
 import base64
@@ -15,7 +16,7 @@ import pytest
 
 from orchestrator.ansible.kubernetes import mon_folders
 from orchestrator.ansible.kubernetes.mon_folders import Folder
-from tests.fakes.facts import OTHER, OURS
+from tests.fakes.facts import FOREIGN_FSID, OUR_FSID
 
 PROGRAMS = {
     # ceph-authtool FILE --name=mon. --print-key
@@ -80,14 +81,14 @@ def contents(folder: Path) -> dict[str, str]:
 
 
 def test_stores_and_keyrings_are_found_and_nothing_is_written(data: Path) -> None:
-    store(data, "mon-a", "their key", OTHER)
+    store(data, "mon-a", "their key", FOREIGN_FSID)
     store(data, "mon-b", "a key alone")
-    store(data, "mon-c.old", "their key", OTHER)
+    store(data, "mon-c.old", "their key", FOREIGN_FSID)
     (data / "mon-d" / "data").mkdir(parents=True)
     (data / "rook-ceph").mkdir()
     before = contents(data)
     assert mon_folders.parse_pod_report(looked(data)) == (
-        Folder(mon="a", fsid=OTHER, key=digest("their key")),
+        Folder(mon="a", fsid=FOREIGN_FSID, key=digest("their key")),
         Folder(mon="b", fsid="", key=digest("a key alone")),
     )
     assert contents(data) == before
@@ -98,7 +99,7 @@ def test_an_empty_folder_is_told_and_one_that_cannot_be_read_is_unknown(data: Pa
     assert mon_folders.parse_pod_report(looked(data / "gone")) is None
 
 
-@pytest.mark.parametrize("message", ["", "a - ", f"a {OTHER} {digest('cut off')}"])
+@pytest.mark.parametrize("message", ["", "a - ", f"a {FOREIGN_FSID} {digest('cut off')}"])
 def test_a_look_that_did_not_end_tells_nothing(message: str) -> None:
     assert mon_folders.parse_pod_report(ended(message)) is None
     assert mon_folders.parse_pod_report({}) is None
@@ -113,16 +114,19 @@ def secret(fsid: str, key: str) -> dict:
     return {"data": {name: text.decode() for name, text in coded.items()}}
 
 
-FOUND = (Folder(mon="a", fsid=OTHER, key=digest("k")), Folder(mon="b", fsid="", key=digest("")))
+FOUND = (
+    Folder(mon="a", fsid=FOREIGN_FSID, key=digest("k")),
+    Folder(mon="b", fsid="", key=digest("")),
+)
 
 
 @pytest.mark.parametrize(
     ("own", "names"),
     [
         (None, ["a", "b"]),
-        (secret(OURS, "another"), ["a", "b"]),
-        (secret(OURS, "k"), ["b"]),
-        (secret(OTHER, "rotated"), ["b"]),
+        (secret(OUR_FSID, "another"), ["a", "b"]),
+        (secret(OUR_FSID, "k"), ["b"]),
+        (secret(FOREIGN_FSID, "rotated"), ["b"]),
         (secret("", ""), ["a", "b"]),
         ({"data": {"fsid": "no base64!", "mon-secret": None}}, ["a", "b"]),
     ],

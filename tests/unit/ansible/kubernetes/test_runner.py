@@ -11,7 +11,7 @@ import pytest
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import ClusterRunner, inventory
 from orchestrator.ansible.kubernetes.versions import Image
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 CLUSTER = {
     "metadata": {"name": "c1", "namespace": "rook-ceph"},
@@ -25,7 +25,7 @@ def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
 ):
     """Both get the CephCluster without `readAffinity` on Ceph 20.2.0, and with it on 20.2.1."""
     captured = []
-    real_runner = cluster_runner(tmp_path, lambda: CLUSTER)
+    real_runner = make_cluster_runner(tmp_path, lambda: CLUSTER)
     api = SimpleNamespace(secret=lambda _name: None, config_map=lambda _name: None)
     monkeypatch.setattr(ClusterRunner, "_api", api)
     image = Image(version=version)
@@ -57,7 +57,7 @@ def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
 @pytest.mark.parametrize(("value", "thorough"), [("true", True), ("false", False)])
 def test_an_annotation_makes_the_look_thorough(monkeypatch, tmp_path, value, thorough):
     metadata = {**CLUSTER["metadata"], "annotations": {"ceph-orchestrator/thorough": value}}
-    runner, asked = cluster_runner(tmp_path, lambda: {**CLUSTER, "metadata": metadata}), {}
+    runner, asked = make_cluster_runner(tmp_path, lambda: {**CLUSTER, "metadata": metadata}), {}
     monkeypatch.setattr(ClusterRunner, "_api", SimpleNamespace(secret=lambda _name: None))
     monkeypatch.setattr(
         runner, "_images", SimpleNamespace(detected=lambda: Image(version="20.2.1"))

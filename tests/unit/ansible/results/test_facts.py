@@ -3,7 +3,7 @@
 An invalid answer counts as unknown, never as empty.
 
 A `Member` is a host of the inventory. The view is the cluster's state as a mon reports it, and
-`unanswered` names its missing or invalid sections. `facts.OURS` is the cluster's fsid.
+`unanswered` names its missing or invalid sections. `facts.OUR_FSID` is the cluster's fsid.
 """
 
 import pytest
@@ -22,10 +22,10 @@ RAW = {
     "a_later_field": {"x": 1},
 }
 VIEW = {
-    "fsid": facts.OURS,
+    "fsid": facts.OUR_FSID,
     "quorum_names": ["a"],
     "mons": [{"name": "a", "rank": 0, "addrs": ["v2:192.0.2.1:3300/0"]}],
-    "osds": [{"id": 0, "uuid": facts.uuid(0), "up": True, "in": True}],
+    "osds": [{"id": 0, "uuid": facts.osd_uuid(0), "up": True, "in": True}],
     "mgr": {"available": True, "active": "a", "standbys": ["b"]},
     "mgr_modules": {"enabled": [], "always_on": [], "available": []},
     "config": [],
@@ -136,7 +136,7 @@ def test_cephs_view_comes_from_the_host_that_has_it():
     parsed = answers.build_facts(MEMBERS, outcome(reports))
 
     assert parsed.cluster.quorum_names == ("a",)
-    assert parsed.cluster.osds == (Osd(id=0, uuid=facts.uuid(0), up=True, in_=True),)
+    assert parsed.cluster.osds == (Osd(id=0, uuid=facts.osd_uuid(0), up=True, in_=True),)
     assert parsed.cluster.mgr == Mgr(available=True, active="a", standbys=("b",))
     assert parsed.cluster.unanswered == ()
 
@@ -156,7 +156,7 @@ def test_cephs_view_comes_from_the_host_that_has_it():
 def test_an_invalid_section_does_not_hide_the_others(change, unanswered, errors):
     cluster = answers.parse_cluster({**VIEW, **change})
 
-    assert cluster.fsid == facts.OURS
+    assert cluster.fsid == facts.OUR_FSID
     assert cluster.quorum_names == ("a",)
     assert cluster.unanswered == unanswered
     if errors is not None:

@@ -1,16 +1,17 @@
 """Whatever one host answers, it alone is unknown, and the others are read.
 
-`REPORT` is a valid answer about a host, and `SEEN` is a valid answer about the cluster.
+`HOST_REPORT` is a valid answer about a host, and `CEPH_ANSWERS` is a valid answer about the
+cluster.
 """
 
 import pytest
 
 from orchestrator.ansible.results.events import EventCollector
 from orchestrator.ansible.results.facts import Member, build_facts
-from tests.properties.test_odd_answers import REPORT, SEEN
+from tests.properties.test_odd_answers import CEPH_ANSWERS, HOST_REPORT
 
 MODULE = "ceph_orchestrator.ceph.ceph_host_info"
-ODD = {"host": {**REPORT, "hostname": "odd", "fqdn": "odd"}}
+ODD = {"host": {**HOST_REPORT, "hostname": "odd", "fqdn": "odd"}}
 UNKNOWN = {
     "no result": ("ok", {}),
     "text": ("ok", "garbage"),
@@ -18,7 +19,7 @@ UNKNOWN = {
     "empty host": ("ok", {"host": {}}),
     "no daemons": ("ok", {"host": {"hostname": "odd", "conf": {}, "devices": []}}),
     "wrong type": ("ok", {"host": {**ODD["host"], "daemons": 7}}),
-    "huge name": ("ok", {"host": {**REPORT, "hostname": "x" * 10**6, "fqdn": ""}}),
+    "huge name": ("ok", {"host": {**HOST_REPORT, "hostname": "x" * 10**6, "fqdn": ""}}),
     "huge key": ("ok", {"host": {**ODD["host"], "interfaces": {"x" * 10**6: 1}}}),
     "odd facts": ("ok", {**ODD, "ansible_facts": [1]}),
     "odd failures": ("ok", {**ODD, "failures": [{"object": "a"}]}),
@@ -30,7 +31,10 @@ UNKNOWN = {
 def look(kind, result):
     """Return the facts when the host "odd" gives this kind of result, and store-a a valid one."""
     fold = EventCollector(run="1", playbook="facts.yml")
-    answers = {"odd": (kind, result), "store-a": ("ok", {"host": REPORT, "cluster": SEEN})}
+    answers = {
+        "odd": (kind, result),
+        "store-a": ("ok", {"host": HOST_REPORT, "cluster": CEPH_ANSWERS}),
+    }
     for host, (event, answer) in answers.items():
         data = {"host": host, "task": "look", "task_action": MODULE, "res": answer}
         fold.feed({"event": f"runner_on_{event}", "event_data": data})
@@ -43,10 +47,10 @@ def test_the_host_is_unknown_with_a_short_reason(case):
     facts = look(*UNKNOWN[case])
     assert [host.reachable for host in facts.hosts.values()] == [False, True]
     assert 20 < len(facts.hosts["odd"].error) < 1000
-    assert facts.cluster.fsid == SEEN["fsid"]
+    assert facts.cluster.fsid == CEPH_ANSWERS["fsid"]
 
 
-@pytest.mark.parametrize("cluster", ["text", [1], 7, {"fsid": 1}, {**SEEN, "mons": [{}]}])
+@pytest.mark.parametrize("cluster", ["text", [1], 7, {"fsid": 1}, {**CEPH_ANSWERS, "mons": [{}]}])
 def test_its_odd_word_on_the_cluster_hides_no_other(cluster):
     """One host's invalid answer about the cluster does not hide another host's valid one."""
-    assert look("ok", {**ODD, "cluster": cluster}).cluster.fsid == SEEN["fsid"]
+    assert look("ok", {**ODD, "cluster": cluster}).cluster.fsid == CEPH_ANSWERS["fsid"]

@@ -1,6 +1,6 @@
 """Test which bucket claims a manifest may contain, and the errors for invalid claims.
 
-`new_claim` returns the claim shop/photos, and `storage_class` its StorageClass. A manifest's
+`unbound_claim` returns the claim shop/photos, and `storage_class` its StorageClass. A manifest's
 `children` are its resources other than the CephCluster.
 """
 
@@ -13,27 +13,27 @@ from orchestrator.kinds.buckets import additional_config, names
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import SpecError, parse_manifest
 from tests.contract.paths import ROOT
-from tests.fakes.bucket_claims import new_claim, storage_class
+from tests.fakes.bucket_claims import storage_class, unbound_claim
 
 CLUSTER = (ROOT / "examples" / "cluster.yaml").read_text()
 
 
-def read(*documents):
+def parse_with_cluster(*documents):
     """Parse a manifest that has the example cluster, followed by these documents."""
     text = f"{CLUSTER}\n---\n{yaml.safe_dump_all(documents)}"
     return parse_manifest(text, source="all.yaml", kinds=CHILDREN)
 
 
 def test_a_claim_without_a_namespace_finds_its_cluster_through_its_class():
-    claim = new_claim(additionalConfig=None) | {"metadata": {"name": "photos"}}
-    manifest = read(claim, storage_class())
+    claim = unbound_claim(additionalConfig=None) | {"metadata": {"name": "photos"}}
+    manifest = parse_with_cluster(claim, storage_class())
     assert [str(child.key) for child in manifest.children] == ["ObjectBucketClaim default/photos"]
-    assert manifest.warnings == read().warnings
+    assert manifest.warnings == parse_with_cluster().warnings
 
 
 def test_a_claim_for_another_cluster_is_named_in_a_warning():
     elsewhere = {"objectStoreName": "objects", "objectStoreNamespace": "other"}
-    manifest = read(new_claim(), storage_class(parameters=elsewhere))
+    manifest = parse_with_cluster(unbound_claim(), storage_class(parameters=elsewhere))
     assert manifest.children == ()
     assert "leads to the namespace other, which has no CephCluster" in str(manifest.warnings[-1])
 
@@ -63,7 +63,7 @@ def test_a_claim_for_another_cluster_is_named_in_a_warning():
 )
 def test_a_mistake_is_told_with_its_line(spec, of_class, expected):
     with pytest.raises(SpecError) as caught:
-        read(storage_class(**of_class), new_claim(**spec))
+        parse_with_cluster(storage_class(**of_class), unbound_claim(**spec))
     (problem,) = caught.value.problems
     assert expected in str(problem)
     assert problem.line > CLUSTER.count("\n")
@@ -71,12 +71,14 @@ def test_a_mistake_is_told_with_its_line(spec, of_class, expected):
 
 def test_a_policy_may_have_the_variables_of_s3():
     policy = '{"Statement": [{"Resource": "arn:aws:s3:::b/${aws:username}/*"}]}'
-    (claim,) = read(storage_class(), new_claim(additionalConfig={"bucketPolicy": policy})).children
+    (claim,) = parse_with_cluster(
+        storage_class(), unbound_claim(additionalConfig={"bucketPolicy": policy})
+    ).children
     assert additional_config.converted(claim.spec.additional_config) == {"bucketPolicy": policy}
 
 
 def test_a_generated_name_fits_and_never_changes():
-    (claim,) = read(storage_class(), new_claim()).children
+    (claim,) = parse_with_cluster(storage_class(), unbound_claim()).children
     assert (
         names.generated_bucket_name(claim, "photos")
         == "photos-61623ac4-6027-545f-8ecd-8a167ead69d6"

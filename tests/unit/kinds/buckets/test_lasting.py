@@ -1,10 +1,10 @@
 """Test the plan for a claim's placement, versioning and object lock.
 
-`fresh(**spec)` and `bound_by_rook()` return the Kubernetes objects of a new claim and of a bound
-one, by kind. The bound claim has the bucket `old1`. `found(objects)` reads them as the operator
-does: each result has the parsed resource in `child` and its errors in `problems`. `facts()`
-describes a cluster with the store `objects`, which `child("objects", SMALLEST)` asks for. `read`
-parses manifests.
+`fresh(**spec)` and `objects_bound_by_rook()` return the Kubernetes objects of a new claim and of a
+bound one, by kind. The bound claim has the bucket `old1`. `found(objects)` reads them as the
+operator does: each result has the parsed resource in `make_store` and its errors in `problems`.
+`facts()` describes a cluster with the store `objects`, which `make_store("objects", SMALLEST)` asks
+for. `parse_with_cluster` parses manifests.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -18,11 +18,16 @@ from orchestrator.kinds.buckets import additional_config, planning, removal
 from orchestrator.model.applications.store_contents import Bucket, Contents, ObjectStores
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Objects
-from tests.fakes.bucket_claims import USER, bound_by_rook, new_claim, storage_class
-from tests.fakes.clusters import cluster
+from tests.fakes.bucket_claims import (
+    BUCKET_USER,
+    objects_bound_by_rook,
+    storage_class,
+    unbound_claim,
+)
+from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.buckets.test_claim_planning import facts, found, fresh
-from tests.unit.kinds.buckets.test_claim_rules import read
-from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, child
+from tests.unit.kinds.buckets.test_claim_rules import parse_with_cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import MINIMAL_STORE_SPEC, make_store
 
 ALLOWED = {"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS": ",".join(additional_config.KEYS)}
 LOCK = {"bucketObjectLock": "Enabled"}
@@ -36,7 +41,7 @@ LAYOUT = {
 
 def seen(**bucket):
     """Return facts in which Ceph has the bucket `old1` with these fields."""
-    existing_bucket = Bucket(owner=USER, placement="default-placement", **bucket)
+    existing_bucket = Bucket(owner=BUCKET_USER, placement="default-placement", **bucket)
     stores = ObjectStores(
         stores={"objects": Contents(buckets={"old1": existing_bucket})},
         layouts={"objects": LAYOUT},
@@ -46,7 +51,7 @@ def seen(**bucket):
 
 def bound(before, after):
     """Return the objects of a bound claim whose additionalConfig was edited to `after`."""
-    api_objects = bound_by_rook()
+    api_objects = objects_bound_by_rook()
     api_objects["ObjectBucket"]["spec"]["endpoint"]["additionalConfig"] = before
     api_objects["ObjectBucketClaim"]["spec"]["additionalConfig"] = after
     return api_objects
@@ -56,7 +61,10 @@ def plan(given, **bucket):
     """Plan the claim among the Kubernetes objects `given`. `bucket` describes `old1` in Ceph."""
     (claim,) = found(given, **ALLOWED)
     assert claim.problems == ""
-    wanted = Objects(cluster=cluster(), children=(child("objects", SMALLEST), claim.child))
+    wanted = Objects(
+        cluster=make_ceph_cluster(),
+        children=(make_store("objects", MINIMAL_STORE_SPEC), claim.child),
+    )
     return planning.plan(wanted, seen(**bucket))
 
 
@@ -76,7 +84,7 @@ def plan(given, **bucket):
 )
 def test_a_wrong_value_is_refused(config, expected):
     with pytest.raises(SpecError, match=expected):
-        read(new_claim(additionalConfig=config), storage_class())
+        parse_with_cluster(unbound_claim(additionalConfig=config), storage_class())
 
 
 def test_a_tenant_needs_the_operators_consent():
@@ -151,6 +159,6 @@ def test_a_guest_cannot_lock_the_owners_bucket():
     ],
 )
 def test_a_deletion_says_what_becomes_of_the_bucket(bucket, expected, unlocked):
-    removal_plan = removal.plan(found(bound_by_rook())[0].child, seen(**bucket))
+    removal_plan = removal.plan(found(objects_bound_by_rook())[0].child, seen(**bucket))
     assert removal_plan.changes[0].reason == f"bucket old1 {expected}"
     assert removal_plan.roles["buckets"]["buckets_removed"][0].get("unlocked") == unlocked

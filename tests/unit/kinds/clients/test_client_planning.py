@@ -1,9 +1,9 @@
 """Test the plan for the Ceph users of applications, and for their keyrings on hosts.
 
-`room(*users)` returns facts. Its `owned` lists the users that we created, `ciphers` the key types
-that the mons accept, and `intents` the progress that we stored in the mons. `facts.empty` describes
-hosts without a cluster, `facts.silent` an unreachable host, and `facts.changed` replaces hosts in
-the facts. A host with `pods=True` is a Kubernetes node.
+`facts_with_users(*users)` returns facts. Its `owned` lists the users that we created, `ciphers` the
+key types that the mons accept, and `intents` the progress that we stored in the mons.
+`facts.empty_hosts` describes hosts without a cluster, `facts.unreachable_host` an unreachable host,
+and `facts.with_changes` replaces hosts in the facts. A host with `pods=True` is a Kubernetes node.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -19,22 +19,25 @@ from orchestrator.model.facts import AuthEntity, Keyring, Owned
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 CAPS = {"mon": "profile rbd", "osd": "profile rbd pool=images"}
 ADMIN = AuthEntity(entity="client.admin", caps={"mon": "allow *"})
-GLANCE = AuthEntity(entity="client.glance", caps=CAPS, key_digest="sha256:1")
-HOSTS, PATH = "ceph-orchestrator/keyring-hosts", "ceph-orchestrator/keyring-path"
+GLANCE_USER = AuthEntity(entity="client.glance", caps=CAPS, key_digest="sha256:1")
+KEYRING_HOSTS_ANNOTATION, KEYRING_PATH_ANNOTATION = (
+    "ceph-orchestrator/keyring-hosts",
+    "ceph-orchestrator/keyring-path",
+)
 PLACE = "/etc/ceph/ceph.client.glance.keyring"
 
 
-def room(*users, owned=("client.glance",), **view):
+def facts_with_users(*users, owned=("client.glance",), **view):
     """Return the facts of a healthy cluster that has the admin and the given users."""
-    ceph_state = facts.view(auth=(ADMIN, *users), owned=Owned(clients=owned), **view)
-    return replace(facts.healthy(), cluster=ceph_state)
+    ceph_state = facts.ceph_state(auth=(ADMIN, *users), owned=Owned(clients=owned), **view)
+    return replace(facts.healthy_cluster(), cluster=ceph_state)
 
 
-def client(called="glance", annotations=None, **spec):
+def make_client(called="glance", annotations=None, **spec):
     """Return a CephClient. `called` is its metadata.name; `name=` sets the user's name in Ceph."""
     return Child(
         key=ObjectKey("CephClient", "rook-ceph", called),
@@ -45,10 +48,12 @@ def client(called="glance", annotations=None, **spec):
 
 def planned(found, *clients):
     """Plan these CephClients, by default `glance`, against the facts `found`."""
-    return planning.plan(Objects(cluster=cluster(), children=clients or (client(),)), found)
+    return planning.plan(
+        Objects(cluster=make_ceph_cluster(), children=clients or (make_client(),)), found
+    )
 
 
-def lines(plan):
+def change_lines(plan):
     """Return each change of the plan as text, preceded by its host if it has one."""
     host_prefixes = [f"{change.host}: " if change.host else "" for change in plan.changes]
     return [
@@ -57,10 +62,12 @@ def lines(plan):
     ]
 
 
-@pytest.mark.parametrize("found", [room(), facts.empty("store-a")], ids=["known", "new cluster"])
+@pytest.mark.parametrize(
+    "found", [facts_with_users(), facts.empty_hosts("store-a")], ids=["known", "new cluster"]
+)
 def test_a_user_that_is_missing_is_made(found):
     plan = planned(found)
-    assert lines(plan) == [
+    assert change_lines(plan) == [
         "create user client.glance: caps: mon profile rbd, osd profile rbd pool=images"
     ]
     role_variables = {"clients_wanted": [{"entity": "client.glance", "caps": CAPS}]}
@@ -68,15 +75,15 @@ def test_a_user_that_is_missing_is_made(found):
 
 
 def test_a_user_as_described_needs_nothing():
-    plan = planned(room(GLANCE))
+    plan = planned(facts_with_users(GLANCE_USER))
     assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
 
 
 def test_other_caps_are_named_with_the_old_ones():
     other_caps_user = replace(
-        GLANCE, caps={"mon": "profile rbd", "osd": "allow r", "mgr": "allow r"}
+        GLANCE_USER, caps={"mon": "profile rbd", "osd": "allow r", "mgr": "allow r"}
     )
-    assert lines(planned(room(other_caps_user))) == [
+    assert change_lines(planned(facts_with_users(other_caps_user))) == [
         (
             "set caps of user client.glance: mgr nothing instead of allow r, osd profile rbd "
             "pool=images instead of allow r; its key stays"
@@ -87,12 +94,15 @@ def test_other_caps_are_named_with_the_old_ones():
 @pytest.mark.parametrize(
     ("clients", "why"),
     [
-        ([client("admin")], "admin: its name is taken: the cluster itself needs the user "),
-        ([client("osd.3")], "osd.3: its name is taken"),
-        ([client("crash")], "crash: its name is taken"),
-        ([client("a", name="x"), client("x")], "a: another CephClient has the same user client.x"),
+        ([make_client("admin")], "admin: its name is taken: the cluster itself needs the user "),
+        ([make_client("osd.3")], "osd.3: its name is taken"),
+        ([make_client("crash")], "crash: its name is taken"),
         (
-            [client(security={"cephx": {"keyType": "aes"}})],
+            [make_client("a", name="x"), make_client("x")],
+            "a: another CephClient has the same user client.x",
+        ),
+        (
+            [make_client(security={"cephx": {"keyType": "aes"}})],
             (
                 "glance: the mons accept no keys of the type aes; remove "
                 "spec.security.cephx.keyType, or give the CephCluster "
@@ -102,16 +112,16 @@ def test_other_caps_are_named_with_the_old_ones():
     ],
 )
 def test_one_that_must_not_be_made_is_refused_and_the_others_are_made(clients, why):
-    plan = planned(room(ciphers=("aes256k",)), *clients, client("nova"))
+    plan = planned(facts_with_users(ciphers=("aes256k",)), *clients, make_client("nova"))
     assert plan.blocked[0].code == "ClientRefused"
     assert plan.blocked[0].message.startswith(f"CephClient {why}")
     assert [change.subject for change in plan.changes] == ["user client.nova"]
 
 
 def test_the_keyring_is_written_where_the_annotation_says():
-    resource = client(annotations={HOSTS: "store-a, store-b"})
-    plan = planned(room(GLANCE), resource)
-    assert lines(plan) == [
+    resource = make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a, store-b"})
+    plan = planned(facts_with_users(GLANCE_USER), resource)
+    assert change_lines(plan) == [
         f"store-a: create {PLACE}: applications there are client.glance",
         f"store-b: create {PLACE}: applications there are client.glance",
     ]
@@ -128,27 +138,41 @@ def test_the_keyring_is_written_where_the_annotation_says():
     ],
 )
 def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
-    cluster_facts = room(GLANCE)
+    cluster_facts = facts_with_users(GLANCE_USER)
     keyring = Keyring(path="/srv/key", keys={"client.glance": digest})
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], keyrings=(keyring,))
     )
-    plan = planned(cluster_facts, client(annotations={HOSTS: "store-a", PATH: "/srv/key"}))
-    assert lines(plan) == expected
+    plan = planned(
+        cluster_facts,
+        make_client(
+            annotations={KEYRING_HOSTS_ANNOTATION: "store-a", KEYRING_PATH_ANNOTATION: "/srv/key"}
+        ),
+    )
+    assert change_lines(plan) == expected
 
 
 @pytest.mark.parametrize(
     ("annotations", "why"),
     [
-        ({HOSTS: "app-1"}, f"{PLACE} is not written: the inventory has no such host"),
-        ({HOSTS: "store-c"}, f"{PLACE} is not written: it is unreachable"),
-        ({HOSTS: "store-a", PATH: "key"}, "must be the absolute path of a file: key"),
-        ({HOSTS: "store-a", PATH: "/etc/../key"}, "must be the absolute path of a file"),
+        (
+            {KEYRING_HOSTS_ANNOTATION: "app-1"},
+            f"{PLACE} is not written: the inventory has no such host",
+        ),
+        ({KEYRING_HOSTS_ANNOTATION: "store-c"}, f"{PLACE} is not written: it is unreachable"),
+        (
+            {KEYRING_HOSTS_ANNOTATION: "store-a", KEYRING_PATH_ANNOTATION: "key"},
+            "must be the absolute path of a file: key",
+        ),
+        (
+            {KEYRING_HOSTS_ANNOTATION: "store-a", KEYRING_PATH_ANNOTATION: "/etc/../key"},
+            "must be the absolute path of a file",
+        ),
     ],
 )
 def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotations, why):
-    cluster_facts = facts.changed(room(), facts.silent("store-c"))
-    plan = planned(cluster_facts, client(annotations=annotations))
+    cluster_facts = facts.with_changes(facts_with_users(), facts.unreachable_host("store-c"))
+    plan = planned(cluster_facts, make_client(annotations=annotations))
     (reason,) = plan.blocked
     assert (reason.code, why in reason.message) == ("KeyringNotWritten", True)
     assert [change.subject for change in plan.changes] == ["user client.glance"]
@@ -156,13 +180,15 @@ def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotati
 
 def test_nothing_is_planned_without_ceph_s_list_of_users():
     """Every cluster has client.admin, so an empty list means that the users are unknown."""
-    cluster_facts = replace(facts.healthy(), cluster=facts.view(auth=()))
+    cluster_facts = replace(facts.healthy_cluster(), cluster=facts.ceph_state(auth=()))
     assert planned(cluster_facts).blocked == (planning.UNKNOWN,)
 
 
 def test_a_keyring_on_a_node_of_kubernetes_is_not_written():
-    cluster_facts = facts.changed(room(GLANCE), replace(facts.host("store-a"), pods=True))
-    plan = planned(cluster_facts, client(annotations={HOSTS: "store-a"}))
+    cluster_facts = facts.with_changes(
+        facts_with_users(GLANCE_USER), replace(facts.host("store-a"), pods=True)
+    )
+    plan = planned(cluster_facts, make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a"}))
     assert plan.hosts == {}
     assert [notice.code for notice in plan.notices] == ["KeyringNotWritten"]
 
@@ -171,47 +197,54 @@ SECOND = {"cephx": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}
 
 
 def test_a_higher_generation_gives_one_new_key():
-    resource = client(annotations={HOSTS: "store-a"}, security=SECOND)
-    plan = planned(room(GLANCE, intents={}), resource)
+    resource = make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a"}, security=SECOND)
+    plan = planned(facts_with_users(GLANCE_USER, intents={}), resource)
     assert [change.subject for change in plan.changes] == ["key of client.glance", PLACE]
     assert plan.roles["clients"]["clients_wanted"][0]["rotated"] is True
-    after_rotation = room(GLANCE, intents={"keys/client/client.glance": {"keyGeneration": 2}})
-    assert planned(after_rotation, client(security=SECOND)).changes == ()
+    after_rotation = facts_with_users(
+        GLANCE_USER, intents={"keys/client/client.glance": {"keyGeneration": 2}}
+    )
+    assert planned(after_rotation, make_client(security=SECOND)).changes == ()
 
 
-@pytest.mark.parametrize("users", [(), (GLANCE,)], ids=["created", "taken over"])
+@pytest.mark.parametrize("users", [(), (GLANCE_USER,)], ids=["created", "taken over"])
 def test_a_user_that_is_new_to_us_begins_with_its_generation(users):
     """The key is not rotated. The manifest's keyGeneration is stored as its first generation."""
-    plan = planned(room(*users, owned=(), intents={}), client(security=SECOND))
+    plan = planned(facts_with_users(*users, owned=(), intents={}), make_client(security=SECOND))
     (entry,) = plan.roles["clients"]["clients_wanted"]
     assert (entry["key_generation"], "rotated" in entry) == (2, False)
 
 
 def test_a_key_that_rook_rotated_is_not_rotated_again():
-    resource = replace(client(security=SECOND), cephx_status={"keyGeneration": 2})
-    assert planned(room(GLANCE, intents={}), resource).changes == ()
+    resource = replace(make_client(security=SECOND), cephx_status={"keyGeneration": 2})
+    assert planned(facts_with_users(GLANCE_USER, intents={}), resource).changes == ()
 
 
 def test_the_key_stays_while_a_host_with_its_keyring_is_off():
-    cluster_facts = facts.changed(room(GLANCE, intents={}), facts.silent("store-c"))
-    plan = planned(cluster_facts, client(annotations={HOSTS: "store-c"}, security=SECOND))
+    cluster_facts = facts.with_changes(
+        facts_with_users(GLANCE_USER, intents={}), facts.unreachable_host("store-c")
+    )
+    plan = planned(
+        cluster_facts,
+        make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-c"}, security=SECOND),
+    )
     assert (plan.changes, plan.blocked[0].code) == ((), "ClientKeepsKey")
 
 
 @pytest.mark.parametrize(
     ("found", "key_type", "ciphers"),
     [
-        (room(ciphers=("aes256k",)), "aes", ["aes", "aes256k"]),
-        (facts.empty("store-a"), "aes", ["aes", "aes256k"]),
-        (room(ciphers=("aes256k",)), None, None),
-        (room(ciphers=("aes", "aes256k")), "aes", None),
-        (room(), "aes", None),
+        (facts_with_users(ciphers=("aes256k",)), "aes", ["aes", "aes256k"]),
+        (facts.empty_hosts("store-a"), "aes", ["aes", "aes256k"]),
+        (facts_with_users(ciphers=("aes256k",)), None, None),
+        (facts_with_users(ciphers=("aes", "aes256k")), "aes", None),
+        (facts_with_users(), "aes", None),
     ],
     ids=["refused", "new cluster", "not needed", "accepted", "one type"],
 )
 def test_the_mons_accept_a_listed_type_once_a_key_needs_it(found, key_type, ciphers):
     """`ciphers` is the list of key types that the plan sets in the mons; None if it sets none."""
-    allowing = cluster(security={"cephx": {"allowedCiphers": ["aes", "aes256k"]}})
-    children = (client(security={"cephx": {"keyType": key_type}}),)
+    allowing = make_ceph_cluster(security={"cephx": {"allowedCiphers": ["aes", "aes256k"]}})
+    children = (make_client(security={"cephx": {"keyType": key_type}}),)
     plan = planning.plan(Objects(cluster=allowing, children=children), found)
     assert (plan.roles["clients"].get("clients_ciphers"), plan.blocked) == (ciphers, ())

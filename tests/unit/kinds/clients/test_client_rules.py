@@ -5,7 +5,7 @@ import yaml
 
 from orchestrator.kinds.clients import CLIENT
 from orchestrator.model.manifest import SpecError, parse_manifest
-from tests.fakes.commands import MANIFEST
+from tests.fakes.commands import CLUSTER_MANIFEST
 
 
 def parsed(**spec):
@@ -16,7 +16,7 @@ def parsed(**spec):
         "metadata": {"name": "glance", "namespace": "rook-ceph"},
         "spec": {"caps": {"mon": "profile rbd"}, **spec},
     }
-    text = f"{MANIFEST}---\n{yaml.safe_dump(raw)}"
+    text = f"{CLUSTER_MANIFEST}---\n{yaml.safe_dump(raw)}"
     return parse_manifest(text, source="f.yaml", kinds=[CLIENT])
 
 

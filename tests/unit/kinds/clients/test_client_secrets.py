@@ -1,9 +1,10 @@
 """In Kubernetes a CephClient has a Secret with the key of its user.
 
-`client()` is the CephClient `glance`, GLANCE is its user in Ceph, and `room(*users)` returns the
-facts of a cluster with these users. The facts have only digests of a Secret's values: GOOD has the
-right ones. A Secret is `intact` if nobody changed it since we wrote it. In the role's entry for a
-Secret, `texts` has literal values, and `keys` names the Ceph user whose key is the value.
+`make_client()` is the CephClient `glance`, GLANCE is its user in Ceph, and
+`facts_with_users(*users)` returns the facts of a cluster with these users. The facts have only
+digests of a Secret's values: GOOD has the right ones. A Secret is `intact` if nobody changed it
+since we wrote it. In the role's entry for a Secret, `texts` has literal values, and `keys` names
+the Ceph user whose key is the value.
 """
 
 import hashlib
@@ -15,8 +16,8 @@ from orchestrator.kinds.clients import CLIENT, planning, secrets
 from orchestrator.model.facts import UserSecret
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.clients.test_client_planning import GLANCE, client, room
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.clients.test_client_planning import GLANCE_USER, facts_with_users, make_client
 
 NAME = "rook-ceph-client-glance"
 OWNER = {"kind": "CephClient", "name": "glance", "uid": "u-2"}
@@ -24,10 +25,10 @@ ID = f"sha256:{hashlib.sha256(b'glance').hexdigest()}"
 GOOD = {"glance": "sha256:1", "userID": ID, "userKey": "sha256:1"}
 
 
-def nodes(*held, users=(GLANCE,)):
+def nodes(*held, users=(GLANCE_USER,)):
     """Return the facts of a Kubernetes cluster with the Secrets `held` and these Ceph users."""
     node = replace(facts.host("store-a"), pods=True, user_secrets=held)
-    return facts.changed(room(*users), node)
+    return facts.with_changes(facts_with_users(*users), node)
 
 
 def secret(owner="u-2", name=NAME, **values):
@@ -37,12 +38,12 @@ def secret(owner="u-2", name=NAME, **values):
 
 def mine(**spec):
     """Return the CephClient `glance` with the uid that owns `secret()`."""
-    return replace(client(**spec), uid="u-2")
+    return replace(make_client(**spec), uid="u-2")
 
 
 def planned(found, **spec):
     """Plan the CephClient with these spec fields against the facts `found`."""
-    return planning.plan(Objects(cluster=cluster(), children=(mine(**spec),)), found)
+    return planning.plan(Objects(cluster=make_ceph_cluster(), children=(mine(**spec),)), found)
 
 
 def lines(plan):
@@ -88,7 +89,7 @@ def test_the_secret_of_another_object_is_not_ours():
 
 
 def test_a_secret_has_the_user_s_name_in_ceph_and_only_keys_that_kubernetes_allows():
-    user = replace(GLANCE, entity="client.a@b")
+    user = replace(GLANCE_USER, entity="client.a@b")
     (entry,) = planned(nodes(users=(user,)), name="a@b").roles["clients"]["clients_secrets"]
     assert (entry["texts"], entry["keys"]) == ({"userID": "a@b"}, {"userKey": "client.a@b"})
 
@@ -102,7 +103,7 @@ def test_a_secret_under_another_name_replaces_the_old_one():
 
 def test_a_secret_stays_until_ceph_has_accepted_the_rest_of_the_edit():
     """If an edit changes the caps and removes the Secret, only the caps are set at first."""
-    user_with_old_caps = replace(GLANCE, caps={"mon": "allow x"})
+    user_with_old_caps = replace(GLANCE_USER, caps={"mon": "allow x"})
     plan = planned(nodes(secret(), users=(user_with_old_caps,)), removeSecret=True)
     assert [change.action for change in plan.changes] == ["set"]
 

@@ -1,8 +1,8 @@
 """The same rules hold for every set of daemons, on hosts and in pods.
 
-A set is the daemons of one resource, here named `s`. `fresh()` returns the facts of three hosts
-without such daemons. `with_host` replaces facts of one host, and `with_view` what Ceph reports.
-`propose_with` runs a single planner.
+A set is the daemons of one resource, here named `s`. `facts_without_nfs()` returns the facts of
+three hosts without such daemons. `with_host_fields` replaces facts of one host, and
+`with_ceph_state` what Ceph reports. `propose_with` runs a single planner.
 
 A daemon's `record` is the hash of its applied configuration, so OLD needs a restart. SILENT runs
 but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must not
@@ -30,7 +30,11 @@ from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning.keys import members
 from tests.fakes import clusters, facts
 from tests.fakes.plans import propose_with
-from tests.unit.kinds.nfs.test_nfs_planning import fresh, with_host, with_view
+from tests.unit.kinds.nfs.test_nfs_planning import (
+    facts_without_nfs,
+    with_ceph_state,
+    with_host_fields,
+)
 
 POOL = {"replicated": {"size": 3}}
 SPECS = {
@@ -64,13 +68,13 @@ def planned(kind, seen, **fields):
     child = Child(
         key=ObjectKey(resource_kind, "rook-ceph", "s"), spec=model.model_validate(spec | fields)
     )
-    wanted = Objects(cluster=clusters.cluster(), children=(child,))
+    wanted = Objects(cluster=clusters.make_ceph_cluster(), children=(child,))
     return propose_with(all_resources.propose, wanted, seen, Layout(admin_host="store-a"))
 
 
 def running(kind, *states, pods=False):
     """Return facts with the daemons a and b as a first run makes them, changed by `states`."""
-    cluster_facts = fresh(pods=pods, programs=(DaemonType(kind).about.program,))
+    cluster_facts = facts_without_nfs(pods=pods, programs=(DaemonType(kind).about.program,))
     for host, entry, state in zip(
         cluster_facts.hosts.values(), entries(planned(kind, cluster_facts)), states, strict=False
     ):
@@ -81,7 +85,7 @@ def running(kind, *states, pods=False):
             cluster_facts,
             directives={**cluster_facts.directives, (host.name, daemon.name): directive},
         )
-        cluster_facts = with_host(cluster_facts, host.name, daemons=(*host.daemons, daemon))
+        cluster_facts = with_host_fields(cluster_facts, host.name, daemons=(*host.daemons, daemon))
     return cluster_facts
 
 
@@ -165,8 +169,8 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
     cluster_facts = running(kind, {"left_alone": True}, other)
     if off:
         user = AuthEntity(entity=DaemonType(kind).about.entity("s.a"), caps={})
-        cluster_facts = with_view(
-            with_host(cluster_facts, "store-a", reachable=False, daemons=()), auth=(user,)
+        cluster_facts = with_ceph_state(
+            with_host_fields(cluster_facts, "store-a", reachable=False, daemons=()), auth=(user,)
         )
     else:
         request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
@@ -204,13 +208,13 @@ def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
 )
 def test_an_mds_counts_only_if_the_mons_show_it_at_work(states, why):
     filesystem = Filesystem(name="s", mds_states={"s-b": "up:standby", **states})
-    cluster_facts = with_view(running("mds", {}, {}, pods=True), filesystems=(filesystem,))
+    cluster_facts = with_ceph_state(running("mds", {}, {}, pods=True), filesystems=(filesystem,))
     assert f"mds.s-a does not serve: {why}" in planned("mds", cluster_facts).blocked[-1].message
 
 
 def test_a_mirror_daemon_counts_only_if_it_has_registered():
     services = {"rbd-mirror": {"daemons": {"summary": "", "4711": {"metadata": {"id": "a"}}}}}
-    cluster_facts = with_view(
+    cluster_facts = with_ceph_state(
         running("rbd-mirror", {}, {}), status={"servicemap": {"services": services}}
     )
     assert [reason.host for reason in planned("rbd-mirror", cluster_facts).blocked] == ["store-b"]
@@ -219,14 +223,14 @@ def test_a_mirror_daemon_counts_only_if_it_has_registered():
 def test_the_status_names_a_stuck_daemon_while_its_repair_waits_for_a_run():
     now = datetime(2026, 1, 1, tzinfo=UTC)
     condition = status.end_of_pass_condition(planned("rgw", running("rgw", STUCK, {})), None)
-    cluster_status = status.build_status(clusters.cluster(), None, condition, {}, now)
+    cluster_status = status.build_status(clusters.make_ceph_cluster(), None, condition, {}, now)
     assert "rgw.s.a runs and does not serve" in str(status.mark_no_active_run(cluster_status, now))
 
 
 def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
     plan = propose_with(
         all_resources.propose,
-        Objects(cluster=clusters.cluster(), children=()),
+        Objects(cluster=clusters.make_ceph_cluster(), children=()),
         running("rgw", STUCK),
         Layout(),
     )
@@ -242,14 +246,14 @@ RIVALS = pytest.mark.parametrize(
 @WITH_PORTS
 @RIVALS
 def test_a_port_in_use_on_one_host_restarts_no_daemon(kind, rival):
-    plan = planned(kind, with_host(running(kind, OLD, OLD), "store-b", held_ports=(rival,)))
+    plan = planned(kind, with_host_fields(running(kind, OLD, OLD), "store-b", held_ports=(rival,)))
     assert (directives(plan), codes(plan)) == (("", ""), ["PortInUse"])
 
 
 @WITH_PORTS
 @RIVALS
 def test_new_daemons_go_where_their_port_is_free(kind, rival):
-    plan = planned(kind, with_host(running(kind), "store-a", held_ports=(rival,)))
+    plan = planned(kind, with_host_fields(running(kind), "store-a", held_ports=(rival,)))
     assert list(plan.first.hosts) == ["store-b", "store-c"]
 
 
@@ -257,7 +261,7 @@ def test_a_port_on_another_address_is_no_conflict():
     proxy = HeldPort(port=80, address="192.0.2.9", program="haproxy")
     gateway = {"port": 80, "rgwConfig": {"rgw_frontends": "beast endpoint=127.0.0.1:80"}}
     plan = planned(
-        "rgw", with_host(running("rgw"), "store-a", held_ports=(proxy,)), gateway=gateway
+        "rgw", with_host_fields(running("rgw"), "store-a", held_ports=(proxy,)), gateway=gateway
     )
     assert list(plan.first.hosts) == ["store-a"]
 
@@ -267,7 +271,9 @@ def test_a_port_that_two_gateways_would_race_for_gets_a_note():
         HeldPort(port=80, daemon="rgw.s.a"),
         HeldPort(port=80, daemon="rgw.x.a", listens=False),
     )
-    plan = planned("rgw", with_host(running("rgw", {}, {}), "store-a", held_ports=held_ports))
+    plan = planned(
+        "rgw", with_host_fields(running("rgw", {}, {}), "store-a", held_ports=held_ports)
+    )
     assert (codes(plan), "PortInUse" in [note.code for note in plan.notices]) == ([], True)
 
 
@@ -275,7 +281,7 @@ def test_the_plan_prints_each_restart_with_its_cause():
     cluster_facts = running("rgw", {}, {})
     for letter in "ab":
         held_port = HeldPort(port=80, daemon=f"rgw.s.{letter}")
-        cluster_facts = with_host(cluster_facts, f"store-{letter}", held_ports=(held_port,))
+        cluster_facts = with_host_fields(cluster_facts, f"store-{letter}", held_ports=(held_port,))
     plan = planned("rgw", cluster_facts, gateway={"port": 81, "instances": 2})
     assert (
         "restart rgw.s.a store-a port 81, was 80 "

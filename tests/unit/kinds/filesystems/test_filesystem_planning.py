@@ -2,10 +2,11 @@
 
 The tests also cover requests that Ceph could never complete.
 
-Hosts are named by their last letter: `a` is store-a. In `room`, `without` names the hosts that lack
-ceph-mds, and `view` overrides what Ceph reports; None there means unknown. `served(*daemons)` also
-has the filesystem and its pools. A daemon's `record` is the hash of the configuration that we
-applied; it is empty if others set the daemon up. `facts.silent` is an unreachable host.
+Hosts are named by their last letter: `a` is store-a. In `mds_host_facts`, `without` names the hosts
+that lack ceph-mds, and `ceph_fields` overrides what Ceph reports; None there means unknown.
+`facts_with_filesystem(*daemons)` also has the filesystem and its pools. A daemon's `record` is the
+hash of the configuration that we applied; it is empty if others set the daemon up.
+`facts.unreachable_host` is an unreachable host.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -30,18 +31,18 @@ from orchestrator.model.facts import (
 from orchestrator.model.names import HostName, ObjectKey, OsdId
 from orchestrator.model.objects import Child, Objects
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
-SPEC = {
+FILESYSTEM_SPEC = {
     "metadataPool": {"replicated": {"size": 3}},
     "dataPools": [{"replicated": {"size": 3}}],
     "metadataServer": {"activeCount": 1, "activeStandby": True},
 }
-POOLS = tuple(
+FILESYSTEM_POOLS = tuple(
     Pool(id=number, name=name, rule=name, applications=("cephfs",), owner="CephFilesystem=files")
     for number, name in enumerate(("files-metadata", "files-data0"), 1)
 )
-FILES = Filesystem(
+FILESYSTEM_IN_CEPH = Filesystem(
     name="files",
     metadata_pool="files-metadata",
     data_pools=("files-data0",),
@@ -51,19 +52,21 @@ FILES = Filesystem(
 )
 
 
-def read(spec):
+def parse_filesystem_spec(spec):
     """Parse a dict as the spec of a CephFilesystem."""
     return FilesystemSpec.model_validate_json(json.dumps(spec))
 
 
-def room(*mds, hosts="abc", without="", **view):
+def mds_host_facts(*mds, hosts="abc", without="", **ceph_fields):
     """Return the facts of a healthy cluster whose hosts have ceph-mds installed.
 
     The arguments give MDS daemons, such as `files-a`, together with their hosts.
     """
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     osds = tuple(
-        Osd(id=OsdId(osd_id), uuid=facts.uuid(osd_id), up=True, in_=True, host=f"store-{letter}")
+        Osd(
+            id=OsdId(osd_id), uuid=facts.osd_uuid(osd_id), up=True, in_=True, host=f"store-{letter}"
+        )
         for osd_id, letter in enumerate("abc")
     )
     crush_locations = {f"store-{letter}": {"root": "default"} for letter in "abc"}
@@ -72,7 +75,7 @@ def room(*mds, hosts="abc", without="", **view):
         "crush_hosts": crush_locations,
         "pools": (),
         "filesystems": (),
-        **view,
+        **ceph_fields,
     }
     host_facts = [
         replace(
@@ -86,60 +89,77 @@ def room(*mds, hosts="abc", without="", **view):
         for host in cluster_facts.hosts.values()
         if host.name[-1] in hosts
     ]
-    return replace(cluster_facts, hosts=facts.hosts(*host_facts), cluster=facts.view(**ceph_state))
+    return replace(
+        cluster_facts,
+        hosts=facts.hosts_by_name(*host_facts),
+        cluster=facts.ceph_state(**ceph_state),
+    )
 
 
-def mds(on, name, **values):
+def mds_on_host(on, name, **values):
     """Return the host letter `on` and the facts of an MDS there that is configured for SPEC."""
-    spec = read(SPEC)
-    mds_planner = Daemons(name="files", spec=spec, cluster=cluster().spec, view=facts.healthy())
+    spec = parse_filesystem_spec(FILESYSTEM_SPEC)
+    mds_planner = Daemons(
+        name="files", spec=spec, cluster=make_ceph_cluster().spec, view=facts.healthy_cluster()
+    )
     record = mds_planner._entry(name)["record"]
     return on, facts.daemon(DaemonType.MDS, name, **{"record": record, **values})
 
 
-def served(*found, **view):
+def facts_with_filesystem(*mds_daemons, **ceph_fields):
     """Return the facts of a cluster whose filesystem matches SPEC."""
     config = tuple(
         Setting(section=f"mds.files-{letter}", name="mds_join_fs", value="files")
         for letter in "abc"
     )
-    return room(*found, **{"pools": POOLS, "filesystems": (FILES,), "config": config, **view})
+    return mds_host_facts(
+        *mds_daemons,
+        **{
+            "pools": FILESYSTEM_POOLS,
+            "filesystems": (FILESYSTEM_IN_CEPH,),
+            "config": config,
+            **ceph_fields,
+        },
+    )
 
 
-BOTH = (mds("a", "files-a"), mds("b", "files-b"))
+BOTH_MDS = (mds_on_host("a", "files-a"), mds_on_host("b", "files-b"))
 
 
-def child(name="files", **spec):
+def make_filesystem(name="files", **spec):
     """Return a CephFilesystem with SPEC and these further fields."""
-    return Child(key=ObjectKey("CephFilesystem", "rook-ceph", name), spec=read({**SPEC, **spec}))
+    return Child(
+        key=ObjectKey("CephFilesystem", "rook-ceph", name),
+        spec=parse_filesystem_spec({**FILESYSTEM_SPEC, **spec}),
+    )
 
 
-def planned(found, *others, **spec):
-    """Plan the filesystem `files`, and the resources `others`, against the facts `found`."""
-    children = (child(**spec), *others)
-    return planning.plan(Objects(cluster=cluster(), children=children), found)
+def plan_filesystem(cluster_facts, *others, **spec):
+    """Plan the filesystem `files`, and the resources `others`, against these facts."""
+    children = (make_filesystem(**spec), *others)
+    return planning.plan(Objects(cluster=make_ceph_cluster(), children=children), cluster_facts)
 
 
-def lines(plan):
+def change_lines(plan):
     """Return the action, subject and host of each change."""
     return [
         f"{change.action} {change.subject} {change.host or ''}".strip() for change in plan.changes
     ]
 
 
-def server(**values):
+def metadata_server_fields(**values):
     """Return spec fields that override these values of metadataServer."""
-    return {"metadataServer": {**SPEC["metadataServer"], **values}}
+    return {"metadataServer": {**FILESYSTEM_SPEC["metadataServer"], **values}}
 
 
-def codes(reasons):
+def reason_codes(reasons):
     """Return the code of each reason."""
     return [reason.code for reason in reasons]
 
 
 def test_a_new_filesystem_gets_pools_and_daemons_on_different_hosts_in_one_run():
-    plan = planned(room())
-    assert lines(plan) == [
+    plan = plan_filesystem(mds_host_facts())
+    assert change_lines(plan) == [
         "create pool files-metadata",
         "create pool files-data0",
         "create mds.files-a store-a",
@@ -167,7 +187,7 @@ def test_a_new_filesystem_gets_pools_and_daemons_on_different_hosts_in_one_run()
 
 
 def test_a_filesystem_as_described_needs_nothing():
-    plan = planned(served(*BOTH))
+    plan = plan_filesystem(facts_with_filesystem(*BOTH_MDS))
     assert (plan.changes, plan.roles, plan.hosts, plan.blocked, plan.notices) == (
         (),
         {},
@@ -178,26 +198,32 @@ def test_a_filesystem_as_described_needs_nothing():
 
 
 def test_a_stopped_mds_is_started_again():
-    plan = planned(served(BOTH[0], mds("b", "files-b", active="failed")))
-    assert lines(plan) == ["start mds.files-b store-b"]
+    plan = plan_filesystem(
+        facts_with_filesystem(BOTH_MDS[0], mds_on_host("b", "files-b", active="failed"))
+    )
+    assert change_lines(plan) == ["start mds.files-b store-b"]
     assert list(plan.hosts) == ["store-b"]
 
 
 def test_more_active_mds_get_more_daemons():
-    plan = planned(served(*BOTH), **server(activeCount=2))
-    assert lines(plan) == [
+    plan = plan_filesystem(
+        facts_with_filesystem(*BOTH_MDS), **metadata_server_fields(activeCount=2)
+    )
+    assert change_lines(plan) == [
         "create mds.files-c store-c",
         "create mds.files-d store-a",
         "set max_mds of filesystem files",
         "set standbys_wanted of filesystem files",
     ]
-    assert codes(plan.notices) == ["MdsTogether"]
+    assert reason_codes(plan.notices) == ["MdsTogether"]
 
 
 def test_fewer_mds_leave_with_their_users_and_options():
-    filesystem = replace(FILES, max_mds=2, standbys_wanted=2)
-    plan = planned(served(*BOTH, mds("c", "files-c"), filesystems=(filesystem,)))
-    assert lines(plan)[-1] == "remove mds.files-c store-c"
+    filesystem = replace(FILESYSTEM_IN_CEPH, max_mds=2, standbys_wanted=2)
+    plan = plan_filesystem(
+        facts_with_filesystem(*BOTH_MDS, mds_on_host("c", "files-c"), filesystems=(filesystem,))
+    )
+    assert change_lines(plan)[-1] == "remove mds.files-c store-c"
     assert plan.hosts == {"store-c": {"mds_removed": [{"id": "files-c"}]}}
     variables = plan.roles["filesystems"]
     assert variables["mds_removed_users"] == ["mds.files-c"]
@@ -205,12 +231,19 @@ def test_fewer_mds_leave_with_their_users_and_options():
 
 
 def test_mds_that_others_have_set_up_stay():
-    assert planned(served(*BOTH, mds("c", "files-c", record=""))).changes == ()
+    assert (
+        plan_filesystem(
+            facts_with_filesystem(*BOTH_MDS, mds_on_host("c", "files-c", record=""))
+        ).changes
+        == ()
+    )
 
 
 def test_the_cache_gets_its_share_of_the_memory():
     """The MDS cache gets half of the memory limit."""
-    plan = planned(room(), **server(resources={"limits": {"memory": "8Gi"}}))
+    plan = plan_filesystem(
+        mds_host_facts(), **metadata_server_fields(resources={"limits": {"memory": "8Gi"}})
+    )
     values = {setting["name"]: setting["value"] for setting in plan.roles["mds"]["mds_settings"]}
     assert values == {"mds_join_fs": "files", "mds_cache_memory_limit": str(4 * 1024**3)}
     limit = {"memory_limit": 8 * 1024**3}
@@ -218,22 +251,24 @@ def test_the_cache_gets_its_share_of_the_memory():
 
 
 def test_without_the_package_nothing_is_made_and_the_hosts_are_named():
-    plan = planned(room(without="abc"))
-    assert codes(plan.blocked) == ["FilesystemImpossible"]
-    assert codes(plan.notices) == ["MdsPlacement", *["MissingPackage"] * 3]
+    plan = plan_filesystem(mds_host_facts(without="abc"))
+    assert reason_codes(plan.blocked) == ["FilesystemImpossible"]
+    assert reason_codes(plan.notices) == ["MdsPlacement", *["MissingPackage"] * 3]
     assert (plan.changes, plan.roles) == ((), {})
 
 
 def test_a_single_mds_is_told():
     """A filesystem without a standby MDS gets a warning."""
-    assert codes(planned(room(), **server(activeStandby=False)).notices) == ["MdsNoStandby"]
+    assert reason_codes(
+        plan_filesystem(mds_host_facts(), **metadata_server_fields(activeStandby=False)).notices
+    ) == ["MdsNoStandby"]
 
 
 def test_mds_go_to_the_hosts_of_their_group():
     """The inventory group `mdss` limits the hosts that get an MDS."""
-    cluster_facts = room()
+    cluster_facts = mds_host_facts()
     host = replace(cluster_facts.hosts[HostName("store-c")], groups=("mdss",))
-    plan = planned(facts.changed(cluster_facts, host))
+    plan = plan_filesystem(facts.with_changes(cluster_facts, host))
     assert set(plan.hosts) == {"store-c"}
 
 
@@ -241,14 +276,23 @@ def test_an_anti_affinity_of_rooks_examples_keeps_them_apart():
     label = {"matchExpressions": [{"key": "app", "operator": "In", "values": ["rook-ceph-mds"]}]}
     term = {"labelSelector": label, "topologyKey": "kubernetes.io/hostname"}
     apart = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
-    plan = planned(room(), **server(activeCount=2, placement=apart))
+    plan = plan_filesystem(
+        mds_host_facts(), **metadata_server_fields(activeCount=2, placement=apart)
+    )
     assert len(plan.hosts) == 3
-    assert "MdsPlacement" in codes(plan.notices)
+    assert "MdsPlacement" in reason_codes(plan.notices)
 
 
 def test_an_mds_that_may_be_on_a_silent_host_is_not_made_twice():
-    cluster_facts = served(BOTH[0], auth=(AuthEntity(entity="mds.files-b", caps={}),))
-    assert planned(facts.changed(cluster_facts, facts.silent("store-b"))).changes == ()
+    cluster_facts = facts_with_filesystem(
+        BOTH_MDS[0], auth=(AuthEntity(entity="mds.files-b", caps={}),)
+    )
+    assert (
+        plan_filesystem(
+            facts.with_changes(cluster_facts, facts.unreachable_host("store-b"))
+        ).changes
+        == ()
+    )
 
 
 @pytest.mark.parametrize(
@@ -267,48 +311,66 @@ def test_an_mds_that_may_be_on_a_silent_host_is_not_made_twice():
     ids=["name", "whole-name"],
 )
 def test_pools_have_rooks_names(spec, name):
-    assert planned(room(), **spec).changes[1].subject == f"pool {name}"
+    assert plan_filesystem(mds_host_facts(), **spec).changes[1].subject == f"pool {name}"
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
     """If Ceph's filesystems are unknown, the plan must not assume that there are none."""
-    assert codes(planned(room(filesystems=None)).blocked) == ["FilesystemsUnknown"]
+    assert reason_codes(plan_filesystem(mds_host_facts(filesystems=None)).blocked) == [
+        "FilesystemsUnknown"
+    ]
 
 
 def test_a_filesystem_that_cannot_be_made_does_not_hold_up_the_others():
     ssd = {"dataPools": [{"replicated": {"size": 3}, "deviceClass": "ssd"}]}
-    plan = planned(room(), child("other", **ssd))
-    assert codes(plan.blocked) == ["PoolImpossible"]
-    assert "create filesystem files" in lines(plan)
-    assert not any("other" in line for line in lines(plan))
+    plan = plan_filesystem(mds_host_facts(), make_filesystem("other", **ssd))
+    assert reason_codes(plan.blocked) == ["PoolImpossible"]
+    assert "create filesystem files" in change_lines(plan)
+    assert not any("other" in line for line in change_lines(plan))
 
 
 def test_mds_are_kept_running_while_a_new_pool_has_no_place():
-    cluster_facts = served(BOTH[0], mds("b", "files-b", active="failed"))
-    more = [*SPEC["dataPools"], {"replicated": {"size": 3}, "deviceClass": "ssd", "name": "b"}]
-    plan = planned(cluster_facts, dataPools=more)
-    assert codes(plan.blocked) == ["PoolImpossible"]
-    assert lines(plan) == ["start mds.files-b store-b"]
+    cluster_facts = facts_with_filesystem(BOTH_MDS[0], mds_on_host("b", "files-b", active="failed"))
+    more = [
+        *FILESYSTEM_SPEC["dataPools"],
+        {"replicated": {"size": 3}, "deviceClass": "ssd", "name": "b"},
+    ]
+    plan = plan_filesystem(cluster_facts, dataPools=more)
+    assert reason_codes(plan.blocked) == ["PoolImpossible"]
+    assert change_lines(plan) == ["start mds.files-b store-b"]
 
 
 def test_a_pool_without_places_holds_up_its_filesystem():
     """One host in the CRUSH map is too few for the replicas."""
-    plan = planned(room(crush_hosts={"store-a": {"root": "default"}}))
-    assert "PoolImpossible" in codes(plan.blocked)
-    assert not any("filesystem" in line for line in lines(plan))
+    plan = plan_filesystem(mds_host_facts(crush_hosts={"store-a": {"root": "default"}}))
+    assert "PoolImpossible" in reason_codes(plan.blocked)
+    assert not any("filesystem" in line for line in change_lines(plan))
 
 
 @pytest.mark.parametrize(
     ("filesystems", "command"),
     [
         ((), "ceph fs new files files-metadata files-data0 --force --recover"),
-        ((replace(FILES, reopened_by=("joinable true",)),), "ceph fs set files joinable true"),
+        (
+            (replace(FILESYSTEM_IN_CEPH, reopened_by=("joinable true",)),),
+            "ceph fs set files joinable true",
+        ),
     ],
 )
 def test_a_filesystem_that_was_closed_or_removed_by_hand_waits_for_the_admin(filesystems, command):
-    pools = tuple(replace(pool, stored=4096) for pool in POOLS)
-    child = Child(key=ObjectKey("CephFilesystem", "rook-ceph", "files"), spec=read(SPEC))
-    cluster_facts = served(*BOTH, pools=pools, filesystems=filesystems)
-    plan = planning.plan(Objects(cluster=cluster(), children=(child,)), cluster_facts)
+    pools = tuple(replace(pool, stored=4096) for pool in FILESYSTEM_POOLS)
+    child = Child(
+        key=ObjectKey("CephFilesystem", "rook-ceph", "files"),
+        spec=parse_filesystem_spec(FILESYSTEM_SPEC),
+    )
+    cluster_facts = facts_with_filesystem(*BOTH_MDS, pools=pools, filesystems=filesystems)
+    plan = planning.plan(Objects(cluster=make_ceph_cluster(), children=(child,)), cluster_facts)
     assert "filesystems" not in plan.roles
     assert command in plan.blocked[0].message
+
+
+# Former names, until the last tests that use them are renamed.
+FILES = FILESYSTEM_IN_CEPH
+served = facts_with_filesystem
+child = make_filesystem
+lines = change_lines

@@ -11,8 +11,8 @@ import pytest
 from orchestrator.kinds import filesystems
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.checks import rule
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import FILESYSTEM_SPEC
 
 CODED = {"erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
 COPIES = {"replicated": {"size": 3}}
@@ -43,20 +43,20 @@ def findings(kind, rules, spec):
 )
 def test_a_filesystem_that_ceph_would_refuse_is_refused(spec, paths):
     kind = filesystems.FILESYSTEM
-    assert findings(kind, kind.refusals, {**SPEC, **spec}) == paths
+    assert findings(kind, kind.refusals, {**FILESYSTEM_SPEC, **spec}) == paths
 
 
 def test_a_probe_may_run_any_command():
     probe = {"probe": {"exec": {"command": ["sh", "-c", "ask ${NAME} '{{ x }}'"]}}}
-    server = {**SPEC["metadataServer"], "livenessProbe": probe}
+    server = {**FILESYSTEM_SPEC["metadataServer"], "livenessProbe": probe}
     raw = {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephFilesystem",
         "metadata": {"name": "files", "namespace": "rook-ceph"},
-        "spec": {**SPEC, "metadataServer": server},
+        "spec": {**FILESYSTEM_SPEC, "metadataServer": server},
     }
     document = children.from_api_object(raw, filesystems.FILESYSTEM)
-    child, problems, _ = children.parse_one(document, cluster())
+    child, problems, _ = children.parse_one(document, make_ceph_cluster())
     assert problems == ()
     assert child.spec.metadata_server.liveness_probe.probe.exec.command[2].startswith("ask ${NAME}")
 
@@ -64,13 +64,15 @@ def test_a_probe_may_run_any_command():
 def test_pools_that_are_named_by_their_place_are_told():
     """A data pool without a name is named after its index in the list, which gets a warning."""
     kind, pools = filesystems.FILESYSTEM, [{**COPIES, "name": "a"}, COPIES]
-    assert findings(kind, kind.warnings, {**SPEC, "dataPools": pools}) == ["dataPools.1.name"]
+    assert findings(kind, kind.warnings, {**FILESYSTEM_SPEC, "dataPools": pools}) == [
+        "dataPools.1.name"
+    ]
 
 
 def test_pools_in_a_stretch_cluster_have_four_copies():
     zones = [{"name": name, "arbiter": name == "a"} for name in "abc"]
-    stretched = cluster(mon={"count": 5, "stretchCluster": {"zones": tuple(zones)}}).spec
-    spec = filesystems.FILESYSTEM.spec.model_validate_json(json.dumps(SPEC))
+    stretched = make_ceph_cluster(mon={"count": 5, "stretchCluster": {"zones": tuple(zones)}}).spec
+    spec = filesystems.FILESYSTEM.spec.model_validate_json(json.dumps(FILESYSTEM_SPEC))
     paths = [finding.path for finding in filesystems.FILESYSTEM.fits(spec, stretched)]
     assert paths == [("metadataPool", "replicated", "size"), ("dataPools", 0, "replicated", "size")]
 

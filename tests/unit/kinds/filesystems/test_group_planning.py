@@ -1,9 +1,10 @@
 """Test the plan for subvolume groups.
 
-`room()` returns the facts of a cluster without a filesystem, and `served()` those with the
-filesystem `files`, whose id is 0. Their `made` has our markers in the mons of what we created; None
-means unknown. A group's marker is `<hash of its settings>-<filesystem id>`, and the hash is the
-`record` of its module input. `reported` returns the fields of a resource's status.
+`mds_host_facts()` returns the facts of a cluster without a filesystem, and
+`facts_with_filesystem()` those with the filesystem `files`, whose id is 0. Their `made` has our
+markers in the mons of what we created; None means unknown. A group's marker is
+`<hash of its settings>-<filesystem id>`, and the hash is the `record` of its module input.
+`reported` returns the fields of a resource's status.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -21,10 +22,18 @@ from orchestrator.model.facts import Filesystem
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, read, room, served
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    FILESYSTEM_SPEC,
+    facts_with_filesystem,
+    mds_host_facts,
+    parse_filesystem_spec,
+)
 
-FILES = Child(key=ObjectKey("CephFilesystem", "rook-ceph", "files"), spec=read(SPEC))
+FILESYSTEM_RESOURCE = Child(
+    key=ObjectKey("CephFilesystem", "rook-ceph", "files"),
+    spec=parse_filesystem_spec(FILESYSTEM_SPEC),
+)
 
 
 def read_group(**spec):
@@ -32,7 +41,7 @@ def read_group(**spec):
     return GroupSpec.model_validate_json(json.dumps(spec))
 
 
-def group(**spec):
+def make_subvolume_group(**spec):
     """Return the subvolume group `team-a` of the filesystem `files`."""
     group_spec = read_group(**{"filesystemName": "files", **spec})
     key = ObjectKey("CephFilesystemSubVolumeGroup", "rook-ceph", "team-a")
@@ -41,11 +50,13 @@ def group(**spec):
 
 def planned(found, *children):
     """Plan the subvolume groups among these resources against the facts `found`."""
-    return groups.plan(Objects(cluster=cluster(), children=children), found)
+    return groups.plan(Objects(cluster=make_ceph_cluster(), children=children), found)
 
 
 def test_a_group_is_made_in_the_same_run_as_its_filesystem():
-    plan = planned(room(made={}), FILES, group(quota="1Gi", name="csi"))
+    plan = planned(
+        mds_host_facts(made={}), FILESYSTEM_RESOURCE, make_subvolume_group(quota="1Gi", name="csi")
+    )
     (change,) = plan.changes
     assert change.subject == "group csi of filesystem files"
     (entry,) = plan.roles["subvolume_groups"]["subvolume_groups_wanted"]
@@ -62,39 +73,48 @@ def test_a_group_is_made_in_the_same_run_as_its_filesystem():
 
 
 def test_a_group_that_was_made_as_described_needs_nothing():
-    subvolume_group = group(pinning={"export": 0})
+    subvolume_group = make_subvolume_group(pinning={"export": 0})
     record = groups.module_input(subvolume_group)["record"]
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
-    assert planned(served(made=made), subvolume_group) == ObjectPlan()
-    (change,) = planned(served(made=made), group(pinning={"export": 1})).changes
+    assert planned(facts_with_filesystem(made=made), subvolume_group) == ObjectPlan()
+    (change,) = planned(
+        facts_with_filesystem(made=made), make_subvolume_group(pinning={"export": 1})
+    ).changes
     assert (change.action, "the pinning" in change.reason) == ("update", True)
 
 
 def test_a_group_is_made_again_in_a_filesystem_that_was_made_again():
-    record = groups.module_input(group())["record"]
+    record = groups.module_input(make_subvolume_group())["record"]
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-7"}
-    assert [change.action for change in planned(served(made=made), group()).changes] == ["create"]
+    assert [
+        change.action
+        for change in planned(facts_with_filesystem(made=made), make_subvolume_group()).changes
+    ] == ["create"]
 
 
 def test_a_group_without_its_filesystem_waits():
-    plan = planned(room(made={}), group())
+    plan = planned(mds_host_facts(made={}), make_subvolume_group())
     assert [reason.code for reason in plan.blocked] == ["SubVolumeGroupWaits"]
     assert plan.changes == ()
 
 
 def test_the_status_has_the_values_of_rook():
-    subvolume_group = replace(group(), key=replace(group().key, name="group-a"))
+    subvolume_group = replace(
+        make_subvolume_group(), key=replace(make_subvolume_group().key, name="group-a")
+    )
     profile = SUB_VOLUME_GROUP.profile(
         replace(subvolume_group, spec=read_group(filesystemName="myfs"))
     )
     assert profile.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
-    assert SUB_VOLUME_GROUP.reported(subvolume_group, room()) == {"info": {}}
+    assert SUB_VOLUME_GROUP.reported(subvolume_group, mds_host_facts()) == {"info": {}}
     made = {
         groups.record_key(subvolume_group): f"{groups.module_input(subvolume_group)['record']}-7"
     }
     applied = replace(
-        room(),
-        cluster=replace(room().cluster, made=made, filesystems=(Filesystem(name="files", id=7),)),
+        mds_host_facts(),
+        cluster=replace(
+            mds_host_facts().cluster, made=made, filesystems=(Filesystem(name="files", id=7),)
+        ),
     )
     assert SUB_VOLUME_GROUP.reported(subvolume_group, applied) == {
         "info": {"pinning": "distributed=1"}
@@ -103,15 +123,17 @@ def test_the_status_has_the_values_of_rook():
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
     """If our markers could not be read, the plan must not assume that there are none."""
-    plan = planned(served(made=None), group())
+    plan = planned(facts_with_filesystem(made=None), make_subvolume_group())
     assert [reason.code for reason in plan.blocked] == ["SubVolumeGroupsUnknown"]
 
 
 def test_fields_for_kubernetes_are_named():
     """On hosts, clusterID gets a warning and changes nothing else."""
-    plan = planned(served(made={}), group(clusterID="mine"))
+    plan = planned(facts_with_filesystem(made={}), make_subvolume_group(clusterID="mine"))
     assert "spec.clusterID" in plan.notices[0].message
-    assert replace(plan, notices=()) == planned(served(made={}), group())
+    assert replace(plan, notices=()) == planned(
+        facts_with_filesystem(made={}), make_subvolume_group()
+    )
 
 
 @pytest.mark.parametrize(
@@ -125,14 +147,18 @@ def test_fields_for_kubernetes_are_named():
 )
 def test_a_change_by_hand_is_put_back(in_ceph, expected):
     """`expected` has each change's action, and whether it reports lost data."""
-    team = group(quota="1Ki", pinning={"export": 0})
+    team = make_subvolume_group(quota="1Ki", pinning={"export": 0})
     made = {groups.record_key(team): f"{groups.module_input(team)['record']}-0"}
     files = Files(trees={"files": Tree(groups={"team-a": in_ceph})})
-    plan = planned(served(made=made, files=files), team)
+    plan = planned(facts_with_filesystem(made=made, files=files), team)
     assert [(change.action, bool(change.loss)) for change in plan.changes] == expected
 
 
 def test_a_pool_that_the_filesystem_lacks_changes_nothing():
-    plan = planned(served(made={}), FILES, group(dataPoolName="data0"))
+    plan = planned(
+        facts_with_filesystem(made={}),
+        FILESYSTEM_RESOURCE,
+        make_subvolume_group(dataPoolName="data0"),
+    )
     assert plan.changes == ()
     assert plan.blocked[0].message.endswith("Write one of files-data0")

@@ -1,46 +1,63 @@
 """Running MDS daemons restart one at a time. None restarts while a restarted MDS is down.
 
-`mds(host letter, name)` is an MDS daemon. With `record="old"` its configuration is outdated, and
-`active` is the state of its unit. `served(*daemons)` returns the facts of the filesystem `files`,
-whose active MDS is files-a. `planned(facts)` plans it, and `lines(plan)` gives the changes as text.
-`plan.later` has the postponed changes, and `plan.roles` the Ansible roles in their order.
+`mds_on_host(host letter, name)` is an MDS daemon. With `record="old"` its configuration is
+outdated, and `active` is the state of its unit. `facts_with_filesystem(*daemons)` returns the facts
+of the filesystem `files`, whose active MDS is files-a. `plan_filesystem(facts)` plans it, and
+`change_lines(plan)` gives the changes as text. `plan.later` has the postponed changes, and
+`plan.roles` the Ansible roles in their order.
 """
 
 from dataclasses import replace
 
 from tests.fakes import facts
-from tests.unit.kinds.filesystems.test_filesystem_planning import lines, mds, planned, served
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    change_lines,
+    facts_with_filesystem,
+    mds_on_host,
+    plan_filesystem,
+)
 
-ACTIVE = mds("a", "files-a", record="old")
+ACTIVE = mds_on_host("a", "files-a", record="old")
 
 
 def test_the_standby_restarts_first_and_alone():
-    plan = planned(served(ACTIVE, mds("b", "files-b", record="old")))
-    assert lines(plan) == ["update mds.files-b store-b"]
+    plan = plan_filesystem(facts_with_filesystem(ACTIVE, mds_on_host("b", "files-b", record="old")))
+    assert change_lines(plan) == ["update mds.files-b store-b"]
     assert [change.subject for change in plan.later] == ["mds.files-a"]
 
 
 def test_the_active_mds_restarts_when_the_standby_is_back():
-    assert lines(planned(served(ACTIVE, mds("b", "files-b")))) == ["update mds.files-a store-a"]
+    assert change_lines(
+        plan_filesystem(facts_with_filesystem(ACTIVE, mds_on_host("b", "files-b")))
+    ) == ["update mds.files-a store-a"]
 
 
 def test_a_restart_ends_when_the_filesystem_is_served_again():
     """The role `filesystems` follows the restart, to wait until the filesystem is served."""
-    assert list(planned(served(ACTIVE, mds("b", "files-b"))).roles) == ["mds", "filesystems"]
+    assert list(
+        plan_filesystem(facts_with_filesystem(ACTIVE, mds_on_host("b", "files-b"))).roles
+    ) == ["mds", "filesystems"]
 
 
 def test_a_new_mds_starts_before_any_restart():
-    assert lines(planned(served(ACTIVE))) == ["create mds.files-b store-b"]
+    assert change_lines(plan_filesystem(facts_with_filesystem(ACTIVE))) == [
+        "create mds.files-b store-b"
+    ]
 
 
 def test_nothing_restarts_while_a_restarted_mds_is_down():
-    plan = planned(served(ACTIVE, mds("b", "files-b", active="failed")))
-    assert lines(plan) == ["start mds.files-b store-b"]
+    plan = plan_filesystem(
+        facts_with_filesystem(ACTIVE, mds_on_host("b", "files-b", active="failed"))
+    )
+    assert change_lines(plan) == ["start mds.files-b store-b"]
     assert [(notice.code, notice.host) for notice in plan.notices] == [("MdsNotBack", "store-b")]
 
 
 def test_skipping_the_host_of_the_failed_mds_does_not_allow_the_next_restart():
-    cluster_facts = served(ACTIVE, mds("b", "files-b", active="failed"))
+    cluster_facts = facts_with_filesystem(ACTIVE, mds_on_host("b", "files-b", active="failed"))
     failed = replace(cluster_facts.hosts["store-b"], reachable=False, refusal="HostFailed")
     hosts = (cluster_facts.hosts["store-a"], failed, cluster_facts.hosts["store-c"])
-    assert lines(planned(replace(cluster_facts, hosts=facts.hosts(*hosts)))) == []
+    assert (
+        change_lines(plan_filesystem(replace(cluster_facts, hosts=facts.hosts_by_name(*hosts))))
+        == []
+    )

@@ -2,11 +2,12 @@
 
 The plan chooses no node for them. Active MDS daemons restart last.
 
-`served()` returns the facts of the filesystem FILES, whose active MDS is files-a, and
-`planned(facts)` plans it. `lines` gives the changes as text, `codes` the codes of reasons, and
-`server` overrides metadataServer. A daemon's `record` is the hash of its applied configuration;
-`pods(*records)` has one daemon for each. `running_seconds=-1.0` means that its pod does not run.
-`staying` is how many daemons must keep running while nodes are drained.
+`facts_with_filesystem()` returns the facts of the filesystem FILES, whose active MDS is files-a,
+and `plan_filesystem(facts)` plans it. `change_lines` gives the changes as text, `reason_codes` the
+codes of reasons, and `metadata_server_fields` overrides metadataServer. A daemon's `record` is the
+hash of its applied configuration; `pods(*records)` has one daemon for each. `running_seconds=-1.0`
+means that its pod does not run. `staying` is how many daemons must keep running while nodes are
+drained.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -19,12 +20,12 @@ import pytest
 from orchestrator.model.facts import StartObstacle
 from tests.fakes import facts
 from tests.unit.kinds.filesystems.test_filesystem_planning import (
-    FILES,
-    codes,
-    lines,
-    planned,
-    served,
-    server,
+    FILESYSTEM_IN_CEPH,
+    change_lines,
+    facts_with_filesystem,
+    metadata_server_fields,
+    plan_filesystem,
+    reason_codes,
 )
 
 VERSION = "ceph version 20.2.4 (7f79) tentacle (stable)"
@@ -40,10 +41,12 @@ def pods(*records, image="20.2.4", **view):
         facts.daemon(facts.DaemonType.MDS, name, record=record, running_seconds=9.0)
         for name, record in zip(ids, records, strict=False)
     ]
-    cluster_facts = served(**{"versions": {"mon": {VERSION: 3}, "osd": {VERSION: 3}}, **view})
+    cluster_facts = facts_with_filesystem(
+        **{"versions": {"mon": {VERSION: 3}, "osd": {VERSION: 3}}, **view}
+    )
     hosts = [replace(host, pods=True, ceph_version=image) for host in cluster_facts.hosts.values()]
     first = replace(hosts[0], daemons=(*hosts[0].daemons, *mds_daemons))
-    return replace(cluster_facts, hosts=facts.hosts(first, *hosts[1:]))
+    return replace(cluster_facts, hosts=facts.hosts_by_name(first, *hosts[1:]))
 
 
 def daemons(plan):
@@ -56,18 +59,22 @@ def daemons(plan):
 @pytest.fixture
 def records():
     """Return the configuration hashes of up-to-date daemons, by their letter."""
-    return {entry["id"][-1]: entry["record"] for entry in daemons(planned(pods()))}
+    return {entry["id"][-1]: entry["record"] for entry in daemons(plan_filesystem(pods()))}
 
 
 def test_missing_mds_are_made_for_their_object():
-    plan = planned(pods(filesystems=()))
-    assert lines(plan) == ["create mds.files-a", "create mds.files-b", "create filesystem files"]
+    plan = plan_filesystem(pods(filesystems=()))
+    assert change_lines(plan) == [
+        "create mds.files-a",
+        "create mds.files-b",
+        "create filesystem files",
+    ]
     owner = daemons(plan)[0]["object"]
     assert (owner["kind"], owner["name"], owner["staying"]) == ("CephFilesystem", "files", 1)
 
 
 def test_a_second_pass_changes_nothing(records):
-    plan = planned(pods(records["a"], records["b"]))
+    plan = plan_filesystem(pods(records["a"], records["b"]))
     assert (plan.changes, plan.roles, plan.hosts, plan.blocked, plan.notices) == (
         (),
         {},
@@ -78,8 +85,8 @@ def test_a_second_pass_changes_nothing(records):
 
 
 def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
-    plan = planned(pods("old", "old"))
-    assert lines(plan) == ["update mds.files-b"]
+    plan = plan_filesystem(pods("old", "old"))
+    assert change_lines(plan) == ["update mds.files-b"]
     assert [change.subject for change in plan.later] == ["mds.files-a"]
     assert list(plan.roles) == ["mds", "filesystems"]
 
@@ -87,29 +94,35 @@ def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
 def test_an_mds_that_could_not_start_again_holds_only_its_own_set():
     """If files-b could not start again, neither it nor the active MDS restarts."""
     obstacles = {"mds.files-b": StartObstacle(message="no node has room; add one")}
-    plan = planned(replace(pods("old", "old"), start_obstacles=obstacles))
-    assert lines(plan) == []
-    assert "CannotStartAgain" in codes(plan.blocked)
+    plan = plan_filesystem(replace(pods("old", "old"), start_obstacles=obstacles))
+    assert change_lines(plan) == []
+    assert "CannotStartAgain" in reason_codes(plan.blocked)
 
 
 def test_a_filesystem_without_an_active_mds_is_not_ready(records):
-    plan = planned(pods(records["a"], records["b"], filesystems=(replace(FILES, active=()),)))
+    plan = plan_filesystem(
+        pods(records["a"], records["b"], filesystems=(replace(FILESYSTEM_IN_CEPH, active=()),))
+    )
     (change,) = plan.changes
     assert (change.subject, change.reason) == ("filesystem files", "0 of 1 MDS are active")
 
 
 def test_mds_are_upgraded_after_the_osds(records):
-    plan = planned(pods(records["a"], f"{records['b']}.stale", image="20.3.0"))
-    assert (codes(plan.blocked), plan.changes) == (["FilesystemWaits"], ())
+    plan = plan_filesystem(pods(records["a"], f"{records['b']}.stale", image="20.3.0"))
+    assert (reason_codes(plan.blocked), plan.changes) == (["FilesystemWaits"], ())
     assert plan.blocked[0].transient
 
 
 def test_a_surplus_mds_leaves_with_its_user(records):
-    no_standby = server(activeStandby=False)
-    filesystem = replace(FILES, standby_replay=False, standbys_wanted=0)
-    first_record = daemons(planned(pods(filesystems=(filesystem,)), **no_standby))[0]["record"]
-    plan = planned(pods(first_record, records["b"], filesystems=(filesystem,)), **no_standby)
-    assert lines(plan) == ["remove mds.files-b"]
+    no_standby = metadata_server_fields(activeStandby=False)
+    filesystem = replace(FILESYSTEM_IN_CEPH, standby_replay=False, standbys_wanted=0)
+    first_record = daemons(plan_filesystem(pods(filesystems=(filesystem,)), **no_standby))[0][
+        "record"
+    ]
+    plan = plan_filesystem(
+        pods(first_record, records["b"], filesystems=(filesystem,)), **no_standby
+    )
+    assert change_lines(plan) == ["remove mds.files-b"]
     assert plan.hosts == {"store-a": {"mds_removed": [{"id": "files-b"}]}}
     assert plan.roles["filesystems"]["mds_removed_users"] == ["mds.files-b"]
 
@@ -127,5 +140,5 @@ def test_a_later_pass_restarts_the_active_mds_only_if_the_standby_is_back(
         daemon if daemon.id in running else replace(daemon, running_seconds=-1.0)
         for daemon in first.daemons
     )
-    hosts = facts.hosts(replace(first, daemons=tuple(node_daemons)), *others)
-    assert lines(planned(replace(cluster_facts, hosts=hosts))) == expected
+    hosts = facts.hosts_by_name(replace(first, daemons=tuple(node_daemons)), *others)
+    assert change_lines(plan_filesystem(replace(cluster_facts, hosts=hosts))) == expected

@@ -1,9 +1,9 @@
 """Test what is removed when a CephFilesystem is deleted, and what stays.
 
-`child()` is the CephFilesystem `files`. `served(*daemons)` returns the facts of a cluster with that
-filesystem (FILES), its POOLS, and options in the mons (`config`) for files-a to files-c. `BOTH[0]`
-is the daemon files-a. A pool's `owner` is the tag that we put on it: empty if others made the pool,
-and ending in `=stays` if it is to be preserved.
+`make_filesystem()` is the CephFilesystem `files`. `facts_with_filesystem(*daemons)` returns the
+facts of a cluster with that filesystem (FILES), its POOLS, and options in the mons (`config`) for
+files-a to files-c. `BOTH[0]` is the daemon files-a. A pool's `owner` is the tag that we put on it:
+empty if others made the pool, and ending in `=stays` if it is to be preserved.
 """
 
 from dataclasses import replace
@@ -11,27 +11,27 @@ from dataclasses import replace
 from orchestrator.kinds.filesystems import removal
 from orchestrator.model.facts import AuthEntity, Pool
 from tests.unit.kinds.filesystems.test_filesystem_planning import (
-    BOTH,
-    FILES,
-    POOLS,
-    child,
-    codes,
-    served,
+    BOTH_MDS,
+    FILESYSTEM_IN_CEPH,
+    FILESYSTEM_POOLS,
+    facts_with_filesystem,
+    make_filesystem,
+    reason_codes,
 )
 
 USERS = tuple(AuthEntity(entity=f"mds.{name}", caps={}) for name in ("files-a", "other-a"))
-OURS = tuple(replace(pool, owner="CephFilesystem=files") for pool in POOLS)
-NOTHING = served(config=(), filesystems=(), pools=())
+OURS = tuple(replace(pool, owner="CephFilesystem=files") for pool in FILESYSTEM_POOLS)
+NOTHING = facts_with_filesystem(config=(), filesystems=(), pools=())
 
 
 def removed(found, **spec):
     """Return the subjects and the role variables of the deletion plan for the facts `found`."""
-    plan = removal.plan(child(**spec), found)
+    plan = removal.plan(make_filesystem(**spec), found)
     return [change.subject for change in plan.changes], plan.roles
 
 
 def test_a_filesystem_goes_with_its_pools_and_daemons():
-    subjects, roles = removed(served(BOTH[0], auth=USERS, pools=OURS))
+    subjects, roles = removed(facts_with_filesystem(BOTH_MDS[0], auth=USERS, pools=OURS))
     assert subjects == [
         "filesystem files",
         "pool files-metadata",
@@ -52,14 +52,16 @@ def test_nothing_is_left_to_do_once_all_of_it_is_gone():
 
 def test_pools_of_others_stay():
     shared = Pool(id=7, name="files-data0", rule="r", applications=("cephfs", "rbd"))
-    other = replace(FILES, name="other", data_pools=())
-    cluster_facts = served(pools=(POOLS[0], shared), filesystems=(FILES, other), config=())
+    other = replace(FILESYSTEM_IN_CEPH, name="other", data_pools=())
+    cluster_facts = facts_with_filesystem(
+        pools=(FILESYSTEM_POOLS[0], shared), filesystems=(FILESYSTEM_IN_CEPH, other), config=()
+    )
     assert removed(cluster_facts)[0] == ["filesystem files"]
 
 
 def test_a_filesystem_can_be_preserved():
     for spec in ({"preserveFilesystemOnDelete": True}, {"dataPools": []}):
-        subjects, roles = removed(served(BOTH[0], config=()), **spec)
+        subjects, roles = removed(facts_with_filesystem(BOTH_MDS[0], config=()), **spec)
         assert subjects == ["mds.files-a"]
         (entry,) = roles["filesystems"]["filesystems_removed"]
         assert (entry["name"], entry["preserve"], entry["pools"]) == ("files", True, [])
@@ -67,21 +69,30 @@ def test_a_filesystem_can_be_preserved():
 
 def test_what_ceph_did_not_tell_is_not_taken_for_gone():
     """If Ceph's filesystems are unknown, the deletion must not count as finished."""
-    assert codes(removal.plan(child(), served(filesystems=None)).blocked) == ["FilesystemsUnknown"]
+    assert reason_codes(
+        removal.plan(make_filesystem(), facts_with_filesystem(filesystems=None)).blocked
+    ) == ["FilesystemsUnknown"]
 
 
 def test_on_hosts_pools_that_somebody_else_made_stay():
     theirs = tuple(replace(pool, owner="") for pool in OURS)
-    assert removed(served(pools=theirs, config=()))[0] == ["filesystem files"]
+    assert removed(facts_with_filesystem(pools=theirs, config=()))[0] == ["filesystem files"]
 
 
 def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
-    (resource,) = removal.created_filesystems(served(pools=OURS))
+    (resource,) = removal.created_filesystems(facts_with_filesystem(pools=OURS))
     assert (resource.key.name, resource.spec.preserve_filesystem_on_delete) == ("files", False)
     staying = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OURS)
-    assert list(removal.created_filesystems(served(pools=staying, filesystems=(), config=()))) == []
+    assert (
+        list(
+            removal.created_filesystems(
+                facts_with_filesystem(pools=staying, filesystems=(), config=())
+            )
+        )
+        == []
+    )
 
 
 def test_a_filesystem_of_others_is_not_ours_because_of_one_pool_that_we_added():
     theirs = (replace(OURS[0], owner=""), *OURS[1:])
-    assert list(removal.created_filesystems(served(pools=theirs))) == []
+    assert list(removal.created_filesystems(facts_with_filesystem(pools=theirs))) == []

@@ -3,8 +3,8 @@
 The tests also cover the order in which these daemons start, restart and are removed.
 
 A daemon's `record` is the hash of its applied configuration: `"old"` is outdated, and an empty one
-means that others set the daemon up. `active` is the state of its unit. `facts.silent` is an
-unreachable host. `RBD_MIRROR.made(facts)` lists the resources that we created.
+means that others set the daemon up. `active` is the state of its unit. `facts.unreachable_host` is
+an unreachable host. `RBD_MIRROR.made(facts)` lists the resources that we created.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -40,7 +40,7 @@ def running(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
 
     A keyword argument adds a daemon to a host. For example, `a` adds it to store-a.
     """
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = [
         replace(
             host,
@@ -49,12 +49,12 @@ def running(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
         )
         for name, host in cluster_facts.hosts.items()
     ]
-    return facts.changed(cluster_facts, *hosts)
+    return facts.with_changes(cluster_facts, *hosts)
 
 
 def planned(found, *children, kind=RBD_MIRROR):
     """Plan these resources against the facts `found`."""
-    return kind.plan(Objects(cluster=clusters.cluster(), children=children), found)
+    return kind.plan(Objects(cluster=clusters.make_ceph_cluster(), children=children), found)
 
 
 def lines(plan):
@@ -113,8 +113,10 @@ def test_a_lower_count_removes_our_daemon_with_its_key_and_leaves_those_of_other
 def test_a_daemon_that_may_be_on_an_unreachable_host_is_not_made_again():
     cluster_facts = running()
     auth = (AuthEntity(entity="client.rbd-mirror.a", caps={}),)
-    cluster_facts = facts.changed(
-        cluster_facts, facts.silent("store-c"), cluster=replace(cluster_facts.cluster, auth=auth)
+    cluster_facts = facts.with_changes(
+        cluster_facts,
+        facts.unreachable_host("store-c"),
+        cluster=replace(cluster_facts.cluster, auth=auth),
     )
     assert lines(planned(cluster_facts, child(count=1))) == []
 

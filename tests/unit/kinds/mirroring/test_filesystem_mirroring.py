@@ -1,8 +1,9 @@
 """Test the plan for the mirroring of a filesystem.
 
-`room` returns the facts of a cluster, here with the filesystem FILES and its POOLS. FINE is a
-mirroring state without problems. `entries(plan)` returns the input of the role `mirroring`,
-`lines(plan)` the changes as text, and `codes(plan)` the codes of what blocks it.
+`mds_host_facts` returns the facts of a cluster, here with the filesystem FILES and its POOLS. FINE
+is a mirroring state without problems. `role_entries(plan)` returns the input of the role
+`mirroring`, `change_lines(plan)` the changes as text, and `blocker_codes(plan)` the codes of what
+blocks it.
 """
 
 from dataclasses import replace
@@ -14,9 +15,20 @@ from orchestrator.kinds.filesystems import mirroring, removal
 from orchestrator.model.facts import MgrModules, UserSecret
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.filesystems.test_filesystem_planning import FILES, POOLS, SPEC, read, room
-from tests.unit.kinds.mirroring.test_pool_mirroring import FINE, codes, entries, lines
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    FILESYSTEM_IN_CEPH,
+    FILESYSTEM_POOLS,
+    FILESYSTEM_SPEC,
+    mds_host_facts,
+    parse_filesystem_spec,
+)
+from tests.unit.kinds.mirroring.test_pool_mirroring import (
+    HEALTHY_MIRRORING,
+    blocker_codes,
+    change_lines,
+    role_entries,
+)
 
 MODULES = MgrModules(enabled=("mirroring", "snap_schedule"))
 
@@ -25,7 +37,7 @@ def filesystem(directories="", **section):
     """Return a mirrored CephFilesystem. `directories` is a comma-separated list of paths."""
     return Child(
         key=ObjectKey("CephFilesystem", "rook-ceph", "files"),
-        spec=read({**SPEC, "mirroring": {"enabled": True, **section}}),
+        spec=parse_filesystem_spec({**FILESYSTEM_SPEC, "mirroring": {"enabled": True, **section}}),
         annotations={mirroring.DIRECTORIES: directories},
         uid="uid",
     )
@@ -33,18 +45,24 @@ def filesystem(directories="", **section):
 
 def known(record=None, modules=MODULES):
     """Return facts. `record` is what we stored about the mirroring; None if it is not set up."""
-    intents = {} if record is None else {"mirroring/filesystem/files": {"id": FILES.id, **record}}
+    intents = (
+        {}
+        if record is None
+        else {"mirroring/filesystem/files": {"id": FILESYSTEM_IN_CEPH.id, **record}}
+    )
     ceph_state = {
         "intents": intents,
-        "mirroring": {"filesystem/files": FINE},
+        "mirroring": {"filesystem/files": HEALTHY_MIRRORING},
         "mgr_modules": modules,
     }
-    return room(pools=POOLS, filesystems=(FILES,), **ceph_state)
+    return mds_host_facts(pools=FILESYSTEM_POOLS, filesystems=(FILESYSTEM_IN_CEPH,), **ceph_state)
 
 
 def planned(child, found, **spec):
     """Plan the mirroring of `child` against the facts `found`. `spec` is the CephCluster's."""
-    return mirroring.plan(child, Objects(cluster=cluster(**spec), children=(child,)), found)
+    return mirroring.plan(
+        child, Objects(cluster=make_ceph_cluster(**spec), children=(child,)), found
+    )
 
 
 def test_paths_times_and_retention_get_cephs_form():
@@ -53,7 +71,7 @@ def test_paths_times_and_retention_get_cephs_form():
         snapshotSchedules=[{"interval": "1w", "startTime": "14:00:00-05:00"}],
         snapshotRetention=[{"duration": "h 24"}, {"path": "/", "duration": "4w6M"}],
     )
-    (entry,) = entries(planned(child, known()))
+    (entry,) = role_entries(planned(child, known()))
 
     assert entry["directories"] == ["/a", "/b"]
     assert entry["schedules"] == [{"path": "/", "interval": "1w", "start": "2024-01-01T19:00:00"}]
@@ -65,25 +83,27 @@ def test_paths_times_and_retention_get_cephs_form():
 
 
 def test_only_the_needed_mgr_modules_are_turned_on():
-    assert lines(planned(filesystem(), known({}, MgrModules()))) == ["enable mgr module mirroring"]
+    assert change_lines(planned(filesystem(), known({}, MgrModules()))) == [
+        "enable mgr module mirroring"
+    ]
 
 
 def test_a_module_that_the_cluster_turns_off_is_not_turned_on():
     off = {"modules": [{"name": "mirroring", "enabled": False}]}
     plan = planned(filesystem(), known({}, MgrModules()), mgr=off)
-    assert (plan.changes, codes(plan)) == ((), ["MirroringImpossible"])
+    assert (plan.changes, blocker_codes(plan)) == ((), ["MirroringImpossible"])
 
 
 @pytest.mark.parametrize("directories", ["work", "/a,/a/b", "/,/a"])
 def test_impossible_directories_change_nothing(directories):
     """A path must be absolute, and must not be inside another one."""
     plan = planned(filesystem(directories), known({"directories": ["/a"]}))
-    assert (plan.changes, codes(plan)) == ((), ["MirroringImpossible"])
+    assert (plan.changes, blocker_codes(plan)) == ((), ["MirroringImpossible"])
 
 
 def test_a_directory_that_leaves_is_removed():
     plan = planned(filesystem("/b"), known({"directories": ["/a", "/b"]}))
-    assert lines(plan) == ["remove directory /a in the mirroring of filesystem files"]
+    assert change_lines(plan) == ["remove directory /a in the mirroring of filesystem files"]
 
 
 @pytest.mark.parametrize("enabled", [True, False])

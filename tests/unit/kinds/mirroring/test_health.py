@@ -1,9 +1,9 @@
 """When a pool or a directory counts as stuck.
 
-`pool(ON)` is a mirrored CephBlockPool. `known({}, state)` returns facts in which we have set up its
-mirroring, and FINE is a state without problems. In an ImageGroup, `here` and `there` are the states
-that the local and the peer's rbd-mirror report, and `copied` is the time of the copy. `problem`
-says why the peer could not be asked.
+`make_pool(ON)` is a mirrored CephBlockPool. `mirroring_facts({}, state)` returns facts in which we
+have set up its mirroring, and FINE is a state without problems. In an ImageGroup, `here` and
+`there` are the states that the local and the peer's rbd-mirror report, and `copied` is the time of
+the copy. `problem` says why the peer could not be asked.
 
 In a DirectoryCopy, `copied` and `waiting` are the times of the newest copied snapshot and of the
 oldest one that waits. `written` is when the copy last changed. `foreign` is a snapshot that
@@ -21,7 +21,13 @@ from orchestrator.model.applications.mirroring import Copies, DirectoryCopy, Ima
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Layout
 from tests.fakes.plans import propose_with
-from tests.unit.kinds.mirroring.test_pool_mirroring import FINE, ON, known, objects, pool
+from tests.unit.kinds.mirroring.test_pool_mirroring import (
+    HEALTHY_MIRRORING,
+    IMAGE_MIRRORING,
+    cluster_with_resources,
+    make_pool,
+    mirroring_facts,
+)
 
 EARLY, LATE, NOW = (f"2026-01-01T{time}:00Z" for time in ("10:00", "11:55", "12:00"))
 SENT = ImageGroup(name="disk", here="stopped", there="replaying", copied=LATE)
@@ -31,12 +37,16 @@ def facts_with(*groups, problem=""):
     """Return the facts of a mirrored pool with these images and one peer, whose uuid is `u`."""
     peers = {"u": Copies(problem=problem, message=problem)}
     info = {"peers": [{"uuid": "u"}]}
-    return known({}, replace(FINE, info=info, peers=peers, copies=Copies(groups=groups)))
+    return mirroring_facts(
+        {}, replace(HEALTHY_MIRRORING, info=info, peers=peers, copies=Copies(groups=groups))
+    )
 
 
 def judged(*groups, problem=""):
     """Return the replication state of a pool with these images: `health`, `why`, `last_copy`."""
-    (state,) = mirroring.pool_replication(pool(ON), facts_with(*groups, problem=problem))
+    (state,) = mirroring.pool_replication(
+        make_pool(IMAGE_MIRRORING), facts_with(*groups, problem=problem)
+    )
     return state
 
 
@@ -69,7 +79,7 @@ def test_a_pool_is_as_old_as_its_oldest_copy_and_a_new_image_is_no_alarm():
 
 
 def test_a_pool_without_peer_and_images_is_not_listed():
-    assert not list(mirroring.pool_replication(pool(ON), known({})))
+    assert not list(mirroring.pool_replication(make_pool(IMAGE_MIRRORING), mirroring_facts({})))
 
 
 @pytest.mark.parametrize(
@@ -78,7 +88,10 @@ def test_a_pool_without_peer_and_images_is_not_listed():
 def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
     facts = facts_with(replace(SENT, there=there))
     plan = propose_with(
-        all_resources.propose, objects(pool(ON)), facts, Layout(admin_host=HostName("store-a"))
+        all_resources.propose,
+        cluster_with_resources(make_pool(IMAGE_MIRRORING)),
+        facts,
+        Layout(admin_host=HostName("store-a")),
     )
     assert (code in [note.code for note in plan.notices], plan.blocked) == (True, ())
 
@@ -106,4 +119,4 @@ def test_the_health_of_a_directory(copy, failures, expected):
         peers={"u": Copies(directories=(DirectoryCopy(path="/work", **copy),))},
     )
     results = health._directory_results("files", "/work", state)
-    assert health._worst(pool().key, "", results, ()).health == expected
+    assert health._worst(make_pool().key, "", results, ()).health == expected

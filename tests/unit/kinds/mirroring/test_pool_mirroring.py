@@ -5,7 +5,7 @@ pool's, and `taken` means that the mirroring was on before us. To release someth
 and leave it in Ceph. A peer that is `kept` is released instead of removed.
 
 FINE and BUSY are Ceph's mirroring state without and with mirrored images. WEST is a Secret with a
-peer's token. `room(*pools)` returns the facts of a cluster with these pools.
+peer's token. `pool_facts(*pools)` returns the facts of a cluster with these pools.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -28,33 +28,33 @@ from orchestrator.model.facts import AuthEntity, Pool, UserSecret
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.pools.test_pool_planning import room
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.pools.test_pool_planning import pool_facts
 
 IMAGES = Pool(
     id=7, name="images", rule="images", applications=("rbd",), owner="CephBlockPool=images"
 )
-ON = {"enabled": True, "mode": "image"}
-WITH_PEER = {**ON, "peers": {"secretNames": ["west"]}}
+IMAGE_MIRRORING = {"enabled": True, "mode": "image"}
+WITH_PEER = {**IMAGE_MIRRORING, "peers": {"secretNames": ["west"]}}
 HOURLY = {"path": "", "interval": "1h", "start": ""}
 RECORD = {"id": 7, "taken": False, "mode": "image", "remote_namespace": "", "schedules": []}
 DIGEST = "sha256:t"
-FINE = Mirrored(checked="2026-01-01T00:00:00Z", token=DIGEST)
-BUSY = replace(FINE, summary={"states": {"replaying": 2}})
+HEALTHY_MIRRORING = Mirrored(checked="2026-01-01T00:00:00Z", token=DIGEST)
+BUSY = replace(HEALTHY_MIRRORING, summary={"states": {"replaying": 2}})
 WEST = {"west": {"token": "sha256:a"}}
 USER = AuthEntity(entity="client.rbd-mirror-peer", caps={})
 
 
-def child(kind, model, name, spec):
+def make_resource(kind, model, name, spec):
     """Return a resource whose spec is parsed with the pydantic `model`."""
     given = model.model_validate_json(json.dumps(spec))
     return Child(key=ObjectKey(kind, "rook-ceph", name), spec=given, uid=f"uid-{name}")
 
 
-def pool(section=None):
+def make_pool(section=None):
     """Return the CephBlockPool `images`, with `section` as its spec.mirroring."""
     mirroring_field = {} if section is None else {"mirroring": section}
-    return child(
+    return make_resource(
         "CephBlockPool", BlockPoolSpec, "images", {"replicated": {"size": 3}, **mirroring_field}
     )
 
@@ -62,10 +62,10 @@ def pool(section=None):
 def namespace(section, called="team", **spec):
     """Return a RADOS namespace of that pool, with `section` as its spec.mirroring."""
     spec = {"blockPoolName": "images", "mirroring": section, **spec}
-    return child(namespaces.KIND, NamespaceSpec, called, spec)
+    return make_resource(namespaces.KIND, NamespaceSpec, called, spec)
 
 
-def known(record=None, state=FINE, **host):
+def mirroring_facts(record=None, state=HEALTHY_MIRRORING, **host):
     """Return facts with RECORD changed by `record`, or without one. `host` changes every host."""
     intents = {"mirroring/pool/images": {**RECORD, **record}} if record is not None else {}
     ceph_state = {
@@ -74,7 +74,7 @@ def known(record=None, state=FINE, **host):
         "made": {},
         "auth": (USER,),
     }
-    cluster_facts = room(IMAGES, **ceph_state, versions={"rbd-mirror": {"20": 1}})
+    cluster_facts = pool_facts(IMAGES, **ceph_state, versions={"rbd-mirror": {"20": 1}})
     return replace(
         cluster_facts,
         hosts={
@@ -85,46 +85,48 @@ def known(record=None, state=FINE, **host):
 
 def imported(**more):
     """Return the record's field for a peer that was imported from the Secret `west`."""
-    (entry,) = peers.entries(["west"], known(secrets=WEST))
+    (entry,) = peers.entries(["west"], mirroring_facts(secrets=WEST))
     return {"peers": [{**entry, "site": "fsid", "uuid": "u", **more}]}
 
 
-def objects(*children):
+def cluster_with_resources(*children):
     """Return a CephCluster with these resources."""
-    return Objects(cluster=cluster(), children=children)
+    return Objects(cluster=make_ceph_cluster(), children=children)
 
 
-def planned(found, *children):
-    """Plan the mirroring of these resources against the facts `found`."""
-    return planning.plan(objects(*children), found)
+def plan_mirroring(cluster_facts, *children):
+    """Plan the mirroring of these resources against the facts `cluster_facts`."""
+    return planning.plan(cluster_with_resources(*children), cluster_facts)
 
 
-def lines(plan):
+def change_lines(plan):
     """Return the action and subject of each change."""
     return [f"{change.action} {change.subject}" for change in plan.changes]
 
 
-def codes(plan):
+def blocker_codes(plan):
     """Return the codes of the reasons that block the plan."""
     return [reason.code for reason in plan.blocked]
 
 
-def entries(plan):
+def role_entries(plan):
     """Return the input of the role `mirroring`: one entry for each pool or namespace."""
     return plan.roles["mirroring"]["mirroring_wanted"]
 
 
 def test_a_new_pool_its_namespace_and_their_mirroring_are_one_run_in_this_order():
-    cluster_facts = room(intents={}, made={})
-    plans = every_kind.plan_each_kind(objects(pool(ON), namespace({})), cluster_facts)
+    cluster_facts = pool_facts(intents={}, made={})
+    plans = every_kind.plan_each_kind(
+        cluster_with_resources(make_pool(IMAGE_MIRRORING), namespace({})), cluster_facts
+    )
     step = every_kind.merge_into_step(plans, Layout(admin_host=HostName("store-a")))
 
     assert list(step.roles) == ["pools", "rados_namespaces", "mirroring"]
-    assert [entry["name"] for entry in entries(step)] == ["pool/images", "pool/images/team"]
+    assert [entry["name"] for entry in role_entries(step)] == ["pool/images", "pool/images/team"]
 
 
 def test_what_is_set_up_needs_nothing():
-    plan = planned(known(imported(), secrets=WEST), pool(WITH_PEER))
+    plan = plan_mirroring(mirroring_facts(imported(), secrets=WEST), make_pool(WITH_PEER))
     assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
 
 
@@ -132,7 +134,7 @@ def test_what_is_set_up_needs_nothing():
 @pytest.mark.parametrize("record", [None, {"id": 6}])
 def test_mirroring_without_our_record_is_left_alone(section, record):
     """A record with the id 6 belongs to an earlier pool of the same name."""
-    assert planned(known(record, BUSY), pool(section)).roles == {}
+    assert plan_mirroring(mirroring_facts(record, BUSY), make_pool(section)).roles == {}
 
 
 @pytest.mark.parametrize(
@@ -141,32 +143,37 @@ def test_mirroring_without_our_record_is_left_alone(section, record):
 )
 def test_a_silent_manifest_ends_only_what_we_have_turned_on(taken, section, state):
     """Without spec.mirroring, mirroring that we took over is released and stays enabled."""
-    plan = planned(known({"taken": taken}), pool(section))
-    assert entries(plan) == [{"name": "pool/images", "state": state}]
+    plan = plan_mirroring(mirroring_facts({"taken": taken}), make_pool(section))
+    assert role_entries(plan) == [{"name": "pool/images", "state": state}]
 
 
-@pytest.mark.parametrize("section", [None, {**ON, "mode": "init-only"}])
+@pytest.mark.parametrize("section", [None, {**IMAGE_MIRRORING, "mode": "init-only"}])
 def test_mirroring_stays_while_images_are_mirrored(section):
-    plan = planned(known({}, BUSY), pool(section))
-    assert (plan.changes, codes(plan)) == ((), ["ImagesStillMirrored"])
+    plan = plan_mirroring(mirroring_facts({}, BUSY), make_pool(section))
+    assert (plan.changes, blocker_codes(plan)) == ((), ["ImagesStillMirrored"])
 
 
 def test_nothing_changes_while_the_records_are_unknown():
-    cluster_facts = known()
-    plan = planned(
-        replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=None)), pool(ON)
+    cluster_facts = mirroring_facts()
+    plan = plan_mirroring(
+        replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=None)),
+        make_pool(IMAGE_MIRRORING),
     )
-    assert (plan.changes, codes(plan)) == ((), ["MirroringUnknown"])
+    assert (plan.changes, blocker_codes(plan)) == ((), ["MirroringUnknown"])
 
 
 def test_a_pool_of_somebody_else_that_is_refused_is_not_mirrored():
-    plan = planned(room(replace(IMAGES, owner="", size=2), intents={}), pool(ON))
-    assert (plan.roles, codes(plan)) == ({}, ["TakeoverRefused"])
+    plan = plan_mirroring(
+        pool_facts(replace(IMAGES, owner="", size=2), intents={}), make_pool(IMAGE_MIRRORING)
+    )
+    assert (plan.roles, blocker_codes(plan)) == ({}, ["TakeoverRefused"])
 
 
 def test_a_schedule_that_leaves_is_removed():
-    section = {**ON, "snapshotSchedules": [{"interval": "2h"}]}
-    assert lines(planned(known({"schedules": [HOURLY]}), pool(section))) == [
+    section = {**IMAGE_MIRRORING, "snapshotSchedules": [{"interval": "2h"}]}
+    assert change_lines(
+        plan_mirroring(mirroring_facts({"schedules": [HOURLY]}), make_pool(section))
+    ) == [
         "remove schedule 1h in the mirroring of pool images",
         "create schedule 2h in the mirroring of pool images",
     ]
@@ -174,87 +181,125 @@ def test_a_schedule_that_leaves_is_removed():
 
 @pytest.mark.parametrize(
     ("record", "state"),
-    [({"unfinished": True}, FINE), ({}, replace(FINE, drifted=("its mode is disabled",)))],
+    [
+        ({"unfinished": True}, HEALTHY_MIRRORING),
+        ({}, replace(HEALTHY_MIRRORING, drifted=("its mode is disabled",))),
+    ],
 )
 def test_what_was_cut_off_or_undone_is_repaired(record, state):
     """The last run was interrupted, or somebody disabled the mirroring by hand."""
-    assert lines(planned(known(record, state), pool(ON))) == ["repair mirroring of pool images"]
+    assert change_lines(
+        plan_mirroring(mirroring_facts(record, state), make_pool(IMAGE_MIRRORING))
+    ) == ["repair mirroring of pool images"]
 
 
 def test_a_missing_token_does_not_hold_up_the_rest():
-    plan = planned(known(), pool(WITH_PEER))
-    assert (lines(plan), codes(plan)) == (["enable mirroring of pool images"], ["PeerTokenMissing"])
+    plan = plan_mirroring(mirroring_facts(), make_pool(WITH_PEER))
+    assert (change_lines(plan), blocker_codes(plan)) == (
+        ["enable mirroring of pool images"],
+        ["PeerTokenMissing"],
+    )
 
 
 def test_a_peer_stays_if_its_secret_is_lost_or_the_next_one_is_missing():
-    assert planned(known(imported()), pool(WITH_PEER)) == planned(known({}), pool(ON))
-    renamed = {**ON, "peers": {"secretNames": ["north"]}}
-    assert not planned(known(imported()), pool(renamed)).changes
+    assert plan_mirroring(mirroring_facts(imported()), make_pool(WITH_PEER)) == plan_mirroring(
+        mirroring_facts({}), make_pool(IMAGE_MIRRORING)
+    )
+    renamed = {**IMAGE_MIRRORING, "peers": {"secretNames": ["north"]}}
+    assert not plan_mirroring(mirroring_facts(imported()), make_pool(renamed)).changes
 
 
 @pytest.mark.parametrize(
     ("record", "section", "action"),
-    [({"digest": "old"}, WITH_PEER, "update"), ({}, ON, "remove"), ({"kept": True}, ON, "release")],
+    [
+        ({"digest": "old"}, WITH_PEER, "update"),
+        ({}, IMAGE_MIRRORING, "remove"),
+        ({"kept": True}, IMAGE_MIRRORING, "release"),
+    ],
 )
 def test_a_peer_follows_the_manifest(record, section, action):
-    plan = planned(known(imported(**record), secrets=WEST), pool(section))
-    assert lines(plan) == [f"{action} peer west in the mirroring of pool images"]
+    plan = plan_mirroring(mirroring_facts(imported(**record), secrets=WEST), make_pool(section))
+    assert change_lines(plan) == [f"{action} peer west in the mirroring of pool images"]
 
 
 def test_the_secret_of_a_mirror_daemon_goes_to_the_pool_that_it_names():
     spec = {"count": 1, "peers": {"secretNames": ["west", "north"]}}
-    daemon = child("CephRBDMirror", RbdMirrorSpec, "mirror", spec)
+    daemon = make_resource("CephRBDMirror", RbdMirrorSpec, "mirror", spec)
     secrets = {"west": {"token": "a", "pool": "images"}, "north": {"token": "b", "pool": "other"}}
-    cluster_facts = known({}, secrets=secrets)
+    cluster_facts = mirroring_facts({}, secrets=secrets)
 
-    (entry,) = entries(planned(cluster_facts, pool(ON), daemon))
-    (reason,) = peers.daemon_reasons(daemon, objects(pool(ON), daemon), cluster_facts)
+    (entry,) = role_entries(plan_mirroring(cluster_facts, make_pool(IMAGE_MIRRORING), daemon))
+    (reason,) = peers.daemon_reasons(
+        daemon, cluster_with_resources(make_pool(IMAGE_MIRRORING), daemon), cluster_facts
+    )
 
     assert [(peer["secret"], peer["kept"]) for peer in entry["peers"]] == [("west", True)]
     assert (reason.code, "north" in reason.message) == ("PeerWithoutPool", True)
 
 
 def test_a_namespace_and_its_pool_must_agree():
-    children = (pool(), namespace({"mode": "image"}))
-    assert codes(namespaces.plan(objects(*children), known())) == ["MirroringImpossible"]
-    assert codes(planned(known({}), *children)) == ["MirroringImpossible"]
+    children = (make_pool(), namespace({"mode": "image"}))
+    assert blocker_codes(namespaces.plan(cluster_with_resources(*children), mirroring_facts())) == [
+        "MirroringImpossible"
+    ]
+    assert blocker_codes(plan_mirroring(mirroring_facts({}), *children)) == ["MirroringImpossible"]
 
 
 def test_the_unnamed_namespace_is_mirrored_as_a_part_of_its_pool():
     unnamed = namespace({"mode": "image", "remoteNamespace": "far"}, name="<implicit>")
-    (entry,) = entries(planned(known(), pool({**ON, "mode": "init-only"}), unnamed))
-    other = objects(pool({**ON, "mode": "pool"}), unnamed)
+    (entry,) = role_entries(
+        plan_mirroring(
+            mirroring_facts(), make_pool({**IMAGE_MIRRORING, "mode": "init-only"}), unnamed
+        )
+    )
+    other = cluster_with_resources(make_pool({**IMAGE_MIRRORING, "mode": "pool"}), unnamed)
 
     assert (entry["mode"], entry["remote_namespace"]) == ("image", "far")
-    assert codes(namespaces.plan(other, known())) == ["MirroringImpossible"]
+    assert blocker_codes(namespaces.plan(other, mirroring_facts())) == ["MirroringImpossible"]
 
 
 def test_a_higher_generation_replaces_the_key_of_the_token_once():
     policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
     wanted = Objects(
-        cluster=cluster(security={"cephx": {"rbdMirrorPeer": policy}}), children=(pool(ON),)
+        cluster=make_ceph_cluster(security={"cephx": {"rbdMirrorPeer": policy}}),
+        children=(make_pool(IMAGE_MIRRORING),),
     )
-    rotated_by_rook = replace(known({}), cephx_status={"rbdMirrorPeer": {"keyGeneration": 2}})
+    rotated_by_rook = replace(
+        mirroring_facts({}), cephx_status={"rbdMirrorPeer": {"keyGeneration": 2}}
+    )
 
-    assert lines(planning.plan(wanted, known({}))) == ["rotate key of client.rbd-mirror-peer"]
-    assert lines(planning.plan(wanted, rotated_by_rook)) == []
+    assert change_lines(planning.plan(wanted, mirroring_facts({}))) == [
+        "rotate key of client.rbd-mirror-peer"
+    ]
+    assert change_lines(planning.plan(wanted, rotated_by_rook)) == []
 
 
 def test_a_secret_with_an_old_token_is_written_again():
     values = {"pool": "images", "token": "sha256:old"}
     old = UserSecret(name="pool-peer-token-images", owner="uid-images", values=values, intact=True)
-    plan = planned(known({}, pods=True, user_secrets=(old,)), pool(ON))
-    assert lines(plan)[0] == "update Secret pool-peer-token-images"
+    plan = plan_mirroring(
+        mirroring_facts({}, pods=True, user_secrets=(old,)), make_pool(IMAGE_MIRRORING)
+    )
+    assert change_lines(plan)[0] == "update Secret pool-peer-token-images"
 
 
 def test_the_record_is_removed_after_its_pool():
-    assert list(removal.plan(pool(ON), known({})).roles) == ["pools", "mirroring"]
-    assert list(removal.plan(pool(), known()).roles) == ["pools"]
+    assert list(removal.plan(make_pool(IMAGE_MIRRORING), mirroring_facts({})).roles) == [
+        "pools",
+        "mirroring",
+    ]
+    assert list(removal.plan(make_pool(), mirroring_facts()).roles) == ["pools"]
 
 
 def test_the_status_says_why_ceph_did_not_answer():
-    status = mirroring.pool_status(pool(ON), known({}, replace(FINE, error="too slow")))
-    assert status["mirroringStatus"] == {"details": "too slow", "lastChecked": FINE.checked}
+    status = mirroring.pool_status(
+        make_pool(IMAGE_MIRRORING),
+        mirroring_facts({}, replace(HEALTHY_MIRRORING, error="too slow")),
+    )
+    assert status["mirroringStatus"] == {
+        "details": "too slow",
+        "lastChecked": HEALTHY_MIRRORING.checked,
+    }
 
 
 @pytest.mark.parametrize(
@@ -262,16 +307,16 @@ def test_the_status_says_why_ceph_did_not_answer():
 )
 def test_bad_values_are_refused(section):
     with pytest.raises(ValidationError):
-        pool({**ON, **section})
+        make_pool({**IMAGE_MIRRORING, **section})
 
 
 def test_only_mirroring_with_schedules_needs_the_mgr_module_rbd_support():
-    cluster_facts = known()
+    cluster_facts = mirroring_facts()
     modules = replace(cluster_facts.cluster.mgr_modules, failed={"rbd_support": "no yaml"})
     cluster_facts = replace(
         cluster_facts, cluster=replace(cluster_facts.cluster, mgr_modules=modules)
     )
 
-    assert codes(planned(cluster_facts, pool(ON))) == []
-    hourly = pool({**ON, "snapshotSchedules": [{"interval": "1h"}]})
-    assert codes(planned(cluster_facts, hourly)) == ["MgrModuleFailed"]
+    assert blocker_codes(plan_mirroring(cluster_facts, make_pool(IMAGE_MIRRORING))) == []
+    hourly = make_pool({**IMAGE_MIRRORING, "snapshotSchedules": [{"interval": "1h"}]})
+    assert blocker_codes(plan_mirroring(cluster_facts, hourly)) == ["MgrModuleFailed"]

@@ -1,13 +1,13 @@
 """What somebody removes or changes of a CephNFS in Ceph is in the next plan.
 
-`nfs()` is the CephNFS `shares`, and `served(resource)` returns the facts after it was set up.
-`with_view` replaces what Ceph reports, and `planned(facts, resource)` returns the plan. `made` has
-our markers in the mons: `NfsRoot/...` identifies an export's directory (here inode 5), and a new
-value of `NfsRemount/...` asks for a restart of the servers.
+`make_nfs()` is the CephNFS `shares`, and `facts_with_nfs(resource)` returns the facts after it was
+set up. `with_ceph_state` replaces what Ceph reports, and `plan_nfs(facts, resource)` returns the
+plan. `made` has our markers in the mons: `NfsRoot/...` identifies an export's directory (here inode
+5), and a new value of `NfsRemount/...` asks for a restart of the servers.
 
 A Tree is what the MDS reports: `directories` (None if one is gone), and in `mounts` how often each
-Ceph user has mounted the filesystem. A change has a `loss` if data was lost. `codes` gives the
-codes of `plan.blocked` (obstacles) or `plan.notices` (warnings).
+Ceph user has mounted the filesystem. A change has a `loss` if data was lost. `reason_codes` gives
+the codes of `plan.blocked` (obstacles) or `plan.notices` (warnings).
 """
 
 from dataclasses import replace
@@ -23,29 +23,36 @@ from orchestrator.model.applications.file_facts import (
     Tree,
 )
 from orchestrator.model.facts import Filesystem
-from tests.unit.kinds.nfs.test_nfs_planning import codes, lines, nfs, planned, served, with_view
+from tests.unit.kinds.nfs.test_nfs_planning import (
+    change_lines,
+    facts_with_nfs,
+    make_nfs,
+    plan_nfs,
+    reason_codes,
+    with_ceph_state,
+)
 
 DOCS = {"pseudoPath": "/docs", "filesystemName": "files", "path": "/docs"}
-SHARES = nfs(exports=[DOCS])
-STORED = NfsExport(
+SHARES = make_nfs(exports=[DOCS])
+STORED_EXPORT = NfsExport(
     filesystem="files", path="/docs", rules=(AccessRule(access="rw", squash="none"),), user="nfs"
 )
 TREE = Tree(directories={"/docs": Directory(inode=5)}, mounts={"nfs": 1})
 
 
-def seen(exports=None, servers=("shares.a",), *, pods=False, **tree):
+def facts_with_exports(exports=None, servers=("shares.a",), *, pods=False, **tree):
     """Return facts in which Ceph has these exports, and `servers` in the grace database."""
-    facts = served(SHARES, pods=pods)
+    facts = facts_with_nfs(SHARES, pods=pods)
     nfs_cluster = NfsCluster(
-        exports={"/docs": STORED} if exports is None else exports, servers=servers
+        exports={"/docs": STORED_EXPORT} if exports is None else exports, servers=servers
     )
     files = Files(nfs={"shares": nfs_cluster}, trees={"files": replace(TREE, **tree)})
     made = {**facts.cluster.made, "NfsRoot/shares/docs": "0-5-1-1"}
-    return with_view(facts, files=files, made=made)
+    return with_ceph_state(facts, files=files, made=made)
 
 
 def test_an_export_as_described_needs_nothing():
-    plan = planned(seen(), SHARES)
+    plan = plan_nfs(facts_with_exports(), SHARES)
     assert (plan.changes, plan.notices) == ((), ())
 
 
@@ -54,9 +61,18 @@ def test_an_export_as_described_needs_nothing():
     ("damage", "reason"),
     [
         ({"exports": {}}, "it is gone from Ceph"),
-        ({"exports": {"/docs": replace(STORED, rules=())}}, "somebody has changed its access"),
-        ({"exports": {"/docs": replace(STORED, has_key=False)}}, "Ceph no longer has its key"),
-        ({"exports": {"/docs": replace(STORED, has_caps=False)}}, "its user nfs has lost caps"),
+        (
+            {"exports": {"/docs": replace(STORED_EXPORT, rules=())}},
+            "somebody has changed its access",
+        ),
+        (
+            {"exports": {"/docs": replace(STORED_EXPORT, has_key=False)}},
+            "Ceph no longer has its key",
+        ),
+        (
+            {"exports": {"/docs": replace(STORED_EXPORT, has_caps=False)}},
+            "its user nfs has lost caps",
+        ),
         ({"directories": {"/docs": None}}, "its directory /docs is gone"),
         ({"directories": {"/docs": Directory(inode=6)}}, "/docs is another directory now"),
         ({"mounts": {}}, "0 of 1 running servers have loaded it"),
@@ -64,47 +80,53 @@ def test_an_export_as_described_needs_nothing():
     ],
 )
 def test_damage_is_repaired(damage, reason, pods):
-    (change,) = planned(seen(pods=pods, **damage), SHARES).changes
+    (change,) = plan_nfs(facts_with_exports(pods=pods, **damage), SHARES).changes
     assert change.reason.startswith(reason)
     assert bool(change.loss) is reason.startswith("its directory")
 
 
 def test_a_filesystem_with_a_new_id_renews_the_export():
-    facts = with_view(seen(), filesystems=(Filesystem(name="files", id=2),))
-    assert "was made again" in planned(facts, SHARES).changes[0].reason
+    facts = with_ceph_state(facts_with_exports(), filesystems=(Filesystem(name="files", id=2),))
+    assert "was made again" in plan_nfs(facts, SHARES).changes[0].reason
 
 
 @pytest.mark.parametrize("pods", [False, True])
 def test_servers_restart_when_the_module_has_asked_for_it(pods):
-    facts = seen(pods=pods, mounts={})
-    facts = with_view(facts, made={**facts.cluster.made, "NfsRemount/shares": "2"})
-    assert [change.subject for change in planned(facts, SHARES).changes] == ["nfs.shares.a"]
+    facts = facts_with_exports(pods=pods, mounts={})
+    facts = with_ceph_state(facts, made={**facts.cluster.made, "NfsRemount/shares": "2"})
+    assert [change.subject for change in plan_nfs(facts, SHARES).changes] == ["nfs.shares.a"]
 
 
 def test_a_nested_export_of_somebody_else_without_its_mount_point_is_named():
-    nested = replace(STORED, parent="/docs", mount_point="/docs/sub")
-    facts = seen({"/docs": STORED, "/docs/sub": nested}, directories={"/docs/sub": None})
-    (notice,) = planned(facts, SHARES).notices
+    nested = replace(STORED_EXPORT, parent="/docs", mount_point="/docs/sub")
+    facts = facts_with_exports(
+        {"/docs": STORED_EXPORT, "/docs/sub": nested}, directories={"/docs/sub": None}
+    )
+    (notice,) = plan_nfs(facts, SHARES).notices
     assert "no server could start without the directory /docs/sub" in notice.message
 
 
 def test_a_created_directory_is_named_while_it_is_empty():
-    facts = seen(directories={"/docs": Directory(inode=5, is_empty=True)})
-    (notice,) = planned(facts, SHARES).notices
+    facts = facts_with_exports(directories={"/docs": Directory(inode=5, is_empty=True)})
+    (notice,) = plan_nfs(facts, SHARES).notices
     assert "still empty: directory /docs of filesystem files" in notice.message
 
 
 def test_unread_exports_are_not_missing():
     """Exports that could not be read get a warning, and are not created again."""
-    plan = planned(with_view(seen(), files=Files(nfs_error="no answer")), SHARES)
-    assert (plan.changes, codes(plan.notices)) == ((), ["FilesUnread"])
+    plan = plan_nfs(
+        with_ceph_state(facts_with_exports(), files=Files(nfs_error="no answer")), SHARES
+    )
+    assert (plan.changes, reason_codes(plan.notices)) == ((), ["FilesUnread"])
 
 
 def test_an_export_stays_while_its_successor_is_blocked():
-    plan = planned(seen(), nfs(exports=[{"pseudoPath": "/new", "filesystemName": "flies"}]))
-    assert (lines(plan), codes(plan.blocked)) == ([], ["NfsExportWaits"])
+    plan = plan_nfs(
+        facts_with_exports(), make_nfs(exports=[{"pseudoPath": "/new", "filesystemName": "flies"}])
+    )
+    assert (change_lines(plan), reason_codes(plan.blocked)) == ([], ["NfsExportWaits"])
 
 
 def test_a_new_export_above_another_one_announces_a_restart():
-    (change,) = planned(seen({"/docs/sub": STORED}), SHARES).changes
+    (change,) = plan_nfs(facts_with_exports({"/docs/sub": STORED_EXPORT}), SHARES).changes
     assert "the servers restart afterwards" in change.reason

@@ -1,15 +1,15 @@
 """Test the errors in a CephNFS, and the fields that have no effect on hosts.
 
-`parsed(kind, platform, spec=...)` parses a manifest with one such resource, by default for hosts.
-`errors` returns its errors as texts, and `told` is a part of the expected one.
-`guides.manifests(page)` returns the examples in a page of the documentation.
+`parse_resource(kind, platform, spec=...)` parses a manifest with one such resource, by default for
+hosts. `resource_errors` returns its errors as texts, and `told` is a part of the expected one.
+`guides.manifests_in_page(page)` returns the examples in a page of the documentation.
 """
 
 import pytest
 
 from orchestrator.model.platform import Platform
 from tests import guides
-from tests.unit.kinds.test_invalid_specs import errors, parsed
+from tests.unit.kinds.test_invalid_specs import parse_resource, resource_errors
 
 SERVER = {"active": 1}
 FILES = {"pseudoPath": "/files", "filesystemName": "files"}
@@ -32,7 +32,7 @@ FILES = {"pseudoPath": "/files", "filesystemName": "files"}
     ],
 )
 def test_a_wrong_export_is_refused(export, told):
-    (error,) = errors("CephNFS", spec={"server": SERVER, "exports": [FILES | export]})
+    (error,) = resource_errors("CephNFS", spec={"server": SERVER, "exports": [FILES | export]})
 
     assert told in error
 
@@ -41,7 +41,7 @@ def test_usual_clients_and_paths_are_accepted():
     clients = ["192.0.2.7", "10.0.0.0/8", "2001:db8::/32", "*.example.com", "web-1", "*"]
     export = FILES | {"clients": clients, "path": "/büro/v1.2_x"}
 
-    assert errors("CephNFS", spec={"server": SERVER, "exports": [export]}) == []
+    assert resource_errors("CephNFS", spec={"server": SERVER, "exports": [export]}) == []
 
 
 @pytest.mark.parametrize(
@@ -57,17 +57,17 @@ def test_usual_clients_and_paths_are_accepted():
     ],
 )
 def test_other_mistakes_are_refused(spec, told):
-    (error,) = errors("CephNFS", spec={"server": SERVER} | spec)
+    (error,) = resource_errors("CephNFS", spec={"server": SERVER} | spec)
 
     assert told in error
 
 
 def test_hosts_name_the_security_fields_that_only_pods_have():
-    spec = guides.manifests("nfs.md")[-1]["spec"]
+    spec = guides.manifests_in_page("nfs.md")[-1]["spec"]
     spec["security"]["sssd"] = {"sidecar": {"image": "sssd"}}
 
-    on_hosts = " ".join(map(str, parsed("CephNFS", spec=spec).warnings))
-    in_pods = " ".join(map(str, parsed("CephNFS", Platform.KUBERNETES, spec=spec).warnings))
+    on_hosts = " ".join(map(str, parse_resource("CephNFS", spec=spec).warnings))
+    in_pods = " ".join(map(str, parse_resource("CephNFS", Platform.KUBERNETES, spec=spec).warnings))
 
     assert all(name in on_hosts for name in ("domainName", "configFiles", "keytabFile", "sssd"))
     assert "principalName" not in on_hosts
@@ -79,5 +79,7 @@ def test_the_empty_sections_of_rooks_example_are_accepted():
     spec = {"server": SERVER | empty | {"logLevel": "NIV_INFO"}, "security": None, "rados": {}}
 
     assert not [
-        warning for warning in parsed("CephNFS", spec=spec).warnings if "CephNFS" in str(warning)
+        warning
+        for warning in parse_resource("CephNFS", spec=spec).warnings
+        if "CephNFS" in str(warning)
     ]

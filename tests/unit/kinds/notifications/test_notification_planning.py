@@ -2,9 +2,9 @@
 
 `made` has our markers in the mons of what we created; None means unknown. That of a topic or
 notification is `<hash of its settings>-<id of the store's META pool>`. That of a bucket claim is
-its BINDING, in which `granted` means access to somebody else's bucket. `room(*POOLS)` returns facts
-with the pools of the store `objects`. `events.IN_URI` is the password in the topic's URI.
-`plan.blocked` has obstacles, and `plan.notices` has warnings.
+its BINDING, in which `granted` means access to somebody else's bucket. `store_facts(*POOLS)`
+returns facts with the pools of the store `objects`. `events.PASSWORD_IN_URI` is the password in the
+topic's URI. `plan.blocked` has obstacles, and `plan.notices` has warnings.
 """
 
 import copy
@@ -21,11 +21,11 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.platform import Platform
 from tests.applications import events
 from tests.fakes import manifests
-from tests.fakes.facts import gateway_pods, with_daemons
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, room
+from tests.fakes.facts import gateway_pods, with_extra_daemons
+from tests.unit.kinds.object_stores.test_object_store_planning import STORE_POOLS, store_facts
 
-CLUSTER = manifests.whole({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
-META = next(pool for pool in POOLS if pool.name == "objects.rgw.meta")
+CLUSTER = manifests.cluster_document({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
+META = next(pool for pool in STORE_POOLS if pool.name == "objects.rgw.meta")
 BINDING = {"store": "objects", "bucket": "b", "user": "u", "ready": True}
 CLAIMED = {"ObjectBucketClaim/default/uploads": json.dumps(BINDING)}
 OURS = "notification default/changes of bucket b"
@@ -38,7 +38,7 @@ def documents():
     The store is under `buckets` and the StorageClass under `bucket`. `hook` is a topic, `changes` a
     notification, and `uploads` a bucket claim whose label asks for that notification.
     """
-    examples = events.of_guide("192.0.2.9")
+    examples = events.guide_manifests("192.0.2.9")
     examples["buckets"]["metadata"]["name"] = "objects"
     examples["bucket"]["parameters"]["objectStoreName"] = "objects"
     examples["hook"]["spec"]["objectStoreName"] = "objects"
@@ -53,13 +53,13 @@ def text(documents):
 
 def wanted(documents):
     """Return the parsed resources of these documents."""
-    manifest = manifests.parse(text(documents), kinds=CHILDREN, platform=Platform.HOSTS)
+    manifest = manifests.parse_text(text(documents), kinds=CHILDREN, platform=Platform.HOSTS)
     return Objects(cluster=manifest.cluster, children=manifest.children)
 
 
 def facts(made):
     """Return the facts of a cluster with the store's pools and the markers `made`."""
-    cluster_facts = room(*POOLS)
+    cluster_facts = store_facts(*STORE_POOLS)
     return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
 
 
@@ -84,7 +84,7 @@ def lines(plan):
 def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(documents):
     (change,) = topics.plan(wanted(documents), facts(CLAIMED)).changes
     assert change.reason.startswith("events go to http://192.0.2.9:8099;")
-    assert events.IN_URI not in repr(wanted(documents))
+    assert events.PASSWORD_IN_URI not in repr(wanted(documents))
     (reason,) = planning.plan(wanted(documents), facts(CLAIMED)).notices
     assert reason.message == "notification default/changes waits for its topic hook"
 
@@ -183,7 +183,7 @@ def test_a_missing_secret_is_named(documents):
 )
 def test_a_wrong_endpoint_is_refused_without_its_password(documents, endpoint, words):
     documents["hook"]["spec"]["endpoint"] = endpoint
-    errors = "\n".join(manifests.refusals(text(documents), kinds=CHILDREN))
+    errors = "\n".join(manifests.error_messages(text(documents), kinds=CHILDREN))
     assert words in errors
     assert "hidden" not in errors
 
@@ -198,7 +198,7 @@ def test_a_wrong_endpoint_is_refused_without_its_password(documents, endpoint, w
 )
 def test_a_wrong_filter_is_refused(documents, filters, words):
     documents["changes"]["spec"]["filter"] = filters
-    (problem,) = manifests.refusals(text(documents), kinds=CHILDREN)
+    (problem,) = manifests.error_messages(text(documents), kinds=CHILDREN)
     assert words in problem
 
 
@@ -210,7 +210,7 @@ def test_the_plan_promises_a_tenant_no_takeover(documents, pods, namespace, allo
     """In Kubernetes, only a topic in the cluster's namespace may take over an existing topic."""
     annotations = {takeover.ANNOTATION: takeover.CONFIRMATION}
     documents["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
-    cluster_facts = with_daemons(facts({}), *[gateway_pods("objects")] * pods)
+    cluster_facts = with_extra_daemons(facts({}), *[gateway_pods("objects")] * pods)
     hosts = {name: replace(host, pods=pods) for name, host in cluster_facts.hosts.items()}
     (change,) = topics.plan(wanted(documents), replace(cluster_facts, hosts=hosts)).changes
     assert ("taken over and changed" in change.reason) is allowed
@@ -223,7 +223,7 @@ def test_a_topic_of_another_store_does_not_end_the_working_notification(document
     documents["far"]["spec"]["objectStoreName"] = "other"
     made["CephBucketTopic/other/default/far"] = made["CephBucketTopic/objects/default/hook"]
     cluster_facts = facts(made)
-    pools = (*POOLS, replace(META, name="other.rgw.meta"))
+    pools = (*STORE_POOLS, replace(META, name="other.rgw.meta"))
 
     plan = planning.plan(
         wanted(documents),

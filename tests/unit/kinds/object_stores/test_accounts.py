@@ -1,31 +1,37 @@
 """Test the plan for the accounts of object stores, and for their users.
 
-`guide.account(store)` returns two manifests: the account `sales`, and its user `bob`.
-`seen(*pools, made=...)` returns facts, and `planned(documents, facts)` the plan. `made` has our
-markers in the mons of what we created. An account's marker is
-`<hash>/<account id>/<root user>-<id of the store's meta pool>`; the part before the pool id is its
-`record`.
+`guide.account_manifests(store)` returns two manifests: the account `sales`, and its user `bob`.
+`site_facts(*pools, made=...)` returns facts, and `plan_sites(documents, facts)` the plan. `made`
+has our markers in the mons of what we created. An account's marker is `<hash>/<account id>/<root
+user>-<id of the store's meta pool>`; the part before the pool id is its `record`.
 """
 
 import pytest
 
 from tests.applications import sites as guide
 from tests.fakes.plans import deletion_plan
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST
-from tests.unit.kinds.test_site_planning import LAYOUT, objects, planned, seen
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    STORE_POOLS,
+)
+from tests.unit.kinds.test_site_planning import LAYOUT, parse_objects, plan_sites, site_facts
 
-STORE = {"kind": "CephObjectStore", "metadata": {"name": "objects"}, "spec": SMALLEST}
+STORE = {"kind": "CephObjectStore", "metadata": {"name": "objects"}, "spec": MINIMAL_STORE_SPEC}
 KEY, NUMBER = "CephObjectStoreAccount/objects/sales", "RGW00000000000000001"
-META = next(pool.id for pool in POOLS if pool.name == "objects.rgw.meta")
+META = next(pool.id for pool in STORE_POOLS if pool.name == "objects.rgw.meta")
 
 
 def variables(documents, made=()):
     """Return the variables of the role `object_users` for the store and these manifests."""
-    return planned([STORE, *documents], seen(*POOLS, made=made)).steps[0].roles["object_users"]
+    return (
+        plan_sites([STORE, *documents], site_facts(*STORE_POOLS, made=made))
+        .steps[0]
+        .roles["object_users"]
+    )
 
 
 def test_a_user_gets_the_id_of_its_account_in_the_same_run():
-    role_variables = variables(guide.account("objects"))
+    role_variables = variables(guide.account_manifests("objects"))
     (account,), (user,) = (
         role_variables["object_users_accounts"],
         role_variables["object_users_wanted"],
@@ -35,9 +41,9 @@ def test_a_user_gets_the_id_of_its_account_in_the_same_run():
 
 
 def test_an_account_that_matches_its_record_is_left_alone():
-    (account,) = variables(guide.account("objects"))["object_users_accounts"]
+    (account,) = variables(guide.account_manifests("objects"))["object_users_accounts"]
     made = {KEY: f"{account['record']}-{META}"}
-    assert "object_users_accounts" not in variables(guide.account("objects"), made)
+    assert "object_users_accounts" not in variables(guide.account_manifests("objects"), made)
 
 
 @pytest.mark.parametrize(
@@ -49,14 +55,14 @@ def test_an_account_that_matches_its_record_is_left_alone():
     ],
 )
 def test_what_could_not_work_is_refused(index, change, words):
-    documents = guide.account("objects")
+    documents = guide.account_manifests("objects")
     documents[index]["spec"] |= change
-    facts = seen(*POOLS, made={KEY: f"hash/{NUMBER}/root-sales-{META}"})
-    assert words in planned([STORE, *documents], facts).blocked[0].message
+    facts = site_facts(*STORE_POOLS, made={KEY: f"hash/{NUMBER}/root-sales-{META}"})
+    assert words in plan_sites([STORE, *documents], facts).blocked[0].message
 
 
 def test_an_account_is_needed_by_its_user():
     made = {KEY: f"hash/{NUMBER}/root-sales-{META}", "CephObjectStoreUser/objects/bob": f"x-{META}"}
-    wanted = objects(guide.account("objects"))
-    plan = deletion_plan(wanted.children[:1], wanted, seen(*POOLS, made=made), LAYOUT)
+    wanted = parse_objects(guide.account_manifests("objects"))
+    plan = deletion_plan(wanted.children[:1], wanted, site_facts(*STORE_POOLS, made=made), LAYOUT)
     assert "is needed by CephObjectStoreUser/objects/bob" in plan.blocked[0].message

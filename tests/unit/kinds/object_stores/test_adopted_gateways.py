@@ -1,9 +1,10 @@
 """An adopted object store gets gateways and users in its own zone, and never a new realm.
 
-`untouched()` returns the facts of a cluster that another tool has set up.
-`on_hosts(facts, letters, ...)` changes hosts by their last letter, and `facts.silent` is an
-unreachable host. A daemon's `record` is the hash of the configuration that we applied; it is empty
-if we applied none. `user_access(...).asked` has the Ansible variables that read a user's keys.
+`facts_before_adoption()` returns the facts of a cluster that another tool has set up.
+`with_host_fields(facts, letters, ...)` changes hosts by their last letter, and
+`facts.unreachable_host` is an unreachable host. A daemon's `record` is the hash of the
+configuration that we applied; it is empty if we applied none. `user_access(...).asked` has the
+Ansible variables that read a user's keys.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -22,7 +23,7 @@ from orchestrator.model import facts as model
 from orchestrator.model.manifest import parse_manifest
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
-from tests.fakes.foreign import on_hosts, untouched
+from tests.fakes.foreign import facts_before_adoption, with_host_fields
 
 ALICE = Document(kind="CephObjectStoreUser", name="alice", spec={"store": "east"})
 REALM = {"rgw_realm": "gold", "rgw_zonegroup": "us"}
@@ -33,12 +34,12 @@ def with_gateway(seen, letter, name, **values):
     gateway = replace(facts.daemon(model.DaemonType.RGW, name), **values)
     auth = (*seen.cluster.auth, model.AuthEntity(entity=f"client.rgw.{name}", caps={}))
     seen = replace(seen, cluster=replace(seen.cluster, auth=auth))
-    return on_hosts(seen, letter, daemons=(*seen.hosts[f"store-{letter}"].daemons, gateway))
+    return with_host_fields(seen, letter, daemons=(*seen.hosts[f"store-{letter}"].daemons, gateway))
 
 
 def serving(**options):
     """Return facts in which a foreign gateway with these options serves the zone `east`."""
-    cluster_facts = untouched(
+    cluster_facts = facts_before_adoption(
         pools=(model.Pool(id=1, name="east.rgw.meta", applications=("rgw",), rule="plain"),),
         crush_rules=(model.CrushRule(name="plain", root="default", failure_domain="host"),),
         made={"CephObjectStoreUser/east/alice": "old-1"},
@@ -46,10 +47,10 @@ def serving(**options):
     conf = replace(
         cluster_facts.hosts["store-a"].conf, sections={"client.rgw.store-a.rgw0": options}
     )
-    cluster_facts = on_hosts(
+    cluster_facts = with_host_fields(
         with_gateway(cluster_facts, "a", "store-a.rgw0", record=""), "a", conf=conf
     )
-    return on_hosts(cluster_facts, "abc", binaries=(*facts.PROGRAMS, "radosgw"))
+    return with_host_fields(cluster_facts, "abc", binaries=(*facts.CEPH_PROGRAMS, "radosgw"))
 
 
 def objects(seen, *more, instances=2):
@@ -81,7 +82,11 @@ TLS = serving(rgw_frontends="beast ssl_endpoint=[2001:db8::1]:443 ssl_certificat
         (TLS, TLS, "in rgw_frontends;"),
         (serving(**REALM), serving(), "in rgw_realm, rgw_zonegroup;"),
         (serving(), serving(rgw_zone="west"), "has no rgw_zone east"),
-        (serving(), facts.changed(serving(), facts.silent("store-a")), "no reachable host"),
+        (
+            serving(),
+            facts.with_changes(serving(), facts.unreachable_host("store-a")),
+            "no reachable host",
+        ),
     ],
 )
 def test_no_gateway_is_added_that_could_serve_differently(described, seen, words):
@@ -97,7 +102,7 @@ def test_only_an_added_gateway_is_removed():
     adopted_record, added_record = (
         host_variables[name]["rgw_daemons"][0]["record"] for name in ("store-a", "store-b")
     )
-    with_both_gateways = facts.with_daemon(
+    with_both_gateways = facts.with_daemon_fields(
         cluster_facts, "store-a", model.DaemonType.RGW, record=adopted_record
     )
     with_both_gateways = with_gateway(with_both_gateways, "b", "east.a", record=added_record)

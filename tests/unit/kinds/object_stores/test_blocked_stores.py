@@ -1,10 +1,10 @@
 """What blocks a store holds up no more than it must, and a newer orchestrator restarts nothing.
 
-`pods(*pools, ...)` returns the facts of a Kubernetes cluster, and `served()` its up-to-date gateway
-daemon. `child(spec)` is a CephObjectStore, `with_gateway(...)` a spec with these gateway fields,
-and `planned(facts, spec)` its plan. A pool with an empty `owner` tag is not ours. IN_ITS_TURN tells
-the gateway that the upgrade has reached it. `made` has our markers in the mons, and `record` is the
-hash of the settings in such a marker.
+`node_facts(*pools, ...)` returns the facts of a Kubernetes cluster, and `running_gateway_pods()`
+its up-to-date gateway daemon. `make_pod_store(spec)` is a CephObjectStore, `spec_with_gateway(...)`
+a spec with these gateway fields, and `plan_pod_store(facts, spec)` its plan. A pool with an empty
+`owner` tag is not ours. IN_ITS_TURN tells the gateway that the upgrade has reached it. `made` has
+our markers in the mons, and `record` is the hash of the settings in such a marker.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -21,35 +21,39 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Objects
 from orchestrator.planning.upgrades import target
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_for
 from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems
-from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, codes
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    reason_codes,
+)
 from tests.unit.kinds.object_stores.test_pod_gateways import (
-    ID,
-    OPTIONS,
-    POOLS,
-    child,
-    planned,
-    pods,
-    served,
-    with_gateway,
+    GATEWAY_ID,
+    GATEWAY_OPTIONS,
+    POD_STORE_POOLS,
+    make_pod_store,
+    node_facts,
+    plan_pod_store,
+    running_gateway_pods,
+    spec_with_gateway,
 )
 from tests.unit.planning.upgrades import test_turns
 
-SERVED = pods(*POOLS, daemons=[served()], config=OPTIONS)
-IN_ITS_TURN = {("store-a", f"rgw.{ID}"): Directive(upgrade_to="20.2.4")}
-LOGGING = with_gateway(opsLogSidecar={})
+SERVED = node_facts(*POD_STORE_POOLS, daemons=[running_gateway_pods()], config=GATEWAY_OPTIONS)
+IN_ITS_TURN = {("store-a", f"rgw.{GATEWAY_ID}"): Directive(upgrade_to="20.2.4")}
+LOGGING = spec_with_gateway(opsLogSidecar={})
 
 
 def test_gateways_are_upgraded_although_the_pools_of_their_store_are_refused():
-    with_foreign_pools = pods(
-        *(replace(pool, owner="", size=2) for pool in POOLS), daemons=[served()]
+    with_foreign_pools = node_facts(
+        *(replace(pool, owner="", size=2) for pool in POD_STORE_POOLS),
+        daemons=[running_gateway_pods()],
     )
-    plan = planned(replace(with_foreign_pools, directives=IN_ITS_TURN))
-    assert set(codes(plan.blocked)) == {"TakeoverRefused"}
+    plan = plan_pod_store(replace(with_foreign_pools, directives=IN_ITS_TURN))
+    assert set(reason_codes(plan.blocked)) == {"TakeoverRefused"}
     assert [(change.action, change.subject) for change in plan.changes] == [
-        ("upgrade", f"rgw.{ID}")
+        ("upgrade", f"rgw.{GATEWAY_ID}")
     ]
 
 
@@ -58,9 +62,9 @@ def turn_after(monkeypatch, seen, resource, *done):
     monkeypatch.setattr(target, "desired_version", lambda _spec, _facts: (20, 2, 4))
     host = seen.hosts["store-a"]
     nfs = facts.daemon(DaemonType.NFS, "home-a", record="r")
-    seen = facts.changed(seen, replace(host, daemons=(*host.daemons, nfs)))
+    seen = facts.with_changes(seen, replace(host, daemons=(*host.daemons, nfs)))
     seen = test_turns.after(seen, *test_turns.CORE, *done)
-    return plan_for(facts.spec(), seen, children=(resource,)).upgrade.current
+    return plan_for(facts.make_spec(), seen, children=(resource,)).upgrade.current
 
 
 @pytest.mark.parametrize(
@@ -68,13 +72,13 @@ def turn_after(monkeypatch, seen, resource, *done):
 )
 def test_an_upgrade_goes_past_a_blocked_store_and_comes_back(monkeypatch, zone, done, current):
     """The zone `other` does not exist, which blocks the store."""
-    store = child({**SMALLEST, "zone": {"name": zone}})
+    store = make_pod_store({**MINIMAL_STORE_SPEC, "zone": {"name": zone}})
     assert turn_after(monkeypatch, SERVED, store, *done) == current
 
 
 def test_an_upgrade_goes_past_a_filesystem_whose_takeover_is_refused(monkeypatch):
-    cluster_facts = test_turns.with_mds(facts.healthy(), max_mds=2)
-    files = filesystems.child()
+    cluster_facts = test_turns.with_mds(facts.healthy_cluster(), max_mds=2)
+    files = filesystems.make_filesystem()
     assert turn_after(monkeypatch, cluster_facts, files) == "mds"
     foreign_pools = tuple(replace(pool, owner="") for pool in cluster_facts.cluster.pools)
     cluster_facts = replace(
@@ -84,43 +88,47 @@ def test_an_upgrade_goes_past_a_filesystem_whose_takeover_is_refused(monkeypatch
 
 
 def test_a_field_that_an_earlier_release_ignored_restarts_no_gateway():
-    plan = planned(SERVED, LOGGING)
-    assert (plan.changes, codes(plan.notices)) == ((), ["ObjectStoreIncomplete"])
+    plan = plan_pod_store(SERVED, LOGGING)
+    assert (plan.changes, reason_codes(plan.notices)) == ((), ["ObjectStoreIncomplete"])
     assert "spec.gateway.opsLogSidecar" in plan.notices[0].message
 
 
 def test_such_a_field_comes_with_an_upgrade_or_with_consent():
     """A field that an earlier release ignored applies with an upgrade, or with the annotation."""
     consenting_store = replace(
-        child(LOGGING), annotations={takeover.ANNOTATION: takeover.CONFIRMATION}
+        make_pod_store(LOGGING), annotations={takeover.ANNOTATION: takeover.CONFIRMATION}
     )
     for plan in (
-        planned(replace(SERVED, directives=IN_ITS_TURN), LOGGING),
-        planning.plan(Objects(cluster=cluster(), children=(consenting_store,)), SERVED),
+        plan_pod_store(replace(SERVED, directives=IN_ITS_TURN), LOGGING),
+        planning.plan(Objects(cluster=make_ceph_cluster(), children=(consenting_store,)), SERVED),
     ):
         (gateway,) = plan.hosts["store-a"]["rgw_daemons"]
         assert gateway["settings"]["rgw_enable_ops_log"] == "true"
 
 
 def test_a_store_with_external_gateways_needs_nothing_and_replaces_none_of_ours():
-    external = with_gateway(externalRgwEndpoints=({"ip": "192.0.2.7"},))
-    plan = planned(pods(), external)
+    external = spec_with_gateway(externalRgwEndpoints=({"ip": "192.0.2.7"},))
+    plan = plan_pod_store(node_facts(), external)
     assert (plan.changes, plan.blocked) == ((), ())
-    assert codes(planned(SERVED, external).blocked) == ["ObjectStoreImpossible"]
+    assert reason_codes(plan_pod_store(SERVED, external).blocked) == ["ObjectStoreImpossible"]
 
 
 def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untried():
     login = {"rgw-admin-ops-user": {"accessKey": "sha256:1", "secretKey": "sha256:2"}}
-    cluster_facts = facts.changed(pods(), replace(pods().hosts["store-a"], secrets=login))
+    cluster_facts = facts.with_changes(
+        node_facts(), replace(node_facts().hosts["store-a"], secrets=login)
+    )
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made={}))
-    old, new = (with_gateway(port=port, externalRgwEndpoints=({"ip": "::1"},)) for port in (80, 81))
-    (entry,) = planned(cluster_facts, old).roles["object_stores"]["object_stores_external"]
+    old, new = (
+        spec_with_gateway(port=port, externalRgwEndpoints=({"ip": "::1"},)) for port in (80, 81)
+    )
+    (entry,) = plan_pod_store(cluster_facts, old).roles["object_stores"]["object_stores_external"]
     cluster_facts = replace(
         cluster_facts,
         cluster=replace(cluster_facts.cluster, made={"ExternalStore/my-store": entry["record"]}),
     )
     for spec, usable in ((old, True), (new, False)):
-        wanted = Objects(cluster=cluster(), children=(child(spec),))
+        wanted = Objects(cluster=make_ceph_cluster(), children=(make_pod_store(spec),))
         assert planning.usability_by_store(wanted, cluster_facts)["my-store"].name == (
             "USABLE" if usable else "COMING"
         )
@@ -128,6 +136,6 @@ def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untri
 
 def test_who_waits_for_an_external_store_learns_which_secret_it_lacks():
     """The message for a user that waits for an external store names the missing Secret."""
-    store = child(with_gateway(externalRgwEndpoints=({"ip": "::1"},)))
-    cluster_facts = replace(pods(), cluster=replace(pods().cluster, made={}))
+    store = make_pod_store(spec_with_gateway(externalRgwEndpoints=({"ip": "::1"},)))
+    cluster_facts = replace(node_facts(), cluster=replace(node_facts().cluster, made={}))
     assert "Secret rgw-admin-ops-user" in planning.waiting_text("user alice", store, cluster_facts)

@@ -1,11 +1,11 @@
 """What somebody changed in an object store is in the plan, although our records are right.
 
 Our records are the markers in the mons (`made`) of what we have applied: for a user a hash of its
-settings with the id of the store's META pool, for a bucket claim its binding. `room(*POOLS)`
-returns facts with the pools of the store `objects`, and `alice()` is a CephObjectStoreUser.
-`bound_by_rook()` has the Kubernetes objects of a claim with the bucket `old1` and the user USER.
-`in_pods.found` parses them, and `in_pods.binding(plan)` returns the binding that the plan stores. A
-user or bucket that is None is gone from Ceph.
+settings with the id of the store's META pool, for a bucket claim its binding. `store_facts(*POOLS)`
+returns facts with the pools of the store `objects`, and `user_alice()` is a CephObjectStoreUser.
+`objects_bound_by_rook()` has the Kubernetes objects of a claim with the bucket `old1` and the user
+USER. `in_pods.found` parses them, and `in_pods.binding(plan)` returns the binding that the plan
+stores. A user or bucket that is None is gone from Ceph.
 """
 
 import json
@@ -20,15 +20,20 @@ from orchestrator.kinds.object_stores.s3_users import secrets, users
 from orchestrator.model.applications.store_contents import Bucket, Contents, ObjectStores, User
 from orchestrator.model.facts import UserSecret
 from orchestrator.model.objects import Objects
-from tests.fakes.bucket_claims import HOST, UID, USER, bound_by_rook
-from tests.fakes.clusters import cluster
+from tests.fakes.bucket_claims import BUCKET_USER, CLAIM_UID, GATEWAY_HOST, objects_bound_by_rook
+from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.buckets import test_claim_planning as in_pods
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
-from tests.unit.kinds.object_stores.test_object_users import META, alice
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    STORE_POOLS,
+    make_store,
+    store_facts,
+)
+from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_alice
 
 ALICE = User(display_name="alice", keys=("sha256:1",), max_size=1024, caps={"usage": "*"})
-TENANT = User(display_name=USER, keys=(contents.digest("S"),), max_objects=1000)
-BUCKET = Bucket(owner=USER, max_size=1_000_000_512)
+TENANT = User(display_name=BUCKET_USER, keys=(contents.digest("S"),), max_objects=1000)
+BUCKET = Bucket(owner=BUCKET_USER, max_size=1_000_000_512)
 
 
 def holding(facts, **things):
@@ -39,14 +44,16 @@ def holding(facts, **things):
 
 def with_store(*children):
     """Return a CephCluster with the store `objects` and these resources."""
-    return Objects(cluster=cluster(), children=(child("objects", SMALLEST), *children))
+    return Objects(
+        cluster=make_ceph_cluster(), children=(make_store("objects", MINIMAL_STORE_SPEC), *children)
+    )
 
 
 def user_plan(**present):
     """Plan the user alice, whose marker is up to date, while Ceph has the users `present`."""
-    user = alice(quotas={"maxSize": "1k"}, capabilities={"usage": "read, write"})
-    facts = holding(room(*POOLS), users=present)
-    made = {users.record_key(user): f"{users.module_input(user)['record']}-{META.id}"}
+    user = user_alice(quotas={"maxSize": "1k"}, capabilities={"usage": "read, write"})
+    facts = holding(store_facts(*STORE_POOLS), users=present)
+    made = {users.record_key(user): f"{users.module_input(user)['record']}-{META_POOL.id}"}
     return users.plan(with_store(user), replace(facts, cluster=replace(facts.cluster, made=made)))
 
 
@@ -73,7 +80,7 @@ def test_a_user_is_lost_only_if_the_look_says_so():
 
 
 def test_the_plan_says_that_a_store_could_not_be_read():
-    plan = planning.plan(with_store(), holding(room(*POOLS), error="no answer"))
+    plan = planning.plan(with_store(), holding(store_facts(*STORE_POOLS), error="no answer"))
     assert "ObjectStoreUnread" in [notice.code for notice in plan.notices]
 
 
@@ -81,21 +88,27 @@ def test_the_plan_says_that_a_store_could_not_be_read():
     ("given", "wanted"), [("sha256:2", {}), ("sha256:3", {"objects/alice/secret_key": "sha256:1"})]
 )
 def test_a_secret_keeps_its_key_while_ceph_knows_it(given, wanted):
-    facts = holding(room(), users={"alice": replace(ALICE, keys=("sha256:1", "sha256:2"))})
+    facts = holding(store_facts(), users={"alice": replace(ALICE, keys=("sha256:1", "sha256:2"))})
     secret = UserSecret(name="s", owner="u", values={"SecretKey": given})
     hosts = {name: replace(host, user_secrets=(secret,)) for name, host in facts.hosts.items()}
-    owner = replace(alice(), uid="u")
+    owner = replace(user_alice(), uid="u")
     assert secrets.key_digests(owner, "alice", replace(facts, hosts=hosts)) == wanted
 
 
 def claim_plan(user=TENANT, bucket=BUCKET, **fields):
     """Plan a bound claim while Ceph has this user and bucket. `fields` change its binding."""
-    (claim,) = in_pods.found(bound_by_rook())
-    binding = {"store": "objects", "bucket": "old1", "user": USER, "uid": UID, "ready": True}
-    binding |= {"storage_class": "bucket", "host": HOST, "port": "80", **fields}
+    (claim,) = in_pods.found(objects_bound_by_rook())
+    binding = {
+        "store": "objects",
+        "bucket": "old1",
+        "user": BUCKET_USER,
+        "uid": CLAIM_UID,
+        "ready": True,
+    }
+    binding |= {"storage_class": "bucket", "host": GATEWAY_HOST, "port": "80", **fields}
     binding["config"] = additional_config.digests(claim.child.spec.additional_config)
     facts = in_pods.facts({in_pods.RECORD: binding})
-    facts = holding(facts, users={USER: user}, buckets={"old1": bucket})
+    facts = holding(facts, users={BUCKET_USER: user}, buckets={"old1": bucket})
     return claims.plan(with_store(claim.child), facts)
 
 
@@ -106,7 +119,10 @@ def test_what_a_claim_does_not_name_is_left_to_its_application():
 
 def test_a_changed_quota_is_set_again():
     """The plan empties the quota's digest in the binding, so that the quota is set again."""
-    assert in_pods.binding(claim_plan(bucket=Bucket(owner=USER)))["config"]["bucketMaxSize"] == ""
+    assert (
+        in_pods.binding(claim_plan(bucket=Bucket(owner=BUCKET_USER)))["config"]["bucketMaxSize"]
+        == ""
+    )
 
 
 def test_a_lost_bucket_comes_back_new_and_empty():
@@ -125,7 +141,7 @@ def test_a_bucket_is_not_taken_from_its_new_owner():
 
 def test_a_guest_is_let_in_again():
     """A guest is a claim with access to another's bucket, which the bucket's policy grants."""
-    policy = json.dumps({"Statement": [{"Sid": USER, "Effect": "Allow"}]})
+    policy = json.dumps({"Statement": [{"Sid": BUCKET_USER, "Effect": "Allow"}]})
     assert claim_plan(bucket=Bucket(owner="bob", policy=policy), granted=True).changes == ()
     plan = claim_plan(bucket=Bucket(owner="bob"), granted=True)
     assert plan.roles["buckets"]["buckets_wanted"][0]["grant_again"] is True

@@ -30,7 +30,7 @@ def gateways(gateway=None, **hosts):
     names.
     """
     spec = {"gateway": {"port": 80, **(gateway or {})}}
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     changed = [
         replace(host, binaries=("radosgw",), **hosts.get(name[-1], {}))
         for name, host in cluster_facts.hosts.items()
@@ -38,8 +38,8 @@ def gateways(gateway=None, **hosts):
     return Gateways(
         store="s",
         spec=ObjectStoreSpec.model_validate_json(json.dumps(spec)),
-        cluster=facts.spec(),
-        view=replace(cluster_facts, hosts=facts.hosts(*changed)),
+        cluster=facts.make_spec(),
+        view=replace(cluster_facts, hosts=facts.hosts_by_name(*changed)),
     )
 
 

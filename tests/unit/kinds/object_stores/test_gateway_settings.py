@@ -1,8 +1,8 @@
 """The ordinary mistakes in the settings of gateways, and in shared pools.
 
-SMALLEST is a minimal spec of a store, and `patched` merges an edit into it. `room(*pools)` returns
-the facts of a cluster with these pools, and `planned(facts, spec)` the plan for the store
-`objects`. POOLS are the pools that this store has if it shares none.
+SMALLEST is a minimal spec of a store, and `merge_patched` merges an edit into it.
+`store_facts(*pools)` returns the facts of a cluster with these pools, and `plan_store(facts, spec)`
+the plan for the store `objects`. POOLS are the pools that this store has if it shares none.
 """
 
 from dataclasses import replace
@@ -14,8 +14,13 @@ from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import Pool
 from orchestrator.model.manifest.checks import rule
-from tests.laws.cases import patched
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, planned, room
+from tests.laws.cases import merge_patched
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    STORE_POOLS,
+    plan_store,
+    store_facts,
+)
 
 DETAILS = {
     "KMS_PROVIDER": "vault",
@@ -29,7 +34,7 @@ POOL = Pool(id=20, name="a")
 
 def spec(edit):
     """Return the parsed spec SMALLEST with this edit."""
-    return ObjectStoreSpec.model_validate(patched(SMALLEST, edit))
+    return ObjectStoreSpec.model_validate(merge_patched(MINIMAL_STORE_SPEC, edit))
 
 
 def vault(**details):
@@ -79,9 +84,9 @@ def test_an_option_from_a_secret_is_not_overruled_by_ceph_conf():
     [
         ((), "Add CephBlockPools"),
         ((replace(POOL, erasure_coded=True),), "cannot hold metadata"),
-        ((POOL, *POOLS), "has the metadata in objects.rgw.meta:root"),
+        ((POOL, *STORE_POOLS), "has the metadata in objects.rgw.meta:root"),
     ],
 )
 def test_unfit_shared_pools_are_refused(pools, words):
-    plan = planned(room(*pools), SHARED)
+    plan = plan_store(store_facts(*pools), SHARED)
     assert (plan.changes, words in plan.blocked[0].message) == ((), True)

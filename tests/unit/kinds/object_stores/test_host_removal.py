@@ -1,6 +1,6 @@
 """Test what is removed from hosts when a CephObjectStore is deleted.
 
-`room(*pools)` returns the facts of a cluster with these pools. POOLS are those of the store
+`store_facts(*pools)` returns the facts of a cluster with these pools. POOLS are those of the store
 `objects`, and SMALLEST is a minimal spec for it. A pool's `owner` is the tag that we put on it; it
 is empty if somebody else made the pool.
 """
@@ -9,18 +9,23 @@ from dataclasses import replace
 
 from orchestrator.kinds.object_stores import host_removal, removal, zone_pools
 from orchestrator.model.facts import AuthEntity
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    STORE_POOLS,
+    make_store,
+    store_facts,
+)
 
-THEIRS = tuple(replace(pool, owner="") for pool in POOLS)
-OURS = tuple(replace(pool, owner="CephObjectStore=objects") for pool in POOLS)
+THEIRS = tuple(replace(pool, owner="") for pool in STORE_POOLS)
+OURS = tuple(replace(pool, owner="CephObjectStore=objects") for pool in STORE_POOLS)
 USER = AuthEntity(entity="client.rgw.objects.a", caps={})
 
 
 def removed(*pools, **more):
     """Return the deletion plan for a store with these pools and these further spec fields."""
-    cluster_facts = room(*pools)
+    cluster_facts = store_facts(*pools)
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, auth=(USER,)))
-    return removal.plan(child("objects", {**SMALLEST, **more}), cluster_facts)
+    return removal.plan(make_store("objects", {**MINIMAL_STORE_SPEC, **more}), cluster_facts)
 
 
 def test_a_store_goes_with_its_own_pools_and_its_gateways():
@@ -39,5 +44,7 @@ def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
 
 
 def test_a_store_that_was_made_here_is_known_by_its_pools():
-    assert [store.key.name for store in host_removal.created_stores(room(*OURS))] == ["objects"]
-    assert list(host_removal.created_stores(room(*THEIRS))) == []
+    assert [store.key.name for store in host_removal.created_stores(store_facts(*OURS))] == [
+        "objects"
+    ]
+    assert list(host_removal.created_stores(store_facts(*THEIRS))) == []

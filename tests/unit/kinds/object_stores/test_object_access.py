@@ -1,9 +1,9 @@
 """Test how an application reaches an object store, and the errors if it cannot yet.
 
-`alice()` is a CephObjectStoreUser, and MADE is our marker in the mons that it was created.
-`room(*POOLS, b=[gateway(...)])` returns facts with the store's pools and a gateway on store-b. In
-the result of `user_access`, `values` has what the application needs, `asked` has the Ansible
-variables that read the keys, and `problem` says why the user is not usable yet.
+`user_alice()` is a CephObjectStoreUser, and MADE is our marker in the mons that it was created.
+`store_facts(*POOLS, b=[gateway(...)])` returns facts with the store's pools and a gateway on
+store-b. In the result of `user_access`, `values` has what the application needs, `asked` has the
+Ansible variables that read the keys, and `problem` says why the user is not usable yet.
 """
 
 import json
@@ -18,25 +18,33 @@ from orchestrator.model.applications.access import Credentials
 from orchestrator.model.facts import HeldPort
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import (
-    POOLS,
-    SMALLEST,
-    child,
-    gateway,
-    room,
+    MINIMAL_STORE_SPEC,
+    STORE_POOLS,
+    make_store,
+    running_gateway,
+    store_facts,
 )
-from tests.unit.kinds.object_stores.test_object_users import META, alice
+from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_alice
 
-MADE = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['record']}-{META.id}"}
+MADE = {
+    "CephObjectStoreUser/objects/alice": (
+        f"{users.module_input(user_alice())['record']}-{META_POOL.id}"
+    )
+}
 
 
-def reached(store=SMALLEST, made=MADE, active="active"):
+def reached(store=MINIMAL_STORE_SPEC, made=MADE, active="active"):
     """Return alice's access to a store with this spec. `active` is the gateway's unit state."""
-    cluster_facts = room(*POOLS, b=[gateway("objects.b", store, active=active)])
+    cluster_facts = store_facts(
+        *STORE_POOLS, b=[running_gateway("objects.b", store, active=active)]
+    )
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
-    children = (child("objects", store), alice())
-    return access.user_access(alice(), Objects(cluster=cluster(), children=children), cluster_facts)
+    children = (make_store("objects", store), user_alice())
+    return access.user_access(
+        user_alice(), Objects(cluster=make_ceph_cluster(), children=children), cluster_facts
+    )
 
 
 def test_a_user_reaches_a_host_with_a_gateway():
@@ -50,7 +58,7 @@ def test_a_user_reaches_a_host_with_a_gateway():
 
 def test_an_advertised_address_wins():
     endpoint = {"dnsName": "s3.example.com", "port": 443, "useTls": True}
-    user_access = reached({**SMALLEST, "hosting": {"advertiseEndpoint": endpoint}})
+    user_access = reached({**MINIMAL_STORE_SPEC, "hosting": {"advertiseEndpoint": endpoint}})
     assert user_access.values == {"endpoint": "https://s3.example.com:443"}
 
 
@@ -64,12 +72,14 @@ def test_what_is_missing_is_named(given, text):
 
 @pytest.mark.parametrize(("listens", "url"), [(True, "http://store-b:80"), (False, "")])
 def test_a_gateway_that_misses_a_probe_counts_only_if_it_listens(listens, url):
-    cluster_facts = room(*POOLS, b=[gateway("objects.b", not_serving="port 80 gives no answer")])
+    cluster_facts = store_facts(
+        *STORE_POOLS, b=[running_gateway("objects.b", not_serving="port 80 gives no answer")]
+    )
     port = HeldPort(port=80, daemon="rgw.objects.b", listens=listens)
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-b"], held_ports=(port,))
     )
-    assert access.store_endpoint(child("objects", SMALLEST), cluster_facts) == url
+    assert access.store_endpoint(make_store("objects", MINIMAL_STORE_SPEC), cluster_facts) == url
 
 
 def test_keys_are_printed_for_s3_clients():
@@ -97,5 +107,5 @@ def test_keys_are_printed_for_s3_clients():
 
 def test_the_port_of_own_frontends_is_in_the_address():
     flags = {"rgw-frontends": "beast ssl_port=443 port=81"}
-    store = {**SMALLEST, "gateway": {"port": 80, "rgwCommandFlags": flags}}
+    store = {**MINIMAL_STORE_SPEC, "gateway": {"port": 80, "rgwCommandFlags": flags}}
     assert reached(store=store).values == {"endpoint": "http://store-b:81"}

@@ -1,7 +1,7 @@
 """Test the plan for the users of object stores.
 
-`room(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec. `made`
-has our markers in the mons of what we created. A user's marker is
+`store_facts(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec.
+`made` has our markers in the mons of what we created. A user's marker is
 `<record>-<id of the store's META pool>`, where `record` is the hash of its settings. A `transient`
 reason is one that ends by itself, so a run waits for it.
 
@@ -19,28 +19,33 @@ from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserS
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    STORE_POOLS,
+    make_store,
+    store_facts,
+)
 
-META = next(pool for pool in POOLS if pool.name == "objects.rgw.meta")
+META_POOL = next(pool for pool in STORE_POOLS if pool.name == "objects.rgw.meta")
 
 
-def alice(namespace="rook-ceph", **spec):
-    """Return the CephObjectStoreUser `alice` of the store `objects`."""
+def user_alice(namespace="rook-ceph", **spec):
+    """Return the CephObjectStoreUser `user_alice` of the store `objects`."""
     key = ObjectKey("CephObjectStoreUser", namespace, "alice")
     return Child(key=key, spec=ObjectStoreUserSpec.model_validate({"store": "objects", **spec}))
 
 
-def planned(user, store=SMALLEST, made=()):
+def planned(user, store=MINIMAL_STORE_SPEC, made=()):
     """Plan the user for a store with the spec `store`, and with the markers `made`."""
-    cluster_facts = room(*POOLS)
+    cluster_facts = store_facts(*STORE_POOLS)
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=dict(made)))
-    children = (child("objects", store), user)
-    return users.plan(Objects(cluster=cluster(), children=children), cluster_facts)
+    children = (make_store("objects", store), user)
+    return users.plan(Objects(cluster=make_ceph_cluster(), children=children), cluster_facts)
 
 
 def test_a_new_user_is_made_in_the_same_run_as_the_store():
-    plan = planned(alice(quotas={"maxSize": "1Ki"}, capabilities={"amz-cache": "read"}))
+    plan = planned(user_alice(quotas={"maxSize": "1Ki"}, capabilities={"amz-cache": "read"}))
     (entry,) = plan.roles["object_users"]["object_users_wanted"]
     del entry["record"]
     assert entry == {
@@ -57,26 +62,26 @@ def test_a_new_user_is_made_in_the_same_run_as_the_store():
 
 
 def test_only_a_changed_user_needs_work():
-    record = users.module_input(alice())["record"]
-    made = {"CephObjectStoreUser/objects/alice": f"{record}-{META.id}"}
-    assert planned(alice(), made=made).changes == ()
-    (change,) = planned(alice(displayName="Alice"), made=made).changes
+    record = users.module_input(user_alice())["record"]
+    made = {"CephObjectStoreUser/objects/alice": f"{record}-{META_POOL.id}"}
+    assert planned(user_alice(), made=made).changes == ()
+    (change,) = planned(user_alice(displayName="Alice"), made=made).changes
     assert (change.action, change.reason) == ("update", NOT_APPLIED)
 
 
 def test_users_are_made_again_for_a_store_that_was_made_again():
     """The marker has the id 99 of an earlier meta pool."""
-    made = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['record']}-99"}
-    (change,) = planned(alice(), made=made).changes
+    made = {"CephObjectStoreUser/objects/alice": f"{users.module_input(user_alice())['record']}-99"}
+    (change,) = planned(user_alice(), made=made).changes
     assert change.action == "create"
 
 
 @pytest.mark.parametrize(
     ("user", "code"),
     [
-        (alice(store="other"), "ObjectUserImpossible"),
-        (alice(namespace="apps"), "ObjectUserImpossible"),
-        (alice(opMask=()), "ObjectUserNotBuilt"),
+        (user_alice(store="other"), "ObjectUserImpossible"),
+        (user_alice(namespace="apps"), "ObjectUserImpossible"),
+        (user_alice(opMask=()), "ObjectUserNotBuilt"),
     ],
 )
 def test_a_user_that_would_be_made_wrong_is_refused(user, code):
@@ -86,7 +91,7 @@ def test_a_user_that_would_be_made_wrong_is_refused(user, code):
 
 def test_a_user_is_not_made_with_other_keys_than_its_own():
     pair = {f"{part}KeyRef": {"name": "own", "key": part} for part in ("access", "secret")}
-    plan = planned(alice(keys=(pair,)))
+    plan = planned(user_alice(keys=(pair,)))
     assert (plan.changes, plan.blocked[0].message) == (
         (),
         "user alice needs the Secret own with the key access in ceph_secrets of the inventory",
@@ -94,13 +99,13 @@ def test_a_user_is_not_made_with_other_keys_than_its_own():
 
 
 def test_a_store_may_allow_users_of_other_namespaces():
-    store = {**SMALLEST, "allowUsersInNamespaces": ("apps",)}
+    store = {**MINIMAL_STORE_SPEC, "allowUsersInNamespaces": ("apps",)}
     assert ObjectStoreSpec.model_validate(store)
-    assert planned(alice(namespace="apps"), store).blocked == ()
+    assert planned(user_alice(namespace="apps"), store).blocked == ()
 
 
 def test_no_run_waits_for_the_user_of_a_refused_store():
-    (reason,) = planned(alice(), {**SMALLEST, "zone": {"name": "paris"}}).blocked
+    (reason,) = planned(user_alice(), {**MINIMAL_STORE_SPEC, "zone": {"name": "paris"}}).blocked
     assert (reason.code, reason.transient) == ("ObjectUserWaits", False)
 
 
@@ -114,15 +119,18 @@ def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):
     counts = []
     for number in (1, 20):
         many_users = [
-            replace(alice(), key=replace(alice().key, name=f"u{index}")) for index in range(number)
+            replace(user_alice(), key=replace(user_alice().key, name=f"u{index}"))
+            for index in range(number)
         ]
-        children = (child("objects", SMALLEST), *many_users)
+        children = (make_store("objects", MINIMAL_STORE_SPEC), *many_users)
         lookups.clear()
-        users.plan(Objects(cluster=cluster(), children=children), room(*POOLS))
+        users.plan(
+            Objects(cluster=make_ceph_cluster(), children=children), store_facts(*STORE_POOLS)
+        )
         counts.append(len(lookups))
     assert counts[0] == counts[1]
 
 
 def test_caps_have_the_names_that_ceph_knows():
-    user = alice(capabilities={"userInfoWithoutKeys": "read", "bucket": "*"})
+    user = user_alice(capabilities={"userInfoWithoutKeys": "read", "bucket": "*"})
     assert users.module_input(user)["caps"] == {"user-info-without-keys": "read", "buckets": "*"}

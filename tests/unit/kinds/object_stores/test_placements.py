@@ -1,7 +1,7 @@
 """Test a user's default placement and storage class, from the manifest to Ceph's commands.
 
-`room(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec. `read`
-parses manifests. A LAYOUT maps each part of a zone to its `pool:namespace`.
+`store_facts(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec.
+`parse_with_cluster` parses manifests. A LAYOUT maps each part of a zone to its `pool:namespace`.
 """
 
 import json
@@ -22,8 +22,13 @@ from orchestrator.model.applications.store_contents import ObjectStores, User
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from tests.unit.kinds.buckets.test_claim_rules import read
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
+from tests.unit.kinds.buckets.test_claim_rules import parse_with_cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    STORE_POOLS,
+    make_store,
+    store_facts,
+)
 
 COLD = {"defaultPlacement": "archive", "defaultStorageClass": "COLD"}
 LAYOUT = dict.fromkeys(
@@ -48,7 +53,7 @@ def entry(**fields):
 def test_a_wrong_placement_is_refused(spec, expected):
     user = {"apiVersion": "ceph.rook.io/v1", "kind": users.KIND, "spec": {"store": "s", **spec}}
     with pytest.raises(SpecError, match=expected):
-        read(user | {"metadata": {"name": "alice", "namespace": "rook-ceph"}})
+        parse_with_cluster(user | {"metadata": {"name": "alice", "namespace": "rook-ceph"}})
 
 
 @pytest.mark.parametrize(
@@ -69,8 +74,10 @@ def test_a_wrong_placement_is_refused(spec, expected):
 def test_the_zone_must_have_the_placement(asked, layouts, expected):
     """`asked` is a placement and a class. True in `expected`: the manifest is about to add it."""
     fast = {"name": "fast", "metadataPoolName": "ssd", "dataPoolName": "ssd"}
-    store = child("objects", {**SMALLEST, "sharedPools": {"poolPlacements": (fast,)}})
-    cluster_facts = room(*POOLS)
+    store = make_store(
+        "objects", {**MINIMAL_STORE_SPEC, "sharedPools": {"poolPlacements": (fast,)}}
+    )
+    cluster_facts = store_facts(*STORE_POOLS)
     cluster_facts = replace(
         cluster_facts,
         cluster=replace(cluster_facts.cluster, object_stores=ObjectStores(layouts=layouts)),

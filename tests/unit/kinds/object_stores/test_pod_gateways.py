@@ -3,11 +3,11 @@
 All gateways share one Deployment, and their options are stored in the mons. The tests
 also cover the deletion of a store.
 
-SMALLEST is a minimal spec of a store, and `room` returns the facts of three hosts. `lines` gives a
-plan's changes as text, and `codes` the codes of reasons. `made` has our markers in the mons of what
-we created or set, and `intents` other state that we store there. `reported` returns the fields of a
-resource's status. `staying` is how many pods must keep running while nodes are drained. A
-`transient` reason ends by itself.
+SMALLEST is a minimal spec of a store, and `store_facts` returns the facts of three hosts.
+`change_lines` gives a plan's changes as text, and `reason_codes` the codes of reasons. `made` has
+our markers in the mons of what we created or set, and `intents` other state that we store there.
+`reported` returns the fields of a resource's status. `staying` is how many pods must keep running
+while nodes are drained. A `transient` reason ends by itself.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -24,24 +24,29 @@ from orchestrator.model.facts import AuthEntity, DaemonType, Pool, Setting
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, codes, lines, room
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    MINIMAL_STORE_SPEC,
+    change_lines,
+    reason_codes,
+    store_facts,
+)
 
-STORE = "my-store"
-ID = "my.store.a"
-USER = f"client.rgw.{ID}"
-POOLS = tuple(
+STORE_NAME = "my-store"
+GATEWAY_ID = "my.store.a"
+USER = f"client.rgw.{GATEWAY_ID}"
+POD_STORE_POOLS = tuple(
     Pool(
         id=number,
         name=name,
         rule=name,
         applications=("rgw",),
-        owner=f"CephObjectStore={STORE}",
+        owner=f"CephObjectStore={STORE_NAME}",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
-    for number, name in enumerate((".rgw.root", *zone_pools.pool_names(STORE)), start=1)
+    for number, name in enumerate((".rgw.root", *zone_pools.pool_names(STORE_NAME)), start=1)
 )
-OPTIONS = tuple(
+GATEWAY_OPTIONS = tuple(
     Setting(section=USER, name=f"rgw_{name}", value="true")
     for name in (
         "enable_usage_log",
@@ -52,18 +57,18 @@ OPTIONS = tuple(
 )
 
 
-def child(spec=SMALLEST, name=STORE):
+def make_pod_store(spec=MINIMAL_STORE_SPEC, name=STORE_NAME):
     """Return a CephObjectStore with this spec."""
     key = ObjectKey("CephObjectStore", "rook-ceph", name)
     return Child(key=key, spec=ObjectStoreSpec.model_validate(spec), uid="u-7")
 
 
-def pods(*pools, daemons=(), config=(), users=()):
+def node_facts(*pools, daemons=(), config=(), users=()):
     """Return the facts of three Kubernetes nodes.
 
     The gateways belong to no node, so they are listed under the first node.
     """
-    cluster_facts = room(*pools, programs=facts.PROGRAMS)
+    cluster_facts = store_facts(*pools, programs=facts.CEPH_PROGRAMS)
     hosts = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     first = next(iter(hosts))
     hosts[first] = replace(hosts[first], daemons=(*hosts[first].daemons, *daemons))
@@ -73,32 +78,34 @@ def pods(*pools, daemons=(), config=(), users=()):
     )
 
 
-def served(spec=SMALLEST, seconds=60.0):
+def running_gateway_pods(spec=MINIMAL_STORE_SPEC, seconds=60.0):
     """Return the facts of the gateway daemon as it runs after a reconcile pass."""
-    record = PodGateways(child=child(spec), view=pods()).entry(ID)["record"]
-    return facts.daemon(DaemonType.RGW, ID, record=record, running_seconds=seconds)
+    record = PodGateways(child=make_pod_store(spec), view=node_facts()).entry(GATEWAY_ID)["record"]
+    return facts.daemon(DaemonType.RGW, GATEWAY_ID, record=record, running_seconds=seconds)
 
 
-def planned(found, spec=SMALLEST, name=STORE):
-    """Plan a store with this spec against the facts `found`."""
-    return planning.plan(Objects(cluster=cluster(), children=(child(spec, name),)), found)
+def plan_pod_store(cluster_facts, spec=MINIMAL_STORE_SPEC, name=STORE_NAME):
+    """Plan a store with this spec against the facts `cluster_facts`."""
+    return planning.plan(
+        Objects(cluster=make_ceph_cluster(), children=(make_pod_store(spec, name),)), cluster_facts
+    )
 
 
-def with_gateway(**values):
+def spec_with_gateway(**values):
     """Return the spec SMALLEST with these further fields of spec.gateway."""
-    return {**SMALLEST, "gateway": {"port": 80, "instances": 2, **values}}
+    return {**MINIMAL_STORE_SPEC, "gateway": {"port": 80, "instances": 2, **values}}
 
 
 def test_a_new_store_gets_one_daemon_with_all_replicas():
-    plan = planned(pods())
+    plan = plan_pod_store(node_facts())
     assert list(plan.roles) == ["pools", "object_stores", "rgw"]
-    assert lines(plan)[-2:] == [
+    assert change_lines(plan)[-2:] == [
         "create object store my-store: served on port 80",
         "create rgw.my.store.a: 2 wanted for object store my-store",
     ]
     (host,) = plan.hosts.values()
     (entry,) = host["rgw_daemons"]
-    assert entry["id"] == ID
+    assert entry["id"] == GATEWAY_ID
     assert entry["object"]["gateway"]["instances"] == 2
     assert (entry["object"]["uid"], entry["object"]["staying"]) == ("u-7", 1)
     assert set(entry["settings"]) == {"rgw_realm", "rgw_zonegroup", "rgw_zone"}
@@ -107,12 +114,18 @@ def test_a_new_store_gets_one_daemon_with_all_replicas():
 
 
 def test_a_served_store_needs_nothing():
-    plan = planned(pods(*POOLS, daemons=[served()], config=OPTIONS))
+    plan = plan_pod_store(
+        node_facts(*POD_STORE_POOLS, daemons=[running_gateway_pods()], config=GATEWAY_OPTIONS)
+    )
     assert (plan.changes, plan.blocked, plan.notices) == ((), (), ())
 
 
 def test_a_store_whose_gateways_have_not_started_is_not_ready():
-    plan = planned(pods(*POOLS, daemons=[served(seconds=-1.0)], config=OPTIONS))
+    plan = plan_pod_store(
+        node_facts(
+            *POD_STORE_POOLS, daemons=[running_gateway_pods(seconds=-1.0)], config=GATEWAY_OPTIONS
+        )
+    )
     assert plan.changes == ()
     assert [(reason.code, reason.transient) for reason in plan.blocked] == [("GatewaysStart", True)]
 
@@ -121,28 +134,34 @@ def test_a_store_whose_gateways_have_not_started_is_not_ready():
     ("disabled", "old", "new"), [(False, "false", "true"), (True, "true", "false")]
 )
 def test_the_option_for_sync_in_the_mons_follows_the_manifest(disabled, old, new):
-    spec = with_gateway(disableMultisiteSyncTraffic=disabled)
-    config = (*OPTIONS[:-1], replace(OPTIONS[-1], value=old))
-    plan = planned(pods(*POOLS, daemons=[served(spec)], config=config), spec)
-    assert lines(plan) == ["update rgw.my.store.a: options rgw_run_sync_thread"]
+    spec = spec_with_gateway(disableMultisiteSyncTraffic=disabled)
+    config = (*GATEWAY_OPTIONS[:-1], replace(GATEWAY_OPTIONS[-1], value=old))
+    plan = plan_pod_store(
+        node_facts(*POD_STORE_POOLS, daemons=[running_gateway_pods(spec)], config=config), spec
+    )
+    assert change_lines(plan) == ["update rgw.my.store.a: options rgw_run_sync_thread"]
     assert [setting["value"] for setting in plan.roles["rgw"]["rgw_settings"]] == [new]
 
 
 def test_only_an_option_that_came_from_the_manifest_leaves_with_it():
     """The marker lists the options that we set. `debug_rgw` is not among them, so it stays."""
     more = (Setting(section=USER, name=name, value="9") for name in ("rgw_ours", "debug_rgw"))
-    cluster_facts = pods(*POOLS, daemons=[served()], config=(*OPTIONS, *more))
-    made = {f"GatewayOptions/{STORE}": f"{USER}/rgw_ours {USER}/rgw_run_sync_thread"}
-    plan = planned(replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made)))
-    assert lines(plan) == ["update rgw.my.store.a: options rgw_ours (unset)"]
+    cluster_facts = node_facts(
+        *POD_STORE_POOLS, daemons=[running_gateway_pods()], config=(*GATEWAY_OPTIONS, *more)
+    )
+    made = {f"GatewayOptions/{STORE_NAME}": f"{USER}/rgw_ours {USER}/rgw_run_sync_thread"}
+    plan = plan_pod_store(replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made)))
+    assert change_lines(plan) == ["update rgw.my.store.a: options rgw_ours (unset)"]
     (store,) = plan.roles["object_stores"]["object_stores_wanted"]
-    assert store["gateway_options"] == [f"{USER}/{option.name}" for option in OPTIONS]
+    assert store["gateway_options"] == [f"{USER}/{option.name}" for option in GATEWAY_OPTIONS]
 
 
 def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
-    spec = with_gateway(rgwConfig={"rgw_max_concurrent_requests": "9"})
-    plan = planned(pods(*POOLS, daemons=[served()], config=OPTIONS), spec)
-    assert lines(plan) == ["update rgw.my.store.a: options rgw_max_concurrent_requests"]
+    spec = spec_with_gateway(rgwConfig={"rgw_max_concurrent_requests": "9"})
+    plan = plan_pod_store(
+        node_facts(*POD_STORE_POOLS, daemons=[running_gateway_pods()], config=GATEWAY_OPTIONS), spec
+    )
+    assert change_lines(plan) == ["update rgw.my.store.a: options rgw_max_concurrent_requests"]
     (setting,) = plan.roles["rgw"]["rgw_settings"]
     assert setting["value"] == "9"
 
@@ -150,27 +169,29 @@ def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
 @pytest.mark.parametrize(
     ("spec", "name", "word"),
     [
-        (with_gateway(securePort=443), STORE, "sslCertificateRef"),
-        (SMALLEST, "my.store", "dots"),
+        (spec_with_gateway(securePort=443), STORE_NAME, "sslCertificateRef"),
+        (MINIMAL_STORE_SPEC, "my.store", "dots"),
     ],
 )
 def test_what_kubernetes_could_never_serve_is_refused(spec, name, word):
-    plan = planned(pods(), spec, name)
-    assert codes(plan.blocked) == ["ObjectStoreImpossible"]
+    plan = plan_pod_store(node_facts(), spec, name)
+    assert reason_codes(plan.blocked) == ["ObjectStoreImpossible"]
     assert word in plan.blocked[0].message
     assert plan.roles == {}
 
 
 def test_a_store_with_a_certificate_alone_is_made():
-    secure = {**SMALLEST, "gateway": {"securePort": 443, "sslCertificateRef": "web"}}
-    plan = planned(pods(), secure)
+    secure = {**MINIMAL_STORE_SPEC, "gateway": {"securePort": 443, "sslCertificateRef": "web"}}
+    plan = plan_pod_store(node_facts(), secure)
     assert (plan.blocked, plan.notices) == ((), ())
 
 
 def test_the_status_tells_how_to_reach_the_store():
     https_fields = {"securePort": 443, "sslCertificateRef": "web"}
-    gateways = replace(facts.gateway_pods(STORE, http=80, https=443), ready_pods=2)
-    status = OBJECT_STORE.reported(child(with_gateway(**https_fields)), pods(daemons=[gateways]))
+    gateways = replace(facts.gateway_pods(STORE_NAME, http=80, https=443), ready_pods=2)
+    status = OBJECT_STORE.reported(
+        make_pod_store(spec_with_gateway(**https_fields)), node_facts(daemons=[gateways])
+    )
     assert status["info"] == {
         "endpoint": "http://rook-ceph-rgw-my-store.rook-ceph.svc:80",
         "secureEndpoint": "https://rook-ceph-rgw-my-store.rook-ceph.svc:443",
@@ -182,15 +203,15 @@ def test_the_status_tells_how_to_reach_the_store():
     )
     hosting = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}}
     status = OBJECT_STORE.reported(
-        child({**SMALLEST, "hosting": hosting}), pods(daemons=[gateways])
+        make_pod_store({**MINIMAL_STORE_SPEC, "hosting": hosting}), node_facts(daemons=[gateways])
     )
     assert status["info"]["secureEndpoint"] == "https://s3.example.com:443"
 
 
 def test_the_status_of_an_external_store_names_its_gateways():
     endpoints = ({"ip": "192.0.2.7"}, {"hostname": "s3.example.com"})
-    store = child({"gateway": {"port": 80, "externalRgwEndpoints": endpoints}})
-    status = OBJECT_STORE.reported(store, pods())
+    store = make_pod_store({"gateway": {"port": 80, "externalRgwEndpoints": endpoints}})
+    status = OBJECT_STORE.reported(store, node_facts())
     assert status["endpoints"]["insecure"] == ["http://192.0.2.7:80", "http://s3.example.com:80"]
     assert status["info"] == {"endpoint": "http://192.0.2.7:80"}
     assert (status["replicas"], OBJECT_STORE.is_external(store.spec)) == (0, True)
@@ -198,59 +219,63 @@ def test_the_status_of_an_external_store_names_its_gateways():
 
 def removed(found, **more):
     """Return the role's entries for deleting the store, given the facts `found`."""
-    plan = removal.plan(child({**SMALLEST, **more}), found)
+    plan = removal.plan(make_pod_store({**MINIMAL_STORE_SPEC, **more}), found)
     return plan.roles.get("object_stores", {}).get("object_stores_removed", [])
 
 
 def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
-    (entry,) = removed(pods(*POOLS, users=[USER], config=OPTIONS))
-    assert entry["pools"] == zone_pools.pool_names(STORE)
-    assert entry["gateways"] == [{"id": ID}]
+    (entry,) = removed(node_facts(*POD_STORE_POOLS, users=[USER], config=GATEWAY_OPTIONS))
+    assert entry["pools"] == zone_pools.pool_names(STORE_NAME)
+    assert entry["gateways"] == [{"id": GATEWAY_ID}]
     assert [setting["section"] for setting in entry["settings"]] == [USER] * 4
-    assert removed(pods()) == []
+    assert removed(node_facts()) == []
 
 
 def test_a_store_whose_buckets_may_be_elsewhere_stays():
     """The store names a zone that we did not create."""
-    cluster_facts = pods(users=[USER])
+    cluster_facts = node_facts(users=[USER])
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made={}))
-    plan = removal.plan(child({**SMALLEST, "zone": {"name": "here"}}), cluster_facts)
-    assert (plan.changes, codes(plan.blocked)) == ((), ["ObjectStoreNotBuilt"])
+    plan = removal.plan(
+        make_pod_store({**MINIMAL_STORE_SPEC, "zone": {"name": "here"}}), cluster_facts
+    )
+    assert (plan.changes, reason_codes(plan.blocked)) == ((), ["ObjectStoreNotBuilt"])
 
 
 def test_rooks_store_on_shared_pools_is_searched_for_buckets_before_its_gateways_go():
-    cluster_facts = pods(users=[USER])
+    cluster_facts = node_facts(users=[USER])
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made={}))
     shared = {"sharedPools": {"metadataPoolName": "meta", "dataPoolName": "data"}}
-    assert removal.plan(child(shared), cluster_facts).checks["object_stores"] == {
-        "object_stores_removed": [{"name": STORE, "shared_pool": "meta"}]
+    assert removal.plan(make_pod_store(shared), cluster_facts).checks["object_stores"] == {
+        "object_stores_removed": [{"name": STORE_NAME, "shared_pool": "meta"}]
     }
 
 
 def test_pools_stay_if_the_manifest_wants_it_or_does_not_describe_them():
-    existing_store = pods(*POOLS, users=[USER])
+    existing_store = node_facts(*POD_STORE_POOLS, users=[USER])
     assert removed(existing_store, preservePoolsOnDelete=True)[0]["pools"] == []
     assert removed(existing_store, metadataPool={}, dataPool={})[0]["pools"] == []
-    assert removed(pods(*POOLS), preservePoolsOnDelete=True) == []
+    assert removed(node_facts(*POD_STORE_POOLS), preservePoolsOnDelete=True) == []
 
 
 def test_nothing_is_taken_for_gone_while_ceph_does_not_answer():
-    without_answer = replace(pods(), cluster=None)
-    assert codes(removal.plan(child(), without_answer).blocked) == ["PoolsUnknown"]
+    without_answer = replace(node_facts(), cluster=None)
+    assert reason_codes(removal.plan(make_pod_store(), without_answer).blocked) == ["PoolsUnknown"]
 
 
 def test_gateways_of_an_older_version_restart_only_for_a_renewed_certificate():
     """The first plan only stores the certificate's digest. Another digest then restarts them."""
-    secure = with_gateway(securePort=443, sslCertificateRef="web")
+    secure = spec_with_gateway(securePort=443, sslCertificateRef="web")
 
     def plan(digest, intents):
-        cluster_facts = pods(*POOLS, daemons=[served(secure)], config=OPTIONS)
+        cluster_facts = node_facts(
+            *POD_STORE_POOLS, daemons=[running_gateway_pods(secure)], config=GATEWAY_OPTIONS
+        )
         secrets = {"web": {"tls.crt": digest, "tls.key": "k"}}
-        cluster_facts = facts.changed(
+        cluster_facts = facts.with_changes(
             cluster_facts,
             *(replace(host, secrets=secrets) for host in cluster_facts.hosts.values()),
         )
-        return planned(
+        return plan_pod_store(
             replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=intents)), secure
         )
 
@@ -259,3 +284,15 @@ def test_gateways_of_an_older_version_restart_only_for_a_renewed_certificate():
     (stored_intents,) = first.roles["intents"]["intents_stored"]
     assert plan("old", stored_intents).changes == ()
     assert plan("new", stored_intents).hosts
+
+
+# Former names, until the last tests that use them are renamed.
+SMALLEST = MINIMAL_STORE_SPEC
+STORE = STORE_NAME
+POOLS = POD_STORE_POOLS
+OPTIONS = GATEWAY_OPTIONS
+child = make_pod_store
+pods = node_facts
+served = running_gateway_pods
+planned = plan_pod_store
+with_gateway = spec_with_gateway

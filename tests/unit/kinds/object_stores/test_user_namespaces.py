@@ -1,10 +1,10 @@
 """A tenant's CephObjectStoreUser reaches no user and no data of another namespace.
 
 A tenant is a Kubernetes namespace other than the cluster's. ALICE is the user in the cluster's own
-namespace, and NAME is the name of its Secret. `nodes(made=...)` returns the facts of a Kubernetes
-cluster with our markers in the mons: MADE says that we created alice, and OF_SHOP also that the
-namespace `shop` owns it. `proof` names the Secret that must already have the keys of an existing
-user. `called` returns the name by which a deletion tells resources apart.
+namespace, and NAME is the name of its Secret. `facts_with_secrets(made=...)` returns the facts of a
+Kubernetes cluster with our markers in the mons: MADE says that we created alice, and OF_SHOP also
+that the namespace `shop` owns it. `proof` names the Secret that must already have the keys of an
+existing user. `called` returns the name by which a deletion tells resources apart.
 """
 
 from dataclasses import replace
@@ -16,37 +16,49 @@ from orchestrator.kinds.object_stores import OBJECT_STORE_USER
 from orchestrator.kinds.object_stores.s3_users import user_namespaces, users
 from orchestrator.kinds.object_stores.s3_users.user_context import Context
 from orchestrator.model.objects import Objects
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, child
-from tests.unit.kinds.object_stores.test_object_users import META, alice
-from tests.unit.kinds.object_stores.test_user_secrets import ALICE, MADE, NAME, nodes
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import MINIMAL_STORE_SPEC, make_store
+from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_alice
+from tests.unit.kinds.object_stores.test_user_secrets import (
+    ALICE,
+    ALICE_KEYS_NAME,
+    USER_MARKERS,
+    facts_with_secrets,
+)
 
-STORE = child("objects", {**SMALLEST, "allowUsersInNamespaces": ("*",)})
-OF_SHOP = MADE | {"UserNamespace/objects/alice": "shop"}
+STORE = make_store("objects", {**MINIMAL_STORE_SPEC, "allowUsersInNamespaces": ("*",)})
+OF_SHOP = USER_MARKERS | {"UserNamespace/objects/alice": "shop"}
 
 
 def tenant(namespace="shop", name="alice", **spec):
     """Return a CephObjectStoreUser in a tenant's namespace."""
-    user = alice(namespace, **spec)
+    user = user_alice(namespace, **spec)
     return replace(user, key=replace(user.key, name=name), context=Context(tenant=namespace))
 
 
 def planned(*wanted, made=(), store=STORE):
     """Plan the users `wanted` of this store, with the markers `made`."""
-    return users.plan(Objects(cluster=cluster(), children=(store, *wanted)), nodes(made=made))
+    return users.plan(
+        Objects(cluster=make_ceph_cluster(), children=(store, *wanted)),
+        facts_with_secrets(made=made),
+    )
 
 
 def test_a_tenant_gets_keys_only_for_a_recorded_user_and_cannot_consent_to_a_takeover():
     consenting_user = replace(tenant(), annotations={takeover.ANNOTATION: takeover.CONFIRMATION})
     ((entry,),) = planned(consenting_user).roles["object_users"].values()
-    assert (entry["tenant"], entry["proof"], entry.get("take_over")) == ("shop", NAME, None)
+    assert (entry["tenant"], entry["proof"], entry.get("take_over")) == (
+        "shop",
+        ALICE_KEYS_NAME,
+        None,
+    )
     (secret,) = planned(consenting_user, made=OF_SHOP).roles["object_users"]["object_users_secrets"]
-    assert (secret["namespace"], secret["name"]) == ("shop", NAME)
+    assert (secret["namespace"], secret["name"]) == ("shop", ALICE_KEYS_NAME)
 
 
 @pytest.mark.parametrize(
     ("made", "refused"),
-    [({}, ["shop", "blog"]), (MADE, ["shop", "blog"]), (OF_SHOP, ["blog", "rook-ceph"])],
+    [({}, ["shop", "blog"]), (USER_MARKERS, ["shop", "blog"]), (OF_SHOP, ["blog", "rook-ceph"])],
 )
 def test_a_name_belongs_to_one_namespace(made, refused):
     plan = planned(tenant(), tenant("blog"), ALICE, made=made)
@@ -54,15 +66,16 @@ def test_a_name_belongs_to_one_namespace(made, refused):
 
 
 def test_only_its_owner_deletes_a_user():
-    creation_unfinished = OF_SHOP | dict.fromkeys(MADE, f"new-{META.id}")
+    creation_unfinished = OF_SHOP | dict.fromkeys(USER_MARKERS, f"new-{META_POOL.id}")
     cases = [
         (tenant(), OF_SHOP),
-        (tenant(), MADE),
+        (tenant(), USER_MARKERS),
         (tenant(), creation_unfinished),
         (ALICE, OF_SHOP),
     ]
     deletes = [
-        bool(OBJECT_STORE_USER.remove(user, nodes(made=made)).changes) for user, made in cases
+        bool(OBJECT_STORE_USER.remove(user, facts_with_secrets(made=made)).changes)
+        for user, made in cases
     ]
     assert deletes == [True, False, False, False]
     assert OBJECT_STORE_USER.called(tenant()) != OBJECT_STORE_USER.called(ALICE)

@@ -1,38 +1,40 @@
 """Test what is removed when a CephObjectStoreUser is deleted.
 
-`alice()` is the user, and `room(*POOLS)` returns facts with the pools of its store. `made` has our
-markers in the mons of what we created; None means unknown. A user's marker is
-`<hash of its settings>-<id of the store's META pool>`.
+`user_alice()` is the user, and `store_facts(*POOLS)` returns facts with the pools of its store.
+`made` has our markers in the mons of what we created; None means unknown. A user's marker is `<hash
+of its settings>-<id of the store's META pool>`.
 """
 
 from dataclasses import replace
 
 from orchestrator.kinds.object_stores.s3_users import user_removal
-from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, room
-from tests.unit.kinds.object_stores.test_object_users import META, alice
+from tests.unit.kinds.object_stores.test_object_store_planning import STORE_POOLS, store_facts
+from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_alice
 
-MADE = {"CephObjectStoreUser/objects/alice": f"5e-{META.id}"}
+MADE = {"CephObjectStoreUser/objects/alice": f"5e-{META_POOL.id}"}
 
 
 def removed(*pools, made):
     """Return the plan that deletes alice from a cluster with these pools and markers."""
-    cluster_facts = room(*pools)
+    cluster_facts = store_facts(*pools)
     return user_removal.plan(
-        alice(), replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
+        user_alice(), replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
     )
 
 
 def test_a_user_that_was_made_goes():
-    plan = removed(*POOLS, made=MADE)
+    plan = removed(*STORE_POOLS, made=MADE)
     assert [change.subject for change in plan.changes] == ["user alice of object store objects"]
     entry = {"name": "alice", "store": "objects"}
     assert plan.roles == {"object_users": {"object_users_removed": [entry]}}
 
 
 def test_without_the_user_or_its_store_nothing_is_left():
-    assert removed(*POOLS, made={}).changes == ()
+    assert removed(*STORE_POOLS, made={}).changes == ()
     assert removed(made=MADE).changes == ()
 
 
 def test_an_unknown_user_is_not_taken_for_gone():
-    assert [reason.code for reason in removed(*POOLS, made=None).blocked] == ["ObjectUsersUnknown"]
+    assert [reason.code for reason in removed(*STORE_POOLS, made=None).blocked] == [
+        "ObjectUsersUnknown"
+    ]

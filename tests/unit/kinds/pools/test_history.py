@@ -1,7 +1,8 @@
 """Lost pools, namespaces and users are called new, and dropped settings of a pool go back.
 
-`described(kind, pool settings)` returns the resource `images`, and `stored(*pools)` the facts of a
-cluster. OWNERS maps each kind with pools to one of them. IMAGES is the block pool, id 1.
+`objects_with_pool_settings(kind, pool
+settings)` returns the resource `images`, and `facts_with_pools(*pools)` the facts of a cluster.
+OWNERS maps each kind with pools to one of them. IMAGES is the block pool, id 1.
 
 The facts have our records in the mons. In `intents`, `earlier/pool/<name>` has the `id` of the
 created pool, and for each setting its value `before` us and the values that are `ours`. In `made`,
@@ -20,9 +21,14 @@ from orchestrator.model.applications import losses
 from orchestrator.model.facts import AuthEntity, Owned
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from tests.fakes.pools import IMAGES, OWNERS, described, stored
+from tests.fakes.pools import (
+    IMAGES_POOL,
+    POOL_NAME_BY_KIND,
+    facts_with_pools,
+    objects_with_pool_settings,
+)
 
-POOL = described("CephBlockPool", {})
+POOL = objects_with_pool_settings("CephBlockPool", {})
 
 
 def lost(wanted, facts):
@@ -39,21 +45,25 @@ def beside_the_pool(kind, spec):
     return replace(POOL, children=(*POOL.children, child))
 
 
-@pytest.mark.parametrize(("kind", "pool"), OWNERS.items())
+@pytest.mark.parametrize(("kind", "pool"), POOL_NAME_BY_KIND.items())
 def test_a_pool_is_lost_only_if_its_creation_had_succeeded(kind, pool):
-    wanted, key = described(kind, {}), f"earlier/pool/{pool}"
-    assert list(lost(wanted, stored(intents={key: {"id": 4}}))) == [f"{kind}/images"]
-    assert not lost(wanted, stored(intents={key: {"values": {}}}))
+    wanted, key = objects_with_pool_settings(kind, {}), f"earlier/pool/{pool}"
+    assert list(lost(wanted, facts_with_pools(intents={key: {"id": 4}}))) == [f"{kind}/images"]
+    assert not lost(wanted, facts_with_pools(intents={key: {"values": {}}}))
 
 
 def test_without_records_the_crush_rule_tells_of_a_lost_pool():
-    assert lost(POOL, stored(intents={}))
-    assert not lost(POOL, stored(intents={}, crush_rules=()))
-    assert not lost(POOL, stored(intents={}, made={"NewPool/images": "CephBlockPool=images"}))
+    assert lost(POOL, facts_with_pools(intents={}))
+    assert not lost(POOL, facts_with_pools(intents={}, crush_rules=()))
+    assert not lost(
+        POOL, facts_with_pools(intents={}, made={"NewPool/images": "CephBlockPool=images"})
+    )
 
 
 def test_the_data_of_a_renamed_pool_is_not_called_lost():
-    facts = stored(replace(IMAGES, name="old"), intents={"earlier/pool/images": {"id": 1}})
+    facts = facts_with_pools(
+        replace(IMAGES_POOL, name="old"), intents={"earlier/pool/images": {"id": 1}}
+    )
     assert lost(POOL, facts) == {"CephBlockPool/images": "its data is in the pool now named old"}
 
 
@@ -63,8 +73,8 @@ def test_the_data_of_a_renamed_pool_is_not_called_lost():
 )
 def test_the_pool_tells_whether_a_namespace_is_there(record, listed, is_lost):
     kind = "CephBlockPoolRadosNamespace"
-    facts = stored(
-        IMAGES, made={f"{kind}/images/team": record}, rados_namespaces={"images": listed}
+    facts = facts_with_pools(
+        IMAGES_POOL, made={f"{kind}/images/team": record}, rados_namespaces={"images": listed}
     )
     wanted = beside_the_pool(kind, NamespaceSpec(block_pool_name="images"))
     assert list(lost(wanted, facts)) == [f"{kind}/images/team"] * is_lost
@@ -73,17 +83,17 @@ def test_the_pool_tells_whether_a_namespace_is_there(record, listed, is_lost):
 def test_a_lost_user_has_a_new_key():
     wanted = beside_the_pool("CephClient", ClientSpec(caps={"mon": "allow r"}))
     auth = (AuthEntity(entity="client.admin", caps={}),)
-    assert not lost(wanted, stored(IMAGES, auth=auth))
-    assert lost(wanted, stored(IMAGES, auth=auth, owned=Owned(clients=("client.team",)))) == {
-        "CephClient/team": "its old key no longer works, and applications need the new one"
-    }
+    assert not lost(wanted, facts_with_pools(IMAGES_POOL, auth=auth))
+    assert lost(
+        wanted, facts_with_pools(IMAGES_POOL, auth=auth, owned=Owned(clients=("client.team",)))
+    ) == {"CephClient/team": "its old key no longer works, and applications need the new one"}
 
 
 def after_dropping(name, before, ours, pool):
     """Return the pool's role entry after the setting `name` left the manifest, or None."""
     record = {"id": 1, "values": {name: {"before": before, "ours": [ours]}}}
     (plan,) = all_resources.plan_each_kind(
-        POOL, stored(pool, intents={"earlier/pool/images": record})
+        POOL, facts_with_pools(pool, intents={"earlier/pool/images": record})
     )
     return plan.roles["pools"]["pools_wanted"][0] if plan.changes else None
 
@@ -100,11 +110,13 @@ def after_dropping(name, before, ours, pool):
 )
 def test_a_dropped_parameter_goes_back(name, before, ours, back):
     """`back` is the value that is set. `released` lists the settings that we stop managing."""
-    given = after_dropping(name, before, ours, replace(IMAGES, parameters={name: ours}))
+    given = after_dropping(name, before, ours, replace(IMAGES_POOL, parameters={name: ours}))
     assert (given["parameters"], given["released"]) == ({name: back}, [name])
 
 
 def test_a_dropped_quota_goes_back_only_if_it_is_ours():
-    assert after_dropping("max_bytes", "", "9", replace(IMAGES, max_bytes=9))["max_bytes"] == 0
-    assert "max_bytes" not in after_dropping("max_bytes", "", "9", replace(IMAGES, max_bytes=8))
-    assert after_dropping("max_bytes", "", "9", replace(IMAGES, id=2, max_bytes=9)) is None
+    assert after_dropping("max_bytes", "", "9", replace(IMAGES_POOL, max_bytes=9))["max_bytes"] == 0
+    assert "max_bytes" not in after_dropping(
+        "max_bytes", "", "9", replace(IMAGES_POOL, max_bytes=8)
+    )
+    assert after_dropping("max_bytes", "", "9", replace(IMAGES_POOL, id=2, max_bytes=9)) is None

@@ -1,8 +1,8 @@
 """Test when RADOS namespaces are created, when they must wait, and when they are removed.
 
-`room(*pools)` returns the facts of a cluster with these pools. `made` has our markers in the mons
-of what we created; None means unknown. A namespace's marker is the id of its pool. A `transient`
-reason ends by itself.
+`pool_facts(*pools)` returns the facts of a cluster with these pools. `made` has our markers in the
+mons of what we created; None means unknown. A namespace's marker is the id of its pool. A
+`transient` reason ends by itself.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -18,8 +18,8 @@ from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model.facts import Pool
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.pools.test_pool_planning import room
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.pools.test_pool_planning import pool_facts
 
 IMAGES = Pool(id=7, name="images", rule="images", applications=("rbd",))
 MADE = {"CephBlockPoolRadosNamespace/images/team-a": "7"}
@@ -40,13 +40,13 @@ def namespace(called="team-a", **spec):
 
 def known(*pools, made=None):
     """Return the facts of a cluster with these pools and the markers `made`."""
-    cluster_facts = room(*pools)
+    cluster_facts = pool_facts(*pools)
     return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made or {}))
 
 
 def planned(found, *children):
     """Plan these resources, by default a pool and its namespace, against the facts `found`."""
-    wanted = Objects(cluster=cluster(), children=children or (pool(), namespace()))
+    wanted = Objects(cluster=make_ceph_cluster(), children=children or (pool(), namespace()))
     return namespaces.plan(wanted, found)
 
 

@@ -1,6 +1,6 @@
 """The plan lists a pool's parameter exactly if the module sends it to Ceph.
 
-`planned(spec, room(pool))` is the plan for the CephBlockPool `images` in a cluster that has this
+`plan_pool(spec, room(pool))` is the plan for the CephBlockPool `images` in a cluster that has this
 pool. A change's `differs` lists the settings that it changes. `pool_setup.commands` returns the
 Ansible module's commands to Ceph, and UNCHANGED is the module input that matches IMAGES.
 """
@@ -10,7 +10,7 @@ from dataclasses import asdict, replace
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import pool_setup
 
-from tests.unit.kinds.pools.test_pool_planning import IMAGES, planned, room
+from tests.unit.kinds.pools.test_pool_planning import IMAGES_POOL, plan_pool, pool_facts
 
 UNCHANGED = {
     "name": "images",
@@ -18,7 +18,7 @@ UNCHANGED = {
     "data_chunks": 0,
     "rule": "",
     "application": "rbd",
-    "owner": IMAGES.owner,
+    "owner": IMAGES_POOL.owner,
     "max_bytes": None,
     "max_objects": None,
 }
@@ -48,10 +48,10 @@ UNCHANGED = {
     ],
 )
 def test_plan_and_module_agree(name, wanted, current, is_set):
-    pool = replace(IMAGES, parameters={} if current is None else {name: current})
+    pool = replace(IMAGES_POOL, parameters={} if current is None else {name: current})
     expected = [(name, wanted)] if is_set else []
 
-    plan = planned({"parameters": {name: wanted}}, room(pool))
+    plan = plan_pool({"parameters": {name: wanted}}, pool_facts(pool))
     commands = pool_setup.commands({**UNCHANGED, "parameters": {name: wanted}}, asdict(pool), ())
 
     deltas = [delta for change in plan.changes for delta in change.differs]

@@ -1,7 +1,8 @@
 """Test when the plan creates, changes, reports or refuses a pool.
 
-In `room`, hosts are named by their last letter, and `view` overrides what Ceph reports; None there
-means unknown. A pool's `owner` is the tag that we put on it, and `stored` is its bytes.
+In `pool_facts`, hosts are named by their last letter, and `ceph_fields` overrides what Ceph
+reports; None there means unknown. A pool's `owner` is the tag that we put on it, and `stored` is
+its bytes.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -17,11 +18,11 @@ from orchestrator.model.facts import CrushRule, Osd, Pool, Setting
 from orchestrator.model.names import ObjectKey, OsdId
 from orchestrator.model.objects import Child, Objects
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 GIB = 1024**3
 RULE = CrushRule(name="images", root="default", failure_domain="host")
-IMAGES = Pool(
+IMAGES_POOL = Pool(
     id=1,
     name="images",
     rule="images",
@@ -31,12 +32,12 @@ IMAGES = Pool(
 )
 
 
-def room(*pools, hosts="abc", classes=("hdd",), **view):
+def pool_facts(*pools, hosts="abc", classes=("hdd",), **ceph_fields):
     """Return the facts of a cluster with one OSD of each device class on each host."""
     osds = tuple(
         Osd(
             id=OsdId(number),
-            uuid=facts.uuid(number),
+            uuid=facts.osd_uuid(number),
             up=True,
             in_=True,
             host=f"store-{hosts[number // len(classes)]}",
@@ -50,18 +51,18 @@ def room(*pools, hosts="abc", classes=("hdd",), **view):
         "crush_hosts": crush_locations,
         "crush_rules": (RULE,),
         "pools": pools,
-        **view,
+        **ceph_fields,
     }
-    return replace(facts.healthy(), cluster=facts.view(**ceph_state))
+    return replace(facts.healthy_cluster(), cluster=facts.ceph_state(**ceph_state))
 
 
-def planned(spec, found):
-    """Plan the CephBlockPool `images` with these spec fields against the facts `found`."""
+def plan_pool(spec, cluster_facts):
+    """Plan the CephBlockPool `images` with these spec fields against the facts `cluster_facts`."""
     child = Child(
         key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
         spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec}),
     )
-    return planning.plan(Objects(cluster=cluster(), children=(child,)), found)
+    return planning.plan(Objects(cluster=make_ceph_cluster(), children=(child,)), cluster_facts)
 
 
 def lines(plan):
@@ -70,7 +71,7 @@ def lines(plan):
 
 
 def test_a_pool_that_is_missing_is_made():
-    plan = planned({"deviceClass": "hdd", "quotas": {"maxSize": "1Gi"}}, room())
+    plan = plan_pool({"deviceClass": "hdd", "quotas": {"maxSize": "1Gi"}}, pool_facts())
     assert lines(plan) == [
         "create pool images: 3 replicas, no two in the same host on disks of the class hdd"
     ]
@@ -93,7 +94,7 @@ def test_a_pool_that_is_missing_is_made():
 
 
 def test_a_pool_as_described_needs_nothing():
-    plan = planned({"parameters": {"target_size_ratio": "0"}}, room(IMAGES))
+    plan = plan_pool({"parameters": {"target_size_ratio": "0"}}, pool_facts(IMAGES_POOL))
     assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
 
 
@@ -119,12 +120,12 @@ def test_a_pool_as_described_needs_nothing():
     ids=["size", "rule", "parameter", "application", "quota", "older-field"],
 )
 def test_what_differs_is_set_and_moving_data_is_named(spec, line):
-    (change_text,) = lines(planned(spec, room(IMAGES)))
+    (change_text,) = lines(plan_pool(spec, pool_facts(IMAGES_POOL)))
     assert change_text.startswith(line)
 
 
 def test_copies_stay_where_they_are_unless_the_manifest_allows_it():
-    plan = planned({"failureDomain": "osd"}, room(IMAGES))
+    plan = plan_pool({"failureDomain": "osd"}, pool_facts(IMAGES_POOL))
     assert plan.changes == ()
     (notice,) = plan.notices
     assert notice.code == "PoolDiffers"
@@ -147,24 +148,24 @@ def test_copies_stay_where_they_are_unless_the_manifest_allows_it():
     ids=["hosts", "class", "root", "one-rack", "chunks"],
 )
 def test_a_pool_for_which_there_is_no_place_is_not_made(spec, hosts, code):
-    plan = planned(spec, room(hosts=hosts))
+    plan = plan_pool(spec, pool_facts(hosts=hosts))
     assert [reason.code for reason in plan.blocked] == ([code] if code else [])
     assert bool(plan.changes) is (code is None)
 
 
 def test_a_pool_that_will_lack_copies_is_made_and_told():
     """Two hosts for three replicas: the pool is created, with a warning."""
-    plan = planned({}, room(hosts="ab"))
+    plan = plan_pool({}, pool_facts(hosts="ab"))
     assert (len(plan.changes), plan.blocked) == (1, ())
     assert [notice.code for notice in plan.notices] == ["PoolUndersized"]
 
 
 def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
     limit = Setting(section="global", name="mon_max_pg_per_osd", value="32")
-    full = replace(IMAGES, name="other", pg_num=32)
-    plan = planned({}, room(full, config=(limit,)))
+    full = replace(IMAGES_POOL, name="other", pg_num=32)
+    plan = plan_pool({}, pool_facts(full, config=(limit,)))
     assert [reason.code for reason in plan.blocked] == ["TooManyPlacementGroups"]
-    assert planned({}, room(full)).blocked == ()
+    assert plan_pool({}, pool_facts(full)).blocked == ()
 
 
 @pytest.mark.parametrize(
@@ -181,37 +182,39 @@ def test_the_limit_that_the_mons_tell_counts_before_that_of_their_release(
 ):
     """`told` is the mons' mon_max_pg_per_osd. If it is None, the release's default counts."""
     full, versions = (
-        replace(IMAGES, name="other", pg_num=400),
+        replace(IMAGES_POOL, name="other", pg_num=400),
         {"mon": {f"ceph version {version}": 3}},
     )
-    plan = planned({}, room(full, versions=versions, pg_limit=told))
+    plan = plan_pool({}, pool_facts(full, versions=versions, pg_limit=told))
     assert [reason.code for reason in plan.blocked] == ["TooManyPlacementGroups"] * is_refused
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
     """The plan waits if Ceph's pools are unknown, or if there are no OSDs."""
-    assert [reason.code for reason in planned({}, room(pools=None)).blocked] == ["PoolsUnknown"]
-    without_osds = room(osds=())
-    assert [reason.code for reason in planned({}, without_osds).blocked] == ["PoolsWait"]
+    assert [reason.code for reason in plan_pool({}, pool_facts(pools=None)).blocked] == [
+        "PoolsUnknown"
+    ]
+    without_osds = pool_facts(osds=())
+    assert [reason.code for reason in plan_pool({}, without_osds).blocked] == ["PoolsWait"]
 
 
 def test_before_there_is_a_cluster_all_pools_are_to_be_made():
-    assert len(planned({}, facts.empty("store-a")).changes) == 1
+    assert len(plan_pool({}, facts.empty_hosts("store-a")).changes) == 1
 
 
 CODED = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
 
 
 def test_an_erasure_coded_pool_keeps_its_chunks_and_their_places():
-    existing_pool = replace(IMAGES, erasure_coded=True, size=3)
+    existing_pool = replace(IMAGES_POOL, erasure_coded=True, size=3)
     moving = {"failureDomain": "osd", "enableCrushUpdates": True, "quotas": {"maxObjects": 5}}
-    plan = planned({**CODED, **moving}, room(existing_pool))
+    plan = plan_pool({**CODED, **moving}, pool_facts(existing_pool))
     (wanted,) = plan.roles["pools"]["pools_wanted"]
     assert "rule" not in wanted
     (notice,) = plan.notices
     assert notice.message.endswith("chunks stay where they are (root default, failure domain host)")
     more = {"erasureCoded": {"dataChunks": 4, "codingChunks": 2}, "failureDomain": "host"}
-    (notice,) = planned({**CODED, **more}, room(existing_pool)).notices
+    (notice,) = plan_pool({**CODED, **more}, pool_facts(existing_pool)).notices
     assert "it has 3 chunks, and their number never changes" in notice.message
 
 
@@ -227,7 +230,7 @@ HYBRID_STEPS = (
 
 
 def test_the_first_copy_can_be_on_disks_of_another_class():
-    plan = planned({"replicated": HYBRID}, room(classes=("ssd", "hdd")))
+    plan = plan_pool({"replicated": HYBRID}, pool_facts(classes=("ssd", "hdd")))
     assert lines(plan) == [
         "create pool images: 3 replicas, the first on disks of the class ssd and the others on hdd"
     ]
@@ -237,20 +240,20 @@ def test_the_first_copy_can_be_on_disks_of_another_class():
 
 @pytest.mark.parametrize("classes", [("hdd",), ("ssd",)])
 def test_each_class_needs_a_disk(classes):
-    plan = planned({"replicated": HYBRID}, room(classes=classes))
+    plan = plan_pool({"replicated": HYBRID}, pool_facts(classes=classes))
     assert (plan.changes, plan.blocked[0].code) == ((), "PoolImpossible")
 
 
 def test_each_failure_domain_can_have_several_copies():
     copies = {"size": 2, "replicasPerFailureDomain": 2}
     spec = {"failureDomain": "rack", "replicated": {**copies, "size": 4}}
-    plan = planned(spec, room(hosts="a"))
+    plan = plan_pool(spec, pool_facts(hosts="a"))
     assert plan.blocked[0].code == "PoolImpossible"  # no rack has places for two copies
     crush_locations = {
         f"store-{letter}": {"root": "default", "rack": f"r{index // 2}"}
         for index, letter in enumerate("abcd")
     }
-    plan = planned(spec, room(hosts="abcd", crush_hosts=crush_locations))
+    plan = plan_pool(spec, pool_facts(hosts="abcd", crush_hosts=crush_locations))
     assert lines(plan) == ["create pool images: 4 replicas, 2 in each rack"]
     (entry,) = plan.roles["pools"]["pools_wanted"]
     assert entry["steps"][1:3] == ["choose firstn 0 type rack", "chooseleaf firstn 2 type host"]
@@ -258,15 +261,15 @@ def test_each_failure_domain_can_have_several_copies():
 
 def test_an_existing_pool_gets_such_a_rule_when_its_data_may_move():
     """A hybrid CRUSH rule replaces the old one only with enableCrushUpdates."""
-    cluster_facts = room(IMAGES, classes=("ssd", "hdd"))
-    assert [notice.code for notice in planned({"replicated": HYBRID}, cluster_facts).notices] == [
+    cluster_facts = pool_facts(IMAGES_POOL, classes=("ssd", "hdd"))
+    assert [notice.code for notice in plan_pool({"replicated": HYBRID}, cluster_facts).notices] == [
         "PoolDiffers"
     ]
-    plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, cluster_facts)
+    plan = plan_pool({"replicated": HYBRID, "enableCrushUpdates": True}, cluster_facts)
     assert lines(plan) == ["set CRUSH rule of pool images: images_host_ssd-hdd instead of images"]
     rule = replace(RULE, device_class="ssd", steps=HYBRID_STEPS)
-    as_wanted = room(IMAGES, classes=("ssd", "hdd"), crush_rules=(rule,))
-    plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, as_wanted)
+    as_wanted = pool_facts(IMAGES_POOL, classes=("ssd", "hdd"), crush_rules=(rule,))
+    plan = plan_pool({"replicated": HYBRID, "enableCrushUpdates": True}, as_wanted)
     assert (plan.changes, plan.notices) == ((), ())
 
 
@@ -281,32 +284,34 @@ def test_an_existing_pool_gets_such_a_rule_when_its_data_may_move():
 )
 def test_statistics_of_images_are_turned_on_and_off(listed, wanted, line):
     option = Setting(section="mgr", name="mgr/prometheus/rbd_stats_pools", value=listed)
-    plan = planned({"enableRBDStats": wanted}, room(IMAGES, config=(option,)))
+    plan = plan_pool({"enableRBDStats": wanted}, pool_facts(IMAGES_POOL, config=(option,)))
     assert [change.reason for change in plan.changes] == line
 
 
 def test_a_note_follows_the_manifest_and_only_in_our_own_pools():
     """The owner tag gets `=stays` (preserve on deletion) only if this resource owns the pool."""
     stays = owners.build_tag("CephFilesystem", "files", stays=True)
-    ours = replace(IMAGES, owner=owners.build_tag("CephFilesystem", "files"))
-    assert owners.next_tag(stays, ours, room().cluster) == "CephFilesystem=files=stays"
-    assert owners.next_tag(stays, IMAGES, room().cluster) == "CephBlockPool=images"
+    ours = replace(IMAGES_POOL, owner=owners.build_tag("CephFilesystem", "files"))
+    assert owners.next_tag(stays, ours, pool_facts().cluster) == "CephFilesystem=files=stays"
+    assert owners.next_tag(stays, IMAGES_POOL, pool_facts().cluster) == "CephBlockPool=images"
 
 
 def test_the_rule_never_changes_without_a_line_in_the_plan():
-    plan = planned({"enableCrushUpdates": True, "quotas": {"maxObjects": 5}}, room(IMAGES))
+    plan = plan_pool(
+        {"enableCrushUpdates": True, "quotas": {"maxObjects": 5}}, pool_facts(IMAGES_POOL)
+    )
     assert "rule" not in plan.roles["pools"]["pools_wanted"][0]
 
 
 def test_another_root_gets_another_rule():
     rule = replace(RULE, name="images_host", root="old")
-    cluster_facts = room(replace(IMAGES, rule=rule.name), crush_rules=(rule,))
-    (entry,) = planned({"enableCrushUpdates": True}, cluster_facts).roles["pools"]["pools_wanted"]
+    cluster_facts = pool_facts(replace(IMAGES_POOL, rule=rule.name), crush_rules=(rule,))
+    (entry,) = plan_pool({"enableCrushUpdates": True}, cluster_facts).roles["pools"]["pools_wanted"]
     assert (entry["rule"], entry["root"]) == ("images_host_2", "default")
 
 
 def test_a_pool_does_not_move_to_a_class_without_osds():
-    plan = planned({"enableCrushUpdates": True, "deviceClass": "nvme"}, room(IMAGES))
+    plan = plan_pool({"enableCrushUpdates": True, "deviceClass": "nvme"}, pool_facts(IMAGES_POOL))
     assert (plan.changes, [reason.code for reason in plan.blocked]) == ((), ["PoolImpossible"])
 
 
@@ -314,22 +319,22 @@ def test_a_pool_does_not_move_to_a_class_without_osds():
     ("spec", "there", "refused"),
     [
         ({"parameters": {"pg_num": "256"}}, (), True),
-        ({"parameters": {"pg_num": "256"}}, (IMAGES,), True),
-        ({}, (replace(IMAGES, size=2, pg_num=256),), True),
-        ({"failureDomain": "osd"}, (replace(IMAGES, name="other", pg_num=249),), False),
-        ({"parameters": {"pg_num": "256"}}, (replace(IMAGES, pg_num=512),), False),
+        ({"parameters": {"pg_num": "256"}}, (IMAGES_POOL,), True),
+        ({}, (replace(IMAGES_POOL, size=2, pg_num=256),), True),
+        ({"failureDomain": "osd"}, (replace(IMAGES_POOL, name="other", pg_num=249),), False),
+        ({"parameters": {"pg_num": "256"}}, (replace(IMAGES_POOL, pg_num=512),), False),
     ],
     ids=["new", "more", "copies", "autoscaled", "fewer"],
 )
 def test_placement_groups_are_counted_with_their_copies(spec, there, refused):
-    codes = [reason.code for reason in planned(spec, room(*there)).blocked]
+    codes = [reason.code for reason in plan_pool(spec, pool_facts(*there)).blocked]
     assert codes == (["TooManyPlacementGroups"] if refused else [])
 
 
 def test_ceph_21_allows_twice_as_many_placement_groups():
-    cluster_facts = room()
+    cluster_facts = pool_facts()
     cluster = replace(cluster_facts.cluster, versions={"mon": {"ceph version 21.2.0": 3}})
-    assert not planned(
+    assert not plan_pool(
         {"parameters": {"pg_num": "256"}}, replace(cluster_facts, cluster=cluster)
     ).blocked
 
@@ -341,7 +346,7 @@ def test_new_pools_count_together(each, made):
     wanted = [
         planning.WantedPool(name=f"p{index}", application="rbd", spec=spec) for index in range(50)
     ]
-    assert len(planning.plan_pools(wanted, room().cluster, "default").changes) == made
+    assert len(planning.plan_pools(wanted, pool_facts().cluster, "default").changes) == made
 
 
 @pytest.mark.parametrize(
@@ -356,8 +361,8 @@ def test_new_pools_count_together(each, made):
 )
 def test_the_number_that_the_autoscaler_chose_is_not_undone(mode, parameters, is_set):
     """With the autoscaler on, a pg_num that is a factor of 4 from the present 32 is not set."""
-    pool = replace(IMAGES, pg_num=32, parameters={"pg_num": "32", "pg_autoscale_mode": mode})
-    plan = planned({"parameters": parameters, "quotas": {"maxObjects": 1}}, room(pool))
+    pool = replace(IMAGES_POOL, pg_num=32, parameters={"pg_num": "32", "pg_autoscale_mode": mode})
+    plan = plan_pool({"parameters": parameters, "quotas": {"maxObjects": 1}}, pool_facts(pool))
 
     assert (
         "pg_num" in plan.roles[planning.ROLE][planning.VARIABLE][0].get("parameters", {})

@@ -7,9 +7,9 @@ import pytest
 
 from orchestrator.kinds import pools
 from orchestrator.model import manifest
-from tests.fakes.manifests import HEAD
+from tests.fakes.manifests import CLUSTER_HEADER
 
-CLUSTER = f"{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n"
+CLUSTER = f"{CLUSTER_HEADER}spec: {{storage: {{useAllNodes: true}}}}\n"
 STRETCH = CLUSTER.replace(
     "spec: {",
     "spec: {mon: {count: 5, stretchCluster: {zones: [{name: a, arbiter: true}, {name: b}, "

@@ -1,8 +1,9 @@
 """A change that lowers the safety of a pool with data says what can then be lost.
 
-`described(kind, pool settings)` returns the resource `images`, and `stored(*pools)` the facts of a
-cluster. IMAGES is a pool with data and three replicas on different hosts; its field `stored` is its
-bytes. OWNERS maps each kind with pools to one of them. A change's `risk` says what can be lost
+`objects_with_pool_settings(kind, pool
+settings)` returns the resource `images`, and `facts_with_pools(*pools)` the facts of a cluster.
+IMAGES is a pool with data and three replicas on different hosts; its field `facts_with_pools` is
+its bytes. OWNERS maps each kind with pools to one of them. A change's `risk` says what can be lost
 afterwards, and `needs_consent` that the user must confirm it.
 """
 
@@ -16,10 +17,16 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications import redundancy
 from orchestrator.model.facts import CrushRule, Filesystem, Setting
 from orchestrator.model.manifest import SpecError
-from tests.fakes.pools import IMAGES, OWNERS, RULE, described, stored
+from tests.fakes.pools import (
+    IMAGES_POOL,
+    IMAGES_RULE,
+    POOL_NAME_BY_KIND,
+    facts_with_pools,
+    objects_with_pool_settings,
+)
 
 RULES = (
-    RULE,
+    IMAGES_RULE,
     CrushRule(name="by-osd", root="default", failure_domain="osd"),
     CrushRule(name="by-rack", root="default", failure_domain="rack"),
     CrushRule(name="by-shelf", root="default", failure_domain="shelf"),
@@ -34,10 +41,10 @@ HYBRID = {"primaryDeviceClass": "hdd", "secondaryDeviceClass": "hdd"}
 PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
 
 
-def changes(spec, pool=IMAGES, kind="CephBlockPool", **view):
+def changes(spec, pool=IMAGES_POOL, kind="CephBlockPool", **view):
     """Return the changes that give the existing `pool` these settings."""
     plans = all_resources.plan_each_kind(
-        described(kind, spec), stored(pool, crush_rules=RULES, **view)
+        objects_with_pool_settings(kind, spec), facts_with_pools(pool, crush_rules=RULES, **view)
     )
     return [change for plan in plans for change in plan.changes]
 
@@ -73,9 +80,9 @@ def test_less_safety_is_told_and_not_asked_about(spec, risk):
     assert not any(change.needs_consent for change in changes(spec))
 
 
-@pytest.mark.parametrize("kind", OWNERS)
+@pytest.mark.parametrize("kind", POOL_NAME_BY_KIND)
 def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
-    pool = replace(IMAGES, name=OWNERS[kind], owner=f"{kind}=images")
+    pool = replace(IMAGES_POOL, name=POOL_NAME_BY_KIND[kind], owner=f"{kind}=images")
     filesystem = Filesystem(name="images", metadata_pool="images-metadata")
     planned = changes({"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,))
     (change,) = (change for change in planned if change.needs_consent)
@@ -97,7 +104,7 @@ def test_other_changes_have_no_warning(spec):
 
 def test_a_pool_is_empty_only_if_ceph_says_so():
     """`df` is Ceph's usage report. If it is missing or counts objects, the pool may have data."""
-    spec, empty = {"replicated": {"size": 1}}, replace(IMAGES, stored=0)
+    spec, empty = {"replicated": {"size": 1}}, replace(IMAGES_POOL, stored=0)
     assert risks(spec, empty) == []
     assert risks(spec, empty, df={}) == [ONE_COPY]
     assert risks(spec, empty, df={"pools": {"images": 11}}) == [ONE_COPY]
@@ -105,8 +112,8 @@ def test_a_pool_is_empty_only_if_ceph_says_so():
 
 def test_the_widest_domain_that_is_given_up_is_named():
     """The pool moves from the failure domain rack, or the unknown type shelf, to host."""
-    assert risks(MOVES, replace(IMAGES, rule="by-rack")) == [ONE_HOST.replace("host", "rack")]
-    assert "cannot be compared" in risks(MOVES, replace(IMAGES, rule="by-shelf"))[0]
+    assert risks(MOVES, replace(IMAGES_POOL, rule="by-rack")) == [ONE_HOST.replace("host", "rack")]
+    assert "cannot be compared" in risks(MOVES, replace(IMAGES_POOL, rule="by-shelf"))[0]
 
 
 def test_min_size_follows_the_option_of_the_mons():
@@ -116,7 +123,7 @@ def test_min_size_follows_the_option_of_the_mons():
 
 def test_chunks_without_a_spare_one():
     """A min_size equal to the number of data chunks accepts writes without redundancy."""
-    pool = replace(IMAGES, erasure_coded=True, size=6, data_chunks=4, min_size=5)
+    pool = replace(IMAGES_POOL, erasure_coded=True, size=6, data_chunks=4, min_size=5)
     spec = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 4, "codingChunks": 2}}
     assert risks({**spec, "parameters": {"min_size": "4"}}, pool) == [
         "it takes writes with only 4 chunks, so 1 failed disk can lose those writes"
@@ -125,7 +132,7 @@ def test_chunks_without_a_spare_one():
 
 def test_parameters_and_fields_do_not_undo_each_other():
     spec = {"parameters": {"size": "2", "crush_rule": "by-osd"}, **MOVES}
-    assert changes(spec, replace(IMAGES, size=2, rule="by-osd")) == []
+    assert changes(spec, replace(IMAGES_POOL, size=2, rule="by-osd")) == []
 
 
 @pytest.mark.parametrize("size", ["1", "01", "two", ""])
@@ -136,11 +143,11 @@ def test_a_parameter_is_no_way_to_one_copy(size):
 
 def test_the_status_names_weak_pools_first():
     pools = (
-        IMAGES,
-        replace(IMAGES, name="near", rule="by-osd"),
-        replace(IMAGES, name="empty", size=1, stored=0),
+        IMAGES_POOL,
+        replace(IMAGES_POOL, name="near", rule="by-osd"),
+        replace(IMAGES_POOL, name="empty", size=1, stored=0),
     )
-    assert redundancy.condition(pools, stored(crush_rules=RULES).cluster)[1:] == (
+    assert redundancy.condition(pools, facts_with_pools(crush_rules=RULES).cluster)[1:] == (
         False,
         "OneFailureCanLoseData",
         "near: 1 failed host can lose data",
@@ -150,9 +157,13 @@ def test_the_status_names_weak_pools_first():
 def test_a_resource_has_the_condition_while_its_pool_has_data():
     """The condition `Redundant` is True, False for one replica, and absent for an empty pool."""
     kind = next(kind for kind in CHILDREN if kind.name == "CephBlockPool")
-    (child,), status, condition_values = described(kind.name, {}).children, {}, []
-    for pool in (IMAGES, replace(IMAGES, size=1, min_size=1), replace(IMAGES, stored=0)):
-        state = states.ready_state(kind, child, stored(pool))
+    (child,), status, condition_values = objects_with_pool_settings(kind.name, {}).children, {}, []
+    for pool in (
+        IMAGES_POOL,
+        replace(IMAGES_POOL, size=1, min_size=1),
+        replace(IMAGES_POOL, stored=0),
+    ):
+        state = states.ready_state(kind, child, facts_with_pools(pool))
         status = states.build_status(state, status, 1, datetime.now(UTC))
         condition_values.append(
             [c["status"] for c in status["conditions"] if c["type"] == "Redundant"]
@@ -169,10 +180,11 @@ def test_a_resource_has_the_condition_while_its_pool_has_data():
 )
 def test_a_pool_that_left_data_pools_gets_a_note(attached, way_out):
     names = ("images-metadata", *attached)
-    pools = (replace(IMAGES, name=name, owner="CephFilesystem=images") for name in names)
+    pools = (replace(IMAGES_POOL, name=name, owner="CephFilesystem=images") for name in names)
     filesystem = Filesystem(name="images", metadata_pool=names[0], data_pools=attached)
     (plan,) = all_resources.plan_each_kind(
-        described("CephFilesystem", {}), stored(*pools, filesystems=(filesystem,))
+        objects_with_pool_settings("CephFilesystem", {}),
+        facts_with_pools(*pools, filesystems=(filesystem,)),
     )
     (note,) = (note for note in plan.notices if note.code == "DataPoolNotInManifest")
     assert note.message.startswith("pool images-old is no longer in the dataPools")

@@ -1,8 +1,9 @@
 """What Ceph has lost is called new and empty, before and after the run that makes it again.
 
-`WANTED` has the CephBlockPool `images`, and `STEP` creates its lost pool again. `pools.stored`
-returns the facts of a cluster with the given pools. Its `intents` are the records in the mons'
-store, or None if they could not be read. `propose_with` returns the plan of one planner.
+`WANTED` has the CephBlockPool `images`, and `STEP` creates its lost pool again.
+`pools.facts_with_pools` returns the facts of a cluster with the given pools. Its `intents` are the
+records in the mons' store, or None if they could not be read. `propose_with` returns the plan of
+one planner.
 """
 
 from dataclasses import replace
@@ -19,9 +20,9 @@ from tests.fakes import pools
 from tests.fakes.plans import propose_with
 
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
-WANTED = pools.described("CephBlockPool", {})
+WANTED = pools.objects_with_pool_settings("CephBlockPool", {})
 NOTHING_TO_DO = Plan()
-LAYOUT = Layout(admin_host=next(iter(pools.stored().hosts)))
+LAYOUT = Layout(admin_host=next(iter(pools.facts_with_pools().hosts)))
 CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 replicas")
 LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
 STEP = all_resources.merge_into_step([ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], LAYOUT)
@@ -34,9 +35,13 @@ AFTER = (
 
 def after_the_run():
     """Return the facts after `STEP`: the pool exists, and the mons have a record of the loss."""
-    records = variables.for_step(STEP, pools.stored(), "").extra["objects_lost"]["records"]
+    records = variables.for_step(STEP, pools.facts_with_pools(), "").extra["objects_lost"][
+        "records"
+    ]
     stamp = {"written": "2026-01-01T11:00:00Z"}
-    return pools.stored(pools.IMAGES, intents={name: records[name] | stamp for name in records})
+    return pools.facts_with_pools(
+        pools.IMAGES_POOL, intents={name: records[name] | stamp for name in records}
+    )
 
 
 def cluster_status(facts, plan=NOTHING_TO_DO, previous=None):
@@ -51,7 +56,7 @@ def told(any_status):
 
 
 def test_the_status_tells_before_the_run_and_only_once_after_a_failed_run():
-    assert told(cluster_status(pools.stored(intents={}), Plan(steps=(STEP,)))) == BEFORE
+    assert told(cluster_status(pools.facts_with_pools(intents={}), Plan(steps=(STEP,)))) == BEFORE
     assert told(cluster_status(after_the_run(), Plan(steps=(STEP,)))) == BEFORE
 
 
@@ -67,8 +72,8 @@ def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
 def test_the_status_tells_until_the_record_is_known_to_be_gone():
     before = cluster_status(after_the_run())
     assert told(before) == AFTER
-    assert told(cluster_status(pools.stored(intents=None), previous=before)) == AFTER
-    assert told(cluster_status(pools.stored(intents={}), previous=before)) is None
+    assert told(cluster_status(pools.facts_with_pools(intents=None), previous=before)) == AFTER
+    assert told(cluster_status(pools.facts_with_pools(intents={}), previous=before)) is None
 
 
 def test_the_resource_has_the_condition_until_the_record_is_gone():
@@ -79,7 +84,10 @@ def test_the_resource_has_the_condition_until_the_record_is_gone():
     assert (before["phase"], told(before)) == ("Ready", AFTER)
     waiting = states.State(phase=states.Phase.PROGRESSING)
     assert told(states.build_status(waiting, before, 1, NOON)) == AFTER
-    assert told(states.build_status(ready(pools.stored(intents={})), before, 1, NOON)) is None
+    assert (
+        told(states.build_status(ready(pools.facts_with_pools(intents={})), before, 1, NOON))
+        is None
+    )
 
 
 def test_several_losses_are_one_note():

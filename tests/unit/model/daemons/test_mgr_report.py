@@ -1,7 +1,7 @@
 """The status has the URLs of the active mgr, so that other tools can find it.
 
-In `facts.healthy()`, mgr a runs on store-a and mgr b on store-b. `facts.silent` returns an
-unreachable host. `unanswered` lists the queries that Ceph did not answer.
+In `facts.healthy_cluster()`, mgr a runs on store-a and mgr b on store-b. `facts.unreachable_host`
+returns an unreachable host. `unanswered` lists the queries that Ceph did not answer.
 """
 
 import pytest
@@ -21,12 +21,14 @@ def mgr(active, *standbys):
 
 def reported(found, previous, **view):
     """Return the mgr section of the status, given the mgr map `found` and the previous section."""
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(mgr=found, **view))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(mgr=found, **view)
+    )
     return mgr_report.report(cluster_facts, previous)
 
 
 def test_a_mgr_that_ceph_still_lists_is_named_if_its_host_is_off():
-    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-b"))
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-b"))
 
     assert mgr_report.report(cluster_facts, {})["unreachable"] == ["b"]
 
@@ -66,9 +68,14 @@ def test_before_the_first_mgr_there_are_no_urls():
 def test_a_missing_answer_of_ceph_changes_nothing(view):
     before = reported(mgr("a", "b"), {})
     assert reported(mgr(""), before, **view) == before
-    assert mgr_report.report(facts.changed(facts.healthy(), cluster=None), before) == before
+    assert (
+        mgr_report.report(facts.with_changes(facts.healthy_cluster(), cluster=None), before)
+        == before
+    )
 
 
 def test_the_host_is_that_of_the_active_mgr():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="inactive")
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MGR, active="inactive"
+    )
     assert "host" not in mgr_report.report(cluster_facts, {})

@@ -1,21 +1,25 @@
 """The device list in the status has a maximum length. Important devices come first.
 
-`decisions(storage, *disks)` says for each disk of one host whether it is selected for an OSD. The
-storage spec `ALL` selects all devices. The list has at most 32 devices of a host, and 500 in all.
+`decide_disks(storage, *disks)` says for each disk of one host whether it is selected for an OSD.
+The storage spec `USE_ALL_DEVICES` selects all devices. The list has at most 32 devices of a host,
+and 500 in all.
 """
 
 from dataclasses import replace
 
 from orchestrator.model.disks import device_report
 from tests.fakes import facts
-from tests.fakes.selecting import ALL, decisions
+from tests.fakes.selecting import USE_ALL_DEVICES, decide_disks
 
 BY_FILTER = {"useAllNodes": True, "deviceFilter": "^sd"}
 
 
 def test_a_short_list_is_complete_and_in_order():
-    disk_decisions = decisions(
-        ALL, facts.disk("sdb"), facts.osd_disk("sdc", 1), facts.disk("sr0", type="rom")
+    disk_decisions = decide_disks(
+        USE_ALL_DEVICES,
+        facts.disk("sdb"),
+        facts.osd_disk("sdc", osd_id=1),
+        facts.disk("sr0", type="rom"),
     )
 
     report = device_report.status_fields(disk_decisions)
@@ -27,11 +31,11 @@ def test_a_short_list_is_complete_and_in_order():
 
 def test_a_long_list_keeps_the_important_devices():
     loops = [facts.disk(f"loop{number}", type="loop") for number in range(40)]
-    osds = [facts.osd_disk(f"sd{number}", number) for number in range(20)]
+    osds = [facts.osd_disk(f"sd{number}", osd_id=number) for number in range(20)]
     used = [facts.disk(f"sdx{number}", filesystem="ext4") for number in range(8)]
     blank = [facts.disk(f"sdy{number}") for number in range(8)]
 
-    report = device_report.status_fields(decisions(BY_FILTER, *loops, *osds, *used, *blank))
+    report = device_report.status_fields(decide_disks(BY_FILTER, *loops, *osds, *used, *blank))
 
     codes = [device["code"] for device in report["devices"]]
     assert len(codes) == device_report.MOST_OF_A_HOST
@@ -42,7 +46,7 @@ def test_a_long_list_keeps_the_important_devices():
 
 
 def test_the_list_is_also_shortened_for_many_hosts():
-    one_host = decisions(ALL, *(facts.disk(f"sd{number}") for number in range(10)))
+    one_host = decide_disks(USE_ALL_DEVICES, *(facts.disk(f"sd{number}") for number in range(10)))
     hosts = [f"store-{number}" for number in range(100)]
     disk_decisions = [replace(decision, host=host) for host in hosts for decision in one_host]
 
@@ -53,12 +57,12 @@ def test_the_list_is_also_shortened_for_many_hosts():
 
 
 def test_an_osd_on_volumes_has_one_line_and_is_counted_once():
-    label = facts.osd_disk("x", 1).osd
+    label = facts.osd_disk("x", osd_id=1).osd
     whole = facts.disk("sdb", filesystem="LVM2_member", children=("dm-1",))
     volume = facts.disk("dm-1", type="lvm", parent="sdb", children=("dm-2",))
     opened = facts.disk("dm-2", type="crypt", parent="dm-1", osd=label)
     other = facts.disk("dm-3", type="lvm", parent="sda", filesystem="ext4")
-    disk_decisions = decisions(ALL, whole, volume, opened, other)
+    disk_decisions = decide_disks(USE_ALL_DEVICES, whole, volume, opened, other)
 
     assert [decision.standing for decision in disk_decisions] == [
         "osd.1",

@@ -4,11 +4,19 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orchestrator.model import manifest
-from tests.fakes.manifests import HEAD, whole
+from tests.fakes.manifests import CLUSTER_HEADER, cluster_document
 
 FIELDS = ["mon", "storage", "nodes", "devices", "name", "count", "config", "zones"]
 WORDS = [
-    *(HEAD, "spec:", "  storage:\n", "    nodes:\n", "    - name: a\n", "  mon:", " count: 3\n"),
+    *(
+        CLUSTER_HEADER,
+        "spec:",
+        "  storage:\n",
+        "    nodes:\n",
+        "    - name: a\n",
+        "  mon:",
+        " count: 3\n",
+    ),
     *(
         "{",
         "}",
@@ -62,6 +70,6 @@ def test_any_text_is_read_or_refused(text):
 @settings(max_examples=300)
 @given(VALUES)
 def test_any_spec_is_read_or_refused(spec):
-    for problem in problems(manifest.parse_object, whole(spec)):
+    for problem in problems(manifest.parse_object, cluster_document(spec)):
         assert problem.message
         assert problem.remedy

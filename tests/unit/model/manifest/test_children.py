@@ -2,16 +2,16 @@
 
 The tests cover which cluster an object belongs to, and when a mistake causes a refusal.
 
-`HEAD` has the three lines of the CephCluster default/my-cluster before its spec. `refusals(text)`
-returns the error messages for a file f.yaml with this text.
+`CLUSTER_HEADER` has the three lines of the CephCluster default/my-cluster before its spec.
+`error_messages(text)` returns the error messages for a file f.yaml with this text.
 """
 
 import pytest
 
 from orchestrator.kinds import pools
-from tests.fakes.manifests import HEAD, parse, refusals
+from tests.fakes.manifests import CLUSTER_HEADER, error_messages, parse_text
 
-CLUSTER = f"{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n"
+CLUSTER = f"{CLUSTER_HEADER}spec: {{storage: {{useAllNodes: true}}}}\n"
 KINDS = [pools.BLOCK_POOL]
 
 
@@ -22,7 +22,7 @@ def pool(metadata, spec="{replicated: {size: 3}}", version="ceph.rook.io/v1"):
 
 def read(*objects, **choice):
     """Parse `CLUSTER` and these documents. Return the keys of its resources, and the warnings."""
-    parsed = parse("".join((CLUSTER, *objects)), kinds=KINDS, **choice)
+    parsed = parse_text("".join((CLUSTER, *objects)), kinds=KINDS, **choice)
     return [str(child.key) for child in parsed.children], [
         str(warning) for warning in parsed.warnings
     ]
@@ -54,7 +54,7 @@ def test_an_object_of_another_cluster_in_the_file_belongs_to_that_one():
 
 
 def test_two_objects_with_one_name_are_refused():
-    (problem,) = refusals(CLUSTER + pool("{name: a}") * 2, kinds=KINDS)
+    (problem,) = error_messages(CLUSTER + pool("{name: a}") * 2, kinds=KINDS)
 
     assert problem.startswith('f.yaml:13: metadata.name: "a": names a second CephBlockPool')
 
@@ -67,7 +67,7 @@ def test_a_kind_with_the_same_name_in_another_api_group_is_ignored():
 
 
 def test_another_version_of_our_api_group_is_a_mistake():
-    (problem,) = refusals(CLUSTER + pool("{name: a}", version="ceph.rook.io/v2"), kinds=KINDS)
+    (problem,) = error_messages(CLUSTER + pool("{name: a}", version="ceph.rook.io/v2"), kinds=KINDS)
 
     assert problem.startswith('f.yaml:6: apiVersion: "ceph.rook.io/v2": must be ceph.rook.io/v1')
 
@@ -81,6 +81,6 @@ def test_another_version_of_our_api_group_is_a_mistake():
     ],
 )
 def test_a_mistake_refuses_the_manifest(metadata, spec, problem):
-    (refusal,) = refusals(CLUSTER + pool(metadata, spec), kinds=KINDS)
+    (refusal,) = error_messages(CLUSTER + pool(metadata, spec), kinds=KINDS)
 
     assert refusal.startswith(problem)

@@ -1,15 +1,22 @@
 """Test which document of a manifest is the cluster, and errors in the other documents.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse`, `refusals` and `warnings`
-read a text as the file f.yaml and return the parsed manifest, the error messages and the warnings.
-`HEAD` is `SPEC` without the line `spec:`.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text`,
+`error_messages` and `warning_messages` read a text as the file f.yaml and return the parsed
+manifest, the error messages and the warnings. `CLUSTER_HEADER` is `UP_TO_SPEC` without the line
+`spec:`.
 """
 
 import textwrap
 
 import pytest
 
-from tests.fakes.manifests import HEAD, SPEC, parse, refusals, warnings
+from tests.fakes.manifests import (
+    CLUSTER_HEADER,
+    UP_TO_SPEC,
+    error_messages,
+    parse_text,
+    warning_messages,
+)
 
 METADATA = [
     ("{}", "metadata.name: is required"),
@@ -31,7 +38,7 @@ METADATA = [
 def test_wrong_metadata_is_refused(metadata, problem):
     text = f"apiVersion: ceph.rook.io/v1\nkind: CephCluster\nmetadata: {metadata}\nspec: {{}}\n"
 
-    (refusal,) = refusals(text)
+    (refusal,) = error_messages(text)
     assert refusal.startswith(f"f.yaml:3: {problem}")
     assert "; remedy: " in refusal
 
@@ -45,55 +52,58 @@ DOCUMENTS = [
     ("kind: [x]\n", "f.yaml:1: kind: is required"),
     ("apiVersion: v1\nkind: Pod\n", 'f.yaml:2: kind: "Pod": is not a CephCluster'),
     (
-        HEAD.replace("CephCluster", "CephClutser") + "spec: {}\n",
+        CLUSTER_HEADER.replace("CephCluster", "CephClutser") + "spec: {}\n",
         'f.yaml:2: kind: "CephClutser": is not a CephCluster; remedy: did you mean CephCluster?',
     ),
     (
-        HEAD.replace("io/v1", "io/v1beta1") + "spec: {}\n",
+        CLUSTER_HEADER.replace("io/v1", "io/v1beta1") + "spec: {}\n",
         (
             'f.yaml:1: apiVersion: "ceph.rook.io/v1beta1": must be ceph.rook.io/v1; '
             "remedy: write apiVersion: ceph.rook.io/v1"
         ),
     ),
-    (HEAD, "f.yaml:1: spec: is required; remedy: add spec"),
-    (HEAD + "spec: text\n", 'f.yaml:4: spec: "text": must be a mapping of fields'),
+    (CLUSTER_HEADER, "f.yaml:1: spec: is required; remedy: add spec"),
+    (CLUSTER_HEADER + "spec: text\n", 'f.yaml:4: spec: "text": must be a mapping of fields'),
     (
-        f"{HEAD}spec: {{}}\n---\n{HEAD.replace('my-', 'your-')}spec: {{}}\n",
+        f"{CLUSTER_HEADER}spec: {{}}\n---\n{CLUSTER_HEADER.replace('my-', 'your-')}spec: {{}}\n",
         (
             "f.yaml:6: holds 2 CephClusters: default/my-cluster (line 1), default/your-cluster "
             "(line 6); remedy: choose one with --name"
         ),
     ),
     (
-        f"{HEAD}spec: {{}}\n---\n{HEAD}spec: {{}}\n",
+        f"{CLUSTER_HEADER}spec: {{}}\n---\n{CLUSTER_HEADER}spec: {{}}\n",
         (
             "f.yaml:6: holds 2 CephClusters: default/my-cluster (line 1), default/my-cluster "
             "(line 6); remedy: keep one of them"
         ),
     ),
     ("spec:\n\tmon: 3\n", "f.yaml:2: is indented with a tab"),
-    (SPEC + "  mon: {count: 1, count: 2}\n", "f.yaml:5: has the key 'count' a second time"),
+    (UP_TO_SPEC + "  mon: {count: 1, count: 2}\n", "f.yaml:5: has the key 'count' a second time"),
 ]
 
 
 @pytest.mark.parametrize(("text", "problem"), DOCUMENTS)
 def test_a_text_without_exactly_one_cluster_is_refused(text, problem):
-    (refusal,) = refusals(text)
+    (refusal,) = error_messages(text)
 
     assert refusal.startswith(problem)
     assert "; remedy: " in refusal
 
 
-TWO = f"{HEAD}spec: {{mon: {{count: 5}}}}\n---\n{HEAD.replace('my-', 'your-')}spec: {{mon: 1}}\n"
+TWO = (
+    f"{CLUSTER_HEADER}spec: {{mon: {{count: 5}}}}\n---\n"
+    f"{CLUSTER_HEADER.replace('my-', 'your-')}spec: {{mon: 1}}\n"
+)
 
 
 @pytest.mark.parametrize("name", ["my-cluster", "default/my-cluster"])
 def test_one_of_several_clusters_is_selected_by_name_and_mistakes_in_others_do_not_matter(name):
-    assert parse(TWO, name=name).cluster.spec.mon.count == 5
+    assert parse_text(TWO, name=name).cluster.spec.mon.count == 5
 
 
 def test_a_name_that_no_cluster_has_is_refused():
-    (refusal,) = refusals(TWO, name="their-cluster")
+    (refusal,) = error_messages(TWO, name="their-cluster")
 
     assert refusal.startswith(
         "f.yaml: holds no CephCluster named their-cluster; remedy: choose one of:"
@@ -102,9 +112,9 @@ def test_a_name_that_no_cluster_has_is_refused():
 
 def test_objects_of_other_kinds_are_named_once():
     pool = "apiVersion: ceph.rook.io/v1\nkind: CephBlockPool\n"
-    text = f"{pool}---\n{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n---\n{pool}"
+    text = f"{pool}---\n{CLUSTER_HEADER}spec: {{storage: {{useAllNodes: true}}}}\n---\n{pool}"
 
-    assert warnings(text) == [
+    assert warning_messages(text) == [
         (
             "f.yaml:1: objects of other kinds are ignored: "
             "CephBlockPool (line 1), CephBlockPool (line 9)"
@@ -114,9 +124,9 @@ def test_objects_of_other_kinds_are_named_once():
 
 def test_a_list_as_kubectl_writes_it_is_opened():
     text = "apiVersion: v1\nkind: List\nitems:\n" + textwrap.indent(
-        SPEC + "  mon: {count: 5}\n", "  "
+        UP_TO_SPEC + "  mon: {count: 5}\n", "  "
     ).replace("  api", "- api", 1)
 
-    assert parse(text).cluster.spec.mon.count == 5
-    (refusal,) = refusals(text.replace("count: 5", "count: 12"))
+    assert parse_text(text).cluster.spec.mon.count == 5
+    (refusal,) = error_messages(text.replace("count: 5", "count: 12"))
     assert refusal.startswith("f.yaml:8: spec.mon.count: 12: must be at most 9")

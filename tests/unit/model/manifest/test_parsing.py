@@ -1,7 +1,7 @@
 """Test the values that are parsed from a valid manifest.
 
-`SPEC` is the CephCluster my-cluster up to the line `spec:`, and `NODES` is the line with
-`dataDirHostPath`. `whole(spec)` returns a CephCluster object with this spec.
+`UP_TO_SPEC` is the CephCluster my-cluster up to the line `spec:`, and `DATA_DIR_LINE` is the line
+with `dataDirHostPath`. `cluster_document(spec)` returns a CephCluster object with this spec.
 """
 
 import cProfile
@@ -11,12 +11,12 @@ import pytest
 
 from orchestrator.model import manifest
 from orchestrator.model.names import ClusterKey
-from tests.fakes.manifests import NODES, SPEC, parse, whole
+from tests.fakes.manifests import DATA_DIR_LINE, UP_TO_SPEC, cluster_document, parse_text
 
 
 def spec_of(text):
     """Return the parsed spec of a CephCluster whose `spec:` section is this text."""
-    return parse(SPEC + textwrap.indent(textwrap.dedent(text), "  ")).cluster.spec
+    return parse_text(UP_TO_SPEC + textwrap.indent(textwrap.dedent(text), "  ")).cluster.spec
 
 
 def test_a_small_manifest_is_read_completely():
@@ -50,7 +50,7 @@ def test_a_small_manifest_is_read_completely():
 
 
 def test_the_metadata_has_what_a_pass_needs():
-    cluster = parse(
+    cluster = parse_text(
         """
         {apiVersion: ceph.rook.io/v1, kind: CephCluster, status: {phase: Ready}, spec: {},
         metadata: {name: c, namespace: ns, generation: 4, uid: u1,
@@ -66,7 +66,7 @@ def test_the_metadata_has_what_a_pass_needs():
 
 
 def test_the_default_namespace_is_that_of_kubectl():
-    cluster = parse(SPEC + "  mon: {}\n").cluster
+    cluster = parse_text(UP_TO_SPEC + "  mon: {}\n").cluster
 
     assert str(cluster.key) == "default/my-cluster"
     assert (cluster.generation, cluster.deleting) == (1, False)
@@ -97,10 +97,10 @@ def test_null_means_the_same_as_a_missing_field():
 
 def test_an_object_from_kubernetes_follows_the_same_rules_without_lines():
     spec = {"mon": {"count": 5}, "mgr": None, "storage": {"nodes": [], "useAllNodes": True}}
-    assert manifest.parse_object(whole(spec), source="ns/c").cluster.spec.mon.count == 5
+    assert manifest.parse_object(cluster_document(spec), source="ns/c").cluster.spec.mon.count == 5
 
     with pytest.raises(manifest.SpecError) as caught:
-        manifest.parse_object(whole({"mon": {"count": "x"}}), source="ns/c")
+        manifest.parse_object(cluster_document({"mon": {"count": "x"}}), source="ns/c")
     assert str(caught.value).startswith('ns/c: spec.mon.count: "x": must be an integer')
 
 
@@ -117,7 +117,7 @@ def manifest_of(hosts: int) -> str:
     nodes = "".join(
         f"    - name: host-{host}\n      devices: [{devices}]\n" for host in range(hosts)
     )
-    return SPEC + NODES + "  storage:\n    nodes:\n" + nodes
+    return UP_TO_SPEC + DATA_DIR_LINE + "  storage:\n    nodes:\n" + nodes
 
 
 def _calls_to_read(text: str) -> int:
@@ -127,5 +127,5 @@ def _calls_to_read(text: str) -> int:
     """
     profile = cProfile.Profile()
     with profile:
-        parse(text)
+        parse_text(text)
     return sum(entry.callcount for entry in profile.getstats())

@@ -1,19 +1,19 @@
 """Test which manifests are accepted with a warning.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `warnings` read a text
-as the file f.yaml and return the parsed manifest and the warnings. `STORAGE` is `SPEC` plus the
-line `storage:`.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`warning_messages` read a text as the file f.yaml and return the parsed manifest and the warnings.
+`UP_TO_STORAGE` is `UP_TO_SPEC` plus the line `storage:`.
 """
 
 import pytest
 
-from tests.fakes.manifests import SPEC, STORAGE, parse, warnings
+from tests.fakes.manifests import UP_TO_SPEC, UP_TO_STORAGE, parse_text, warning_messages
 
 
 def test_nodes_are_ignored_with_a_warning_if_use_all_nodes_is_set():
-    text = STORAGE + "    useAllNodes: true\n    nodes:\n    - {name: a, config: null}\n"
+    text = UP_TO_STORAGE + "    useAllNodes: true\n    nodes:\n    - {name: a, config: null}\n"
 
-    assert warnings(text) == [
+    assert warning_messages(text) == [
         (
             "f.yaml:7: spec.storage.nodes: is ignored because storage.useAllNodes is true; "
             "remedy: name the disks in storage.devices, or set useAllNodes to false and list "
@@ -23,7 +23,7 @@ def test_nodes_are_ignored_with_a_warning_if_use_all_nodes_is_set():
 
 
 def test_other_unknown_fields_are_ignored_with_a_warning():
-    text = SPEC + (
+    text = UP_TO_SPEC + (
         "  notAField: 1\n"
         "  mon: {cuont: 5}\n"
         "  mgr: {modules: [{name: a, enabld: true}]}\n"
@@ -32,7 +32,7 @@ def test_other_unknown_fields_are_ignored_with_a_warning():
         "spce: {}\n"
     )
 
-    assert warnings(text) == [
+    assert warning_messages(text) == [
         (
             "f.yaml:5: spec.notAField: 1: is not a field of CephCluster: ignored; "
             "remedy: remove it, or correct its name"
@@ -51,13 +51,13 @@ def test_other_unknown_fields_are_ignored_with_a_warning():
         ),
         "f.yaml:10: spce: {}: is not a field of CephCluster: ignored; remedy: remove it",
     ]
-    assert parse(text).cluster.spec.mgr.modules[0].enabled is False
+    assert parse_text(text).cluster.spec.mgr.modules[0].enabled is False
 
 
 def test_an_unknown_key_of_osd_settings_is_reported_once():
-    text = STORAGE + "    useAllNodes: true\n    config: {sizes: 1T, storeType: x}\n"
+    text = UP_TO_STORAGE + "    useAllNodes: true\n    config: {sizes: 1T, storeType: x}\n"
 
-    assert warnings(text) == [
+    assert warning_messages(text) == [
         (
             'f.yaml:7: spec.storage.config.sizes: "1T": is not a setting of OSDs: ignored; '
             "remedy: did you mean size?"
@@ -70,13 +70,13 @@ def test_an_unknown_key_of_osd_settings_is_reported_once():
 
 
 def test_a_misspelt_kind_of_daemon_is_reported_once():
-    text = SPEC + (
+    text = UP_TO_SPEC + (
         "  placement: {mons: {tolerations: [{operator: Exists}]}, zebra: {}}\n"
         "  resources: {osds: {limits: {cpu: 1}}}\n"
         "  storage: {useAllNodes: true}\n"
     )
 
-    assert warnings(text) == [
+    assert warning_messages(text) == [
         ("f.yaml:5: spec.placement.mons: is no kind of daemon: ignored; remedy: did you mean mon?"),
         (
             "f.yaml:5: spec.placement.zebra: is no kind of daemon: ignored; remedy: use one of "
@@ -88,15 +88,17 @@ def test_a_misspelt_kind_of_daemon_is_reported_once():
 
 
 def test_labels_that_placements_use_have_an_effect_on_hosts():
-    text = SPEC + (
+    text = UP_TO_SPEC + (
         "  labels: {all: {a: b}, mgr: {c: d}, exporter: {e: f}}\n  storage: {useAllNodes: true}\n"
     )
 
-    assert warnings(text) == ["f.yaml:5: this release does not act on: spec.labels.exporter"]
+    assert warning_messages(text) == [
+        "f.yaml:5: this release does not act on: spec.labels.exporter"
+    ]
 
 
 def test_a_selection_of_disks_that_another_one_overrides_is_named():
-    text = STORAGE + (
+    text = UP_TO_STORAGE + (
         "    devices: [{name: sdb}]\n"
         "    devicePathFilter: ^/dev/disk\n"
         "    nodes:\n"
@@ -107,7 +109,7 @@ def test_a_selection_of_disks_that_another_one_overrides_is_named():
 
     ignored = "is ignored: %s wins; remedy: keep one of them"
     above = ignored % "spec.storage.devices"
-    assert warnings(text) == [
+    assert warning_messages(text) == [
         f'f.yaml:7: spec.storage.devicePathFilter: "^/dev/disk": {ignored % "devices"}',
         f'f.yaml:9: spec.storage.nodes[0].deviceFilter: "^sdc$": {above}',
         f'f.yaml:10: spec.storage.nodes[1].deviceFilter: "^sdc$": {ignored % "devices"}',
@@ -138,32 +140,35 @@ WARNED = [
 
 @pytest.mark.parametrize(("spec", "warning"), WARNED)
 def test_settings_that_work_but_perhaps_not_as_intended_cause_warnings(spec, warning):
-    assert any(message.startswith(f"f.yaml:5: {warning}") for message in warnings(SPEC + spec))
+    assert any(
+        message.startswith(f"f.yaml:5: {warning}")
+        for message in warning_messages(UP_TO_SPEC + spec)
+    )
 
 
 @pytest.mark.parametrize(
     "name", ["sdb", "/dev/disk/by-id/nvme-EXAMPLE_0001", "/dev/disk/by-path/pci-0000:00:1f.2-ata-1"]
 )
 def test_names_and_links_do_not_look_like_patterns(name):
-    text = SPEC + f"  storage: {{useAllNodes: true, devices: [{{name: '{name}'}}]}}\n"
+    text = UP_TO_SPEC + f"  storage: {{useAllNodes: true, devices: [{{name: '{name}'}}]}}\n"
 
-    assert warnings(text) == []
+    assert warning_messages(text) == []
 
 
 def test_selectors_of_devices_are_only_allowed_where_many_devices_are_selected():
     config = "{size: '1T:', model: ST, vendor: SEAGATE, rotational: '1', limit: '3'}"
-    text = STORAGE + (
+    text = UP_TO_STORAGE + (
         "    useAllNodes: true\n"
         f"    config: {config}\n"
         "    devices:\n"
         "    - {name: sdb, config: {size: 1T}}\n"
     )
 
-    assert warnings(text)[0] == (
+    assert warning_messages(text)[0] == (
         'f.yaml:9: spec.storage.devices[0].config.size: "1T": selects devices in storage.config '
         "and in the config of nodes only: ignored; remedy: move it there"
     )
-    assert not any("spec.storage.config" in warning for warning in warnings(text))
+    assert not any("spec.storage.config" in warning for warning in warning_messages(text))
 
 
 USED = "    useAllNodes: true\n"
@@ -171,7 +176,7 @@ BACKFILLS = "  cephConfig: {osd: {osd_max_backfills: '3'%s}}\n"
 
 
 def test_a_limit_that_the_osds_scheduler_controls_causes_a_warning():
-    assert warnings(STORAGE + USED + BACKFILLS % "") == [
+    assert warning_messages(UP_TO_STORAGE + USED + BACKFILLS % "") == [
         (
             'f.yaml:7: spec.cephConfig.osd.osd_max_backfills: "3": is removed again by OSDs '
             "since Ceph 17, because their scheduler sets it; remedy: also set "
@@ -184,4 +189,4 @@ def test_a_limit_that_the_osds_scheduler_controls_causes_a_warning():
     "more", [", osd_mclock_override_recovery_settings: 'true'", ", osd_op_queue: wpq"]
 )
 def test_a_limit_that_osds_keep_causes_no_warning(more):
-    assert warnings(STORAGE + USED + BACKFILLS % more) == []
+    assert warning_messages(UP_TO_STORAGE + USED + BACKFILLS % more) == []

@@ -32,7 +32,7 @@ def noted(since, looked, name="c"):
 def seconds(age, notes=None, quorum=("a", "b")):
     """Return the seconds that each absent mon is out, if the quorum is `age` seconds old."""
     status = {} if age is None else {"quorum_age": age}
-    view = facts.view(quorum_names=quorum, status=status)
+    view = facts.ceph_state(quorum_names=quorum, status=status)
     outages = mon_outages.measure_outages(view, notes or {}, NOW)
     return {name: outage.seconds for name, outage in outages.items()}
 
@@ -89,13 +89,13 @@ def test_without_a_quorum_nothing_is_measured():
 
 def test_a_note_can_be_read_back():
     outages = mon_outages.measure_outages(
-        facts.view(quorum_names=("a",), status={"quorum_age": 90}), {}, NOW
+        facts.ceph_state(quorum_names=("a",), status={"quorum_age": 90}), {}, NOW
     )
 
     note = mon_outages.build_mon_status(outages, NOW)
 
     assert [entry["name"] for entry in note["outOfQuorum"]] == ["b", "c"]
-    later = facts.view(quorum_names=("a",), status={"quorum_age": 5})
+    later = facts.ceph_state(quorum_names=("a",), status={"quorum_age": 5})
     again = mon_outages.measure_outages(later, note, NOW + timedelta(seconds=10))
     assert {name: outage.seconds for name, outage in again.items()} == {"b": 100.0, "c": 100.0}
     assert mon_outages.build_mon_status({}, NOW) == {}

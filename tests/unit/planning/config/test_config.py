@@ -20,12 +20,14 @@ def settings(found):
 
 def planned(ceph_config, *present, **view):
     """Return the steps for this `cephConfig`, if the mons have the settings `present`."""
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(config=present, **view))
-    return list(config.steps(facts.context(cluster_facts, cephConfig=ceph_config)))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(config=present, **view)
+    )
+    return list(config.steps(facts.planner_context(cluster_facts, cephConfig=ceph_config)))
 
 
 def test_the_manifest_sets_networks_and_ceph_config_and_ceph_config_wins():
-    spec = facts.spec(
+    spec = facts.make_spec(
         network=NETWORKS,
         cephConfig={
             "osd": {"osd memory-target": "4G"},
@@ -40,7 +42,9 @@ def test_the_manifest_sets_networks_and_ceph_config_and_ceph_config_wins():
 
 
 def test_a_new_cluster_gets_rooks_defaults_where_the_manifest_says_nothing():
-    spec = facts.spec(network=NETWORKS, cephConfig={"global": {"mon_allow_pool_size_one": "false"}})
+    spec = facts.make_spec(
+        network=NETWORKS, cephConfig={"global": {"mon_allow_pool_size_one": "false"}}
+    )
 
     assert settings(config.for_new_cluster(spec)) == [
         ("global", "auth_allow_insecure_global_id_reclaim", "false"),
@@ -89,10 +93,10 @@ def test_a_secret_is_compared_by_its_digest_and_never_shown():
     assert step.settings[0].value == "hunter2"
 
 
-@pytest.mark.parametrize("cluster", [None, facts.view(unanswered=("config",))])
+@pytest.mark.parametrize("cluster", [None, facts.ceph_state(unanswered=("config",))])
 def test_options_are_not_set_while_ceph_does_not_tell_them(cluster):
-    cluster_facts = facts.changed(facts.healthy(), cluster=cluster)
-    context = facts.context(cluster_facts, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=cluster)
+    context = facts.planner_context(cluster_facts, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
 
     assert list(config.steps(context)) == []
 
@@ -118,5 +122,7 @@ def test_the_balancer_stays_off_while_a_gentle_move_has_borrowed_it():
     ],
 )
 def test_the_backups_of_a_mon_go_into_its_data_folder(options, expected):
-    options_to_set = settings(config.settings_from_spec(facts.spec(cephConfig={"global": options})))
+    options_to_set = settings(
+        config.settings_from_spec(facts.make_spec(cephConfig={"global": options}))
+    )
     assert [setting for setting in options_to_set if setting[1] == "mon_backup_path"] == expected

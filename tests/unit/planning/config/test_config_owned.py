@@ -27,19 +27,20 @@ def setting(section, name, value, mask=""):
 
 def seen(*present, owned=None, secrets=None, **view):
     """Return the facts of a healthy cluster whose mons have the settings `present`."""
-    cluster_facts = facts.changed(
-        facts.healthy(), cluster=facts.view(config=present, owned=owned or Owned(), **view)
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(),
+        cluster=facts.ceph_state(config=present, owned=owned or Owned(), **view),
     )
     host = cluster_facts.hosts["store-a"]
     with_secrets = facts.host(
         "store-a", daemons=host.daemons, conf=host.conf, secrets=secrets or {}
     )
-    return facts.changed(cluster_facts, with_secrets, cluster=cluster_facts.cluster)
+    return facts.with_changes(cluster_facts, with_secrets, cluster=cluster_facts.cluster)
 
 
 def lines(found, **spec):
     """Return "ACTION SUBJECT: REASON" for each option change, given the facts `found`."""
-    steps = config.steps(facts.context(found, **spec))
+    steps = config.steps(facts.planner_context(found, **spec))
     return [
         f"{change.action} {change.subject}: {change.reason}"
         for step in steps
@@ -57,7 +58,7 @@ def test_an_option_of_ours_that_left_the_manifest_is_unset():
         setting("osd", "osd_max_backfills", "3"), owned=ours(osd_max_backfills="3")
     )
 
-    (step,) = config.steps(facts.context(cluster_facts))
+    (step,) = config.steps(facts.planner_context(cluster_facts))
 
     assert [(option.section, option.name) for option in step.removed] == [
         ("osd", "osd_max_backfills")
@@ -71,7 +72,7 @@ def test_an_option_that_had_another_value_before_gets_it_back():
     owned = Owned(settings={"osd": {"x": "7000"}}, replaced={"osd": {"x": "8443"}})
     cluster_facts = seen(setting("osd", "x", "7000"), owned=owned)
 
-    (step,) = config.steps(facts.context(cluster_facts))
+    (step,) = config.steps(facts.planner_context(cluster_facts))
 
     assert step.removed == ()
     assert [(option.name, option.value, option.owned) for option in step.settings] == [
@@ -103,7 +104,7 @@ def test_our_option_is_recognised_in_cephs_own_form():
 def test_a_value_that_somebody_has_changed_stays_and_is_no_longer_ours(present, words):
     cluster_facts = seen(*present, owned=ours(x="3"))
 
-    (step,) = config.steps(facts.context(cluster_facts))
+    (step,) = config.steps(facts.planner_context(cluster_facts))
 
     assert step.removed == ()
     assert [(option.section, option.name) for option in step.released] == [("osd", "x")]
@@ -136,7 +137,7 @@ def test_a_mask_and_another_order_of_its_parts_are_the_same_option():
 def test_the_plan_names_a_secret_option_and_hides_its_value():
     cluster_facts = seen(secrets=SECRETS)
 
-    (step,) = config.steps(facts.context(cluster_facts, cephConfigFromSecret=FROM_SECRET))
+    (step,) = config.steps(facts.planner_context(cluster_facts, cephConfigFromSecret=FROM_SECRET))
 
     (option,) = step.settings
     assert option.secret == SecretKey(name="dns", key="password")
@@ -167,7 +168,9 @@ def test_a_missing_secret_is_named_and_the_old_value_stays():
     cluster_facts = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
     assert lines(cluster_facts, cephConfigFromSecret=FROM_SECRET) == []
-    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfigFromSecret=FROM_SECRET), cluster_facts)
+    plan = plan_for(
+        facts.make_spec(mgr={"count": 2}, cephConfigFromSecret=FROM_SECRET), cluster_facts
+    )
     (reason,) = plan.blocked
     assert reason.code == "SecretMissing"
     assert "rgw_dns from the key password of dns" in reason.message
@@ -179,7 +182,11 @@ def test_a_missing_optional_secret_is_ignored():
     cluster_facts = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
     assert (
-        list(config.blocking_reasons(facts.context(cluster_facts, cephConfigFromSecret=source)))
+        list(
+            config.blocking_reasons(
+                facts.planner_context(cluster_facts, cephConfigFromSecret=source)
+            )
+        )
         == []
     )
     assert [line.split(":")[0] for line in lines(cluster_facts, cephConfigFromSecret=source)] == [
@@ -191,17 +198,19 @@ def test_ceph_config_wins_over_a_secret_as_in_rook():
     cluster_facts = seen(secrets=SECRETS)
     spec = {"cephConfig": {"client": {"rgw_dns": "x"}}, "cephConfigFromSecret": FROM_SECRET}
 
-    (step,) = config.steps(facts.context(cluster_facts, **spec))
+    (step,) = config.steps(facts.planner_context(cluster_facts, **spec))
 
     assert [(option.value, option.secret) for option in step.settings] == [("x", None)]
 
 
 def test_a_new_cluster_gets_its_secrets_in_a_step_after_its_mons():
-    cluster_facts = facts.changed(
-        facts.empty("store-a"), facts.host("store-a", secrets=SECRETS), cluster=None
+    cluster_facts = facts.with_changes(
+        facts.empty_hosts("store-a"), facts.host("store-a", secrets=SECRETS), cluster=None
     )
     plain = {"client": {"rgw_keystone_admin_password": "x", "rgw_cache_enabled": "true"}}
-    context = facts.context(cluster_facts, cephConfig=plain, cephConfigFromSecret=FROM_SECRET)
+    context = facts.planner_context(
+        cluster_facts, cephConfig=plain, cephConfigFromSecret=FROM_SECRET
+    )
 
     (step,) = config.steps(context)
 
@@ -216,12 +225,14 @@ def test_only_the_running_module_with_changed_options_is_restarted():
     modules = MgrModules(enabled=("prometheus", "dashboard"))
     spec = {"monitoring": {"port": 9999}}
 
-    (step,) = config.steps(facts.context(seen(mgr_modules=modules), **spec))
+    (step,) = config.steps(facts.planner_context(seen(mgr_modules=modules), **spec))
 
     assert step.restarts == ("prometheus",)
     assert [change.subject for change in step.changes] == [
         "config mgr/mgr/prometheus/server_port",
         "mgr module prometheus",
     ]
-    (step_without_mgr,) = config.steps(facts.context(seen(mgr=Mgr(), mgr_modules=modules), **spec))
+    (step_without_mgr,) = config.steps(
+        facts.planner_context(seen(mgr=Mgr(), mgr_modules=modules), **spec)
+    )
     assert step_without_mgr.restarts == ()

@@ -13,18 +13,20 @@ OVERRIDE = {"osd_mclock_override_recovery_settings": "true"}
 def running(*versions, **view):
     """Return the facts of a healthy cluster whose OSDs run these Ceph versions."""
     osds = {f"ceph version {version} (0123abcd) some (stable)": 3 for version in versions}
-    return facts.changed(facts.healthy(), cluster=facts.view(versions={"osd": osds}, **view))
+    return facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(versions={"osd": osds}, **view)
+    )
 
 
 def names(seen, options):
     """Return the OSD options that are set, given the facts `seen` and `options` as cephConfig."""
-    steps = config.steps(facts.context(seen, cephConfig=options))
+    steps = config.steps(facts.planner_context(seen, cephConfig=options))
     settings = (setting for step in steps for setting in step.settings)
     return [setting.name for setting in settings if setting.section.startswith("osd")]
 
 
 def test_a_limit_that_mclock_controls_is_left_out_with_a_notice():
-    context = facts.context(running("20.2.4"), cephConfig=BACKFILLS)
+    context = facts.planner_context(running("20.2.4"), cephConfig=BACKFILLS)
 
     assert names(running("20.2.4"), BACKFILLS) == []
     text = (

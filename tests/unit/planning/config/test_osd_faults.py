@@ -19,7 +19,7 @@ WORDS = (SUBJECT, REASON)
 
 def seen(version, mons="", config=(), disks=("sdx",)):
     """Return facts with Ceph `version` installed and blank `disks`. The mons may run another."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = {
         name: replace(
             host,
@@ -35,7 +35,7 @@ def seen(version, mons="", config=(), disks=("sdx",)):
 
 def changes(found, **spec):
     """Return (subject, reason) for each planned change of an option, given the facts `found`."""
-    steps = plan_for(facts.spec(**spec), found).steps
+    steps = plan_for(facts.make_spec(**spec), found).steps
     return [
         (change.subject, change.reason)
         for step in steps
@@ -67,12 +67,12 @@ def test_a_value_that_somebody_has_set_is_kept():
 
 
 def test_a_new_cluster_starts_with_the_option():
-    cluster_facts = facts.empty("store-a", "store-b", "store-c")
+    cluster_facts = facts.empty_hosts("store-a", "store-b", "store-c")
     disk = facts.disk("sdb")
     hosts = {
         name: replace(host, ceph_version="19.2.3", devices=(disk,))
         for name, host in cluster_facts.hosts.items()
     }
-    (creation,) = plan_for(facts.spec(), replace(cluster_facts, hosts=hosts)).steps
+    (creation,) = plan_for(facts.make_spec(), replace(cluster_facts, hosts=hosts)).steps
     settings = creation.parts[0].settings
     assert [setting.value for setting in settings if setting.name.endswith("_blobs")] == ["false"]

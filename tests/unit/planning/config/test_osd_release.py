@@ -20,7 +20,7 @@ NEWER = "ceph version 20.2.5 (4567abcd) tentacle (stable)"
 def view(osds=(TENTACLE,), mons=(TENTACLE,), required="squid", **values):
     """Return Ceph's state with these versions of OSDs and mons, and this required release."""
     versions = {"osd": dict.fromkeys(osds, 1), "mon": dict.fromkeys(mons, 1)}
-    return facts.view(versions=versions, required_osd_release=required, **values)
+    return facts.ceph_state(versions=versions, required_osd_release=required, **values)
 
 
 @pytest.mark.parametrize(
@@ -50,14 +50,14 @@ def test_the_new_release_is_required_once_all_daemons_run_it(cluster, expected):
     [(False, True, ""), (False, False, "tentacle"), (True, True, "tentacle")],
 )
 def test_nothing_is_required_while_an_osd_with_data_is_down(up, in_, expected):
-    first, *others = facts.view().osds
+    first, *others = facts.ceph_state().osds
     osds = (replace(first, up=up, in_=in_), *others)
     assert osd_release.release_to_require(replace(view(), osds=osds)) == expected
 
 
 def test_the_change_is_listed_once_and_nothing_follows():
-    spec = facts.spec(mgr={"count": 2})
-    plan = plan_for(spec, facts.changed(facts.healthy(), cluster=view()))
+    spec = facts.make_spec(mgr={"count": 2})
+    plan = plan_for(spec, facts.with_changes(facts.healthy_cluster(), cluster=view()))
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
     assert step.osd_release == "tentacle"
@@ -66,5 +66,7 @@ def test_the_change_is_listed_once_and_nothing_follows():
         "set oldest release of OSDs: tentacle instead of squid: all OSDs run it, and OSDs of older "
         "releases can no longer start"
     )
-    facts_afterwards = facts.changed(facts.healthy(), cluster=view(required="tentacle"))
+    facts_afterwards = facts.with_changes(
+        facts.healthy_cluster(), cluster=view(required="tentacle")
+    )
     assert plan_for(spec, facts_afterwards).converged

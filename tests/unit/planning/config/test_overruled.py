@@ -13,9 +13,11 @@ DONE = Setting(section="osd", name="osd_max_scrubs", value="3")
 
 def files(sections, *names, config=()):
     """Return a healthy cluster where the named hosts have `sections` in their ceph.conf."""
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(config=config))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(config=config)
+    )
     hosts = [cluster_facts.hosts[f"store-{name}"] for name in names]
-    return facts.changed(
+    return facts.with_changes(
         cluster_facts,
         *(replace(host, conf=replace(host.conf, sections=sections)) for host in hosts),
     )
@@ -23,7 +25,7 @@ def files(sections, *names, config=()):
 
 def noted(found, wanted):
     """Return (code, message) of each blocker, given the facts `found` and cephConfig `wanted`."""
-    context = facts.context(found, cephConfig=wanted)
+    context = facts.planner_context(found, cephConfig=wanted)
     return [(reason.code, reason.message) for reason in config.blocking_reasons(context)]
 
 
@@ -35,13 +37,13 @@ def test_the_plan_is_blocked_as_long_as_the_line_is_in_the_file():
     )
 
     assert noted(cluster_facts, SCRUBS) == [("OverruledByFile", text)]
-    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfig=SCRUBS), cluster_facts)
+    plan = plan_for(facts.make_spec(mgr={"count": 2}, cephConfig=SCRUBS), cluster_facts)
     assert ("OverruledByFile", text) in [(reason.code, reason.message) for reason in plan.blocked]
 
 
 def reasons(found, wanted):
     """Return the reason of each change, given the facts `found` and cephConfig `wanted`."""
-    steps = config.steps(facts.context(found, cephConfig=wanted))
+    steps = config.steps(facts.planner_context(found, cephConfig=wanted))
     return [change.reason for step in steps for change in step.changes]
 
 

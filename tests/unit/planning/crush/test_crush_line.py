@@ -1,8 +1,9 @@
 """`crush_location` in ceph.conf never changes a CRUSH location that somebody chose.
 
 The "line" is that option. A mapping such as `{0: "ceph-1"}` gives the CRUSH host bucket of each
-OSD. `crush.host` builds a host with such OSDs, and `crush.room` the facts of a cluster with such
-hosts. A step's `first_place` is where OSDs with an initial weight are added before they start.
+OSD. `crush.host_with_osds` builds a host with such OSDs, and `crush.facts_with_crush_map` the facts
+of a cluster with such hosts. A step's `first_place` is where OSDs with an initial weight are added
+before they start.
 """
 
 from dataclasses import replace
@@ -14,7 +15,7 @@ from orchestrator.planning.crush import crush_line
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.osds import osds
 from tests.fakes import crush, facts
-from tests.fakes.osds import ALL
+from tests.fakes.osds import USE_ALL_DEVICES
 
 FULL = "ceph-1.example.test"
 OWN = "root=default rack=r1 host=ceph-1"
@@ -24,9 +25,9 @@ SHORT = "root=default host=ceph-1"
 
 def wanted(osds, *, conf=None, config=(), name=FULL, **said):
     """Return the desired `crush_location` of a host, or "" if ceph.conf stays as it is."""
-    host = crush.host(name, osds, conf=conf, **said)
-    cluster_facts = crush.room(host, places={name: osds}, config=config)
-    return crush_line.desired_location(facts.spec(), Buckets(facts=cluster_facts), host)
+    host = crush.host_with_osds(name, osds, conf=conf, **said)
+    cluster_facts = crush.facts_with_crush_map(host, places={name: osds}, config=config)
+    return crush_line.desired_location(facts.make_spec(), Buckets(facts=cluster_facts), host)
 
 
 def line(text):
@@ -103,20 +104,22 @@ def test_a_pod_is_always_told_its_place():
 
 
 def test_no_line_is_written_while_ceph_does_not_answer():
-    host = crush.host(FULL, {0: "hall-7"})
-    cluster_facts = crush.room(host, places={FULL: {0: "hall-7"}}, unanswered=("config",))
+    host = crush.host_with_osds(FULL, {0: "hall-7"})
+    cluster_facts = crush.facts_with_crush_map(
+        host, places={FULL: {0: "hall-7"}}, unanswered=("config",)
+    )
 
-    assert crush_line.desired_location(facts.spec(), Buckets(facts=cluster_facts), host) == ""
+    assert crush_line.desired_location(facts.make_spec(), Buckets(facts=cluster_facts), host) == ""
 
 
 def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
-    host = crush.host("ceph-1", {0: "ceph-1"})
+    host = crush.host_with_osds("ceph-1", {0: "ceph-1"})
     blank = replace(host, devices=(*host.devices, facts.disk("sdx")))
-    cluster_facts = crush.room(blank, places={"ceph-1": {0: "ceph-1"}})
+    cluster_facts = crush.facts_with_crush_map(blank, places={"ceph-1": {0: "ceph-1"}})
 
     for weight, place in (("0", SHORT), ("", "")):
-        storage = {**ALL, "config": {"initialWeight": weight}}
-        (step,) = osds.plan_osds(facts.context(cluster_facts, storage=storage)).steps
+        storage = {**USE_ALL_DEVICES, "config": {"initialWeight": weight}}
+        (step,) = osds.plan_osds(facts.planner_context(cluster_facts, storage=storage)).steps
         assert [(osd_host.crush_location, osd_host.first_place) for osd_host in step.hosts] == [
             ("", place)
         ]
@@ -124,8 +127,8 @@ def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
 
 def leaving(places, **conf):
     """Return the notices about OSDs that move at their start. `conf` has ceph.conf's sections."""
-    host = crush.host("ceph-1", places, conf=conf)
-    cluster_facts = crush.room(
+    host = crush.host_with_osds("ceph-1", places, conf=conf)
+    cluster_facts = crush.facts_with_crush_map(
         host, places={"ceph-1": places}, df={"total_used_raw_bytes": 6 * 1024**3}
     )
     return [
@@ -147,16 +150,19 @@ def test_osds_that_will_move_at_their_start_are_named():
 
 
 def test_the_data_of_a_disk_moves_with_it_to_another_host():
-    here, there = crush.host("store-b", {1: "store-b"}), crush.host("store-a", {0: "store-a"})
-    carried = replace(here, devices=(*here.devices, facts.osd_disk("sdx", 2)))
+    here, there = (
+        crush.host_with_osds("store-b", {1: "store-b"}),
+        crush.host_with_osds("store-a", {0: "store-a"}),
+    )
+    carried = replace(here, devices=(*here.devices, facts.osd_disk("sdx", osd_id=2)))
     places = {"store-a": {0: "store-a", 2: "store-a"}, "store-b": {1: "store-b"}}
-    cluster_facts = crush.room(
+    cluster_facts = crush.facts_with_crush_map(
         there, carried, places=places, df={"total_used_raw_bytes": 3 * 1024**3}
     )
     down = tuple(replace(osd, up=osd.id != 2) for osd in cluster_facts.cluster.osds)
     facts_with_osd_down = replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=down))
 
-    (step,) = osds.plan_osds(facts.context(facts_with_osd_down)).steps
+    (step,) = osds.plan_osds(facts.planner_context(facts_with_osd_down)).steps
 
     (reason,) = (change.reason for change in step.changes if change.subject == "osd.2")
     assert reason == (
@@ -175,10 +181,12 @@ def test_osds_that_keep_their_place_are_not_mentioned():
 
 
 def test_a_taken_over_host_with_a_full_name_keeps_its_place():
-    host = crush.host(FULL, {0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test"))
-    cluster_facts = crush.room(host, places={FULL: {0: "ceph-1"}})
+    host = crush.host_with_osds(
+        FULL, {0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test")
+    )
+    cluster_facts = crush.facts_with_crush_map(host, places={FULL: {0: "ceph-1"}})
 
-    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     (change,) = step.changes
     assert change.reason == (

@@ -1,8 +1,9 @@
 """Test how hosts are matched to CRUSH buckets, whatever their inventory names are.
 
-`places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`. `crush.host` builds
-a host with such OSDs, and `crush.room` the facts of a cluster with such hosts. `Buckets.of` returns
-the bucket that a host has or will get, and `Buckets.places` those that hold its OSDs.
+`places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`.
+`crush.host_with_osds` builds a host with such OSDs, and `crush.facts_with_crush_map` the facts of a
+cluster with such hosts. `Buckets.of` returns the bucket that a host has or will get, and
+`Buckets.places` those that hold its OSDs.
 """
 
 from dataclasses import replace
@@ -13,8 +14,8 @@ from tests.fakes import crush, facts
 
 def known(places, *, running=True, more=(), **view):
     """Return the bucket of each host that is in the CRUSH map. `more` has additional hosts."""
-    hosts = [crush.host(name, osds, running=running) for name, osds in places.items()]
-    cluster_facts = crush.room(*hosts, *more, places=places, up=running, **view)
+    hosts = [crush.host_with_osds(name, osds, running=running) for name, osds in places.items()]
+    cluster_facts = crush.facts_with_crush_map(*hosts, *more, places=places, up=running, **view)
     return dict(Buckets(facts=cluster_facts).known)
 
 
@@ -49,11 +50,14 @@ def test_a_host_without_osds_has_the_bucket_that_only_fits_its_name():
 
 
 def test_a_disk_from_another_host_does_not_bring_its_bucket():
-    there, here = crush.host("store-a", {}), crush.host("store-b", {0: "store-a"}, running=False)
+    there, here = (
+        crush.host_with_osds("store-a", {}),
+        crush.host_with_osds("store-b", {0: "store-a"}, running=False),
+    )
     places = {"store-b": {0: "store-a"}}
 
-    both = Buckets(facts=crush.room(there, here, places=places, up=False))
-    alone = Buckets(facts=crush.room(here, places=places, up=False))
+    both = Buckets(facts=crush.facts_with_crush_map(there, here, places=places, up=False))
+    alone = Buckets(facts=crush.facts_with_crush_map(here, places=places, up=False))
 
     assert both.known == {"store-a": "store-a"}
     assert both.places(here) == frozenset()
@@ -65,28 +69,33 @@ def test_a_new_host_gets_a_name_of_the_same_kind_as_the_others():
 
     for bucket, expected in (("ceph-1", "ceph-9"), ("ceph-1-example-test", "ceph-9-example-test")):
         places = {"ceph-1.example.test": {0: bucket}}
-        host = crush.host("ceph-1.example.test", {0: bucket})
-        assert Buckets(facts=crush.room(host, new, places=places)).of(new) == expected
+        host = crush.host_with_osds("ceph-1.example.test", {0: bucket})
+        assert (
+            Buckets(facts=crush.facts_with_crush_map(host, new, places=places)).of(new) == expected
+        )
 
 
 def test_new_hosts_with_the_same_short_name_get_their_whole_names():
-    host, new = crush.host("b.dc1", {0: "b"}), [facts.host(f"a.dc{number}") for number in (1, 2)]
-    buckets = Buckets(facts=crush.room(host, *new, places={"b.dc1": {0: "b"}}))
+    host, new = (
+        crush.host_with_osds("b.dc1", {0: "b"}),
+        [facts.host(f"a.dc{number}") for number in (1, 2)],
+    )
+    buckets = Buckets(facts=crush.facts_with_crush_map(host, *new, places={"b.dc1": {0: "b"}}))
 
     assert [buckets.of(new_host) for new_host in new] == ["a-dc1", "a-dc2"]
     assert buckets.shared == {}
 
 
 def test_a_node_keeps_its_own_bucket_beside_those_of_osds_on_claims():
-    node = crush.host("node-1.example.test", {0: "set1-data-0"}, pods=True)
-    buckets = Buckets(facts=crush.room(node, places={"node-1": {0: "set1-data-0"}}))
+    node = crush.host_with_osds("node-1.example.test", {0: "set1-data-0"}, pods=True)
+    buckets = Buckets(facts=crush.facts_with_crush_map(node, places={"node-1": {0: "set1-data-0"}}))
 
     assert (buckets.of(node), buckets.shared) == ("node-1-example-test", {})
 
 
 def shared(*hosts, places=None):
     """Return a message for each host whose next OSD would land in another host's bucket."""
-    return Buckets(facts=crush.room(*hosts, places=places or {})).shared
+    return Buckets(facts=crush.facts_with_crush_map(*hosts, places=places or {})).shared
 
 
 def test_if_two_names_become_one_the_later_host_is_refused():
@@ -100,7 +109,7 @@ def test_if_two_names_become_one_the_later_host_is_refused():
 
 
 def test_a_host_in_the_map_keeps_its_name_even_if_it_comes_later():
-    there = crush.host("store-a", {0: "store-a"})
+    there = crush.host_with_osds("store-a", {0: "store-a"})
 
     assert list(shared(facts.host("store.a"), there, places={"store-a": {0: "store-a"}})) == [
         "store.a"
@@ -109,7 +118,7 @@ def test_a_host_in_the_map_keeps_its_name_even_if_it_comes_later():
 
 def test_two_hosts_in_one_bucket_are_told_how_to_separate():
     places = {"a.dc1": {0: "a"}, "a.dc2": {1: "a"}}
-    hosts = [crush.host(name, osds) for name, osds in places.items()]
+    hosts = [crush.host_with_osds(name, osds) for name, osds in places.items()]
 
     assert shared(*hosts, places=places) == {
         "a.dc2": "its OSDs are in a of the CRUSH map, and that is the host a.dc1; "
@@ -118,4 +127,4 @@ def test_two_hosts_in_one_bucket_are_told_how_to_separate():
 
 
 def test_without_an_answer_of_ceph_no_bucket_is_known():
-    assert Buckets(facts=replace(facts.healthy(), cluster=None)).known == {}
+    assert Buckets(facts=replace(facts.healthy_cluster(), cluster=None)).known == {}

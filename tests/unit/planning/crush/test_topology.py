@@ -20,14 +20,16 @@ def host(name, **labels):
 def room(*given, **there):
     """Return `Buckets` for these hosts. `a={"rack": "r9"}` puts store-a into the CRUSH map."""
     known = {f"store-{name}": {"root": "default", **place} for name, place in there.items()}
-    cluster_facts = facts.changed(facts.empty(), *given, cluster=facts.view(crush_hosts=known))
+    cluster_facts = facts.with_changes(
+        facts.empty_hosts(), *given, cluster=facts.ceph_state(crush_hosts=known)
+    )
     return Buckets(facts=cluster_facts)
 
 
 def test_a_new_host_is_placed_by_its_labels_in_rooks_order_and_names():
     labelled_host = host("a", zone="eu.1", rack="r1")
 
-    location = topology.location(facts.spec(), room(labelled_host), labelled_host)
+    location = topology.location(facts.make_spec(), room(labelled_host), labelled_host)
 
     assert location == "root=default host=store-a rack=r1 zone=eu-1"
 
@@ -46,10 +48,10 @@ def test_a_known_host_keeps_its_place_and_the_command_to_move_it_is_named():
     buckets = room(labelled_host, a={"rack": "r9"})
 
     assert (
-        topology.location(facts.spec(), buckets, labelled_host)
+        topology.location(facts.make_spec(), buckets, labelled_host)
         == "root=default host=store-a rack=r9"
     )
-    (notice,) = topology.notices(facts.spec(), buckets)
+    (notice,) = topology.notices(facts.make_spec(), buckets)
     assert (notice.code, notice.host) == ("TopologyDiffers", "store-a")
     assert notice.message == (
         "its labels say zone=x rack=r1, but its OSDs are elsewhere in the CRUSH map; they stay "
@@ -63,12 +65,12 @@ def test_a_host_that_agrees_with_its_labels_or_has_none_needs_no_notice():
     hosts = (host("a", rack="r1"), host("b"))
     buckets = room(*hosts, a={"rack": "r1"}, b={"rack": "r7"})
 
-    assert list(topology.notices(facts.spec(), buckets)) == []
+    assert list(topology.notices(facts.make_spec(), buckets)) == []
 
 
 def conflicts(*given, **there):
     """Return a message for each host whose labels conflict. The arguments are those of `room`."""
-    return topology.conflicts(facts.spec(), room(*given, **there))
+    return topology.conflicts(facts.make_spec(), room(*given, **there))
 
 
 def test_racks_of_the_same_name_in_two_zones_are_refused_on_the_later_host():
@@ -100,10 +102,10 @@ def test_the_map_wins_over_labels_and_a_host_in_it_is_never_refused():
 
 def test_a_host_in_conflict_gets_no_osd():
     labelled_host = replace(host("d", rack="default"), devices=(facts.disk("sdc"),))
-    cluster_facts = facts.changed(facts.healthy(), labelled_host)
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), labelled_host)
     storage = {"useAllNodes": True, "useAllDevices": True}
 
-    survey = facts.context(cluster_facts, storage=storage).disk_inventory
+    survey = facts.planner_context(cluster_facts, storage=storage).disk_inventory
 
     why = "its labels call a rack default, and that is the name of a root already"
     assert survey.exclusion(labelled_host) == why

@@ -1,9 +1,10 @@
 """Test what the plan says and does when the claim of a mon or an OSD is deleted or gone.
 
-A claim is a PVC. `USED` is the claim of osd.3, `NAME` its name, and `OSD` and `UUID` describe that
-OSD. `storage()` is the spec of its device set. `cluster(*claims)` returns the facts of three nodes,
-without osd.3 if `known` is false. `running()` returns them with osd.3 deployed on store-b. All
-claims are listed under store-a. A `running_seconds` of -1 means that no pod runs.
+A claim is a PVC. `USED_CLAIM` is the claim of osd.3, `CLAIM_NAME` its name, and `CLAIMED_OSD` and
+`OSD_UUID` describe that OSD. `device_set_storage()` is the spec of its device set.
+`facts_with_claims(*claims)` returns the facts of three nodes, without osd.3 if `known` is false.
+`facts_with_running_osd()` returns them with osd.3 deployed on store-b. All claims are listed under
+store-a. A `running_seconds` of -1 means that no pod runs.
 """
 
 from dataclasses import replace
@@ -16,37 +17,40 @@ from orchestrator.planning.keys import members
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 from tests.unit.planning.osds.test_claim_steps import (
-    NAME,
-    OSD,
-    USED,
-    UUID,
-    cluster,
-    running,
-    storage,
+    CLAIM_NAME,
+    CLAIMED_OSD,
+    OSD_UUID,
+    USED_CLAIM,
+    device_set_storage,
+    facts_with_claims,
+    facts_with_running_osd,
 )
 
 TEMPLATE = {"storageClassName": "local"}
-SPEC = facts.spec(mon={"count": 3, "volumeClaimTemplate": {"spec": TEMPLATE}})
+SPEC = facts.make_spec(mon={"count": 3, "volumeClaimTemplate": {"spec": TEMPLATE}})
 OF_MON = VolumeClaim(name="rook-ceph-mon-c", mon="c", template=TEMPLATE)
 NO_DEPLOYMENT = {"claim": "", "active": "missing"}
 
 
 def with_osd(*claims, **node):
     """Return the plan if osd.3 is down and these claims exist. `node` has fields of store-b."""
-    cluster_facts = running()
+    cluster_facts = facts_with_running_osd()
     view = replace(
-        cluster_facts.cluster, osds=(*facts.view().osds, Osd(id=3, uuid=UUID, up=False, in_=True))
+        cluster_facts.cluster,
+        osds=(*facts.ceph_state().osds, Osd(id=3, uuid=OSD_UUID, up=False, in_=True)),
     )
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], claims=claims), cluster=view
     )
-    cluster_facts = facts.changed(cluster_facts, replace(cluster_facts.hosts["store-b"], **node))
-    return plan_for(facts.spec(storage=storage()), cluster_facts)
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(cluster_facts.hosts["store-b"], **node)
+    )
+    return plan_for(facts.make_spec(storage=device_set_storage()), cluster_facts)
 
 
 def with_mon(*claims, **fields):
     """Return facts with these claims, in which mon.c is out of quorum and has these fields."""
-    cluster_facts = cluster(*claims, known=False, quorum_names=("a", "b"))
+    cluster_facts = facts_with_claims(*claims, known=False, quorum_names=("a", "b"))
     host, fields = (
         cluster_facts.hosts["store-c"],
         {"claim": OF_MON.name, "running_seconds": -1, **fields},
@@ -55,7 +59,7 @@ def with_mon(*claims, **fields):
         replace(daemon, **fields) if daemon.type is DaemonType.MON else daemon
         for daemon in host.daemons
     )
-    return facts.changed(cluster_facts, replace(host, daemons=tuple(daemons)))
+    return facts.with_changes(cluster_facts, replace(host, daemons=tuple(daemons)))
 
 
 def told(reasons, code):
@@ -72,8 +76,12 @@ def mon_changes(plan):
 
 
 def test_a_deleted_claim_of_a_database_is_a_warning_too():
-    data = replace(USED, osd=replace(OSD, volumes={"data": NAME, "metadata": "db"}))
-    database = replace(USED, name="db", role="metadata", osd=None, volume="pv-7", deleting=True)
+    data = replace(
+        USED_CLAIM, osd=replace(CLAIMED_OSD, volumes={"data": CLAIM_NAME, "metadata": "db"})
+    )
+    database = replace(
+        USED_CLAIM, name="db", role="metadata", osd=None, volume="pv-7", deleting=True
+    )
 
     assert told(with_osd(data, database).notices, "ClaimDeleted") == (
         "the PVC db of osd.3 was deleted, and goes when the pod ends. The volume pv-7 needs the "
@@ -83,12 +91,14 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
 
 
 def test_an_osd_whose_pod_cannot_start_is_not_called_running():
-    assert told(with_osd(USED).blocked, "OsdStarting").startswith("these have no running pod yet")
+    assert told(with_osd(USED_CLAIM).blocked, "OsdStarting").startswith(
+        "these have no running pod yet"
+    )
 
 
 def test_an_osd_on_a_drained_node_waits_for_the_uncordon():
     cordon = Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule")
-    blocked = with_osd(USED, taints=(cordon,)).blocked
+    blocked = with_osd(USED_CLAIM, taints=(cordon,)).blocked
     assert blocked[0].message == (
         "store-b is drained: mon.b, osd.1, osd.3 wait for `kubectl uncordon store-b`. "
         "Nothing stops a second drain, because managePodBudgets is off"
@@ -103,7 +113,7 @@ def test_a_mon_whose_pod_cannot_start_is_not_called_active():
 
 def test_an_osd_without_its_claim_is_not_called_running():
     blocked = with_osd().blocked
-    assert f"osd.3 cannot start: its PVC {NAME} is gone" in told(blocked, "ClaimLost")
+    assert f"osd.3 cannot start: its PVC {CLAIM_NAME} is gone" in told(blocked, "ClaimLost")
     assert not told(blocked, "OsdStarting")
 
 

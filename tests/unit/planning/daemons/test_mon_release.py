@@ -14,11 +14,13 @@ COMPRESSED = {"network": {"connections": {"compression": {"enabled": True}}}}
 
 def planned(version, found=None, **spec):
     """Return the plan that enables compression, for the facts `found` with this Ceph version."""
-    found = found or facts.healthy()
+    found = found or facts.healthy_cluster()
     hosts = {name: replace(host, ceph_version=version) for name, host in found.hosts.items()}
     versions = {"mon": {f"ceph version {version} (0123abcd) x (stable)": 3}}
     cluster = found.cluster and replace(found.cluster, versions=versions)
-    return plan_for(facts.spec(**COMPRESSED, **spec), replace(found, hosts=hosts, cluster=cluster))
+    return plan_for(
+        facts.make_spec(**COMPRESSED, **spec), replace(found, hosts=hosts, cluster=cluster)
+    )
 
 
 def options(plan):
@@ -28,7 +30,9 @@ def options(plan):
     return {setting.name: setting.value for step in steps for setting in step.settings}
 
 
-@pytest.mark.parametrize("found", [facts.healthy(), facts.empty("store-a", "store-b", "store-c")])
+@pytest.mark.parametrize(
+    "found", [facts.healthy_cluster(), facts.empty_hosts("store-a", "store-b", "store-c")]
+)
 @pytest.mark.parametrize(
     ("version", "value"),
     [

@@ -14,9 +14,11 @@ from tests.fakes.plans import plan_for
 @pytest.mark.parametrize("kind", [DaemonType.MON, DaemonType.MGR, DaemonType.OSD])
 @pytest.mark.parametrize("is_edited", [False, True])
 def test_a_labelled_daemon_is_reported_only_if_it_lacks_an_edit(kind, is_edited):
-    spec, cluster_facts = facts.spec(mgr={"count": 2}), facts.healthy()
+    spec, cluster_facts = facts.make_spec(mgr={"count": 2}), facts.healthy_cluster()
     record = {"record": "earlier"} if is_edited else {}
-    cluster_facts = facts.with_daemon(cluster_facts, "store-a", kind, left_alone=True, **record)
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-a", kind, left_alone=True, **record
+    )
 
     plan = plan_for(spec, cluster_facts)
 

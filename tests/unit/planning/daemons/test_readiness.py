@@ -2,8 +2,8 @@
 
 The run waits for these daemons, but other work continues.
 
-`room(hosts, disks)` returns simulated machines, and `world` the fake stores and clock that a
-reconcile needs. `left_alone` means that a daemon has the label `do-not-reconcile`.
+`simulated_hosts(hosts, disks)` returns simulated machines, and `make_world` the fake stores and
+clock that a reconcile needs. `left_alone` means that a daemon has the label `do-not-reconcile`.
 """
 
 from dataclasses import replace
@@ -11,15 +11,15 @@ from dataclasses import replace
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import World, reconcile
-from tests.fakes.clusters import cluster, room
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Machines
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import world
+from tests.fakes.stores import make_world
 
 
 def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
-    machines = room(3, 0)
-    the_world = world(cluster(mgr={"count": 2}), machines)
+    machines = simulated_hosts(hosts=3, disks=0)
+    the_world = make_world(make_ceph_cluster(mgr={"count": 2}), machines)
     machines.unlisted_mgrs = {"b"}
     # Reconcile several times, so that the cluster is created and only the wait remains.
     for _ in range(3):
@@ -31,13 +31,13 @@ def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
     machines.unlisted_mgrs = set()
     the_world.cache.facts.clear()
     result = reconcile(the_world.specs.cluster.key, the_world)  # type: ignore[attr-defined]
-    assert plan_for(cluster(mgr={"count": 2}).spec, result.facts).converged  # type: ignore[arg-type]
+    assert plan_for(make_ceph_cluster(mgr={"count": 2}).spec, result.facts).converged  # type: ignore[arg-type]
 
 
 def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
     """Build a converged cluster in which osd.1 is starting again."""
-    machines = room(2, 1)
-    the_world = world(cluster(mon={"count": 1}), machines)
+    machines = simulated_hosts(hosts=2, disks=1)
+    the_world = make_world(make_ceph_cluster(mon={"count": 1}), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     converge(key, the_world, WaitLimit(seconds=0, sleep=lambda _seconds: None))
     machines.osds[1]["up"] = False
@@ -76,6 +76,6 @@ def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
         )
         for name, host in facts.hosts.items()
     }
-    plan = plan_for(cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
+    plan = plan_for(make_ceph_cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
     (reason,) = (reason for reason in plan.blocked if reason.code == "OsdStarting")
     assert reason.message.startswith("left alone, because it has the label")

@@ -1,12 +1,13 @@
 """Test the next step in the removal of an OSD, for every state that a run can find.
 
-`cluster()` gives the facts of three hosts with one OSD each. `with_osd` changes osd.2, `with_host`
-its host store-c, and `in_ceph` Ceph's state. `asked(goal)` gives the facts after a request for
-osd.2 was stored. `out` marks osd.2 out. `changes` lists the planned changes as texts. `reasons` has
-the plan's messages by their codes. `noted` adds fields to the stored request, whose key is `KEY`.
-`destroyed` and `purged` give the facts after `ceph osd destroy`, and after osd.2 left the OSD map.
-The second argument of `out` is why the OSD must not be destroyed yet. `facts.silent` is an
-unreachable host.
+`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
+`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
+the facts after a request for osd.2 was stored. `with_osd2_out` marks osd.2 out. `planned_changes`
+lists the planned changes as texts. `messages_by_code` has the plan's messages by their codes.
+`with_request_fields` adds fields to the stored request, whose key is `OSD2_REQUEST_KEY`.
+`with_osd2_destroyed` and `with_osd2_purged` give the facts after `ceph osd destroy`, and after
+osd.2 left the OSD map. The second argument of `with_osd2_out` is why the OSD must not be destroyed
+yet. `facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -17,86 +18,96 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.planning.decommissioning import osd_requests
 from tests.fakes import facts
 from tests.fakes.retirement import (
-    KEY,
-    asked,
-    changes,
-    cluster,
-    destroyed,
-    in_ceph,
-    noted,
-    out,
-    plan,
-    purged,
-    reasons,
-    with_host,
-    with_osd,
+    OSD2_REQUEST_KEY,
+    make_plan,
+    messages_by_code,
+    planned_changes,
+    three_host_facts,
+    with_ceph_state,
+    with_osd2,
+    with_osd2_destroyed,
+    with_osd2_out,
+    with_osd2_purged,
+    with_osd2_request,
+    with_request_fields,
+    with_store_c,
 )
 
 
 def orders(found):
     """Return the tasks that the plan's first step gives to the role `retirement`."""
-    return plan(found).first.roles["retirement"]["retirement_orders"]
+    return make_plan(found).first.roles["retirement"]["retirement_orders"]
 
 
 @pytest.mark.parametrize(("goal", "more"), [("remove", {"weight": 0}), ("replace", {})])
 def test_it_goes_out_first(goal, more):
-    assert changes(asked(goal)) == ["set osd.2 out"]
-    assert orders(asked(goal)) == [{"key": KEY, "action": "out", **more}]
+    assert planned_changes(with_osd2_request(goal)) == ["set osd.2 out"]
+    assert orders(with_osd2_request(goal)) == [{"key": OSD2_REQUEST_KEY, "action": "out", **more}]
 
 
 def test_it_waits_with_an_estimate():
     pgmap = {"misplaced_objects": 5000, "degraded_objects": 1000, "recovering_objects_per_sec": 10}
-    cluster_facts = in_ceph(
-        out(asked("remove"), "7 placement groups left"), status={"pgmap": pgmap}
+    cluster_facts = with_ceph_state(
+        with_osd2_out(with_osd2_request("remove"), "7 placement groups left"),
+        status={"pgmap": pgmap},
     )
-    assert changes(cluster_facts) == []
-    assert reasons(cluster_facts)["OsdDraining"] == (
+    assert planned_changes(cluster_facts) == []
+    assert messages_by_code(cluster_facts)["OsdDraining"] == (
         "osd.2: 7 placement groups left; 6000 objects to move, about 10 min left"
     )
 
 
 def test_the_estimate_names_a_flag_that_holds_the_data_back():
-    cluster_facts = in_ceph(
-        out(asked("remove"), "7 placement groups left"),
+    cluster_facts = with_ceph_state(
+        with_osd2_out(with_osd2_request("remove"), "7 placement groups left"),
         status={"pgmap": {"misplaced_objects": 20}},
         osd_flags={"": ("noscrub", "nobackfill")},
     )
-    assert reasons(cluster_facts)["OsdDraining"].endswith(
+    assert messages_by_code(cluster_facts)["OsdDraining"].endswith(
         "none moves at the moment; nobackfill is set"
     )
 
 
 def test_only_a_clear_yes_destroys():
     """An OSD is destroyed only if Ceph was asked and has no objection. A drain never does it."""
-    cluster_facts = out(asked("remove", zap=True))
-    assert changes(cluster_facts) == ["destroy osd.2"]
-    assert changes(in_ceph(cluster_facts, request_states={})) == []
-    assert changes(in_ceph(cluster_facts, osds=(), unanswered=("osds",))) == []
-    assert changes(out(asked("drain"))) == []
+    cluster_facts = with_osd2_out(with_osd2_request("remove", zap=True))
+    assert planned_changes(cluster_facts) == ["destroy osd.2"]
+    assert planned_changes(with_ceph_state(cluster_facts, request_states={})) == []
+    assert planned_changes(with_ceph_state(cluster_facts, osds=(), unanswered=("osds",))) == []
+    assert planned_changes(with_osd2_out(with_osd2_request("drain"))) == []
 
 
 def test_a_failing_disk_is_not_started_while_it_drains():
-    cluster_facts = with_osd(out(asked("replace"), "not yet"), up=False)
+    cluster_facts = with_osd2(with_osd2_out(with_osd2_request("replace"), "not yet"), up=False)
     assert (
-        changes(facts.with_daemon(cluster_facts, "store-c", DaemonType.OSD, active="failed")) == []
+        planned_changes(
+            facts.with_daemon_fields(cluster_facts, "store-c", DaemonType.OSD, active="failed")
+        )
+        == []
     )
 
 
 def stopped(found):
     """Return the facts with osd.2 down and its daemon stopped."""
-    return facts.with_daemon(
-        with_osd(found, up=False), "store-c", DaemonType.OSD, active="inactive"
+    return facts.with_daemon_fields(
+        with_osd2(found, up=False), "store-c", DaemonType.OSD, active="inactive"
     )
 
 
 def test_an_osd_that_stops_while_it_drains_is_started_until_it_is_empty():
-    assert changes(stopped(out(asked("remove"), "not yet"))) == ["start osd.2"]
-    assert changes(stopped(out(asked("remove")))) == ["destroy osd.2"]
-    assert changes(stopped(out(asked("drain")))) == []
+    assert planned_changes(stopped(with_osd2_out(with_osd2_request("remove"), "not yet"))) == [
+        "start osd.2"
+    ]
+    assert planned_changes(stopped(with_osd2_out(with_osd2_request("remove")))) == ["destroy osd.2"]
+    assert planned_changes(stopped(with_osd2_out(with_osd2_request("drain")))) == []
 
 
 @pytest.mark.parametrize(
-    "found", [asked("remove", stopped(cluster())), asked("remove", force=True)]
+    "found",
+    [
+        with_osd2_request("remove", stopped(three_host_facts())),
+        with_osd2_request("remove", force=True),
+    ],
 )
 @pytest.mark.parametrize(
     ("state", "expected"),
@@ -109,24 +120,34 @@ def test_an_osd_that_stops_while_it_drains_is_started_until_it_is_empty():
 def test_an_osd_that_was_given_up_is_started_only_for_unavailable_data(found, state, expected):
     """Given up here means that its removal was forced, or requested when it was down already."""
     status = {"pgmap": {"pgs_by_state": [{"state_name": state, "count": 1}]}}
-    assert changes(in_ceph(stopped(out(found, "not yet")), status=status)) == expected
+    assert (
+        planned_changes(with_ceph_state(stopped(with_osd2_out(found, "not yet")), status=status))
+        == expected
+    )
 
 
 def test_an_osd_on_a_silent_host_is_destroyed_only_when_it_is_down():
-    cluster_facts = facts.changed(out(asked("remove")), facts.silent("store-c"))
-    assert (changes(cluster_facts), "OsdNotStopped" in reasons(cluster_facts)) == ([], True)
-    assert changes(with_osd(cluster_facts, up=False)) == ["destroy osd.2"]
+    cluster_facts = facts.with_changes(
+        with_osd2_out(with_osd2_request("remove")), facts.unreachable_host("store-c")
+    )
+    assert (planned_changes(cluster_facts), "OsdNotStopped" in messages_by_code(cluster_facts)) == (
+        [],
+        True,
+    )
+    assert planned_changes(with_osd2(cluster_facts, up=False)) == ["destroy osd.2"]
 
 
 def test_a_pod_that_is_ending_is_waited_for():
-    cluster_facts = out(asked("remove"))
-    cluster_facts = facts.changed(
+    cluster_facts = with_osd2_out(with_osd2_request("remove"))
+    cluster_facts = facts.with_changes(
         cluster_facts, *(replace(host, pods=True) for host in cluster_facts.hosts.values())
     )
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-c"], daemons=())
     )
-    (reason,) = (reason for reason in plan(cluster_facts).blocked if reason.code == "OsdNotStopped")
+    (reason,) = (
+        reason for reason in make_plan(cluster_facts).blocked if reason.code == "OsdNotStopped"
+    )
     assert (reason.message, reason.transient) == (
         "osd.2 is empty, and its pod has not ended yet",
         True,
@@ -134,43 +155,62 @@ def test_a_pod_that_is_ending_is_waited_for():
 
 
 def test_only_zap_wipes_the_data():
-    assert changes(purged(noted(asked("remove"), database=True))) == []
-    assert changes(purged(asked("remove", zap=True))) == ["destroy devices of osd.2"]
-    step = plan(destroyed(noted(asked("replace"), database=True))).first
+    assert (
+        planned_changes(
+            with_osd2_purged(with_request_fields(with_osd2_request("remove"), database=True))
+        )
+        == []
+    )
+    assert planned_changes(with_osd2_purged(with_osd2_request("remove", zap=True))) == [
+        "destroy devices of osd.2"
+    ]
+    step = make_plan(
+        with_osd2_destroyed(with_request_fields(with_osd2_request("replace"), database=True))
+    ).first
     assert [wipe["data"] for wipe in step.hosts["store-c"]["retirement_wiped"]] == [False]
 
 
 def test_a_later_osd_with_the_same_id_is_left_alone():
-    cluster_facts = noted(asked("remove"), uuid=facts.uuid(9), done=True)
-    cluster_facts = in_ceph(
-        cluster_facts, intents={f"osd/2/{facts.uuid(9)}": cluster_facts.cluster.intents[KEY]}
+    cluster_facts = with_request_fields(
+        with_osd2_request("remove"), uuid=facts.osd_uuid(9), done=True
     )
-    assert changes(cluster_facts) == []
-    assert changes(destroyed(cluster_facts)) == []
+    cluster_facts = with_ceph_state(
+        cluster_facts,
+        intents={f"osd/2/{facts.osd_uuid(9)}": cluster_facts.cluster.intents[OSD2_REQUEST_KEY]},
+    )
+    assert planned_changes(cluster_facts) == []
+    assert planned_changes(with_osd2_destroyed(cluster_facts)) == []
 
 
 def test_a_cancelled_removal_restores_the_weight():
-    cluster_facts = out(asked("remove"))
+    cluster_facts = with_osd2_out(with_osd2_request("remove"))
     cluster_facts = osd_requests.cancel(cluster_facts, [2]).predict_facts(cluster_facts)
-    assert orders(cluster_facts) == [{"key": KEY, "action": "restore", "weight": 0.01}]
+    assert orders(cluster_facts) == [{"key": OSD2_REQUEST_KEY, "action": "restore", "weight": 0.01}]
 
 
 def test_the_unit_of_a_dead_disk_goes_only_after_the_purge():
-    cluster_facts = with_host(with_osd(cluster(), up=False), devices=())
-    cluster_facts = facts.with_daemon(cluster_facts, "store-c", DaemonType.OSD, active="activating")
-    assert changes(cluster_facts) == []
-    assert changes(in_ceph(cluster_facts, osds=cluster_facts.cluster.osds[:2])) == [
+    cluster_facts = with_store_c(with_osd2(three_host_facts(), up=False), devices=())
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-c", DaemonType.OSD, active="activating"
+    )
+    assert planned_changes(cluster_facts) == []
+    assert planned_changes(with_ceph_state(cluster_facts, osds=cluster_facts.cluster.osds[:2])) == [
         "remove old osd.2"
     ]
 
 
 def test_a_request_that_is_not_understood_is_not_carried_out():
-    cluster_facts = noted(asked("remove"), goal="shred")
-    assert (changes(cluster_facts), "RequestUnreadable" in reasons(cluster_facts)) == ([], True)
+    cluster_facts = with_request_fields(with_osd2_request("remove"), goal="shred")
+    assert (
+        planned_changes(cluster_facts),
+        "RequestUnreadable" in messages_by_code(cluster_facts),
+    ) == ([], True)
 
 
 def test_a_disk_that_was_away_is_noted_before_its_wipe():
     """If the request lists no disk, the OSD's disk is added to it before it is wiped."""
-    cluster_facts = purged(noted(asked("remove", zap=True), disks={}))
-    assert changes(cluster_facts) == ["set disk of old osd.2"]
+    cluster_facts = with_osd2_purged(
+        with_request_fields(with_osd2_request("remove", zap=True), disks={})
+    )
+    assert planned_changes(cluster_facts) == ["set disk of old osd.2"]
     assert orders(cluster_facts)[0]["request"]["disks"] == {"/dev/disk/by-id/wwn-sdb": ""}

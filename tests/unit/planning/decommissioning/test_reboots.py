@@ -1,10 +1,10 @@
 """The order of reboots, and how a later call goes on.
 
-`cluster()` has the hosts store-a to store-c, and the active mgr on store-a. `in_ceph`, `with_host`
-and `with_osd` change Ceph's state, store-c and osd.2. `intents` are the requests stored in the
-mons. `BEGUN` is the request of a reboot that has begun: it has the boot id and ticks from before,
-and the daemons that must return. `predict_facts` gives the facts after a request was stored.
-`facts.silent` is an unreachable host.
+`three_host_facts()` has the hosts store-a to store-c, and the active mgr on store-a.
+`with_ceph_state`, `with_store_c` and `with_osd2` change Ceph's state, store-c and osd.2. `intents`
+are the requests stored in the mons. `BEGUN` is the request of a reboot that has begun: it has the
+boot id and ticks from before, and the daemons that must return. `predict_facts` gives the facts
+after a request was stored. `facts.unreachable_host` is an unreachable host.
 """
 
 from contextlib import nullcontext
@@ -16,16 +16,16 @@ from orchestrator.model.stored_requests.requests import RebootRequest
 from orchestrator.planning.decommissioning import host_requests, reboots
 from orchestrator.planning.decommissioning.request_change import RefusedError
 from tests.fakes import facts
-from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
+from tests.fakes.retirement import three_host_facts, with_ceph_state, with_osd2, with_store_c
 
 BEGUN = {"boot": "old 1", "daemons": ["mon.c", "osd.2"]}
 
 
 def test_a_rack_goes_together_but_no_two_mons_and_the_active_mgr_last():
     """store-a is in rack 1, and the others are in rack 2. Only store-d has no mon."""
-    cluster_facts = facts.changed(cluster(), facts.host("store-d"))
+    cluster_facts = facts.with_changes(three_host_facts(), facts.host("store-d"))
     racks = {name: {"rack": rack} for name, rack in zip(cluster_facts.hosts, "1222", strict=True)}
-    cluster_facts = in_ceph(cluster_facts, crush_hosts=racks, failure_domains=("rack",))
+    cluster_facts = with_ceph_state(cluster_facts, crush_hosts=racks, failure_domains=("rack",))
     assert reboots.reboot_groups(cluster_facts, cluster_facts.hosts) == [
         ("store-b", "store-d"),
         ("store-c",),
@@ -34,7 +34,8 @@ def test_a_rack_goes_together_but_no_two_mons_and_the_active_mgr_last():
     assert (
         len(
             reboots.reboot_groups(
-                in_ceph(cluster_facts, failure_domains=("host", "rack")), cluster_facts.hosts
+                with_ceph_state(cluster_facts, failure_domains=("host", "rack")),
+                cluster_facts.hosts,
             )
         )
         == 4
@@ -42,8 +43,10 @@ def test_a_rack_goes_together_but_no_two_mons_and_the_active_mgr_last():
 
 
 def test_a_later_call_begins_with_the_host_that_is_down():
-    cluster_facts = in_ceph(cluster(), intents={"reboot/store-b": {}, "reboot/store-c": BEGUN})
-    cluster_facts = facts.changed(cluster_facts, facts.silent("store-c"))
+    cluster_facts = with_ceph_state(
+        three_host_facts(), intents={"reboot/store-b": {}, "reboot/store-c": BEGUN}
+    )
+    cluster_facts = facts.with_changes(cluster_facts, facts.unreachable_host("store-c"))
     left = reboots.choose_hosts(cluster_facts, (), only_asking=True)
     assert reboots.reboot_groups(cluster_facts, left) == [("store-c",), ("store-b",)]
     with pytest.raises(RefusedError, match="has not ended for store-b, store-c"):
@@ -53,9 +56,12 @@ def test_a_later_call_begins_with_the_host_that_is_down():
 @pytest.mark.parametrize(
     ("found", "why"),
     [
-        (with_host(cluster(), boot_id="old", boot_ticks="1"), ["store-c has not gone down yet"]),
-        (with_osd(cluster(), up=False), ["store-c is up without osd.2"]),
-        (cluster(), []),
+        (
+            with_store_c(three_host_facts(), boot_id="old", boot_ticks="1"),
+            ["store-c has not gone down yet"],
+        ),
+        (with_osd2(three_host_facts(), up=False), ["store-c is up without osd.2"]),
+        (three_host_facts(), []),
     ],
 )
 def test_a_host_is_back_with_another_boot_and_all_daemons(found, why):
@@ -70,7 +76,7 @@ def test_a_reboot_does_not_upgrade():
 
 @pytest.mark.parametrize("for_reboot", [True, False])
 def test_a_reboot_goes_on_with_its_own_maintenance_and_ends_no_other(for_reboot):
-    cluster_facts = in_ceph(cluster(), intents={"reboot/store-c": {}})
+    cluster_facts = with_ceph_state(three_host_facts(), intents={"reboot/store-c": {}})
     cluster_facts = host_requests.maintenance(
         cluster_facts, "store-c", for_reboot=for_reboot
     ).predict_facts(cluster_facts)
@@ -82,6 +88,8 @@ def test_a_reboot_goes_on_with_its_own_maintenance_and_ends_no_other(for_reboot)
 @pytest.mark.parametrize(("marks", "ends"), [({"marks": True}, 0), ({}, 1)])
 def test_a_maintenance_that_a_colleague_took_over_stays_unless_release_0_2_began_it(marks, ends):
     """Release 0.2 of this tool did not mark a reboot's maintenance, and stored no `marks`."""
-    cluster_facts = in_ceph(cluster(), intents={"reboot/store-c": {"boot": "1", **marks}})
+    cluster_facts = with_ceph_state(
+        three_host_facts(), intents={"reboot/store-c": {"boot": "1", **marks}}
+    )
     cluster_facts = host_requests.maintenance(cluster_facts, "store-c").predict_facts(cluster_facts)
     assert len(list(reboots.return_to_service(cluster_facts, ["store-c"]))) == ends

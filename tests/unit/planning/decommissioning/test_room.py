@@ -35,7 +35,7 @@ HYBRID = CrushRule(
 def cluster(*groups, rules=(PLAIN,), size=3):
     """Return Ceph's state. The group ("aab", "ssd") is two SSD OSDs on host a and one on b."""
     disks = dict(enumerate((host, kind) for hosts, kind in groups for host in hosts))
-    return facts.view(
+    return facts.ceph_state(
         osds=[
             Osd(id=osd, uuid="", up=True, in_=True, host=host, device_class=kind)
             for osd, (host, kind) in disks.items()
@@ -76,7 +76,7 @@ def test_only_the_pools_of_the_osd_need_domains():
 def test_a_drain_is_stuck_only_if_an_osd_is_too_full():
     def stuck(*checks):
         return room.backfill_full_message(
-            facts.view(status={"health": {"checks": dict.fromkeys(checks)}})
+            facts.ceph_state(status={"health": {"checks": dict.fromkeys(checks)}})
         )
 
     assert stuck("PG_BACKFILL_FULL", "OSD_BACKFILLFULL")

@@ -1,11 +1,11 @@
 """Test that `osd replace` begins only if a new OSD can follow.
 
-`cluster()` gives the facts of three hosts with one OSD each. `with_osd` changes osd.2, `with_host`
-its host store-c, and `in_ceph` Ceph's state. `asked(goal)` gives the facts after a request for
-osd.2 was stored. `changes` lists the planned changes as texts. `destroyed` gives the facts after
-`ceph osd destroy`, and `predict_facts` those after a request was stored. `OWN` is a logical volume
-that an admin made, and `GENERATED` one that ceph-volume made. `LABEL` is the label of osd.2's
-database.
+`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
+`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
+the facts after a request for osd.2 was stored. `planned_changes` lists the planned changes as
+texts. `with_osd2_destroyed` gives the facts after `ceph osd destroy`, and `predict_facts` those
+after a request was stored. `OWN` is a logical volume that an admin made, and `GENERATED` one that
+ceph-volume made. `LABEL` is the label of osd.2's database.
 """
 
 from dataclasses import replace
@@ -23,18 +23,18 @@ from orchestrator.planning.disks import retired_disks
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 from tests.fakes.retirement import (
-    SPEC,
-    asked,
-    changes,
-    cluster,
-    destroyed,
-    in_ceph,
-    with_host,
-    with_osd,
+    BASE_SPEC,
+    planned_changes,
+    three_host_facts,
+    with_ceph_state,
+    with_osd2,
+    with_osd2_destroyed,
+    with_osd2_request,
+    with_store_c,
 )
 
-OWN, GENERATED = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.uuid(2)}"
-LABEL = OsdLabel(id=-1, uuid=facts.uuid(2), fsid="")
+OWN, GENERATED = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.osd_uuid(2)}"
+LABEL = OsdLabel(id=-1, uuid=facts.osd_uuid(2), fsid="")
 
 
 def with_database(path, *, kind="lvm", dead=False):
@@ -45,9 +45,9 @@ def with_database(path, *, kind="lvm", dead=False):
     )
     others = (fast, database, facts.disk("sdd", filesystem="xfs"))
     if dead:
-        return with_host(cluster(), devices=others)
-    osd = LvmOsd(id=2, uuid=facts.uuid(2), fsid=facts.OURS, devices=("/dev/sdb",), db=path)
-    return with_host(cluster(), devices=(facts.disk("sdb"), *others), osds_lvm=(osd,))
+        return with_store_c(three_host_facts(), devices=others)
+    osd = LvmOsd(id=2, uuid=facts.osd_uuid(2), fsid=facts.OUR_FSID, devices=("/dev/sdb",), db=path)
+    return with_store_c(three_host_facts(), devices=(facts.disk("sdb"), *others), osds_lvm=(osd,))
 
 
 def notes(found, node="store-c", **config):
@@ -55,7 +55,7 @@ def notes(found, node="store-c", **config):
     nodes = [{"name": node, "devices": [{"name": "sdb", "config": config}]}]
     proposal = osd_requests.decommission(found, [2], OsdGoal.REPLACE)
     validated = succession.validate_replacement(
-        facts.spec(storage={"nodes": nodes}), found, proposal
+        facts.make_spec(storage={"nodes": nodes}), found, proposal
     )
     return "".join(validated.lines[len(proposal.lines) :])
 
@@ -93,7 +93,7 @@ def test_a_link_that_the_wipe_deletes_is_not_relied_on():
     data, fast, *others = host.devices
     fast = replace(fast, by_id=link, links=(link, lasting))
     osd = replace(host.osds_lvm[0], db_devices=(fast.path,))
-    cluster_facts = with_host(cluster(), devices=(data, fast, *others), osds_lvm=(osd,))
+    cluster_facts = with_store_c(three_host_facts(), devices=(data, fast, *others), osds_lvm=(osd,))
     with pytest.raises(RefusedError, match=f"Name {lasting} as metadataDevice"):
         notes(cluster_facts, metadataDevice=link)
     (adopted,) = storage.build_storage(cluster_facts, cluster_facts.cluster)["nodes"][2]["devices"]
@@ -113,50 +113,58 @@ def test_what_can_end_well_gets_a_note():
 def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(content, told):
     cluster_facts = with_database("/dev/sdc1", kind="part")
     data, fast, database, _ = cluster_facts.hosts["store-c"].devices
-    cluster_facts = with_host(
+    cluster_facts = with_store_c(
         cluster_facts, devices=(data, fast, replace(database, osd=None, filesystem=content))
     )
     assert f"/dev/db {told}" in notes(cluster_facts, metadataDevice="/dev/sdc1")
-    cluster_facts = destroyed(
+    cluster_facts = with_osd2_destroyed(
         osd_requests.decommission(cluster_facts, [2], OsdGoal.REPLACE).predict_facts(cluster_facts)
     )
-    steps = plan_for(facts.spec(**SPEC), cluster_facts).steps
+    steps = plan_for(facts.make_spec(**BASE_SPEC), cluster_facts).steps
     reasons = {change.subject: change.reason for step in steps for change in step.changes}
     assert f"/dev/db {told}" in reasons["database of osd.2"]
 
 
 def test_a_disk_is_replaced_during_the_maintenance_of_its_host():
-    cluster_facts = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
+    cluster_facts = host_requests.maintenance(three_host_facts(), "store-c").predict_facts(
+        three_host_facts()
+    )
     assert notes(cluster_facts) == ""
 
 
 def test_the_new_osd_keeps_running_although_its_folder_shows_the_old_uuid():
-    disk = facts.osd_disk("sdb", 2)
-    disk = replace(disk, osd=replace(disk.osd, uuid=facts.uuid(9)))
-    cluster_facts = with_host(with_osd(asked("replace"), uuid=facts.uuid(9)), devices=(disk,))
-    assert changes(cluster_facts) == ["release request for osd.2"]
+    disk = facts.osd_disk("sdb", osd_id=2)
+    disk = replace(disk, osd=replace(disk.osd, uuid=facts.osd_uuid(9)))
+    cluster_facts = with_store_c(
+        with_osd2(with_osd2_request("replace"), uuid=facts.osd_uuid(9)), devices=(disk,)
+    )
+    assert planned_changes(cluster_facts) == ["release request for osd.2"]
 
 
 @pytest.mark.parametrize("has_new_disk", [False, True])
 def test_a_replacement_is_not_done_while_its_new_disk_lacks_the_metadata_device(has_new_disk):
-    proposal = osd_requests.decommission(cluster(), [2], OsdGoal.REPLACE)
-    cluster_facts = destroyed(proposal.predict_facts(cluster()))
-    cluster_facts = with_host(cluster_facts, devices=(facts.disk("sdb"),) if has_new_disk else ())
-    storage = {**SPEC["storage"], "config": {"metadataDevice": "sdz"}}
-    plan = plan_for(facts.spec(storage=storage), cluster_facts)
+    proposal = osd_requests.decommission(three_host_facts(), [2], OsdGoal.REPLACE)
+    cluster_facts = with_osd2_destroyed(proposal.predict_facts(three_host_facts()))
+    cluster_facts = with_store_c(
+        cluster_facts, devices=(facts.disk("sdb"),) if has_new_disk else ()
+    )
+    storage = {**BASE_SPEC["storage"], "config": {"metadataDevice": "sdz"}}
+    plan = plan_for(facts.make_spec(storage=storage), cluster_facts)
     assert ("MetadataDeviceMissing" in {reason.code for reason in plan.blocked}) is has_new_disk
     assert proposal.is_carried_out(plan, cluster_facts) is not has_new_disk
 
 
 def test_a_cancelled_drain_is_not_done_while_its_gentle_move_lasts():
     """A gentle move is a throttled backfill. `due` means that it still has work to do."""
-    proposal, plan = osd_requests.cancel(asked("drain"), [2]), Plan()
-    assert proposal.is_carried_out(plan, cluster())
-    assert not proposal.is_carried_out(plan, in_ceph(cluster(), move=Move(due=True)))
+    proposal, plan = osd_requests.cancel(with_osd2_request("drain"), [2]), Plan()
+    assert proposal.is_carried_out(plan, three_host_facts())
+    assert not proposal.is_carried_out(
+        plan, with_ceph_state(three_host_facts(), move=Move(due=True))
+    )
 
 
 def test_a_release_that_would_give_the_new_osd_another_id_is_refused():
-    cluster_facts = with_host(cluster(), ceph_version="19.2.0")
+    cluster_facts = with_store_c(three_host_facts(), ceph_version="19.2.0")
     with pytest.raises(RefusedError, match=r"19\.2\.0 gives a new OSD without LVM another id"):
         notes(cluster_facts)
     assert notes(cluster_facts, encryptedDevice="true") == ""

@@ -6,7 +6,8 @@ The cluster's data is deleted only if the user confirms it.
 its `unmapped` are mons to take out of the monmap, and its `users` Ceph users to delete. A
 `CleanupStep` removes the configuration, and also the data if `destroy` is set. `Conf.ours` says how
 much of ceph.conf we wrote. A daemon's `record` is the hash of the configuration that we last
-applied. `facts.silent` is an unreachable host. A plan is `converged` if nothing is left to do.
+applied. `facts.unreachable_host` is an unreachable host. A plan is `converged` if nothing is left
+to do.
 """
 
 from dataclasses import replace
@@ -33,15 +34,15 @@ WORDS = {"cleanupPolicy": CONFIRMED}
 
 def healthy():
     """Return a healthy cluster as its hosts report it. The mgrs report no fsid."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for name in cluster_facts.hosts:
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MGR, fsid=NO_FSID)
+        cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MGR, fsid=NO_FSID)
     return cluster_facts
 
 
 def plan(seen, **spec):
     """Return the plan that deletes the cluster with the facts `seen`."""
-    return plan_for(facts.spec(**spec), seen, deleting=True)
+    return plan_for(facts.make_spec(**spec), seen, deleting=True)
 
 
 def lines(found):
@@ -57,14 +58,14 @@ def stopped(seen):
     idle = {"active": "inactive", "enabled": False, "record": ""}
     for name in seen.hosts:
         for kind in DaemonType:
-            seen = facts.with_daemon(seen, name, kind, **idle)
+            seen = facts.with_daemon_fields(seen, name, kind, **idle)
     return replace(seen, cluster=None)
 
 
 def bare(seen):
     """Return the facts after both the daemons and the configuration were removed."""
     hosts = (replace(host, conf=Conf()) for host in stopped(seen).hosts.values())
-    return replace(facts.changed(stopped(seen), *hosts), identity=None)
+    return replace(facts.with_changes(stopped(seen), *hosts), identity=None)
 
 
 def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
@@ -87,7 +88,7 @@ def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
 
 
 def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
-    cluster_facts = stopped(facts.healthy())
+    cluster_facts = stopped(facts.healthy_cluster())
     hosts = [
         replace(host, conf=replace(host.conf, ours=ours))
         for host, ours in zip(
@@ -95,7 +96,7 @@ def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
         )
     ]
 
-    (step,) = plan(facts.changed(cluster_facts, *hosts)).steps
+    (step,) = plan(facts.with_changes(cluster_facts, *hosts)).steps
 
     assert [(change.subject, change.reason) for change in step.changes] == [
         ("/etc/ceph/ceph.conf", "the cluster is deleted"),
@@ -108,12 +109,12 @@ def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
 
 def test_the_plan_names_what_others_had_before_of_a_service():
     """A unit that existed before we set up the service stays, and the plan says so."""
-    cluster_facts = stopped(facts.healthy())
+    cluster_facts = stopped(facts.healthy_cluster())
     crash = Service(name="crash", record="r", stays=("ceph-crash.service",))
     rotation = Service(name="logrotate", record="r")
     host = replace(cluster_facts.hosts["store-a"], services=(crash, rotation))
 
-    (step,) = plan(facts.changed(cluster_facts, host)).steps
+    (step,) = plan(facts.with_changes(cluster_facts, host)).steps
 
     assert [(change.subject, change.reason) for change in step.changes[:2]] == [
         (
@@ -129,7 +130,9 @@ def test_daemons_of_others_that_lose_their_cluster_are_named():
         "fsmap": {"by_rank": [{"name": "store-a", "status": "up:active"}]},
         "servicemap": {"services": {"rgw": {"daemons": {}}, "mgr": {}}},
     }
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(status=status))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(status=status)
+    )
 
     assert [(reason.code, reason.message) for reason in plan(cluster_facts).notices] == [
         (
@@ -156,7 +159,7 @@ def test_with_confirmation_disks_data_and_keys_are_deleted_last():
     disks = {"method": "complete", "dataSource": "random", "iteration": 3}
 
     planned = plan(
-        facts.changed(cluster_facts, host), cleanupPolicy={**CONFIRMED, "sanitizeDisks": disks}
+        facts.with_changes(cluster_facts, host), cleanupPolicy={**CONFIRMED, "sanitizeDisks": disks}
     )
 
     last = planned.steps[-1]
@@ -176,7 +179,7 @@ def test_with_confirmation_disks_data_and_keys_are_deleted_last():
 
 
 def test_an_interrupted_deletion_continues():
-    half = facts.with_daemon(
+    half = facts.with_daemon_fields(
         healthy(), "store-a", DaemonType.OSD, active="inactive", enabled=False, record=""
     )
 
@@ -191,7 +194,7 @@ def test_an_interrupted_deletion_continues():
 )
 def test_a_daemon_is_removed_only_when_all_its_parts_are(left):
     """A daemon is still planned for removal while its unit or its config hash is left."""
-    cluster_facts = facts.with_daemon(bare(healthy()), "store-a", DaemonType.MON, **left)
+    cluster_facts = facts.with_daemon_fields(bare(healthy()), "store-a", DaemonType.MON, **left)
 
     assert lines(plan(cluster_facts)) == [["remove mon.a on store-a"]]
 
@@ -208,7 +211,7 @@ def test_the_confirmation_may_come_later():
 
 
 def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
-    planned = plan(facts.changed(healthy(), facts.silent("store-c")))
+    planned = plan(facts.with_changes(healthy(), facts.unreachable_host("store-c")))
 
     assert [(reason.code, reason.host) for reason in planned.blocked] == [
         ("HostUnreachable", "store-c")
@@ -218,26 +221,28 @@ def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
         "when it is reachable, or leaves the inventory"
     )
     assert {change.host for change in planned.changes} == {"store-a", "store-b"}
-    assert not plan(facts.changed(bare(healthy()), facts.silent("store-c"))).converged
+    assert not plan(
+        facts.with_changes(bare(healthy()), facts.unreachable_host("store-c"))
+    ).converged
 
 
 def lost(**more):
     """Return the facts of a Kubernetes node that is not ready."""
-    return replace(facts.silent("store-c"), pods=True, **more)
+    return replace(facts.unreachable_host("store-c"), pods=True, **more)
 
 
 def test_a_lost_node_only_delays_a_deletion_that_clears_its_disks():
     """A node that is not ready blocks the deletion only if data is to be destroyed."""
-    cluster_facts = facts.changed(bare(healthy()), lost())
+    cluster_facts = facts.with_changes(bare(healthy()), lost())
     assert plan(cluster_facts).converged
     assert [reason.host for reason in plan(cluster_facts, **WORDS).blocked] == ["store-c"]
-    going = plan(facts.changed(healthy(), lost()))
+    going = plan(facts.with_changes(healthy(), lost()))
     assert going.blocked == ()
     assert {change.host for change in going.changes} == {"store-a", "store-b"}
 
 
 def test_a_node_where_a_step_failed_delays_every_deletion():
-    cluster_facts = facts.changed(bare(healthy()), lost(refusal="HostFailed"))
+    cluster_facts = facts.with_changes(bare(healthy()), lost(refusal="HostFailed"))
     assert [reason.code for reason in plan(cluster_facts).blocked] == ["HostFailed"]
 
 
@@ -245,16 +250,16 @@ def other(seen, name="store-b"):
     """Return the facts with daemons and disks of another cluster added to the host `name`."""
     host = seen.hosts[name]
     theirs = (
-        facts.daemon(DaemonType.OSD, "7", fsid=facts.OTHER),
-        facts.daemon(DaemonType.MON, "x", fsid=facts.OTHER),
+        facts.daemon(DaemonType.OSD, "7", fsid=facts.FOREIGN_FSID),
+        facts.daemon(DaemonType.MON, "x", fsid=facts.FOREIGN_FSID),
     )
-    return facts.changed(
+    return facts.with_changes(
         seen,
         replace(
             host,
             daemons=(*host.daemons, *theirs),
-            devices=(*host.devices, facts.osd_disk("sdc", 7, facts.OTHER)),
-            osds_lvm=(LvmOsd(id=OsdId(8), uuid="u8", fsid=facts.OTHER, path="/dev/vg/lv"),),
+            devices=(*host.devices, facts.osd_disk("sdc", osd_id=7, fsid=facts.FOREIGN_FSID)),
+            osds_lvm=(LvmOsd(id=OsdId(8), uuid="u8", fsid=facts.FOREIGN_FSID, path="/dev/vg/lv"),),
         ),
     )
 
@@ -266,9 +271,9 @@ def test_what_belongs_to_another_cluster_is_not_in_the_plan(spec):
 
 def test_a_mgr_belongs_to_the_cluster_in_its_hosts_ceph_conf():
     cluster_facts = healthy()
-    host = replace(cluster_facts.hosts["store-b"], conf=Conf(present=True, fsid=facts.OTHER))
+    host = replace(cluster_facts.hosts["store-b"], conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
 
-    planned = plan(facts.changed(cluster_facts, facts.host("store-d"), host), **WORDS)
+    planned = plan(facts.with_changes(cluster_facts, facts.host("store-d"), host), **WORDS)
 
     assert "mgr.b" not in " ".join(change.subject for change in planned.changes)
     assert "remove /etc/ceph/ceph.conf on store-b" not in lines(planned)[-1]
@@ -278,7 +283,7 @@ def test_a_mgr_belongs_to_the_cluster_in_its_hosts_ceph_conf():
 def test_without_a_ceph_conf_a_mgr_beside_another_cluster_is_left_alone():
     cluster_facts = bare(healthy())
     subjects = [change.subject for change in plan(cluster_facts, **WORDS).changes]
-    stored = StoredIdentity(fsid=facts.OURS, established=True)
+    stored = StoredIdentity(fsid=facts.OUR_FSID, established=True)
     beside = [
         change.subject
         for change in plan(replace(other(cluster_facts), identity=stored), **WORDS).changes
@@ -294,23 +299,23 @@ def test_services_are_removed_with_the_configuration():
     service = Service(name="crash", record="r")
     host = replace(cluster_facts.hosts["store-c"], services=(service, Service(name="logrotate")))
 
-    cleanup = plan(facts.changed(cluster_facts, host)).steps[-1]
+    cleanup = plan(facts.with_changes(cluster_facts, host)).steps[-1]
 
     assert [host.services for host in cleanup.hosts] == [(), (), ("crash",)]
     assert "service crash" in [change.subject for change in cleanup.changes]
     assert not plan(
-        facts.changed(bare(cluster_facts), replace(host, daemons=(), conf=Conf()))
+        facts.with_changes(bare(cluster_facts), replace(host, daemons=(), conf=Conf()))
     ).converged
 
 
-def aside(kind, name, fsid=facts.OURS):
+def aside(kind, name, fsid=facts.OUR_FSID):
     """Return the data folder of a removed daemon, which was renamed and kept."""
     return PutAside(type=kind, id=name, fsid=fsid)
 
 
 def test_a_host_that_only_has_data_of_removed_daemons_is_cleared_too():
     stores = (aside(DaemonType.MON, "d"), aside(DaemonType.OSD, "7"))
-    cluster_facts = facts.changed(bare(healthy()), facts.host("store-d", put_aside=stores))
+    cluster_facts = facts.with_changes(bare(healthy()), facts.host("store-d", put_aside=stores))
 
     assert lines(plan(cluster_facts, **WORDS))[-1][-2:] == [
         "destroy data of mon.d that was put aside on store-d",
@@ -319,11 +324,11 @@ def test_a_host_that_only_has_data_of_removed_daemons_is_cleared_too():
     assert plan(cluster_facts).converged
 
 
-@pytest.mark.parametrize("fsid", [facts.OTHER, NO_FSID], ids=["another", "unknown"])
+@pytest.mark.parametrize("fsid", [facts.FOREIGN_FSID, NO_FSID], ids=["another", "unknown"])
 def test_data_of_removed_daemons_of_another_or_no_cluster_stays(fsid):
     host = facts.host("store-d", put_aside=(aside(DaemonType.MON, "d", fsid),))
 
-    planned = plan(facts.changed(healthy(), host), **WORDS)
+    planned = plan(facts.with_changes(healthy(), host), **WORDS)
 
     assert "store-d" not in {change.host for change in planned.changes}
 
@@ -332,35 +337,36 @@ def test_crash_dumps_are_only_deleted_with_the_data_of_their_host():
     cluster_facts = healthy()
     crashed = replace(cluster_facts.hosts["store-b"], crash_dumps=2)
     client = facts.host("store-d", crash_dumps=5)
-    foreign = replace(crashed, conf=Conf(present=True, fsid=facts.OTHER))
+    foreign = replace(crashed, conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
 
-    planned = plan(facts.changed(cluster_facts, crashed, client), **WORDS)
+    planned = plan(facts.with_changes(cluster_facts, crashed, client), **WORDS)
 
     dumps = [change for change in planned.changes if "dump" in change.subject]
     assert [(change.action, change.subject, change.host) for change in dumps] == [
         ("destroy", "2 dump(s) of crashes", "store-b")
     ]
-    assert "dump" not in str(plan(facts.changed(cluster_facts, crashed)).changes)
-    assert "dump" not in str(plan(facts.changed(cluster_facts, foreign), **WORDS).changes)
+    assert "dump" not in str(plan(facts.with_changes(cluster_facts, crashed)).changes)
+    assert "dump" not in str(plan(facts.with_changes(cluster_facts, foreign), **WORDS).changes)
 
 
 def test_osds_in_logical_volumes_are_deleted_by_their_uuid():
     cluster_facts = healthy()
     host = cluster_facts.hosts["store-a"]
-    label = facts.osd_disk("dm-0", 0, facts.OURS)
-    ours = LvmOsd(id=OsdId(0), uuid=facts.uuid(0), fsid=facts.OURS, path="/dev/vg/lv")
+    label = facts.osd_disk("dm-0", osd_id=0, fsid=facts.OUR_FSID)
+    ours = LvmOsd(id=OsdId(0), uuid=facts.osd_uuid(0), fsid=facts.OUR_FSID, path="/dev/vg/lv")
 
     cleanup = plan(
-        facts.changed(cluster_facts, replace(host, devices=(label,), osds_lvm=(ours,))), **WORDS
+        facts.with_changes(cluster_facts, replace(host, devices=(label,), osds_lvm=(ours,))),
+        **WORDS,
     ).steps[-1]
 
-    assert (cleanup.hosts[0].devices, cleanup.hosts[0].osds) == ((), (facts.uuid(0),))
+    assert (cleanup.hosts[0].devices, cleanup.hosts[0].osds) == ((), (facts.osd_uuid(0),))
     assert cleanup.changes[0].subject == "osd.0 on /dev/vg/lv"
 
 
 def test_unreadable_logical_volumes_only_delay_the_deletion_of_data():
     cluster_facts = healthy()
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], volumes_error="it gave no answer")
     )
     (reason,) = plan(cluster_facts, **WORDS).blocked
@@ -376,8 +382,8 @@ def test_if_hosts_have_two_clusters_and_nothing_decides_both_are_named_and_refus
 
     assert planned.steps == ()
     assert [reason.code for reason in planned.blocked] == ["FsidMismatch"]
-    assert facts.OURS in planned.blocked[0].message
-    assert facts.OTHER in planned.blocked[0].message
+    assert facts.OUR_FSID in planned.blocked[0].message
+    assert facts.FOREIGN_FSID in planned.blocked[0].message
 
 
 def test_a_stored_identity_decides_between_two_clusters():
@@ -388,13 +394,13 @@ def test_a_stored_identity_decides_between_two_clusters():
         "store-b",
         "store-c",
     }
-    stored = StoredIdentity(fsid=facts.OTHER, established=True)
+    stored = StoredIdentity(fsid=facts.FOREIGN_FSID, established=True)
     theirs = plan(replace(cluster_facts, identity=stored))
     assert lines(theirs) == [["remove osd.7 on store-b"], ["remove mon.x on store-b"]]
 
 
 def test_a_stored_identity_that_the_mons_contradict_is_refused():
-    stored = StoredIdentity(fsid=facts.OTHER, established=True)
+    stored = StoredIdentity(fsid=facts.FOREIGN_FSID, established=True)
 
     planned = plan(replace(healthy(), identity=stored))
 
@@ -403,15 +409,17 @@ def test_a_stored_identity_that_the_mons_contradict_is_refused():
 
 
 def test_hosts_without_anything_need_nothing():
-    assert plan(facts.empty("store-a")).converged
-    assert not plan(facts.changed(facts.empty("store-a"), facts.silent("store-b"))).converged
+    assert plan(facts.empty_hosts("store-a")).converged
+    assert not plan(
+        facts.with_changes(facts.empty_hosts("store-a"), facts.unreachable_host("store-b"))
+    ).converged
 
 
 POOLS = {"df": {"pools": {"rbd": 7, "cephfs": 12}}}
 
 
 def test_a_confirmed_deletion_waits_while_pools_have_data():
-    planned = plan(facts.changed(healthy(), cluster=facts.view(**POOLS)), **WORDS)
+    planned = plan(facts.with_changes(healthy(), cluster=facts.ceph_state(**POOLS)), **WORDS)
 
     assert planned.steps == ()
     assert [reason.code for reason in planned.blocked] == ["VolumesExist"]
@@ -423,8 +431,8 @@ def test_a_confirmed_deletion_waits_while_pools_have_data():
 
 UNTOLD = {
     "no quorum": (None, "the mons have no quorum"),
-    "not asked": (facts.view(df={}, errors=("df: too slow",)), "df: too slow"),
-    "odd": (facts.view(df={"pools": None}), "Ceph did not say"),
+    "not asked": (facts.ceph_state(df={}, errors=("df: too slow",)), "df: too slow"),
+    "odd": (facts.ceph_state(df={"pools": None}), "Ceph did not say"),
 }
 
 
@@ -449,7 +457,7 @@ def test_pools_are_not_taken_for_empty_if_ceph_does_not_answer(cluster, why):
 
 def test_pools_are_not_asked_about_again_once_the_osds_have_stopped():
     cluster_facts = stopped(healthy())
-    mon = facts.with_daemon(cluster_facts, "store-a", DaemonType.MON, enabled=True)
+    mon = facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.MON, enabled=True)
 
     assert [type(step) for step in plan(cluster_facts, **WORDS).steps] == [CleanupStep]
     assert [type(step) for step in plan(mon, **WORDS).steps] == [AbsentStep, CleanupStep]
@@ -463,8 +471,8 @@ def without_quorum(taken=(), *, silent=()):
     idle = {"active": "inactive", "enabled": False, "record": ""}
     cluster_facts = replace(healthy(), cluster=None)
     for name in taken:
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, **idle)
-    return facts.changed(cluster_facts, *(facts.silent(name) for name in silent))
+        cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MON, **idle)
+    return facts.with_changes(cluster_facts, *(facts.unreachable_host(name) for name in silent))
 
 
 @pytest.mark.parametrize(
@@ -488,7 +496,7 @@ def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
     cluster_facts = without_quorum(silent=("store-b", "store-c"))
     host = cluster_facts.hosts["store-a"]
     osds = tuple(daemon for daemon in host.daemons if daemon.type is DaemonType.OSD)
-    cluster_facts = facts.changed(cluster_facts, replace(host, daemons=osds))
+    cluster_facts = facts.with_changes(cluster_facts, replace(host, daemons=osds))
     alone = replace(cluster_facts, hosts={"store-a": cluster_facts.hosts["store-a"]})
 
     assert [reason.code for reason in plan(cluster_facts, **WORDS).blocked][:1] == [
@@ -501,21 +509,21 @@ def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
     "policy", [{}, {**CONFIRMED, "allowUninstallWithVolumes": True}], ids=["kept", "allowed"]
 )
 def test_pools_delay_no_deletion_that_keeps_them_or_may_destroy_them(policy):
-    cluster_facts = facts.changed(healthy(), cluster=facts.view(**POOLS))
+    cluster_facts = facts.with_changes(healthy(), cluster=facts.ceph_state(**POOLS))
 
     assert len(plan(cluster_facts, cleanupPolicy=policy).steps) == 3
 
 
 def test_the_confirmation_alone_deletes_nothing():
     """The manifest has the confirmation, but the cluster is not being deleted."""
-    planned = plan_for(facts.spec(**WORDS), healthy())
+    planned = plan_for(facts.make_spec(**WORDS), healthy())
 
     assert [reason.code for reason in planned.blocked] == ["CleanupConfirmed"]
 
 
 def test_a_confirmed_wipe_without_an_identity_names_what_stays():
     cluster_facts = bare(healthy())
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, *(replace(host, daemons=()) for host in cluster_facts.hosts.values())
     )
 
@@ -524,11 +532,11 @@ def test_a_confirmed_wipe_without_an_identity_names_what_stays():
     assert refused.steps == ()
     (reason,) = refused.blocked
     assert reason.code == "WipeImpossible"
-    assert f"Data of cluster {facts.OURS} is still in /dev/" in reason.message
+    assert f"Data of cluster {facts.OUR_FSID} is still in /dev/" in reason.message
     assert plan(cluster_facts).converged
 
-    named = replace(cluster_facts.hosts["store-a"], conf=Conf(fsid=facts.OURS))
-    wiped = plan(facts.changed(cluster_facts, named), **WORDS).changes
+    named = replace(cluster_facts.hosts["store-a"], conf=Conf(fsid=facts.OUR_FSID))
+    wiped = plan(facts.with_changes(cluster_facts, named), **WORDS).changes
     assert {change.host for change in wiped if change.subject.startswith("osd.")} == set(
         cluster_facts.hosts
     )

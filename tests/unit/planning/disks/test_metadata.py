@@ -1,9 +1,10 @@
 """Test the metadata device: all its names, and the settings that are refused for it.
 
-`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
-decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped although
-the manifest seems to select it, and `mistaken` that the manifest asks for something impossible.
-`codes` maps disk names to their codes, and `selected` joins the names of the selected disks.
+`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
+disks. In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is
+skipped although the manifest seems to select it, and `mistaken` that the manifest asks for
+something impossible. `reason_codes_by_disk` maps disk names to their codes, and
+`selected_disk_names` joins the names of the selected disks.
 """
 
 from dataclasses import replace
@@ -13,7 +14,12 @@ import pytest
 from orchestrator.model.facts import LvmOsd
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk, osd_disk
-from tests.fakes.selecting import ALL, codes, decisions, selected
+from tests.fakes.selecting import (
+    USE_ALL_DEVICES,
+    decide_disks,
+    reason_codes_by_disk,
+    selected_disk_names,
+)
 
 LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
 NVME = disk("nvme0n1", by_id=LINK, links=(LINK,))
@@ -35,7 +41,7 @@ def node(config, *devices):
 def test_the_metadata_device_never_holds_data(name, choice):
     storage = {"useAllNodes": True, **choice, "config": {**TWO, "metadataDevice": name}}
 
-    decision_by_disk = {decision.disk.name: decision for decision in decisions(storage, *DISKS)}
+    decision_by_disk = {decision.disk.name: decision for decision in decide_disks(storage, *DISKS)}
 
     assert decision_by_disk["nvme0n1"].code == "MetadataDevice"
     for data in ("sdb", "sdc"):
@@ -46,7 +52,7 @@ def test_the_metadata_device_never_holds_data(name, choice):
 def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
     storage = node({"metadataDevice": LINK}, {"name": "sdb"}, {"name": "nvme0n1"})
 
-    decision_by_disk = {decision.disk.name: decision for decision in decisions(storage, *DISKS)}
+    decision_by_disk = {decision.disk.name: decision for decision in decide_disks(storage, *DISKS)}
 
     assert decision_by_disk["sdb"].code == "Selected"
     assert (decision_by_disk["nvme0n1"].code, decision_by_disk["nvme0n1"].missed) == (
@@ -58,7 +64,7 @@ def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
 def test_the_metadata_device_of_one_disk_never_holds_data_of_another():
     own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1"}}
 
-    assert selected(node({}, own, {"name": LINK}, {"name": "sdc"}), *DISKS) == "sdb sdc"
+    assert selected_disk_names(node({}, own, {"name": LINK}, {"name": "sdc"}), *DISKS) == "sdb sdc"
 
 
 def test_two_ways_to_divide_one_metadata_device_are_refused():
@@ -67,7 +73,7 @@ def test_two_ways_to_divide_one_metadata_device_are_refused():
 
     refused = [
         decision
-        for decision in decisions(node(TWO, {"name": "sdb"}, other), *big)
+        for decision in decide_disks(node(TWO, {"name": "sdb"}, other), *big)
         if decision.mistaken
     ]
 
@@ -85,7 +91,7 @@ def test_two_sizes_of_databases_on_one_metadata_device_are_refused():
     other = {"name": "sdc", "config": {"databaseSizeMB": "2048"}}
     config = {"metadataDevice": LINK, "databaseSizeMB": "1024"}
 
-    disk_decisions = decisions(node(config, {"name": "sdb"}, other), *DISKS)
+    disk_decisions = decide_disks(node(config, {"name": "sdb"}, other), *DISKS)
 
     assert "databaseSizeMB 1024 and 2048" in disk_decisions[0].reason
 
@@ -94,7 +100,9 @@ PART = disk("nvme0n1p2", type="part", parent="nvme0n1", partition_table="gpt")
 
 
 def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
-    disk_decisions = decisions(node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART)
+    disk_decisions = decide_disks(
+        node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART
+    )
 
     assert (disk_decisions[0].code, disk_decisions[0].mistaken) == ("MetadataPartition", True)
 
@@ -102,7 +110,7 @@ def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
 def test_a_partition_can_be_the_metadata_device_of_one_disk():
     own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1p2"}}
 
-    disk_decisions = decisions(node({}, own), *DISKS, PART)
+    disk_decisions = decide_disks(node({}, own), *DISKS, PART)
 
     assert disk_decisions[0].wanted.metadata_device == PART.by_id
 
@@ -110,7 +118,7 @@ def test_a_partition_can_be_the_metadata_device_of_one_disk():
 def test_if_the_metadata_device_is_missing_nothing_is_prepared_on_the_host():
     entries = [{"name": "sdb"}, {"name": "sdc", "config": {"metadataDevice": "nvme9n9"}}]
 
-    disk_decisions = decisions(node({}, *entries), *DISKS)
+    disk_decisions = decide_disks(node({}, *entries), *DISKS)
 
     assert [one.code for one in disk_decisions[:2]] == ["MetadataDeviceMissing"] * 2
     assert (
@@ -120,9 +128,9 @@ def test_if_the_metadata_device_is_missing_nothing_is_prepared_on_the_host():
 
 
 def test_a_missing_metadata_device_does_not_matter_if_no_disk_needs_it():
-    storage = {**ALL, "config": {"metadataDevice": "/dev/disk/by-id/gone"}}
+    storage = {**USE_ALL_DEVICES, "config": {"metadataDevice": "/dev/disk/by-id/gone"}}
 
-    assert codes(storage, osd_disk("sdb", 1)) == {"sdb": "ExistingOsd"}
+    assert reason_codes_by_disk(storage, osd_disk("sdb", osd_id=1)) == {"sdb": "ExistingOsd"}
 
 
 @pytest.mark.parametrize(
@@ -135,16 +143,16 @@ def test_a_missing_metadata_device_does_not_matter_if_no_disk_needs_it():
         ({"holders": ("dm-0",)}, "is used by dm-0"),
         ({"error": "I/O error"}, "cannot be read: I/O error"),
         ({"read_only": True}, "is read-only, removable or without a medium"),
-        ({"osd": osd_disk("x", 3).osd}, "holds osd.3"),
+        ({"osd": osd_disk("x", osd_id=3).osd}, "holds osd.3"),
     ],
 )
 @pytest.mark.parametrize("name", [LINK, "nvme0n1"])
 def test_a_metadata_device_with_content_is_refused_by_its_name_in_the_manifest(
     values, reason, name
 ):
-    storage = {**ALL, "config": {"metadataDevice": name}}
+    storage = {**USE_ALL_DEVICES, "config": {"metadataDevice": name}}
 
-    disk_decisions = decisions(storage, disk("sdb"), replace(NVME, **values))
+    disk_decisions = decide_disks(storage, disk("sdb"), replace(NVME, **values))
 
     assert (disk_decisions[0].code, disk_decisions[0].mistaken) == ("MetadataDeviceUnusable", True)
     assert disk_decisions[0].reason == f"metadataDevice {name} {reason}"
@@ -160,27 +168,27 @@ def test_a_metadata_device_with_content_is_refused_by_its_name_in_the_manifest(
 def test_a_metadata_device_with_only_our_volumes_can_be_used_for_more_disks(path, code):
     used = replace(NVME, filesystem="LVM2_member", children=("dm-5",), holders=("dm-5",))
     volume = disk("dm-5", type="lvm", parent="nvme0n1", path=path)
-    storage = {**ALL, "config": {"metadataDevice": LINK}}
+    storage = {**USE_ALL_DEVICES, "config": {"metadataDevice": LINK}}
 
-    assert codes(storage, disk("sdb"), used, volume)["sdb"] == code
+    assert reason_codes_by_disk(storage, disk("sdb"), used, volume)["sdb"] == code
 
 
 @pytest.mark.parametrize(
-    ("fsid", "code"), [(facts.OURS, "Selected"), (facts.OTHER, "MetadataDeviceUnusable")]
+    ("fsid", "code"), [(facts.OUR_FSID, "Selected"), (facts.FOREIGN_FSID, "MetadataDeviceUnusable")]
 )
 def test_volumes_with_databases_of_another_cluster_are_refused(fsid, code):
     used = replace(NVME, filesystem="LVM2_member", children=("dm-5",))
     volume = disk("dm-5", type="lvm", parent="nvme0n1", path="/dev/mapper/ceph--aa11-osd--db--1")
-    osd = LvmOsd(id=1, uuid=facts.uuid(1), fsid=fsid, db_devices=("/dev/nvme0n1",))
-    storage = {**ALL, "config": {"metadataDevice": LINK}}
+    osd = LvmOsd(id=1, uuid=facts.osd_uuid(1), fsid=fsid, db_devices=("/dev/nvme0n1",))
+    storage = {**USE_ALL_DEVICES, "config": {"metadataDevice": LINK}}
 
-    assert codes(storage, disk("sdb"), used, volume, osds_lvm=(osd,))["sdb"] == code
+    assert reason_codes_by_disk(storage, disk("sdb"), used, volume, osds_lvm=(osd,))["sdb"] == code
 
 
 def test_a_wal_device_needs_lvm_and_never_holds_data():
-    storage = {**ALL, "config": {"walDevice": "nvme0n1", "walSizeMB": "512"}}
+    storage = {**USE_ALL_DEVICES, "config": {"walDevice": "nvme0n1", "walSizeMB": "512"}}
 
-    decision_by_disk = {decision.disk.name: decision for decision in decisions(storage, *DISKS)}
+    decision_by_disk = {decision.disk.name: decision for decision in decide_disks(storage, *DISKS)}
 
     wanted = decision_by_disk["sdb"].wanted
     assert (wanted.mode, wanted.wal_device, wanted.wal_size_mb) == ("lvm", LINK, 512)
@@ -200,7 +208,7 @@ def test_a_wal_device_that_cannot_be_used(config, code, words):
 
     (decision,) = (
         decision
-        for decision in decisions(node(config, {"name": "sdb"}), *disks)
+        for decision in decide_disks(node(config, {"name": "sdb"}), *disks)
         if decision.mistaken
     )
 

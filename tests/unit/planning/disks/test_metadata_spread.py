@@ -1,9 +1,9 @@
 """Filters choose the disks for databases and logs, and new OSDs are spread over them.
 
-`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
-decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped although
-the manifest seems to select it, and `mistaken` that the manifest asks for something impossible.
-`codes` maps disk names to their codes.
+`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
+disks. In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is
+skipped although the manifest seems to select it, and `mistaken` that the manifest asks for
+something impossible. `reason_codes_by_disk` maps disk names to their codes.
 """
 
 from dataclasses import replace
@@ -15,7 +15,7 @@ from orchestrator.planning.disks.disk_inventory import DiskInventory
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk
 from tests.fakes.plans import plan_for
-from tests.fakes.selecting import ALL, codes, decisions
+from tests.fakes.selecting import USE_ALL_DEVICES, decide_disks, reason_codes_by_disk
 
 HDDS = [disk(f"sd{letter}", rotational=True, size=4000 * GIB) for letter in "abcd"]
 FIRST, SECOND = (disk(f"nvme{number}n1", size=400 * GIB) for number in range(2))
@@ -23,25 +23,25 @@ FIRST, SECOND = (disk(f"nvme{number}n1", size=400 * GIB) for number in range(2))
 
 def storage(**config):
     """Return a storage section that puts data on HDDs and databases on flash disks."""
-    return {**ALL, "config": {"rotational": "1", "metadataRotational": "0", **config}}
+    return {**USE_ALL_DEVICES, "config": {"rotational": "1", "metadataRotational": "0", **config}}
 
 
 def places(wanted, *disks, field="metadata_device", **host):
     """Return a digit for each new OSD: "0" if its database (or `field`) is on FIRST, else "1"."""
     selected_devices = (
-        decision.wanted for decision in decisions(wanted, *disks, **host) if decision.wanted
+        decision.wanted for decision in decide_disks(wanted, *disks, **host) if decision.wanted
     )
     return "".join(getattr(device, field)[-3] for device in selected_devices)
 
 
-def in_use(device, *sizes, fsid=facts.OURS):
+def in_use(device, *sizes, fsid=facts.OUR_FSID):
     """Return (the disk and its database volumes, their OSDs). `sizes` are in GiB."""
     volumes = [
         disk(f"dm-{n}", type="lvm", size=size * GIB, path=f"/dev/mapper/ceph--db--{n}")
         for n, size in enumerate(sizes)
     ]
     osds = tuple(
-        LvmOsd(id=n, uuid=facts.uuid(n), fsid=fsid, db=volume.path, db_devices=(device.path,))
+        LvmOsd(id=n, uuid=facts.osd_uuid(n), fsid=fsid, db=volume.path, db_devices=(device.path,))
         for n, volume in enumerate(volumes)
     )
     children = tuple(volume.name for volume in volumes)
@@ -57,17 +57,17 @@ def test_databases_are_spread_by_the_sizes_of_the_disks():
 def test_the_verdicts_show_the_spread():
     reason_by_disk = {
         decision.disk.name: decision.reason
-        for decision in decisions(storage(), *HDDS, FIRST, SECOND)
+        for decision in decide_disks(storage(), *HDDS, FIRST, SECOND)
     }
     assert reason_by_disk["nvme0n1"] == "is chosen for the databases of sda, sdc"
     assert reason_by_disk["sdb"].endswith(f"its database is on {SECOND.stable_path}")
 
 
 def test_the_plan_shows_the_spread():
-    cluster_facts = facts.changed(
-        facts.healthy(), facts.host("store-d", devices=(*HDDS, FIRST, SECOND))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), facts.host("store-d", devices=(*HDDS, FIRST, SECOND))
     )
-    steps = plan_for(facts.spec(storage=storage()), cluster_facts).steps
+    steps = plan_for(facts.make_spec(storage=storage()), cluster_facts).steps
     text = " ".join(change.reason for step in steps for change in step.changes)
     assert [
         text.count(f"its database is on {device.stable_path}") for device in (FIRST, SECOND)
@@ -105,12 +105,15 @@ def test_disks_beyond_the_limit_for_data_can_hold_databases():
     ],
 )
 def test_without_a_blank_disk_for_its_database_no_osd_is_made(other):
-    assert codes(storage(), HDDS[0], other)["sda"] == "MetadataDeviceMissing"
+    assert reason_codes_by_disk(storage(), HDDS[0], other)["sda"] == "MetadataDeviceMissing"
 
 
 def test_the_databases_of_another_cluster_get_no_neighbours():
-    disks, osds = in_use(FIRST, 100, fsid=facts.OTHER)
-    assert codes(storage(), HDDS[0], *disks, osds_lvm=osds)["sda"] == "MetadataDeviceMissing"
+    disks, osds = in_use(FIRST, 100, fsid=facts.FOREIGN_FSID)
+    assert (
+        reason_codes_by_disk(storage(), HDDS[0], *disks, osds_lvm=osds)["sda"]
+        == "MetadataDeviceMissing"
+    )
 
 
 def test_an_interrupted_run_goes_on_with_the_same_shares():
@@ -124,7 +127,9 @@ def test_a_full_disk_gets_no_more(size, made):
     disks, osds = in_use(FIRST, 170, 170)
     storage_section, given = storage(databaseSizeMB=size), (*HDDS[:2], *disks)
     assert places(storage_section, *given, osds_lvm=osds) == made
-    assert codes(storage_section, *given, osds_lvm=osds)["sdb"] == "MetadataDeviceFull"
+    assert (
+        reason_codes_by_disk(storage_section, *given, osds_lvm=osds)["sdb"] == "MetadataDeviceFull"
+    )
 
 
 def test_a_second_path_to_a_disk_is_no_second_disk():
@@ -136,9 +141,9 @@ def test_a_second_path_to_a_disk_is_no_second_disk():
 def test_a_disk_that_two_hosts_reach_gets_no_databases(config):
     devices = (HDDS[0], replace(FIRST, wwn="0x5"))
     hosts = (facts.host(name, devices=devices) for name in ("store-a", "store-b"))
-    cluster_facts = facts.changed(facts.empty(), *hosts)
+    cluster_facts = facts.with_changes(facts.empty_hosts(), *hosts)
     survey = DiskInventory(
-        spec=facts.spec(storage=storage(**config)), facts=cluster_facts, fsid=None
+        spec=facts.make_spec(storage=storage(**config)), facts=cluster_facts, fsid=None
     )
     assert {(decision.code, decision.wanted) for decision in survey.devices} == {
         ("SharedDisk", None)
@@ -146,8 +151,8 @@ def test_a_disk_that_two_hosts_reach_gets_no_databases(config):
 
 
 def test_whole_disks_leaves_a_blank_partition_alone():
-    storage_section = {**ALL, "config": {"wholeDisks": "true"}}
-    assert codes(storage_section, disk("sda3", type="part"), HDDS[1]) == {
+    storage_section = {**USE_ALL_DEVICES, "config": {"wholeDisks": "true"}}
+    assert reason_codes_by_disk(storage_section, disk("sda3", type="part"), HDDS[1]) == {
         "sda3": "NotMatched",
         "sdb": "Selected",
     }
@@ -164,4 +169,4 @@ def test_whole_disks_leaves_a_blank_partition_alone():
 )
 def test_a_disk_in_a_hot_plug_bay_is_no_removable_medium(links, code):
     device = disk("sdb", removable=True, links=tuple(f"/dev/disk/{link}" for link in links))
-    assert codes(ALL, device) == {"sdb": code}
+    assert reason_codes_by_disk(USE_ALL_DEVICES, device) == {"sdb": code}

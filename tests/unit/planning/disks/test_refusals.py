@@ -1,11 +1,12 @@
 """A device of the wrong type or with data is refused, even if the manifest names it.
 
-`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
-decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped although
-the manifest seems to select it, and `mistaken` that the manifest asks for something impossible.
-`verdict` returns the decision for a single disk, `codes` maps disk names to their codes, and
-`selected` joins the names of the selected disks. `asked_by` is the manifest's field that asks for
-the disk, and `standing` its state as the user sees it.
+`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
+disks. In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is
+skipped although the manifest seems to select it, and `mistaken` that the manifest asks for
+something impossible. `decision_for_disk` returns the decision for a single disk,
+`reason_codes_by_disk` maps disk names to their codes, and `selected_disk_names` joins the names of
+the selected disks. `asked_by` is the manifest's field that asks for the disk, and `standing` its
+state as the user sees it.
 """
 
 from dataclasses import replace
@@ -16,25 +17,31 @@ from orchestrator.model.disks import device_report
 from orchestrator.model.facts import LvmOsd, OsdLabel
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk, osd_disk
-from tests.fakes.selecting import ALL, codes, decisions, selected, verdict
+from tests.fakes.selecting import (
+    USE_ALL_DEVICES,
+    decide_disks,
+    decision_for_disk,
+    reason_codes_by_disk,
+    selected_disk_names,
+)
 
 BY_NAME = {"useAllNodes": True, "devices": [{"name": "sdb"}]}
 BY_PATH = {"useAllNodes": True, "devices": [{"name": "/dev/sdb"}]}
-FOREIGN = OsdLabel(id=4, uuid=facts.uuid(4), fsid=facts.OTHER)
+FOREIGN = OsdLabel(id=4, uuid=facts.osd_uuid(4), fsid=facts.FOREIGN_FSID)
 
 
-@pytest.mark.parametrize("storage", [ALL, BY_NAME], ids=["all devices", "by name"])
+@pytest.mark.parametrize("storage", [USE_ALL_DEVICES, BY_NAME], ids=["all devices", "by name"])
 @pytest.mark.parametrize(
     ("values", "code", "reason"),
     [
-        ({"osd": FOREIGN}, "ForeignOsd", f"holds osd.4 of cluster {facts.OTHER}"),
+        ({"osd": FOREIGN}, "ForeignOsd", f"holds osd.4 of cluster {facts.FOREIGN_FSID}"),
         (
             {"osd": replace(FOREIGN, id=-1)},
             "ForeignOsd",
-            f"holds BlueStore data of cluster {facts.OTHER}",
+            f"holds BlueStore data of cluster {facts.FOREIGN_FSID}",
         ),
         (
-            {"osd": replace(FOREIGN, id=-1, fsid=facts.OURS)},
+            {"osd": replace(FOREIGN, id=-1, fsid=facts.OUR_FSID)},
             "BlueStore",
             "holds BlueStore data that names no OSD: an unfinished OSD, or its DB",
         ),
@@ -80,7 +87,7 @@ FOREIGN = OsdLabel(id=4, uuid=facts.uuid(4), fsid=facts.OTHER)
 def test_a_device_with_content_or_of_a_wrong_kind_is_refused_even_if_it_is_named(
     storage, values, code, reason
 ):
-    decision = verdict(disk("sdb", **values), storage)
+    decision = decision_for_disk(disk("sdb", **values), storage)
 
     assert (decision.state, decision.code, decision.reason) == ("skipped", code, reason)
     assert decision.wanted is None
@@ -88,7 +95,7 @@ def test_a_device_with_content_or_of_a_wrong_kind_is_refused_even_if_it_is_named
 
 @pytest.mark.parametrize("name", ["zram0", "ram1", "nbd3", "rbd0", "zd16"])
 def test_devices_that_lose_their_content_are_left_out(name):
-    assert verdict(disk(name)).code == "Volatile"
+    assert decision_for_disk(disk(name)).code == "Volatile"
 
 
 ODD_DEVICES = (
@@ -103,7 +110,7 @@ ODD_DEVICES = (
 
 
 def test_only_the_real_disk_is_used_and_every_other_device_has_a_reason():
-    assert codes(ALL, *ODD_DEVICES) == {
+    assert reason_codes_by_disk(USE_ALL_DEVICES, *ODD_DEVICES) == {
         "sr0": "TypeNotSupported",
         "nbd0": "Volatile",
         "nbd1": "TypeNotSupported",
@@ -117,15 +124,15 @@ def test_only_the_real_disk_is_used_and_every_other_device_has_a_reason():
 def test_an_impossible_name_is_only_a_mistake_of_its_own_entry():
     storage = {"useAllNodes": True, "devices": [{"name": "sr0"}, {"name": "sdd"}]}
 
-    disk_decisions = decisions(storage, *ODD_DEVICES)
+    disk_decisions = decide_disks(storage, *ODD_DEVICES)
 
     assert [decision.disk.name for decision in disk_decisions if decision.mistaken] == ["sr0"]
-    assert selected(storage, *ODD_DEVICES) == "sdd"
+    assert selected_disk_names(storage, *ODD_DEVICES) == "sdd"
 
 
 def c01(**sdg):
     """Return an OSD disk with two false Atari partitions, and a disk with a real partition."""
-    parent = replace(osd_disk("sdg", 1), children=("sdg2", "sdg3"), **sdg)
+    parent = replace(osd_disk("sdg", osd_id=1), children=("sdg2", "sdg3"), **sdg)
     scheme = {"type": "part", "udev_partition_scheme": "atari"}
     return (
         parent,
@@ -141,7 +148,7 @@ def test_false_partitions_on_an_osd_are_never_candidates(filesystem):
     disks = [replace(device, udev_partition_scheme="") for device in c01(filesystem=filesystem)]
 
     for devices in (disks, c01(filesystem=filesystem)):
-        assert codes(ALL, *devices) == {
+        assert reason_codes_by_disk(USE_ALL_DEVICES, *devices) == {
             "sdg": "ExistingOsd",
             "sdg2": "PartOfOsd",
             "sdg3": "PartOfOsd",
@@ -154,7 +161,9 @@ def test_the_partition_of_an_osd_names_its_disk_by_a_permanent_path():
     parent, part, *_ = c01()
 
     (decision,) = [
-        decision for decision in decisions(ALL, parent, part) if decision.code == "PartOfOsd"
+        decision
+        for decision in decide_disks(USE_ALL_DEVICES, parent, part)
+        if decision.code == "PartOfOsd"
     ]
 
     assert decision.reason == "/dev/disk/by-id/wwn-sdg is an OSD; its partitions are misread data"
@@ -164,7 +173,9 @@ def test_atari_partitions_are_false_even_if_the_label_cannot_be_read():
     unread = disk("sdg", children=("sdg2",), partition_table="atari")
     phantom = disk("sdg2", type="part", parent="sdg", udev_partition_scheme="atari")
 
-    assert set(codes(ALL, unread, phantom).values()) == {"PhantomPartition"}
+    assert set(reason_codes_by_disk(USE_ALL_DEVICES, unread, phantom).values()) == {
+        "PhantomPartition"
+    }
 
 
 def test_a_partition_is_not_refused_because_of_the_table_that_lists_it():
@@ -172,7 +183,7 @@ def test_a_partition_is_not_refused_because_of_the_table_that_lists_it():
     blank = disk("sdb1", type="part", parent="sdb", partition_table="gpt")
     used = disk("sdb2", type="part", parent="sdb", partition_table="gpt", filesystem="xfs")
 
-    assert codes(ALL, parent, blank, used) == {
+    assert reason_codes_by_disk(USE_ALL_DEVICES, parent, blank, used) == {
         "sdb": "HasChildren",
         "sdb1": "Selected",
         "sdb2": "Filesystem",
@@ -194,7 +205,9 @@ def test_a_partition_is_not_refused_because_of_the_table_that_lists_it():
         ({"mountpoints": ("/media",)}, "Mounted", "is mounted on /media"),
     ],
 )
-@pytest.mark.parametrize("storage", [ALL, {"useAllNodes": True, "devices": [{"name": "sdb2"}]}])
+@pytest.mark.parametrize(
+    "storage", [USE_ALL_DEVICES, {"useAllNodes": True, "devices": [{"name": "sdb2"}]}]
+)
 def test_a_blank_partition_is_refused_if_its_whole_disk_is_in_use(storage, values, code, reason):
     """A blank partition must be refused if its parent disk is in use.
 
@@ -206,7 +219,7 @@ def test_a_blank_partition_is_refused_if_its_whole_disk_is_in_use(storage, value
     blank = disk("sdb2", type="part", parent="sdb")
 
     decision = {
-        decision.disk.name: decision for decision in decisions(storage, whole, used, blank)
+        decision.disk.name: decision for decision in decide_disks(storage, whole, used, blank)
     }["sdb2"]
 
     assert (decision.code, decision.wanted) == (code, None)
@@ -220,48 +233,54 @@ def test_the_paths_below_a_multipath_device_are_refused():
     ]
     whole = disk("dm-0", type="mpath", path="/dev/mapper/mpatha", parent="sda")
 
-    assert codes(ALL, *members, whole) == {
+    assert reason_codes_by_disk(USE_ALL_DEVICES, *members, whole) == {
         "sda": "MultipathMember",
         "sdb": "MultipathMember",
         "dm-0": "Selected",
     }
-    assert codes({"useAllNodes": True, "devices": [{"name": "/dev/mapper/mpatha"}]}, whole) == {
-        "dm-0": "Selected"
-    }
+    assert reason_codes_by_disk(
+        {"useAllNodes": True, "devices": [{"name": "/dev/mapper/mpatha"}]}, whole
+    ) == {"dm-0": "Selected"}
 
 
 def test_a_multipath_osd_is_listed_once():
-    label = osd_disk("sda", 1).osd
+    label = osd_disk("sda", osd_id=1).osd
     member = disk("sda", osd=label, multipath_member=True, children=("dm-0",))
     whole = disk("dm-0", type="mpath", parent="sda", osd=label, filesystem="ceph_bluestore")
 
-    assert codes(ALL, member, whole) == {"sda": "MultipathMember", "dm-0": "ExistingOsd"}
+    assert reason_codes_by_disk(USE_ALL_DEVICES, member, whole) == {
+        "sda": "MultipathMember",
+        "dm-0": "ExistingOsd",
+    }
 
 
 @pytest.mark.parametrize("kind", ["crypt", "linear", "ssd"])
 def test_other_types_of_devices_that_rook_uses_are_used(kind):
-    assert verdict(disk("dm-1", type=kind)).code == "Selected"
+    assert decision_for_disk(disk("dm-1", type=kind)).code == "Selected"
 
 
 @pytest.mark.parametrize(
     ("storage", "expected"),
-    [(ALL, "NotExplicit"), (BY_NAME, "Selected")],
+    [(USE_ALL_DEVICES, "NotExplicit"), (BY_NAME, "Selected")],
 )
 def test_loop_devices_need_permission_and_a_name(storage, expected):
-    assert verdict(disk("sdb", type="loop"), storage, allow_loop_devices=True).code == expected
+    assert (
+        decision_for_disk(disk("sdb", type="loop"), storage, allow_loop_devices=True).code
+        == expected
+    )
 
 
 @pytest.mark.parametrize(
     ("storage", "expected"),
     [
-        (ALL, "NotExplicit"),
+        (USE_ALL_DEVICES, "NotExplicit"),
         ({"useAllNodes": True, "deviceFilter": "sdb"}, "NotExplicit"),
         (BY_NAME, "NotExplicit"),
         (BY_PATH, "Selected"),
     ],
 )
 def test_logical_volumes_need_their_path(storage, expected):
-    assert verdict(disk("sdb", type="lvm"), storage).code == expected
+    assert decision_for_disk(disk("sdb", type="lvm"), storage).code == expected
 
 
 @pytest.mark.parametrize(
@@ -279,7 +298,7 @@ def test_logical_volumes_need_their_path(storage, expected):
 def test_partitions_and_volumes_refuse_what_only_whole_disks_can_do(kind, config, expected):
     storage = {**BY_PATH, "config": config}
 
-    decision = verdict(disk("sdb", type=kind), storage)
+    decision = decision_for_disk(disk("sdb", type=kind), storage)
 
     assert decision.code == expected
     assert decision.mistaken is expected.endswith("NotPossible")
@@ -287,12 +306,12 @@ def test_partitions_and_volumes_refuse_what_only_whole_disks_can_do(kind, config
 
 def lvm_osd(number, fsid, path, device):
     """Return an OSD on the logical volume `path`, which is on the disk `device`."""
-    return LvmOsd(id=number, uuid=facts.uuid(number), fsid=fsid, path=path, devices=(device,))
+    return LvmOsd(id=number, uuid=facts.osd_uuid(number), fsid=fsid, path=path, devices=(device,))
 
 
 TWO_CLUSTERS = (
-    lvm_osd(0, facts.OURS, "/dev/ceph-aa11/osd-block-1", "/dev/sdb"),
-    lvm_osd(0, facts.OTHER, "/dev/ceph-zz99/osd-block-9", "/dev/sdc"),
+    lvm_osd(0, facts.OUR_FSID, "/dev/ceph-aa11/osd-block-1", "/dev/sdb"),
+    lvm_osd(0, facts.FOREIGN_FSID, "/dev/ceph-zz99/osd-block-9", "/dev/sdc"),
 )
 
 
@@ -300,14 +319,21 @@ TWO_CLUSTERS = (
 def test_volumes_of_two_clusters_with_the_same_osd_id_are_distinguished(listed):
     disks = (disk("sdb", filesystem="LVM2_member"), disk("sdc", filesystem="LVM2_member"))
 
-    assert codes(ALL, *disks, osds_lvm=listed) == {"sdb": "ExistingOsd", "sdc": "ForeignOsd"}
+    assert reason_codes_by_disk(USE_ALL_DEVICES, *disks, osds_lvm=listed) == {
+        "sdb": "ExistingOsd",
+        "sdc": "ForeignOsd",
+    }
 
 
 @pytest.mark.parametrize(
     ("fsid", "code", "reason"),
     [
-        (facts.OURS, "OsdDatabase", "holds the database of osd.1"),
-        (facts.OTHER, "ForeignOsd", f"holds the database of osd.1 of cluster {facts.OTHER}"),
+        (facts.OUR_FSID, "OsdDatabase", "holds the database of osd.1"),
+        (
+            facts.FOREIGN_FSID,
+            "ForeignOsd",
+            f"holds the database of osd.1 of cluster {facts.FOREIGN_FSID}",
+        ),
     ],
 )
 @pytest.mark.parametrize("sealed", [False, True], ids=["plain", "encrypted"])
@@ -316,13 +342,13 @@ def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed
 
     The label of a DB device names neither an OSD id nor a cluster.
     """
-    label = OsdLabel(id=-1, uuid=facts.uuid(1), fsid="")
+    label = OsdLabel(id=-1, uuid=facts.osd_uuid(1), fsid="")
     whole = disk("nvme0n1", filesystem="LVM2_member", children=("dm-1",))
     volume = disk("dm-1", type="lvm", parent="nvme0n1", links=("/dev/ceph-aa11/osd-db-1",))
     opened = disk("dm-2", type="crypt", parent="dm-1", osd=label)
     osd = LvmOsd(
         id=1,
-        uuid=facts.uuid(1),
+        uuid=facts.osd_uuid(1),
         fsid=fsid,
         db="/dev/ceph-aa11/osd-db-1",
         db_devices=("/dev/nvme0n1",),
@@ -331,7 +357,7 @@ def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed
         (replace(volume, children=("dm-2",)), opened) if sealed else (replace(volume, osd=label),)
     )
 
-    disk_decisions = decisions(ALL, whole, *below, osds_lvm=(osd,))
+    disk_decisions = decide_disks(USE_ALL_DEVICES, whole, *below, osds_lvm=(osd,))
 
     assert {(decision.code, decision.reason, decision.missed) for decision in disk_decisions} == {
         (code, reason, code != "OsdDatabase")
@@ -342,10 +368,11 @@ def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed
 def test_a_disk_shows_the_osds_on_its_volumes():
     whole = disk("sdb", filesystem="LVM2_member", children=("dm-0", "dm-1"))
     volumes = [
-        replace(osd_disk(f"dm-{number}", number), type="lvm", parent="sdb") for number in (0, 1)
+        replace(osd_disk(f"dm-{number}", osd_id=number), type="lvm", parent="sdb")
+        for number in (0, 1)
     ]
 
-    disk_decisions = decisions(ALL, whole, *volumes)
+    disk_decisions = decide_disks(USE_ALL_DEVICES, whole, *volumes)
 
     assert [decision.standing for decision in disk_decisions] == ["osd.0, osd.1", "osd.0", "osd.1"]
     assert all(decision.asked_by == "useAllDevices" for decision in disk_decisions)
@@ -354,12 +381,15 @@ def test_a_disk_shows_the_osds_on_its_volumes():
 def test_an_interrupted_preparation_may_be_repeated_if_nothing_else_is_on_the_disk():
     half = disk("sdb", unfinished=True, filesystem="ceph_bluestore")
 
-    assert verdict(half).code == "Unfinished"
-    assert verdict(half).reason == "its preparation was interrupted; matched by useAllDevices"
+    assert decision_for_disk(half).code == "Unfinished"
+    assert (
+        decision_for_disk(half).reason
+        == "its preparation was interrupted; matched by useAllDevices"
+    )
     for values, code in [
         ({"mountpoints": ("/x",)}, "Mounted"),
         ({"signatures": ("xfs",)}, "Filesystem"),
         ({"osd": FOREIGN}, "ForeignOsd"),
         ({"error": "I/O error"}, "Unreadable"),
     ]:
-        assert verdict(replace(half, **values)).code == code
+        assert decision_for_disk(replace(half, **values)).code == code

@@ -1,8 +1,9 @@
 """Test the rules that compare several devices of a host, and the per-device settings.
 
-`decisions(storage, *disks)` decides about the disks of one host; `ALL` selects all disks. In a
-decision, `wanted` has the settings of the new OSD. `verdict` returns the decision for a single
-disk, `codes` maps disk names to their codes, and `selected` joins the names of the selected disks.
+`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
+disks. In a decision, `wanted` has the settings of the new OSD. `decision_for_disk` returns the
+decision for a single disk, `reason_codes_by_disk` maps disk names to their codes, and
+`selected_disk_names` joins the names of the selected disks.
 """
 
 from dataclasses import replace
@@ -12,7 +13,13 @@ import pytest
 from orchestrator.model.disks.decisions import Mode, WantedDevice
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk, osd_disk
-from tests.fakes.selecting import ALL, codes, decisions, selected, verdict
+from tests.fakes.selecting import (
+    USE_ALL_DEVICES,
+    decide_disks,
+    decision_for_disk,
+    reason_codes_by_disk,
+    selected_disk_names,
+)
 
 SDB = "/dev/disk/by-id/wwn-sdb"
 
@@ -37,7 +44,7 @@ SDB = "/dev/disk/by-id/wwn-sdb"
     ],
 )
 def test_the_settings_of_a_device_decide_how_it_is_prepared(config, wanted):
-    assert verdict(disk("sdb"), {**ALL, "config": config}).wanted == wanted
+    assert decision_for_disk(disk("sdb"), {**USE_ALL_DEVICES, "config": config}).wanted == wanted
 
 
 @pytest.mark.parametrize(
@@ -57,7 +64,7 @@ def test_the_most_specific_setting_wins(cluster, node, device, expected):
 
     named = {"name": "store-a", "devices": [{"name": "sdb", **config(device)}], **config(node)}
 
-    decision = verdict(disk("sdb"), {"nodes": [named], **config(cluster)})
+    decision = decision_for_disk(disk("sdb"), {"nodes": [named], **config(cluster)})
 
     assert decision.wanted.device_class == expected
 
@@ -65,7 +72,7 @@ def test_the_most_specific_setting_wins(cluster, node, device, expected):
 def test_a_logical_volume_is_prepared_as_one():
     storage = {"useAllNodes": True, "devices": [{"name": "/dev/vg/lv"}]}
 
-    decision = verdict(disk("dm-3", type="lvm", links=("/dev/vg/lv",)), storage)
+    decision = decision_for_disk(disk("dm-3", type="lvm", links=("/dev/vg/lv",)), storage)
 
     assert decision.wanted.mode is Mode.LVM
 
@@ -99,15 +106,17 @@ DRIVES = (
     ],
 )
 def test_cephadms_selectors_exclude_devices(config, expected):
-    assert selected({**ALL, "config": config}, *DRIVES) == expected
+    assert selected_disk_names({**USE_ALL_DEVICES, "config": config}, *DRIVES) == expected
     by_filter = {"useAllNodes": True, "deviceFilter": "^sd", "config": config}
-    assert selected(by_filter, *DRIVES) == expected
+    assert selected_disk_names(by_filter, *DRIVES) == expected
 
 
 def test_a_device_that_the_selectors_exclude_has_a_reason():
     reason_by_disk = {
         decision.disk.name: decision.reason
-        for decision in decisions({**ALL, "config": {"size": "4T", "model": "ST"}}, *DRIVES)
+        for decision in decide_disks(
+            {**USE_ALL_DEVICES, "config": {"size": "4T", "model": "ST"}}, *DRIVES
+        )
     }
 
     assert reason_by_disk["sda"] == "its size of 480.1 GB is not within 4T"
@@ -118,17 +127,19 @@ def test_the_selectors_of_a_node_win_over_those_of_the_cluster():
     node = {"name": "store-a", "config": {"rotational": "0"}}
     storage = {"useAllDevices": True, "config": {"rotational": "1"}, "nodes": [node]}
 
-    assert selected(storage, *DRIVES) == "sda"
+    assert selected_disk_names(storage, *DRIVES) == "sda"
 
 
 def test_the_limit_counts_existing_osds_and_uses_the_order_of_stable_names():
     links = {"sdb": "wwn-3", "sdc": "wwn-1", "sdd": "wwn-2"}
     blank = [disk(name, by_id=f"/dev/disk/by-id/{link}") for name, link in links.items()]
-    storage = {**ALL, "config": {"limit": "2"}}
+    storage = {**USE_ALL_DEVICES, "config": {"limit": "2"}}
 
-    assert selected(storage, *blank) == "sdc sdd"
-    assert selected(storage, osd_disk("sda", 1), *blank) == "sdc"
-    assert codes(storage, osd_disk("sda", 1), osd_disk("sde", 2), *blank) == {
+    assert selected_disk_names(storage, *blank) == "sdc sdd"
+    assert selected_disk_names(storage, osd_disk("sda", osd_id=1), *blank) == "sdc"
+    assert reason_codes_by_disk(
+        storage, osd_disk("sda", osd_id=1), osd_disk("sde", osd_id=2), *blank
+    ) == {
         "sda": "ExistingOsd",
         "sde": "ExistingOsd",
         "sdb": "LimitReached",
@@ -138,22 +149,28 @@ def test_the_limit_counts_existing_osds_and_uses_the_order_of_stable_names():
 
 
 def test_osds_that_do_not_fit_the_selectors_are_not_counted():
-    storage = {**ALL, "config": {"limit": "1", "rotational": "1"}}
+    storage = {**USE_ALL_DEVICES, "config": {"limit": "1", "rotational": "1"}}
 
-    assert selected(storage, osd_disk("sda", 1), disk("sdb", rotational=True)) == "sdb"
+    assert (
+        selected_disk_names(storage, osd_disk("sda", osd_id=1), disk("sdb", rotational=True))
+        == "sdb"
+    )
 
 
 def test_two_paths_to_one_disk_are_used_once():
     twice = [disk(name, wwn="0x5000c500a1b2c3d4") for name in ("sdb", "sdc")]
 
-    disk_decisions = decisions(ALL, *twice, disk("sdd", wwn="0x5000c500a1b2c3d5"))
+    disk_decisions = decide_disks(USE_ALL_DEVICES, *twice, disk("sdd", wwn="0x5000c500a1b2c3d5"))
 
     assert [decision.code for decision in disk_decisions] == ["Selected", "AnotherPath", "Selected"]
     assert disk_decisions[1].reason == "leads to the same disk as sdb; set up multipath for it"
 
 
 def test_a_second_path_to_an_osd_is_not_used():
-    osd = facts.osd_disk("sdb", 1)
+    osd = facts.osd_disk("sdb", osd_id=1)
     blank = disk("sdc", wwn="0x5")
 
-    assert codes(ALL, replace(osd, wwn="0x5"), blank)["sdc"] == "AnotherPath"
+    assert (
+        reason_codes_by_disk(USE_ALL_DEVICES, replace(osd, wwn="0x5"), blank)["sdc"]
+        == "AnotherPath"
+    )

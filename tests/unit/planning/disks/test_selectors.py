@@ -1,16 +1,21 @@
 """Test which devices of a host each field of the manifest selects, as in Rook.
 
-`selected` joins the names of the disks that a storage section selects, and `selector_of` returns
-its rules for one host, or None. `decisions` and `verdict` decide about several disks or one:
-`wanted` has the settings of the new OSD, and `asked_by` the field that asks for the disk.
-`C05_DISKS` are blank devices with names that resemble each other.
+`selected_disk_names` joins the names of the disks that a storage section selects, and
+`selector_for_host` returns its rules for one host, or None. `decide_disks` and `decision_for_disk`
+decide about several disks or one: `wanted` has the settings of the new OSD, and `asked_by` the
+field that asks for the disk. `C05_DISKS` are blank devices with names that resemble each other.
 """
 
 import pytest
 
 from tests.fakes import facts
 from tests.fakes.facts import disk
-from tests.fakes.selecting import decisions, selected, selector_of, verdict
+from tests.fakes.selecting import (
+    decide_disks,
+    decision_for_disk,
+    selected_disk_names,
+    selector_for_host,
+)
 
 C05_NAMES = ("sda", "sdb", "sdh", "sdi", "sdaa", "nvme0n1", "nvme0n10")
 C05_DISKS = (*map(disk, C05_NAMES), disk("nvme1n1p3", type="part", parent="nvme1n1"))
@@ -37,7 +42,7 @@ C05_DISKS = (*map(disk, C05_NAMES), disk("nvme1n1p3", type="part", parent="nvme1
     ],
 )
 def test_filters_search_in_kernel_names_and_names_must_match_exactly(setting, expected):
-    assert selected({"useAllNodes": True, **setting}, *C05_DISKS) == expected
+    assert selected_disk_names({"useAllNodes": True, **setting}, *C05_DISKS) == expected
 
 
 @pytest.mark.parametrize(
@@ -61,8 +66,8 @@ def test_the_more_exact_setting_wins(setting, expected, asked_by):
     disks = [disk(name) for name in ("sda", "sdb", "sdh")]
     storage = {"useAllNodes": True, **setting}
 
-    assert selected(storage, *disks) == expected
-    chosen = [decision for decision in decisions(storage, *disks) if decision.code == "Selected"]
+    assert selected_disk_names(storage, *disks) == expected
+    chosen = [decision for decision in decide_disks(storage, *disks) if decision.code == "Selected"]
     assert [decision.reason for decision in chosen] == (
         [f"matched by {asked_by}"] if asked_by else []
     )
@@ -82,7 +87,7 @@ NODES_AND_DEFAULTS = {
 
 @pytest.mark.parametrize("name", ["store-a", "store-b", "store-c"])
 def test_with_all_nodes_the_settings_of_single_nodes_are_ignored(name):
-    selector = selector_of({**NODES_AND_DEFAULTS, "useAllNodes": True}, facts.host(name))
+    selector = selector_for_host({**NODES_AND_DEFAULTS, "useAllNodes": True}, facts.host(name))
 
     assert selector.entries == {}
     assert selector.device_filter == "^sd[b-d]$"
@@ -105,7 +110,7 @@ def test_a_node_inherits_settings_that_it_does_not_have(name, device_filter, per
         "nodes": nodes,
     }
 
-    selector = selector_of(storage, facts.host(name))
+    selector = selector_for_host(storage, facts.host(name))
 
     assert selector.device_filter == device_filter
     assert selector.settings.osds_per_device == per_device
@@ -116,7 +121,7 @@ def test_a_node_inherits_settings_that_it_does_not_have(name, device_filter, per
     [{**NODES_AND_DEFAULTS, "useAllNodes": False}, {"useAllNodes": False, "useAllDevices": True}],
 )
 def test_a_host_that_is_not_named_is_not_touched(storage):
-    assert selector_of(storage, facts.host("store-b")) is None
+    assert selector_for_host(storage, facts.host("store-b")) is None
 
 
 @pytest.mark.parametrize(
@@ -126,7 +131,7 @@ def test_a_host_that_is_not_named_is_not_touched(storage):
 def test_a_nodes_own_use_all_devices_wins_even_when_false(node, cluster, expected):
     storage = {"useAllDevices": cluster, "nodes": [{"name": "store-a", "useAllDevices": node}]}
 
-    assert selector_of(storage, facts.host("store-a")).use_all_devices is expected
+    assert selector_for_host(storage, facts.host("store-a")).use_all_devices is expected
 
 
 def test_a_nodes_devices_replace_those_of_the_cluster():
@@ -135,7 +140,7 @@ def test_a_nodes_devices_replace_those_of_the_cluster():
         "nodes": [{"name": "store-a", "devices": [{"name": "sdb"}]}],
     }
 
-    assert selected(storage, disk("sda"), disk("sdb")) == "sdb"
+    assert selected_disk_names(storage, disk("sda"), disk("sdb")) == "sdb"
 
 
 def test_the_devices_of_the_cluster_win_over_a_nodes_filter_as_in_rook():
@@ -144,7 +149,7 @@ def test_the_devices_of_the_cluster_win_over_a_nodes_filter_as_in_rook():
         "nodes": [{"name": "store-a", "deviceFilter": "sdb"}],
     }
 
-    assert selected(storage, disk("sda"), disk("sdb")) == "sda"
+    assert selected_disk_names(storage, disk("sda"), disk("sdb")) == "sda"
 
 
 def test_the_first_of_two_entries_for_one_device_counts():
@@ -153,7 +158,7 @@ def test_the_first_of_two_entries_for_one_device_counts():
         {"name": "sdb", "config": {"deviceClass": "hdd"}},
     ]
 
-    decision = verdict(disk("sdb"), {"useAllNodes": True, "devices": entries})
+    decision = decision_for_disk(disk("sdb"), {"useAllNodes": True, "devices": entries})
 
     assert decision.wanted.device_class == "ssd"
     assert decision.asked_by == "devices entry /dev/disk/by-id/wwn-sdb"
@@ -165,7 +170,7 @@ def test_a_link_finds_its_disk_after_the_kernel_has_renamed_it():
     storage = {"useAllNodes": True, "devices": entries}
 
     for name, other in (("sdd", "sde"), ("sde", "sdd")):
-        disk_decisions = decisions(storage, disk(name, **link), disk(other))
+        disk_decisions = decide_disks(storage, disk(name, **link), disk(other))
         assert [decision.wanted.path for decision in disk_decisions if decision.wanted] == [
             "/dev/disk/by-id/scsi-edf0"
         ]
@@ -175,4 +180,4 @@ def test_entries_that_fit_no_device_are_listed():
     storage = {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdz"}]}
     host = facts.host("store-a", devices=(disk("sdb"),))
 
-    assert selector_of(storage, host).unmet(host.devices) == ("sdz",)
+    assert selector_for_host(storage, host).unmet(host.devices) == ("sdz",)

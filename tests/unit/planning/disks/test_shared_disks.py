@@ -26,7 +26,9 @@ def survey(storage, **devices):
     """Return the decisions about disks. The keyword `store_a` gives the disks of store-a."""
     hosts = [facts.host(name.replace("_", "-"), devices=disks) for name, disks in devices.items()]
     cluster_facts = Facts(hosts=MappingProxyType({host.name: host for host in hosts}))
-    return DiskInventory(spec=facts.spec(storage=storage), facts=cluster_facts, fsid=facts.OURS)
+    return DiskInventory(
+        spec=facts.make_spec(storage=storage), facts=cluster_facts, fsid=facts.OUR_FSID
+    )
 
 
 def codes(storage, **devices):
@@ -105,7 +107,7 @@ def test_a_wwn_that_several_disks_may_share_proves_nothing(wwn):
 
 
 def test_an_existing_osd_is_only_judged_by_its_label():
-    osd = replace(osd_disk("sdb", 1), wwn=LUN.wwn, serial=LUN.serial, model=LUN.model)
+    osd = replace(osd_disk("sdb", osd_id=1), wwn=LUN.wwn, serial=LUN.serial, model=LUN.model)
 
     assert codes(ALL, store_a=(osd,), store_b=(SAME,)) == [
         ("store-a", "sdb", "ExistingOsd"),

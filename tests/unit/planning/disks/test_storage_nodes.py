@@ -12,7 +12,7 @@ from tests.fakes import facts
 
 def assigned(names, *hosts):
     """Match the `names` in storage.nodes with the inventory's `hosts`."""
-    spec = facts.spec(storage={"nodes": [{"name": name} for name in names]})
+    spec = facts.make_spec(storage={"nodes": [{"name": name} for name in names]})
     return storage_nodes.assign(spec, [facts.host(name, addresses=()) for name in hosts])
 
 
@@ -76,7 +76,7 @@ def test_an_unknown_name_is_reported_with_the_known_ones():
 def test_all_nodes_share_one_selector():
     hosts = [facts.host("store-a"), facts.host("store-b")]
 
-    assignment = storage_nodes.assign(facts.spec(), hosts)
+    assignment = storage_nodes.assign(facts.make_spec(), hosts)
 
     assert list(assignment.selectors) == ["store-a", "store-b"]
     assert assignment.selectors["store-a"] is assignment.selectors["store-b"]

@@ -2,8 +2,8 @@
 
 The device list cannot show such names.
 
-`facts.healthy()` has osd.0 to osd.2 on store-a to store-c. In `BARE`, store-b has no disks and
-store-c is unreachable.
+`facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c. In `BARE`, store-b has no disks
+and store-c is unreachable.
 """
 
 from dataclasses import replace
@@ -11,23 +11,23 @@ from dataclasses import replace
 from orchestrator import planning
 from tests.fakes import facts
 
-BARE = facts.changed(
-    facts.healthy(),
-    replace(facts.healthy().hosts["store-b"], devices=()),
-    facts.silent("store-c"),
+BARE = facts.with_changes(
+    facts.healthy_cluster(),
+    replace(facts.healthy_cluster().hosts["store-b"], devices=()),
+    facts.unreachable_host("store-c"),
 )
 
 
 def found(seen, **storage):
     """Return (code, host, message) for everything in `storage` that matches nothing."""
-    survey, _ = planning.survey(facts.spec(storage=storage), seen)
+    survey, _ = planning.survey(facts.make_spec(storage=storage), seen)
     return [(reason.code, reason.host, reason.message) for reason in planning.unmatched(survey)]
 
 
 def test_a_node_name_that_fits_no_host_is_reported_with_the_known_ones():
     nodes = [{"name": "store-x"}, {"name": "store-a"}]
 
-    assert found(facts.healthy(), nodes=nodes, useAllDevices=True) == [
+    assert found(facts.healthy_cluster(), nodes=nodes, useAllDevices=True) == [
         (
             "NodeNotFound",
             None,
@@ -41,7 +41,7 @@ def test_a_node_name_that_fits_no_host_is_reported_with_the_known_ones():
 
 def test_a_node_name_that_fits_two_hosts_is_reported():
     twins = [facts.host(f"store-a.{zone}.net", devices=(facts.disk("sdb"),)) for zone in "xy"]
-    cluster_facts = facts.changed(facts.empty(), *twins)
+    cluster_facts = facts.with_changes(facts.empty_hosts(), *twins)
 
     assert [code for code, _, _ in found(cluster_facts, nodes=[{"name": "store-a"}])] == [
         "AmbiguousNode"
@@ -59,4 +59,4 @@ def test_a_missing_device_is_reported_for_hosts_that_answered():
 
 
 def test_nothing_is_reported_if_every_name_fits():
-    assert found(facts.healthy(), useAllNodes=True, devices=[{"name": "sdb"}]) == []
+    assert found(facts.healthy_cluster(), useAllNodes=True, devices=[{"name": "sdb"}]) == []

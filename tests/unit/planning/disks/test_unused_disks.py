@@ -1,7 +1,7 @@
 """If a disk or host that the manifest selects is not used, the plan gives a reason.
 
-`facts.healthy()` has osd.0 to osd.2 on store-a to store-c. Each OSD is on sdb. `facts.silent` is an
-unreachable host.
+`facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c. Each OSD is on sdb.
+`facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -14,7 +14,7 @@ from tests.fakes import facts
 
 def part(found, **spec):
     """Return the OSD planner's part of the plan for the facts `found`."""
-    return osds.plan_osds(facts.context(found, **spec))
+    return osds.plan_osds(facts.planner_context(found, **spec))
 
 
 def notices(found, **spec):
@@ -24,9 +24,9 @@ def notices(found, **spec):
 
 def on(name, *disks, kept=True):
     """Return healthy facts with `disks` added to a host. `kept=False` drops its OSD disk."""
-    host = facts.healthy().hosts[name]
+    host = facts.healthy_cluster().hosts[name]
     own = host.devices if kept else ()
-    return facts.changed(facts.healthy(), replace(host, devices=(*own, *disks)))
+    return facts.with_changes(facts.healthy_cluster(), replace(host, devices=(*own, *disks)))
 
 
 def test_a_disk_with_content_beside_the_osds_is_named():
@@ -77,10 +77,12 @@ def test_a_device_without_a_link_is_named_by_its_path():
 
 
 def test_a_node_that_was_not_scanned_yet_is_not_called_diskless():
-    cluster_facts = facts.empty("store-a")
+    cluster_facts = facts.empty_hosts("store-a")
     nodes = (replace(host, pods=True, devices=()) for host in cluster_facts.hosts.values())
     assert not [
-        note for note in notices(facts.changed(cluster_facts, *nodes)) if note[0] == "NoDevices"
+        note
+        for note in notices(facts.with_changes(cluster_facts, *nodes))
+        if note[0] == "NoDevices"
     ]
 
 
@@ -105,7 +107,7 @@ def test_a_long_list_is_shortened():
 def test_a_node_name_that_fits_no_host_is_named_with_the_known_ones():
     nodes = [{"name": "ip-10-0-0-7.example"}, {"name": "STORE-A.example.net"}]
 
-    reported = notices(facts.healthy(), storage={"nodes": nodes, "useAllDevices": True})
+    reported = notices(facts.healthy_cluster(), storage={"nodes": nodes, "useAllDevices": True})
 
     assert [(code, host) for code, host, _ in reported] == [
         ("NodeNotFound", None),
@@ -119,7 +121,7 @@ def test_an_ambiguous_node_name_is_refused_and_other_hosts_continue():
         facts.host(f"store-a.{zone}.net", addresses=(), devices=(facts.disk("sdb"),))
         for zone in "xy"
     ]
-    cluster_facts = facts.changed(on("store-b", facts.disk("sdc")), *twins)
+    cluster_facts = facts.with_changes(on("store-b", facts.disk("sdc")), *twins)
     cluster_facts = replace(
         cluster_facts, hosts={n: h for n, h in cluster_facts.hosts.items() if n != "store-a"}
     )
@@ -172,8 +174,10 @@ def test_a_disk_of_few_hosts_is_not_missed_on_the_others(holders, off, noted):
     hosts = [
         on(f"store-{letter}", facts.disk("sdc")).hosts[f"store-{letter}"] for letter in holders
     ]
-    cluster_facts = facts.changed(
-        facts.healthy(), *hosts, *(facts.silent(f"store-{letter}") for letter in off)
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(),
+        *hosts,
+        *(facts.unreachable_host(f"store-{letter}") for letter in off),
     )
     storage = {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdc"}]}
 
@@ -202,7 +206,7 @@ def test_an_impossible_entry_is_an_error_and_the_other_entries_are_prepared():
 
 def test_a_missing_metadata_device_is_reported_once_and_only_stops_its_host():
     disks = (facts.disk("sdc"), facts.disk("sdd"))
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         on("store-a", *disks), on("store-b", facts.disk("sdc")).hosts["store-b"]
     )
     node = {"name": "store-a", "config": {"metadataDevice": "nvme0n1"}}
@@ -217,12 +221,12 @@ def test_a_missing_metadata_device_is_reported_once_and_only_stops_its_host():
 
 
 def test_osds_that_the_manifest_no_longer_names_stay_and_are_reported():
-    cluster_facts = on("store-a", facts.osd_disk("sdd", 3), facts.osd_disk("sde", 4))
+    cluster_facts = on("store-a", facts.osd_disk("sdd", osd_id=3), facts.osd_disk("sde", osd_id=4))
     known = (
-        *facts.view().osds,
-        *(replace(facts.view().osds[0], id=n, uuid=facts.uuid(n)) for n in (3, 4)),
+        *facts.ceph_state().osds,
+        *(replace(facts.ceph_state().osds[0], id=n, uuid=facts.osd_uuid(n)) for n in (3, 4)),
     )
-    cluster_facts = replace(cluster_facts, cluster=facts.view(osds=known))
+    cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(osds=known))
     storage = {"useAllNodes": True, "deviceFilter": "^sdb$"}
 
     assert [

@@ -1,7 +1,8 @@
 """Test inventory hosts that are outside the cluster: workstations, switches, proxies.
 
 `OF_STORES` and `OF_LOCALHOST` are results of `places`: a cluster on the storage hosts, and one on
-localhost. `facts.silent` is an unreachable host. A plan is `converged` if nothing is left to do.
+localhost. `facts.unreachable_host` is an unreachable host. A plan is `converged` if nothing is left
+to do.
 """
 
 from dataclasses import replace
@@ -15,7 +16,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 ALL = {"useAllNodes": True, "useAllDevices": True}
-SPEC = facts.spec(mon={"count": 1}, storage=ALL)
+SPEC = facts.make_spec(mon={"count": 1}, storage=ALL)
 
 
 def store(name, **values):
@@ -30,7 +31,7 @@ def workstation(name="localhost", hostname="laptop", **values):
 
 def inventory(*hosts, **values):
     """Return the facts of these hosts."""
-    return Facts(hosts=facts.hosts(*hosts), **values)
+    return Facts(hosts=facts.hosts_by_name(*hosts), **values)
 
 
 def places(found, spec=SPEC):
@@ -52,7 +53,7 @@ OF_LOCALHOST = {("mon.a", "localhost"), ("mgr.a", "localhost"), ("osd", "localho
         workstation(hostname="localhost"),
         workstation("localhost.localdomain"),
         workstation("127.0.0.1"),
-        replace(workstation(), devices=(facts.osd_disk("sdb", 0, facts.OTHER),)),
+        replace(workstation(), devices=(facts.osd_disk("sdb", osd_id=0, fsid=facts.FOREIGN_FSID),)),
         Host(name="localhost", reachable=False, error="sudo: a password is required"),
         Host(name="localhost", reachable=False, refusal="HostnameMismatch"),
     ],
@@ -85,7 +86,7 @@ def test_localhost_alone_is_a_cluster_of_one_host(hostname):
 def test_localhost_is_the_cluster_if_the_groups_only_name_it():
     local = workstation(groups=("mons", "osds"))
 
-    assert places(inventory(local, facts.silent("switch-a"), store("web-a"))) >= {
+    assert places(inventory(local, facts.unreachable_host("switch-a"), store("web-a"))) >= {
         ("mon.a", "localhost"),
         ("osd", "localhost"),
     }
@@ -110,7 +111,7 @@ def test_localhost_among_others_is_refused_because_it_is_another_machine_elsewhe
 
 
 def test_localhost_with_daemons_of_the_cluster_stays_in_it():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     local = replace(cluster_facts.hosts["store-a"], name="localhost", hostname="localhost")
     rest = {name: host for name, host in cluster_facts.hosts.items() if name != "store-a"}
     changed_facts = replace(cluster_facts, hosts={"localhost": local, **rest})
@@ -120,7 +121,7 @@ def test_localhost_with_daemons_of_the_cluster_stays_in_it():
         "store-b",
         "store-c",
     }
-    assert plan_for(facts.spec(mgr={"count": 2}), changed_facts).blocked == ()
+    assert plan_for(facts.make_spec(mgr={"count": 2}), changed_facts).blocked == ()
 
 
 def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
@@ -146,27 +147,27 @@ GROUPED = ("mons", "osds")
 
 
 def test_a_silent_host_outside_the_clusters_groups_blocks_nothing():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     members = [replace(host, groups=GROUPED) for host in cluster_facts.hosts.values()]
-    changed_facts = facts.changed(cluster_facts, *members, facts.silent("switch-a"))
+    changed_facts = facts.with_changes(cluster_facts, *members, facts.unreachable_host("switch-a"))
 
-    assert plan_for(facts.spec(mgr={"count": 2}), changed_facts).converged
+    assert plan_for(facts.make_spec(mgr={"count": 2}), changed_facts).converged
 
 
 def test_a_silent_host_that_may_have_a_daemon_is_reported():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     members = [replace(host, groups=GROUPED) for host in cluster_facts.hosts.values()]
-    changed_facts = facts.changed(
-        cluster_facts, *members, replace(facts.silent("store-b"), groups=())
+    changed_facts = facts.with_changes(
+        cluster_facts, *members, replace(facts.unreachable_host("store-b"), groups=())
     )
 
-    blocked = plan_for(facts.spec(mgr={"count": 2}), changed_facts).blocked
+    blocked = plan_for(facts.make_spec(mgr={"count": 2}), changed_facts).blocked
 
     assert ("HostUnreachable", "store-b") in [(reason.code, reason.host) for reason in blocked]
 
 
 def test_without_groups_a_silent_host_prevents_a_new_cluster():
-    plan = plan_for(SPEC, inventory(store("store-a"), facts.silent("switch-a")))
+    plan = plan_for(SPEC, inventory(store("store-a"), facts.unreachable_host("switch-a")))
 
     assert [(reason.code, reason.host) for reason in plan.blocked] == [
         ("ClusterStateUnknown", "switch-a")
@@ -175,7 +176,7 @@ def test_without_groups_a_silent_host_prevents_a_new_cluster():
 
 
 def test_advice_about_groups_is_left_out_if_the_error_has_a_remedy():
-    silent = replace(facts.silent("switch-a"), error="no sudo", error_has_remedy=True)
+    silent = replace(facts.unreachable_host("switch-a"), error="no sudo", error_has_remedy=True)
 
     (reason,) = plan_for(SPEC, inventory(store("store-a"), silent)).blocked
 

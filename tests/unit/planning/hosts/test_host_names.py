@@ -29,13 +29,13 @@ def room(*names, **values):
         facts.host(name, addresses=(f"192.0.2.{at}/24",), devices=(facts.disk("sdb", wwn=name),))
         for at, name in enumerate(names, start=1)
     ]
-    return Facts(hosts=facts.hosts(*(replace(host, **values) for host in hosts)))
+    return Facts(hosts=facts.hosts_by_name(*(replace(host, **values) for host in hosts)))
 
 
 def resolved(names, found, operator="In"):
     """Return the `names` of a mon affinity after they were matched with the hosts in `found`."""
     spec = host_names.resolve_in_spec(
-        facts.spec(placement={"mon": affinity(operator, *names)}), found
+        facts.make_spec(placement={"mon": affinity(operator, *names)}), found
     )
     asked = spec.placement["mon"].node_affinity
     required = asked.required_during_scheduling_ignored_during_execution
@@ -74,7 +74,7 @@ def test_labels_of_hosts_must_match_exactly():
 
 
 def test_disks_of_a_host_excluded_by_its_short_name_are_left_alone():
-    spec = facts.spec(
+    spec = facts.make_spec(
         mon={"count": 1},
         placement={"osd": affinity("NotIn", "store-2")},
         storage={"useAllNodes": True, "useAllDevices": True},
@@ -87,12 +87,12 @@ def test_disks_of_a_host_excluded_by_its_short_name_are_left_alone():
 
 
 def test_a_running_mon_stays_even_if_a_short_name_now_excludes_its_host():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     full = {
         f"{name}.example.com": replace(host, name=f"{name}.example.com")
         for name, host in cluster_facts.hosts.items()
     }
-    spec = facts.spec(mgr={"count": 2}, placement={"all": affinity("NotIn", "store-a")})
+    spec = facts.make_spec(mgr={"count": 2}, placement={"all": affinity("NotIn", "store-a")})
 
     plan = plan_for(spec, replace(cluster_facts, hosts=full))
 
@@ -113,7 +113,7 @@ LABEL = (
     ],
 )
 def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
-    plan = plan_for(facts.spec(placement={"all": asked}), room("a", "b", "c"))
+    plan = plan_for(facts.make_spec(placement={"all": asked}), room("a", "b", "c"))
 
     assert [(reason.code, reason.message) for reason in plan.blocked] == [
         ("HostExcluded", LABEL.format(label))
@@ -121,7 +121,7 @@ def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
 
 
 def test_in_kubernetes_the_message_says_how_to_label_a_node():
-    spec = facts.spec(placement={"mon": affinity("In", "x", key="role")})
+    spec = facts.make_spec(placement={"mon": affinity("In", "x", key="role")})
 
     (refused,) = plan_for(spec, room("a", "b", "c", pods=True, address="192.0.2.1")).blocked
 
@@ -129,7 +129,7 @@ def test_in_kubernetes_the_message_says_how_to_label_a_node():
 
 
 def test_a_missing_label_for_osds_alone_is_only_a_notice():
-    spec = facts.spec(
+    spec = facts.make_spec(
         mon={"count": 1},
         placement={"osd": affinity("In", "x", key="role")},
         storage={"useAllNodes": True, "useAllDevices": True},

@@ -22,14 +22,14 @@ def machine(number, **values):
 
 def inventory(*hosts, **values):
     """Return the facts of these hosts."""
-    return Facts(hosts=facts.hosts(*hosts), **values)
+    return Facts(hosts=facts.hosts_by_name(*hosts), **values)
 
 
 @pytest.mark.parametrize("address", ["", "192.0.2.1"])
 def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
     cluster_facts = inventory(*machine(1, address=address), *machine(2))
 
-    plan = plan_for(facts.spec(storage=ALL), cluster_facts)
+    plan = plan_for(facts.make_spec(storage=ALL), cluster_facts)
 
     assert not plan.steps
     assert [reason.code for reason in plan.blocked] == ["SameMachine"] * 2
@@ -48,7 +48,7 @@ def test_machines_with_any_difference_are_two(other):
 
 
 def test_in_an_existing_cluster_the_first_name_stands_for_both():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     first = replace(cluster_facts.hosts["store-a"], groups=("osds",))
     again = replace(first, name="store-a.example.com", groups=("mons", "wan"))
     members = [
@@ -57,7 +57,7 @@ def test_in_an_existing_cluster_the_first_name_stands_for_both():
     ]
 
     plan = plan_for(
-        facts.spec(mgr={"count": 2}), facts.changed(cluster_facts, first, again, *members)
+        facts.make_spec(mgr={"count": 2}), facts.with_changes(cluster_facts, first, again, *members)
     )
 
     assert (plan.steps, plan.blocked) == ((), ())
@@ -65,7 +65,9 @@ def test_in_an_existing_cluster_the_first_name_stands_for_both():
 
 
 def test_its_disk_is_listed_once():
-    survey, skipped_host_reasons = planning.survey(facts.spec(storage=ALL), inventory(*machine(1)))
+    survey, skipped_host_reasons = planning.survey(
+        facts.make_spec(storage=ALL), inventory(*machine(1))
+    )
 
     assert [decision.host for decision in survey.devices] == ["pm1"]
     assert "SameMachine" in [reason.code for reason in skipped_host_reasons]

@@ -8,7 +8,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.planning.hosts import shared_conf
 from orchestrator.reconcile import planner
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 
 def marked(*marks, hostname=None):
@@ -21,7 +21,7 @@ def marked(*marks, hostname=None):
         facts.host(f"n{number}", conf_mark=mark, hostname=hostname or f"n{number}")
         for number, mark in enumerate(marks)
     )
-    return Facts(hosts=facts.hosts(*hosts))
+    return Facts(hosts=facts.hosts_by_name(*hosts))
 
 
 @pytest.mark.parametrize(
@@ -32,7 +32,7 @@ def marked(*marks, hostname=None):
     ],
 )
 def test_neither_a_run_nor_an_adoption_begins(found, begins):
-    plan = planner.plan(Objects(cluster=cluster(), children=()), found, planner.Memory())
+    plan = planner.plan(Objects(cluster=make_ceph_cluster(), children=()), found, planner.Memory())
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.message.startswith(begins)) == ((), "SharedConf", True)
     assert reason in blockers.find_blockers(found, take_options=False)
@@ -47,5 +47,7 @@ def test_own_files_and_one_machine_with_two_names_are_no_shared_file(found):
 
 def test_an_adoption_can_still_be_undone():
     memory = planner.Memory(mode=planner.Release())
-    plan = planner.plan(Objects(cluster=cluster(), children=()), marked("proxmox"), memory)
+    plan = planner.plan(
+        Objects(cluster=make_ceph_cluster(), children=()), marked("proxmox"), memory
+    )
     assert "SharedConf" not in [reason.code for reason in plan.blocked]

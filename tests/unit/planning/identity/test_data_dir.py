@@ -10,14 +10,14 @@ from tests.fakes.plans import plan_for
 
 def room(*folders):
     """Return healthy facts in which the mons' pods keep their data in these folders."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     first = cluster_facts.hosts["store-a"]
-    return facts.changed(cluster_facts, replace(first, data_dirs=folders))
+    return facts.with_changes(cluster_facts, replace(first, data_dirs=folders))
 
 
 def codes(found, path, *, deleting=False):
     """Return the codes of the plan's blockers if dataDirHostPath is `path`."""
-    spec = facts.spec(mgr={"count": 2}, dataDirHostPath=path)
+    spec = facts.make_spec(mgr={"count": 2}, dataDirHostPath=path)
     return [reason.code for reason in plan_for(spec, found, deleting=deleting).blocked]
 
 
@@ -30,7 +30,7 @@ def test_the_present_folder_is_accepted(folders, path):
 
 
 def test_another_folder_is_refused_and_nothing_is_done():
-    spec = facts.spec(mgr={"count": 1}, dataDirHostPath="/other")
+    spec = facts.make_spec(mgr={"count": 1}, dataDirHostPath="/other")
     plan = plan_for(spec, room("/var/lib/rook"))
     (reason,) = plan.blocked
     assert (reason.code, plan.steps) == ("DataDirChanged", ())
@@ -41,7 +41,7 @@ def test_another_folder_is_refused_and_nothing_is_done():
 
 
 def test_leaving_it_out_means_rooks_folder():
-    spec = facts.spec(mgr={"count": 2}, dataDirHostPath=None)
+    spec = facts.make_spec(mgr={"count": 2}, dataDirHostPath=None)
     assert plan_for(spec, room("/var/lib/rook")).blocked == ()
     assert plan_for(spec, room("/other")).blocked[0].code == "DataDirChanged"
 

@@ -3,8 +3,8 @@
 Otherwise the whole plan is refused.
 
 `exclude` returns the facts with such hosts marked unreachable, and a reason for each. `BEGUN` is
-the stored identity of a cluster whose mons never had a quorum. `facts.OURS` and `facts.OTHER` are
-fsids. `facts.silent` is an unreachable host.
+the stored identity of a cluster whose mons never had a quorum. `facts.OUR_FSID` and
+`facts.FOREIGN_FSID` are fsids. `facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -16,10 +16,10 @@ from orchestrator.planning.identity.foreign_hosts import exclude
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-BEGUN = StoredIdentity(fsid=facts.OURS, established=False)
-CONF = Conf(present=True, fsid=facts.OTHER)
-OLD_MON = {"fsid": facts.OTHER, "active": "inactive"}
-SPEC = facts.spec(mgr={"count": 2})
+BEGUN = StoredIdentity(fsid=facts.OUR_FSID, established=False)
+CONF = Conf(present=True, fsid=facts.FOREIGN_FSID)
+OLD_MON = {"fsid": facts.FOREIGN_FSID, "active": "inactive"}
+SPEC = facts.make_spec(mgr={"count": 2})
 
 
 def old_host(name, **mon):
@@ -33,45 +33,48 @@ def codes(plan):
 
 
 def test_facts_of_one_cluster_are_not_changed():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
 
     assert exclude(cluster_facts) == (cluster_facts, ())
     assert exclude(cluster_facts)[0] is cluster_facts
 
 
 def test_an_existing_cluster_continues_without_the_host_of_another_one():
-    cluster_facts = facts.changed(facts.healthy(), old_host("store-d"))
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), old_host("store-d"))
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-b", DaemonType.OSD, active="failed"
+    )
 
     plan = plan_for(SPEC, cluster_facts)
 
     assert codes(plan) == [("FsidMismatch", "store-d")]
     assert [change.subject for change in plan.changes] == ["osd.1"]
     assert plan.blocked[0].message == (
-        f"holds the Ceph cluster {facts.OTHER} (store-d:/etc/ceph/ceph.conf, "
-        f"store-d:/var/lib/ceph/mon/ceph-a) and this cluster is {facts.OURS}; nothing was changed "
-        "on this host. Remove those remains if nobody needs them, or leave the host out of the "
+        f"holds the Ceph cluster {facts.FOREIGN_FSID} (store-d:/etc/ceph/ceph.conf, "
+        f"store-d:/var/lib/ceph/mon/ceph-a) and this cluster is {facts.OUR_FSID}; nothing was "
+        "changed on this host. Remove those remains if nobody "
+        "needs them, or leave the host out of the "
         "inventory"
     )
 
 
 def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
-    begun = replace(facts.empty(*names), identity=BEGUN)
-    cluster_facts = facts.changed(begun, old_host("store-a"), facts.host("store-b", conf=CONF))
+    begun = replace(facts.empty_hosts(*names), identity=BEGUN)
+    cluster_facts = facts.with_changes(begun, old_host("store-a"), facts.host("store-b", conf=CONF))
 
     plan = plan_for(SPEC, cluster_facts)
 
     assert codes(plan) == [("FsidMismatch", "store-a"), ("FsidMismatch", "store-b")]
     mons = plan.first.parts[0]
     assert [target.host for target in mons.targets] == ["store-c", "store-d", "store-e"]
-    assert plan.first.fsid == facts.OURS
+    assert plan.first.fsid == facts.OUR_FSID
 
 
 def test_nothing_is_created_on_too_few_good_hosts():
-    begun = replace(facts.empty("store-a", "store-b", "store-c"), identity=BEGUN)
+    begun = replace(facts.empty_hosts("store-a", "store-b", "store-c"), identity=BEGUN)
 
-    plan = plan_for(SPEC, facts.changed(begun, old_host("store-a")))
+    plan = plan_for(SPEC, facts.with_changes(begun, old_host("store-a")))
 
     assert codes(plan) == [("FsidMismatch", "store-a"), ("MonPlacement", None)]
     assert plan.steps == ()
@@ -79,8 +82,10 @@ def test_nothing_is_created_on_too_few_good_hosts():
 
 def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
-    begun = replace(facts.empty(*names), identity=BEGUN)
-    cluster_facts = facts.changed(begun, old_host("store-a"), facts.silent("store-b"))
+    begun = replace(facts.empty_hosts(*names), identity=BEGUN)
+    cluster_facts = facts.with_changes(
+        begun, old_host("store-a"), facts.unreachable_host("store-b")
+    )
 
     assert codes(plan_for(SPEC, cluster_facts)) == [
         ("FsidMismatch", "store-a"),
@@ -91,9 +96,11 @@ def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
 @pytest.mark.parametrize(
     "seen",
     [
-        facts.changed(facts.empty("store-b"), old_host("store-a"), identity=None),
-        facts.changed(facts.empty("store-b"), old_host("store-a", active="active"), identity=BEGUN),
-        replace(facts.healthy(), identity=replace(BEGUN, fsid=facts.OTHER)),
+        facts.with_changes(facts.empty_hosts("store-b"), old_host("store-a"), identity=None),
+        facts.with_changes(
+            facts.empty_hosts("store-b"), old_host("store-a", active="active"), identity=BEGUN
+        ),
+        replace(facts.healthy_cluster(), identity=replace(BEGUN, fsid=facts.FOREIGN_FSID)),
     ],
     ids=["no identity", "the other cluster runs", "another identity is stored"],
 )
@@ -102,19 +109,19 @@ def test_no_host_is_left_out_while_our_cluster_is_uncertain(seen):
 
 
 def test_two_clusters_without_a_stored_identity_are_both_refused():
-    cluster_facts = facts.changed(
-        facts.empty("store-a", "store-b", "store-c"),
+    cluster_facts = facts.with_changes(
+        facts.empty_hosts("store-a", "store-b", "store-c"),
         old_host("store-a"),
-        facts.host("store-b", conf=replace(CONF, fsid=facts.OURS)),
+        facts.host("store-b", conf=replace(CONF, fsid=facts.OUR_FSID)),
     )
 
     assert codes(plan_for(SPEC, cluster_facts)) == [("FsidMismatch", None)]
 
 
 def test_our_mon_on_a_host_with_foreign_data_is_not_forgotten():
-    host = replace(facts.healthy().hosts["store-c"], conf=CONF)
+    host = replace(facts.healthy_cluster().hosts["store-c"], conf=CONF)
 
-    plan = plan_for(SPEC, facts.changed(facts.healthy(), host))
+    plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), host))
 
     assert codes(plan) == [("FsidMismatch", "store-c")]
     assert plan.steps == ()

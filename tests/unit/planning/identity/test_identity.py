@@ -4,8 +4,8 @@ If that is uncertain, nothing is changed.
 
 The answer is `Fresh` (the mons never had a quorum; an fsid may be chosen already), `Known` (they
 had one) or `Unknown` (with reasons). `STORED` is the orchestrator's own note of the fsid;
-`established` says whether there was a quorum. `facts.OURS` and `facts.OTHER` are fsids.
-`facts.silent` is an unreachable host.
+`established` says whether there was a quorum. `facts.OUR_FSID` and `facts.FOREIGN_FSID` are fsids.
+`facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -17,8 +17,8 @@ from orchestrator.model.names import OsdId
 from orchestrator.planning.identity.identity import Fresh, Known, Unknown, identify
 from tests.fakes import facts
 
-EMPTY = facts.empty("store-a", "store-b", "store-c")
-STORED = StoredIdentity(fsid=facts.OURS, established=False)
+EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
+STORED = StoredIdentity(fsid=facts.OUR_FSID, established=False)
 NEVER_IN_QUORUM = {"monmap_epoch": 0}
 
 
@@ -48,19 +48,19 @@ def message(found):
     ("found", "expected"),
     [
         (EMPTY, Fresh(fsid=None)),
-        (replace(EMPTY, identity=STORED), Fresh(fsid=facts.OURS)),
+        (replace(EMPTY, identity=STORED), Fresh(fsid=facts.OUR_FSID)),
         (
-            facts.changed(EMPTY, holding("store-a", facts.mon("a", **NEVER_IN_QUORUM))),
-            Fresh(fsid=facts.OURS),
+            facts.with_changes(EMPTY, holding("store-a", facts.mon("a", **NEVER_IN_QUORUM))),
+            Fresh(fsid=facts.OUR_FSID),
         ),
-        (facts.changed(EMPTY, holding("store-a", facts.mon("a"))), Known(fsid=facts.OURS)),
+        (facts.with_changes(EMPTY, holding("store-a", facts.mon("a"))), Known(fsid=facts.OUR_FSID)),
         (
-            facts.changed(EMPTY, holding("store-a", facts.mon("a", monmap_epoch=-1))),
-            Known(fsid=facts.OURS),
+            facts.with_changes(EMPTY, holding("store-a", facts.mon("a", monmap_epoch=-1))),
+            Known(fsid=facts.OUR_FSID),
         ),
-        (facts.healthy(), Known(fsid=facts.OURS)),
-        (replace(facts.healthy(), identity=None), Known(fsid=facts.OURS)),
-        (replace(facts.healthy(), cluster=None), Known(fsid=facts.OURS)),
+        (facts.healthy_cluster(), Known(fsid=facts.OUR_FSID)),
+        (replace(facts.healthy_cluster(), identity=None), Known(fsid=facts.OUR_FSID)),
+        (replace(facts.healthy_cluster(), cluster=None), Known(fsid=facts.OUR_FSID)),
     ],
     ids=["nothing", "stored", "begun", "mon", "unread epoch", "healthy", "new desk", "no quorum"],
 )
@@ -70,8 +70,8 @@ def test_the_data_on_hosts_says_which_cluster_it_is(found, expected):
 
 @pytest.mark.parametrize("error", ["timed out", "error connecting", "no answer", "unreachable"])
 def test_no_cluster_is_created_while_a_host_does_not_answer(error):
-    quiet = replace(facts.silent("store-a"), error=error)
-    cluster_facts = facts.changed(EMPTY, quiet)
+    quiet = replace(facts.unreachable_host("store-a"), error=error)
+    cluster_facts = facts.with_changes(EMPTY, quiet)
 
     assert reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
     assert message(cluster_facts).startswith("cluster state unknown: ")
@@ -79,17 +79,19 @@ def test_no_cluster_is_created_while_a_host_does_not_answer(error):
 
 
 def test_a_new_workstation_recognises_a_cluster_by_its_mon_data():
-    cluster_facts = facts.changed(EMPTY, holding("store-a", facts.mon("a", active="inactive")))
+    cluster_facts = facts.with_changes(EMPTY, holding("store-a", facts.mon("a", active="inactive")))
 
-    assert asked(cluster_facts) == Known(fsid=facts.OURS)
+    assert asked(cluster_facts) == Known(fsid=facts.OUR_FSID)
 
 
 def test_an_existing_cluster_is_recognised_although_a_host_is_silent():
-    assert asked(facts.changed(facts.healthy(), facts.silent("store-c"))) == Known(fsid=facts.OURS)
+    assert asked(
+        facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-c"))
+    ) == Known(fsid=facts.OUR_FSID)
 
 
 def test_a_host_with_unreadable_data_is_not_taken_for_empty():
-    cluster_facts = facts.changed(EMPTY, holding("store-a", facts.mon("a", fsid="")))
+    cluster_facts = facts.with_changes(EMPTY, holding("store-a", facts.mon("a", fsid="")))
 
     assert reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
     assert "/var/lib/ceph/mon/ceph-a" in message(cluster_facts)
@@ -98,16 +100,16 @@ def test_a_host_with_unreadable_data_is_not_taken_for_empty():
 @pytest.mark.parametrize(
     "host",
     [
-        holding("store-b", conf=Conf(present=True, fsid=facts.OURS)),
+        holding("store-b", conf=Conf(present=True, fsid=facts.OUR_FSID)),
         holding("store-b", facts.daemon(DaemonType.OSD, "3")),
     ],
     ids=["ceph.conf", "a running OSD"],
 )
 def test_traces_of_a_cluster_with_mons_elsewhere_prevent_a_new_one(host):
-    cluster_facts = facts.changed(EMPTY, host)
+    cluster_facts = facts.with_changes(EMPTY, host)
 
     assert reasons(cluster_facts) == [("MonsLost", None)]
-    assert facts.OURS in message(cluster_facts)
+    assert facts.OUR_FSID in message(cluster_facts)
     assert "store-b" in message(cluster_facts)
 
 
@@ -116,36 +118,41 @@ def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
 
     assert reasons(cluster_facts) == [("MonsLost", None)]
     assert message(cluster_facts) == (
-        f"cluster {facts.OURS} had mons in quorum, yet no host holds any of its data now. Restore "
-        "a mon, or add its host to the inventory. If it is gone and a new cluster is meant, say "
+        f"cluster {facts.OUR_FSID} had mons in quorum, yet no host holds any of its data now. "
+        "Restore a mon, or add its host to the inventory. If it is "
+        "gone and a new cluster is meant, say "
         "so in the manifest: metadata.annotations "
-        f"ceph-orchestrator/new-cluster-despite: {facts.OURS}"
+        f"ceph-orchestrator/new-cluster-despite: {facts.OUR_FSID}"
     )
 
 
 @pytest.mark.parametrize("host", [facts.host("store-b"), holding("store-b", facts.mon("b"))])
 def test_the_manifest_can_give_up_a_lost_cluster_but_not_a_running_one(host):
-    cluster_facts = replace(facts.changed(EMPTY, host), identity=replace(STORED, established=True))
-    expected = Known(fsid=facts.OURS) if host.daemons else Fresh(fsid=None)
+    cluster_facts = replace(
+        facts.with_changes(EMPTY, host), identity=replace(STORED, established=True)
+    )
+    expected = Known(fsid=facts.OUR_FSID) if host.daemons else Fresh(fsid=None)
 
-    assert identify(cluster_facts, tuple(cluster_facts.hosts.values()), {facts.OURS}) == expected
+    assert (
+        identify(cluster_facts, tuple(cluster_facts.hosts.values()), {facts.OUR_FSID}) == expected
+    )
 
 
 def test_a_lost_secret_does_not_lead_to_a_new_cluster_in_kubernetes():
     nodes = [facts.host(f"store-{letter}", pods=True) for letter in "abc"]
     cluster_facts = replace(
-        facts.changed(EMPTY, *nodes), identity=replace(STORED, established=True)
+        facts.with_changes(EMPTY, *nodes), identity=replace(STORED, established=True)
     )
 
     assert reasons(cluster_facts) == [("MonsLost", None)]
     assert "Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon" in message(
         cluster_facts
     )
-    assert f"ceph-orchestrator/new-cluster-despite: {facts.OURS}" in message(cluster_facts)
+    assert f"ceph-orchestrator/new-cluster-despite: {facts.OUR_FSID}" in message(cluster_facts)
 
 
 OSD = facts.daemon(DaemonType.OSD, "3")
-LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OURS, path="/dev/vg/lv")
+LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OUR_FSID, path="/dev/vg/lv")
 
 
 @pytest.mark.parametrize(
@@ -153,7 +160,7 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OURS, path="/dev/vg/lv")
     [
         holding("store-b", OSD),
         holding("store-b", replace(OSD, active="inactive")),
-        facts.host("store-b", devices=(facts.osd_disk("sdb", 3),)),
+        facts.host("store-b", devices=(facts.osd_disk("sdb", osd_id=3),)),
         facts.host("store-b", osds_lvm=(LVM,)),
     ],
     ids=["runs", "stopped", "disk", "volume"],
@@ -162,7 +169,7 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OURS, path="/dev/vg/lv")
 def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
     store = facts.mon("d", **NEVER_IN_QUORUM)
     mon = holding("store-a", store) if begun == "mon" else facts.host("store-a")
-    cluster_facts = facts.changed(EMPTY, host, mon)
+    cluster_facts = facts.with_changes(EMPTY, host, mon)
     cluster_facts = replace(cluster_facts, identity=STORED if begun == "stored" else None)
 
     assert reasons(cluster_facts) == [("MonsLost", None)]
@@ -170,7 +177,7 @@ def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
 
 
 def test_lost_mons_beside_osds_are_not_called_lost_data():
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         EMPTY, holding("store-b", OSD), identity=replace(STORED, established=True)
     )
 
@@ -179,58 +186,66 @@ def test_lost_mons_beside_osds_are_not_called_lost_data():
 
 
 def test_osds_of_others_do_not_prevent_a_creation():
-    theirs = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
-    unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OURS))
-    cluster_facts = facts.changed(EMPTY, theirs, facts.host("store-c", devices=(unfinished,)))
+    theirs = facts.host(
+        "store-b", devices=(facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),)
+    )
+    unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OUR_FSID))
+    cluster_facts = facts.with_changes(EMPTY, theirs, facts.host("store-c", devices=(unfinished,)))
 
-    assert asked(replace(cluster_facts, identity=STORED)) == Fresh(fsid=facts.OURS)
+    assert asked(replace(cluster_facts, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
 
 
 @pytest.mark.parametrize(
     ("host", "place"),
     [
         (
-            holding("store-a", facts.mon("a", fsid=facts.OTHER)),
+            holding("store-a", facts.mon("a", fsid=facts.FOREIGN_FSID)),
             "store-a:/var/lib/ceph/mon/ceph-a",
         ),
         (
-            holding("store-b", conf=Conf(present=True, fsid=facts.OTHER)),
+            holding("store-b", conf=Conf(present=True, fsid=facts.FOREIGN_FSID)),
             "store-b:/etc/ceph/ceph.conf",
         ),
-        (holding("store-c", facts.daemon(DaemonType.OSD, "1", fsid=facts.OTHER)), "osd.1"),
+        (holding("store-c", facts.daemon(DaemonType.OSD, "1", fsid=facts.FOREIGN_FSID)), "osd.1"),
     ],
 )
 def test_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(host, place):
-    cluster_facts = replace(facts.changed(EMPTY, host), identity=STORED)
+    cluster_facts = replace(facts.with_changes(EMPTY, host), identity=STORED)
 
     assert reasons(cluster_facts) == [("FsidMismatch", None)]
-    for part in (facts.OURS, facts.OTHER, place, "the stored identity", "nothing was changed"):
+    for part in (
+        facts.OUR_FSID,
+        facts.FOREIGN_FSID,
+        place,
+        "the stored identity",
+        "nothing was changed",
+    ):
         assert part in message(cluster_facts)
 
 
 def test_data_of_our_own_interrupted_creation_is_used_again():
-    begun = facts.changed(EMPTY, holding("store-a", facts.mon("a", **NEVER_IN_QUORUM)))
+    begun = facts.with_changes(EMPTY, holding("store-a", facts.mon("a", **NEVER_IN_QUORUM)))
 
-    assert asked(replace(begun, identity=STORED)) == Fresh(fsid=facts.OURS)
+    assert asked(replace(begun, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
 
 
 def test_all_places_of_the_other_cluster_are_named_up_to_a_limit():
     others = [
-        holding(f"store-{letter}", conf=Conf(present=True, fsid=facts.OTHER))
+        holding(f"store-{letter}", conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
         for letter in "abcdefg"
     ]
-    cluster_facts = replace(facts.changed(EMPTY, *others), identity=STORED)
+    cluster_facts = replace(facts.with_changes(EMPTY, *others), identity=STORED)
 
     assert "store-c:/etc/ceph/ceph.conf and 4 more places" in message(cluster_facts)
 
 
 def test_a_stopped_osd_of_another_cluster_does_not_count():
-    leftover = facts.daemon(DaemonType.OSD, "3", fsid=facts.OTHER, active="inactive")
+    leftover = facts.daemon(DaemonType.OSD, "3", fsid=facts.FOREIGN_FSID, active="inactive")
 
-    assert asked(facts.changed(EMPTY, holding("store-a", leftover))) == Fresh(fsid=None)
+    assert asked(facts.with_changes(EMPTY, holding("store-a", leftover))) == Fresh(fsid=None)
 
 
 def test_an_answer_of_the_mons_without_an_fsid_proves_nothing():
-    cluster_facts = replace(facts.healthy(), cluster=facts.view(fsid=""))
+    cluster_facts = replace(facts.healthy_cluster(), cluster=facts.ceph_state(fsid=""))
 
-    assert asked(cluster_facts) == Known(fsid=facts.OURS)
+    assert asked(cluster_facts) == Known(fsid=facts.OUR_FSID)

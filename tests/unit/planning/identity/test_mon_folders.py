@@ -13,9 +13,9 @@ from orchestrator.model.facts import OtherMon
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-SPEC = facts.spec(mgr={"count": 2})
+SPEC = facts.make_spec(mgr={"count": 2})
 NAMES = ("store-a", "store-b", "store-c", "store-d")
-WORDS = f"ceph-orchestrator/new-cluster-despite: {facts.OTHER}"
+WORDS = f"ceph-orchestrator/new-cluster-despite: {facts.FOREIGN_FSID}"
 
 
 def seen(**mons):
@@ -24,9 +24,9 @@ def seen(**mons):
     for name in NAMES:
         mon = mons.get(name[-1])
         path = f"/var/lib/rook/mon-{mon}"
-        other_mons = (OtherMon(id=mon, path=path, fsid=facts.OTHER),) if mon else ()
+        other_mons = (OtherMon(id=mon, path=path, fsid=facts.FOREIGN_FSID),) if mon else ()
         hosts.append(facts.host(name, pods=True, other_mons=other_mons))
-    return facts.changed(facts.empty(), *hosts)
+    return facts.with_changes(facts.empty_hosts(), *hosts)
 
 
 def blocked(found, despite=()):
@@ -39,27 +39,28 @@ def blocked(found, despite=()):
 def test_the_first_mons_are_where_the_plan_puts_them():
     (first, *_) = plan_for(SPEC, seen()).steps
     assert planning.first_mons(SPEC, seen()) == tuple(mon.host for mon in first.mons)
-    assert planning.first_mons(facts.spec(external={"enable": True}), seen()) == ()
+    assert planning.first_mons(facts.make_spec(external={"enable": True}), seen()) == ()
 
 
 def test_a_store_in_the_place_of_a_new_mon_has_to_go_whatever_the_manifest_allows():
     ((code, text),) = blocked(seen(a="a", b="b"))
     assert code == "OtherCluster"
     assert text == (
-        f"nodes hold mons of another Ceph cluster: {facts.OTHER} (store-a:/var/lib/rook/mon-a, "
+        f"nodes hold mons of another Ceph cluster: {facts.FOREIGN_FSID} "
+        "(store-a:/var/lib/rook/mon-a, "
         "store-b:/var/lib/rook/mon-b); nothing of it is touched. To go on with that cluster, "
         "run `orchestrator recover`. If it is "
         "gone, move these folders away. If a new cluster is meant beside it, make the CephCluster "
         "anew with another spec.dataDirHostPath"
     )
-    assert blocked(seen(a="a", b="b"), despite=[facts.OTHER]) == [(code, text)]
+    assert blocked(seen(a="a", b="b"), despite=[facts.FOREIGN_FSID]) == [(code, text)]
 
 
 def test_a_cluster_beside_which_there_is_room_is_accepted_in_words():
     """If no new mon needs the other mon's folder, the annotation allows the new cluster."""
     ((_, text),) = blocked(seen(b="x"))
     assert text.endswith(f"metadata.annotations {WORDS}")
-    assert blocked(seen(b="x"), despite=[facts.OTHER]) == []
+    assert blocked(seen(b="x"), despite=[facts.FOREIGN_FSID]) == []
 
 
 @pytest.mark.parametrize("name", ["a", "d"])
@@ -67,7 +68,7 @@ def test_a_store_whose_fsid_cannot_be_read_is_in_the_way_too(name):
     cluster_facts = seen(a="a")
     (host,) = (host for host in cluster_facts.hosts.values() if host.other_mons)
     unread = tuple(replace(mon, fsid="", id=name) for mon in host.other_mons)
-    ((_, text),) = blocked(facts.changed(cluster_facts, replace(host, other_mons=unread)))
+    ((_, text),) = blocked(facts.with_changes(cluster_facts, replace(host, other_mons=unread)))
     assert "its fsid cannot be read (store-a:" in text
     assert text.endswith("another spec.dataDirHostPath")
 

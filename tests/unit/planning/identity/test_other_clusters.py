@@ -1,9 +1,9 @@
 """Another cluster on the hosts blocks a new cluster until the manifest names the other.
 
-`despite` sets the annotation that names it. `facts.OURS` and `facts.OTHER` are fsids. `keeper` is
-the tool that runs the other cluster. `BEGUN` is the stored identity of a cluster whose mons never
-had a quorum; such a mon has `monmap_epoch=0`. In parameters, `found` has fields of the facts of
-store-b.
+`despite` sets the annotation that names it. `facts.OUR_FSID` and `facts.FOREIGN_FSID` are fsids.
+`keeper` is the tool that runs the other cluster. `BEGUN` is the stored identity of a cluster whose
+mons never had a quorum; such a mon has `monmap_epoch=0`. In parameters, `found` has fields of the
+facts of store-b.
 """
 
 from dataclasses import replace
@@ -22,18 +22,18 @@ from orchestrator.model.names import OsdId
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-SPEC = facts.spec(mgr={"count": 2})
-EMPTY = facts.empty("store-a", "store-b", "store-c")
-BEGUN = StoredIdentity(fsid=facts.OURS, established=False)
-PATH = f"/var/lib/ceph/{facts.OTHER}"
+SPEC = facts.make_spec(mgr={"count": 2})
+EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
+BEGUN = StoredIdentity(fsid=facts.OUR_FSID, established=False)
+PATH = f"/var/lib/ceph/{facts.FOREIGN_FSID}"
 CEPHADM = OtherCluster(
-    fsid=facts.OTHER, keeper="cephadm", path=PATH, daemons=("mon.store-b",), running=True
+    fsid=facts.FOREIGN_FSID, keeper="cephadm", path=PATH, daemons=("mon.store-b",), running=True
 )
 CONTAINERS = OtherCluster(
-    fsid=facts.OURS, keeper="ceph-ansible", path="/etc/systemd/system/ceph-mon@.service"
+    fsid=facts.OUR_FSID, keeper="ceph-ansible", path="/etc/systemd/system/ceph-mon@.service"
 )
 MON = Listener(address="192.0.2.2", port=3300, program="ceph-mon")
-LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OTHER, path="/dev/vg/lv")
+LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.FOREIGN_FSID, path="/dev/vg/lv")
 
 
 def codes(plan):
@@ -44,18 +44,21 @@ def codes(plan):
 @pytest.mark.parametrize(
     ("found", "words"),
     [
-        ({"other_clusters": (CEPHADM,)}, f"a cluster that cephadm runs: {facts.OTHER}"),
+        ({"other_clusters": (CEPHADM,)}, f"a cluster that cephadm runs: {facts.FOREIGN_FSID}"),
         ({"other_clusters": (replace(CEPHADM, running=False),)}, "a cluster that cephadm runs"),
         ({"other_clusters": (replace(CEPHADM, keeper="Rook"),)}, "a cluster that Rook runs"),
         ({"other_clusters": (replace(CEPHADM, keeper="another name"),)}, "whose name is not ceph"),
-        ({"devices": (facts.osd_disk("sdb", 3, facts.OTHER),)}, "(store-b: osd.3)"),
+        (
+            {"devices": (facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),)},
+            "(store-b: osd.3)",
+        ),
         ({"osds_lvm": (LVM,)}, "(store-b: osd.3)"),
         ({"mon_ports": (MON,)}, "a mon runs outside Ceph's packaged units"),
     ],
     ids=["cephadm", "cephadm at rest", "rook", "name", "disk", "volume", "port"],
 )
 def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
-    plan = plan_for(SPEC, facts.changed(EMPTY, facts.host("store-b", **found)))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY, facts.host("store-b", **found)))
 
     assert plan.steps == ()
     assert codes(plan) == [("OtherCluster", None)]
@@ -63,30 +66,31 @@ def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
 
 
 def test_the_message_says_how_to_allow_the_new_cluster():
-    old = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
+    old = facts.host("store-b", devices=(facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),))
 
-    plan = plan_for(SPEC, facts.changed(EMPTY, old))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY, old))
 
     assert plan.blocked[0].message == (
-        f"disks hold OSDs of another cluster: {facts.OTHER} (store-b: osd.3); if it is still "
-        "needed, add the hosts of its mons to the inventory. If it is gone and a new cluster is "
+        f"disks hold OSDs of another cluster: {facts.FOREIGN_FSID} (store-b: osd.3); if it is "
+        "still needed, add the hosts of its mons to the "
+        "inventory. If it is gone and a new cluster is "
         "meant, say so in the manifest: metadata.annotations "
-        f"ceph-orchestrator/new-cluster-despite: {facts.OTHER}"
+        f"ceph-orchestrator/new-cluster-despite: {facts.FOREIGN_FSID}"
     )
 
 
 @pytest.mark.parametrize(
     "found",
     [
-        {"devices": (facts.osd_disk("sdb", 3, facts.OTHER),)},
+        {"devices": (facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),)},
         {"other_clusters": (replace(CEPHADM, running=False),)},
     ],
     ids=["disk", "cephadm"],
 )
 def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_used(found):
-    cluster_facts = facts.changed(EMPTY, facts.host("store-b", **found))
+    cluster_facts = facts.with_changes(EMPTY, facts.host("store-b", **found))
 
-    plan = plan_for(SPEC, cluster_facts, despite={facts.OTHER})
+    plan = plan_for(SPEC, cluster_facts, despite={facts.FOREIGN_FSID})
 
     assert plan.blocked == ()
     assert plan.first.parts[0].new_cluster
@@ -94,15 +98,17 @@ def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_us
 
 
 def test_naming_a_different_cluster_allows_nothing():
-    cluster_facts = facts.changed(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
+    cluster_facts = facts.with_changes(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
 
-    assert codes(plan_for(SPEC, cluster_facts, despite={facts.OURS})) == [("OtherCluster", None)]
+    assert codes(plan_for(SPEC, cluster_facts, despite={facts.OUR_FSID})) == [
+        ("OtherCluster", None)
+    ]
 
 
 def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
     host = facts.host("store-b", other_clusters=(CEPHADM,), mon_ports=(MON,))
 
-    plan = plan_for(SPEC, facts.changed(EMPTY, host), despite={facts.OTHER})
+    plan = plan_for(SPEC, facts.with_changes(EMPTY, host), despite={facts.FOREIGN_FSID})
 
     assert codes(plan) == [("PortInUse", "store-b")]
     assert plan.blocked[0].message.startswith(
@@ -117,7 +123,7 @@ def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
 def test_a_program_blocks_a_mon_only_if_it_listens_at_the_mons_address(address, port, code):
     other = Listener(address=address, port=port, program="nzbget")
 
-    plan = plan_for(SPEC, facts.changed(EMPTY, facts.host("store-b", mon_ports=(other,))))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY, facts.host("store-b", mon_ports=(other,))))
 
     assert [reason.code for reason in plan.blocked] == ([code] if code else [])
 
@@ -125,20 +131,20 @@ def test_a_program_blocks_a_mon_only_if_it_listens_at_the_mons_address(address, 
 @pytest.mark.parametrize("identity", [BEGUN, None], ids=["stored", "a mon's data"])
 def test_a_creation_that_began_beside_old_disks_continues(identity):
     begun = facts.host("store-a", daemons=(facts.mon("a", monmap_epoch=0),))
-    old = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
-    cluster_facts = facts.changed(EMPTY, begun, old, identity=identity)
+    old = facts.host("store-b", devices=(facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),))
+    cluster_facts = facts.with_changes(EMPTY, begun, old, identity=identity)
 
     plan = plan_for(SPEC, cluster_facts)
 
     assert plan.blocked == ()
-    assert plan.first.fsid == facts.OURS
+    assert plan.first.fsid == facts.OUR_FSID
 
 
 def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_leftovers():
     left = facts.mon("a", monmap_epoch=0, active="failed")
     host = facts.host("store-a", daemons=(left,), other_clusters=(CEPHADM,))
 
-    plan = plan_for(SPEC, facts.changed(EMPTY, host, identity=BEGUN))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY, host, identity=BEGUN))
 
     assert codes(plan) == [("OtherCluster", None)]
     assert plan.blocked[0].message.endswith(
@@ -148,33 +154,33 @@ def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_left
 
 @pytest.mark.parametrize("identity", [None, replace(BEGUN, established=True)])
 def test_a_cluster_that_cephadm_adopted_is_not_called_lost(identity):
-    adopted = replace(CEPHADM, fsid=facts.OURS, running=False)
-    conf = Conf(present=True, fsid=facts.OURS)
-    disk = facts.osd_disk("sdb", 3)
+    adopted = replace(CEPHADM, fsid=facts.OUR_FSID, running=False)
+    conf = Conf(present=True, fsid=facts.OUR_FSID)
+    disk = facts.osd_disk("sdb", osd_id=3)
     host = facts.host("store-b", conf=conf, other_clusters=(adopted,), devices=(disk,))
 
-    plan = plan_for(SPEC, facts.changed(EMPTY, host, identity=identity))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY, host, identity=identity))
 
     assert codes(plan) == [("OtherCluster", None)]
     assert "this tool does not manage it" in plan.blocked[0].message
 
 
 def test_a_host_that_cephadm_took_over_gets_no_second_mon():
-    adopted = replace(CEPHADM, fsid=facts.OURS)
-    host = replace(facts.healthy().hosts["store-c"], daemons=(), other_clusters=(adopted,))
+    adopted = replace(CEPHADM, fsid=facts.OUR_FSID)
+    host = replace(facts.healthy_cluster().hosts["store-c"], daemons=(), other_clusters=(adopted,))
 
-    plan = plan_for(SPEC, facts.changed(facts.healthy(), host))
+    plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), host))
 
     assert codes(plan) == [("OtherCluster", "store-c")]
     assert plan.steps == ()
 
 
 def test_units_that_start_containers_are_not_mistaken_for_ours():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = [replace(host, other_clusters=(CONTAINERS,)) for host in cluster_facts.hosts.values()]
 
-    stopped = plan_for(SPEC, replace(facts.changed(cluster_facts, *hosts), cluster=None))
-    running = plan_for(SPEC, facts.changed(cluster_facts, *hosts))
+    stopped = plan_for(SPEC, replace(facts.with_changes(cluster_facts, *hosts), cluster=None))
+    running = plan_for(SPEC, facts.with_changes(cluster_facts, *hosts))
 
     expected = [("OtherCluster", f"store-{letter}") for letter in "abc"]
     assert codes(stopped) == expected
@@ -183,9 +189,12 @@ def test_units_that_start_containers_are_not_mistaken_for_ours():
 
 
 def test_an_existing_cluster_continues_beside_another_one_on_its_hosts():
-    host = replace(facts.healthy().hosts["store-c"], other_clusters=(CEPHADM,))
-    cluster_facts = facts.with_daemon(
-        facts.changed(facts.healthy(), host), "store-c", DaemonType.OSD, active="failed"
+    host = replace(facts.healthy_cluster().hosts["store-c"], other_clusters=(CEPHADM,))
+    cluster_facts = facts.with_daemon_fields(
+        facts.with_changes(facts.healthy_cluster(), host),
+        "store-c",
+        DaemonType.OSD,
+        active="failed",
     )
 
     plan = plan_for(SPEC, cluster_facts)

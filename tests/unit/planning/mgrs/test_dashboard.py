@@ -1,7 +1,7 @@
 """The dashboard is set up last, and nothing waits for it.
 
-`DONE` is a dashboard that is fully set up, with the password "x". The facts hold only a `digest` of
-each secret. A `transient` reason is expected to pass by itself.
+`CONFIGURED_DASHBOARD` is a dashboard that is fully set up, with the password "x". The facts hold
+only a `digest` of each secret. A `transient` reason is expected to pass by itself.
 """
 
 from dataclasses import replace
@@ -20,23 +20,23 @@ from tests.fakes.plans import plan_for
 
 NAMES = ("dashboard", "prometheus")
 ON = MgrModules(enabled=NAMES, available=NAMES)
-SSL = {"enabled": True, "ssl": True}
-DONE = Dashboard(certificate=True, users=("admin",), password=digest("x"))
+SSL_DASHBOARD = {"enabled": True, "ssl": True}
+CONFIGURED_DASHBOARD = Dashboard(certificate=True, users=("admin",), password=digest("x"))
 URL = "https://10.0.0.1:8443/"
 
 
-def seen(state, *, services=None, secrets=None, **view):
+def dashboard_facts(state, *, services=None, secrets=None, **view):
     """Return healthy facts with the dashboard in this `state`, and with these Secrets."""
     mgr = Mgr(available=True, active="a", standbys=("b",), services=services or {})
-    cluster = facts.view(**{"mgr": mgr, "mgr_modules": ON, "dashboard": state, **view})
-    cluster_facts = facts.changed(facts.healthy(), cluster=cluster)
+    cluster = facts.ceph_state(**{"mgr": mgr, "mgr_modules": ON, "dashboard": state, **view})
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=cluster)
     host = replace(cluster_facts.hosts["store-a"], secrets=secrets or {})
-    return facts.changed(cluster_facts, host)
+    return facts.with_changes(cluster_facts, host)
 
 
 def lines(found, **spec):
     """Return the planned changes of the dashboard as texts. `spec` goes into spec.dashboard."""
-    context = facts.context(found, dashboard={**SSL, **spec})
+    context = facts.planner_context(found, dashboard={**SSL_DASHBOARD, **spec})
     return [
         f"{change.action} {change.subject}: {change.reason}"
         for change in dashboard.plan_setup(context)[1]
@@ -49,7 +49,7 @@ def given(value):
 
 
 def test_a_new_dashboard_gets_a_certificate_and_an_admin():
-    assert lines(seen(Dashboard())) == [
+    assert lines(dashboard_facts(Dashboard())) == [
         (
             "create dashboard certificate: spec.dashboard.ssl is on and there is none: "
             "a self-signed one is made"
@@ -62,36 +62,38 @@ def test_a_new_dashboard_gets_a_certificate_and_an_admin():
 
 
 def test_an_existing_certificate_is_kept():
-    assert lines(seen(DONE)) == []
+    assert lines(dashboard_facts(CONFIGURED_DASHBOARD)) == []
     files = (Setting(section="mgr", name="mgr/dashboard/crt_file", value="/etc/x.pem"),)
-    assert lines(seen(replace(DONE, certificate=False), config=files)) == []
+    assert (
+        lines(dashboard_facts(replace(CONFIGURED_DASHBOARD, certificate=False), config=files)) == []
+    )
 
 
 def test_without_ssl_no_certificate_is_created():
-    assert lines(seen(replace(DONE, certificate=False)), ssl=False) == []
+    assert lines(dashboard_facts(replace(CONFIGURED_DASHBOARD, certificate=False)), ssl=False) == []
 
 
 def test_another_password_is_planned_and_not_shown():
-    assert lines(seen(DONE, secrets=given("x"))) == []
-    assert lines(seen(DONE, secrets=given("y"))) == [
+    assert lines(dashboard_facts(CONFIGURED_DASHBOARD, secrets=given("x"))) == []
+    assert lines(dashboard_facts(CONFIGURED_DASHBOARD, secrets=given("y"))) == [
         "update dashboard password: (secret) instead of (secret)"
     ]
-    assert lines(seen(replace(DONE, password=""), secrets=given("y"))) == [
-        "update dashboard password: (secret) instead of one that others set"
-    ]
+    assert lines(
+        dashboard_facts(replace(CONFIGURED_DASHBOARD, password=""), secrets=given("y"))
+    ) == ["update dashboard password: (secret) instead of one that others set"]
 
 
 def test_nothing_is_planned_while_ceph_does_not_answer():
-    assert lines(seen(None)) == []
+    assert lines(dashboard_facts(None)) == []
     unknown = {"mgr_modules": MgrModules(), "unanswered": ("mgr_modules",)}
-    assert lines(seen(None, **unknown)) == []
+    assert lines(dashboard_facts(None, **unknown)) == []
 
 
 def test_the_dashboard_is_set_up_after_the_osds():
-    cluster_facts = facts.changed(
-        facts.empty("store-a"), facts.host("store-a", devices=(facts.disk("sdb"),))
+    cluster_facts = facts.with_changes(
+        facts.empty_hosts("store-a"), facts.host("store-a", devices=(facts.disk("sdb"),))
     )
-    spec = facts.spec(mon={"count": 1}, mgr={"count": 1}, dashboard=SSL)
+    spec = facts.make_spec(mon={"count": 1}, mgr={"count": 1}, dashboard=SSL_DASHBOARD)
 
     steps = plan_for(spec, cluster_facts).steps
 
@@ -108,11 +110,11 @@ def test_the_dashboard_is_set_up_after_the_osds():
 @pytest.mark.parametrize(
     ("state", "services", "checks", "waits", "fails"),
     [
-        (DONE, {"dashboard": URL}, {}, False, False),
-        (DONE, {}, {}, True, False),
+        (CONFIGURED_DASHBOARD, {"dashboard": URL}, {}, False, False),
+        (CONFIGURED_DASHBOARD, {}, {}, True, False),
         (Dashboard(), {}, {}, False, False),
         (
-            DONE,
+            CONFIGURED_DASHBOARD,
             {},
             {"MGR_MODULE_DEPENDENCY": {"summary": {"message": "Module 'dashboard': no cherrypy"}}},
             False,
@@ -125,7 +127,9 @@ def test_the_dashboard_is_awaited_only_while_it_may_still_start(
     state, services, checks, waits, fails
 ):
     status = {"health": {"checks": checks}}
-    context = facts.context(seen(state, services=services, status=status), dashboard=SSL)
+    context = facts.planner_context(
+        dashboard_facts(state, services=services, status=status), dashboard=SSL_DASHBOARD
+    )
 
     assert [
         (reason.code, reason.transient) for reason in dashboard.still_starting_reasons(context)
@@ -137,10 +141,12 @@ def test_the_dashboard_is_awaited_only_while_it_may_still_start(
 
 def test_the_named_secret_gives_the_certificate():
     pair = {"tls.crt": digest("chain"), "tls.key": digest("key")}
-    cluster_facts = seen(
-        DONE, secrets={"web": pair, certificates.DASHBOARD: {"cert": digest("old")}}
+    cluster_facts = dashboard_facts(
+        CONFIGURED_DASHBOARD, secrets={"web": pair, certificates.DASHBOARD: {"cert": digest("old")}}
     )
-    context = facts.context(cluster_facts, dashboard={**SSL, "sslCertificateRef": "web"})
+    context = facts.planner_context(
+        cluster_facts, dashboard={**SSL_DASHBOARD, "sslCertificateRef": "web"}
+    )
     setup, (change,) = dashboard.plan_setup(context)
 
     assert change.reason == "that of web; mgrs with another one restart in turns"
@@ -148,13 +154,18 @@ def test_the_named_secret_gives_the_certificate():
         SecretKey(name="web", key="tls.crt"),
         SecretKey(name="web", key="tls.key"),
     )
-    served = seen(replace(DONE, certificate_digest=digest("chain")), secrets={"web": pair})
+    served = dashboard_facts(
+        replace(CONFIGURED_DASHBOARD, certificate_digest=digest("chain")), secrets={"web": pair}
+    )
     assert lines(served, sslCertificateRef="web") == []
 
 
 def test_only_a_named_secret_is_missed():
     """A missing Secret blocks only if sslCertificateRef names it."""
-    context = facts.context(seen(DONE), dashboard={**SSL, "sslCertificateRef": "web"})
+    context = facts.planner_context(
+        dashboard_facts(CONFIGURED_DASHBOARD),
+        dashboard={**SSL_DASHBOARD, "sslCertificateRef": "web"},
+    )
     (reason,) = dashboard.certificate_blockers(context)
 
     assert (reason.code, reason.message) == (
@@ -164,17 +175,25 @@ def test_only_a_named_secret_is_missed():
             "ceph_secrets of the inventory; add it, or remove the field"
         ),
     )
-    assert lines(seen(DONE), sslCertificateRef="web") == []
-    assert not list(dashboard.certificate_blockers(facts.context(seen(DONE), dashboard=SSL)))
+    assert lines(dashboard_facts(CONFIGURED_DASHBOARD), sslCertificateRef="web") == []
+    assert not list(
+        dashboard.certificate_blockers(
+            facts.planner_context(dashboard_facts(CONFIGURED_DASHBOARD), dashboard=SSL_DASHBOARD)
+        )
+    )
 
 
 def test_the_named_secret_is_read():
-    asked = {"dashboard": {**SSL, "sslCertificateRef": "web"}}
+    asked = {"dashboard": {**SSL_DASHBOARD, "sslCertificateRef": "web"}}
     assert manifest_secrets.names(asked) == ("rook-ceph-dashboard-password", "web")
-    assert certificates.of_dashboard(facts.spec(**asked)) == "web"
+    assert certificates.of_dashboard(facts.make_spec(**asked)) == "web"
 
 
 def test_a_certificate_without_ssl_gets_a_warning():
-    spec = facts.spec(dashboard={"enabled": True, "sslCertificateRef": "web"})
+    spec = facts.make_spec(dashboard={"enabled": True, "sslCertificateRef": "web"})
     (finding,) = mgr_rules.warn_unused_certificate(spec)
     assert finding.remedy == "set spec.dashboard.ssl to true"
+
+
+# Former names, until the last tests that use them are renamed.
+seen = dashboard_facts

@@ -1,8 +1,9 @@
 """Test which mgrs are removed when the manifest wants fewer.
 
-In `facts.healthy()`, mgr.a on store-a is active and mgr.b on store-b is a standby. `facts.context`
-asks for two mgrs by default. A step's `users` are the Ceph users that it deletes, and `unmapped`
-the mons that it takes out of the monmap. `facts.silent` is an unreachable host.
+In `facts.healthy_cluster()`, mgr.a on store-a is active and mgr.b on store-b is a standby.
+`facts.planner_context` asks for two mgrs by default. A step's `users` are the Ceph users that it
+deletes, and `unmapped` the mons that it takes out of the monmap. `facts.unreachable_host` is an
+unreachable host.
 """
 
 from dataclasses import replace
@@ -19,17 +20,19 @@ def gone(found, **spec):
     """Return (id, host, what happens to its data) for each mgr that the plan removes."""
     return [
         (daemon.id, daemon.host, daemon.data)
-        for step in mgr_removal.mgr_steps(facts.context(found, **spec))
+        for step in mgr_removal.mgr_steps(facts.planner_context(found, **spec))
         for daemon in step.daemons
     ]
 
 
 def test_no_mgr_is_removed_while_all_are_wanted():
-    assert list(mgr_removal.mgr_steps(facts.context(facts.healthy()))) == []
+    assert list(mgr_removal.mgr_steps(facts.planner_context(facts.healthy_cluster()))) == []
 
 
 def test_a_standby_is_removed_with_its_key_and_its_user():
-    (step,) = mgr_removal.mgr_steps(facts.context(facts.healthy(), mgr={"count": 1}))
+    (step,) = mgr_removal.mgr_steps(
+        facts.planner_context(facts.healthy_cluster(), mgr={"count": 1})
+    )
 
     assert [
         f"{change.action} {change.subject} on {change.host}: {change.reason}"
@@ -44,13 +47,21 @@ def test_a_standby_is_removed_with_its_key_and_its_user():
     ("found", "expected"),
     [
         (
-            replace(facts.healthy(), cluster=facts.view(mgr=Mgr(active="b", standbys=("a",)))),
+            replace(
+                facts.healthy_cluster(),
+                cluster=facts.ceph_state(mgr=Mgr(active="b", standbys=("a",))),
+            ),
             "a",
         ),
-        (facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="failed"), "b"),
         (
-            facts.with_daemon(
-                replace(facts.healthy(), cluster=facts.view(mgr=Mgr())),
+            facts.with_daemon_fields(
+                facts.healthy_cluster(), "store-a", DaemonType.MGR, active="failed"
+            ),
+            "b",
+        ),
+        (
+            facts.with_daemon_fields(
+                replace(facts.healthy_cluster(), cluster=facts.ceph_state(mgr=Mgr())),
                 "store-a",
                 DaemonType.MGR,
                 active="failed",
@@ -67,20 +78,23 @@ def test_the_least_useful_mgr_is_removed(found, expected):
 def test_a_mgr_on_a_host_that_may_have_none_is_removed_first():
     hosts = (
         replace(host, groups=("mgrs",) if name == "store-b" else ())
-        for name, host in facts.healthy().hosts.items()
+        for name, host in facts.healthy_cluster().hosts.items()
     )
-    assert gone(facts.changed(facts.healthy(), *hosts), mgr={"count": 1})[0][:2] == ("a", "store-a")
+    assert gone(facts.with_changes(facts.healthy_cluster(), *hosts), mgr={"count": 1})[0][:2] == (
+        "a",
+        "store-a",
+    )
 
 
 @pytest.mark.parametrize(
     "found",
     [
-        replace(facts.healthy(), cluster=facts.view(unanswered=("mgr",))),
-        replace(facts.healthy(), cluster=None),
-        facts.changed(
-            facts.healthy(),
-            facts.silent("store-c"),
-            cluster=facts.view(auth=(AuthEntity(entity="mgr.c", caps={}),)),
+        replace(facts.healthy_cluster(), cluster=facts.ceph_state(unanswered=("mgr",))),
+        replace(facts.healthy_cluster(), cluster=None),
+        facts.with_changes(
+            facts.healthy_cluster(),
+            facts.unreachable_host("store-c"),
+            cluster=facts.ceph_state(auth=(AuthEntity(entity="mgr.c", caps={}),)),
         ),
     ],
     ids=["no answer", "no quorum", "a silent host"],
@@ -90,12 +104,12 @@ def test_no_mgr_is_removed_while_some_may_be_unknown(found):
 
 
 def test_a_mgr_that_must_leave_its_host_is_removed_first_even_if_it_is_active():
-    hosts = facts.healthy().hosts
+    hosts = facts.healthy_cluster().hosts
     third = replace(hosts["store-c"], daemons=(*hosts["store-c"].daemons, facts.mgr("c")))
     away = replace(hosts["store-a"], taints=(Taint(key="db", effect="NoExecute"),))
 
-    cluster_facts = facts.changed(facts.healthy(), third, away)
-    (step,) = mgr_removal.mgr_steps(facts.context(cluster_facts))
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), third, away)
+    (step,) = mgr_removal.mgr_steps(facts.planner_context(cluster_facts))
 
     assert [f"{change.subject}: {change.reason}" for change in step.changes] == [
         "mgr.a: nothing tolerates its taint db:NoExecute"
@@ -103,10 +117,12 @@ def test_a_mgr_that_must_leave_its_host_is_removed_first_even_if_it_is_active():
 
 
 def test_the_key_stays_if_another_mgr_with_the_same_name_does():
-    hosts = facts.healthy().hosts
+    hosts = facts.healthy_cluster().hosts
     twin = replace(hosts["store-c"], daemons=(*hosts["store-c"].daemons, facts.mgr("b")))
 
-    (step,) = mgr_removal.mgr_steps(facts.context(facts.changed(facts.healthy(), twin)))
+    (step,) = mgr_removal.mgr_steps(
+        facts.planner_context(facts.with_changes(facts.healthy_cluster(), twin))
+    )
 
     assert [(daemon.id, daemon.host) for daemon in step.daemons] == [("b", "store-c")]
     assert step.users == ()

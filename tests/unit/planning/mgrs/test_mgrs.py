@@ -1,9 +1,9 @@
 """Test how many mgrs there are, on which hosts, and with which modules.
 
-In `facts.healthy()`, mgr.a on store-a is active, mgr.b on store-b is a standby, and store-c has no
-mgr. `facts.context` asks for two mgrs by default, and `facts.view` is Ceph's state. A host with
-`pods=True` is a Kubernetes node. A daemon's `record` is the hash of the configuration that we last
-applied. `facts.silent` is an unreachable host.
+In `facts.healthy_cluster()`, mgr.a on store-a is active, mgr.b on store-b is a standby, and store-c
+has no mgr. `facts.planner_context` asks for two mgrs by default, and `facts.ceph_state` is Ceph's
+state. A host with `pods=True` is a Kubernetes node. A daemon's `record` is the hash of the
+configuration that we last applied. `facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -28,17 +28,19 @@ def lines(found, **spec):
             f"{change.action} {change.subject} on {change.host}: {change.reason}"
             for change in step.changes
         ]
-        for step in mgrs.steps(facts.context(found, **spec))
+        for step in mgrs.steps(facts.planner_context(found, **spec))
     ]
 
 
 def test_a_mgr_is_repaired_on_a_node_whose_disks_could_not_be_read():
-    host = facts.healthy().hosts["store-a"]
+    host = facts.healthy_cluster().hosts["store-a"]
     drifted = tuple(replace(daemon, active="failed") for daemon in host.daemons)
     refused = {"reachable": False, "refusal": "HostFailed", "daemons": drifted}
 
-    on_hosts = lines(facts.changed(facts.healthy(), replace(host, **refused)))
-    in_pods = lines(facts.changed(facts.healthy(), replace(host, **refused, pods=True)))
+    on_hosts = lines(facts.with_changes(facts.healthy_cluster(), replace(host, **refused)))
+    in_pods = lines(
+        facts.with_changes(facts.healthy_cluster(), replace(host, **refused, pods=True))
+    )
 
     assert on_hosts == []
     assert in_pods == [["start mgr.a on store-a: ceph-mgr@a is failed"]]
@@ -48,20 +50,22 @@ def notices(found, **spec):
     """Return (code, host, message) for each notice about mgrs."""
     return [
         (reason.code, reason.host, reason.message)
-        for reason in mgrs.notices(facts.context(found, **spec))
+        for reason in mgrs.notices(facts.planner_context(found, **spec))
     ]
 
 
 def modules(known, **spec):
     """Return (name, enabled) for each planned module change if Ceph reports the state `known`."""
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(mgr_modules=known))
-    steps = mgrs.module_and_dashboard_steps(facts.context(cluster_facts, **spec), ())
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=known)
+    )
+    steps = mgrs.module_and_dashboard_steps(facts.planner_context(cluster_facts, **spec), ())
     return [(module.name, module.enabled) for step in steps for module in step.modules]
 
 
 def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
-    assert lines(facts.healthy()) == []
-    assert notices(facts.healthy()) == []
+    assert lines(facts.healthy_cluster()) == []
+    assert notices(facts.healthy_cluster()) == []
 
 
 @pytest.mark.parametrize(
@@ -81,15 +85,17 @@ def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
     ],
 )
 def test_new_mgrs_go_to_the_hosts_with_the_fewest_daemons(count, multiple, expected):
-    step_lines = lines(facts.healthy(), mgr={"count": count, "allowMultiplePerNode": multiple})
+    step_lines = lines(
+        facts.healthy_cluster(), mgr={"count": count, "allowMultiplePerNode": multiple}
+    )
 
     assert [line for step in step_lines for line in step] == expected
 
 
 def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_package():
-    bare = replace(facts.healthy().hosts["store-c"], binaries=("ceph-mon",))
+    bare = replace(facts.healthy_cluster().hosts["store-c"], binaries=("ceph-mon",))
 
-    reported = notices(facts.changed(facts.healthy(), bare), mgr={"count": 3})
+    reported = notices(facts.with_changes(facts.healthy_cluster(), bare), mgr={"count": 3})
 
     assert [(code, host) for code, host, _ in reported] == [
         ("MissingPackage", "store-c"),
@@ -102,9 +108,9 @@ def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_packag
 
 
 def test_hosts_without_the_package_are_not_mentioned_if_there_are_enough_mgrs():
-    bare = replace(facts.healthy().hosts["store-c"], binaries=("ceph-osd", "ceph-volume"))
+    bare = replace(facts.healthy_cluster().hosts["store-c"], binaries=("ceph-osd", "ceph-volume"))
 
-    assert notices(facts.changed(facts.healthy(), bare)) == []
+    assert notices(facts.with_changes(facts.healthy_cluster(), bare)) == []
 
 
 KEYS = (AuthEntity(entity="mgr.a", caps={}), AuthEntity(entity="mgr.b", caps={}))
@@ -112,36 +118,44 @@ KEYS = (AuthEntity(entity="mgr.a", caps={}), AuthEntity(entity="mgr.b", caps={})
 
 @pytest.mark.parametrize(
     "view",
-    [facts.view(auth=KEYS), facts.view(mgr=Mgr(), unanswered=("mgr",))],
+    [facts.ceph_state(auth=KEYS), facts.ceph_state(mgr=Mgr(), unanswered=("mgr",))],
     ids=["Ceph hears it", "not known"],
 )
 def test_a_mgr_on_a_silent_host_is_not_replaced_while_it_may_work(view):
-    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), facts.unreachable_host("store-b"), cluster=view
+    )
 
     assert lines(cluster_facts) == []
 
 
 def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
-    view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
-    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
+    view = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), facts.unreachable_host("store-b"), cluster=view
+    )
 
     reason = "2 wanted, 1 exists, Ceph does not hear mgr.b any more"
     assert lines(cluster_facts) == [[f"create mgr.c on store-c: {reason}"]]
 
 
 def test_kubernetes_itself_moves_the_mgr_of_a_lost_node():
-    view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
-    nodes = (replace(host, pods=True) for host in facts.healthy().hosts.values())
-    lost = replace(facts.silent("store-b"), pods=True)
-    cluster_facts = facts.changed(facts.changed(facts.healthy(), *nodes), lost, cluster=view)
+    view = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    nodes = (replace(host, pods=True) for host in facts.healthy_cluster().hosts.values())
+    lost = replace(facts.unreachable_host("store-b"), pods=True)
+    cluster_facts = facts.with_changes(
+        facts.with_changes(facts.healthy_cluster(), *nodes), lost, cluster=view
+    )
 
     assert lines(cluster_facts) == []
 
 
 def test_the_only_mgr_is_replaced_when_its_host_is_dead():
-    view = facts.view(mgr=Mgr(), auth=KEYS[:1])
+    view = facts.ceph_state(mgr=Mgr(), auth=KEYS[:1])
     free = facts.host("store-b")
-    cluster_facts = facts.changed(facts.healthy(), free, facts.silent("store-a"), cluster=view)
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), free, facts.unreachable_host("store-a"), cluster=view
+    )
 
     created = next(line for step in lines(cluster_facts, mgr={"count": 1}) for line in step)
     reason = "1 wanted, 0 exist, Ceph does not hear mgr.a any more"
@@ -153,28 +167,34 @@ def test_a_name_with_a_key_in_ceph_is_not_given_to_a_second_mgr():
 
     The host of the old mgr has left the inventory, but it may come back.
     """
-    hosts = {name: host for name, host in facts.healthy().hosts.items() if name != "store-b"}
-    view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
-    cluster_facts = replace(facts.healthy(), hosts=hosts, cluster=view)
+    hosts = {
+        name: host for name, host in facts.healthy_cluster().hosts.items() if name != "store-b"
+    }
+    view = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    cluster_facts = replace(facts.healthy_cluster(), hosts=hosts, cluster=view)
 
     assert lines(cluster_facts) == [["create mgr.c on store-c: 2 wanted, 1 exists"]]
 
 
 def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists_it():
-    hosts = {name: host for name, host in facts.healthy().hosts.items() if name != "store-b"}
+    hosts = {
+        name: host for name, host in facts.healthy_cluster().hosts.items() if name != "store-b"
+    }
     listed = Mgr(available=True, active="a", standbys=("b",))
     cluster_facts = replace(
-        facts.healthy(), hosts=hosts, cluster=facts.view(mgr=listed, auth=KEYS[:1])
+        facts.healthy_cluster(), hosts=hosts, cluster=facts.ceph_state(mgr=listed, auth=KEYS[:1])
     )
 
     assert lines(cluster_facts) == [["create mgr.b on store-c: 2 wanted, 1 exists"]]
 
 
 def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for name in ("store-a", "store-b"):
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MGR, active="inactive")
-    view = facts.view(mgr=Mgr(), mgr_modules=replace(MODULES, enabled=()))
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, name, DaemonType.MGR, active="inactive"
+        )
+    view = facts.ceph_state(mgr=Mgr(), mgr_modules=replace(MODULES, enabled=()))
 
     assert lines(replace(cluster_facts, cluster=view)) == [
         [
@@ -186,9 +206,9 @@ def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
 
 
 def test_running_mgrs_are_restarted_one_after_the_other():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for name in ("store-a", "store-b"):
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MGR, record="old")
+        cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MGR, record="old")
 
     assert lines(cluster_facts) == [
         ["update mgr.a on store-a: default settings (earlier settings unknown)"],
@@ -198,7 +218,9 @@ def test_running_mgrs_are_restarted_one_after_the_other():
 
 def test_a_mgr_whose_keyring_was_deleted_is_repaired_on_its_host():
     lost = {"data": False, "keyring": False}
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-b", DaemonType.MGR, **lost
+    )
 
     assert lines(cluster_facts) == [["repair mgr.b on store-b: its keyring is missing"]]
 
@@ -206,7 +228,9 @@ def test_a_mgr_whose_keyring_was_deleted_is_repaired_on_its_host():
 def test_a_leftover_unit_name_is_not_a_mgr():
     """A stopped unit without data, keyring or config hash does not count as an existing mgr."""
     lost = {"data": False, "keyring": False, "record": "", "active": "inactive"}
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-b", DaemonType.MGR, **lost
+    )
 
     assert lines(cluster_facts) == [["create mgr.b on store-b: 2 wanted, 1 exists"]]
 
@@ -239,24 +263,28 @@ def test_modules_follow_the_manifest(known, spec, expected):
 
 def test_modules_of_a_running_mgr_come_last_and_in_a_step_without_mgrs():
     cluster_facts = replace(
-        facts.healthy(), cluster=facts.view(mgr_modules=replace(MODULES, enabled=()))
+        facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=replace(MODULES, enabled=()))
     )
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MGR, active="inactive")
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-b", DaemonType.MGR, active="inactive"
+    )
 
     assert lines(cluster_facts) == [["start mgr.b on store-b: ceph-mgr@b is inactive"]]
-    (last,) = mgrs.module_and_dashboard_steps(facts.context(cluster_facts), ())
+    (last,) = mgrs.module_and_dashboard_steps(facts.planner_context(cluster_facts), ())
     assert [change.subject for change in last.changes] == ["mgr module prometheus"]
     assert last.targets == ()
 
 
 def test_unknown_modules_are_not_touched():
-    cluster_facts = replace(facts.healthy(), cluster=facts.view(unanswered=("mgr_modules",)))
+    cluster_facts = replace(
+        facts.healthy_cluster(), cluster=facts.ceph_state(unanswered=("mgr_modules",))
+    )
 
     assert lines(cluster_facts) == []
 
 
 def test_a_new_cluster_gets_its_modules_with_the_mgrs():
-    cluster_facts = facts.empty("store-a", "store-b")
+    cluster_facts = facts.empty_hosts("store-a", "store-b")
 
     assert lines(cluster_facts) == [
         [
@@ -270,7 +298,7 @@ def test_a_new_cluster_gets_its_modules_with_the_mgrs():
 def test_a_module_that_the_mgrs_do_not_have_is_named():
     spec = {"mgr": {"count": 2, "modules": [{"name": "nfs", "enabled": True}]}}
 
-    assert notices(facts.healthy(), **spec) == [
+    assert notices(facts.healthy_cluster(), **spec) == [
         (
             "UnknownMgrModule",
             None,
@@ -283,19 +311,21 @@ def tainted(found, name, text="db:NoExecute"):
     """Return the facts with the taint "KEY:EFFECT" on the host `name`."""
     key, effect = text.split(":")
     host = replace(found.hosts[name], taints=(Taint(key=key, effect=effect),))
-    return facts.changed(found, host)
+    return facts.with_changes(found, host)
 
 
 def test_a_mgr_that_must_leave_is_replaced_first():
-    cluster_facts = tainted(facts.healthy(), "store-b")
+    cluster_facts = tainted(facts.healthy_cluster(), "store-b")
 
     expected = "create mgr.c on store-c: 2 wanted, 2 exist, mgr.b leaves store-b"
     assert lines(cluster_facts) == [[expected]]
-    assert lines(tainted(facts.healthy(), "store-b", "db:NoSchedule")) == []
+    assert lines(tainted(facts.healthy_cluster(), "store-b", "db:NoSchedule")) == []
 
 
 def test_a_mgr_without_another_host_stays_and_each_host_is_explained():
-    cluster_facts = tainted(tainted(facts.healthy(), "store-b"), "store-c", "gpu:NoSchedule")
+    cluster_facts = tainted(
+        tainted(facts.healthy_cluster(), "store-b"), "store-c", "gpu:NoSchedule"
+    )
 
     assert lines(cluster_facts) == []
     text = "2 mgrs are wanted and 1 has a place, at most one on a host; "
@@ -311,7 +341,7 @@ def test_a_mgr_without_another_host_stays_and_each_host_is_explained():
 def test_a_mgr_with_new_limits_is_set_up_again():
     limits = {"mgr": {"limits": {"memory": "1Gi", "cpu": "500m"}}}
 
-    steps = list(mgrs.steps(facts.context(facts.healthy(), resources=limits)))
+    steps = list(mgrs.steps(facts.planner_context(facts.healthy_cluster(), resources=limits)))
 
     assert [str(step.changes[0].differs[-1]) for step in steps] == ["cpu_limit 500m"] * 2
     allowed = steps[0].targets[0].resources
@@ -322,7 +352,7 @@ def grouped(**groups):
     """Return the facts of four hosts. `mon=(...)` gives the inventory groups of mon-b and mon-c."""
     names = ("fs-a", "mon-b", "mon-c", "osd-d")
     hosts = (facts.host(name, groups=groups.get(name[:3], ())) for name in names)
-    return Facts(hosts=facts.hosts(*hosts))
+    return Facts(hosts=facts.hosts_by_name(*hosts))
 
 
 @pytest.mark.parametrize(
@@ -336,21 +366,21 @@ def grouped(**groups):
     ],
 )
 def test_without_their_own_group_new_mgrs_go_to_the_hosts_of_mons(groups, count, expected):
-    context = facts.context(grouped(**groups), mgr={"count": count})
+    context = facts.planner_context(grouped(**groups), mgr={"count": count})
 
     assert list(mgrs.hosts_by_mgr_id(context).values()) == expected
 
 
 def test_a_running_mgr_on_another_host_than_the_mons_stays():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     members = [
         replace(cluster_facts.hosts[name], groups=("mons",)) for name in ("store-b", "store-c")
     ]
 
-    changed_facts = facts.changed(cluster_facts, *members)
+    changed_facts = facts.with_changes(cluster_facts, *members)
 
-    assert mgrs.evicted_mgrs(facts.context(changed_facts)) == {}
-    assert list(mgrs.steps(facts.context(changed_facts))) == []
+    assert mgrs.evicted_mgrs(facts.planner_context(changed_facts)) == {}
+    assert list(mgrs.steps(facts.planner_context(changed_facts))) == []
 
 
 @pytest.mark.parametrize("left", [{}, {"record": "old", "drifted": ("x.conf: changed",)}])
@@ -359,12 +389,12 @@ def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
 
     The host of the stopped mgr failed in this run, so that mgr is not started again now.
     """
-    cluster_facts = facts.with_daemon(
-        facts.healthy(), "store-a", DaemonType.MGR, active="failed", **left
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MGR, active="failed", **left
     )
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MGR, record="old")
+    cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", DaemonType.MGR, record="old")
     failed = replace(cluster_facts.hosts["store-a"], reachable=False, refusal="HostFailed")
-    context = facts.context(facts.changed(cluster_facts, failed))
+    context = facts.planner_context(facts.with_changes(cluster_facts, failed))
 
     assert list(mgrs.steps(context)) == []
     text = (
@@ -379,10 +409,10 @@ def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
 def test_a_deleted_deployment_comes_back_under_its_name():
     nodes = [
         replace(host, pods=True, daemons=tuple(d for d in host.daemons if d.name != "mgr.b"))
-        for host in facts.healthy().hosts.values()
+        for host in facts.healthy_cluster().hosts.values()
     ]
-    view = facts.view(mgr=Mgr(available=True, active="a", standbys=("b",)), auth=KEYS)
+    view = facts.ceph_state(mgr=Mgr(available=True, active="a", standbys=("b",)), auth=KEYS)
 
-    ((line,),) = lines(facts.changed(facts.healthy(), *nodes, cluster=view))
+    ((line,),) = lines(facts.with_changes(facts.healthy_cluster(), *nodes, cluster=view))
 
     assert line.startswith("create mgr.b ")

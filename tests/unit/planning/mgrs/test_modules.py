@@ -17,13 +17,13 @@ RUNNING = MgrModules(enabled=("dashboard", "prometheus"), available=("dashboard"
 def seen(services, *config, **mgr):
     """Return healthy facts with the modules' URLs (`services`) and the options in `config`."""
     serving = Mgr(available=True, active="a", services=services, **mgr)
-    view = facts.view(mgr=serving, mgr_modules=RUNNING, config=config)
-    return facts.changed(facts.healthy(), cluster=view)
+    view = facts.ceph_state(mgr=serving, mgr_modules=RUNNING, config=config)
+    return facts.with_changes(facts.healthy_cluster(), cluster=view)
 
 
 def planned(found, restarted=(), **spec):
     """Return (module, reason) for each change. An earlier step restarts those in `restarted`."""
-    context = facts.context(found, **spec)
+    context = facts.planner_context(found, **spec)
     return [
         (module.name, modules.change(context, module).reason)
         for module in modules.modules_to_change(context, restarted)
@@ -92,7 +92,7 @@ def planned(found, restarted=(), **spec):
     ],
 )
 def test_fields_of_the_manifest_set_options_of_modules(spec, options):
-    options_by_key = module_options.options_from_spec(facts.spec(**spec))
+    options_by_key = module_options.options_from_spec(facts.make_spec(**spec))
 
     assert options_by_key == {("mgr", f"mgr/{name}"): value for name, value in options.items()}
 
@@ -185,14 +185,16 @@ def test_a_module_that_is_turned_on_restarts_the_active_mgr_if_there_is_one():
         (True, "spec.monitoring has it on; all mgrs restart"),
         (False, "spec.monitoring has it on"),
     ):
-        view = facts.view(mgr=Mgr(available=active), mgr_modules=none_on)
-        cluster_facts = facts.changed(facts.healthy(), cluster=view)
+        view = facts.ceph_state(mgr=Mgr(available=active), mgr_modules=none_on)
+        cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=view)
         assert planned(cluster_facts) == [("prometheus", expected)]
 
 
 def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
     known = replace(facts.host("store-a"), mgr_modules=("prometheus",))
-    context = facts.context(facts.changed(facts.empty("store-a"), known), dashboard=DASHBOARD)
+    context = facts.planner_context(
+        facts.with_changes(facts.empty_hosts("store-a"), known), dashboard=DASHBOARD
+    )
 
     assert [module.name for module in modules.modules_to_change(context)] == ["prometheus"]
     assert [(reason.code, reason.message) for reason in modules.notices(context)] == [
@@ -205,26 +207,30 @@ def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
 
 def test_a_module_that_ceph_always_runs_cannot_be_turned_off():
     spec = {"mgr": {"count": 2, "modules": [{"name": "status"}, {"name": "balancer"}]}}
-    view = facts.view(mgr_modules=MgrModules(always_on=("balancer", "status")))
-    context = facts.context(facts.changed(facts.healthy(), cluster=view), **spec)
+    view = facts.ceph_state(mgr_modules=MgrModules(always_on=("balancer", "status")))
+    context = facts.planner_context(
+        facts.with_changes(facts.healthy_cluster(), cluster=view), **spec
+    )
 
     assert [reason.code for reason in modules.notices(context)] == ["MgrModuleAlwaysOn"]
 
 
 def test_the_place_where_a_module_must_serve_follows_ceph_config_too():
     options = {"mgr": {"mgr/prometheus/server_port": "9000"}}
-    context = facts.context(facts.healthy(), cephConfig=options)
+    context = facts.planner_context(facts.healthy_cluster(), cephConfig=options)
 
-    assert modules.expected_endpoint(context, facts.view(), "prometheus") == Service(port=9000)
+    assert modules.expected_endpoint(context, facts.ceph_state(), "prometheus") == Service(
+        port=9000
+    )
 
 
 def test_a_notice_says_that_rooks_module_finds_no_operator():
-    view = facts.view(mgr_modules=MgrModules(enabled=("rook",)))
-    cluster_facts = facts.changed(facts.healthy(), cluster=view)
-    codes = [reason.code for reason in modules.notices(facts.context(cluster_facts))]
+    view = facts.ceph_state(mgr_modules=MgrModules(enabled=("rook",)))
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=view)
+    codes = [reason.code for reason in modules.notices(facts.planner_context(cluster_facts))]
     assert codes[0] == "RookModuleOn"
     assert "RookModuleOn" not in {
-        reason.code for reason in modules.notices(facts.context(facts.healthy()))
+        reason.code for reason in modules.notices(facts.planner_context(facts.healthy_cluster()))
     }
 
 
@@ -236,10 +242,12 @@ def test_a_module_that_cannot_load_is_named_and_is_not_turned_on():
         available=(*names, "prometheus"),
         failed=dict.fromkeys(names, "No module named 'yaml'"),
     )
-    broken = facts.changed(facts.healthy(), cluster=facts.view(mgr_modules=known))
+    broken = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=known)
+    )
 
     assert planned(broken, dashboard=DASHBOARD) == []
-    (note,) = modules.notices(facts.context(broken, dashboard=DASHBOARD))
+    (note,) = modules.notices(facts.planner_context(broken, dashboard=DASHBOARD))
     assert note.message.startswith(
         "the mgr cannot load dashboard, volumes (No module named 'yaml'). "
         "So the cluster lacks: the dashboard, subvolumes and their group csi. "

@@ -16,28 +16,28 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 SPARE = replace(
-    facts.healthy().hosts["store-a"],
+    facts.healthy_cluster().hosts["store-a"],
     name="store-d",
     address="192.0.2.4",
     addresses=("192.0.2.4/24",),
     daemons=(),
     devices=(),
 )
-OFF = replace(facts.silent("store-c"), address="192.0.2.3")
+OFF = replace(facts.unreachable_host("store-c"), address="192.0.2.3")
 
 
 def out(seconds, *hosts):
     """Return facts with these hosts, in which mon.c has been out of quorum for `seconds`."""
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=seconds)
-    cluster_facts = facts.changed(
-        facts.healthy(), *hosts, cluster=facts.view(quorum_names=("a", "b"))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), *hosts, cluster=facts.ceph_state(quorum_names=("a", "b"))
     )
     return replace(cluster_facts, outages={"c": outage})
 
 
 def spec(timeout="10m"):
     """Return a spec that replaces a mon after it was out of quorum for `timeout`."""
-    return facts.spec(healthCheck={"daemonHealth": {"mon": {"timeout": timeout}}})
+    return facts.make_spec(healthCheck={"daemonHealth": {"mon": {"timeout": timeout}}})
 
 
 def announced(plan):
@@ -85,22 +85,22 @@ def test_a_missing_host_is_named_while_there_is_time_to_add_one():
 
 
 def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
-    stopped = facts.with_daemon(out(5, SPARE), "store-c", DaemonType.MON, active="inactive")
+    stopped = facts.with_daemon_fields(out(5, SPARE), "store-c", DaemonType.MON, active="inactive")
 
     assert announced(plan_for(spec(), stopped)) == []
     assert announced(plan_for(spec("0"), out(5, OFF, SPARE))) == []
 
 
 def test_a_single_mon_needs_no_look_before_the_interval():
-    assert pause(facts.spec(mon={"count": 1}), None) == math.inf
+    assert pause(facts.make_spec(mon={"count": 1}), None) == math.inf
 
 
 @pytest.mark.parametrize(
     ("timeout", "seen", "seconds"),
     [
-        ("10m", facts.healthy(), 300),
+        ("10m", facts.healthy_cluster(), 300),
         ("10m", None, 300),
-        ("1s", facts.healthy(), 10),
+        ("1s", facts.healthy_cluster(), 10),
         ("0", out(5, OFF), math.inf),
         ("10m", out(5, OFF), 30),
         ("10m", out(595.5, OFF), 5),

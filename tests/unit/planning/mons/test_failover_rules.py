@@ -1,7 +1,7 @@
 """Test why a mon is replaced.
 
 `HEALTHY` has mon.a to mon.c on store-a to store-c, at 192.0.2.1 to 192.0.2.3. The default timeout
-is 600 s. `facts.silent` is an unreachable host.
+is 600 s. `facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -14,13 +14,13 @@ from orchestrator.planning.mons import failover_rules, mon_members
 from orchestrator.planning.mons.mon_hosts import Places
 from tests.fakes import facts
 
-HEALTHY = facts.healthy()
+HEALTHY = facts.healthy_cluster()
 NOW = datetime(2030, 1, 2, tzinfo=UTC)
 
 
 def faults(seen, **values):
     """Return why each mon must be replaced, by its name. `values` are fields of the spec."""
-    spec = facts.spec(**values)
+    spec = facts.make_spec(**values)
     evicted = Places(spec=spec, facts=seen).evicted
     judge = failover_rules.FailoverEvaluator(spec=spec, view=seen, evicted=evicted)
     return judge.faults(mon_members.members(seen))
@@ -29,15 +29,19 @@ def faults(seen, **values):
 def out(seconds, name="c"):
     """Return facts where mon.c is out of quorum and its host does not answer."""
     outage = Outage(since=NOW, seconds=seconds)
-    cluster_facts = facts.changed(HEALTHY, replace(facts.silent("store-c"), address="192.0.2.3"))
+    cluster_facts = facts.with_changes(
+        HEALTHY, replace(facts.unreachable_host("store-c"), address="192.0.2.3")
+    )
     rest = tuple(letter for letter in "abc" if letter != name)
-    return replace(cluster_facts, cluster=facts.view(quorum_names=rest), outages={name: outage})
+    return replace(
+        cluster_facts, cluster=facts.ceph_state(quorum_names=rest), outages={name: outage}
+    )
 
 
 def test_while_somebody_works_on_a_mon_none_is_replaced():
     """`left_alone` means that the mon has Rook's label do-not-reconcile."""
     assert list(faults(out(601))) == ["c"]
-    held = facts.with_daemon(out(601), "store-a", DaemonType.MON, left_alone=True)
+    held = facts.with_daemon_fields(out(601), "store-a", DaemonType.MON, left_alone=True)
     assert faults(held) == {}
 
 
@@ -48,7 +52,7 @@ def test_a_healthy_cluster_has_no_faults():
 def test_a_mon_behind_a_translated_address_has_no_fault():
     inside = replace(HEALTHY.hosts["store-b"], addresses=("10.0.0.2/24",))
 
-    assert faults(facts.changed(HEALTHY, inside)) == {}
+    assert faults(facts.with_changes(HEALTHY, inside)) == {}
 
 
 def test_a_host_outside_the_group_must_not_keep_its_mon():
@@ -57,7 +61,7 @@ def test_a_host_outside_the_group_must_not_keep_its_mon():
         for name, host in HEALTHY.hosts.items()
     ]
 
-    assert faults(facts.changed(HEALTHY, *grouped)) == {
+    assert faults(facts.with_changes(HEALTHY, *grouped)) == {
         "c": "its host store-c may not keep it: it is not in the inventory's group mons"
     }
 
@@ -67,7 +71,7 @@ def test_a_host_outside_the_inventory_loses_its_mon_once_all_others_answered():
     gone = replace(HEALTHY, hosts=hosts)
 
     assert faults(gone) == {"c": "no host of the inventory has 192.0.2.3"}
-    assert faults(facts.changed(gone, facts.silent("store-d"))) == {}
+    assert faults(facts.with_changes(gone, facts.unreachable_host("store-d"))) == {}
 
 
 @pytest.mark.parametrize(
@@ -89,27 +93,30 @@ def test_dual_stack_allows_both_families():
 
 
 def test_a_loopback_address_is_a_fault():
-    members = (MonMember(name="a", rank=0, addrs=facts.addrs("127.0.0.1")), *facts.view().mons[1:])
-    cluster_facts = facts.changed(HEALTHY, cluster=facts.view(mons=members))
+    members = (
+        MonMember(name="a", rank=0, addrs=facts.addrs("127.0.0.1")),
+        *facts.ceph_state().mons[1:],
+    )
+    cluster_facts = facts.with_changes(HEALTHY, cluster=facts.ceph_state(mons=members))
 
-    silent = facts.changed(cluster_facts, facts.silent("store-d"))
+    silent = facts.with_changes(cluster_facts, facts.unreachable_host("store-d"))
     assert faults(silent) == {"a": "no other host can reach its address 127.0.0.1"}
     assert faults(cluster_facts) == {"a": "no host of the inventory has 127.0.0.1"}
 
 
 def test_an_address_that_its_host_lost_is_only_a_fault_if_the_mon_is_out_of_quorum():
     moved = replace(HEALTHY.hosts["store-c"], addresses=("192.0.2.33/24",))
-    cluster_facts = facts.changed(HEALTHY, moved)
+    cluster_facts = facts.with_changes(HEALTHY, moved)
 
     assert faults(cluster_facts) == {}
-    cluster_facts = replace(cluster_facts, cluster=facts.view(quorum_names=("a", "b")))
+    cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(quorum_names=("a", "b")))
     assert faults(cluster_facts) == {"c": "its host does not have the address 192.0.2.3 any more"}
 
 
 def test_the_later_of_two_mons_on_a_host_must_go_unless_two_are_allowed():
     both = replace(HEALTHY.hosts["store-a"], addresses=("192.0.2.1/24", "192.0.2.2/24"))
     other = replace(HEALTHY.hosts["store-b"], addresses=("192.0.2.22/24",), daemons=())
-    cluster_facts = facts.changed(HEALTHY, both, other)
+    cluster_facts = facts.with_changes(HEALTHY, both, other)
 
     assert faults(cluster_facts) == {
         "b": "mon.b shares its host, and allowMultiplePerNode is false"
@@ -150,15 +157,15 @@ def test_clock_skew_is_no_reason_to_replace_a_mon():
     skew = {"MON_CLOCK_SKEW": {"severity": "HEALTH_WARN", "summary": {"message": "skew"}}}
     status = {"health": {"status": "HEALTH_WARN", "checks": skew}}
 
-    assert faults(replace(HEALTHY, cluster=facts.view(status=status))) == {}
+    assert faults(replace(HEALTHY, cluster=facts.ceph_state(status=status))) == {}
 
 
 @pytest.mark.parametrize(("active", "replaced"), [("inactive", set()), ("failed", {"b"})])
 def test_a_stopped_mon_is_started_and_one_that_cannot_start_is_replaced(active, replaced):
-    cluster_facts = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, active=active)
+    cluster_facts = facts.with_daemon_fields(HEALTHY, "store-b", DaemonType.MON, active=active)
     outage = Outage(since=NOW, seconds=9000)
     cluster_facts = replace(
-        cluster_facts, cluster=facts.view(quorum_names=("a", "c")), outages={"b": outage}
+        cluster_facts, cluster=facts.ceph_state(quorum_names=("a", "c")), outages={"b": outage}
     )
 
     assert set(faults(cluster_facts)) == replaced

@@ -23,7 +23,7 @@ def hosts(seen, address=(), reached=(), **values):
     and `reached` the address at which it was reached.
     """
     return Facts(
-        hosts=facts.hosts(
+        hosts=facts.hosts_by_name(
             *(
                 facts.host(
                     f"store-{letter}",
@@ -40,7 +40,7 @@ def hosts(seen, address=(), reached=(), **values):
 
 def mons(found, **spec):
     """Return the addresses of the new mons, or the reasons why no mon is planned."""
-    plan = plan_for(facts.spec(**spec), found)
+    plan = plan_for(facts.make_spec(**spec), found)
     made = [change.reason for change in plan.changes if change.subject.startswith("mon.")]
     return [text.split(", ")[-1] for text in made] or [reason.code for reason in plan.blocked]
 
@@ -103,7 +103,7 @@ def test_of_several_networks_the_one_that_ansible_uses_is_chosen(known, expected
 
 
 def test_if_several_networks_are_possible_the_message_names_the_field_that_decides():
-    planned = plan_for(facts.spec(), hosts(BOTH))
+    planned = plan_for(facts.make_spec(), hosts(BOTH))
 
     (refused,) = planned.blocked
     assert (refused.code, refused.host) == ("NoAddress", None)
@@ -147,7 +147,7 @@ def test_hosts_without_a_common_network_use_the_address_by_which_they_are_reache
     host_addresses = [(f"{address}/24", f"10.42.{at}.1/24") for at, address in enumerate(ROUTED)]
 
     assert mons(hosts(host_addresses, reached=ROUTED)) == list(ROUTED)
-    refused = plan_for(facts.spec(), hosts(host_addresses)).blocked
+    refused = plan_for(facts.make_spec(), hosts(host_addresses)).blocked
     assert [reason.code for reason in refused] == ["MonPlacement", *["NoAddress"] * 3]
     assert refused[1].message == (
         "has several addresses (10.1.1.5, 10.42.0.1) and no network in common with the other "
@@ -175,7 +175,7 @@ def racks(*letters):
         replace(host, labels=zone)
         for host, zone in zip(cluster_facts.hosts.values(), zones, strict=True)
     ]
-    return facts.changed(cluster_facts, *labelled)
+    return facts.with_changes(cluster_facts, *labelled)
 
 
 @pytest.mark.parametrize(
@@ -206,16 +206,16 @@ def test_a_new_mon_joins_the_network_of_the_existing_ones():
     grown = facts.host("store-d", addresses=("10.8.0.4/24", "192.0.2.4/24"), reached_at="10.8.0.4")
     others = [
         replace(host, addresses=(f"10.8.0.{at}/24", *host.addresses))
-        for at, host in enumerate(facts.healthy().hosts.values(), start=1)
+        for at, host in enumerate(facts.healthy_cluster().hosts.values(), start=1)
     ]
-    cluster_facts = facts.changed(facts.healthy(), grown, *others)
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), grown, *others)
 
     assert mons(cluster_facts, mon={"count": 4}, mgr={"count": 2}) == ["192.0.2.4"]
 
 
 def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
-    cluster_facts = facts.healthy()
-    changed_facts = facts.changed(
+    cluster_facts = facts.healthy_cluster()
+    changed_facts = facts.with_changes(
         cluster_facts,
         replace(cluster_facts.hosts["store-a"], addresses=("192.0.2.1/32", "192.0.2.9/24")),
         replace(
@@ -226,7 +226,7 @@ def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
         replace(cluster_facts.hosts["store-c"], addresses=("10.0.0.3/24",), address="192.0.2.3"),
     )
 
-    assert plan_for(facts.spec(mgr={"count": 2}), changed_facts).converged
+    assert plan_for(facts.make_spec(mgr={"count": 2}), changed_facts).converged
 
 
 def begun(found, known):
@@ -235,7 +235,7 @@ def begun(found, known):
         MonmapEntry(name=name, addr=addr) for name, addr in zip("abc", known, strict=True)
     )
     first = found.hosts["store-a"]
-    return facts.changed(
+    return facts.with_changes(
         found, replace(first, daemons=(facts.mon("a", monmap_epoch=0, monmap=monmap),))
     )
 
@@ -248,7 +248,7 @@ def test_a_creation_whose_mons_cannot_reach_each_other_is_refused_with_a_remedy(
     outside = ("203.0.113.98", "203.0.113.90", "203.0.113.104")
     cluster_facts = begun(hosts(with_lan((), (), ()), address=outside), outside)
 
-    (refused,) = plan_for(facts.spec(), cluster_facts).blocked
+    (refused,) = plan_for(facts.make_spec(), cluster_facts).blocked
 
     assert (refused.code, refused.host) == ("InterruptedCreation", "store-a")
     assert "remove /var/lib/ceph/mon/ceph-a there" in refused.message

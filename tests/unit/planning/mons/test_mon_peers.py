@@ -31,12 +31,16 @@ def rejected_mon(*, age=60.0, out=50.0, state="probing", older="ac", **values):
 
     The mons in `older` were started before that change.
     """
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=("a", "c")))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(quorum_names=("a", "c"))
+    )
     for letter in "abc":
         long = 90_000.0 if letter in older else 30.0
         known = {"running_seconds": long, "monmap_age": age, "mon_state": "peon"}
-        cluster_facts = facts.with_daemon(cluster_facts, f"store-{letter}", DaemonType.MON, **known)
-    cluster_facts = facts.with_daemon(
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, f"store-{letter}", DaemonType.MON, **known
+        )
+    cluster_facts = facts.with_daemon_fields(
         cluster_facts, "store-b", DaemonType.MON, mon_state=state, **values
     )
     return replace(cluster_facts, outages={"b": outage(out)})
@@ -44,7 +48,7 @@ def rejected_mon(*, age=60.0, out=50.0, state="probing", older="ac", **values):
 
 def plan(seen, **spec):
     """Return the plan for the facts `seen`, with these fields in the spec."""
-    return plan_for(facts.spec(mgr={"count": 2}, **spec), seen)
+    return plan_for(facts.make_spec(mgr={"count": 2}, **spec), seen)
 
 
 def restarts(seen):
@@ -125,7 +129,7 @@ def test_an_outdated_ceph_conf_waits_until_the_mon_is_back(age, restarted):
     cluster_facts = rejected_mon(age=age)
     for host in tuple(cluster_facts.hosts.values()):
         behind = replace(host.conf, mon_host="[v2:192.0.2.1:3300]")
-        cluster_facts = facts.changed(cluster_facts, replace(host, conf=behind))
+        cluster_facts = facts.with_changes(cluster_facts, replace(host, conf=behind))
 
     steps = [step for step in plan(cluster_facts).steps if isinstance(step, MonStep)]
 
@@ -134,7 +138,7 @@ def test_an_outdated_ceph_conf_waits_until_the_mon_is_back(age, restarted):
 
 @pytest.mark.parametrize("name", ["store-b", "store-c"], ids=["of-the-mon", "of-a-peer"])
 def test_after_a_restart_the_mon_gets_time_to_join(name):
-    cluster_facts = facts.with_daemon(
+    cluster_facts = facts.with_daemon_fields(
         rejected_mon(older="a"), name, DaemonType.MON, running_seconds=3.0
     )
 
@@ -168,7 +172,9 @@ def without_quorum(**values):
     known = {"mon_state": "probing", "monmap_age": 60.0, "running_seconds": 900.0, **values}
     cluster_facts = replace(rejected_mon(), cluster=None, outages={})
     for letter in "abc":
-        cluster_facts = facts.with_daemon(cluster_facts, f"store-{letter}", DaemonType.MON, **known)
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, f"store-{letter}", DaemonType.MON, **known
+        )
     return cluster_facts
 
 
@@ -197,7 +203,9 @@ def test_without_a_quorum_mons_that_may_recover_by_themselves_are_awaited(values
 
 
 def test_without_a_quorum_a_stopped_mon_is_started_and_no_other_restarts():
-    cluster_facts = facts.with_daemon(without_quorum(), "store-b", DaemonType.MON, active="failed")
+    cluster_facts = facts.with_daemon_fields(
+        without_quorum(), "store-b", DaemonType.MON, active="failed"
+    )
 
     steps = [step for step in plan(cluster_facts).steps if isinstance(step, MonStep)]
     assert [(change.action, change.subject) for step in steps for change in step.changes] == [
@@ -210,7 +218,7 @@ def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
     cluster_facts = rejected_mon(age=100.0, out=out)
     hosts = (replace(host, pods=True) for host in cluster_facts.hosts.values())
 
-    planned_steps = restarts(facts.changed(cluster_facts, *hosts))
+    planned_steps = restarts(facts.with_changes(cluster_facts, *hosts))
 
     assert [step.restarts for step in planned_steps] == expected
 
@@ -218,7 +226,7 @@ def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
 def test_a_mon_is_not_restarted_on_a_cordoned_node_even_to_let_another_in():
     cluster_facts = rejected_mon()
     cordon = Taint(key=UNSCHEDULABLE, effect="NoSchedule")
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-c"], taints=(cordon,))
     )
 

@@ -2,8 +2,8 @@
 
 In the result of `locate`, `placed` mons exist, `missing` ones will be created, `recreated` ones
 lost their data, and `removed` ones will leave the monmap. `FRESH` is the identity of a new cluster,
-and `KNOWN` that of an existing one. A mon with `monmap_epoch=0` was never in quorum. `facts.silent`
-is an unreachable host.
+and `KNOWN` that of an existing one. A mon with `monmap_epoch=0` was never in quorum.
+`facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -17,8 +17,8 @@ from orchestrator.planning.mons.mon_places import locate
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-KNOWN, FRESH = Known(fsid=facts.OURS), Fresh(fsid=None)
-EMPTY = facts.empty("store-a", "store-b", "store-c")
+KNOWN, FRESH = Known(fsid=facts.OUR_FSID), Fresh(fsid=None)
+EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
 
 
 def places(mons):
@@ -28,7 +28,7 @@ def places(mons):
 
 def located(found, identity=KNOWN, **mon):
     """Return the existing and planned mons for the facts `found`. `mon` is spec.mon."""
-    return locate(facts.spec(mon=mon), found, identity)
+    return locate(facts.make_spec(mon=mon), found, identity)
 
 
 def test_the_mons_of_a_new_cluster_are_placed_in_the_order_of_the_inventory():
@@ -47,9 +47,9 @@ def test_mons_are_only_placed_in_the_public_network():
         replace(host, addresses=(*host.addresses, f"198.51.100.{number}/24"))
         for number, host in enumerate(EMPTY.hosts.values(), start=1)
     ]
-    spec = facts.spec(network={"addressRanges": {"public": ["198.51.100.0/24"]}})
+    spec = facts.make_spec(network={"addressRanges": {"public": ["198.51.100.0/24"]}})
 
-    mon_layout = locate(spec, facts.changed(EMPTY, *hosts), FRESH)
+    mon_layout = locate(spec, facts.with_changes(EMPTY, *hosts), FRESH)
 
     assert [mon.address for mon in mon_layout.missing] == [f"198.51.100.{n}" for n in (1, 2, 3)]
 
@@ -78,7 +78,7 @@ def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
 def test_a_host_that_cannot_have_a_mon_is_named_with_the_reason(values, count, code, text):
     unfit = replace(EMPTY.hosts["store-b"], **values)
 
-    mon_layout = located(facts.changed(EMPTY, unfit), FRESH, count=count)
+    mon_layout = located(facts.with_changes(EMPTY, unfit), FRESH, count=count)
 
     assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
         ("MonPlacement", None),
@@ -92,7 +92,7 @@ def test_hosts_are_not_called_too_few_if_a_package_would_do():
         EMPTY.hosts["store-b"], binaries=("ceph-osd",), packages=Packages(manager="apt")
     )
 
-    (why,) = located(facts.changed(EMPTY, unfit), FRESH, count=3).blocked
+    (why,) = located(facts.with_changes(EMPTY, unfit), FRESH, count=3).blocked
 
     assert why.message == (
         "ceph-mon is not installed; install the package ceph-mon, or set ceph_packages: managed "
@@ -103,7 +103,7 @@ def test_hosts_are_not_called_too_few_if_a_package_would_do():
 def test_an_interrupted_creation_keeps_its_places():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
-    mon_layout = located(facts.changed(EMPTY, begun), FRESH, count=3)
+    mon_layout = located(facts.with_changes(EMPTY, begun), FRESH, count=3)
 
     assert mon_layout.is_new_cluster
     assert [mon.name for mon in mon_layout.placed] == ["b"]
@@ -113,7 +113,7 @@ def test_an_interrupted_creation_keeps_its_places():
 def test_a_creation_whose_places_changed_is_refused_with_a_remedy():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("a", monmap_epoch=0),))
 
-    mon_layout = located(facts.changed(EMPTY, begun), FRESH, count=3)
+    mon_layout = located(facts.with_changes(EMPTY, begun), FRESH, count=3)
 
     assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
         ("InterruptedCreation", "store-b")
@@ -123,7 +123,9 @@ def test_a_creation_whose_places_changed_is_refused_with_a_remedy():
 
 
 def test_members_of_the_monmap_stay_whatever_happens_to_their_hosts():
-    mon_layout = located(facts.changed(facts.healthy(), facts.silent("store-c")), count=3)
+    mon_layout = located(
+        facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-c")), count=3
+    )
 
     assert places(mon_layout.placed) == [
         ("a", "store-a", "192.0.2.1"),
@@ -134,7 +136,9 @@ def test_members_of_the_monmap_stay_whatever_happens_to_their_hosts():
 
 
 def test_new_mons_go_to_hosts_without_one_and_get_new_letters():
-    grown = facts.changed(facts.healthy(), facts.host("store-d"), facts.host("store-e"))
+    grown = facts.with_changes(
+        facts.healthy_cluster(), facts.host("store-d"), facts.host("store-e")
+    )
 
     mon_layout = located(grown, count=5)
 
@@ -146,18 +150,20 @@ def test_new_mons_go_to_hosts_without_one_and_get_new_letters():
 
 def aside(*names):
     """Return the data folders of removed mons, which were renamed and kept."""
-    return tuple(PutAside(type=DaemonType.MON, id=name, fsid=facts.OURS) for name in names)
+    return tuple(PutAside(type=DaemonType.MON, id=name, fsid=facts.OUR_FSID) for name in names)
 
 
 def test_the_id_of_a_removed_mon_is_not_used_again():
-    grown = facts.changed(facts.healthy(), facts.host("store-d", put_aside=aside("d", "g")))
+    grown = facts.with_changes(
+        facts.healthy_cluster(), facts.host("store-d", put_aside=aside("d", "g"))
+    )
 
     assert places(located(grown, count=4).missing) == [("h", "store-d", "192.0.2.4")]
 
 
 def test_several_mons_on_a_host_have_different_ports():
     mon_layout = located(
-        facts.empty("store-a", "store-b"), FRESH, count=5, allowMultiplePerNode=True
+        facts.empty_hosts("store-a", "store-b"), FRESH, count=5, allowMultiplePerNode=True
     )
 
     assert [(mon.name, mon.host, mon.addrs) for mon in mon_layout.missing] == [
@@ -170,7 +176,7 @@ def test_several_mons_on_a_host_have_different_ports():
 
 
 def test_mons_that_only_use_the_new_messenger_have_no_old_port():
-    spec = facts.spec(network={"connections": {"requireMsgr2": True}})
+    spec = facts.make_spec(network={"connections": {"requireMsgr2": True}})
 
     mon_layout = locate(spec, EMPTY, FRESH)
 
@@ -181,11 +187,11 @@ def test_addresses_that_several_hosts_have_are_not_used_for_mons():
     bridge = "10.88.0.1/16"
     hosts = [replace(host, addresses=(bridge, *host.addresses)) for host in EMPTY.hosts.values()]
 
-    mon_layout = located(facts.changed(EMPTY, *hosts), FRESH, count=3)
+    mon_layout = located(facts.with_changes(EMPTY, *hosts), FRESH, count=3)
 
     assert [mon.address for mon in mon_layout.missing] == ["192.0.2.1", "192.0.2.2", "192.0.2.3"]
     twin = replace(EMPTY.hosts["store-b"], addresses=("192.0.2.1/24",))
-    mon_layout = located(facts.changed(EMPTY, twin), FRESH, count=2)
+    mon_layout = located(facts.with_changes(EMPTY, twin), FRESH, count=2)
     assert [(reason.code, reason.host) for reason in mon_layout.blocked[1:]] == [
         ("NoAddress", "store-a"),
         ("NoAddress", "store-b"),
@@ -194,13 +200,13 @@ def test_addresses_that_several_hosts_have_are_not_used_for_mons():
 
 def test_mons_of_both_families_are_refused_unless_both_are_wanted():
     six = replace(EMPTY.hosts["store-b"], addresses=("2001:db8::2/64",))
-    cluster_facts = facts.changed(EMPTY, six)
+    cluster_facts = facts.with_changes(EMPTY, six)
 
     assert [reason.code for reason in located(cluster_facts, FRESH).blocked] == ["MixedFamilies"]
-    dual = locate(facts.spec(network={"dualStack": True}), cluster_facts, FRESH)
+    dual = locate(facts.make_spec(network={"dualStack": True}), cluster_facts, FRESH)
     assert [mon.address for mon in dual.missing] == ["192.0.2.1", "2001:db8::2", "192.0.2.3"]
     single = locate(
-        facts.spec(mon={"count": 1}, network={"ipFamily": "IPv6"}), cluster_facts, FRESH
+        facts.make_spec(mon={"count": 1}, network={"ipFamily": "IPv6"}), cluster_facts, FRESH
     )
     assert [mon.addrs for mon in single.missing] == [
         "[v2:[2001:db8::2]:3300,v1:[2001:db8::2]:6789]"
@@ -208,14 +214,14 @@ def test_mons_of_both_families_are_refused_unless_both_are_wanted():
 
 
 def test_more_mons_than_hosts_are_refused_and_existing_ones_stay():
-    mon_layout = located(facts.healthy(), count=5)
+    mon_layout = located(facts.healthy_cluster(), count=5)
 
     assert len(mon_layout.placed) == 3
     assert [reason.code for reason in mon_layout.blocked] == ["MonPlacement"]
 
 
 def test_three_mons_can_become_two_but_not_one():
-    mon_layout = located(facts.healthy(), count=1)
+    mon_layout = located(facts.healthy_cluster(), count=1)
 
     assert [mon.name for mon in mon_layout.placed] == ["a", "b"]
     assert [mon.name for mon in mon_layout.removed] == ["c"]
@@ -223,19 +229,19 @@ def test_three_mons_can_become_two_but_not_one():
 
 
 def test_a_member_whose_host_has_no_data_is_created_again_there():
-    wiped = replace(facts.healthy().hosts["store-b"], daemons=())
+    wiped = replace(facts.healthy_cluster().hosts["store-b"], daemons=())
 
-    mon_layout = located(facts.changed(facts.healthy(), wiped), count=3)
+    mon_layout = located(facts.with_changes(facts.healthy_cluster(), wiped), count=3)
 
     assert places(mon_layout.recreated) == [("b", "store-b", "192.0.2.2")]
     assert [mon.name for mon in mon_layout.placed] == ["a", "c"]
 
 
 def test_a_member_without_an_address_is_on_no_host():
-    members = (*facts.view().mons, MonMember(name="x", rank=3))
-    view = facts.view(mons=members)
+    members = (*facts.ceph_state().mons, MonMember(name="x", rank=3))
+    view = facts.ceph_state(mons=members)
 
-    mon_layout = located(facts.changed(facts.healthy(), cluster=view), count=3)
+    mon_layout = located(facts.with_changes(facts.healthy_cluster(), cluster=view), count=3)
 
     assert places(mon_layout.placed)[-1] == ("x", None, "")
     assert mon_layout.missing == ()
@@ -245,11 +251,13 @@ def test_a_member_without_an_address_is_on_no_host():
 def test_mons_with_unreadable_addresses_are_not_removed_from_ceph_conf(odd, stops):
     """`odd` names the mons with an unreadable address; `stops` is whether the plan is blocked."""
     members = tuple(
-        replace(mon, addrs=("odd",)) if mon.name in odd else mon for mon in facts.view().mons
+        replace(mon, addrs=("odd",)) if mon.name in odd else mon for mon in facts.ceph_state().mons
     )
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(mons=members))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(mons=members)
+    )
 
-    plan = plan_for(facts.spec(mgr={"count": 2}), cluster_facts)
+    plan = plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts)
 
     assert ([reason.code for reason in plan.blocked] == ["MonmapUnreadable"]) is stops
     assert (plan.steps == ()) is stops
@@ -263,8 +271,8 @@ def test_mons_with_unreadable_addresses_are_not_removed_from_ceph_conf(odd, stop
 
 def test_without_a_quorum_the_newest_monmap_names_the_members():
     old = facts.MONMAP[:1]
-    cluster_facts = facts.with_daemon(
-        facts.healthy(), "store-a", DaemonType.MON, monmap=old, monmap_epoch=1
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MON, monmap=old, monmap_epoch=1
     )
 
     mon_layout = located(replace(cluster_facts, cluster=None), count=3)
@@ -277,13 +285,13 @@ def test_names_of_mons_that_others_have_created_are_kept():
         MonMember(name=f"store-{mon.name}", rank=rank, addrs=(f"v2:{mon.address}:3300/0",))
         for rank, mon in enumerate(facts.MONS)
     )
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for letter in "abc":
-        cluster_facts = facts.with_daemon(
+        cluster_facts = facts.with_daemon_fields(
             cluster_facts, f"store-{letter}", DaemonType.MON, id=f"store-{letter}"
         )
-    named = facts.view(mons=members, quorum_names=tuple(mon.name for mon in members))
-    cluster_facts = facts.changed(cluster_facts, facts.host("store-d"), cluster=named)
+    named = facts.ceph_state(mons=members, quorum_names=tuple(mon.name for mon in members))
+    cluster_facts = facts.with_changes(cluster_facts, facts.host("store-d"), cluster=named)
 
     mon_layout = located(cluster_facts, count=4)
 

@@ -3,7 +3,7 @@
 `HEALTHY` has mon.a to mon.c on store-a to store-c. An `AbsentStep` removes daemons; its `unmapped`
 are the mons that it takes out of the monmap. `readdressed` are the mons that get new ports, and
 `heard` is a mon's addresses before that change. A mon with `monmap_epoch=0` was never in quorum.
-`facts.silent` is an unreachable host.
+`facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -15,13 +15,13 @@ from orchestrator.model.plan import AbsentStep, DataPolicy, MonStep
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-HEALTHY = facts.healthy()
+HEALTHY = facts.healthy_cluster()
 SPARE = facts.host("store-d")
 
 
 def plan(seen, count=3, **values):
     """Return the plan for the facts `seen` and a manifest with `count` mons."""
-    return plan_for(facts.spec(mgr={"count": 2}, mon={"count": count}, **values), seen)
+    return plan_for(facts.make_spec(mgr={"count": 2}, mon={"count": count}, **values), seen)
 
 
 def mon_steps(found):
@@ -43,7 +43,7 @@ def shown(found):
 def gone():
     """Return the facts after store-c has left the inventory and store-d has joined it."""
     hosts = {name: host for name, host in HEALTHY.hosts.items() if name != "store-c"}
-    return facts.changed(replace(HEALTHY, hosts=hosts), SPARE)
+    return facts.with_changes(replace(HEALTHY, hosts=hosts), SPARE)
 
 
 def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside():
@@ -61,9 +61,9 @@ def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside(
 
 
 def test_two_mons_stay_with_a_notice_if_one_is_wanted_and_nothing_waits():
-    two = facts.view(mons=facts.view().mons[:2], quorum_names=("a", "b"))
+    two = facts.ceph_state(mons=facts.ceph_state().mons[:2], quorum_names=("a", "b"))
     bare = replace(HEALTHY.hosts["store-c"], daemons=())
-    planned = plan(facts.changed(HEALTHY, bare, cluster=two), count=1)
+    planned = plan(facts.with_changes(HEALTHY, bare, cluster=two), count=1)
 
     assert shown(planned) == []
     assert "MonSurplus" in [reason.code for reason in planned.notices]
@@ -71,9 +71,14 @@ def test_two_mons_stay_with_a_notice_if_one_is_wanted_and_nothing_waits():
 
 
 def test_without_a_quorum_no_mon_is_removed_and_the_reason_is_given():
-    cluster_facts = facts.with_daemon(HEALTHY, "store-a", DaemonType.MON, mon_state="probing")
-    cluster_facts = facts.changed(
-        cluster_facts, facts.silent("store-b"), facts.silent("store-c"), cluster=None
+    cluster_facts = facts.with_daemon_fields(
+        HEALTHY, "store-a", DaemonType.MON, mon_state="probing"
+    )
+    cluster_facts = facts.with_changes(
+        cluster_facts,
+        facts.unreachable_host("store-b"),
+        facts.unreachable_host("store-c"),
+        cluster=None,
     )
 
     planned = plan(cluster_facts, count=1)
@@ -93,7 +98,7 @@ def test_a_mon_whose_host_left_the_inventory_is_replaced_before_it_is_removed():
 
 def test_a_mon_that_should_move_but_has_no_other_host_stays():
     hosts = [replace(host, groups=("mons",)) for host in list(HEALTHY.hosts.values())[:2]]
-    planned = plan(facts.changed(HEALTHY, *hosts))
+    planned = plan(facts.with_changes(HEALTHY, *hosts))
 
     assert shown(planned) == []
     assert "MonNotReplaced" in [reason.code for reason in planned.blocked]
@@ -101,7 +106,9 @@ def test_a_mon_that_should_move_but_has_no_other_host_stays():
 
 def test_a_mon_with_a_changed_address_is_replaced_on_the_same_host():
     moved = replace(HEALTHY.hosts["store-c"], addresses=("192.0.2.33/24",))
-    cluster_facts = facts.changed(HEALTHY, moved, cluster=facts.view(quorum_names=("a", "b")))
+    cluster_facts = facts.with_changes(
+        HEALTHY, moved, cluster=facts.ceph_state(quorum_names=("a", "b"))
+    )
 
     planned = plan(cluster_facts)
 
@@ -111,9 +118,9 @@ def test_a_mon_with_a_changed_address_is_replaced_on_the_same_host():
 
 def test_a_mon_that_was_out_of_quorum_for_too_long_is_replaced_once():
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=601)
-    silent = replace(facts.silent("store-c"), address="192.0.2.3")
-    view = facts.view(quorum_names=("a", "b"))
-    cluster_facts = facts.changed(HEALTHY, silent, SPARE, cluster=view, outages={"c": outage})
+    silent = replace(facts.unreachable_host("store-c"), address="192.0.2.3")
+    view = facts.ceph_state(quorum_names=("a", "b"))
+    cluster_facts = facts.with_changes(HEALTHY, silent, SPARE, cluster=view, outages={"c": outage})
 
     assert shown(plan(cluster_facts)) == ["create mon.d store-d", "remove mon.c None"]
     early = replace(cluster_facts, outages={"c": replace(outage, seconds=599)})
@@ -121,22 +128,22 @@ def test_a_mon_that_was_out_of_quorum_for_too_long_is_replaced_once():
 
 
 def test_a_single_mon_is_never_replaced():
-    single_mon = facts.view(mons=facts.view().mons[:1], quorum_names=())
+    single_mon = facts.ceph_state(mons=facts.ceph_state().mons[:1], quorum_names=())
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=9000)
     bare = [replace(HEALTHY.hosts[f"store-{name}"], daemons=()) for name in "bc"]
-    silent = replace(facts.silent("store-a"), address="192.0.2.1")
-    cluster_facts = facts.changed(
+    silent = replace(facts.unreachable_host("store-a"), address="192.0.2.1")
+    cluster_facts = facts.with_changes(
         HEALTHY, *bare, silent, SPARE, cluster=None, outages={"a": outage}
     )
 
     assert plan(cluster_facts, count=1).steps == ()
-    answering = facts.changed(HEALTHY, *bare, SPARE, cluster=single_mon, outages={"a": outage})
+    answering = facts.with_changes(HEALTHY, *bare, SPARE, cluster=single_mon, outages={"a": outage})
     assert shown(plan(answering, count=1)) == []
 
 
 def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used_again():
     left = facts.host("store-d", daemons=(facts.mon("d", active="inactive"),))
-    planned = plan(facts.changed(HEALTHY, left, facts.host("store-e")), count=5)
+    planned = plan(facts.with_changes(HEALTHY, left, facts.host("store-e")), count=5)
 
     assert shown(planned) == [
         "create mon.e store-d",
@@ -149,36 +156,38 @@ def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used
 
 def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stays():
     left = facts.host("store-d", daemons=(facts.mon("b", active="inactive"),))
-    planned = plan(facts.changed(HEALTHY, left))
+    planned = plan(facts.with_changes(HEALTHY, left))
 
     assert shown(planned) == ["remove mon.b store-d"]
     assert planned.steps[0].unmapped == ()
 
 
 def test_data_of_a_member_whose_host_is_unknown_is_left_alone():
-    silent = facts.silent("store-b")
+    silent = facts.unreachable_host("store-b")
     old = (*facts.MONMAP[:1], MonmapEntry(name="b", addr="192.0.2.4"))
     left = facts.host("store-d", daemons=(facts.mon("b", active="inactive", monmap=old),))
 
-    assert shown(plan(facts.changed(HEALTHY, silent, left))) == []
+    assert shown(plan(facts.with_changes(HEALTHY, silent, left))) == []
 
 
 def test_data_of_another_clusters_mon_is_never_moved():
-    left = facts.host("store-d", daemons=(facts.mon("d", fsid=facts.OTHER, active="inactive"),))
+    left = facts.host(
+        "store-d", daemons=(facts.mon("d", fsid=facts.FOREIGN_FSID, active="inactive"),)
+    )
 
-    assert shown(plan(facts.changed(HEALTHY, left))) == []
+    assert shown(plan(facts.with_changes(HEALTHY, left))) == []
 
 
 def test_a_mon_that_was_created_but_never_joined_is_used():
     begun = facts.host("store-d", daemons=(facts.mon("d", active="inactive", monmap_epoch=0),))
-    planned = plan(facts.changed(HEALTHY, begun, facts.host("store-e")), count=5)
+    planned = plan(facts.with_changes(HEALTHY, begun, facts.host("store-e")), count=5)
 
     assert shown(planned) == ["create mon.d store-d", "create mon.e store-e"]
 
 
 def test_a_mon_that_never_joined_keeps_its_host_even_if_another_would_be_first():
     begun = facts.host("store-e", daemons=(facts.mon("e", active="inactive", monmap_epoch=0),))
-    planned = plan(facts.changed(HEALTHY, facts.host("store-d"), begun), count=5)
+    planned = plan(facts.with_changes(HEALTHY, facts.host("store-d"), begun), count=5)
 
     assert shown(planned) == ["create mon.e store-e", "create mon.f store-d"]
 
@@ -186,7 +195,7 @@ def test_a_mon_that_never_joined_keeps_its_host_even_if_another_would_be_first()
 def test_a_mon_that_never_joined_is_replaced_if_its_host_may_have_none():
     begun = (facts.mon("d", active="inactive", monmap_epoch=0),)
     unfit = facts.host("store-d", daemons=begun, binaries=("ceph-osd",))
-    planned = plan(facts.changed(HEALTHY, unfit, facts.host("store-e")), count=4)
+    planned = plan(facts.with_changes(HEALTHY, unfit, facts.host("store-e")), count=4)
 
     assert shown(planned) == ["create mon.e store-e", "remove mon.d store-d"]
 
@@ -201,8 +210,8 @@ def test_the_old_messenger_is_turned_off_and_on_for_one_mon_at_a_time():
         ("c",),
     ]
     assert planned.steps[0].changes[0].reason == "its addresses become [v2:192.0.2.1:3300]"
-    bare = tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.view().mons)
-    back = plan(replace(HEALTHY, cluster=facts.view(mons=bare)))
+    bare = tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.ceph_state().mons)
+    back = plan(replace(HEALTHY, cluster=facts.ceph_state(mons=bare)))
     assert back.steps[0].changes[0].reason == (
         "its addresses become [v2:192.0.2.1:3300,v1:192.0.2.1:6789]"
     )
@@ -213,14 +222,14 @@ def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
 
     Otherwise, in a cluster from before Ceph 14, clients would try msgr2 first and fail.
     """
-    old = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
-    cluster_facts = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, record="")
-    planned_steps = mon_steps(plan(replace(cluster_facts, cluster=facts.view(mons=old))))
+    old = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.ceph_state().mons)
+    cluster_facts = facts.with_daemon_fields(HEALTHY, "store-b", DaemonType.MON, record="")
+    planned_steps = mon_steps(plan(replace(cluster_facts, cluster=facts.ceph_state(mons=old))))
 
     def listed(step):
         return {
             mon["addrs"]: mon.get("heard")
-            for mon in _common_variables(step, facts.OURS)["ceph_mons"]
+            for mon in _common_variables(step, facts.OUR_FSID)["ceph_mons"]
         }
 
     both = [f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
@@ -238,8 +247,8 @@ def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
 def test_messengers_change_only_while_all_mons_are_in_quorum():
     network = {"connections": {"requireMsgr2": True}}
     cluster_facts = replace(
-        facts.changed(HEALTHY, facts.silent("store-c")),
-        cluster=facts.view(quorum_names=("a", "b")),
+        facts.with_changes(HEALTHY, facts.unreachable_host("store-c")),
+        cluster=facts.ceph_state(quorum_names=("a", "b")),
     )
 
     assert not any(step.readdressed for step in mon_steps(plan(cluster_facts, network=network)))

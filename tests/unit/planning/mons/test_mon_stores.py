@@ -17,7 +17,7 @@ from orchestrator.model.plan import AbsentStep, DataPolicy, MonStep
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-SPEC = facts.spec(mgr={"count": 2})
+SPEC = facts.make_spec(mgr={"count": 2})
 DAMAGED = {
     "fsid": "",
     "monmap": (),
@@ -32,13 +32,17 @@ FULL = {
     "problem": "no space left on /var/lib/ceph/mon/ceph-c (0 of 400 MB are free)",
 }
 STARTING = {**DAMAGED, "active": "activating", "store": Store.USUAL, "problem": "refused"}
-WITHOUT_C = facts.view(quorum_names=("a", "b"))
+WITHOUT_C = facts.ceph_state(quorum_names=("a", "b"))
 
 
 def seen(mon, cluster=WITHOUT_C):
     """Return facts where mon.c has the given state and an OSD on another host has failed."""
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, **mon)
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-c", DaemonType.MON, **mon
+    )
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-b", DaemonType.OSD, active="failed"
+    )
     return replace(cluster_facts, cluster=cluster)
 
 
@@ -76,7 +80,7 @@ def test_a_full_disk_is_named_and_other_work_continues():
     cluster_facts = seen(FULL)
     emptied = replace(cluster_facts.hosts["store-c"], conf=Conf(present=True))
 
-    plan = plan_for(SPEC, facts.changed(cluster_facts, emptied))
+    plan = plan_for(SPEC, facts.with_changes(cluster_facts, emptied))
 
     assert codes(plan) == [("MonStoreUnusable", "store-c")]
     assert plan.blocked[0].message == (
@@ -97,7 +101,9 @@ def test_a_starting_mon_is_awaited_and_other_work_continues():
     assert ("start", "osd.1", "store-b") in lines(plan)
 
 
-@pytest.mark.parametrize("cluster", [WITHOUT_C, facts.view()], ids=["outside", "still listed"])
+@pytest.mark.parametrize(
+    "cluster", [WITHOUT_C, facts.ceph_state()], ids=["outside", "still listed"]
+)
 @pytest.mark.parametrize(("seconds", "repaired"), [(2.0, False), (300.0, True)])
 def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, repaired):
     silent = {**STARTING, "active": "active", "running_seconds": seconds, "record": ""}
@@ -111,7 +117,7 @@ def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, rep
 def test_a_busy_mon_in_quorum_is_not_reported():
     busy = {**STARTING, "active": "active", "problem": "no answer within 10 s"}
 
-    plan = plan_for(SPEC, seen(busy, facts.view()))
+    plan = plan_for(SPEC, seen(busy, facts.ceph_state()))
 
     assert codes(plan) == []
     assert lines(plan) == [("start", "osd.1", "store-b")]
@@ -121,7 +127,9 @@ def test_a_busy_mon_in_quorum_is_not_reported():
 def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
     cluster_facts = seen(mon, None)
     for name in ("store-a", "store-b"):
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, active="inactive")
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, name, DaemonType.MON, active="inactive"
+        )
 
     plan = plan_for(SPEC, cluster_facts)
 
@@ -133,7 +141,7 @@ def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
 def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
     host = facts.host("store-c", daemons=(facts.mon("c", **mon),))
 
-    (reason,) = plan_for(SPEC, facts.changed(facts.empty("store-a"), host)).blocked
+    (reason,) = plan_for(SPEC, facts.with_changes(facts.empty_hosts("store-a"), host)).blocked
 
     assert (reason.code, reason.transient) == ("ClusterStateUnknown", transient)
     cause = str(mon["problem"])
@@ -142,13 +150,15 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
 
 @pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
 def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
-    early, later = (plan_for(SPEC, seen(mon, cluster)) for cluster in (facts.view(), WITHOUT_C))
+    early, later = (
+        plan_for(SPEC, seen(mon, cluster)) for cluster in (facts.ceph_state(), WITHOUT_C)
+    )
 
     assert (lines(early), codes(early)) == (lines(later), codes(later))
 
 
 def test_no_data_is_moved_if_the_others_are_no_majority():
-    plan = plan_for(SPEC, seen(DAMAGED, facts.view(quorum_names=("a", "c"))))
+    plan = plan_for(SPEC, seen(DAMAGED, facts.ceph_state(quorum_names=("a", "c"))))
 
     assert ("remove", "mon.c", "store-c") not in lines(plan)
     assert ("MonStoreUnusable", "store-c") in codes(plan)

@@ -1,9 +1,9 @@
 """Test the order in which mons are created, repaired and added.
 
-`facts.healthy()` has mon.a to mon.c on store-a to store-c. `Fresh` is the identity of a new
+`facts.healthy_cluster()` has mon.a to mon.c on store-a to store-c. `Fresh` is the identity of a new
 cluster, and `Known` that of an existing one. `cluster=None` means that there is no quorum. A
-daemon's `record` is the hash of the configuration that we last applied. `facts.silent` is an
-unreachable host.
+daemon's `record` is the hash of the configuration that we last applied. `facts.unreachable_host` is
+an unreachable host.
 """
 
 from dataclasses import replace
@@ -19,17 +19,17 @@ from orchestrator.planning.mons.mon_places import Mons, locate
 from orchestrator.planning.options import mutes
 from tests.fakes import facts
 
-EMPTY = facts.empty("store-a", "store-b", "store-c")
+EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
 SETTING = ConfigSetting(section="global", name="mon_allow_pool_delete", value="true")
 MUTING = mutes.plan_mutes(
-    facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}}), None
+    facts.make_spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}}), None
 )
 
 
 def steps(found, identity=None, count=3):
     """Return the steps that the mon planner proposes for the facts `found`."""
-    identity = identity or Known(fsid=facts.OURS)
-    places = locate(facts.spec(mon={"count": count}), found, identity)
+    identity = identity or Known(fsid=facts.OUR_FSID)
+    places = locate(facts.make_spec(mon={"count": count}), found, identity)
     beginning = mons.InitialSettings(settings=(SETTING,), muting=MUTING)
     return list(mons.steps(found, identity.fsid, places, beginning))
 
@@ -67,9 +67,9 @@ def test_the_mons_of_a_new_cluster_are_one_step_with_its_first_options():
 def test_an_interrupted_creation_is_one_step_again_with_all_its_mons():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
-    (step,) = steps(facts.changed(EMPTY, begun), Fresh(fsid=facts.OURS))
+    (step,) = steps(facts.with_changes(EMPTY, begun), Fresh(fsid=facts.OUR_FSID))
 
-    assert step.fsid == facts.OURS
+    assert step.fsid == facts.OUR_FSID
     assert lines(step)[:3] == [
         "create mon.a on store-a: new cluster, 192.0.2.1",
         "create mon.b on store-b: begun earlier, never in quorum, 192.0.2.2",
@@ -78,12 +78,16 @@ def test_an_interrupted_creation_is_one_step_again_with_all_its_mons():
 
 
 def test_a_healthy_cluster_needs_no_step():
-    assert steps(facts.healthy()) == []
+    assert steps(facts.healthy_cluster()) == []
 
 
 def test_stopped_mons_are_started_together():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MON, active="inactive")
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MON, active="failed"
+    )
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-b", DaemonType.MON, active="inactive"
+    )
 
     (step,) = steps(replace(cluster_facts, cluster=None))
 
@@ -92,9 +96,9 @@ def test_stopped_mons_are_started_together():
 
 
 def test_running_mons_are_restarted_one_at_a_time():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for name in ("store-a", "store-b", "store-c"):
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.MON, record="old")
+        cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MON, record="old")
 
     planned_steps = steps(cluster_facts)
 
@@ -106,8 +110,10 @@ def test_running_mons_are_restarted_one_at_a_time():
 
 
 def test_new_mons_come_one_at_a_time_after_repairs_and_before_ceph_conf():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, active="failed")
-    cluster_facts = facts.changed(cluster_facts, facts.host("store-d"), facts.host("store-e"))
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-c", DaemonType.MON, active="failed"
+    )
+    cluster_facts = facts.with_changes(cluster_facts, facts.host("store-d"), facts.host("store-e"))
 
     planned_steps = steps(cluster_facts, count=5)
 
@@ -123,7 +129,7 @@ def test_new_mons_come_one_at_a_time_after_repairs_and_before_ceph_conf():
 
 
 def test_no_mon_is_added_without_quorum():
-    cluster_facts = facts.changed(facts.healthy(), facts.host("store-d"), cluster=None)
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), facts.host("store-d"), cluster=None)
 
     assert not any(
         change.action == "create"
@@ -133,7 +139,9 @@ def test_no_mon_is_added_without_quorum():
 
 
 def test_the_mon_of_a_silent_host_is_left_alone():
-    assert steps(facts.changed(facts.healthy(), facts.silent("store-b"))) == []
+    assert (
+        steps(facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-b"))) == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -141,13 +149,17 @@ def test_the_mon_of_a_silent_host_is_left_alone():
     [(("a", "b", "c"), "store-a"), (("b", "c"), "store-b"), ((), "store-a")],
 )
 def test_commands_run_on_the_host_of_a_mon_in_quorum(quorum, expected):
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=quorum))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(quorum_names=quorum)
+    )
 
     assert mons.admin_host(cluster_facts, facts.MONS) == expected
 
 
 def test_commands_run_on_a_host_that_answers():
-    cluster_facts = facts.changed(facts.healthy(), facts.silent("store-a"), cluster=None)
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), facts.unreachable_host("store-a"), cluster=None
+    )
 
     assert mons.admin_host(cluster_facts, facts.MONS) == "store-b"
 
@@ -157,21 +169,24 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
 
     With five mons, the majority rule alone would allow a second restart.
     """
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MON, record="old")
-    view = facts.view(quorum_names=("b", "c", "d", "e"))
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.MON, active="failed"
+    )
+    cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", DaemonType.MON, record="old")
+    view = facts.ceph_state(quorum_names=("b", "c", "d", "e"))
     more = tuple(MonMember(name=name, rank=rank) for rank, name in enumerate("de", start=3))
     cluster_facts = replace(cluster_facts, cluster=replace(view, mons=(*view.mons, *more)))
     places = Mons(placed=facts.MONS)
 
-    assert not Gate(spec=facts.spec(), view=cluster_facts).blocker("mon.b")
+    assert not Gate(spec=facts.make_spec(), view=cluster_facts).blocker("mon.b")
     step_lines = [
         lines(step)
-        for step in mons.steps(cluster_facts, facts.OURS, places, mons.InitialSettings())
+        for step in mons.steps(cluster_facts, facts.OUR_FSID, places, mons.InitialSettings())
     ]
     assert step_lines == [["start mon.a on store-a: ceph-mon@a is failed"]]
     assert [
-        reason.code for reason in mons.postponed_restart_reasons(cluster_facts, facts.OURS, places)
+        reason.code
+        for reason in mons.postponed_restart_reasons(cluster_facts, facts.OUR_FSID, places)
     ] == ["MonOutOfQuorum"]
 
 
@@ -180,17 +195,17 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
     [
         {"conf": Conf(present=True)},
         {"conf": Conf()},
-        {"conf": Conf(present=True, fsid=facts.OURS, mon_host="192.0.2.99")},
-        {"conf": Conf(present=True, fsid=facts.OTHER, mon_host=facts.MON_HOST)},
+        {"conf": Conf(present=True, fsid=facts.OUR_FSID, mon_host="192.0.2.99")},
+        {"conf": Conf(present=True, fsid=facts.FOREIGN_FSID, mon_host=facts.MON_HOST)},
         {"admin_keyring": False},
     ],
     ids=["emptied", "gone", "other mons", "another cluster's", "no key"],
 )
 def test_commands_run_on_a_host_whose_files_lead_to_the_cluster(damage):
-    hosts = [replace(host, admin_keyring=True) for host in facts.healthy().hosts.values()]
-    cluster_facts = facts.changed(facts.healthy(), *hosts)
-    hurt = facts.changed(cluster_facts, replace(hosts[0], **damage))
-    all_hurt = facts.changed(hurt, *(replace(host, **damage) for host in hosts))
+    hosts = [replace(host, admin_keyring=True) for host in facts.healthy_cluster().hosts.values()]
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), *hosts)
+    hurt = facts.with_changes(cluster_facts, replace(hosts[0], **damage))
+    all_hurt = facts.with_changes(hurt, *(replace(host, **damage) for host in hosts))
 
     admin_hosts = [mons.admin_host(state, facts.MONS) for state in (cluster_facts, hurt, all_hurt)]
 
@@ -206,8 +221,8 @@ def test_the_record_of_a_mon_only_has_its_name_and_address():
 
 
 def test_a_missing_ceph_conf_is_repaired_even_if_nothing_else_is_wrong():
-    bare = replace(facts.healthy().hosts["store-b"], conf=Conf())
+    bare = replace(facts.healthy_cluster().hosts["store-b"], conf=Conf())
 
-    (step,) = steps(facts.changed(facts.healthy(), bare))
+    (step,) = steps(facts.with_changes(facts.healthy_cluster(), bare))
 
     assert lines(step) == ["repair /etc/ceph/ceph.conf on store-b: it is missing"]

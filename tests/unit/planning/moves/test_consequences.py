@@ -6,10 +6,10 @@ the annotations `GENTLE` ask for it, and "the hold" is the step that sets the th
 its progress: `unborn` are new OSDs that have not started or are out, and `due` means that there is
 work to do.
 
-`cluster()` gives the facts of three hosts with one OSD each. `with_osd` changes osd.2, `with_host`
-its host store-c, and `in_ceph` Ceph's state. `asked(goal)` gives the facts after a request for
-osd.2 was stored. `pools.room` and `pools.planned` give the facts and the plan for the block pool
-`images`.
+`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
+`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
+the facts after a request for osd.2 was stored. `pools.pool_facts` and `pools.plan_pool` give the
+facts and the plan for the block pool `images`.
 """
 
 from dataclasses import replace
@@ -28,7 +28,14 @@ from orchestrator.reconcile import planner
 from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.shared.stored import MOVE_INTENT, MOVE_REQUEST
 from tests.fakes import clusters, facts
-from tests.fakes.retirement import SPEC, asked, cluster, in_ceph, with_host, with_osd
+from tests.fakes.retirement import (
+    BASE_SPEC,
+    three_host_facts,
+    with_ceph_state,
+    with_osd2,
+    with_osd2_request,
+    with_store_c,
+)
 from tests.unit.kinds.pools import test_pool_planning as pools
 
 GENTLE = {pace.SHARE: "2%"}
@@ -37,20 +44,24 @@ PREPARE, OUT = "prepare osd on /dev/disk/by-id/wwn-sdx", "set osd.2 out"
 
 def filled():
     """Return the facts of a cluster whose pool holds 1 GiB."""
-    return in_ceph(cluster(), pools=(replace(cluster().cluster.pools[0], stored=1 << 30),))
+    return with_ceph_state(
+        three_host_facts(), pools=(replace(three_host_facts().cluster.pools[0], stored=1 << 30),)
+    )
 
 
 def with_disk(found):
     """Return the facts with the blank disk sdx added to store-c."""
-    return with_host(found, devices=(*found.hosts["store-c"].devices, facts.disk("sdx")))
+    return with_store_c(found, devices=(*found.hosts["store-c"].devices, facts.disk("sdx")))
 
 
 def plan(found, annotations=None, memory=None, **answer):
     """Plan once to get the edits, then return the plan for the forecast `answer` to them."""
-    wanted = Objects(cluster=replace(clusters.cluster(**SPEC), annotations=annotations or {}))
+    wanted = Objects(
+        cluster=replace(clusters.make_ceph_cluster(**BASE_SPEC), annotations=annotations or {})
+    )
     memory = memory or planner.Memory()
     questions = planner.plan(wanted, found, memory).edits
-    answer_of_ceph = facts.view(forecast=Forecast(**answer))
+    answer_of_ceph = facts.ceph_state(forecast=Forecast(**answer))
     return planner.plan(wanted, with_forecast(found, questions, answer_of_ceph), memory)
 
 
@@ -76,15 +87,15 @@ def codes(reasons):
 def moving(found, wish="", **progress):
     """Return the facts during a gentle move. `wish` is the user's request, such as "pause"."""
     stored = {MOVE_INTENT: {"share": 0.02, "hours": ""}, MOVE_REQUEST: {"wish": wish}}
-    return in_ceph(found, move=Move(**progress), intents=found.cluster.intents | stored)
+    return with_ceph_state(found, move=Move(**progress), intents=found.cluster.intents | stored)
 
 
 def test_ceph_is_not_asked_if_nothing_moves_or_the_pools_are_empty():
-    assert plan(filled()).edits == plan(with_disk(cluster())).edits == ()
+    assert plan(filled()).edits == plan(with_disk(three_host_facts())).edits == ()
 
 
 def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
-    new, out = plan(asked("remove", with_disk(filled()))).edits
+    new, out = plan(with_osd2_request("remove", with_disk(filled()))).edits
     assert (new["weight"], new["location"]) == (0.0098, {"root": "default", "host": "store-c"})
     assert out == {"key": edits.OUT, "osd": 2, "weight": 0, "reweight": 0}
 
@@ -100,25 +111,27 @@ def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
     ],
 )
 def test_only_what_may_do_harm_is_held_back(answer, left, blocked):
-    planned = plan(asked("drain", with_disk(filled())), **answer)
+    planned = plan(with_osd2_request("drain", with_disk(filled())), **answer)
     assert (lines(planned), codes(planned.blocked)) == (left, blocked)
     proposal = osd_requests.decommission(filled(), [2], osd_requests.OsdGoal.DRAIN)
     assert bool(proposal.blocker(planned)) == (OUT not in left)
 
 
 def test_force_only_warns():
-    planned = plan(asked("replace", filled(), force=True), harms={"what is forced": "full"})
+    planned = plan(
+        with_osd2_request("replace", filled(), force=True), harms={"what is forced": "full"}
+    )
     assert (lines(planned), "DataHasNoRoom" in codes(planned.notices)) == ([OUT], True)
 
 
 def test_a_pool_keeps_its_size_if_the_copies_have_no_room():
-    cluster_facts, spec = pools.room(pools.IMAGES), {"replicated": {"size": 4}}
+    cluster_facts, spec = pools.pool_facts(pools.IMAGES_POOL), {"replicated": {"size": 4}}
     (edit,) = (
-        edit for change in pools.planned(spec, cluster_facts).changes for edit in change.moves
+        edit for change in pools.plan_pool(spec, cluster_facts).changes for edit in change.moves
     )
     assert edit == {"key": "pool images", "pool": "images", "copies": 4}
-    planned = pools.planned(
-        spec, in_ceph(cluster_facts, forecast=Forecast(harms={edit["key"]: "few"}))
+    planned = pools.plan_pool(
+        spec, with_ceph_state(cluster_facts, forecast=Forecast(harms={edit["key"]: "few"}))
     )
     assert (planned.changes, codes(planned.blocked)) == ((), {"DataHasNoRoom": False})
 
@@ -129,7 +142,7 @@ def test_the_time_follows_the_pace_and_the_hours():
         "pools": (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),),
         "osds": (OsdFill(id=1, place=("host b",), now=0.2, after=0.3),),
     }
-    cluster_facts = asked("drain", filled())
+    cluster_facts = with_osd2_request("drain", filled())
     assert "not known yet" in str([*forecasts.lines(plan(cluster_facts, **figures).forecast)])
     planned = plan(replace(cluster_facts, pace=1), {pace.HOURS: "22:00-04:00"}, **figures)
     assert documents.plan_document(planned)["data"]["seconds"] == 4 * 3600
@@ -138,8 +151,10 @@ def test_the_time_follows_the_pace_and_the_hours():
 def test_the_forecast_names_the_flags_that_hold_data_back():
     pools = (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),)
     flags = {"": ("noscrub", "nobackfill", "norebalance")}
-    held = plan(in_ceph(asked("drain", filled()), osd_flags=flags), pools=pools).forecast
-    free = plan(asked("drain", filled()), pools=pools).forecast
+    held = plan(
+        with_ceph_state(with_osd2_request("drain", filled()), osd_flags=flags), pools=pools
+    ).forecast
+    free = plan(with_osd2_request("drain", filled()), pools=pools).forecast
 
     assert dict(forecasts.summary(held))["flags"].startswith("nobackfill, norebalance: ")
     assert forecasts.document(held)["flags"] == ["nobackfill", "norebalance"]
@@ -156,13 +171,13 @@ def test_the_progress_says_where_the_pgs_go(osds, begins):
 
 
 def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
-    planned = plan(asked("drain", with_disk(filled())), GENTLE)
+    planned = plan(with_osd2_request("drain", with_disk(filled())), GENTLE)
     assert lines(planned) == ["set backfill throttle", PREPARE, "start throttled drain"]
 
 
 def test_the_hold_stays_until_the_disk_has_come():
     option = Setting(section="osd", name="osd_crush_initial_weight", value="0")
-    cluster_facts = in_ceph(moving(with_disk(filled()), due=True), config=(option,))
+    cluster_facts = with_ceph_state(moving(with_disk(filled()), due=True), config=(option,))
     assert lines(plan(cluster_facts, GENTLE)) == [PREPARE]
 
 
@@ -172,27 +187,27 @@ def test_no_disk_comes_if_the_hold_has_failed():
 
 
 def test_a_drained_osd_returns_gently():
-    cluster_facts = with_osd(asked("drain", filled()), in_=False)
+    cluster_facts = with_osd2(with_osd2_request("drain", filled()), in_=False)
     planned = plan(osd_requests.cancel(cluster_facts, [2]).predict_facts(cluster_facts), GENTLE)
     assert planned.first.roles["move"]["move_replaced"] == [2]
     assert "osd.2 as before" not in {change.subject for change in planned.changes}
 
 
 def test_the_question_has_the_ratios_of_the_plan():
-    cluster_facts = in_ceph(
+    cluster_facts = with_ceph_state(
         filled(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
     )
-    wanted = Objects(cluster=clusters.cluster(storage={"backfillFullRatio": 0.92}))
+    wanted = Objects(cluster=clusters.make_ceph_cluster(storage={"backfillFullRatio": 0.92}))
     question = consequences.forecast_request(planner.plan(wanted, cluster_facts, planner.Memory()))
     assert question["ratios"]["backfillfull_ratio"] == 0.92
 
 
 def test_a_dead_osd_goes_out_at_once():
-    assert lines(plan(asked("replace", with_osd(filled(), up=False)), GENTLE)) == [OUT]
+    assert lines(plan(with_osd2_request("replace", with_osd2(filled(), up=False)), GENTLE)) == [OUT]
 
 
 def test_old_clients_block_only_a_gentle_move():
-    cluster_facts = asked("drain", with_disk(filled()))
+    cluster_facts = with_osd2_request("drain", with_disk(filled()))
     planned = plan(cluster_facts, GENTLE, no_upmaps="jewel")
     assert (lines(planned), codes(planned.blocked)) == ([], {"ClientsTooOld": False})
     assert lines(plan(cluster_facts, no_upmaps="jewel")) == [OUT, PREPARE]

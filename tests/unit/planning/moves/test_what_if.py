@@ -11,13 +11,13 @@ from orchestrator.model.facts import CrushRule, DaemonType, Filesystem
 from orchestrator.planning.moves import survived
 from orchestrator.planning.moves.what_if import LossEvaluator, UnknownPartError
 from tests.fakes import facts
-from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
+from tests.fakes.retirement import three_host_facts, with_ceph_state, with_osd2, with_store_c
 
 
 def racked(racks="112"):
-    above = zip(cluster().hosts, racks, strict=True)
-    return in_ceph(
-        cluster(3), crush_hosts={x: {"root": "default", "rack": f"r{n}"} for x, n in above}
+    above = zip(three_host_facts().hosts, racks, strict=True)
+    return with_ceph_state(
+        three_host_facts(3), crush_hosts={x: {"root": "default", "rack": f"r{n}"} for x, n in above}
     )
 
 
@@ -33,7 +33,12 @@ def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
 
 
 def test_a_mon_on_a_silent_host_is_lost_with_it():
-    assert verdict(facts.changed(racked(), facts.silent("store-c")), "store-c").mons_left == 2
+    assert (
+        verdict(
+            facts.with_changes(racked(), facts.unreachable_host("store-c")), "store-c"
+        ).mons_left
+        == 2
+    )
 
 
 def test_a_wrong_name_gets_examples():
@@ -50,7 +55,9 @@ def test_a_move_gets_no_root_that_ceph_would_not_give_it():
 def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
     files = Filesystem(name="files", metadata_pool="data", ranks=1, active=("files-a",))
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=9)
-    found = with_host(in_ceph(racked(), filesystems=(files,)), daemons=(facts.mon("c"), mds))
+    found = with_store_c(
+        with_ceph_state(racked(), filesystems=(files,)), daemons=(facts.mon("c"), mds)
+    )
     assert verdict(found, "host/store-c").filesystems == ("files",)
     assert verdict(found, "osd.2").filesystems == ()
     assert verdict(found, "osd.2", inactive_pgs={"data": 1}).filesystems == ("files",)
@@ -79,12 +86,18 @@ BY_RACK = (CrushRule(name="r", root="default", failure_domain="rack"),)
     [
         (racked(), "host", ""),
         (racked("123"), "rack", ""),
-        (with_osd(racked(), up=False), "", "host can stop the pools data"),
-        (with_osd(racked(), in_=False), "", "host can stop the pools data"),
-        (in_ceph(racked(), quorum_names=("a", "b")), "osd", "host can end the mons' quorum"),
-        (in_ceph(racked(), crush_rules=BY_RACK), "", "rack can stop the pools data"),
+        (with_osd2(racked(), up=False), "", "host can stop the pools data"),
+        (with_osd2(racked(), in_=False), "", "host can stop the pools data"),
         (
-            in_ceph(racked(), pools=(replace(racked().cluster.pools[0], size=1, min_size=1),)),
+            with_ceph_state(racked(), quorum_names=("a", "b")),
+            "osd",
+            "host can end the mons' quorum",
+        ),
+        (with_ceph_state(racked(), crush_rules=BY_RACK), "", "rack can stop the pools data"),
+        (
+            with_ceph_state(
+                racked(), pools=(replace(racked().cluster.pools[0], size=1, min_size=1),)
+            ),
             "",
             "",
         ),
@@ -100,13 +113,15 @@ def test_the_status_warns_of_less_than_pools_promise(found, level, warning):
     [("active+clean", "host"), ("active+undersized", ""), ("active+remapped", "osd")],
 )
 def test_the_status_promises_nothing_while_pgs_lack_copies(state, level):
-    found = in_ceph(cluster(3), status={"pgmap": {"pgs_by_state": [{"state_name": state}]}})
+    found = with_ceph_state(
+        three_host_facts(3), status={"pgmap": {"pgs_by_state": [{"state_name": state}]}}
+    )
     assert survived.summary(with_two_osds(found), with_two_osds(found).cluster)["level"] == level
 
 
 def with_two_osds(found):
     osds = found.cluster.osds
-    return in_ceph(found, osds=(*osds, *(replace(osd, id=osd.id + 10) for osd in osds)))
+    return with_ceph_state(found, osds=(*osds, *(replace(osd, id=osd.id + 10) for osd in osds)))
 
 
 def gateway(name):
@@ -114,7 +129,7 @@ def gateway(name):
 
 
 def test_the_status_promises_no_host_that_has_the_only_gateway():
-    found = with_host(racked(), daemons=(facts.mon("c"), gateway("objects.a")))
+    found = with_store_c(racked(), daemons=(facts.mon("c"), gateway("objects.a")))
     told = survived.summary(found, found.cluster)
     assert (told["level"], told["warning"]) == ("osd", "the loss of one host can stop rgw.objects")
     assert verdict(found, "store-c").gateways == ("rgw.objects",)
@@ -122,13 +137,17 @@ def test_the_status_promises_no_host_that_has_the_only_gateway():
 
 def test_an_adopted_gateway_stands_in_for_an_added_one():
     daemons = {"7": {"metadata": {"id": "s3.store-a.xyzabc", "zone_name": "default"}}}
-    found = in_ceph(racked(), status={"servicemap": {"services": {"rgw": {"daemons": daemons}}}})
+    found = with_ceph_state(
+        racked(), status={"servicemap": {"services": {"rgw": {"daemons": daemons}}}}
+    )
     adopted = Containers(services={"rgw.s3.store-a.xyzabc": "rgw.s3"})
     first = found.hosts["store-a"]
     first = replace(
         first, daemons=(*first.daemons, gateway("s3.store-a.xyzabc")), containers=adopted
     )
-    found = with_host(facts.changed(found, first), daemons=(facts.mon("c"), gateway("default.a")))
+    found = with_store_c(
+        facts.with_changes(found, first), daemons=(facts.mon("c"), gateway("default.a"))
+    )
     assert verdict(found, "store-c").survives
     assert verdict(found, "store-a").survives
 
@@ -136,7 +155,7 @@ def test_an_adopted_gateway_stands_in_for_an_added_one():
 def test_the_nfs_server_of_cephadm_counts():
     name = "nfs.share.0.0.store-c.abcdef"
     server = OtherContainer(name=name, unit="", active="active")
-    found = with_host(
+    found = with_store_c(
         racked(), containers=Containers(others=(server,), services={name: "nfs.share"})
     )
     assert verdict(found, "store-c").gateways == ("nfs.share",)
@@ -157,12 +176,14 @@ def test_a_mon_without_a_rack_may_be_in_the_one_that_is_lost():
         replace(x, host="store-b") if x.host == "store-c" else x for x in found.cluster.osds
     )
     above = {name: found.cluster.crush_hosts[name] for name in ("store-a", "store-b")}
-    found = with_host(in_ceph(found, osds=osds, crush_hosts=above), daemons=(facts.mon("c"),))
+    found = with_store_c(
+        with_ceph_state(found, osds=osds, crush_hosts=above), daemons=(facts.mon("c"),)
+    )
     assert verdict(found, "rack/r1").unknown == ("where the mons c are",)
 
 
 def test_an_empty_pool_loses_no_data():
-    found = in_ceph(
+    found = with_ceph_state(
         racked(), df={"pools": {}}, pools=(replace(racked().cluster.pools[0], stored=0),)
     )
     told = verdict(found, "osd.2", lost_pgs={"data": 1}, inactive_pgs={"data": 1})
@@ -172,7 +193,7 @@ def test_an_empty_pool_loses_no_data():
 def test_a_host_in_two_trees_serves_the_pools_of_both():
     links = dict.fromkeys(racked().cluster.crush_hosts, ({"root": "fast"},))
     rule = CrushRule(name="r", root="fast", failure_domain="host")
-    found = in_ceph(racked(), crush_links=links, crush_rules=(rule,))
+    found = with_ceph_state(racked(), crush_links=links, crush_rules=(rule,))
     assert survived.summary(found, found.cluster)["level"] == "host"
 
 
@@ -182,10 +203,10 @@ def in_state(state, **status):
 
 def judge_of(status, **pool):
     """Osd.12 is out, so no rule puts data on it."""
-    seen = with_two_osds(cluster(3))
+    seen = with_two_osds(three_host_facts(3))
     osds = tuple(replace(osd, in_=osd.id != 12) for osd in seen.cluster.osds)
     pools = (replace(seen.cluster.pools[0], **pool),)
-    seen = in_ceph(seen, status=status, osds=osds, pools=pools)
+    seen = with_ceph_state(seen, status=status, osds=osds, pools=pools)
     return LossEvaluator(seen, seen.cluster)
 
 

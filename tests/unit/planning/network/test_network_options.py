@@ -24,7 +24,7 @@ SIX = (PlacedMon(name="a", host=None, address="fd00::1"),)
 
 def settings(mons=(), **values):
     """Return the global options for the spec.network `values`, and check the other sections."""
-    options_by_key = network_options.settings(facts.spec(network=values), mons)
+    options_by_key = network_options.settings(facts.make_spec(network=values), mons)
     assert {key for key in options_by_key if key[0] != "global"} <= {("mgr", "ms_bind_ipv6")}
     return {name: value for (section, name), value in options_by_key.items() if section == "global"}
 
@@ -46,7 +46,7 @@ def settings(mons=(), **values):
     ],
 )
 def test_connections_set_what_rook_sets(connections, expected, msgr2):
-    spec = facts.spec(network={"connections": connections})
+    spec = facts.make_spec(network={"connections": connections})
 
     assert settings(connections=connections) == expected
     assert spec.network.connections.only_msgr2 == msgr2
@@ -78,7 +78,7 @@ def test_ranges_are_the_networks_of_all_daemons():
 
 
 def test_with_both_families_mgrs_stay_on_the_ipv4_of_the_mons():
-    both = facts.spec(network={"dualStack": True})
+    both = facts.make_spec(network={"dualStack": True})
     assert network_options.settings(both, facts.MONS)["mgr", "ms_bind_ipv6"] == "false"
     assert ("mgr", "ms_bind_ipv6") not in network_options.settings(both, SIX)
-    assert ("mgr", "ms_bind_ipv6") not in network_options.settings(facts.spec(), facts.MONS)
+    assert ("mgr", "ms_bind_ipv6") not in network_options.settings(facts.make_spec(), facts.MONS)

@@ -27,7 +27,7 @@ STORAGE = {"useAllNodes": True, "useAllDevices": True}
 def missing(network, *more, **values):
     """Return which address a host lacks, or "". It has 192.0.2.1 and the addresses `more`."""
     host = facts.host("store-a", addresses=("192.0.2.1/24", *more), **values)
-    return osd_networks.missing_address(facts.spec(network=network), facts.empty(), host)
+    return osd_networks.missing_address(facts.make_spec(network=network), facts.empty_hosts(), host)
 
 
 @pytest.mark.parametrize(
@@ -68,12 +68,12 @@ def with_second_address(found, *names):
         replace(host, addresses=(*host.addresses, f"198.51.100.{number}/24"))
         for number, host in enumerate(hosts, 1)
     )
-    return facts.changed(found, *changed)
+    return facts.with_changes(found, *changed)
 
 
 def test_a_range_that_would_stop_existing_osds_is_not_set():
-    cluster_facts = with_second_address(facts.healthy(), "store-a", "store-b")
-    plan = plan_for(facts.spec(network=APART), cluster_facts)
+    cluster_facts = with_second_address(facts.healthy_cluster(), "store-a", "store-b")
+    plan = plan_for(facts.make_spec(network=APART), cluster_facts)
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.host) == ((), "NoOsdAddress", "store-c")
@@ -82,14 +82,16 @@ def test_a_range_that_would_stop_existing_osds_is_not_set():
 
 def test_a_host_that_loses_its_address_later_does_not_stop_other_work():
     stored = (Setting(section="global", name="cluster_network", value=BACK),)
-    cluster_facts = replace(facts.healthy(), cluster=facts.view(config=stored))
-    assert list(osd_networks.blocking_reasons(facts.spec(network=APART), cluster_facts)) == []
+    cluster_facts = replace(facts.healthy_cluster(), cluster=facts.ceph_state(config=stored))
+    assert list(osd_networks.blocking_reasons(facts.make_spec(network=APART), cluster_facts)) == []
 
 
 def test_only_hosts_with_the_address_get_new_osds():
     hosts = [facts.host(f"store-{name}", devices=(facts.disk("sdb"),)) for name in "abc"]
-    cluster_facts = with_second_address(facts.changed(facts.empty(), *hosts), "store-a", "store-b")
-    plan = plan_for(facts.spec(network=APART, storage=STORAGE), cluster_facts)
+    cluster_facts = with_second_address(
+        facts.with_changes(facts.empty_hosts(), *hosts), "store-a", "store-b"
+    )
+    plan = plan_for(facts.make_spec(network=APART, storage=STORAGE), cluster_facts)
 
     assert [decision.host for decision in plan.devices if decision.wanted] == ["store-a", "store-b"]
     assert [(reason.code, reason.host, reason.message) for reason in plan.blocked] == [
@@ -110,6 +112,6 @@ def test_a_note_says_that_running_osds_would_not_start_again(options, warned):
     config = tuple(
         Setting(section=who, name=name, value=options[who, name]) for who, name in options
     )
-    running = facts.changed(facts.healthy(), cluster=facts.view(config=config))
-    notices = plan_for(facts.spec(), running).notices
+    running = facts.with_changes(facts.healthy_cluster(), cluster=facts.ceph_state(config=config))
+    notices = plan_for(facts.make_spec(), running).notices
     assert any(notice.code == "NoOsdAddress" for notice in notices) is warned

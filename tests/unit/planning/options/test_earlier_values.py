@@ -25,9 +25,9 @@ STAYS = "the manifest no longer sets it, and it stays as it is"
 
 def planned(scope, record, **view):
     """Return the plan for a manifest without the setting, if the mons store this `record`."""
-    cluster = facts.view(intents={f"earlier/{scope}": record}, **view)
-    spec = facts.spec(mgr={"count": 2}, storage={"useAllNodes": True})
-    return plan_for(spec, facts.changed(facts.healthy(), cluster=cluster))
+    cluster = facts.ceph_state(intents={f"earlier/{scope}": record}, **view)
+    spec = facts.make_spec(mgr={"count": 2}, storage={"useAllNodes": True})
+    return plan_for(spec, facts.with_changes(facts.healthy_cluster(), cluster=cluster))
 
 
 def lines(plan):
@@ -74,7 +74,7 @@ def test_the_full_ratio_does_not_go_back_while_that_would_stop_all_writes():
 )
 def test_a_dropped_mgr_module(name, ours, present, action):
     """`ours` is the state that we set, and `present` the current one: 1 is on, and 0 is off."""
-    known = facts.view().mgr_modules
+    known = facts.ceph_state().mgr_modules
     enabled = ("prometheus", *[name] * present)
     modules = replace(known, enabled=enabled, available=("prometheus", name))
     plan = planned(

@@ -1,7 +1,7 @@
 """The OSD full ratios are set as the manifest says, in the order that Ceph requires.
 
-`facts.view` is Ceph's state, and `NOW` has the ratios that Ceph reports. A plan is `converged` if
-nothing is left to do.
+`facts.ceph_state` is Ceph's state, and `NOW` has the ratios that Ceph reports. A plan is
+`converged` if nothing is left to do.
 """
 
 import pytest
@@ -18,12 +18,12 @@ NOW = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 
 def spec(**ratios):
     """Return a spec with these ratios in its storage section."""
-    return facts.spec(mgr={"count": 2}, storage={"useAllNodes": True, **ratios})
+    return facts.make_spec(mgr={"count": 2}, storage={"useAllNodes": True, **ratios})
 
 
 def differing(now=NOW, **ratios):
     """Return the ratios to set if Ceph has `now` and the manifest has `ratios`."""
-    return full_ratios.ratios_to_set(spec(**ratios), facts.view(full_ratios=now))
+    return full_ratios.ratios_to_set(spec(**ratios), facts.ceph_state(full_ratios=now))
 
 
 @pytest.mark.parametrize(
@@ -47,7 +47,9 @@ def test_nothing_is_set_while_ceph_does_not_tell_the_ratios():
 
 
 def test_all_ratios_are_set_in_one_step_and_nothing_follows():
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(full_ratios=NOW))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(full_ratios=NOW)
+    )
     plan = plan_for(spec(nearFullRatio=0.7), cluster_facts)
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
@@ -55,12 +57,14 @@ def test_all_ratios_are_set_in_one_step_and_nothing_follows():
     assert [f"{change.action} {change.subject}: {change.reason}" for change in step.changes] == [
         "set nearfull ratio of OSDs: 0.7 instead of 0.85"
     ]
-    applied = facts.changed(cluster_facts, cluster=facts.view(full_ratios={**NOW, "nearfull": 0.7}))
+    applied = facts.with_changes(
+        cluster_facts, cluster=facts.ceph_state(full_ratios={**NOW, "nearfull": 0.7})
+    )
     assert plan_for(spec(nearFullRatio=0.7), applied).converged
 
 
 def test_a_new_cluster_starts_with_the_ratios():
-    step = plan_for(spec(fullRatio=0.97), facts.empty("store-a", "store-b", "store-c")).first
+    step = plan_for(spec(fullRatio=0.97), facts.empty_hosts("store-a", "store-b", "store-c")).first
     assert isinstance(step, CreationStep)
     mons = step.parts[0]
     assert isinstance(mons, MonStep)
@@ -69,7 +73,7 @@ def test_a_new_cluster_starts_with_the_ratios():
 
 
 def test_a_ratio_above_the_next_one_is_refused_and_nothing_is_set():
-    view = facts.view(full_ratios=NOW)
+    view = facts.ceph_state(full_ratios=NOW)
     asked = {"fullRatio": 0.8, "nearFullRatio": 0.7}
     assert differing(**asked) == {}
     (reason,) = full_ratios.blocking_reasons(spec(**asked), view)
@@ -78,15 +82,18 @@ def test_a_ratio_above_the_next_one_is_refused_and_nothing_is_set():
         "the backfillfull ratio would be 0.9 and the full ratio 0.8, which Ceph calls an error; "
         "give both in spec.storage"
     )
-    context = facts.context(facts.changed(facts.healthy(), cluster=view), storage=asked)
+    context = facts.planner_context(
+        facts.with_changes(facts.healthy_cluster(), cluster=view), storage=asked
+    )
     assert [reason.code for reason in config.blocking_reasons(context)] == ["RatiosOutOfOrder"]
 
 
 def test_a_wrong_order_that_others_have_set_is_not_repaired():
     odd = {"nearfull": 0.99, "backfillfull": 0.9, "full": 0.95}
-    assert list(full_ratios.blocking_reasons(spec(), facts.view(full_ratios=odd))) == []
+    assert list(full_ratios.blocking_reasons(spec(), facts.ceph_state(full_ratios=odd))) == []
     assert (
-        list(full_ratios.blocking_reasons(spec(fullRatio=0.96), facts.view(full_ratios=odd))) == []
+        list(full_ratios.blocking_reasons(spec(fullRatio=0.96), facts.ceph_state(full_ratios=odd)))
+        == []
     )
     assert differing(now=odd, fullRatio=0.96) == {"full": 0.96}
 
@@ -100,7 +107,7 @@ def test_a_wrong_order_that_others_have_set_is_not_repaired():
 )
 def test_a_full_ratio_below_the_present_use_is_not_set(use):
     low = spec(nearFullRatio=0.3, backfillFullRatio=0.4, fullRatio=0.5)
-    cluster = facts.view(full_ratios=NOW, **use)
+    cluster = facts.ceph_state(full_ratios=NOW, **use)
 
     assert full_ratios.ratios_to_set(low, cluster) == {}
     (reason,) = full_ratios.blocking_reasons(low, cluster)

@@ -20,7 +20,7 @@ DASHBOARD = {"enabled": True, "ssl": True}
 
 def wanted(places, **spec):
     """Return the port options of single mgrs, by their names without "mgr/"."""
-    options_by_key = mgr_ports.port_options(facts.spec(**spec), places)
+    options_by_key = mgr_ports.port_options(facts.make_spec(**spec), places)
     assert {section for section, _ in options_by_key} <= {"mgr"}
     return {name.removeprefix("mgr/"): value for (_, name), value in options_by_key.items()}
 
@@ -58,14 +58,14 @@ def test_each_further_mgr_of_a_host_gets_the_next_port(places, spec, expected):
 
 def alone(**spec):
     """Return the facts and the spec of a healthy cluster with both mgrs on store-a."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = dict(cluster_facts.hosts)
     mgr_b = next(daemon for daemon in hosts["store-b"].daemons if daemon.name == "mgr.b")
     left = tuple(daemon for daemon in hosts["store-b"].daemons if daemon is not mgr_b)
     both = (*hosts["store-a"].daemons, mgr_b)
     hosts["store-a"] = replace(hosts["store-a"], daemons=both)
     hosts["store-b"] = replace(hosts["store-b"], daemons=left)
-    return replace(cluster_facts, hosts=hosts), facts.spec(
+    return replace(cluster_facts, hosts=hosts), facts.make_spec(
         mgr={"count": 2, "allowMultiplePerNode": True}, **spec
     )
 
@@ -82,20 +82,22 @@ def test_the_plan_sets_the_port_of_the_second_mgr_and_restarts_the_module():
 
 
 def test_a_new_cluster_has_the_ports_before_its_mgrs_start():
-    spec = facts.spec(mgr={"count": 2, "allowMultiplePerNode": True}, mon={"count": 1})
+    spec = facts.make_spec(mgr={"count": 2, "allowMultiplePerNode": True}, mon={"count": 1})
 
-    first = plan_for(spec, facts.empty("store-a")).steps[0]
+    first = plan_for(spec, facts.empty_hosts("store-a")).steps[0]
 
     assert "config mgr/mgr/prometheus/b/server_port" in [change.subject for change in first.changes]
 
 
 def test_no_module_restarts_for_a_mgr_that_does_not_exist_yet():
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = {name: host for name, host in cluster_facts.hosts.items() if name != "store-c"}
     places = {"a": "store-a", "b": "store-b", "c": "store-a"}
-    spec = facts.spec(mgr={"count": 3, "allowMultiplePerNode": True})
+    spec = facts.make_spec(mgr={"count": 3, "allowMultiplePerNode": True})
 
-    context = replace(facts.context(replace(cluster_facts, hosts=hosts)), spec=spec, mgrs=places)
+    context = replace(
+        facts.planner_context(replace(cluster_facts, hosts=hosts)), spec=spec, mgrs=places
+    )
     (step,) = config.steps(context)
 
     assert [change.subject for change in step.changes] == [
@@ -119,7 +121,7 @@ def test_pods_share_an_address_only_if_they_use_that_of_their_host(network, own,
     on_nodes = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     places = {"a": "store-a", "b": "store-a"}
 
-    spec = facts.spec(network=network, mgr={"count": 2, "hostNetwork": own})
+    spec = facts.make_spec(network=network, mgr={"count": 2, "hostNetwork": own})
     on_host_network = mgr_ports.mgrs_on_host_network(
         spec, replace(cluster_facts, hosts=on_nodes), places
     )
@@ -130,19 +132,21 @@ def test_pods_share_an_address_only_if_they_use_that_of_their_host(network, own,
 def test_an_active_mgr_with_its_own_port_serves_at_the_right_place():
     cluster_facts, spec = alone()
     own = Setting(section="mgr", name="mgr/prometheus/b/server_port", value="9284")
-    mgr = replace(facts.view().mgr, active="b", standbys=("a",))
+    mgr = replace(facts.ceph_state().mgr, active="b", standbys=("a",))
     context = replace(
-        facts.context(cluster_facts), spec=spec, mgrs={"a": "store-a", "b": "store-a"}
+        facts.planner_context(cluster_facts), spec=spec, mgrs={"a": "store-a", "b": "store-a"}
     )
 
-    endpoint = modules.expected_endpoint(context, facts.view(config=(own,), mgr=mgr), "prometheus")
+    endpoint = modules.expected_endpoint(
+        context, facts.ceph_state(config=(own,), mgr=mgr), "prometheus"
+    )
 
     assert endpoint == Service(port=9284)
 
 
 def test_ceph_config_wins():
     name = "mgr/prometheus/b/server_port"
-    spec = facts.spec(cephConfig={"mgr": {name: "9999"}})
+    spec = facts.make_spec(cephConfig={"mgr": {name: "9999"}})
 
     settings = config.settings_from_spec(spec, (), {"a": "x", "b": "x"})
 

@@ -16,10 +16,10 @@ def planned(policies, *present, owned=(), sticky=True):
     `owned` has the codes that the orchestrator has muted. The result has the codes to mute (`on`)
     and to unmute (`off`).
     """
-    spec = facts.spec(
+    spec = facts.make_spec(
         healthCheck={"muteHealthWarning": {code: {"policy": p} for code, p in policies.items()}}
     )
-    view = facts.view(
+    view = facts.ceph_state(
         mutes=tuple(HealthMute(code=code, sticky=sticky) for code in present),
         owned=Owned(mutes=tuple(owned)),
     )
@@ -69,13 +69,13 @@ def test_a_mute_that_ends_by_itself_is_replaced_by_a_sticky_one():
 
 
 def test_a_new_cluster_gets_all_mutes():
-    spec = facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
+    spec = facts.make_spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
 
     assert mutes.plan_mutes(spec, None).on == ("OSD_DOWN",)
 
 
 def test_nothing_is_muted_while_the_health_is_unknown():
-    spec = facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
+    spec = facts.make_spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
 
-    assert mutes.plan_mutes(spec, facts.view(status={})) == mutes.Mutes()
-    assert mutes.plan_mutes(spec, facts.view(unanswered=("mutes",))) == mutes.Mutes()
+    assert mutes.plan_mutes(spec, facts.ceph_state(status={})) == mutes.Mutes()
+    assert mutes.plan_mutes(spec, facts.ceph_state(unanswered=("mutes",))) == mutes.Mutes()

@@ -16,7 +16,7 @@ GIB = 1024**3
 
 def spec(**given):
     """Return a CephCluster spec with these entries in `resources`."""
-    return facts.spec(resources=given)
+    return facts.make_spec(resources=given)
 
 
 @pytest.mark.parametrize(

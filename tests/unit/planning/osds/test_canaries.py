@@ -14,7 +14,7 @@ import pytest
 from orchestrator.model.facts import DaemonType, Osd
 from orchestrator.planning.osds import osds
 from tests.fakes import facts
-from tests.fakes.osds import stoppable
+from tests.fakes.osds import ok_to_stop_answer
 
 CHANGED_AT = 1_800_000_000.0
 TRIED = {"record": "old.net", "drifted": ("x.conf: changed",), "changed_at": CHANGED_AT}
@@ -25,9 +25,11 @@ def plan_with(successes, losses, down_since=None, **of_the_lost):
 
     `successes` of them are up and `losses` are down. `of_the_lost` sets fields of the latter.
     """
-    gathered = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, record="old.net")
+    gathered = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, record="old.net"
+    )
     for name in ("store-b", "store-c"):
-        gathered = facts.with_daemon(gathered, name, DaemonType.OSD, record="old.net")
+        gathered = facts.with_daemon_fields(gathered, name, DaemonType.OSD, record="old.net")
     host, in_map = gathered.hosts["store-c"], list(gathered.cluster.osds)
     daemons = list(host.daemons)
     for number in range(3, 3 + successes + losses):
@@ -35,10 +37,10 @@ def plan_with(successes, losses, down_since=None, **of_the_lost):
         state = {} if is_up else {"active": "failed", **of_the_lost}
         daemons.append(replace(facts.osd(number, host), **state))
         since = None if is_up else down_since
-        in_map.append(Osd(id=number, uuid=facts.uuid(number), up=is_up, down_since=since))
-    cluster = facts.view(osds=tuple(in_map), ok_to_stop=(stoppable(0),))
-    gathered = facts.changed(gathered, replace(host, daemons=tuple(daemons)), cluster=cluster)
-    return osds.plan_osds(facts.context(gathered))
+        in_map.append(Osd(id=number, uuid=facts.osd_uuid(number), up=is_up, down_since=since))
+    cluster = facts.ceph_state(osds=tuple(in_map), ok_to_stop=(ok_to_stop_answer(0),))
+    gathered = facts.with_changes(gathered, replace(host, daemons=tuple(daemons)), cluster=cluster)
+    return osds.plan_osds(facts.planner_context(gathered))
 
 
 def outcome(plan):

@@ -1,8 +1,9 @@
 """Test where the key of an encrypted OSD on a PVC is stored, and when it is rotated.
 
-The imported values describe the PVC `NAME`: `BLANK` has no OSD yet, `USED` holds osd.3 (`OSD`), and
-`DONE` is its finished prepare Job. `cluster(*claims)` returns facts with these PVCs; with
-`known=False`, Ceph does not list osd.3. `storage()` returns a `spec.storage` with one device set.
+The imported values describe the PVC `CLAIM_NAME`: `BLANK_CLAIM` has no OSD yet, `USED_CLAIM` holds
+osd.3 (`CLAIMED_OSD`), and `FINISHED_JOB` is its finished prepare Job. `facts_with_claims(*claims)`
+returns facts with these PVCs; with `known=False`, Ceph does not list osd.3. `device_set_storage()`
+returns a `spec.storage` with one device set.
 """
 
 from dataclasses import replace
@@ -13,21 +14,21 @@ from orchestrator.planning.deletion import pvcs
 from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.unit.planning.osds.test_claim_steps import (
-    BLANK,
-    DONE,
-    NAME,
-    OSD,
-    USED,
-    UUID,
-    cluster,
-    storage,
+    BLANK_CLAIM,
+    CLAIM_NAME,
+    CLAIMED_OSD,
+    FINISHED_JOB,
+    OSD_UUID,
+    USED_CLAIM,
+    device_set_storage,
+    facts_with_claims,
 )
 
 DETAILS = {"KMS_PROVIDER": "vault", "VAULT_ADDR": "https://vault", "OTHER": "precious"}
 VAULT = {"kms": {"connectionDetails": DETAILS, "tokenSecretName": "token"}}
 ROTATED = {**VAULT, "keyRotation": {"enabled": True}}
 IN_VAULT = {"provider": "vault", "details": {"VAULT_ADDR": "https://vault"}, "secret": "token"}
-ENCRYPTED = replace(USED, osd=replace(OSD, key_store=IN_VAULT))
+ENCRYPTED = replace(USED_CLAIM, osd=replace(CLAIMED_OSD, key_store=IN_VAULT))
 
 
 def planned(found, security, *, encrypted=True):
@@ -36,8 +37,8 @@ def planned(found, security, *, encrypted=True):
     Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
     `restarts.waiting` has the IDs of the OSDs that must restart.
     """
-    wanted = {"storage": storage(encrypted=encrypted), "security": security}
-    return osds.plan_osds(facts.context(found, **wanted))
+    wanted = {"storage": device_set_storage(encrypted=encrypted), "security": security}
+    return osds.plan_osds(facts.planner_context(found, **wanted))
 
 
 def orders(steps):
@@ -49,13 +50,13 @@ def orders(steps):
 
 def running(rotation=None):
     """Return facts in which osd.3 runs with its key in Vault. `rotation` is its CronJob."""
-    (claimed_osd,) = planned(cluster(ENCRYPTED), VAULT).steps[0].hosts[0].claimed
-    cluster_facts = cluster(replace(ENCRYPTED, rotation=rotation))
+    (claimed_osd,) = planned(facts_with_claims(ENCRYPTED), VAULT).steps[0].hosts[0].claimed
+    cluster_facts = facts_with_claims(replace(ENCRYPTED, rotation=rotation))
     daemon = facts.daemon(
-        DaemonType.OSD, "3", osd_uuid=UUID, record=claimed_osd["record"], claim=NAME
+        DaemonType.OSD, "3", osd_uuid=OSD_UUID, record=claimed_osd["record"], claim=CLAIM_NAME
     )
     host = cluster_facts.hosts["store-b"]
-    return facts.changed(cluster_facts, replace(host, daemons=(*host.daemons, daemon)))
+    return facts.with_changes(cluster_facts, replace(host, daemons=(*host.daemons, daemon)))
 
 
 def messages(part):
@@ -68,14 +69,16 @@ def messages(part):
 
 
 def test_a_job_gets_only_the_known_settings_of_the_store():
-    (step,) = planned(cluster(known=False), VAULT).claims
+    (step,) = planned(facts_with_claims(known=False), VAULT).claims
 
     assert orders([step])[0]["job"]["key_store"] == IN_VAULT
     assert step.changes[-1].reason.endswith("; encrypted, with the key in Vault")
 
 
 def test_an_osd_keeps_the_store_into_which_its_job_has_put_the_key():
-    part = planned(cluster(replace(BLANK, job=replace(DONE, key_store=IN_VAULT))), {})
+    part = planned(
+        facts_with_claims(replace(BLANK_CLAIM, job=replace(FINISHED_JOB, key_store=IN_VAULT))), {}
+    )
 
     assert orders(part.claims)[0]["osd"]["key_store"] == IN_VAULT
     assert part.steps[0].hosts[0].claimed[0]["claim"]["key_store"] == IN_VAULT
@@ -108,7 +111,7 @@ def test_a_cron_job_is_written_once_and_removed_when_rotation_is_off():
 
 
 def test_the_deletion_of_the_cluster_ends_the_rotation():
-    steps = pvcs.steps(running(Rotation(name="cron")), facts.OURS, destroy=False)
+    steps = pvcs.steps(running(Rotation(name="cron")), facts.OUR_FSID, destroy=False)
     assert orders(steps) == [{"action": "remove_rotation", "name": "cron"}]
 
 

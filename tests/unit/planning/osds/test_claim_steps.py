@@ -2,8 +2,8 @@
 
 The tests also cover what the plan must never do.
 
-A claim is a PVC. `BLANK` has no OSD yet, `USED` holds osd.3, and `DONE` is the finished Job that
-prepared that OSD. `record` is the hash of the settings that were applied.
+A claim is a PVC. `BLANK_CLAIM` has no OSD yet, `USED_CLAIM` holds osd.3, and `FINISHED_JOB` is the
+finished Job that prepared that OSD. `record` is the hash of the settings that were applied.
 """
 
 from dataclasses import replace
@@ -20,38 +20,51 @@ from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-NAME, UUID, ZONE = "set1-data-0abcde", facts.uuid(3), "topology.kubernetes.io/zone"
-BLANK = VolumeClaim(
-    name=NAME, uid=UUID, device_set="set1", requested=10 * facts.GIB, capacity=10 * facts.GIB
+CLAIM_NAME, OSD_UUID, ZONE = "set1-data-0abcde", facts.osd_uuid(3), "topology.kubernetes.io/zone"
+BLANK_CLAIM = VolumeClaim(
+    name=CLAIM_NAME,
+    uid=OSD_UUID,
+    device_set="set1",
+    requested=10 * facts.GIB,
+    capacity=10 * facts.GIB,
 )
-OSD = ClaimedOsd(
-    id=3, uuid=UUID, node="store-b", location="root=default host=store-b", volumes={"data": NAME}
+CLAIMED_OSD = ClaimedOsd(
+    id=3,
+    uuid=OSD_UUID,
+    node="store-b",
+    location="root=default host=store-b",
+    volumes={"data": CLAIM_NAME},
 )
-USED = replace(BLANK, fsid=facts.OURS, osd=OSD)
-DONE = PrepareJob(
-    name="job", state=JobState.DONE, node="store-b", volumes=OSD.volumes, osd_id=3, osd_uuid=UUID
+USED_CLAIM = replace(BLANK_CLAIM, fsid=facts.OUR_FSID, osd=CLAIMED_OSD)
+FINISHED_JOB = PrepareJob(
+    name="job",
+    state=JobState.DONE,
+    node="store-b",
+    volumes=CLAIMED_OSD.volumes,
+    osd_id=3,
+    osd_uuid=OSD_UUID,
 )
 
 
-def storage(size="10Gi", **more):
+def device_set_storage(size="10Gi", **more):
     """Return a `spec.storage` with one device set, `set1`. `more` sets fields of the set."""
     spec = {"volumeMode": "Block", "resources": {"requests": {"storage": size}}}
     device_set = {"name": "set1", "count": 1, "volumeClaimTemplates": [{"spec": spec}], **more}
     return {"storageClassDeviceSets": [device_set]}
 
 
-def cluster(*claims, known=True, **view):
+def facts_with_claims(*claims, known=True, **view):
     """Return the facts of three nodes with osd.0 to osd.2 on disks.
 
     If `known` is true, Ceph also lists osd.3.
     """
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = [replace(node, pods=True, labels={ZONE: "z1"}) for node in cluster_facts.hosts.values()]
     view.setdefault("crush_hosts", {node.name: {"root": "default", "zone": "z1"} for node in hosts})
     hosts[0] = replace(hosts[0], claims=claims)
-    more = (Osd(id=3, uuid=UUID, up=True, in_=True),) if known else ()
-    return facts.changed(
-        cluster_facts, *hosts, cluster=facts.view(osds=facts.view().osds + more, **view)
+    more = (Osd(id=3, uuid=OSD_UUID, up=True, in_=True),) if known else ()
+    return facts.with_changes(
+        cluster_facts, *hosts, cluster=facts.ceph_state(osds=facts.ceph_state().osds + more, **view)
     )
 
 
@@ -61,7 +74,7 @@ def planned(found, wanted):
     Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
     `restarts.waiting` has the IDs of the OSDs that must restart.
     """
-    return osds.plan_osds(facts.context(found, storage=wanted))
+    return osds.plan_osds(facts.planner_context(found, storage=wanted))
 
 
 def lines(found, wanted):
@@ -79,20 +92,24 @@ def notices(part):
     return [notice.code for notice in part.notices if notice.code.startswith("Claim")]
 
 
-def running(claim=USED, **view):
-    """Return the facts after the Deployment of osd.3 was created for `storage()`."""
-    (claimed_osd,) = planned(cluster(USED), storage()).steps[0].hosts[0].claimed
-    osd = replace(OSD, settings=claimed_osd["claim"]["settings"])
-    cluster_facts = cluster(replace(claim, osd=osd), **view)
+def facts_with_running_osd(claim=USED_CLAIM, **view):
+    """Return the facts after the Deployment of osd.3 was created for `device_set_storage()`."""
+    (claimed_osd,) = (
+        planned(facts_with_claims(USED_CLAIM), device_set_storage()).steps[0].hosts[0].claimed
+    )
+    osd = replace(CLAIMED_OSD, settings=claimed_osd["claim"]["settings"])
+    cluster_facts = facts_with_claims(replace(claim, osd=osd), **view)
     daemon = facts.daemon(
-        DaemonType.OSD, "3", osd_uuid=UUID, record=claimed_osd["record"], claim=NAME
+        DaemonType.OSD, "3", osd_uuid=OSD_UUID, record=claimed_osd["record"], claim=CLAIM_NAME
     )
     host = cluster_facts.hosts["store-b"]
-    return facts.changed(cluster_facts, replace(host, daemons=(*host.daemons, daemon)))
+    return facts.with_changes(cluster_facts, replace(host, daemons=(*host.daemons, daemon)))
 
 
 def test_missing_osds_get_the_indexes_after_the_highest():
-    assert lines(running(replace(USED, index=4)), storage(count=2)) == [
+    assert lines(
+        facts_with_running_osd(replace(USED_CLAIM, index=4)), device_set_storage(count=2)
+    ) == [
         "create data claim of set1/5",
         "prepare osd on set1/5",
     ]
@@ -100,107 +117,121 @@ def test_missing_osds_get_the_indexes_after_the_highest():
 
 def test_unknown_claims_are_not_missing_claims():
     """`claims=None` means that the PVCs could not be listed, so none is created."""
-    cluster_facts = cluster()
-    cluster_facts = facts.changed(
+    cluster_facts = facts_with_claims()
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], claims=None)
     )
-    assert lines(cluster_facts, storage()) == []
+    assert lines(cluster_facts, device_set_storage()) == []
 
 
 def test_a_finished_job_gives_a_note_and_a_deployment_on_its_node():
     """The new OSD is recorded on its PVC, and is activated on the node where the Job ran."""
-    cluster_facts = cluster(replace(BLANK, job=DONE))
+    cluster_facts = facts_with_claims(replace(BLANK_CLAIM, job=FINISHED_JOB))
 
-    assert lines(cluster_facts, storage()) == [
-        f"update claim {NAME}",
+    assert lines(cluster_facts, device_set_storage()) == [
+        f"update claim {CLAIM_NAME}",
         "remove Job job",
         "activate osd.3",
     ]
-    (host,) = planned(cluster_facts, storage()).steps[0].hosts
+    (host,) = planned(cluster_facts, device_set_storage()).steps[0].hosts
     assert host.host == "store-b"
     assert host.claimed[0]["claim"]["location"] == "root=default host=store-b zone=z1"
 
 
 def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
-    (step,) = planned(cluster(replace(BLANK, job=DONE)), storage(portable=True)).steps
+    (step,) = planned(
+        facts_with_claims(replace(BLANK_CLAIM, job=FINISHED_JOB)), device_set_storage(portable=True)
+    ).steps
 
     claim = step.hosts[0].claimed[0]["claim"]
-    assert claim["location"] == f"root=default host={NAME} zone=z1"
+    assert claim["location"] == f"root=default host={CLAIM_NAME} zone=z1"
     (required,) = claim["scheduling"]["affinity"]["nodeAffinity"].values()
     term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["z1"]}]}
     assert required == {"nodeSelectorTerms": [term]}
 
 
 def test_a_running_osd_needs_nothing():
-    part = planned(running(), storage())
+    part = planned(facts_with_running_osd(), device_set_storage())
     assert (part.claims, part.steps, part.blocked, notices(part)) == ((), (), (), [])
 
 
 def test_a_set_that_leaves_the_manifest_changes_nothing():
-    part = planned(running(), {})
+    part = planned(facts_with_running_osd(), {})
     assert (part.claims, part.steps, part.restarts.waiting) == ((), (), ())
     assert notices(part) == ["ClaimDiffers"]
 
 
 def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
-    tuned = storage(tuneDeviceClass=True)
-    assert lines(running(), tuned) == []
+    tuned = device_set_storage(tuneDeviceClass=True)
+    assert lines(facts_with_running_osd(), tuned) == []
 
-    (step,) = planned(running(ok_to_stop=(StopAnswer(osd=3, ok=True),)), tuned).steps
+    (step,) = planned(facts_with_running_osd(ok_to_stop=(StopAnswer(osd=3, ok=True),)), tuned).steps
     assert (step.need_consent, step.hosts[0].restarts) == (True, (3,))
     assert "--osd-delete-sleep=2" in step.hosts[0].claimed[0]["claim"]["settings"]["arguments"]
 
 
 def test_an_osd_whose_claim_is_deleted_does_not_restart():
-    part = planned(running(replace(USED, deleting=True)), storage(tuneDeviceClass=True))
+    part = planned(
+        facts_with_running_osd(replace(USED_CLAIM, deleting=True)),
+        device_set_storage(tuneDeviceClass=True),
+    )
     assert part.restarts.waiting == ()
 
 
 def test_an_osd_restarts_when_its_volume_has_grown_and_not_before():
-    larger = storage("20Gi")
-    assert lines(running(), larger) == [f"set size of claim {NAME}"]
+    larger = device_set_storage("20Gi")
+    assert lines(facts_with_running_osd(), larger) == [f"set size of claim {CLAIM_NAME}"]
 
-    asked = replace(USED, requested=20 * facts.GIB)
-    assert planned(running(asked), larger).restarts.waiting == ()
+    asked = replace(USED_CLAIM, requested=20 * facts.GIB)
+    assert planned(facts_with_running_osd(asked), larger).restarts.waiting == ()
     grown = replace(asked, capacity=20 * facts.GIB)
-    assert planned(running(grown), larger).restarts.waiting == (3,)
+    assert planned(facts_with_running_osd(grown), larger).restarts.waiting == (3,)
 
 
 def test_the_claim_of_a_purged_osd_stays_unused():
-    cluster_facts = cluster(USED, known=False)
-    assert lines(cluster_facts, storage()) == []
-    assert notices(planned(cluster_facts, storage())) == ["ClaimUnused"]
+    cluster_facts = facts_with_claims(USED_CLAIM, known=False)
+    assert lines(cluster_facts, device_set_storage()) == []
+    assert notices(planned(cluster_facts, device_set_storage())) == ["ClaimUnused"]
 
 
 @pytest.mark.parametrize(
     ("claim", "code"),
     [
-        (replace(USED, fsid=facts.OTHER), "ClaimNotBlank"),
-        (replace(USED, osd=replace(OSD, plain=False)), "NotBuiltYet"),
+        (replace(USED_CLAIM, fsid=facts.FOREIGN_FSID), "ClaimNotBlank"),
+        (replace(USED_CLAIM, osd=replace(CLAIMED_OSD, plain=False)), "NotBuiltYet"),
     ],
 )
 def test_claims_of_others_and_encrypted_osds_are_not_touched(claim, code):
-    assert lines(cluster(claim), storage()) == []
-    assert [reason.code for reason in planned(cluster(claim), storage()).blocked] == [code]
+    assert lines(facts_with_claims(claim), device_set_storage()) == []
+    assert [
+        reason.code for reason in planned(facts_with_claims(claim), device_set_storage()).blocked
+    ] == [code]
 
 
 def test_a_node_that_sees_the_volume_does_not_take_the_osd_as_its_own():
-    cluster_facts = running()
+    cluster_facts = facts_with_running_osd()
     host = cluster_facts.hosts["store-c"]
-    cluster_facts = facts.changed(
-        cluster_facts, replace(host, devices=(*host.devices, facts.osd_disk("sdc", 3)))
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(host, devices=(*host.devices, facts.osd_disk("sdc", osd_id=3)))
     )
 
-    part = planned(cluster_facts, {**storage(), "useAllNodes": True, "useAllDevices": True})
+    part = planned(
+        cluster_facts, {**device_set_storage(), "useAllNodes": True, "useAllDevices": True}
+    )
     assert (part.steps, part.blocked) == ((), ())
 
 
 @pytest.mark.parametrize(
-    ("policy", "deleted"), [({}, []), ({"confirmation": "yes-really-destroy-data"}, [NAME])]
+    ("policy", "deleted"), [({}, []), ({"confirmation": "yes-really-destroy-data"}, [CLAIM_NAME])]
 )
 def test_a_deletion_takes_only_our_claims_and_only_if_confirmed(policy, deleted):
-    others = replace(BLANK, name="blank", index=1), replace(USED, name="old", fsid=facts.OTHER)
-    plan = plan_for(facts.spec(cleanupPolicy=policy), cluster(USED, *others), deleting=True)
+    others = (
+        replace(BLANK_CLAIM, name="blank", index=1),
+        replace(USED_CLAIM, name="old", fsid=facts.FOREIGN_FSID),
+    )
+    plan = plan_for(
+        facts.make_spec(cleanupPolicy=policy), facts_with_claims(USED_CLAIM, *others), deleting=True
+    )
 
     steps = [step for step in plan.steps if isinstance(step, PvcStep)]
     orders = [
@@ -210,12 +241,12 @@ def test_a_deletion_takes_only_our_claims_and_only_if_confirmed(policy, deleted)
 
 
 def test_a_deletion_clears_no_disk_behind_a_claim():
-    cluster_facts = cluster(USED)
+    cluster_facts = facts_with_claims(USED_CLAIM)
     node = cluster_facts.hosts["store-b"]
-    cluster_facts = facts.changed(
-        cluster_facts, replace(node, devices=(*node.devices, facts.osd_disk("sdc", 3)))
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(node, devices=(*node.devices, facts.osd_disk("sdc", osd_id=3)))
     )
-    spec = facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
+    spec = facts.make_spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
 
     changes = plan_for(spec, cluster_facts, deleting=True).changes
 
@@ -227,30 +258,32 @@ def test_a_deletion_clears_no_disk_behind_a_claim():
 
 @pytest.mark.parametrize(("goal", "zap"), [(OsdGoal.REPLACE, False), (OsdGoal.REMOVE, True)])
 def test_an_osd_on_a_claim_is_not_replaced_or_wiped(goal, zap):
-    with pytest.raises(RefusedError, match=f"osd.3 is on the PVC {NAME}"):
-        osd_requests.decommission(running(intents={}), [3], goal, zap=zap)
+    with pytest.raises(RefusedError, match=f"osd.3 is on the PVC {CLAIM_NAME}"):
+        osd_requests.decommission(facts_with_running_osd(intents={}), [3], goal, zap=zap)
 
 
 def test_the_removal_of_an_osd_names_its_claim_and_no_disk():
-    lines = osd_requests.decommission(running(intents={}), [3], OsdGoal.REMOVE).lines
+    lines = osd_requests.decommission(facts_with_running_osd(intents={}), [3], OsdGoal.REMOVE).lines
 
-    assert lines[0].endswith(f"(PVC {NAME}):")
+    assert lines[0].endswith(f"(PVC {CLAIM_NAME}):")
     assert lines[-1] == "  6. keep its PVCs until you delete them"
 
 
 def test_new_mons_prefer_nodes_with_a_free_volume():
     nodes = [facts.host(f"node-{letter}", pods=True, mon_services=True) for letter in "abc"]
-    cluster_facts = facts.changed(facts.empty(), *nodes, replace(nodes[2], free_volumes=("local",)))
+    cluster_facts = facts.with_changes(
+        facts.empty_hosts(), *nodes, replace(nodes[2], free_volumes=("local",))
+    )
     mon = {"count": 1, "volumeClaimTemplate": {"spec": {"storageClassName": "local"}}}
 
-    change = plan_for(facts.spec(mon=mon), cluster_facts).changes[0]
+    change = plan_for(facts.make_spec(mon=mon), cluster_facts).changes[0]
     assert (change.subject, change.host) == ("mon.a", "node-c")
     assert change.reason.endswith("on a PVC for a volume from the storage class local")
 
 
 def waiting(index, **more):
-    """Return a claim of `storage()` without a volume, with its Job."""
-    (step,) = planned(cluster(), storage()).claims
+    """Return a claim of `device_set_storage()` without a volume, with its Job."""
+    (step,) = planned(facts_with_claims(), device_set_storage()).claims
     (order,) = step.roles["volume_claims"]["volume_claims_orders"]
     job = PrepareJob(
         name=f"job-{index}",
@@ -259,25 +292,31 @@ def waiting(index, **more):
         message="no node fits",
     )
     fields = {"job": job, "template": order["templates"]["data"]["spec"], "capacity": 0, **more}
-    return replace(BLANK, name=f"claim-{index}", index=index, storage_class="nosuch", **fields)
+    return replace(
+        BLANK_CLAIM, name=f"claim-{index}", index=index, storage_class="nosuch", **fields
+    )
 
 
 def test_a_lower_count_ends_the_job_of_the_claim_without_a_volume_for_good():
     bound = waiting(1, volume="pv")
-    assert lines(cluster(waiting(0), bound), storage()) == ["remove Job job-0"]
+    assert lines(facts_with_claims(waiting(0), bound), device_set_storage()) == ["remove Job job-0"]
 
-    after = planned(cluster(waiting(0, job=None), bound), storage())
+    after = planned(facts_with_claims(waiting(0, job=None), bound), device_set_storage())
     assert (after.claims, notices(after)) == ((), ["ClaimUnused"])
     assert [reason.message for reason in after.blocked] == ["the Job job-1 waits: no node fits"]
 
 
 def test_a_lower_count_does_not_end_a_job_that_writes():
-    writing = waiting(1, volume="pv", job=replace(DONE, state=JobState.RUNNING))
-    assert lines(cluster(waiting(0, volume="pv0"), writing), storage()) == ["remove Job job-0"]
+    writing = waiting(1, volume="pv", job=replace(FINISHED_JOB, state=JobState.RUNNING))
+    assert lines(facts_with_claims(waiting(0, volume="pv0"), writing), device_set_storage()) == [
+        "remove Job job-0"
+    ]
 
 
 def test_claims_without_a_volume_are_named_once_with_class_and_size():
-    (reason,) = planned(cluster(waiting(0), waiting(1, template=None)), storage(count=2)).blocked
+    (reason,) = planned(
+        facts_with_claims(waiting(0), waiting(1, template=None)), device_set_storage(count=2)
+    ).blocked
     assert reason.message == (
         "no volume is bound to the PVC claim-0, claim-1 (10.0 GiB from the storage class "
         "nosuch). Check that the class exists and has such a volume; one that is Released stays "
@@ -295,9 +334,11 @@ def test_claims_without_a_volume_are_named_once_with_class_and_size():
     ],
 )
 def test_a_corrected_template_replaces_only_our_claim_without_a_volume(fields, expected):
-    assert lines(cluster(waiting(0, **fields)), storage("5Gi")) == expected
+    assert lines(facts_with_claims(waiting(0, **fields)), device_set_storage("5Gi")) == expected
 
 
 def test_the_database_of_a_lost_osd_is_not_given_to_a_new_one():
-    part = planned(cluster(replace(USED, role="metadata", osd=None)), storage())
+    part = planned(
+        facts_with_claims(replace(USED_CLAIM, role="metadata", osd=None)), device_set_storage()
+    )
     assert (part.claims, notices(part)) == ((), ["ClaimUnused"])

@@ -1,8 +1,9 @@
 """Only the OSDs of one failure domain may be evicted, and none while data is at risk.
 
-`CLEAN`, `WEAK` and `MOVING` are states of the placement groups (PGs): healthy, lacking copies, and
-backfilling with all copies. `facts.silent` returns an unreachable host. `intents` are the requests
-that are stored in the mons. The service `budgets` stands for the PodDisruptionBudgets.
+`CLEAN_PGS`, `DEGRADED_PGS` and `BACKFILLING_PGS` are states of the placement groups (PGs): healthy,
+lacking copies, and backfilling with all copies. `facts.unreachable_host` returns an unreachable
+host. `intents` are the requests that are stored in the mons. The service `budgets` stands for the
+PodDisruptionBudgets.
 """
 
 from dataclasses import replace
@@ -15,27 +16,38 @@ from orchestrator.planning import budgets
 from orchestrator.planning.osds import drains
 from tests.fakes import crush, facts
 
-CLEAN = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+clean", "count": 9}]}
-WEAK = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+undersized+degraded", "count": 9}]}
-MOVING = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+remapped+backfilling", "count": 9}]}
+CLEAN_PGS = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+clean", "count": 9}]}
+DEGRADED_PGS = {
+    "num_pgs": 9,
+    "pgs_by_state": [{"state_name": "active+undersized+degraded", "count": 9}],
+}
+BACKFILLING_PGS = {
+    "num_pgs": 9,
+    "pgs_by_state": [{"state_name": "active+remapped+backfilling", "count": 9}],
+}
 CORDON = (Taint(key=UNSCHEDULABLE, effect="NoSchedule"),)
 RACKS = {"store-a": {"rack": "r1"}, "store-b": {"rack": "r1"}, "store-c": {"rack": "r2"}}
 
 
-def room(*down, pgs=CLEAN, cordoned=(), out=(), **cluster):
+def three_osd_facts(*down, pgs=CLEAN_PGS, cordoned=(), out=(), **cluster):
     """Return the facts of three hosts with one OSD each: osd.0 on store-a to osd.2 on store-c.
 
     `down` and `out` are IDs of OSDs, `cordoned` has host names, and `cluster` sets Ceph's state.
     """
     osds = tuple(
-        Osd(id=OsdId(number), uuid=facts.uuid(number), up=number not in down, host=f"store-{name}")
+        Osd(
+            id=OsdId(number),
+            uuid=facts.osd_uuid(number),
+            up=number not in down,
+            host=f"store-{name}",
+        )
         for number, name in enumerate("abc")
     )
     osds = tuple(replace(osd, in_=osd.id not in out) for osd in osds)
-    view = facts.view(osds=osds, status={"pgmap": pgs}, **cluster)
-    cluster_facts = facts.changed(facts.healthy(), cluster=view)
+    view = facts.ceph_state(osds=osds, status={"pgmap": pgs}, **cluster)
+    cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=view)
     hosts = (replace(cluster_facts.hosts[name], taints=CORDON) for name in cordoned)
-    return facts.changed(cluster_facts, *hosts)
+    return facts.with_changes(cluster_facts, *hosts)
 
 
 def wanted(found, notes=None, **asked):
@@ -47,7 +59,7 @@ def wanted(found, notes=None, **asked):
     that lose it.
     """
     spec = {"disruptionManagement": {"managePodBudgets": True, **asked}}
-    return drains.eviction_rules(facts.spec(**spec), found, notes or {})
+    return drains.eviction_rules(facts.make_spec(**spec), found, notes or {})
 
 
 def noted(domain, seconds=0, noout="true"):
@@ -57,15 +69,18 @@ def noted(domain, seconds=0, noout="true"):
 
 def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
     places = {"ceph-1.example.test": {0: "ceph-1"}, "ceph-2.example.test": {1: "ceph-2"}}
-    lost = facts.silent("ceph-1.example.test")
-    cluster_facts = crush.room(
-        lost, crush.host("ceph-2.example.test", {1: "ceph-2"}), places=places, up=False
+    lost = facts.unreachable_host("ceph-1.example.test")
+    cluster_facts = crush.facts_with_crush_map(
+        lost, crush.host_with_osds("ceph-2.example.test", {1: "ceph-2"}), places=places, up=False
     )
     osds = (cluster_facts.cluster.osds[0], replace(cluster_facts.cluster.osds[1], up=True))
     degraded_facts = replace(
         cluster_facts,
         cluster=replace(
-            cluster_facts.cluster, osds=osds, status={"pgmap": WEAK}, failure_domains=("host",)
+            cluster_facts.cluster,
+            osds=osds,
+            status={"pgmap": DEGRADED_PGS},
+            failure_domains=("host",),
         ),
     )
 
@@ -78,28 +93,28 @@ def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
 @pytest.mark.parametrize(("level", "draining"), [("host", "store-c"), ("osd", "")])
 def test_no_osd_of_another_node_may_be_evicted_during_a_maintenance(level, draining):
     request = {"host": "store-c", "goal": "maintenance", "osds": [2]}
-    rules = wanted(room(intents={"host/store-c": request}, failure_domains=(level,)))
+    rules = wanted(three_osd_facts(intents={"host/store-c": request}, failure_domains=(level,)))
 
     assert (rules.draining, rules.most, rules.noout) == (draining, 0, False)
     assert rules.domains == (("store-a", "store-b") if draining else ())
 
 
 def test_while_all_is_well_one_osd_may_be_evicted():
-    rules = wanted(room())
+    rules = wanted(three_osd_facts())
 
     assert (rules.draining, rules.most, rules.domains, rules.noout) == ("", 1, (), False)
     assert rules.reason == "1 OSD(s) may be evicted at a time"
 
 
-@pytest.mark.parametrize(("pgs", "most"), [(MOVING, 1), (WEAK, 0)])
+@pytest.mark.parametrize(("pgs", "most"), [(BACKFILLING_PGS, 1), (DEGRADED_PGS, 0)])
 def test_no_osd_may_be_evicted_while_copies_are_missing(pgs, most):
-    rules = wanted(room(pgs=pgs))
+    rules = wanted(three_osd_facts(pgs=pgs))
 
     assert (rules.draining, rules.most) == ("", most)
 
 
 def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
-    rules = wanted(room(0, pgs=WEAK, cordoned=["store-a"]))
+    rules = wanted(three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"]))
 
     assert (rules.draining, rules.noout, rules.most) == ("store-a", True, 0)
     assert rules.domains == ("store-b", "store-c")
@@ -110,15 +125,17 @@ def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
 
 
 def test_a_failed_osd_blocks_the_others_but_its_data_may_move():
-    rules = wanted(room(1, pgs=WEAK))
+    rules = wanted(three_osd_facts(1, pgs=DEGRADED_PGS))
 
     assert (rules.draining, rules.noout) == ("store-b", False)
     assert rules.domains == ("store-a", "store-c")
 
 
 def test_a_drain_has_priority_over_a_failure_and_over_a_second_drain():
-    assert wanted(room(0, 2, pgs=WEAK, cordoned=["store-c"])).draining == "store-c"
-    both = room(0, 2, pgs=WEAK, cordoned=["store-a", "store-c"])
+    assert (
+        wanted(three_osd_facts(0, 2, pgs=DEGRADED_PGS, cordoned=["store-c"])).draining == "store-c"
+    )
+    both = three_osd_facts(0, 2, pgs=DEGRADED_PGS, cordoned=["store-a", "store-c"])
     assert wanted(both, noted("store-c", 5)).draining == "store-c"
 
 
@@ -132,44 +149,44 @@ def test_a_drain_has_priority_over_a_failure_and_over_a_second_drain():
 )
 def test_ceph_is_not_believed_right_after_an_eviction(notes, draining, most):
     """Clean PGs end a drain only after 60 seconds, because Ceph needs time to notice it."""
-    rules = wanted(room(0, cordoned=["store-a"], out=[0]), notes)
+    rules = wanted(three_osd_facts(0, cordoned=["store-a"], out=[0]), notes)
 
     assert (rules.draining, rules.most) == (draining, most)
 
 
 def test_a_lost_node_blocks_other_evictions_until_its_data_is_copied():
-    lost = facts.silent("store-b")
-    weak = wanted(facts.changed(room(1, pgs=WEAK), lost))
+    lost = facts.unreachable_host("store-b")
+    weak = wanted(facts.with_changes(three_osd_facts(1, pgs=DEGRADED_PGS), lost))
     assert (weak.draining, weak.noout, weak.domains) == ("store-b", False, ("store-a", "store-c"))
-    stale = wanted(facts.changed(room(1), lost), noted("store-b", 3600, noout=""))
+    stale = wanted(facts.with_changes(three_osd_facts(1), lost), noted("store-b", 3600, noout=""))
     assert (stale.draining, stale.most) == ("store-b", 0)
-    whole = wanted(facts.changed(room(1, out=[1]), lost))
+    whole = wanted(facts.with_changes(three_osd_facts(1, out=[1]), lost))
     assert (whole.draining, whole.most) == ("", 2)
 
 
 def test_an_osd_without_a_deployment_cannot_be_evicted():
-    cluster_facts = room(1)
+    cluster_facts = three_osd_facts(1)
     bare = replace(cluster_facts.hosts["store-b"], daemons=())
-    assert wanted(facts.changed(cluster_facts, bare)).most == 1
+    assert wanted(facts.with_changes(cluster_facts, bare)).most == 1
 
 
 def test_a_permanently_stopped_osd_blocks_nothing_once_its_data_is_copied():
-    rules = wanted(room(1, out=[1]))
+    rules = wanted(three_osd_facts(1, out=[1]))
 
     assert (rules.draining, rules.most) == ("", 2)
 
 
 def test_after_a_drain_the_others_wait_until_the_data_is_whole():
-    back = room(pgs=WEAK)
+    back = three_osd_facts(pgs=DEGRADED_PGS)
     waiting = wanted(back, noted("store-a", 300))
     assert (waiting.draining, waiting.noout, waiting.released) == ("store-a", False, ("store-a",))
     over = wanted(back, noted("store-a", 301, noout=""), pgHealthCheckTimeout=5)
     assert (over.draining, over.most, over.released) == ("", 0, ())
-    assert wanted(room(), noted("store-a", 300)).draining == ""
+    assert wanted(three_osd_facts(), noted("store-a", 300)).draining == ""
 
 
 def test_data_stays_in_its_place_as_long_as_the_manifest_says():
-    drained = room(0, pgs=WEAK, cordoned=["store-a"])
+    drained = three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"])
     assert wanted(drained, noted("store-a", 1799)).noout
     late = wanted(drained, noted("store-a", 1800))
     assert (late.draining, late.noout, late.released) == ("store-a", False, ("store-a",))
@@ -177,29 +194,35 @@ def test_data_stays_in_its_place_as_long_as_the_manifest_says():
 
 
 def test_a_whole_rack_may_be_drained_if_every_pool_can_lose_it():
-    rules = wanted(room(0, pgs=WEAK, failure_domains=("rack",), crush_hosts=RACKS))
+    rules = wanted(
+        three_osd_facts(0, pgs=DEGRADED_PGS, failure_domains=("rack",), crush_hosts=RACKS)
+    )
 
     assert (rules.level, rules.draining, rules.domains) == ("rack", "r1", ("r2",))
-    narrow = room(0, pgs=WEAK, failure_domains=("host", "rack"), crush_hosts=RACKS)
+    narrow = three_osd_facts(
+        0, pgs=DEGRADED_PGS, failure_domains=("host", "rack"), crush_hosts=RACKS
+    )
     assert wanted(narrow).draining == "store-a"
 
 
 def test_if_a_pool_keeps_copies_on_one_host_one_osd_is_evicted_at_a_time():
-    rules = wanted(room(0, pgs=WEAK, cordoned=["store-a"], failure_domains=("host", "osd")))
+    rules = wanted(
+        three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"], failure_domains=("host", "osd"))
+    )
 
     assert (rules.level, rules.draining, rules.most) == ("osd", "", 1)
 
 
-@pytest.mark.parametrize(("pgs", "most"), [(CLEAN, 1), (WEAK, 0)])
+@pytest.mark.parametrize(("pgs", "most"), [(CLEAN_PGS, 1), (DEGRADED_PGS, 0)])
 def test_the_next_osd_of_a_site_stays_until_the_last_one_has_its_copies(pgs, most):
-    assert wanted(room(pgs=pgs, failure_domains=("osd", "zone"))).most == most
+    assert wanted(three_osd_facts(pgs=pgs, failure_domains=("osd", "zone"))).most == most
 
 
 def stretched(*down, out=()):
     """Return the eviction rules of a cluster with two zones, while store-a is cordoned."""
     sites = {"store-a": {"zone": "x"}, "store-b": {"zone": "x"}, "store-c": {"zone": "y"}}
     view = {"failure_domains": ("host", "zone"), "crush_hosts": sites}
-    cluster_facts = room(*down, pgs=WEAK, cordoned=["store-a"], **view)
+    cluster_facts = three_osd_facts(*down, pgs=DEGRADED_PGS, cordoned=["store-a"], **view)
     osds = tuple(replace(osd, in_=osd.id not in out) for osd in cluster_facts.cluster.osds)
     return wanted(replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds)))
 
@@ -217,19 +240,19 @@ def test_a_drain_pauses_when_an_osd_fails_elsewhere():
 
 
 def test_the_manifests_pattern_decides_which_states_are_healthy():
-    rules = wanted(room(1, pgs=MOVING, out=[1]), pgHealthyRegex="active")
+    rules = wanted(three_osd_facts(1, pgs=BACKFILLING_PGS, out=[1]), pgHealthyRegex="active")
 
     assert (rules.draining, rules.most) == ("", 2)
 
 
 @pytest.mark.parametrize("section", ["osds", "status", "failure_domains"])
 def test_nothing_is_planned_while_the_state_is_unknown(section):
-    assert wanted(room(unanswered=(section,))) is None
+    assert wanted(three_osd_facts(unanswered=(section,))) is None
 
 
 def lines(found, **asked):
     """Return a pair for each planned change of the budgets: its text, and the wanted service."""
-    spec = facts.spec(**({"disruptionManagement": asked} if asked else {}))
+    spec = facts.make_spec(**({"disruptionManagement": asked} if asked else {}))
     return [
         (f"{change.action} {change.subject}: {change.reason}", step.services[0].services[0])
         for step in budgets.plan(spec, found).steps
@@ -240,19 +263,19 @@ def lines(found, **asked):
 def with_budgets(found, **service):
     """Return the facts with the service `budgets` on store-a. `service` sets its fields."""
     budget_service = Service(name="budgets", installed=True, keyring=True, **service)
-    return facts.changed(found, replace(found.hosts["store-a"], services=(budget_service,)))
+    return facts.with_changes(found, replace(found.hosts["store-a"], services=(budget_service,)))
 
 
-MADE = {"active": "active", "enabled": True}
+ACTIVE_SERVICE = {"active": "active", "enabled": True}
 
 
 def test_budgets_are_planned_once_for_a_namespace():
-    ((line, service),) = lines(with_budgets(room()), managePodBudgets=True)
+    ((line, service),) = lines(with_budgets(three_osd_facts()), managePodBudgets=True)
     assert line == "create budgets: as spec.disruptionManagement says"
-    made = with_budgets(room(), **MADE, record=service.record)
+    made = with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record=service.record)
     assert lines(made, managePodBudgets=True) == []
-    drained = room(0, pgs=WEAK, cordoned=["store-a"])
-    changed = with_budgets(drained, **MADE, record=service.record)
+    drained = three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"])
+    changed = with_budgets(drained, **ACTIVE_SERVICE, record=service.record)
     ((line, service),) = lines(changed, managePodBudgets=True)
     why = "OSDs of host store-a are down or in maintenance: those elsewhere have to stay"
     assert line == f"update budgets: {why}"
@@ -261,40 +284,42 @@ def test_budgets_are_planned_once_for_a_namespace():
 
 
 def test_unwanted_budgets_are_removed():
-    assert lines(with_budgets(room())) == []
-    ((line, service),) = lines(with_budgets(room(), **MADE, record="r"))
+    assert lines(with_budgets(three_osd_facts())) == []
+    ((line, service),) = lines(with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record="r"))
     assert line == "remove budgets: the manifest does not ask for it here"
     assert not service.present
 
 
 def test_noout_goes_with_the_budgets():
     """When the budgets are removed, the drained host loses its `noout` flag too."""
-    drained = with_budgets(room(), **MADE, record="r", notes=noted("store-a"))
+    drained = with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record="r", notes=noted("store-a"))
     assert lines(drained)[0][1].settings == {"released": ["store-a"]}
 
 
 def test_the_mon_of_a_host_in_maintenance_counts_as_evicted():
     request = {"host": "store-c", "goal": "maintenance", "mons": ["c"]}
-    assert wanted(room(intents={"host/store-c": request})).settings["mons_away"] == ["c"]
-    assert "mons_away" not in wanted(room()).settings
+    assert wanted(three_osd_facts(intents={"host/store-c": request})).settings["mons_away"] == ["c"]
+    assert "mons_away" not in wanted(three_osd_facts()).settings
 
 
 def test_a_changed_note_alone_is_no_change():
-    drained = room(0, pgs=WEAK, cordoned=["store-a"], osd_flags={"store-a": ("noout",)})
+    drained = three_osd_facts(
+        0, pgs=DEGRADED_PGS, cordoned=["store-a"], osd_flags={"store-a": ("noout",)}
+    )
     first = lines(with_budgets(drained), managePodBudgets=True)[0][1]
-    again = with_budgets(drained, **MADE, record=first.record, notes=noted("store-a", 90))
+    again = with_budgets(drained, **ACTIVE_SERVICE, record=first.record, notes=noted("store-a", 90))
     assert lines(again, managePodBudgets=True) == []
 
 
 @pytest.mark.parametrize(
     ("found", "notes", "seconds"),
     [
-        (room(), {}, None),
-        (room(0, pgs=WEAK, cordoned=["store-a"]), {}, 7.0),
-        (room(0, cordoned=["store-a"]), noted("store-a", 10), 7.0),
-        (room(0, cordoned=["store-a"], out=[0]), noted("store-a", 61), None),
-        (room(pgs=MOVING), noted("store-a", 300), 7.0),
-        (room(pgs=WEAK), {}, 7.0),
+        (three_osd_facts(), {}, None),
+        (three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"]), {}, 7.0),
+        (three_osd_facts(0, cordoned=["store-a"]), noted("store-a", 10), 7.0),
+        (three_osd_facts(0, cordoned=["store-a"], out=[0]), noted("store-a", 61), None),
+        (three_osd_facts(pgs=BACKFILLING_PGS), noted("store-a", 300), 7.0),
+        (three_osd_facts(pgs=DEGRADED_PGS), {}, 7.0),
     ],
 )
 def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
@@ -306,14 +331,22 @@ def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
         "disruptionManagement": {"managePodBudgets": True},
         "healthCheck": {"daemonHealth": {"osd": {"interval": "7s"}}},
     }
-    made = with_budgets(found, **MADE, notes=notes)
+    made = with_budgets(found, **ACTIVE_SERVICE, notes=notes)
 
-    assert budgets.plan(facts.spec(**asked), made).again == seconds
-    assert budgets.plan(facts.spec(), made).again is None
+    assert budgets.plan(facts.make_spec(**asked), made).again == seconds
+    assert budgets.plan(facts.make_spec(), made).again is None
 
 
 @pytest.mark.parametrize(("interval", "seconds"), [("1m30s", 90.0), ("0s", 60.0)])
 def test_the_next_look_follows_the_interval_of_osds(interval, seconds):
     asked = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}}
 
-    assert drains.recheck_seconds(facts.spec(**asked)) == seconds
+    assert drains.recheck_seconds(facts.make_spec(**asked)) == seconds
+
+
+# Former names, until the last tests that use them are renamed.
+CLEAN = CLEAN_PGS
+WEAK = DEGRADED_PGS
+MOVING = BACKFILLING_PGS
+MADE = ACTIVE_SERVICE
+room = three_osd_facts

@@ -15,13 +15,15 @@ from tests.fakes.plans import plan_for
 
 def planned(*, stoppable=True, **fields):
     """Return the plan and its facts. `fields` describe osd.0; `stoppable` is Ceph's answer."""
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **fields)
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, **fields
+    )
     why = "" if stoppable else "3 PGs"
     answer = StopAnswer(osd=OsdId(0), ok=stoppable, osds=(OsdId(0),), reason=why)
     cluster_facts = replace(
         cluster_facts, cluster=replace(cluster_facts.cluster, ok_to_stop=(answer,))
     )
-    return plan_for(facts.spec(mgr={"count": 2}), cluster_facts), cluster_facts
+    return plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts), cluster_facts
 
 
 def test_the_role_is_told_to_restart_it():

@@ -19,8 +19,8 @@ IN_POD = "its key was changed in Ceph, and its pod started with the old one"
 
 def seen(key, *, up=False, active="active"):
     """Return facts in which osd.0 has the key `OLD` on its host, and `key` in Ceph."""
-    cluster_facts = facts.with_daemon(
-        facts.healthy(), "store-a", DaemonType.OSD, key_digest=OLD, active=active
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, key_digest=OLD, active=active
     )
     osds = (replace(cluster_facts.cluster.osds[0], up=up), *cluster_facts.cluster.osds[1:])
     caps = {"mon": "allow profile osd", "mgr": "allow profile osd", "osd": "allow *"}
@@ -30,7 +30,7 @@ def seen(key, *, up=False, active="active"):
 
 def changes(found):
     """Return the subject, host and reason of each planned change."""
-    steps = plan_for(facts.spec(mgr={"count": 2}), found).steps
+    steps = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
     return [
         (change.subject, change.host, change.reason) for step in steps for change in step.changes
     ]
@@ -38,7 +38,7 @@ def changes(found):
 
 def rekeyed(found):
     """Return the variable `osd_rekeyed` that the only step gives to store-a."""
-    (step,) = plan_for(facts.spec(mgr={"count": 2}), found).steps
+    (step,) = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
     return host_variables.variables_by_host(step, found)[HostName("store-a")]["osd_rekeyed"]
 
 
@@ -71,14 +71,14 @@ def in_pods(key, *, up, stoppable=True):
     why = "" if stoppable else "3 PGs"
     answer = StopAnswer(osd=OsdId(0), ok=stoppable, osds=(OsdId(0),), reason=why)
     hosts = (replace(host, pods=True) for host in cluster_facts.hosts.values())
-    return facts.changed(
+    return facts.with_changes(
         cluster_facts, *hosts, cluster=replace(cluster_facts.cluster, ok_to_stop=(answer,))
     )
 
 
 def step_in_pods(found):
     """Return whether the only step needs Ceph's ok-to-stop, and its variables for store-a."""
-    (step,) = plan_for(facts.spec(mgr={"count": 2}), found).steps
+    (step,) = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
     return step.need_consent, host_variables.variables_by_host(step, found)[HostName("store-a")]
 
 
@@ -91,7 +91,7 @@ def test_a_pod_that_serves_data_starts_anew_for_its_key_once_ceph_allows_it():
 
 
 def test_a_pod_waits_for_its_key_while_data_needs_it():
-    plan = plan_for(facts.spec(mgr={"count": 2}), in_pods(NEW, up=True, stoppable=False))
+    plan = plan_for(facts.make_spec(mgr={"count": 2}), in_pods(NEW, up=True, stoppable=False))
     assert plan.steps == ()
     assert [(reason.code, "3 PGs" in reason.message) for reason in plan.blocked] == [
         ("NotOkToStop", True)

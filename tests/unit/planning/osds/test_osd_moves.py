@@ -17,15 +17,15 @@ def carried(*, old="failed", new="", up=False, error="", osds=None):
     `old` is the state of the OSD's unit on store-a. `new` is its state on store-b, or "" if there
     is no unit. `error` is that of another disk on store-a, and `osds` replaces Ceph's list of OSDs.
     """
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     old_host, new_host = cluster_facts.hosts["store-a"], cluster_facts.hosts["store-b"]
     daemons = tuple(
         replace(daemon, active=old) if daemon.type == "osd" else daemon
         for daemon in old_host.daemons
     )
     moved = (facts.osd(0, new_host, active=new),) if new else ()
-    known = (Osd(id=0, uuid=facts.uuid(0), up=up, host="store-a"), *facts.view().osds[1:])
-    return facts.changed(
+    known = (Osd(id=0, uuid=facts.osd_uuid(0), up=up, host="store-a"), *facts.ceph_state().osds[1:])
+    return facts.with_changes(
         cluster_facts,
         replace(old_host, devices=(facts.disk("sdq", error=error),), daemons=daemons),
         replace(
@@ -33,13 +33,15 @@ def carried(*, old="failed", new="", up=False, error="", osds=None):
             devices=(*new_host.devices, *old_host.devices),
             daemons=(*new_host.daemons, *moved),
         ),
-        cluster=facts.view(osds=known if osds is None else osds),
+        cluster=facts.ceph_state(osds=known if osds is None else osds),
     )
 
 
 def gone(found):
     """Return the daemons that the plan removes."""
-    return [daemon for step in osd_moves.steps(facts.context(found)) for daemon in step.daemons]
+    return [
+        daemon for step in osd_moves.steps(facts.planner_context(found)) for daemon in step.daemons
+    ]
 
 
 LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=DataPolicy.ASIDE)
@@ -48,7 +50,7 @@ LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=DataPolicy.ASIDE)
 def test_the_old_unit_is_removed_once_the_osd_runs_on_the_new_host():
     assert gone(carried(new="active", up=True)) == [LEFT]
     assert gone(carried(old="activating", new="active", up=True)) == [LEFT]
-    (step,) = osd_moves.steps(facts.context(carried(new="active", up=True)))
+    (step,) = osd_moves.steps(facts.planner_context(carried(new="active", up=True)))
     assert [change.reason for change in step.changes] == [
         "its disk is /dev/disk/by-id/wwn-sdb on store-b now"
     ]
@@ -70,13 +72,15 @@ def test_a_unit_whose_osd_is_up_may_have_its_disk_and_stays():
 def test_a_unit_stays_if_too_little_is_known():
     assert gone(carried(old="active", error="cannot be read")) == []
     assert gone(carried(old="active", osds=())) == []
-    stranger = Osd(id=0, uuid=facts.uuid(9), up=False)
+    stranger = Osd(id=0, uuid=facts.osd_uuid(9), up=False)
     assert gone(carried(old="active", osds=(stranger,))) == []
     cluster_facts = carried(old="active")
-    assert gone(replace(cluster_facts, cluster=facts.view(unanswered=("osds",)))) == []
+    assert gone(replace(cluster_facts, cluster=facts.ceph_state(unanswered=("osds",)))) == []
 
 
 def test_no_unit_is_removed_if_the_disk_is_on_no_other_host():
-    assert gone(facts.healthy()) == []
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", "osd", active="failed")
+    assert gone(facts.healthy_cluster()) == []
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", "osd", active="failed"
+    )
     assert gone(cluster_facts) == []

@@ -15,7 +15,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 HOUR = 3600.0
-SPARE = Osd(id=0, uuid=facts.uuid(0), up=False, in_=False)
+SPARE = Osd(id=0, uuid=facts.osd_uuid(0), up=False, in_=False)
 WANTED = {"removeOSDsIfOutAndSafeToRemove": True}
 GONE = RemovedDaemon(type="osd", id="0", host="store-a")
 
@@ -26,16 +26,18 @@ def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
     The Deployment of osd.0 is `made` seconds old. `safe` has the OSDs that are safe to destroy, or
     is None if Ceph did not say.
     """
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     here = cluster_facts.hosts["store-a"]
     given = {"active": "inactive", "made_seconds": made, **daemon}
     daemons = tuple(
         replace(member, **given) if member.type == "osd" else member for member in here.daemons
     )
-    others = facts.view().osds[1:]
-    view = facts.view(osds=(osd, *others), safe_to_destroy=safe)
+    others = facts.ceph_state().osds[1:]
+    view = facts.ceph_state(osds=(osd, *others), safe_to_destroy=safe)
     hosts = [replace(host, pods=pods) for host in cluster_facts.hosts.values()]
-    cluster_facts = facts.changed(cluster_facts, *hosts, replace(here, daemons=daemons, pods=pods))
+    cluster_facts = facts.with_changes(
+        cluster_facts, *hosts, replace(here, daemons=daemons, pods=pods)
+    )
     return replace(cluster_facts, cluster=view)
 
 
@@ -43,24 +45,24 @@ def without(found):
     """Return the facts after the Deployment of the OSD on store-a was removed."""
     here = found.hosts["store-a"]
     daemons = tuple(daemon for daemon in here.daemons if daemon.type != "osd")
-    return facts.changed(found, replace(here, daemons=daemons))
+    return facts.with_changes(found, replace(here, daemons=daemons))
 
 
 def gone(found, **spec):
     """Return the daemons that the plan removes."""
-    context = facts.context(found, **{**WANTED, **spec})
+    context = facts.planner_context(found, **{**WANTED, **spec})
     return [daemon for step in osd_removal.steps(context) for daemon in step.daemons]
 
 
 def started(found, **spec):
     """Return the names of the OSDs that the plan starts or repairs."""
-    context = facts.context(found, **{**WANTED, **spec})
+    context = facts.planner_context(found, **{**WANTED, **spec})
     return [change.subject for step in osds.plan_osds(context).steps for change in step.changes]
 
 
 def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_removed():
     assert gone(spare()) == [GONE]
-    (step,) = osd_removal.steps(facts.context(spare(), **WANTED))
+    (step,) = osd_removal.steps(facts.planner_context(spare(), **WANTED))
     (change,) = step.changes
     assert (change.action, change.subject, change.host) == ("remove", "osd.0", "store-a")
     assert change.reason == (
@@ -78,7 +80,7 @@ def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_remove
         spare(made=HOUR - 1),
         spare(made=-1.0),
         spare(left_alone=True),
-        spare(osd_uuid=facts.uuid(9)),
+        spare(osd_uuid=facts.osd_uuid(9)),
         spare(pods=False),
     ],
     ids=["not safe", "not told", "in", "up", "young", "unknown age", "left alone", "other", "host"],
@@ -98,7 +100,7 @@ def test_the_deployment_on_a_lost_node_is_removed_too():
     )
     lost = replace(cluster_facts.hosts["store-a"], reachable=False, error="not ready", daemons=())
     other = replace(cluster_facts.hosts["store-b"], stranded=(daemon,))
-    context = facts.context(facts.changed(cluster_facts, lost, other), **WANTED)
+    context = facts.planner_context(facts.with_changes(cluster_facts, lost, other), **WANTED)
 
     (step,) = osd_removal.steps(context)
     assert step.daemons == (RemovedDaemon(type="osd", id="0", host="store-b"),)
@@ -117,20 +119,20 @@ def test_the_osd_is_not_started_again_while_ceph_does_not_need_it():
 def test_a_new_disk_on_its_host_does_not_start_the_osd():
     cluster_facts = without(spare())
     here = cluster_facts.hosts["store-a"]
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(here, devices=(*here.devices, facts.disk("sdc")))
     )
     every = {"storage": {"useAllNodes": True, "useAllDevices": True}}
-    (step,) = osds.plan_osds(facts.context(cluster_facts, **WANTED, **every)).steps
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts, **WANTED, **every)).steps
 
     (work,) = step.hosts
-    assert work.ignored == (facts.uuid(0),)
+    assert work.ignored == (facts.osd_uuid(0),)
 
 
 def test_the_osd_is_not_started_while_ceph_cannot_say_whether_it_is_needed():
     assert started(without(spare(safe=None))) == []
     silent = without(spare())
-    assert started(replace(silent, cluster=facts.view(osds=(), unanswered=("osds",)))) == []
+    assert started(replace(silent, cluster=facts.ceph_state(osds=(), unanswered=("osds",)))) == []
 
 
 def test_an_osd_that_will_be_removed_is_not_repaired_before():
@@ -140,16 +142,16 @@ def test_an_osd_that_will_be_removed_is_not_repaired_before():
 
 
 def test_the_notice_says_how_to_purge_the_osd_or_bring_it_back():
-    (notice,) = osd_removal.notices(facts.context(without(spare()), **WANTED))
+    (notice,) = osd_removal.notices(facts.planner_context(without(spare()), **WANTED))
     assert notice.code == "SpareOsd"
     assert (
         "`ceph osd purge 0` removes it for good, `ceph osd in 0` brings it back" in notice.message
     )
-    assert list(osd_removal.notices(facts.context(spare(), **WANTED))) == []
+    assert list(osd_removal.notices(facts.planner_context(spare(), **WANTED))) == []
 
 
 def test_the_whole_plan_removes_the_osd_and_is_then_empty():
-    spec = facts.spec(mgr={"count": 2}, **WANTED)
+    spec = facts.make_spec(mgr={"count": 2}, **WANTED)
     plan = plan_for(spec, spare())
     assert [change.subject for change in plan.changes] == ["osd.0"]
     after = plan_for(spec, without(spare()))

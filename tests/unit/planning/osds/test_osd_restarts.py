@@ -1,9 +1,10 @@
 """Test which OSDs restart together, when, and whether Ceph must agree.
 
 An OSD's description is its settings, and `record` is their hash; "old.net" is an outdated one.
-Consent is a yes from `ceph osd ok-to-stop`, and `stoppable(0, 2)` is that answer for osd.0 together
-with osd.2. `facts.silent` returns an unreachable host. For the OSD plan, `lines` returns the texts
-of each step's changes, and `blocked` the code and host of each obstacle.
+Consent is a yes from `ceph osd ok-to-stop`, and `ok_to_stop_answer(0, 2)` is that answer for osd.0
+together with osd.2. `facts.unreachable_host` returns an unreachable host. For the OSD plan,
+`osd_changes_by_step` returns the texts of each step's changes, and `osd_blockers` the code and host
+of each obstacle.
 
 In a plan, `asks` means that Ceph must still be asked. `restarts` (in a step: `next`) is the
 progress: `waiting` must still restart, `begun` needed a restart at first, and `at_once` is the
@@ -18,19 +19,27 @@ import pytest
 from orchestrator.model.facts import DaemonType, Osd, Restarts, StopAnswer
 from orchestrator.planning.osds import osds
 from tests.fakes import facts
-from tests.fakes.osds import SDC, blocked, lines, stoppable, with_disks
+from tests.fakes.osds import (
+    SDC_BY_ID,
+    ok_to_stop_answer,
+    osd_blockers,
+    osd_changes_by_step,
+    with_extra_disks,
+)
 
 
 def outdated(*names, **view):
     """Return facts where the OSDs of the named hosts run with outdated settings."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     for name in names:
-        cluster_facts = facts.with_daemon(cluster_facts, name, DaemonType.OSD, record="old.net")
-    return replace(cluster_facts, cluster=facts.view(**view))
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, name, DaemonType.OSD, record="old.net"
+        )
+    return replace(cluster_facts, cluster=facts.ceph_state(**view))
 
 
 def test_ceph_is_asked_before_any_osd_restarts():
-    part = osds.plan_osds(facts.context(outdated("store-a", "store-b")))
+    part = osds.plan_osds(facts.planner_context(outdated("store-a", "store-b")))
 
     assert part.asks
     assert part.steps == ()
@@ -44,7 +53,7 @@ def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
     cluster_facts = outdated("store-a", ok_to_stop=(timeout,))
     late = replace(cluster_facts, restarts=Restarts(refused_seconds=3600))
 
-    part = osds.plan_osds(facts.context(late, **spec))
+    part = osds.plan_osds(facts.planner_context(late, **spec))
 
     (reason,) = part.blocked
     assert (part.steps, part.restarts.refused) == ((), False)
@@ -59,26 +68,26 @@ def with_one_that_tried(found, **changes):
     """Add a fourth OSD, on store-c, that already runs with the new settings."""
     host = found.hosts["store-c"]
     more = replace(facts.osd(3, host), **changes)
-    return facts.changed(found, replace(host, daemons=(*host.daemons, more)))
+    return facts.with_changes(found, replace(host, daemons=(*host.daemons, more)))
 
 
-FOUR = tuple(Osd(id=number, uuid=facts.uuid(number), up=True, in_=True) for number in range(4))
+FOUR = tuple(Osd(id=number, uuid=facts.osd_uuid(number), up=True, in_=True) for number in range(4))
 
 
 def test_one_osd_tries_a_new_description_before_others_restart_with_it():
-    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0, 2),))
+    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0, 2),))
 
-    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [(host_work.host, host_work.restarts) for host_work in step.hosts] == [("store-a", (0,))]
     assert step.next == Restarts(waiting=(1, 2), begun=(0, 1, 2), at_once=20)
 
 
 def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
-    view = {"ok_to_stop": (stoppable(0, 2),), "osds": FOUR}
+    view = {"ok_to_stop": (ok_to_stop_answer(0, 2),), "osds": FOUR}
     cluster_facts = with_one_that_tried(outdated("store-a", "store-b", "store-c", **view))
 
-    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [(host_work.host, host_work.restarts) for host_work in step.hosts] == [
         ("store-a", (0,)),
@@ -98,7 +107,7 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
     "left", [{}, {"record": "old.net", "drifted": ("x.conf: changed",)}], ids=["up once", "never"]
 )
 def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
-    view = {"ok_to_stop": (stoppable(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
+    view = {"ok_to_stop": (ok_to_stop_answer(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
     cluster_facts = with_one_that_tried(
         outdated("store-a", "store-b", **view), active="failed", **left
     )
@@ -106,9 +115,9 @@ def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
         lost = replace(
             cluster_facts.hosts["store-c"], reachable=False, refusal="HostFailed", devices=()
         )
-        cluster_facts = facts.changed(cluster_facts, lost)
+        cluster_facts = facts.with_changes(cluster_facts, lost)
 
-    part = osds.plan_osds(facts.context(cluster_facts, **spec))
+    part = osds.plan_osds(facts.planner_context(cluster_facts, **spec))
 
     assert [host.restarts for step in part.steps for host in step.hosts if host.restarts] == []
     text = (
@@ -125,21 +134,21 @@ def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
 
 
 def test_an_osd_that_was_down_before_the_change_blocks_nothing():
-    view = {"ok_to_stop": (stoppable(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
+    view = {"ok_to_stop": (ok_to_stop_answer(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
     down = {"active": "failed", "record": "old.net"}
     cluster_facts = with_one_that_tried(outdated("store-a", "store-b", **view), **down)
 
-    part = osds.plan_osds(facts.context(cluster_facts))
+    part = osds.plan_osds(facts.planner_context(cluster_facts))
 
     assert [host.restarts for step in part.steps for host in step.hosts] == [(0,)]
 
 
 def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    cluster_facts = outdated("store-a", "store-b", ok_to_stop=(refused, stoppable(1)))
+    cluster_facts = outdated("store-a", "store-b", ok_to_stop=(refused, ok_to_stop_answer(1)))
     begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
-    part = osds.plan_osds(facts.context(begun))
+    part = osds.plan_osds(facts.planner_context(begun))
 
     assert [host.restarts for step in part.steps for host in step.hosts] == [(1,)]
     assert part.blocked == ()
@@ -150,15 +159,15 @@ def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
 def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
     cluster_facts = outdated("store-a", ok_to_stop=(refused,))
-    cluster_facts = with_disks(cluster_facts, "store-a", facts.disk("sdc"))
+    cluster_facts = with_extra_disks(cluster_facts, "store-a", facts.disk("sdc"))
     begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
-    part = osds.plan_osds(facts.context(begun))
+    part = osds.plan_osds(facts.planner_context(begun))
 
     assert [
         (len(host_work.devices), host_work.osds, host_work.ignored)
         for host_work in part.steps[0].hosts
-    ] == [(1, (), (facts.uuid(0),))]
+    ] == [(1, (), (facts.osd_uuid(0),))]
     assert len(part.steps) == 1
     (reason,) = part.blocked
     assert (reason.code, reason.transient) == ("NotOkToStop", True)
@@ -173,7 +182,7 @@ def test_after_the_waiting_time_no_consent_is_needed():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
     cluster_facts = outdated("store-a", "store-b", ok_to_stop=(refused,))
     long_enough = replace(cluster_facts, restarts=Restarts(refused=True, refused_seconds=600))
-    context = facts.context(long_enough, continueUpgradeAfterChecksEvenIfNotHealthy=True)
+    context = facts.planner_context(long_enough, continueUpgradeAfterChecksEvenIfNotHealthy=True)
 
     (step,) = osds.plan_osds(context).steps
 
@@ -189,7 +198,7 @@ def test_a_restart_without_consent_waits_first_and_says_how_long():
         "waitTimeoutForHealthyOSDInMinutes": 5,
     }
 
-    part = osds.plan_osds(facts.context(waited, **spec))
+    part = osds.plan_osds(facts.planner_context(waited, **spec))
 
     assert (part.steps, part.restarts.refused) == ((), True)
     (reason,) = part.blocked
@@ -201,7 +210,9 @@ def test_a_restart_without_consent_waits_first_and_says_how_long():
 
 
 def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
-    part = osds.plan_osds(facts.context(outdated("store-a", "store-b"), skipUpgradeChecks=True))
+    part = osds.plan_osds(
+        facts.planner_context(outdated("store-a", "store-b"), skipUpgradeChecks=True)
+    )
 
     (step,) = part.steps
     assert (step.need_consent, [host_work.restarts for host_work in step.hosts]) == (False, [(0,)])
@@ -209,15 +220,15 @@ def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
 
 
 def test_a_step_for_new_osds_does_not_touch_waiting_ones():
-    cluster_facts = outdated("store-a", ok_to_stop=(stoppable(0),))
-    cluster_facts = with_disks(cluster_facts, "store-a", facts.disk("sdc"))
+    cluster_facts = outdated("store-a", ok_to_stop=(ok_to_stop_answer(0),))
+    cluster_facts = with_extra_disks(cluster_facts, "store-a", facts.disk("sdc"))
 
-    creation_step, restarts = osds.plan_osds(facts.context(cluster_facts)).steps
+    creation_step, restarts = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [
         (len(host_work.devices), host_work.osds, host_work.ignored)
         for host_work in creation_step.hosts
-    ] == [(1, (), (facts.uuid(0),))]
+    ] == [(1, (), (facts.osd_uuid(0),))]
     assert [
         (len(host_work.devices), host_work.osds, host_work.ignored) for host_work in restarts.hosts
     ] == [(0, (0,), ())]
@@ -226,31 +237,33 @@ def test_a_step_for_new_osds_does_not_touch_waiting_ones():
 def test_a_restart_does_not_touch_waiting_osds_of_the_same_host():
     host = outdated("store-a").hosts["store-a"]
     other = facts.osd(7, host, record="old.net")
-    cluster_facts = facts.changed(
-        facts.healthy(),
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(),
         replace(
             host,
             daemons=(*host.daemons, other),
-            devices=(*host.devices, facts.osd_disk("sdx", 7)),
+            devices=(*host.devices, facts.osd_disk("sdx", osd_id=7)),
         ),
-        cluster=facts.view(
-            osds=(*facts.view().osds, Osd(id=7, uuid=facts.uuid(7), up=True)),
-            ok_to_stop=(stoppable(0),),
+        cluster=facts.ceph_state(
+            osds=(*facts.ceph_state().osds, Osd(id=7, uuid=facts.osd_uuid(7), up=True)),
+            ok_to_stop=(ok_to_stop_answer(0),),
         ),
     )
 
-    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [(host_work.restarts, host_work.ignored) for host_work in step.hosts] == [
-        ((0,), (facts.uuid(7),))
+        ((0,), (facts.osd_uuid(7),))
     ]
 
 
 def test_changes_without_a_restart_do_not_wait():
     drifted = {"drifted": ("/etc/x: missing",)}
     for values in (drifted, {"record": ""}, {"record": "old"}, {"enabled": False}):
-        cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **values)
-        part = osds.plan_osds(facts.context(cluster_facts))
+        cluster_facts = facts.with_daemon_fields(
+            facts.healthy_cluster(), "store-a", DaemonType.OSD, **values
+        )
+        part = osds.plan_osds(facts.planner_context(cluster_facts))
 
         assert [(host.osds, host.restarts) for host in part.steps[0].hosts] == [((0,), ())]
         assert not part.asks
@@ -258,7 +271,7 @@ def test_changes_without_a_restart_do_not_wait():
 
 def test_osds_of_hosts_that_left_the_manifest_are_not_restarted():
     storage = {"nodes": [{"name": "store-b", "useAllDevices": True}]}
-    part = osds.plan_osds(facts.context(outdated("store-a"), storage=storage))
+    part = osds.plan_osds(facts.planner_context(outdated("store-a"), storage=storage))
 
     assert (part.steps, part.blocked, part.asks) == ((), (), False)
 
@@ -267,24 +280,24 @@ DIRTY = {"pgmap": {"num_pgs": 2, "pgs_by_state": [{"state_name": "active+clean",
 
 
 def test_restarts_wait_for_clean_placement_groups_if_wanted_and_new_osds_do_not():
-    cluster_facts = outdated("store-a", status=DIRTY, ok_to_stop=(stoppable(0),))
-    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
+    cluster_facts = outdated("store-a", status=DIRTY, ok_to_stop=(ok_to_stop_answer(0),))
+    cluster_facts = with_extra_disks(cluster_facts, "store-b", facts.disk("sdc"))
     wanted = {"upgradeOSDRequiresHealthyPGs": True}
 
-    assert lines(cluster_facts, **wanted) == [
-        [f"prepare osd on {SDC} on store-b: 10.0 GiB disk, matched by useAllDevices"]
+    assert osd_changes_by_step(cluster_facts, **wanted) == [
+        [f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices"]
     ]
-    assert blocked(cluster_facts, **wanted) == [("PgsNotClean", None)]
-    assert blocked(cluster_facts) == []
-    assert len(lines(cluster_facts)) == 2
-    assert len(lines(cluster_facts, **wanted, skipUpgradeChecks=True)) == 2
+    assert osd_blockers(cluster_facts, **wanted) == [("PgsNotClean", None)]
+    assert osd_blockers(cluster_facts) == []
+    assert len(osd_changes_by_step(cluster_facts)) == 2
+    assert len(osd_changes_by_step(cluster_facts, **wanted, skipUpgradeChecks=True)) == 2
 
 
 def test_the_wait_for_clean_placement_groups_names_osds_and_states():
     cluster_facts = outdated("store-a", "store-b", status={})
 
     (reason,) = osds.plan_osds(
-        facts.context(cluster_facts, upgradeOSDRequiresHealthyPGs=True)
+        facts.planner_context(cluster_facts, upgradeOSDRequiresHealthyPGs=True)
     ).blocked
 
     assert reason.transient
@@ -295,17 +308,19 @@ def test_the_wait_for_clean_placement_groups_names_osds_and_states():
 
 
 def test_stopped_osds_start_whatever_the_placement_groups_are():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
-    cluster_facts = replace(cluster_facts, cluster=facts.view(status=DIRTY))
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
+    )
+    cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(status=DIRTY))
 
-    assert lines(cluster_facts) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
-    assert blocked(cluster_facts) == []
+    assert osd_changes_by_step(cluster_facts) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
+    assert osd_blockers(cluster_facts) == []
 
 
 def test_the_plan_has_a_line_for_each_osd_that_waits():
-    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0),))
+    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0),))
 
-    later = osds.plan_osds(facts.context(cluster_facts)).later
+    later = osds.plan_osds(facts.planner_context(cluster_facts)).later
 
     assert [change.subject for change in later] == ["osd.1", "osd.2"]
 
@@ -316,10 +331,12 @@ def test_an_osd_on_a_dead_host_is_not_counted_and_must_come_back_first():
         for osd, name in zip(FOUR, "abc", strict=False)
     )
     refusal = StopAnswer(osd=0, ok=False, reason="PGs would stop")
-    cluster_facts = facts.changed(
-        outdated("store-a", osds=known, ok_to_stop=(refusal,)), facts.silent("store-c")
+    cluster_facts = facts.with_changes(
+        outdated("store-a", osds=known, ok_to_stop=(refusal,)), facts.unreachable_host("store-c")
     )
-    part = osds.plan_osds(facts.context(replace(cluster_facts, restarts=Restarts(begun=(0, 2)))))
+    part = osds.plan_osds(
+        facts.planner_context(replace(cluster_facts, restarts=Restarts(begun=(0, 2))))
+    )
     assert [reason.message for reason in part.blocked if reason.code == "NotOkToStop"] == [
         "OSDs restarted so far: 0 of 1; osd.0: PGs would stop; first bring back osd.2"
     ]

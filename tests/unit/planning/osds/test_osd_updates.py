@@ -20,7 +20,7 @@ def osds(*classes, **values):
         Osd(
             **{
                 "id": OsdId(number),
-                "uuid": facts.uuid(number),
+                "uuid": facts.osd_uuid(number),
                 "up": True,
                 "in_": True,
                 "host": f"store-{'abc'[number]}",
@@ -34,12 +34,14 @@ def osds(*classes, **values):
 
 def found(*classes, **values):
     """Return the facts of a healthy cluster whose OSDs have these device classes."""
-    return facts.changed(facts.healthy(), cluster=facts.view(osds=osds(*classes, **values)))
+    return facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(osds=osds(*classes, **values))
+    )
 
 
 def spec(**storage):
     """Return a spec that uses all nodes and devices, with these fields in `storage`."""
-    return facts.spec(
+    return facts.make_spec(
         mgr={"count": 2}, storage={"useAllNodes": True, "useAllDevices": True, **storage}
     )
 
@@ -122,12 +124,12 @@ def test_an_id_that_now_belongs_to_another_osd_proves_nothing():
 def test_the_osd_on_a_volume_gets_the_class_of_its_disk():
     cluster_facts = found("hdd", "hdd", "hdd")
     disk = facts.disk("sdb", filesystem="LVM2_member", children=("dm-0",))
-    volume = replace(facts.osd_disk("dm-0", 0), type="lvm", parent="sdb")
+    volume = replace(facts.osd_disk("dm-0", osd_id=0), type="lvm", parent="sdb")
     host = replace(cluster_facts.hosts[HostName("store-a")], devices=(disk, volume))
     devices = [{"name": "sdb", "config": {"deviceClass": "ssd"}}]
     nodes = [{"name": "store-a", "devices": devices}]
     wanted = spec(useAllNodes=False, nodes=nodes, allowDeviceClassUpdate=True)
-    (step,) = plan_for(wanted, facts.changed(cluster_facts, host)).steps
+    (step,) = plan_for(wanted, facts.with_changes(cluster_facts, host)).steps
     assert isinstance(step, ConfigStep)
     assert dict(step.device_classes) == {0: "ssd"}
 

@@ -1,9 +1,9 @@
 """Test which OSDs are prepared and started, and which are left alone.
 
-`facts.healthy()` has osd.0 to osd.2 on store-a to store-c, and `facts.silent` returns an
-unreachable host. For the OSD plan, `lines` returns the texts of each step's changes, and `notices`
-the code and host of each notice. `ALL` is a `spec.storage` that uses all nodes and devices.
-`record` is the hash of an OSD's settings.
+`facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c, and `facts.unreachable_host`
+returns an unreachable host. For the OSD plan, `osd_changes_by_step` returns the texts of each
+step's changes, and `osd_notices` the code and host of each notice. `USE_ALL_DEVICES` is a
+`spec.storage` that uses all nodes and devices. `record` is the hash of an OSD's settings.
 """
 
 from dataclasses import replace
@@ -16,20 +16,28 @@ from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.fakes.facts import GIB
-from tests.fakes.osds import ALL, SDC, lines, notices, with_disks
+from tests.fakes.osds import (
+    SDC_BY_ID,
+    USE_ALL_DEVICES,
+    osd_changes_by_step,
+    osd_notices,
+    with_extra_disks,
+)
 
 
 def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
-    assert lines(facts.healthy()) == []
-    assert notices(facts.healthy()) == []
+    assert osd_changes_by_step(facts.healthy_cluster()) == []
+    assert osd_notices(facts.healthy_cluster()) == []
 
 
 def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
-    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc", model="ST480"))
-    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc", by_id=""))
+    cluster_facts = with_extra_disks(
+        facts.healthy_cluster(), "store-a", facts.disk("sdc", model="ST480")
+    )
+    cluster_facts = with_extra_disks(cluster_facts, "store-b", facts.disk("sdc", by_id=""))
 
-    storage = {**ALL, "config": {"deviceClass": "ssd"}}
-    (step,) = osds.plan_osds(facts.context(cluster_facts, storage=storage)).steps
+    storage = {**USE_ALL_DEVICES, "config": {"deviceClass": "ssd"}}
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts, storage=storage)).steps
 
     assert [change.reason for change in step.changes] == [
         "10.0 GiB ST480, matched by useAllDevices",
@@ -39,45 +47,51 @@ def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
         OsdHost(
             host="store-a",
             crush_location="root=default host=store-a",
-            record=osds.osd_config_hash(facts.spec(), cluster_facts.hosts["store-a"]),
+            record=osds.osd_config_hash(facts.make_spec(), cluster_facts.hosts["store-a"]),
             devices=(WantedDevice(path="/dev/disk/by-id/wwn-sdc", device_class="ssd"),),
         ),
         OsdHost(
             host="store-b",
             crush_location="root=default host=store-b",
-            record=osds.osd_config_hash(facts.spec(), cluster_facts.hosts["store-b"]),
+            record=osds.osd_config_hash(facts.make_spec(), cluster_facts.hosts["store-b"]),
             devices=(WantedDevice(path="/dev/sdc", size=10 * GIB, device_class="ssd"),),
         ),
     )
 
 
 def test_stopped_osds_start_in_one_step_with_new_disks():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
-    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
+    )
+    cluster_facts = with_extra_disks(cluster_facts, "store-b", facts.disk("sdc"))
 
-    assert lines(cluster_facts) == [
+    assert osd_changes_by_step(cluster_facts) == [
         [
             "start osd.0 on store-a: ceph-osd@0 is failed",
-            f"prepare osd on {SDC} on store-b: 10.0 GiB disk, matched by useAllDevices",
+            f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices",
         ]
     ]
 
 
 def test_large_disks_are_shown_in_tebibytes_with_the_number_of_osds():
-    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc", size=4 * 10**12))
+    cluster_facts = with_extra_disks(
+        facts.healthy_cluster(), "store-a", facts.disk("sdc", size=4 * 10**12)
+    )
 
-    assert lines(cluster_facts, storage={**ALL, "config": {"osdsPerDevice": "2"}}) == [
-        [f"prepare 2 osds on {SDC} on store-a: 3.6 TiB disk, matched by useAllDevices"]
-    ]
+    assert osd_changes_by_step(
+        cluster_facts, storage={**USE_ALL_DEVICES, "config": {"osdsPerDevice": "2"}}
+    ) == [[f"prepare 2 osds on {SDC_BY_ID} on store-a: 3.6 TiB disk, matched by useAllDevices"]]
 
 
 def test_an_interrupted_preparation_is_removed_even_if_the_disk_is_not_selected():
-    host = facts.healthy().hosts["store-a"]
-    left = Unfinished(device="/dev/sdq", by_id="/dev/disk/by-id/wwn-sdq", fsid=facts.OURS)
-    foreign = Unfinished(by_id="/dev/sdr", fsid=facts.OTHER)
-    cluster_facts = facts.changed(facts.healthy(), replace(host, unfinished=(left, foreign)))
+    host = facts.healthy_cluster().hosts["store-a"]
+    left = Unfinished(device="/dev/sdq", by_id="/dev/disk/by-id/wwn-sdq", fsid=facts.OUR_FSID)
+    foreign = Unfinished(by_id="/dev/sdr", fsid=facts.FOREIGN_FSID)
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), replace(host, unfinished=(left, foreign))
+    )
 
-    (step,) = osds.plan_osds(facts.context(cluster_facts)).steps
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [change.subject for change in step.changes] == [
         "unfinished osd on /dev/disk/by-id/wwn-sdq"
@@ -89,32 +103,34 @@ def test_an_interrupted_preparation_is_removed_even_if_the_disk_is_not_selected(
 
 def test_an_interrupted_preparation_on_a_selected_disk_is_one_change():
     disk = facts.disk("sdc", unfinished=True, filesystem="ceph_bluestore")
-    host = facts.healthy().hosts["store-a"]
-    left = Unfinished(device="/dev/sdc", by_id=SDC, fsid=facts.OURS)
+    host = facts.healthy_cluster().hosts["store-a"]
+    left = Unfinished(device="/dev/sdc", by_id=SDC_BY_ID, fsid=facts.OUR_FSID)
     again = "its preparation was interrupted; matched by useAllDevices"
     changed = replace(host, unfinished=(left,), devices=(*host.devices, disk))
 
-    assert lines(facts.changed(facts.healthy(), changed)) == [
-        [f"prepare osd on {SDC} on store-a: 10.0 GiB disk, {again}"]
+    assert osd_changes_by_step(facts.with_changes(facts.healthy_cluster(), changed)) == [
+        [f"prepare osd on {SDC_BY_ID} on store-a: 10.0 GiB disk, {again}"]
     ]
 
 
 def test_an_osd_in_a_closed_encrypted_volume_is_known_by_its_tags():
-    host = facts.healthy().hosts["store-c"]
-    osd = LvmOsd(id=2, uuid=facts.uuid(2), fsid=facts.OURS, devices=("/dev/sdb",), encrypted=True)
+    host = facts.healthy_cluster().hosts["store-c"]
+    osd = LvmOsd(
+        id=2, uuid=facts.osd_uuid(2), fsid=facts.OUR_FSID, devices=("/dev/sdb",), encrypted=True
+    )
     disk = facts.disk("sdb", filesystem="LVM2_member")
     bare = replace(host, daemons=(facts.mon("c"),), devices=(disk,), osds_lvm=(osd,))
 
-    assert lines(facts.changed(facts.healthy(), bare)) == [
+    assert osd_changes_by_step(facts.with_changes(facts.healthy_cluster(), bare)) == [
         ["activate osd.2 on store-c: its disk is here and no unit starts it"]
     ]
 
 
 def test_an_osd_whose_unit_is_missing_is_activated():
-    host = facts.healthy().hosts["store-c"]
+    host = facts.healthy_cluster().hosts["store-c"]
     bare = replace(host, daemons=(facts.mon("c"),))
 
-    assert lines(facts.changed(facts.healthy(), bare)) == [
+    assert osd_changes_by_step(facts.with_changes(facts.healthy_cluster(), bare)) == [
         ["activate osd.2 on store-c: its disk is here and no unit starts it"]
     ]
 
@@ -124,59 +140,67 @@ def test_an_outdated_ceph_conf_is_named_once_for_all_osds_of_a_host():
     numbers = range(10, 14)
     host = replace(
         bare,
-        devices=tuple(facts.osd_disk(f"sd{number}", number) for number in numbers),
+        devices=tuple(facts.osd_disk(f"sd{number}", osd_id=number) for number in numbers),
         daemons=tuple(facts.osd(number, bare) for number in numbers),
     )
-    known = tuple(Osd(id=number, uuid=facts.uuid(number), up=True) for number in numbers)
-    view = facts.view(osds=(*facts.view().osds, *known))
+    known = tuple(Osd(id=number, uuid=facts.osd_uuid(number), up=True) for number in numbers)
+    view = facts.ceph_state(osds=(*facts.ceph_state().osds, *known))
 
-    assert lines(facts.changed(facts.healthy(), host, cluster=view)) == [
+    assert osd_changes_by_step(facts.with_changes(facts.healthy_cluster(), host, cluster=view)) == [
         ["repair /etc/ceph/ceph.conf on store-d: it is missing"]
     ]
 
 
 def test_an_osd_that_ceph_does_not_know_is_left_alone_and_named():
-    cluster_facts = with_disks(facts.healthy(), "store-a", facts.osd_disk("sdx", 7))
+    cluster_facts = with_extra_disks(
+        facts.healthy_cluster(), "store-a", facts.osd_disk("sdx", osd_id=7)
+    )
 
-    assert lines(cluster_facts) == []
-    assert notices(cluster_facts) == [("OrphanOsd", "store-a")]
+    assert osd_changes_by_step(cluster_facts) == []
+    assert osd_notices(cluster_facts) == [("OrphanOsd", "store-a")]
 
 
 def test_an_osd_with_another_uuid_than_in_ceph_is_left_alone():
-    view = facts.view(osds=(Osd(id=0, uuid=facts.uuid(99), up=True), *facts.view().osds[1:]))
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    view = facts.ceph_state(
+        osds=(Osd(id=0, uuid=facts.osd_uuid(99), up=True), *facts.ceph_state().osds[1:])
+    )
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
+    )
     cluster_facts = replace(cluster_facts, cluster=view)
 
-    assert lines(cluster_facts) == []
-    assert notices(cluster_facts) == [("OrphanOsd", "store-a")]
+    assert osd_changes_by_step(cluster_facts) == []
+    assert osd_notices(cluster_facts) == [("OrphanOsd", "store-a")]
 
 
 def test_while_ceph_does_not_list_osds_they_are_neither_orphans_nor_forgotten():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
-    cluster_facts = replace(cluster_facts, cluster=facts.view(osds=(), unanswered=("osds",)))
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
+    )
+    cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(osds=(), unanswered=("osds",)))
 
-    assert lines(cluster_facts) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
-    assert notices(cluster_facts) == []
+    assert osd_changes_by_step(cluster_facts) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
+    assert osd_notices(cluster_facts) == []
 
 
 def test_a_stopped_osd_without_its_disk_is_named_and_not_started():
-    host = facts.healthy().hosts["store-a"]
+    host = facts.healthy_cluster().hosts["store-a"]
     stopped = replace(facts.osd(0, host), active="failed")
-    cluster_facts = facts.changed(
-        facts.healthy(), replace(host, devices=(), daemons=(facts.mon("a"), stopped))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), replace(host, devices=(), daemons=(facts.mon("a"), stopped))
     )
 
-    assert lines(cluster_facts) == []
-    assert ("OsdDiskMissing", "store-a") in notices(cluster_facts)
+    assert osd_changes_by_step(cluster_facts) == []
+    assert ("OsdDiskMissing", "store-a") in osd_notices(cluster_facts)
 
 
 def test_if_volumes_cannot_be_listed_no_disk_is_called_missing():
-    host = facts.healthy().hosts["store-a"]
+    host = facts.healthy_cluster().hosts["store-a"]
     stopped = replace(facts.osd(0, host), active="failed")
     unlisted = replace(
         host, devices=(), daemons=(facts.mon("a"), stopped), volumes_error="it gave no answer"
     )
-    reported = notices(facts.changed(facts.healthy(), unlisted))
+    reported = osd_notices(facts.with_changes(facts.healthy_cluster(), unlisted))
 
     assert ("VolumesNotListed", "store-a") in reported
     assert ("OsdDiskMissing", "store-a") not in reported
@@ -184,29 +208,33 @@ def test_if_volumes_cannot_be_listed_no_disk_is_called_missing():
 
 def test_an_osd_that_the_manifest_no_longer_names_keeps_running():
     storage = {"useAllNodes": False, "nodes": [{"name": "store-b", "useAllDevices": True}]}
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
+    )
 
-    assert lines(cluster_facts, storage=storage) == [
+    assert osd_changes_by_step(cluster_facts, storage=storage) == [
         ["start osd.0 on store-a: ceph-osd@0 is failed"]
     ]
-    assert ("OsdNotInManifest", "store-a") in notices(cluster_facts, storage=storage)
+    assert ("OsdNotInManifest", "store-a") in osd_notices(cluster_facts, storage=storage)
 
 
 def test_a_silent_host_or_one_without_the_programs_gets_no_work():
-    bare = replace(facts.healthy().hosts["store-b"], binaries=("ceph-mon",), devices=())
-    cluster_facts = facts.changed(facts.healthy(), bare, facts.silent("store-c"))
-    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
+    bare = replace(facts.healthy_cluster().hosts["store-b"], binaries=("ceph-mon",), devices=())
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), bare, facts.unreachable_host("store-c")
+    )
+    cluster_facts = with_extra_disks(cluster_facts, "store-b", facts.disk("sdc"))
 
-    assert lines(cluster_facts) == []
-    assert notices(cluster_facts) == [("MissingPackage", "store-b")]
+    assert osd_changes_by_step(cluster_facts) == []
+    assert osd_notices(cluster_facts) == [("MissingPackage", "store-b")]
 
 
 def test_the_crush_host_has_no_dots_and_the_manifest_sets_the_root():
     host = facts.host("store-a.example.net", addresses=())
-    spec = facts.spec(storage={**ALL, "config": {"crushRoot": "racks"}})
+    spec = facts.make_spec(storage={**USE_ALL_DEVICES, "config": {"crushRoot": "racks"}})
 
     assert (
-        topology.location(spec, Buckets(facts=facts.healthy()), host)
+        topology.location(spec, Buckets(facts=facts.healthy_cluster()), host)
         == "root=racks host=store-a-example-net"
     )
 
@@ -227,29 +255,31 @@ WHY = "placement of osd: nodeAffinity asks for disk Exists (it has none)"
 
 def messages(found, **spec):
     """Return the code, host and message of each notice of the OSD plan."""
-    planned = osds.plan_osds(facts.context(found, **spec))
+    planned = osds.plan_osds(facts.planner_context(found, **spec))
     return [(notice.code, notice.host, notice.message) for notice in planned.notices]
 
 
 def test_a_host_excluded_by_the_placement_gets_no_osd_and_keeps_existing_ones():
-    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
-    cluster_facts = with_disks(cluster_facts, "store-b", facts.disk("sdc"))
+    cluster_facts = with_extra_disks(facts.healthy_cluster(), "store-a", facts.disk("sdc"))
+    cluster_facts = with_extra_disks(cluster_facts, "store-b", facts.disk("sdc"))
     labelled = replace(cluster_facts.hosts["store-b"], labels={"disk": "hdd"})
-    cluster_facts = facts.changed(cluster_facts, labelled)
+    cluster_facts = facts.with_changes(cluster_facts, labelled)
 
-    assert lines(cluster_facts, placement=AWAY, storage=ALL) == [
-        [f"prepare osd on {SDC} on store-b: 10.0 GiB disk, matched by useAllDevices"]
+    assert osd_changes_by_step(cluster_facts, placement=AWAY, storage=USE_ALL_DEVICES) == [
+        [f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices"]
     ]
     kept = f"this host keeps osd.0, but gets no new OSD: {WHY}"
     assert ("OsdNotInManifest", "store-a", kept) in messages(
-        cluster_facts, placement=AWAY, storage=ALL
+        cluster_facts, placement=AWAY, storage=USE_ALL_DEVICES
     )
 
 
 def test_a_stopped_osd_is_started_even_if_its_host_would_get_no_new_one():
-    cluster_facts = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
+    )
 
-    assert lines(cluster_facts, placement=AWAY) == [
+    assert osd_changes_by_step(cluster_facts, placement=AWAY) == [
         ["start osd.0 on store-a: ceph-osd@0 is failed"]
     ]
 
@@ -258,40 +288,45 @@ def test_a_named_host_that_the_placement_excludes_is_reported():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
 
     text = f"no OSD is made on store-a: {WHY}"
-    reported = messages(facts.healthy(), placement=AWAY, storage=named, dataDirHostPath="/a")
+    reported = messages(
+        facts.healthy_cluster(), placement=AWAY, storage=named, dataDirHostPath="/a"
+    )
     assert ("HostExcluded", None, text) in reported
 
 
 def test_if_all_hosts_are_excluded_that_is_reported():
     text = f"no OSD is made on store-a, store-b, store-c: {WHY}"
-    reported = messages(facts.healthy(), placement=AWAY, storage=ALL)
+    reported = messages(facts.healthy_cluster(), placement=AWAY, storage=USE_ALL_DEVICES)
 
     assert ("HostExcluded", None, text) in reported
 
 
 def test_a_cordoned_host_gets_no_osd_unless_the_manifest_allows_it():
     cordoned = Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule")
-    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
-    cluster_facts = facts.changed(
+    cluster_facts = with_extra_disks(facts.healthy_cluster(), "store-a", facts.disk("sdc"))
+    cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], taints=(cordoned,))
     )
 
-    assert lines(cluster_facts, storage=ALL) == []
-    assert len(lines(cluster_facts, storage={**ALL, "scheduleAlways": True})) == 1
+    assert osd_changes_by_step(cluster_facts, storage=USE_ALL_DEVICES) == []
+    assert (
+        len(osd_changes_by_step(cluster_facts, storage={**USE_ALL_DEVICES, "scheduleAlways": True}))
+        == 1
+    )
 
 
 def test_an_osd_reads_its_networks_only_when_it_starts():
     """The hash of the settings has a second part, after a dot, for options that need a restart."""
-    host = facts.healthy().hosts["store-a"]
+    host = facts.healthy_cluster().hosts["store-a"]
     ranges = {"public": ["192.0.2.0/24"], "cluster": ["10.0.0.0/24", "10.0.1.0/24"]}
-    spec = facts.spec(network={"addressRanges": ranges})
-    plain, more = osds.osd_config_hash(facts.spec(), host), osds.osd_config_hash(spec, host)
+    spec = facts.make_spec(network={"addressRanges": ranges})
+    plain, more = osds.osd_config_hash(facts.make_spec(), host), osds.osd_config_hash(spec, host)
 
-    assert osds.startup_network_options(facts.spec()) == ""
+    assert osds.startup_network_options(facts.make_spec()) == ""
     assert (
         osds.startup_network_options(spec) == "public=192.0.2.0/24 cluster=10.0.0.0/24,10.0.1.0/24"
     )
-    assert osds.startup_network_options(facts.spec(network={"ipFamily": "IPv6"})) == (
+    assert osds.startup_network_options(facts.make_spec(network={"ipFamily": "IPv6"})) == (
         "ms_bind_ipv4=false ms_bind_ipv6=true"
     )
     assert more.partition(".")[0] == plain
@@ -309,7 +344,7 @@ def limited(**resources):
 
 def test_a_cpu_limit_changes_osds_without_a_restart():
     spec = limited(osd={"cpu": 2})
-    (step,) = osds.plan_osds(facts.context(facts.healthy(), **spec)).steps
+    (step,) = osds.plan_osds(facts.planner_context(facts.healthy_cluster(), **spec)).steps
 
     assert "cpu_limit 2000m" in step.changes[0].reason
     assert [host.restarts for host in step.hosts] == [(), (), ()]
@@ -318,14 +353,16 @@ def test_a_cpu_limit_changes_osds_without_a_restart():
 
 
 def test_a_memory_limit_needs_a_restart_and_ceph_is_asked_first():
-    planned = osds.plan_osds(facts.context(facts.healthy(), **limited(osd={"memory": "4Gi"})))
+    planned = osds.plan_osds(
+        facts.planner_context(facts.healthy_cluster(), **limited(osd={"memory": "4Gi"}))
+    )
 
     assert planned.restarts.waiting == (0, 1, 2)
 
 
 def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it():
     """In `classes`, the key "" stands for all classes without resources of their own."""
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     ceph_state = replace(
         cluster_facts.cluster,
         osds=tuple(
@@ -333,8 +370,10 @@ def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it()
             for osd in cluster_facts.cluster.osds
         ),
     )
-    cluster_facts = facts.changed(cluster_facts, cluster=ceph_state)
-    (step,) = osds.plan_osds(facts.context(cluster_facts, **limited(osd_ssd={"cpu": 2}))).steps
+    cluster_facts = facts.with_changes(cluster_facts, cluster=ceph_state)
+    (step,) = osds.plan_osds(
+        facts.planner_context(cluster_facts, **limited(osd_ssd={"cpu": 2}))
+    ).steps
 
     assert [change.subject for change in step.changes] == ["osd.1"]
     (host,) = step.hosts
@@ -343,8 +382,8 @@ def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it()
 
 
 def test_classes_do_not_matter_if_nothing_is_limited():
-    cluster_facts = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
-    (step,) = osds.plan_osds(facts.context(cluster_facts, storage=ALL)).steps
+    cluster_facts = with_extra_disks(facts.healthy_cluster(), "store-a", facts.disk("sdc"))
+    (step,) = osds.plan_osds(facts.planner_context(cluster_facts, storage=USE_ALL_DEVICES)).steps
 
     assert step.hosts[0].classes == {}
 
@@ -352,20 +391,27 @@ def test_classes_do_not_matter_if_nothing_is_limited():
 def test_the_resources_of_a_node_apply_to_its_osds():
     node = {"name": "store-a", "useAllDevices": True, "resources": {"limits": {"cpu": 3}}}
     spec = {"storage": {"nodes": (node,)}, "dataDirHostPath": "/a"}
-    (step,) = osds.plan_osds(facts.context(facts.healthy(), **spec)).steps
+    (step,) = osds.plan_osds(facts.planner_context(facts.healthy_cluster(), **spec)).steps
 
     assert [(change.subject, change.host) for change in step.changes] == [("osd.0", "store-a")]
 
 
 def test_a_carried_disk_that_lvm_ignores_is_named():
     """A disk came from another host, so this host's LVM devices file does not list it."""
-    cluster_facts, system = facts.healthy(), System(ignored_groups={"ceph-x": (facts.uuid(7),)})
+    cluster_facts, system = (
+        facts.healthy_cluster(),
+        System(ignored_groups={"ceph-x": (facts.osd_uuid(7),)}),
+    )
     host = replace(cluster_facts.hosts["store-a"], system=system)
 
     def told(*, up):
         """Return the notices about ignored volumes, while osd.7 is up or down."""
-        view = facts.view(osds=(*cluster_facts.cluster.osds, Osd(id=7, uuid=facts.uuid(7), up=up)))
-        plan = osds.plan_osds(facts.context(facts.changed(cluster_facts, host, cluster=view)))
+        view = facts.ceph_state(
+            osds=(*cluster_facts.cluster.osds, Osd(id=7, uuid=facts.osd_uuid(7), up=up))
+        )
+        plan = osds.plan_osds(
+            facts.planner_context(facts.with_changes(cluster_facts, host, cluster=view))
+        )
         return [notice.message for notice in plan.notices if notice.code == "VolumesIgnored"]
 
     assert told(up=True) == []

@@ -22,20 +22,20 @@ from tests.fakes.plans import plan_for
     [
         (True, {}, True),
         (True, {"backup/last": {"encryptedOsds": ["the disk that it has replaced"]}}, True),
-        (True, {"backup/last": {"encryptedOsds": [facts.uuid(1)]}}, False),
+        (True, {"backup/last": {"encryptedOsds": [facts.osd_uuid(1)]}}, False),
         (True, None, False),
         (False, {}, False),
     ],
 )
 def test_the_note_names_the_osds_that_no_backup_can_open(encrypted, intents, noted):
-    cluster_facts = facts.healthy()
-    volume = LvmOsd(id=1, uuid=facts.uuid(1), fsid=facts.OURS, encrypted=encrypted)
+    cluster_facts = facts.healthy_cluster()
+    volume = LvmOsd(id=1, uuid=facts.osd_uuid(1), fsid=facts.OUR_FSID, encrypted=encrypted)
     host = replace(cluster_facts.hosts["store-b"], osds_lvm=(volume,))
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, host, cluster=replace(cluster_facts.cluster, intents=intents)
     )
     notes = {
-        notice.code: notice.message for notice in plan_for(facts.spec(), cluster_facts).notices
+        notice.code: notice.message for notice in plan_for(facts.make_spec(), cluster_facts).notices
     }
     assert ("encrypted osd.1:" in notes.get("BackupMissing", "")) is noted
 
@@ -43,8 +43,8 @@ def test_the_note_names_the_osds_that_no_backup_can_open(encrypted, intents, not
 @pytest.mark.parametrize(("provider", "notes"), [(key_stores.SECRETS, 1), (key_stores.VAULT, 0)])
 def test_a_claim_has_the_note_if_its_key_is_in_the_namespace(provider, notes):
     place = {"node": "store-b", "location": "", "volumes": {}}
-    osd = ClaimedOsd(id=1, uuid=facts.uuid(1), key_store={"provider": provider}, **place)
-    cluster = replace(facts.healthy().cluster, intents={})
+    osd = ClaimedOsd(id=1, uuid=facts.osd_uuid(1), key_store={"provider": provider}, **place)
+    cluster = replace(facts.healthy_cluster().cluster, intents={})
     cluster_facts = SimpleNamespace(
         cluster=cluster, hosts={}, claims=[VolumeClaim(name="data", osd=osd)]
     )

@@ -2,9 +2,9 @@
 
 The rest of the run changes nothing on that host.
 
-`room(4, 1)` simulates four hosts with one disk each, and `world` wraps them for the reconcile loop.
-`FAILED` is what the run remembers of the failure. `drift` has the fields in which the daemons and
-services of that host differ, and `wish` is a change of the manifest.
+`simulated_hosts(4, 1)` simulates four hosts with one disk each, and `make_world` wraps them for the
+reconcile loop. `FAILED` is what the run remembers of the failure. `drift` has the fields in which
+the daemons and services of that host differ, and `wish` is a change of the manifest.
 """
 
 from dataclasses import replace
@@ -17,9 +17,9 @@ from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure
 from orchestrator.reconcile import one_round, planner
 from orchestrator.reconcile.converge import WaitLimit, converge
-from tests.fakes.clusters import cluster, room
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import world
+from tests.fakes.stores import make_world
 
 KEY = ClusterKey("rook-ceph", "test")
 SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
@@ -40,9 +40,9 @@ def failed_after(drift, **cluster_view):
 
     One host differed from the manifest, and the repair of that host has failed.
     """
-    the_world = world(cluster(**SPEC), room(4, 1))
+    the_world = make_world(make_ceph_cluster(**SPEC), simulated_hosts(hosts=4, disks=1))
     converge(KEY, the_world, WaitLimit(seconds=1, sleep=lambda _: None))
-    cluster_facts, _ = one_round.get_or_gather_facts(KEY, the_world, cluster(**SPEC))
+    cluster_facts, _ = one_round.get_or_gather_facts(KEY, the_world, make_ceph_cluster(**SPEC))
     host = cluster_facts.hosts[ASIDE]
     drifted = replace(
         host,
@@ -72,7 +72,7 @@ def failed_after(drift, **cluster_view):
     ids=str,
 )
 def test_nothing_is_planned_on_such_a_host(drift, wish):
-    plan = plan_for(cluster(**{**SPEC, **wish}).spec, failed_after(drift), memory=FAILED)
+    plan = plan_for(make_ceph_cluster(**{**SPEC, **wish}).spec, failed_after(drift), memory=FAILED)
 
     assert [str(change) for change in plan.changes if change.host == ASIDE] == []
     assert ("HostFailed", ASIDE) in [(reason.code, reason.host) for reason in plan.blocked]
@@ -83,6 +83,6 @@ def test_its_mon_is_not_replaced_because_it_could_not_be_started_in_this_run():
     since = datetime(2030, 1, 1, tzinfo=UTC)
     cluster_facts = replace(cluster_facts, outages={"b": Outage(since=since, seconds=3600.0)})
 
-    plan = plan_for(cluster(**SPEC).spec, cluster_facts, memory=FAILED)
+    plan = plan_for(make_ceph_cluster(**SPEC).spec, cluster_facts, memory=FAILED)
 
     assert [f"{change.action} {change.subject}" for change in plan.changes] == []

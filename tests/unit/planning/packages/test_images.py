@@ -33,7 +33,7 @@ from orchestrator.planning.decommissioning import host_requests
 from orchestrator.planning.packages import conversions
 from orchestrator.reconcile import planner
 from tests.fakes import facts as fake
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.planning.packages.test_package_plan import ALL, NEW, OLD, altered, empty, running
 
 
@@ -79,7 +79,7 @@ def of_cephadm(*obstacles, hosts=ALL):
 
 def plan(facts, version=OLD, *, deleting=False, **memory):
     """Return the plan for a manifest with the image of `version`, or with none if it is ""."""
-    wanted = cluster(cephVersion={"image": version and image(version).name})
+    wanted = make_ceph_cluster(cephVersion={"image": version and image(version).name})
     return planner.plan(
         Objects(cluster=replace(wanted, deleting=deleting)), facts, planner.Memory(**memory)
     )
@@ -95,7 +95,7 @@ def orders(step):
 
 
 def test_a_new_host_gets_the_digest_that_the_others_have():
-    facts = fake.changed(contained(), empty("store-d", runtime=Runtime.PODMAN))
+    facts = fake.with_changes(contained(), empty("store-d", runtime=Runtime.PODMAN))
     assert orders(plan(facts).first) == {"store-d": ("used", image(OLD).digest)}
 
 
@@ -193,7 +193,7 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
     assert condition.lacking.startswith("nfs.store-a of cephadm is failed, and no run starts it")
     assert '_up{host="store-a",daemon="nfs.store-a"} 0\n' in findings.metrics({}, facts)
     assert "nfs.store-a" not in str(
-        orch_backend.snapshot(Objects(cluster=cluster()), facts, (), "")
+        orch_backend.snapshot(Objects(cluster=make_ceph_cluster()), facts, (), "")
     )
     assert "nobody moves nfs.store-a" in host_requests.maintenance(facts, "store-a").lines[-1]
 
@@ -220,5 +220,5 @@ def test_docker_is_planned_as_podman_is_and_never_beside_it():
     facts = contained(replace(USED, engine="podman"))
     (reason,) = plan(altered(facts, "store-a", runtime=Runtime.DOCKER)).blocked
     assert (reason.code, reason.host) == ("RuntimeDiffers", "store-a")
-    facts = fake.changed(facts, empty("store-d", runtime=Runtime.DOCKER))
+    facts = fake.with_changes(facts, empty("store-d", runtime=Runtime.DOCKER))
     assert orders(plan(facts).first) == {"store-d": ("used", image(OLD).digest)}

@@ -1,7 +1,7 @@
 """Test the choice of hosts with tables of cases, like the tests of cephadm's scheduler.
 
-In the tables, a host is the last letter of its name: "ac" means store-a and store-c. `facts.silent`
-returns an unreachable host.
+In the tables, a host is the last letter of its name: "ac" means store-a and store-c.
+`facts.unreachable_host` returns an unreachable host.
 """
 
 import pytest
@@ -16,7 +16,7 @@ HOSTS = ("store-a", "store-b", "store-c")
 def rooms(**groups):
     """Return the facts of three hosts. `b=["mons"]` puts store-b into that inventory group."""
     hosts = [facts.host(name, groups=tuple(groups.get(name[-1], ()))) for name in HOSTS]
-    return Facts(hosts=facts.hosts(*hosts))
+    return Facts(hosts=facts.hosts_by_name(*hosts))
 
 
 @pytest.mark.parametrize(
@@ -37,7 +37,7 @@ def test_a_group_restricts_its_daemons_to_its_members(groups, kind, expected):
 
 
 def test_a_silent_host_is_eligible_but_never_chosen():
-    cluster_facts = facts.changed(rooms(), facts.silent("store-a"))
+    cluster_facts = facts.with_changes(rooms(), facts.unreachable_host("store-a"))
 
     eligible = host_choice.eligible_hosts(cluster_facts, DaemonType.MON)
 

@@ -54,7 +54,7 @@ def taint(text):
 
 def room(*given):
     """Return facts with these hosts."""
-    return Facts(hosts=facts.hosts(*given))
+    return Facts(hosts=facts.hosts_by_name(*given))
 
 
 def host(name, *taints, daemons=(), groups=(), **labels):
@@ -71,7 +71,7 @@ def host(name, *taints, daemons=(), groups=(), **labels):
 
 def rules(placements, *given, kind=DaemonType.MON, **more):
     """Return the rules for one type of daemon, from `spec.placement` and the `given` hosts."""
-    return Rules(spec=facts.spec(placement=placements), facts=room(*given), kind=kind, **more)
+    return Rules(spec=facts.make_spec(placement=placements), facts=room(*given), kind=kind, **more)
 
 
 @pytest.mark.parametrize(
@@ -220,7 +220,7 @@ def test_preferences_rank_hosts_and_exclude_none():
 
 
 def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
-    spec = facts.spec(
+    spec = facts.make_spec(
         placement={
             "all": affinity(one("storage", "Exists")),
             "osd": affinity(one("disk", "In", "hdd")),
@@ -267,7 +267,7 @@ def test_a_term_only_selects_daemons_in_its_namespaces(term, expected):
     cluster_facts = replace(room(there, host("b", zone="x")), namespace="store")
 
     placement_rules = Rules(
-        spec=facts.spec(placement={"mgr": asked}), facts=cluster_facts, kind=DaemonType.MGR
+        spec=facts.make_spec(placement={"mgr": asked}), facts=cluster_facts, kind=DaemonType.MGR
     )
 
     assert bool(placement_rules.refusal(host("b", zone="x"))) is expected
@@ -278,7 +278,7 @@ def test_labels_in_the_manifest_are_added_to_the_daemons():
     asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (term,)}}
     there = host("a", zone="x", daemons=(facts.mon("a"),))
     other = host("b", zone="x")
-    spec = facts.spec(placement={"mgr": asked}, labels={"mon": {"team": "a"}})
+    spec = facts.make_spec(placement={"mgr": asked}, labels={"mon": {"team": "a"}})
 
     placement_rules = Rules(spec=spec, facts=room(there, other), kind=DaemonType.MGR)
 

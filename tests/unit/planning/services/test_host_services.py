@@ -19,7 +19,7 @@ ROTATE = Service(name="logrotate", installed=True, active="inactive")
 LOGS = {"logCollector": {"enabled": True, "periodicity": "1h", "maxLogSize": "10M"}}
 
 
-def ready(spec, name, **more):
+def running_service(spec, name, **more):
     """Return a running service that was set up as `spec` asks. `more` overrides its fields."""
     record = host_services.service_from_spec(spec, name, present=True).record
     plain = {"installed": True, "active": "active", "enabled": True, "record": record}
@@ -28,15 +28,15 @@ def ready(spec, name, **more):
 
 def room(*services):
     """Return the facts of a healthy cluster in which every host has these services."""
-    cluster_facts = facts.healthy()
-    return facts.changed(
+    cluster_facts = facts.healthy_cluster()
+    return facts.with_changes(
         cluster_facts, *(replace(host, services=services) for host in cluster_facts.hosts.values())
     )
 
 
-def lines(found, **spec):
+def service_change_lines(found, **spec):
     """Return a text for each change of services that is planned for these facts and this spec."""
-    steps = steps_in(host_services.propose, facts.context(found, **spec))
+    steps = steps_in(host_services.propose, facts.planner_context(found, **spec))
     return [
         f"{change.action} {change.subject} on {change.host}: {change.reason}"
         for step in steps
@@ -45,31 +45,38 @@ def lines(found, **spec):
 
 
 def test_every_host_with_a_daemon_has_a_crash_collector_and_no_unwanted_rotation():
-    assert lines(room(CRASH, ROTATE)) == [
+    assert service_change_lines(room(CRASH, ROTATE)) == [
         f"create crash on store-{name}: as spec.crashCollector says" for name in "abc"
     ]
 
 
 def test_a_node_whose_disks_could_not_be_read_keeps_its_collector():
-    cluster_facts = room(ready(facts.spec(), "crash"))
+    cluster_facts = room(running_service(facts.make_spec(), "crash"))
     doubtful = {"reachable": False, "refusal": "HostFailed", "pods": True}
 
     assert (
-        lines(facts.changed(cluster_facts, replace(cluster_facts.hosts["store-b"], **doubtful)))
+        service_change_lines(
+            facts.with_changes(cluster_facts, replace(cluster_facts.hosts["store-b"], **doubtful))
+        )
         == []
     )
 
 
 def test_hosts_without_daemons_have_no_services():
-    cluster_facts = facts.changed(room(), facts.host("store-d", services=(CRASH, ROTATE)))
+    cluster_facts = facts.with_changes(room(), facts.host("store-d", services=(CRASH, ROTATE)))
 
-    assert lines(cluster_facts, **LOGS) == []
+    assert service_change_lines(cluster_facts, **LOGS) == []
 
 
 def test_services_in_the_right_state_need_nothing():
-    spec = facts.spec(**LOGS)
+    spec = facts.make_spec(**LOGS)
 
-    assert lines(room(ready(spec, "crash"), ready(spec, "logrotate")), **LOGS) == []
+    assert (
+        service_change_lines(
+            room(running_service(spec, "crash"), running_service(spec, "logrotate")), **LOGS
+        )
+        == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -87,7 +94,7 @@ def test_services_in_the_right_state_need_nothing():
     ],
 )
 def test_services_in_a_wrong_state_are_repaired(changed, expected):
-    changes = lines(room(ready(facts.spec(), "crash", **changed)))
+    changes = service_change_lines(room(running_service(facts.make_spec(), "crash", **changed)))
 
     assert changes[:1] == ([expected] if expected else [])
 
@@ -95,11 +102,11 @@ def test_services_in_a_wrong_state_are_repaired(changed, expected):
 def test_a_missing_program_is_reported():
     hosts = (facts.host("store-a", services=(Service(name="logrotate"),)),)
 
-    (notice,) = host_services.notices(facts.spec(**LOGS), hosts)
+    (notice,) = host_services.notices(facts.make_spec(**LOGS), hosts)
 
     text = "logrotate is not installed; install its package"
     assert (notice.code, notice.host, notice.message) == ("MissingPackage", "store-a", text)
-    assert list(host_services.notices(facts.spec(), hosts)) == []
+    assert list(host_services.notices(facts.make_spec(), hosts)) == []
 
 
 def test_an_image_without_a_program_is_reported_once():
@@ -108,28 +115,28 @@ def test_an_image_without_a_program_is_reported_once():
         for name in "ab"
     ]
 
-    (notice,) = host_services.notices(facts.spec(), hosts)
+    (notice,) = host_services.notices(facts.make_spec(), hosts)
 
     assert (notice.code, notice.host) == ("MissingPackage", None)
     assert notice.message.startswith("the image of spec.cephVersion has no ceph-exporter, so")
-    off = facts.spec(monitoring={"metricsDisabled": True})
+    off = facts.make_spec(monitoring={"metricsDisabled": True})
     assert list(host_services.notices(off, hosts)) == []
 
 
 def test_a_disabled_collector_is_stopped_even_if_the_package_started_it():
     off = {"crashCollector": {"disable": True}}
 
-    assert lines(room(CRASH), **off)[0] == (
+    assert service_change_lines(room(CRASH), **off)[0] == (
         "disable crash on store-a: spec.crashCollector.disable is true"
     )
-    ours = ready(facts.spec(), "crash")
-    assert lines(room(ours), **off)[0] == (
+    ours = running_service(facts.make_spec(), "crash")
+    assert service_change_lines(room(ours), **off)[0] == (
         "remove crash on store-a: the manifest does not ask for it here"
     )
     gone = replace(CRASH, active="inactive", enabled=False)
-    assert lines(room(gone), **off) == []
-    elsewhere = facts.changed(room(), facts.host("store-d", services=(CRASH,)))
-    assert lines(elsewhere, **off) == []
+    assert service_change_lines(room(gone), **off) == []
+    elsewhere = facts.with_changes(room(), facts.host("store-d", services=(CRASH,)))
+    assert service_change_lines(elsewhere, **off) == []
 
 
 KEYRING = "/etc/ceph/ceph.client.crash.keyring"
@@ -137,9 +144,9 @@ BEFORE = ("ceph-crash.service", KEYRING)
 
 
 def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it():
-    ours = ready(facts.spec(), "crash", stays=BEFORE)
-    idle = facts.changed(room(), facts.host("store-d", services=(ours,)))
-    (step,) = steps_in(host_services.propose, facts.context(idle))
+    ours = running_service(facts.make_spec(), "crash", stays=BEFORE)
+    idle = facts.with_changes(room(), facts.host("store-d", services=(ours,)))
+    (step,) = steps_in(host_services.propose, facts.planner_context(idle))
 
     (change,) = step.changes
     assert change.reason == (
@@ -149,7 +156,7 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
     assert step.services[0].services[0].settings == {"as_found": True}
 
     (step,) = steps_in(
-        host_services.propose, facts.context(room(ours), crashCollector={"disable": True})
+        host_services.propose, facts.planner_context(room(ours), crashCollector={"disable": True})
     )
 
     assert step.changes[0].reason == (
@@ -159,9 +166,9 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
 
 
 def test_a_rotation_that_is_no_longer_wanted_is_removed():
-    cluster_facts = room(ready(facts.spec(**LOGS), "logrotate"))
+    cluster_facts = room(running_service(facts.make_spec(**LOGS), "logrotate"))
 
-    assert lines(cluster_facts)[0] == (
+    assert service_change_lines(cluster_facts)[0] == (
         "remove logrotate on store-a: the manifest does not ask for it here"
     )
 
@@ -178,7 +185,7 @@ def test_a_rotation_that_is_no_longer_wanted_is_removed():
     ],
 )
 def test_periods_and_sizes_are_read_as_in_rook(collector, expected):
-    spec = facts.spec(logCollector={"enabled": True, **collector})
+    spec = facts.make_spec(logCollector={"enabled": True, **collector})
 
     settings = host_services.service_from_spec(spec, "logrotate", present=True).settings
 
@@ -187,7 +194,7 @@ def test_periods_and_sizes_are_read_as_in_rook(collector, expected):
 
 def test_limits_are_part_of_the_description():
     limits = {"crashcollector": {"limits": {"memory": "60Mi", "cpu": "500m"}}}
-    plain, limited = facts.spec(), facts.spec(resources=limits)
+    plain, limited = facts.make_spec(), facts.make_spec(resources=limits)
 
     service = host_services.service_from_spec(limited, "crash", present=True)
 
@@ -196,29 +203,29 @@ def test_limits_are_part_of_the_description():
 
 
 def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
-    spec = facts.spec(storage={"useAllNodes": True, "useAllDevices": True}, mgr={"count": 2})
+    spec = facts.make_spec(storage={"useAllNodes": True, "useAllDevices": True}, mgr={"count": 2})
     fresh = room(CRASH)
     host = replace(fresh.hosts["store-a"], devices=(facts.disk("sdc"),))
 
-    step = plan_for(spec, facts.changed(fresh, host)).steps[-1]
+    step = plan_for(spec, facts.with_changes(fresh, host)).steps[-1]
 
     assert isinstance(step, OsdStep)
     assert [host_work.host for host_work in step.services] == ["store-a", "store-b", "store-c"]
     assert [change.subject for change in step.changes][-3:] == ["crash"] * 3
-    alone = plan_for(facts.spec(mgr={"count": 2}), fresh).steps[-1]
+    alone = plan_for(facts.make_spec(mgr={"count": 2}), fresh).steps[-1]
     assert isinstance(alone, HostStep)
 
 
 def test_the_days_to_keep_crashes_are_an_option_of_the_crash_module():
-    kept = facts.spec(crashCollector={"daysToRetain": 30})
-    off = facts.spec(crashCollector={"daysToRetain": 30, "disable": True})
+    kept = facts.make_spec(crashCollector={"daysToRetain": 30})
+    off = facts.make_spec(crashCollector={"daysToRetain": 30, "disable": True})
 
     assert host_services.crash_retention_options(kept) == {
         ("mgr", "mgr/crash/retain_interval"): "2592000"
     }
     assert (
         host_services.crash_retention_options(off)
-        == host_services.crash_retention_options(facts.spec())
+        == host_services.crash_retention_options(facts.make_spec())
         == {}
     )
 
@@ -227,47 +234,52 @@ EXPORTER = Service(name="exporter", installed=True)
 
 
 def test_nodes_with_a_daemon_have_an_exporter_unless_metrics_are_off():
-    cluster_facts = room(ready(facts.spec(), "crash"), EXPORTER)
+    cluster_facts = room(running_service(facts.make_spec(), "crash"), EXPORTER)
     off = {"monitoring": {"metricsDisabled": True}}
 
-    assert lines(cluster_facts) == [
+    assert service_change_lines(cluster_facts) == [
         f"create exporter on store-{name}: as spec.monitoring says" for name in "abc"
     ]
-    assert lines(cluster_facts, **off) == []
-    served = room(ready(facts.spec(), "exporter", keyring=True))
-    assert lines(served) == []
-    assert lines(served, **off)[0] == (
+    assert service_change_lines(cluster_facts, **off) == []
+    served = room(running_service(facts.make_spec(), "exporter", keyring=True))
+    assert service_change_lines(served) == []
+    assert service_change_lines(served, **off)[0] == (
         "remove exporter on store-a: the manifest does not ask for it here"
     )
 
 
 def test_an_exporter_without_its_key_is_repaired():
-    cluster_facts = room(ready(facts.spec(), "exporter"))
+    cluster_facts = room(running_service(facts.make_spec(), "exporter"))
 
-    assert lines(cluster_facts)[0] == "repair exporter on store-a: its keyring is missing"
+    assert (
+        service_change_lines(cluster_facts)[0]
+        == "repair exporter on store-a: its keyring is missing"
+    )
 
 
 def test_settings_for_csi_drivers_exist_once_whatever_runs_on_the_node():
     csi = Service(name="csi", installed=True)
-    empty = facts.changed(facts.healthy(), facts.host("store-d", services=(csi,)))
+    empty = facts.with_changes(facts.healthy_cluster(), facts.host("store-d", services=(csi,)))
 
-    assert lines(empty) == ["create csi on store-d: as spec.csi says"]
+    assert service_change_lines(empty) == ["create csi on store-d: as spec.csi says"]
 
 
 def test_users_for_csi_drivers_are_created_unless_the_manifest_skips_them():
     skipping = {"csi": {"skipUserCreation": True}}
-    made = room(ready(facts.spec(), "csi", keyring=True))
-    lost = room(ready(facts.spec(), "csi"))
-    without = room(ready(facts.spec(**skipping), "csi"))
+    made = room(running_service(facts.make_spec(), "csi", keyring=True))
+    lost = room(running_service(facts.make_spec(), "csi"))
+    without = room(running_service(facts.make_spec(**skipping), "csi"))
 
-    assert lines(made) == []
-    assert lines(lost)[0] == "repair csi on store-a: a Secret of its users is missing"
+    assert service_change_lines(made) == []
     assert (
-        lines(made, **skipping)[0]
+        service_change_lines(lost)[0] == "repair csi on store-a: a Secret of its users is missing"
+    )
+    assert (
+        service_change_lines(made, **skipping)[0]
         == "update csi on store-a: users false (earlier settings unknown)"
     )
-    assert lines(without, **skipping) == []
-    assert host_services.service_from_spec(facts.spec(), "csi", present=True).settings == {
+    assert service_change_lines(without, **skipping) == []
+    assert host_services.service_from_spec(facts.make_spec(), "csi", present=True).settings == {
         "users": True
     }
 
@@ -277,35 +289,42 @@ MONITORING = {"monitoring": {"enabled": True}}
 
 def test_service_monitors_are_created_if_wanted_and_available():
     served = Service(name="monitors", installed=True, keyring=True)
-    assert lines(room(served)) == []
-    assert lines(room(served), **MONITORING)[0] == (
+    assert service_change_lines(room(served)) == []
+    assert service_change_lines(room(served), **MONITORING)[0] == (
         "create monitors on store-a: as spec.monitoring says"
     )
     off = {"monitoring": {"enabled": True, "metricsDisabled": True}}
-    assert lines(room(served), **off) == []
-    made = room(ready(facts.spec(**MONITORING), "monitors", keyring=True))
-    assert lines(made, **MONITORING) == []
-    assert lines(made)[0] == ("remove monitors on store-a: the manifest does not ask for it here")
+    assert service_change_lines(room(served), **off) == []
+    made = room(running_service(facts.make_spec(**MONITORING), "monitors", keyring=True))
+    assert service_change_lines(made, **MONITORING) == []
+    assert service_change_lines(made)[0] == (
+        "remove monitors on store-a: the manifest does not ask for it here"
+    )
 
 
 def test_missing_service_monitors_are_reported_once_and_nothing_fails():
     cluster_facts = room(Service(name="monitors"))
-    assert lines(cluster_facts, **MONITORING) == []
-    plan = plan_for(facts.spec(mgr={"count": 2}, **MONITORING), cluster_facts)
+    assert service_change_lines(cluster_facts, **MONITORING) == []
+    plan = plan_for(facts.make_spec(mgr={"count": 2}, **MONITORING), cluster_facts)
     assert plan.converged
     (notice,) = plan.notices
     assert notice.code == "ServiceMonitorsNotServed"
     assert "install the Prometheus operator" in notice.message
-    assert plan_for(facts.spec(mgr={"count": 2}), cluster_facts).notices == ()
+    assert plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts).notices == ()
 
 
 def test_old_crash_reports_are_deleted_after_the_days_in_the_manifest():
     kept = {"crashCollector": {"daysToRetain": 30}}
     bare = room(Service(name="pruner", installed=True, keyring=True))
-    assert lines(bare) == []
-    assert "create pruner on store-a: as spec.crashCollector says" in lines(bare, **kept)
+    assert service_change_lines(bare) == []
+    assert "create pruner on store-a: as spec.crashCollector says" in service_change_lines(
+        bare, **kept
+    )
     off = {"crashCollector": {"daysToRetain": 30, "disable": True}}
-    assert not any("pruner" in line for line in lines(bare, **off))
-    made = room(ready(facts.spec(**kept), "pruner", keyring=True))
-    assert not any("pruner" in line for line in lines(made, **kept))
-    assert lines(made)[0] == "remove pruner on store-a: the manifest does not ask for it here"
+    assert not any("pruner" in line for line in service_change_lines(bare, **off))
+    made = room(running_service(facts.make_spec(**kept), "pruner", keyring=True))
+    assert not any("pruner" in line for line in service_change_lines(made, **kept))
+    assert (
+        service_change_lines(made)[0]
+        == "remove pruner on store-a: the manifest does not ask for it here"
+    )

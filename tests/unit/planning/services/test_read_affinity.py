@@ -30,5 +30,5 @@ def test_only_the_unsafe_release_goes_without_it(version, kept):
 def test_the_user_learns_of_it(asked, version, pods, told):
     """A notice appears if read affinity is requested in Kubernetes with the unsafe version."""
     host = facts.host("store-a", ceph_version=version, pods=pods)
-    notices = read_affinity.notices(facts.spec(**asked), [host])
+    notices = read_affinity.notices(facts.make_spec(**asked), [host])
     assert [notice.code for notice in notices] == told

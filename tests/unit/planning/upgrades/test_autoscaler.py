@@ -73,16 +73,16 @@ def test_the_end_gives_back_only_what_was_borrowed(cluster, view, expected):
 
 
 def test_the_hold_stays_while_the_version_of_the_image_is_unknown():
-    cluster_facts = after(facts.healthy(), *CORE, intents=NOTE, osd_flags=FLAG)
+    cluster_facts = after(facts.healthy_cluster(), *CORE, intents=NOTE, osd_flags=FLAG)
     hosts = (replace(host, pods=True, ceph_version="") for host in cluster_facts.hosts.values())
-    assert states(planned(facts.changed(cluster_facts, *hosts))) == []
+    assert states(planned(facts.with_changes(cluster_facts, *hosts))) == []
 
 
 def test_status_shows_the_hold_and_a_release_waits_for_it(cluster):
     cluster_facts = after(cluster, *CORE, intents=NOTE, osd_flags=FLAG)
-    (upgrade,) = operations.find_open(facts.spec(), cluster_facts)
+    (upgrade,) = operations.find_open(facts.make_spec(), cluster_facts)
     assert upgrade.progress == "daemons: 8 of 20.2.4; it holds the autoscaler"
-    assert operations.unfinished(facts.spec(), cluster_facts) == ["upgrade of Ceph"]
+    assert operations.unfinished(facts.make_spec(), cluster_facts) == ["upgrade of Ceph"]
 
 
 @pytest.mark.parametrize(
@@ -96,7 +96,7 @@ def test_status_shows_the_hold_and_a_release_waits_for_it(cluster):
     ],
 )
 def test_the_splits_of_ceph_21_are_announced(old, new, mode, option, codes):
-    view = facts.view(
+    view = facts.ceph_state(
         pools=(Pool(id=1, name="data", parameters={"pg_autoscale_mode": mode}),),
         config=(Setting(section="global", name=option, value="100"),),
         versions={section: {f"ceph version {old}": 3} for section in ("mon", "overall")},
@@ -110,10 +110,10 @@ def test_the_splits_of_ceph_21_are_announced(old, new, mode, option, codes):
             ceph_version=new,
             daemons=tuple(replace(daemon, version=old) for daemon in host.daemons),
         )
-        for host in facts.healthy().hosts.values()
+        for host in facts.healthy_cluster().hosts.values()
     )
     plan = planned(
-        facts.changed(facts.healthy(), *hosts, cluster=view),
+        facts.with_changes(facts.healthy_cluster(), *hosts, cluster=view),
         cephVersion={"image": f"ceph:v{new}", "allowUnsupported": True},
     )
     assert plan.upgrade.target == new

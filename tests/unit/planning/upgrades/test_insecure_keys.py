@@ -21,14 +21,14 @@ def steps(old_key, policy, generation):
     `policy` is the manifest's `cephx.daemon`, and `generation` is that of the OSDs' keys.
     """
     types = {"osd.0": "aes256k", old_key: "aes"}
-    view = facts.view(
+    view = facts.ceph_state(
         status=health(*CODES, severity="HEALTH_ERR"),
         ciphers=("aes", "aes256k"),
         auth=tuple(AuthEntity(entity=name, caps={}, key_type=types[name]) for name in types),
         intents={"keys/osd": {"keyGeneration": generation}},
     )
-    spec = facts.spec(security={"cephx": {"daemon": policy}})
-    plan = plan_for(spec, facts.changed(facts.healthy(), cluster=view))
+    spec = facts.make_spec(security={"cephx": {"daemon": policy}})
+    plan = plan_for(spec, facts.with_changes(facts.healthy_cluster(), cluster=view))
     (note,) = (note.message for note in plan.notices if note.code == "KeysInsecure")
     return note.partition("keep working; ")[2]
 

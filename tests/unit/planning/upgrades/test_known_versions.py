@@ -24,15 +24,15 @@ def planned(request):
                 package_policy=Policy.MANAGED,
                 daemons=tuple(replace(daemon, version=old) for daemon in host.daemons),
             )
-            for host in facts.healthy().hosts.values()
+            for host in facts.healthy_cluster().hosts.values()
         )
-        view = facts.view(
+        view = facts.ceph_state(
             versions={section: {f"ceph version {old}": 3} for section in ("mon", "overall")},
             status={"health": {"status": "HEALTH_OK"}},
             intents={},
         )
-        spec = facts.spec(cephVersion={"image": f"ceph:v{new}", **fields})
-        cluster_facts = facts.changed(facts.healthy(), *hosts, cluster=view)
+        spec = facts.make_spec(cephVersion={"image": f"ceph:v{new}", **fields})
+        cluster_facts = facts.with_changes(facts.healthy_cluster(), *hosts, cluster=view)
         return plan_for(spec, cluster_facts)
 
     return plan

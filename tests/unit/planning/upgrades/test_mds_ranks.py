@@ -36,14 +36,14 @@ def sent(plan, present, role="filesystems", variable="filesystems_wanted"):
 
 def edited(present, wanted, status, version="20.2.4"):
     """Return the filesystem's plan after `activeCount` changed from `present` to `wanted`."""
-    cluster_facts = files.served(
-        *files.BOTH,
-        files.mds("c", "files-c"),
-        filesystems=(replace(files.FILES, max_mds=present, ranks=present),),
+    cluster_facts = files.facts_with_filesystem(
+        *files.BOTH_MDS,
+        files.mds_on_host("c", "files-c"),
+        filesystems=(replace(files.FILESYSTEM_IN_CEPH, max_mds=present, ranks=present),),
         versions={"mon": {f"ceph version {version}": 3}},
         status=status,
     )
-    return files.planned(
+    return files.plan_filesystem(
         cluster_facts, metadataServer={"activeCount": wanted, "activeStandby": True}
     )
 
@@ -71,7 +71,7 @@ def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
 def upgrading(seen, ranks, status, **fields):
     """Return the codes of the upgrade's obstacles, and the plan, when the MDS are next."""
     seen = after(with_mds(seen, max_mds=ranks, ranks=ranks), *CORE, status=status)
-    plan = test_turns.planned(seen, children=(files.child(),), **fields)
+    plan = test_turns.planned(seen, children=(files.make_filesystem(),), **fields)
     return [obstacle.code for obstacle in plan.upgrade.obstacles], plan
 
 

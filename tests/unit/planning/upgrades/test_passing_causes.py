@@ -12,30 +12,40 @@ from tests.fakes import gate_cases as cases
 
 def evicted(name):
     """Return the edits that cordon the node store-b and take away the pod of this daemon."""
-    return [cases.pods, cases.cordon("b"), cases.daemon(name, running_seconds=-1.0)]
+    return [
+        cases.run_as_pods,
+        cases.cordon("b"),
+        cases.set_daemon_fields(name, running_seconds=-1.0),
+    ]
 
 
 def mds_in(state):
     """Return the edits that give the cluster a filesystem whose MDS is in this state."""
-    return [cases.ceph(filesystems=(Filesystem(name="files", mds_states={"files-a": state}),))]
+    return [
+        cases.set_ceph_state(filesystems=(Filesystem(name="files", mds_states={"files-a": state}),))
+    ]
 
 
 @pytest.mark.parametrize(
     ("check", "edits", "cause"),
     [
         ("MON_DOWN (1/3 mons down)", evicted("mon.b"), "store-b is drained"),
-        ("MON_DOWN", [cases.maintenance("c")], "store-c is in maintenance"),
+        ("MON_DOWN", [cases.start_maintenance("c")], "store-c is in maintenance"),
         ("MON_DOWN", evicted("osd.1"), ""),
         ("PG_AVAILABILITY", evicted("osd.1"), "store-b is drained"),
-        ("PG_AVAILABILITY", [cases.pgs("remapped+peering")], "placement groups peer or recover"),
-        ("PG_AVAILABILITY", [cases.pgs("incomplete")], ""),
+        (
+            "PG_AVAILABILITY",
+            [cases.set_pg_states("remapped+peering")],
+            "placement groups peer or recover",
+        ),
+        ("PG_AVAILABILITY", [cases.set_pg_states("incomplete")], ""),
         ("FS_DEGRADED", mds_in("up:reconnect"), "mds.files-a takes over (up:reconnect)"),
         ("FS_DEGRADED", mds_in("up:standby-replay"), ""),
         ("OSD_FULL", evicted("osd.1"), ""),
     ],
 )
 def test_a_check_has_only_a_cause_that_explains_it(check, edits, cause):
-    facts = cases.cluster()
+    facts = cases.make_facts()
     for edit in edits:
         facts = edit(facts)
     assert passing_causes.of_check(check, facts) == cause

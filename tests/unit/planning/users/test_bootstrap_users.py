@@ -1,8 +1,8 @@
 """Only the bootstrap users that an interrupted OSD preparation left are removed.
 
-`room(3, 1)` simulates three hosts with one disk each; its `users` are Ceph's users, and its `runs`
-are the playbooks that ran. `world` wraps it for the reconcile loop. `Owned.users` has the original
-caps of the users that the orchestrator has changed temporarily.
+`simulated_hosts(3, 1)` simulates three hosts with one disk each; its `users` are Ceph's users, and
+its `runs` are the playbooks that ran. `make_world` wraps it for the reconcile loop. `Owned.users`
+has the original caps of the users that the orchestrator has changed temporarily.
 """
 
 import pytest
@@ -12,8 +12,8 @@ from orchestrator.planning.users import bootstrap_users
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import reconcile
 from tests.fakes import facts
-from tests.fakes.clusters import cluster, room
-from tests.fakes.stores import world
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
+from tests.fakes.stores import make_world
 
 BOOTSTRAP = "client.bootstrap-osd"
 OURS = "client.ceph-orchestrator-osd"
@@ -31,8 +31,8 @@ PATIENCE = WaitLimit(seconds=0, sleep=lambda _seconds: None)
     ids=["both", "ours", "somebody's bootstrap key", "none"],
 )
 def test_only_users_that_we_have_created_are_removed(users: set[str], left: set[str]) -> None:
-    machines = room(3, 1)
-    the_world = world(cluster(), machines)
+    machines = simulated_hosts(hosts=3, disks=1)
+    the_world = make_world(make_ceph_cluster(), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     converge(key, the_world, PATIENCE)
     machines.users = set(users)
@@ -47,8 +47,10 @@ def test_only_users_that_we_have_created_are_removed(users: set[str], left: set[
 def test_a_user_of_somebody_else_gets_its_caps_back_and_the_plan_shows_them() -> None:
     auth = tuple(AuthEntity(entity=user, caps={"mon": "allow r"}) for user in (BOOTSTRAP, OURS))
     owned = Owned(users={BOOTSTRAP: {"mon": "allow profile bootstrap-osd"}})
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(auth=auth, owned=owned))
-    (step,) = bootstrap_users.steps(facts.context(cluster_facts), ())
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(auth=auth, owned=owned)
+    )
+    (step,) = bootstrap_users.steps(facts.planner_context(cluster_facts), ())
     assert step.removed_users == (BOOTSTRAP, OURS)
     assert [(change.action, change.subject) for change in step.changes] == [
         ("repair", "user client.bootstrap-osd"),
@@ -61,12 +63,12 @@ def test_a_user_of_somebody_else_gets_its_caps_back_and_the_plan_shows_them() ->
 
 
 def test_a_step_that_creates_osds_removes_them_itself() -> None:
-    machines = room(3, 1)
-    the_world = world(cluster(storage={"useAllNodes": True}), machines)
+    machines = simulated_hosts(hosts=3, disks=1)
+    the_world = make_world(make_ceph_cluster(storage={"useAllNodes": True}), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     converge(key, the_world, PATIENCE)
     machines.users = {BOOTSTRAP, OURS}
     the_world.cache.facts.clear()
-    the_world.specs.cluster = cluster()  # type: ignore[attr-defined]
+    the_world.specs.cluster = make_ceph_cluster()  # type: ignore[attr-defined]
     reconcile(key, the_world)
     assert machines.runs[-1] == "osd.yml"

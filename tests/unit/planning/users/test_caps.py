@@ -14,14 +14,14 @@ from tests.fakes import facts
 def drifted(*found):
     """Return a healthy cluster with these Ceph users, given as pairs of name and caps."""
     auth = tuple(AuthEntity(entity=entity, caps=user_caps) for entity, user_caps in found)
-    return facts.changed(facts.healthy(), cluster=facts.view(auth=auth))
+    return facts.with_changes(facts.healthy_cluster(), cluster=facts.ceph_state(auth=auth))
 
 
 OSD = {"mon": "allow profile osd", "osd": "allow *"}
 
 
 def test_a_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
-    (step,) = config.steps(facts.context(drifted(("osd.1", OSD))))
+    (step,) = config.steps(facts.planner_context(drifted(("osd.1", OSD))))
 
     (user,) = step.users
     assert user.entity == "osd.1"
@@ -73,7 +73,9 @@ def test_users_of_others_are_left_alone(entity):
 def test_the_user_of_a_service_is_ours_if_a_host_runs_the_service(service, entity, wanted):
     wrong = AuthEntity(entity=entity, caps={"mon": "allow r"})
     collector = Service(name=service, installed=True, active="active", enabled=True, record="r")
-    cluster_facts = facts.changed(facts.healthy(), cluster=facts.view(auth=(wrong,)))
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(auth=(wrong,))
+    )
     hosts = dict(cluster_facts.hosts)
     hosts["store-b"] = replace(hosts["store-b"], services=(collector,))
 
@@ -100,7 +102,7 @@ def test_cephs_two_ways_to_write_a_profile_are_equal():
 def test_caps_that_somebody_gave_the_crash_collector_stay_or_the_first_plan_names_them(
     found, count
 ):
-    steps = list(config.steps(facts.context(drifted(("client.crash", found)))))
+    steps = list(config.steps(facts.planner_context(drifted(("client.crash", found)))))
 
     assert [change.subject for step in steps for change in step.changes] == [
         "user client.crash"
@@ -108,4 +110,4 @@ def test_caps_that_somebody_gave_the_crash_collector_stay_or_the_first_plan_name
 
 
 def test_nothing_is_repaired_while_the_cluster_is_unknown():
-    assert not list(caps.plan_repairs(facts.changed(facts.healthy(), cluster=None)))
+    assert not list(caps.plan_repairs(facts.with_changes(facts.healthy_cluster(), cluster=None)))

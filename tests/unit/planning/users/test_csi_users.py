@@ -1,8 +1,8 @@
 """The keys of CSI users must work with the nodes' kernels, and the mons must accept them.
 
 `ciphers` are the key types that the mons accept. `ASKED` is a manifest that asks for the older
-type, `aes`. A rotation creates new users, whose names end with the generation, such as `.1`. `MGRS`
-are the Ceph users of the mgrs.
+type, `aes`. A rotation creates new users, whose names end with the generation, such as `.1`.
+`MGR_USERS` are the Ceph users of the mgrs.
 """
 
 from dataclasses import replace
@@ -14,7 +14,7 @@ from orchestrator.planning.config import config
 from orchestrator.planning.services import host_services
 from orchestrator.planning.users import caps, csi_users
 from tests.fakes import facts
-from tests.fakes.foreign import MGRS
+from tests.fakes.foreign import MGR_USERS
 from tests.fakes.plans import plan_for, steps_in
 
 ASKED = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
@@ -32,23 +32,23 @@ def users(key_type, generation=""):
 
 def seen(auth=(), ciphers=NEWEST, **view):
     """Return the facts of a cluster in Kubernetes that already has the CSI users."""
-    record = host_services.service_from_spec(facts.spec(), "csi", present=True).record
+    record = host_services.service_from_spec(facts.make_spec(), "csi", present=True).record
     kept = Service(
         name="csi", installed=True, active="active", enabled=True, record=record, keyring=True
     )
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = [
         replace(host, pods=True, ceph_version="20.2.4") for host in cluster_facts.hosts.values()
     ]
     hosts[0] = replace(hosts[0], services=(kept,))
     admin = AuthEntity(entity="client.admin", caps=caps.CAPS["client.admin"], key_type="aes256k")
-    ceph = facts.view(auth=(admin, *auth), ciphers=ciphers, **view)
-    return facts.changed(cluster_facts, *hosts, cluster=ceph)
+    ceph = facts.ceph_state(auth=(admin, *auth), ciphers=ciphers, **view)
+    return facts.with_changes(cluster_facts, *hosts, cluster=ceph)
 
 
 def work(found, **spec):
     """Return the reason and the service's settings for each planned change of a service."""
-    steps = steps_in(host_services.propose, facts.context(found, **spec))
+    steps = steps_in(host_services.propose, facts.planner_context(found, **spec))
     return [(change.reason, service.settings) for step in steps for change, service in _each(step)]
 
 
@@ -98,11 +98,11 @@ def test_keys_of_the_right_type_need_nothing(auth, ciphers, spec):
     ],
 )
 def test_new_keys_work_with_any_kernel_unless_the_manifest_says_otherwise(cephx, expected):
-    assert csi_users.key_type(facts.spec(security={"cephx": cephx})) == expected
+    assert csi_users.key_type(facts.make_spec(security={"cephx": cephx})) == expected
 
 
 def test_mons_accept_a_type_from_the_first_key_that_needs_it():
-    spec = facts.spec()
+    spec = facts.make_spec()
     assert csi_users.settings(spec, None)["ciphers"] == ["aes", "aes256k"]
     assert csi_users.settings(spec, seen().cluster)["ciphers"] == ["aes", "aes256k"]
     assert csi_users.settings(spec, seen(users("aes256k")).cluster)["ciphers"] == []
@@ -121,16 +121,16 @@ def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
         (*users("aes256k"), AuthEntity(entity="client.x", caps={}, key_type="aes")), BOTH
     )
     assert work(cluster_facts, **listed) == []
-    (notice,) = csi_users.notices(facts.spec(**listed), cluster_facts)
+    (notice,) = csi_users.notices(facts.make_spec(**listed), cluster_facts)
     assert notice.code == "CipherStillAccepted"
     assert notice.message == (
         "spec.security.cephx.allowedCiphers leaves out aes, but the mons still accept such keys, "
         "because 1 user has one: client.x; give them other keys, then run: ceph mon set "
         "auth_allowed_ciphers aes256k"
     )
-    assert list(csi_users.notices(facts.spec(**listed), facts.healthy())) == []
-    on_hosts = replace(facts.healthy(), cluster=cluster_facts.cluster)
-    assert list(csi_users.notices(facts.spec(**listed), on_hosts)) == [notice]
+    assert list(csi_users.notices(facts.make_spec(**listed), facts.healthy_cluster())) == []
+    on_hosts = replace(facts.healthy_cluster(), cluster=cluster_facts.cluster)
+    assert list(csi_users.notices(facts.make_spec(**listed), on_hosts)) == [notice]
 
 
 MUTED = tuple(HealthMute(code=code, sticky=True) for code in csi_users.WARNINGS)
@@ -144,19 +144,19 @@ OURS = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
         (seen((*users("aes256k"), *users("aes", ".1")), BOTH, **OURS), ASKED, csi_users.WARNINGS),
         (seen(users("aes", ".1"), BOTH), ASKED, ()),  # as Rook left it
         (seen(users("aes256k")), {}, ()),
-        (facts.healthy(), ASKED, ()),  # hosts have no drivers
+        (facts.healthy_cluster(), ASKED, ()),  # hosts have no drivers
         (replace(seen(), cluster=None), {}, csi_users.WARNINGS),
     ],
     ids=["beginning", "since", "rooks", "unsaid", "hosts", "new"],
 )
 def test_warnings_about_keys_that_the_manifest_needs_are_muted(found, spec, expected):
-    assert csi_users.warnings_to_mute(facts.spec(**spec), found) == expected
+    assert csi_users.warnings_to_mute(facts.make_spec(**spec), found) == expected
 
 
 def test_the_manifest_may_unmute_them():
     shown = {"AUTH_INSECURE_KEYS_ALLOWED": {"policy": "unmute"}}
     spec = {**ASKED, "healthCheck": {"muteHealthWarning": shown}}
-    (step,) = config.steps(facts.context(seen(users("aes256k")), **spec))
+    (step,) = config.steps(facts.planner_context(seen(users("aes256k")), **spec))
     assert step.mutes == ("AUTH_INSECURE_CLIENT_KEY_TYPE", "AUTH_INSECURE_KEYS_CREATABLE")
     assert step.changes[0].reason == (
         "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
@@ -173,8 +173,8 @@ def test_caps_of_the_newest_generation_are_kept():
 
 
 def test_a_converged_cluster_has_an_empty_plan():
-    cluster_facts = seen((*MGRS, *users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
-    assert plan_for(facts.spec(mgr={"count": 2}, **ASKED), cluster_facts).steps == ()
+    cluster_facts = seen((*MGR_USERS, *users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
+    assert plan_for(facts.make_spec(mgr={"count": 2}, **ASKED), cluster_facts).steps == ()
 
 
 def rotated(generation, **more):

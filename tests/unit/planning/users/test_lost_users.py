@@ -1,7 +1,7 @@
 """A daemon whose user was removed by hand runs on for a while, and could not start again.
 
-`facts.healthy()` is a cluster with three mons, two mgrs and three OSDs. `plan_for` plans for a
-manifest and facts.
+`facts.healthy_cluster()` is a cluster with three mons, two mgrs and three OSDs. `plan_for` plans
+for a manifest and facts.
 """
 
 from dataclasses import replace
@@ -18,8 +18,8 @@ USERS = ("client.admin", "client.crash", "mgr.a", "mgr.b", "osd.0")
 
 def planned_without(lost, **first_osd):
     """Return the planned changes if the user `lost` is missing and osd.0 has these fields."""
-    cluster_facts = facts.with_daemon(
-        facts.healthy(), "store-a", DaemonType.OSD, key_digest="sha256:aa"
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, key_digest="sha256:aa"
     )
     auth = tuple(
         AuthEntity(entity=user, caps=CAPS.get(user) or CAPS[user.partition(".")[0]])
@@ -30,7 +30,7 @@ def planned_without(lost, **first_osd):
     cluster_facts = replace(
         cluster_facts, cluster=replace(cluster_facts.cluster, auth=auth, osds=osds)
     )
-    changes = plan_for(facts.spec(mgr={"count": 2}), cluster_facts).changes
+    changes = plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts).changes
     return {f"{change.action} {change.subject}" for change in changes}
 
 
@@ -42,6 +42,6 @@ def test_a_removed_user_comes_back(lost, expected):
     assert planned_without(lost) == expected
 
 
-@pytest.mark.parametrize("state", [{"up": False, "in_": False}, {"uuid": facts.uuid(99)}])
+@pytest.mark.parametrize("state", [{"up": False, "in_": False}, {"uuid": facts.osd_uuid(99)}])
 def test_an_osd_that_is_being_removed_or_was_replaced_gets_no_user(state):
     assert "create user osd.0" not in planned_without("osd.0", **state)

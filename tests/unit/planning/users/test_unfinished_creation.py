@@ -1,7 +1,7 @@
 """An interrupted cluster creation ends with the same Ceph users as a normal creation.
 
-`facts.view()` is Ceph's report of a healthy cluster, and `facts.silent` is an unreachable host.
-`facts.changed` returns facts with some hosts or fields replaced.
+`facts.ceph_state()` is Ceph's report of a healthy cluster, and `facts.unreachable_host` is an
+unreachable host. `facts.with_changes` returns facts with some hosts or fields replaced.
 """
 
 from dataclasses import replace
@@ -21,7 +21,7 @@ def only_mons(ours: str = "all", **cluster: Any) -> Facts:
 
     `ours` says how much of ceph.conf the orchestrator wrote: all, some lines, or nothing.
     """
-    healthy = facts.healthy()
+    healthy = facts.healthy_cluster()
     hosts = (
         replace(
             host,
@@ -33,12 +33,12 @@ def only_mons(ours: str = "all", **cluster: Any) -> Facts:
     )
     auth = tuple(AuthEntity(entity=user, caps={}) for user in USERS)
     empty = {"osds": (), "mgr": Mgr(), "mgr_modules": MgrModules(), "auth": auth}
-    return facts.changed(healthy, *hosts, cluster=facts.view(**empty | cluster))
+    return facts.with_changes(healthy, *hosts, cluster=facts.ceph_state(**empty | cluster))
 
 
 def made_and_removed(seen: Facts) -> list[str]:
     """Return the planned changes that remove a user or create a mgr, in their order."""
-    steps = plan_for(facts.spec(mgr={"count": 1}), seen).steps
+    steps = plan_for(facts.make_spec(mgr={"count": 1}), seen).steps
     changes = (f"{change.action} {change.subject}" for step in steps for change in step.changes)
     return [change for change in changes if change.startswith(("remove user", "create mgr"))]
 
@@ -54,10 +54,10 @@ def test_bootstrap_users_go_first_and_the_mgr_gets_the_key_that_was_made_for_it(
 OTHER_CLUSTERS = {
     "made by another tool": only_mons("nothing"),
     "taken over": only_mons("lines"),
-    "has OSDs": only_mons(osds=facts.view().osds),
+    "has OSDs": only_mons(osds=facts.ceph_state().osds),
     "had a mgr": only_mons(mgr_modules=MgrModules(available=("alerts",))),
     "OSDs unknown": only_mons(unanswered=("osds",)),
-    "a host is off": facts.changed(only_mons(), facts.silent("store-d")),
+    "a host is off": facts.with_changes(only_mons(), facts.unreachable_host("store-d")),
 }
 
 

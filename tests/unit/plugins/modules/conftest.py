@@ -98,7 +98,7 @@ def ceph(monkeypatch: pytest.MonkeyPatch) -> FakeCluster:
 
 
 @pytest.fixture
-def run(monkeypatch: pytest.MonkeyPatch) -> Callable[..., dict[str, Any]]:
+def run_module(monkeypatch: pytest.MonkeyPatch) -> Callable[..., dict[str, Any]]:
     """Return a function that runs a module and returns its result. `check` means check mode."""
 
     def finish(_module: basic.AnsibleModule, **result: Any) -> None:
@@ -121,11 +121,11 @@ def run(monkeypatch: pytest.MonkeyPatch) -> Callable[..., dict[str, Any]]:
     return call
 
 
-def lost() -> Answer:
+def timeout_answer() -> Answer:
     """Return an answer that simulates a timeout."""
     return Answer(CephError(errno.ETIMEDOUT, "timed out"))
 
 
-def refusal(number: int, text: str) -> CephError:
+def ceph_error(number: int, text: str) -> CephError:
     """Return the error with which Ceph rejects a command. `number` is the errno."""
     return CephError(number, text)

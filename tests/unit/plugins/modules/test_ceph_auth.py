@@ -36,29 +36,31 @@ def known(users: dict[str, dict[str, str]]) -> Callable[..., Any]:
     return get
 
 
-def test_changed_caps_are_corrected_and_the_key_stays(run, ceph) -> None:
+def test_changed_caps_are_corrected_and_the_key_stays(run_module, ceph) -> None:
     ceph.answers["auth get"] = known({"osd.3": {"mon": "allow profile osd", "osd": "allow *"}})
-    result = run(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
+    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["changed"]
     assert result["keys"] == {"osd.3": KEY}
     expected = ["mgr", "allow profile osd", "mon", "allow profile osd", "osd", "allow *"]
     assert ceph.changes() == [("auth caps", {"entity": "osd.3", "caps": expected})]
 
 
-def test_the_order_of_caps_does_not_count(run, ceph) -> None:
+def test_the_order_of_caps_does_not_count(run_module, ceph) -> None:
     ceph.answers["auth get"] = known({"osd.3": dict(reversed(WANTED.items()))})
-    result = run(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
+    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert not result["changed"]
     assert ceph.changes() == []
 
 
-def test_a_missing_user_is_created(run, ceph) -> None:
+def test_a_missing_user_is_created(run_module, ceph) -> None:
     users: dict[str, dict[str, str]] = {}
     ceph.answers["auth get"] = known(users)
     ceph.answers["auth get-or-create"] = lambda entity, caps: users.update(
         {entity: dict(zip(caps[::2], caps[1::2], strict=True))}
     )
-    result = run(ceph_auth, users=[{"entity": "mgr.a", "caps": {"mon": "allow profile mgr"}}])
+    result = run_module(
+        ceph_auth, users=[{"entity": "mgr.a", "caps": {"mon": "allow profile mgr"}}]
+    )
     assert (result["changed"], result["keys"], result["fsid"]) == (
         True,
         {"mgr.a": KEY},
@@ -66,10 +68,10 @@ def test_a_missing_user_is_created(run, ceph) -> None:
     )
 
 
-def test_only_an_existing_user_is_removed(run, ceph) -> None:
+def test_only_an_existing_user_is_removed(run_module, ceph) -> None:
     ceph.answers["auth get"] = known({"client.x": {}})
     users = [{"entity": name, "state": "absent"} for name in ("client.x", "client.y")]
-    assert run(ceph_auth, users=users)["changed"]
+    assert run_module(ceph_auth, users=users)["changed"]
     assert ceph.changes() == [("auth del", {"entity": "client.x"})]
 
 
@@ -98,27 +100,29 @@ class ClusterWithUser:
 BOOTSTRAP = {"entity": "client.bootstrap-osd", "caps": {"mon": "allow r"}, "temporary": True}
 
 
-def test_a_user_that_existed_before_gets_its_caps_back(run, ceph) -> None:
+def test_a_user_that_existed_before_gets_its_caps_back(run_module, ceph) -> None:
     existing_user = ClusterWithUser(ceph)
     for _ in range(2):  # the first one was cut off
-        run(ceph_auth, users=[BOOTSTRAP])
+        run_module(ceph_auth, users=[BOOTSTRAP])
         assert existing_user.caps == {"mon": "allow r"}
-    run(ceph_auth, users=[{"entity": BOOTSTRAP["entity"], "state": "absent"}])
+    run_module(ceph_auth, users=[{"entity": BOOTSTRAP["entity"], "state": "absent"}])
     assert existing_user.caps == {"mon": "allow profile bootstrap-osd"}
     assert existing_user.note == {"mutes": [], "secrets": {}, "settings": {}}
     assert "auth del" not in [prefix for prefix, _ in ceph.sent]
 
 
-def test_keep_caps_keeps_the_present_caps(run, ceph) -> None:
+def test_keep_caps_keeps_the_present_caps(run_module, ceph) -> None:
     ceph.answers["auth get"] = known({"client.crash": {"mon": "allow r"}})
-    result = run(ceph_auth, users=[{"entity": "client.crash", "caps": WANTED, "keep_caps": True}])
+    result = run_module(
+        ceph_auth, users=[{"entity": "client.crash", "caps": WANTED, "keep_caps": True}]
+    )
     assert (result["changed"], result["keys"]) == (False, {"client.crash": KEY})
 
 
-def test_a_failure_names_the_user_and_ends_the_work(run, ceph) -> None:
+def test_a_failure_names_the_user_and_ends_the_work(run_module, ceph) -> None:
     ceph.answers["auth get"] = known({"osd.3": {}})
     ceph.answers["auth caps"] = CephError(errno.EINVAL, "bad cap")
-    result = run(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
+    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["failed"]
     assert result["msg"] == "osd.3: bad cap"
     assert [prefix for prefix, _ in ceph.changes()] == ["auth caps"]
@@ -149,31 +153,31 @@ class ClusterWithRecord:
         self.note = json.loads(inbuf)
 
 
-def test_a_refused_user_is_named_and_the_others_are_made_and_noted(run, ceph) -> None:
+def test_a_refused_user_is_named_and_the_others_are_made_and_noted(run_module, ceph) -> None:
     fake_cluster = ClusterWithRecord(ceph)
     names = ("client.bad", "client.new", "client.old")
     users = [{"entity": name, "caps": {"mon": "allow r"}, "noted": True} for name in names]
-    result = run(ceph_auth, users=users)
+    result = run_module(ceph_auth, users=users)
 
     assert (result["failed"], result["msg"]) == (True, "client.bad: bad cap")
     assert result["keys"] == {"client.new": KEY, "client.old": KEY}
     assert fake_cluster.note["clients"] == ["client.new"]  # what was right before is not ours
 
-    run(ceph_auth, users=[{"entity": "client.new", "state": "absent"}])
+    run_module(ceph_auth, users=[{"entity": "client.new", "state": "absent"}])
     assert "clients" not in fake_cluster.note
 
 
-def test_check_mode_changes_nothing_and_the_diff_has_no_key(run, ceph) -> None:
+def test_check_mode_changes_nothing_and_the_diff_has_no_key(run_module, ceph) -> None:
     ceph.answers["auth get"] = known({"osd.3": {}})
-    result = run(ceph_auth, check=True, users=[{"entity": "osd.3", "caps": WANTED}])
+    result = run_module(ceph_auth, check=True, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["changed"]
     assert ceph.changes() == []
     assert KEY not in str(result["diff"])
 
 
-def test_check_mode_without_a_cluster(run, ceph, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_check_mode_without_a_cluster(run_module, ceph, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
-    result = run(ceph_auth, check=True, users=[{"entity": "mgr.a"}])
+    result = run_module(ceph_auth, check=True, users=[{"entity": "mgr.a"}])
     assert (result["changed"], result["fsid"], ceph.sent) == (True, "", [])
 
 
@@ -227,9 +231,9 @@ def writes(ceph) -> list[tuple[str, dict[str, Any]]]:
     return [command for command in ceph.changes() if command[0] not in ("auth ls", "quorum_status")]
 
 
-def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run, ceph, held) -> None:
+def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run_module, ceph, held) -> None:
     user = {**CSI, "key_type": "aes"}
-    result = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])
+    result = run_module(ceph_auth, users=[user], ciphers=["aes", "aes256k"])
 
     assert result["keys"] == {"client.csi-rbd-node": AES}
     made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"], "key_type": "aes"}
@@ -239,7 +243,7 @@ def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run, ceph, held) -> N
     ]
 
 
-def test_a_key_is_requested_again_if_the_mon_is_not_ready(run, ceph, held, monkeypatch):
+def test_a_key_is_requested_again_if_the_mon_is_not_ready(run_module, ceph, held, monkeypatch):
     monkeypatch.setattr(cephx_keys, "_PAUSE", 0.0)
     text = 'creating key with insecure key type ("aes") not allowed'
     make = ceph.answers["auth get-or-create"]
@@ -248,7 +252,7 @@ def test_a_key_is_requested_again_if_the_mon_is_not_ready(run, ceph, held, monke
         refusals.pop() if refusals else make(**given)
     )
 
-    result = run(ceph_auth, users=[{**CSI, "key_type": "aes"}], ciphers=["aes", "aes256k"])
+    result = run_module(ceph_auth, users=[{**CSI, "key_type": "aes"}], ciphers=["aes", "aes256k"])
 
     assert result["keys"] == {"client.csi-rbd-node": AES}
 
@@ -278,43 +282,47 @@ def test_a_rotation_waits_too_until_the_mon_takes_the_type(monkeypatch):
     ],
     ids=["next", "by-number", "as-it-is", "rooks", "another-user"],
 )
-def test_a_key_of_another_type_belongs_to_a_new_user(run, held, there, renewed, name) -> None:
+def test_a_key_of_another_type_belongs_to_a_new_user(
+    run_module, held, there, renewed, name
+) -> None:
     held |= there
     user = {**CSI, "key_type": "aes", "renewed": renewed}
 
-    (entity,) = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])["keys"]
+    (entity,) = run_module(ceph_auth, users=[user], ciphers=["aes", "aes256k"])["keys"]
 
     assert entity.endswith(name)
     assert there.items() <= held.items()
 
 
-def test_types_in_use_stay_accepted(run, ceph, held) -> None:
+def test_types_in_use_stay_accepted(run_module, ceph, held) -> None:
     ceph.answers["quorum_status"] = accepting("aes", "aes256k")
-    assert not run(ceph_auth, users=[], ciphers=["aes"])["changed"]  # the admin would be locked out
+    assert not run_module(ceph_auth, users=[], ciphers=["aes"])[
+        "changed"
+    ]  # the admin would be locked out
     held["client.old"] = AES
-    assert not run(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
+    assert not run_module(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
     del held["client.old"]
-    assert run(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
+    assert run_module(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
     assert writes(ceph) == [("mon set", {"name": "auth_allowed_ciphers", "value": "aes256k"})]
 
 
-def test_an_older_ceph_gets_no_types(run, ceph, held) -> None:
+def test_an_older_ceph_gets_no_types(run_module, ceph, held) -> None:
     ceph.answers["quorum_status"] = accepting()
-    run(ceph_auth, users=[{**CSI, "key_type": "aes", "renewed": True}], ciphers=["aes"])
+    run_module(ceph_auth, users=[{**CSI, "key_type": "aes", "renewed": True}], ciphers=["aes"])
     made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"]}
     assert writes(ceph) == [("auth get-or-create", made)]
 
 
-def test_a_user_is_noted_before_it_is_created(run, ceph) -> None:
+def test_a_user_is_noted_before_it_is_created(run_module, ceph) -> None:
     fake_cluster = ClusterWithRecord(ceph)
     ceph.answers["auth get-or-create"] = CephError(errno.ETIMEDOUT, "no answer")
-    run(ceph_auth, users=[{"entity": "client.new", "caps": WANTED, "noted": True}])
+    run_module(ceph_auth, users=[{"entity": "client.new", "caps": WANTED, "noted": True}])
     assert fake_cluster.note["clients"] == ["client.new"]
 
 
-def test_a_takeover_is_recorded_without_the_key(run, ceph) -> None:
+def test_a_takeover_is_recorded_without_the_key(run_module, ceph) -> None:
     ceph.answers["auth get"] = known({"client.old": WANTED})
-    run(ceph_auth, users=[{"entity": "client.old", "caps": WANTED, "taken_over": True}])
+    run_module(ceph_auth, users=[{"entity": "client.old", "caps": WANTED, "taken_over": True}])
     ((_, given),) = ceph.changes()
     assert given["key"] == "ceph-orchestrator/made/CephClient/client.old"
     assert given["inbuf"].startswith(b'"taken-sha256:')

@@ -36,16 +36,16 @@ def changes(ceph):
         ((False, False), "released", []),
     ],
 )
-def test_the_note_comes_first_and_goes_last(run, ceph, found, state, sent):
+def test_the_note_comes_first_and_goes_last(run_module, ceph, found, state, sent):
     """`found` says whether (the flag, the note) exist before the run."""
     prepare(ceph, flag=found[0], note=found[1])
-    result = run(ceph_autoscaler, state=state)
+    result = run_module(ceph_autoscaler, state=state)
     assert changes(ceph) == sent
     assert result["changed"] is bool(sent)
     assert result["noautoscale"] is (state == "held" or found == (True, False))
 
 
-def test_check_mode(run, ceph):
+def test_check_mode(run_module, ceph):
     prepare(ceph, flag=False, note=False)
-    assert run(ceph_autoscaler, check=True, state="held")["changed"] is True
+    assert run_module(ceph_autoscaler, check=True, state="held")["changed"] is True
     assert changes(ceph) == []

@@ -19,7 +19,7 @@ def settings(*entries: tuple[str, str, object]) -> list[dict[str, object]]:
     return [{"section": section, "name": name, "value": value} for section, name, value in entries]
 
 
-def test_equal_values_in_another_form_change_nothing(run, ceph) -> None:
+def test_equal_values_in_another_form_change_nothing(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     wanted = settings(
         ("global", "mon_cluster_log_file", ""),
@@ -27,18 +27,18 @@ def test_equal_values_in_another_form_change_nothing(run, ceph) -> None:
         ("osd/class:hdd", "osd_max_backfills", 2),
         ("osd", "osd_memory_target", "4Gi"),
     )
-    assert run(ceph_config, settings=wanted)["changed"] is False
+    assert run_module(ceph_config, settings=wanted)["changed"] is False
     assert ceph.changes() == []
 
 
-def test_settings_are_made_and_removed(run, ceph) -> None:
+def test_settings_are_made_and_removed(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     wanted = [
         *settings(("mon", "mon_allow_pool_delete", False), ("global", "log_to_file", "")),
         {"section": "osd", "name": "osd_memory_target", "state": "absent"},
         {"section": "osd", "name": "never_there", "state": "absent"},
     ]
-    result = run(ceph_config, settings=wanted)
+    result = run_module(ceph_config, settings=wanted)
     assert ceph.changes() == [
         ("config set", {"who": "mon", "name": "mon_allow_pool_delete", "value": "false"}),
         ("config set", {"who": "global", "name": "log_to_file", "value": ""}),
@@ -48,42 +48,42 @@ def test_settings_are_made_and_removed(run, ceph) -> None:
     assert result["set"][1] == {"section": "global", "name": "log_to_file", "value": ""}
 
 
-def test_the_last_of_two_equal_settings_counts(run, ceph) -> None:
+def test_the_last_of_two_equal_settings_counts(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     wanted = settings(("mon", "x", "1"), ("mon", "x", "2"))
-    run(ceph_config, settings=wanted)
+    run_module(ceph_config, settings=wanted)
     assert ceph.changes() == [("config set", {"who": "mon", "name": "x", "value": "2"})]
 
 
-def test_check_mode_only_shows_the_changes(run, ceph) -> None:
+def test_check_mode_only_shows_the_changes(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
-    result = run(ceph_config, check=True, settings=settings(("mon", "x", "1")))
+    result = run_module(ceph_config, check=True, settings=settings(("mon", "x", "1")))
     assert result["diff"] == {"before": {}, "after": {"mon x": "1"}}
     assert ceph.changes() == []
 
 
-def test_nothing_is_asked_without_settings(run, ceph) -> None:
-    assert run(ceph_config, settings=[])["changed"] is False
+def test_nothing_is_asked_without_settings(run_module, ceph) -> None:
+    assert run_module(ceph_config, settings=[])["changed"] is False
     assert ceph.sent == []
 
 
-def test_a_refused_setting_is_named(run, ceph) -> None:
+def test_a_refused_setting_is_named(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     ceph.answers["config set"] = CephError(errno.EINVAL, "unrecognized config option 'x'")
-    result = run(ceph_config, settings=settings(("mon", "x", "1")))
+    result = run_module(ceph_config, settings=settings(("mon", "x", "1")))
     assert result["msg"] == "x of mon: unrecognized config option 'x'"
     assert (result["errno"], result["failures"][0]["object"]) == (errno.EINVAL, "config mon/x")
 
 
-def test_a_value_is_required(run, ceph) -> None:
-    assert run(ceph_config, settings=[{"section": "mon", "name": "x"}])["failed"]
+def test_a_value_is_required(run_module, ceph) -> None:
+    assert run_module(ceph_config, settings=[{"section": "mon", "name": "x"}])["failed"]
     assert ceph.sent == []
 
 
-def test_check_mode_hides_a_password_before_the_cluster_exists(run, monkeypatch) -> None:
+def test_check_mode_hides_a_password_before_the_cluster_exists(run_module, monkeypatch) -> None:
     monkeypatch.setattr(ceph_config.cluster, "lacks_connection_files", lambda: True)
     wanted = settings(("client", "rgw_keystone_admin_password", "sesame"))
-    result = run(ceph_config, check=True, settings=wanted)
+    result = run_module(ceph_config, check=True, settings=wanted)
     assert result["changed"]
     assert "sesame" not in str((result["diff"], result["set"]))
 
@@ -97,11 +97,13 @@ def test_the_name_of_a_mgr_keeps_its_dashes():
     ("name", "default", "told"),
     [("mgr/m/x", True, ["true"]), ("mgr/m/x", "", [""]), ("mgr/m/x", 0, []), ("mgr/m/a/x", 9, [])],
 )
-def test_a_running_mgr_is_told_the_default_of_a_removed_option(run, ceph, name, default, told):
+def test_a_running_mgr_is_told_the_default_of_a_removed_option(
+    run_module, ceph, name, default, told
+):
     """`told` lists the values that `config set` must send before the option is removed."""
     option = {"section": "mgr", "name": name}
     ceph.answers["config dump"] = [{**option, "value": "1"}]
     ceph.answers |= {"config help": {"default": default}, "version": {}}
-    run(ceph_config, settings=[{**option, "state": "absent"}])
+    run_module(ceph_config, settings=[{**option, "state": "absent"}])
     assert [given["value"] for prefix, given in ceph.changes() if prefix == "config set"] == told
     assert ceph.changes()[-1][0] == "config rm"

@@ -23,18 +23,18 @@ FOUND = {"client.app": {"key": KEY}}
 ALICE = {"name": "alice", "store": "objects"}
 
 
-def test_the_keys_of_the_named_users_are_read(run, ceph) -> None:
+def test_the_keys_of_the_named_users_are_read(run_module, ceph) -> None:
     ceph.answers["auth get"] = [{"entity": "client.app", "key": KEY, "caps": {}}]
-    result = run(ceph_credentials_info, users=["client.app"])
+    result = run_module(ceph_credentials_info, users=["client.app"])
     assert (result["changed"], result["credentials"]) == (False, FOUND)
     assert [command for command in ceph.sent if command[0] == "auth get"] == [
         ("auth get", {"entity": "client.app"})
     ]
 
 
-def test_a_user_that_is_missing_is_a_failure_in_ceph_s_words(run, ceph) -> None:
+def test_a_user_that_is_missing_is_a_failure_in_ceph_s_words(run_module, ceph) -> None:
     ceph.answers["auth get"] = CephError(errno.ENOENT, "failed to find client.app in keyring")
-    result = run(ceph_credentials_info, users=["client.app"])
+    result = run_module(ceph_credentials_info, users=["client.app"])
     assert (result["failed"], "failed to find client.app" in result["msg"]) == (True, True)
 
 
@@ -62,18 +62,18 @@ def test_the_secrets_are_in_the_pipe_or_in_the_result(tmp_path) -> None:
     assert action_class("")._execute_module()["credentials"] == FOUND
 
 
-def test_a_user_of_an_object_store_has_two_keys(run, ceph, monkeypatch):
+def test_a_user_of_an_object_store_has_two_keys(run_module, ceph, monkeypatch):
     keys = {"access_key": "A", "secret_key": "S"}
     answer = json.dumps({"keys": [{"user": "alice", **keys}]})
     monkeypatch.setattr(program, "run", lambda _argv, _seconds: answer)
-    result = run(ceph_credentials_info, object_users=[ALICE])
+    result = run_module(ceph_credentials_info, object_users=[ALICE])
     assert (result["changed"], result["credentials"]) == (False, {"alice": keys})
 
 
-def test_an_unknown_user_is_an_error_in_ceph_s_words(run, ceph, monkeypatch):
+def test_an_unknown_user_is_an_error_in_ceph_s_words(run_module, ceph, monkeypatch):
     def refuse(_argv, _seconds):
         raise HostError("no user info saved")
 
     monkeypatch.setattr(program, "run", refuse)
-    result = run(ceph_credentials_info, object_users=[ALICE])
+    result = run_module(ceph_credentials_info, object_users=[ALICE])
     assert (result["failed"], result["msg"]) == (True, "no user info saved")

@@ -55,43 +55,43 @@ def password(ceph, prefix):
 
 
 @pytest.mark.parametrize("first", [UNKNOWN, SILENT], ids=["unknown", "hanging"])
-def test_an_unknown_command_is_repeated(run, ceph, dashboard, first) -> None:
+def test_an_unknown_command_is_repeated(run_module, ceph, dashboard, first) -> None:
     dashboard(users=["admin"])
     ceph.answers[CERTIFICATE] = [Answer(first), Answer(first), Answer("")]
-    assert run(ceph_dashboard, pause=0)["changes"] == ["certificate"]
+    assert run_module(ceph_dashboard, pause=0)["changes"] == ["certificate"]
     assert told(ceph) == [CERTIFICATE] * 3
 
 
-def test_another_error_is_final(run, ceph, dashboard) -> None:
+def test_another_error_is_final(run_module, ceph, dashboard) -> None:
     dashboard(users=["admin"])
     ceph.answers[CERTIFICATE] = CephError(errno.EACCES, "access denied")
-    assert run(ceph_dashboard, pause=0)["msg"] == "access denied"
+    assert run_module(ceph_dashboard, pause=0)["msg"] == "access denied"
     assert told(ceph) == [CERTIFICATE]
 
 
-def test_the_number_of_attempts_is_limited(run, ceph, dashboard) -> None:
+def test_the_number_of_attempts_is_limited(run_module, ceph, dashboard) -> None:
     dashboard(users=["admin"])
     ceph.answers[CERTIFICATE] = UNKNOWN
-    result = run(ceph_dashboard, pause=0, attempts=5)
+    result = run_module(ceph_dashboard, pause=0, attempts=5)
     assert result["msg"] == ("the dashboard is not ready: asked 5 times; no valid command found")
     assert told(ceph) == [CERTIFICATE] * 5
 
 
-def test_an_existing_certificate_is_never_replaced(run, ceph, dashboard) -> None:
+def test_an_existing_certificate_is_never_replaced(run_module, ceph, dashboard) -> None:
     dashboard(certificate=True, users=["admin"])
-    assert run(ceph_dashboard)["changed"] is False
+    assert run_module(ceph_dashboard)["changed"] is False
     assert told(ceph) == []
 
 
-def test_without_ssl_no_certificate_is_made(run, ceph, dashboard) -> None:
+def test_without_ssl_no_certificate_is_made(run_module, ceph, dashboard) -> None:
     dashboard(users=["admin"])
-    assert run(ceph_dashboard, certificate=False)["changed"] is False
+    assert run_module(ceph_dashboard, certificate=False)["changed"] is False
     assert told(ceph) == []
 
 
-def test_a_random_password_is_stored_before_the_user_gets_it(run, ceph, dashboard) -> None:
+def test_a_random_password_is_stored_before_the_user_gets_it(run_module, ceph, dashboard) -> None:
     dashboard(certificate=True)
-    result = run(ceph_dashboard)
+    result = run_module(ceph_dashboard)
     assert told(ceph) == ["config-key set", CREATE]
     generated_password = password(ceph, CREATE)
     assert len(generated_password) == 20
@@ -102,58 +102,62 @@ def test_a_random_password_is_stored_before_the_user_gets_it(run, ceph, dashboar
     assert generated_password not in json.dumps(result)
 
 
-def test_after_a_failure_the_new_user_gets_the_stored_password(run, ceph, dashboard) -> None:
+def test_after_a_failure_the_new_user_gets_the_stored_password(run_module, ceph, dashboard) -> None:
     dashboard(certificate=True, password=MARKER)
-    run(ceph_dashboard)
+    run_module(ceph_dashboard)
     assert password(ceph, CREATE) == MARKER
 
 
-def test_a_given_password_is_stored_after_the_user_got_it(run, ceph, dashboard) -> None:
+def test_a_given_password_is_stored_after_the_user_got_it(run_module, ceph, dashboard) -> None:
     dashboard(certificate=True)
-    run(ceph_dashboard, password=MARKER)
+    run_module(ceph_dashboard, password=MARKER)
     assert told(ceph) == [CREATE, "config-key set"]
     assert password(ceph, CREATE) == MARKER
 
 
 @pytest.mark.parametrize("ending", ["", "\n", "\r\n", "\n\n"])
-def test_the_stored_password_is_the_one_that_the_dashboard_takes(run, ceph, dashboard, ending):
+def test_the_stored_password_is_the_one_that_the_dashboard_takes(
+    run_module, ceph, dashboard, ending
+):
     dashboard(certificate=True)
-    run(ceph_dashboard, password=MARKER + ending)
+    run_module(ceph_dashboard, password=MARKER + ending)
     stored = json.loads(password(ceph, "config-key set"))
     assert stored["password"] == MARKER
     state = {"certificate": True, "accounts": {}, "login": stored}
     assert config_view.describe_dashboard(state)["password"] == owned.digest(MARKER + ending)
 
 
-def test_a_password_that_was_stored_with_its_line_break_is_stored_again(run, ceph, dashboard):
+def test_a_password_that_was_stored_with_its_line_break_is_stored_again(
+    run_module, ceph, dashboard
+):
     dashboard(certificate=True, users=["admin"], password=f"{MARKER}\n")
-    assert run(ceph_dashboard, password=f"{MARKER}\n")["changes"] == ["password"]
+    assert run_module(ceph_dashboard, password=f"{MARKER}\n")["changes"] == ["password"]
     assert json.loads(password(ceph, "config-key set"))["password"] == MARKER
 
 
-def test_only_a_different_password_is_set(run, ceph, dashboard) -> None:
+def test_only_a_different_password_is_set(run_module, ceph, dashboard) -> None:
     dashboard(certificate=True, users=["admin"], password=f"{MARKER}-old")
-    assert run(ceph_dashboard, password=MARKER)["changes"] == ["password"]
+    assert run_module(ceph_dashboard, password=MARKER)["changes"] == ["password"]
     assert told(ceph) == [CHANGE, "config-key set"]
     dashboard(certificate=True, users=["admin"], password=MARKER)
-    assert run(ceph_dashboard, password=MARKER)["changed"] is False
+    assert run_module(ceph_dashboard, password=MARKER)["changed"] is False
 
 
-def test_an_existing_admin_keeps_the_password(run, ceph, dashboard) -> None:
+def test_an_existing_admin_keeps_the_password(run_module, ceph, dashboard) -> None:
     dashboard(certificate=True, users=["admin"])
-    assert run(ceph_dashboard)["changed"] is False
+    assert run_module(ceph_dashboard)["changed"] is False
 
 
-def test_commands_and_messages_do_not_show_the_password(run, ceph, dashboard) -> None:
+def test_commands_and_messages_do_not_show_the_password(run_module, ceph, dashboard) -> None:
     dashboard(certificate=True)
     ceph.answers[CREATE] = CephError(errno.EPERM, f"'{MARKER}' will not do")
-    result = run(ceph_dashboard, password=MARKER)
+    result = run_module(ceph_dashboard, password=MARKER)
     assert result["msg"] == "'********' will not do"
     for _, arguments in ceph.sent:
         assert MARKER not in str({**arguments, "inbuf": ""})
 
 
-def test_check_mode(run, ceph, dashboard) -> None:
+def test_check_mode(run_module, ceph, dashboard) -> None:
     dashboard()
-    assert run(ceph_dashboard, check=True)["changes"] == ["certificate", "user"]
+    assert run_module(ceph_dashboard, check=True)["changes"] == ["certificate", "user"]
     assert told(ceph) == []

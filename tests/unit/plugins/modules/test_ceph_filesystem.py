@@ -11,8 +11,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_filesystem
 
-from tests.unit.plugins.module_utils.views.test_cluster_view import REPLICATED
-from tests.unit.plugins.modules.conftest import Answer, lost
+from tests.unit.plugins.module_utils.views.test_cluster_view import REPLICATED_POOL
+from tests.unit.plugins.modules.conftest import Answer, timeout_answer
 
 FILES = {"name": "files", "metadata_pool": "files-metadata", "data_pools": ["files-data0"]}
 POOLS = ("files-metadata", "files-data0", "files-wide")
@@ -28,7 +28,7 @@ def fs_map(name="files", **values):
 @pytest.fixture(autouse=True)
 def dumps(ceph):
     """Give the fake cluster three pools and the filesystem `files` with an active MDS."""
-    pools = [{**REPLICATED, "pool": at, "pool_name": name} for at, name in enumerate(POOLS, 1)]
+    pools = [{**REPLICATED_POOL, "pool": at, "pool_name": name} for at, name in enumerate(POOLS, 1)]
     ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1)]}
     ceph.answers["fs subvolumegroup create"] = ""
@@ -45,31 +45,36 @@ def sent(ceph):
     ]
 
 
-def test_a_filesystem_as_described_is_left_alone(run, ceph):
-    assert run(ceph_filesystem, filesystems=[FILES])["changed"] is False
+def test_a_filesystem_as_described_is_left_alone(run_module, ceph):
+    assert run_module(ceph_filesystem, filesystems=[FILES])["changed"] is False
     assert sent(ceph) == []
 
 
-def test_a_lost_answer_does_not_end_the_wait_for_an_mds(run, ceph):
-    """`lost()` is a timeout, after which the module connects again."""
+def test_a_lost_answer_does_not_end_the_wait_for_an_mds(run_module, ceph):
+    """`timeout_answer()` is a timeout, after which the module connects again."""
     starting = Answer({"filesystems": [fs_map(standby_count_wanted=1, info={})]})
-    ceph.answers["fs dump"] = [starting, starting, lost(), Answer(ceph.answers["fs dump"])]
-    assert "failed" not in run(ceph_filesystem, filesystems=[FILES])
+    ceph.answers["fs dump"] = [
+        starting,
+        starting,
+        timeout_answer(),
+        Answer(ceph.answers["fs dump"]),
+    ]
+    assert "failed" not in run_module(ceph_filesystem, filesystems=[FILES])
     assert ceph.connections == 2
 
 
 @pytest.mark.parametrize(("code", "fails_over"), [(errno.ESHUTDOWN, True), (errno.EACCES, False)])
-def test_only_a_mgr_that_was_evicted_is_replaced(run, ceph, code, fails_over):
+def test_only_a_mgr_that_was_evicted_is_replaced(run_module, ceph, code, fails_over):
     ceph.answers["fs subvolumegroup ls"] = [Answer(CephError(code, "opendir")), Answer([])]
     ceph.answers["mgr fail"] = ""
 
-    result = run(ceph_filesystem, filesystems=[FILES])
+    result = run_module(ceph_filesystem, filesystems=[FILES])
 
     assert ("failed" not in result) is fails_over
     assert sent(ceph) == [("mgr fail", {})] * fails_over
 
 
-def test_a_new_filesystem_is_made_on_its_pools(run, ceph):
+def test_a_new_filesystem_is_made_on_its_pools(run_module, ceph):
     def create(**_given):
         ceph.answers["fs dump"] = {"filesystems": [fs_map()]}
         return ""
@@ -77,7 +82,7 @@ def test_a_new_filesystem_is_made_on_its_pools(run, ceph):
     ceph.answers["fs dump"] = {"filesystems": []}
     ceph.answers["fs new"] = create
     wanted = {**FILES, "data_pools": ["files-data0", "files-wide"], "standbys_wanted": 0}
-    assert run(ceph_filesystem, filesystems=[wanted])["changed"] is True
+    assert run_module(ceph_filesystem, filesystems=[wanted])["changed"] is True
     flag = {"flag_name": "enable_multiple", "val": "true", "yes_i_really_mean_it": True}
     assert sent(ceph) == [
         ("fs flag set", flag),
@@ -89,10 +94,10 @@ def test_a_new_filesystem_is_made_on_its_pools(run, ceph):
     assert ceph.changes()[-1] == ("fs subvolumegroup create", group)
 
 
-def test_what_differs_is_set(run, ceph):
+def test_what_differs_is_set(run_module, ceph):
     info = {rank: {"name": str(rank), "state": "up:active"} for rank in range(2)}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(**{"in": [0, 1], "info": info})]}
-    run(ceph_filesystem, filesystems=[{**FILES, "max_mds": 2, "standby_replay": True}])
+    run_module(ceph_filesystem, filesystems=[{**FILES, "max_mds": 2, "standby_replay": True}])
     assert [arguments["var"] for _, arguments in sent(ceph)] == [
         "allow_standby_replay",
         "max_mds",
@@ -108,22 +113,22 @@ def test_what_differs_is_set(run, ceph):
     ],
     ids=["nobody", "too-many"],
 )
-def test_a_filesystem_that_is_not_served_is_an_error(run, ceph, values, why):
+def test_a_filesystem_that_is_not_served_is_an_error(run_module, ceph, values, why):
     ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1, **values)]}
-    result = run(ceph_filesystem, filesystems=[FILES], wait=0)
+    result = run_module(ceph_filesystem, filesystems=[FILES], wait=0)
     assert (result["failed"], result["msg"]) == (True, f"filesystem files: {why}")
 
 
-def test_one_broken_filesystem_does_not_hold_up_the_others(run, ceph):
+def test_one_broken_filesystem_does_not_hold_up_the_others(run_module, ceph):
     ceph.answers["fs new"] = CephError(errno.EINVAL, "pool is in use")
     wanted = [{**FILES, "name": "bad"}, {**FILES, "max_mds": 2}]
-    result = run(ceph_filesystem, filesystems=wanted, wait=0)
+    result = run_module(ceph_filesystem, filesystems=wanted, wait=0)
     assert "filesystem bad: pool is in use" in result["msg"]
     assert ("fs set", {"fs_name": "files", "var": "max_mds", "val": "2"}) in sent(ceph)
 
 
-def test_check_mode_only_names_the_commands(run, ceph):
-    result = run(ceph_filesystem, check=True, filesystems=[{**FILES, "max_mds": 2}])
+def test_check_mode_only_names_the_commands(run_module, ceph):
+    result = run_module(ceph_filesystem, check=True, filesystems=[{**FILES, "max_mds": 2}])
     assert result["commands"] == ["fs set fs_name=files var=max_mds val=2"]
     assert sent(ceph) == []
 
@@ -149,18 +154,18 @@ def holding(ceph):
     return hold
 
 
-def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run, ceph, holding):
+def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run_module, ceph, holding):
     holding("csi-vol-1", "csi-vol-2")
-    result = run(ceph_filesystem, removed=[GONE])
+    result = run_module(ceph_filesystem, removed=[GONE])
     assert result["msg"] == (
         "filesystem files: it is not empty: 2 subvolumes in group csi (csi-vol-1 csi-vol-2)"
     )
     assert result["commands"] == []
 
 
-def test_an_empty_filesystem_goes_before_its_pools(run, ceph, holding):
+def test_an_empty_filesystem_goes_before_its_pools(run_module, ceph, holding):
     holding()
-    commands = run(ceph_filesystem, removed=[GONE])["commands"]
+    commands = run_module(ceph_filesystem, removed=[GONE])["commands"]
     assert [
         command.split(" yes")[0] for command in commands if command.startswith(("fs ", "osd pool "))
     ] == [
@@ -171,17 +176,17 @@ def test_an_empty_filesystem_goes_before_its_pools(run, ceph, holding):
     ]
 
 
-def test_without_an_mds_nobody_knows_what_is_in_it(run, ceph, holding):
+def test_without_an_mds_nobody_knows_what_is_in_it(run_module, ceph, holding):
     """Without an active MDS, a filesystem is removed only if no MDS has ever served it."""
     holding()
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}
-    result = run(ceph_filesystem, removed=[GONE], wait=0)
+    result = run_module(ceph_filesystem, removed=[GONE], wait=0)
     assert "no MDS is active" in result["msg"]
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={}, **{"in": []})]}  # never served
-    assert run(ceph_filesystem, removed=[GONE])["changed"]
+    assert run_module(ceph_filesystem, removed=[GONE])["changed"]
 
 
-def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run, ceph, holding):
+def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run_module, ceph, holding):
     """A filesystem that is down must not be removed, because it may still have subvolumes.
 
     The test simulates the state after `ceph fs set files down true`.
@@ -189,28 +194,28 @@ def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run, ceph, hold
     holding()
     down = fs_map(info={}, stopped=[0], **{"in": []})
     ceph.answers["fs dump"] = {"filesystems": [down]}
-    result = run(ceph_filesystem, removed=[GONE], wait=0)
+    result = run_module(ceph_filesystem, removed=[GONE], wait=0)
     assert "no MDS is active" in result["msg"]
     assert [name for name, _ in ceph.changes() if name in ("fs rm", "osd pool delete")] == []
 
 
-def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(run, ceph, holding):
+def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(run_module, ceph, holding):
     holding()
     stays = {"name": "files", "preserve": True}
-    assert run(ceph_filesystem, removed=[stays])["commands"] == []
+    assert run_module(ceph_filesystem, removed=[stays])["commands"] == []
     holding("csi-vol-1")
-    assert "it is not empty: 1 subvolume" in run(ceph_filesystem, removed=[stays])["msg"]
+    assert "it is not empty: 1 subvolume" in run_module(ceph_filesystem, removed=[stays])["msg"]
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}  # nobody is served any more
-    assert run(ceph_filesystem, removed=[stays])["changed"] is False
+    assert run_module(ceph_filesystem, removed=[stays])["changed"] is False
 
 
-def test_a_filesystem_is_made_although_the_mgr_cannot_load_volumes(run, ceph):
+def test_a_filesystem_is_made_although_the_mgr_cannot_load_volumes(run_module, ceph):
     ceph.answers["mgr dump"] = {"available_modules": [{"name": "volumes", "can_run": False}]}
-    run(ceph_filesystem, filesystems=[FILES])
+    run_module(ceph_filesystem, filesystems=[FILES])
     assert "fs subvolumegroup create" not in dict(ceph.sent)
 
 
-def test_an_existing_group_csi_keeps_its_owner(run, ceph, holding):
+def test_an_existing_group_csi_keeps_its_owner(run_module, ceph, holding):
     holding()
-    run(ceph_filesystem, filesystems=[FILES])
+    run_module(ceph_filesystem, filesystems=[FILES])
     assert "fs subvolumegroup create" not in dict(ceph.sent)

@@ -22,18 +22,18 @@ def opened(monkeypatch):
         ([], []),
     ],
 )
-def test_a_daemon_gets_its_own_ports(run, opened, daemons, ports):
-    result = run(ceph_firewall, daemons=daemons)
+def test_a_daemon_gets_its_own_ports(run_module, opened, daemons, ports):
+    result = run_module(ceph_firewall, daemons=daemons)
     assert result["opened"] == opened == ports
     assert result["changed"] == bool(ports)
 
 
-def test_check_mode_only_shows_the_ports(run, opened):
-    result = run(ceph_firewall, daemons=["osd"], check=True)
+def test_check_mode_only_shows_the_ports(run_module, opened):
+    result = run_module(ceph_firewall, daemons=["osd"], check=True)
     assert result["diff"]["after"] == "open 6800-7568/tcp\n"
     assert opened == []
 
 
-def test_further_ports_are_opened_once(run, opened):
-    run(ceph_firewall, daemons=["mon"], ports=["3300/tcp", "3301/tcp"])
+def test_further_ports_are_opened_once(run_module, opened):
+    run_module(ceph_firewall, daemons=["mon"], ports=["3300/tcp", "3301/tcp"])
     assert opened == ["3300/tcp", "6789/tcp", "3301/tcp"]

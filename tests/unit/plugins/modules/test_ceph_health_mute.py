@@ -29,50 +29,52 @@ def told(ceph):
     ]
 
 
-def test_a_mute_is_sticky_and_recorded_before_it_is_made(run, ceph) -> None:
+def test_a_mute_is_sticky_and_recorded_before_it_is_made(run_module, ceph) -> None:
     muted(ceph)
-    assert run(ceph_health_mute, muted=["OSD_DOWN"])["muted"] == ["OSD_DOWN"]
+    assert run_module(ceph_health_mute, muted=["OSD_DOWN"])["muted"] == ["OSD_DOWN"]
     assert told(ceph) == [["OSD_DOWN"], ("health mute", {"code": "OSD_DOWN", "sticky": True})]
 
 
-def test_a_permanent_mute_of_others_stays_theirs(run, ceph) -> None:
+def test_a_permanent_mute_of_others_stays_theirs(run_module, ceph) -> None:
     muted(ceph, "OSD_DOWN")
-    assert run(ceph_health_mute, muted=["OSD_DOWN"])["changed"] is False
+    assert run_module(ceph_health_mute, muted=["OSD_DOWN"])["changed"] is False
     assert told(ceph) == []
 
 
-def test_a_temporary_mute_becomes_permanent(run, ceph) -> None:
+def test_a_temporary_mute_becomes_permanent(run_module, ceph) -> None:
     muted(ceph, "OSD_DOWN", sticky=False)
-    assert run(ceph_health_mute, muted=["OSD_DOWN"])["muted"] == ["OSD_DOWN"]
+    assert run_module(ceph_health_mute, muted=["OSD_DOWN"])["muted"] == ["OSD_DOWN"]
 
 
-def test_an_unmuted_code_is_removed_from_the_record(run, ceph) -> None:
+def test_an_unmuted_code_is_removed_from_the_record(run_module, ceph) -> None:
     muted(ceph, "OSD_DOWN", "OSDMAP_FLAGS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
-    result = run(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])
+    result = run_module(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])
     assert result["unmuted"] == ["OSD_DOWN"]
     assert told(ceph) == [("health unmute", {"code": "OSD_DOWN"}), []]
 
 
-def test_the_rest_of_the_record_stays(run, ceph) -> None:
+def test_the_rest_of_the_record_stays(run_module, ceph) -> None:
     muted(ceph, record={"settings": {"osd": {"x": "1"}}, "secrets": {}, "mutes": []})
-    run(ceph_health_mute, muted=["OSD_DOWN"])
+    run_module(ceph_health_mute, muted=["OSD_DOWN"])
     (written,) = [json.loads(a["inbuf"]) for _, a in ceph.changes() if "inbuf" in a]
     assert written["settings"] == {"osd": {"x": "1"}}
 
 
-def test_check_mode(run, ceph) -> None:
+def test_check_mode(run_module, ceph) -> None:
     muted(ceph)
-    assert run(ceph_health_mute, check=True, muted=["OSD_DOWN"])["changed"]
+    assert run_module(ceph_health_mute, check=True, muted=["OSD_DOWN"])["changed"]
     assert ceph.changes() == []
 
 
-def test_a_refusal_is_reported(run, ceph) -> None:
+def test_a_refusal_is_reported(run_module, ceph) -> None:
     muted(ceph)
     ceph.answers["health mute"] = CephError(errno.EACCES, "access denied")
-    assert run(ceph_health_mute, muted=["OSD_DOWN"])["msg"] == "health OSD_DOWN: access denied"
+    assert (
+        run_module(ceph_health_mute, muted=["OSD_DOWN"])["msg"] == "health OSD_DOWN: access denied"
+    )
 
 
-def test_only_mutes_that_were_made_are_ours(run, ceph) -> None:
+def test_only_mutes_that_were_made_are_ours(run_module, ceph) -> None:
     active_mutes = []
 
     def mute(code, sticky):
@@ -83,20 +85,20 @@ def test_only_mutes_that_were_made_are_ours(run, ceph) -> None:
     muted(ceph, record={"mutes": ["OSDMAP_FLAGS"]})
     ceph.answers["health mute"] = mute
     ceph.answers["status"] = lambda: {"health": {"mutes": active_mutes}}
-    result = run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])
+    result = run_module(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])
     assert (result["msg"], result["muted"]) == ("health SLOW_OPS: no such check", ["OSD_DOWN"])
     records = [change for change in told(ceph) if isinstance(change, list)]
     assert records == [["OSDMAP_FLAGS", "OSD_DOWN", "SLOW_OPS"], ["OSDMAP_FLAGS", "OSD_DOWN"]]
 
 
-def test_a_mute_that_may_have_been_made_stays_recorded(run, ceph) -> None:
+def test_a_mute_that_may_have_been_made_stays_recorded(run_module, ceph) -> None:
     muted(ceph)
     ceph.answers["health mute"] = CephError(errno.ETIMEDOUT, "no answer")
-    run(ceph_health_mute, muted=["OSD_DOWN"])
+    run_module(ceph_health_mute, muted=["OSD_DOWN"])
     assert [change for change in told(ceph) if isinstance(change, list)] == [["OSD_DOWN"]]
 
 
-def test_a_refusal_does_not_hide_a_lost_answer(run, ceph) -> None:
+def test_a_refusal_does_not_hide_a_lost_answer(run_module, ceph) -> None:
     """The refused mute leaves the record. The one that timed out may exist, so it stays."""
 
     def mute(code, **_):
@@ -104,20 +106,20 @@ def test_a_refusal_does_not_hide_a_lost_answer(run, ceph) -> None:
 
     muted(ceph)
     ceph.answers["health mute"] = mute
-    assert len(run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])["failures"]) == 2
+    assert len(run_module(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])["failures"]) == 2
     assert told(ceph)[-1] == ["SLOW_OPS"]
 
 
-def test_a_refused_unmute_stays_recorded_and_the_others_do_not(run, ceph) -> None:
+def test_a_refused_unmute_stays_recorded_and_the_others_do_not(run_module, ceph) -> None:
     muted(ceph, "OSD_DOWN", "SLOW_OPS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
     ceph.answers["health unmute"] = lambda code: code == "OSD_DOWN" and CephError(errno.EPERM, "no")
-    assert run(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])["unmuted"] == ["SLOW_OPS"]
+    assert run_module(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])["unmuted"] == ["SLOW_OPS"]
     assert told(ceph)[-1] == ["OSD_DOWN"]
 
 
-def test_all_mutes_and_unmutes_are_sent_together(run, ceph, monkeypatch) -> None:
+def test_all_mutes_and_unmutes_are_sent_together(run_module, ceph, monkeypatch) -> None:
     batches = []
     monkeypatch.setattr(ceph, "together", lambda commands: batches.append(len(commands)) or [])
     muted(ceph, "OSDMAP_FLAGS")
-    run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"], unmuted=["OSDMAP_FLAGS"])
+    run_module(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"], unmuted=["OSDMAP_FLAGS"])
     assert batches == [3]

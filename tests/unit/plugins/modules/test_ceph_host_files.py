@@ -67,8 +67,8 @@ def left(root: Path) -> list[str]:
     return sorted(str(path.relative_to(root)) for path in root.rglob("*") if path.is_file())
 
 
-def test_only_the_configuration_is_removed_by_default(run, root) -> None:
-    result = run(ceph_host_files, fsid=FSID, daemons=DAEMONS)
+def test_only_the_configuration_is_removed_by_default(run_module, root) -> None:
+    result = run_module(ceph_host_files, fsid=FSID, daemons=DAEMONS)
     assert result["changed"]
     assert left(root) == [
         "data/crash/2030-01-02T03:04:05_x/meta",
@@ -82,11 +82,11 @@ def test_only_the_configuration_is_removed_by_default(run, root) -> None:
         "etc/mon.keyring",
     ]
     assert not (root / "records").exists()
-    assert not run(ceph_host_files, fsid=FSID)["changed"]
+    assert not run_module(ceph_host_files, fsid=FSID)["changed"]
 
 
-def test_data_and_keys_are_removed_on_request(run, root) -> None:
-    result = run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
+def test_data_and_keys_are_removed_on_request(run_module, root) -> None:
+    result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     assert result["removed"][-1] == str(root / "etc" / "ceph.conf")
     assert left(root) == [
         f"data/mon/removed-ceph-c-{OTHER}-1/x",
@@ -95,19 +95,23 @@ def test_data_and_keys_are_removed_on_request(run, root) -> None:
     assert (root / "data" / "crash" / "posted").is_dir()
 
 
-def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(run, root) -> None:
+def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(
+    run_module, root
+) -> None:
     single_user, two_users = root / "etc" / "one.keyring", root / "etc" / "two.keyring"
     single_user.write_text("[client.a]\nkey = k\n")
     two_users.write_text("[client.a]\nkey = k\n[client.b]\nkey = k\n")
     client_keyrings.RECORD.write_text(json.dumps([str(single_user), str(two_users)]))
-    run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
+    run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     assert (single_user.exists(), two_users.exists()) == (False, True)
     assert not (root / "records").exists()
 
 
-def test_without_conf_keys_and_crashes_stay_beside_data_of_another_cluster(run, root) -> None:
+def test_without_conf_keys_and_crashes_stay_beside_data_of_another_cluster(
+    run_module, root
+) -> None:
     (root / "etc" / "ceph.conf").unlink()
-    run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
+    run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     kept = {
         "etc/admin.keyring",
         "data/crash/2030-01-02T03:04:05_x/meta",
@@ -117,66 +121,66 @@ def test_without_conf_keys_and_crashes_stay_beside_data_of_another_cluster(run, 
     assert "data/mon/ceph-a/store.db/x" not in left(root)
 
 
-def test_check_mode_removes_nothing(run, root) -> None:
+def test_check_mode_removes_nothing(run_module, root) -> None:
     before = left(root)
-    assert run(ceph_host_files, check=True, fsid=FSID, data=True, daemons=DAEMONS)["changed"]
+    assert run_module(ceph_host_files, check=True, fsid=FSID, data=True, daemons=DAEMONS)["changed"]
     assert left(root) == before
 
 
-def test_keys_and_conf_of_another_cluster_stay(run, root) -> None:
+def test_keys_and_conf_of_another_cluster_stay(run_module, root) -> None:
     conf = root / "etc" / "ceph.conf"
     conf.write_text(f"[global]\nfsid = {OTHER}\n")
-    result = run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
+    result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     assert {"etc/admin.keyring", "etc/ceph.conf", "etc/mon.keyring"} <= set(left(root))
     assert result["kept"] == [f"{conf} of the cluster {OTHER}"]
 
 
-def test_data_of_another_cluster_is_refused_before_anything_is_removed(run, root) -> None:
+def test_data_of_another_cluster_is_refused_before_anything_is_removed(run_module, root) -> None:
     before = left(root)
-    result = run(ceph_host_files, fsid=FSID, data=True, daemons=[{"type": "osd", "id": "7"}])
+    result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=[{"type": "osd", "id": "7"}])
     assert result["failed"]
     assert OTHER in result["msg"]
     assert left(root) == before
 
 
-def test_a_conf_of_others_stays_after_several_runs(run, root, record) -> None:
+def test_a_conf_of_others_stays_after_several_runs(run_module, root, record) -> None:
     conf = root / "etc" / "ceph.conf"
     theirs = f"[global]\nfsid = {FSID}\nmon_host = v2:192.0.2.1:3300\n"
     conf.write_text(theirs)
     record.write_text("{}")
     for _ in range(2):
-        run(ceph_host_files, fsid=FSID)
+        run_module(ceph_host_files, fsid=FSID)
         assert conf.read_text() == theirs
 
 
 @needs_root
-def test_the_record_of_our_lines_is_removed_with_the_last_one(run, root, record) -> None:
+def test_the_record_of_our_lines_is_removed_with_the_last_one(run_module, root, record) -> None:
     conf = str(root / "etc" / "ceph.conf")
     managed_file.write(managed_file.conf_file(conf, {"osd": {"crush_location": "host=a"}}))
     assert record.exists()
-    run(ceph_host_files, fsid=FSID)
+    run_module(ceph_host_files, fsid=FSID)
     assert (Path(conf).exists(), record.exists()) == (False, False)
 
 
-def test_a_tool_stays_while_a_daemon_uses_it(run, root) -> None:
+def test_a_tool_stays_while_a_daemon_uses_it(run_module, root) -> None:
     drop_in = root / "systemd" / "ceph-osd@7.service.d" / "orchestrator.conf"
     drop_in.parent.mkdir(parents=True)
     drop_in.touch()
-    run(ceph_host_files, fsid=FSID)
+    run_module(ceph_host_files, fsid=FSID)
     assert "tools/activate" in left(root)
 
 
 @needs_root
-def test_records_of_interrupted_preparations_stay_with_the_data(run, root) -> None:
+def test_records_of_interrupted_preparations_stay_with_the_data(run_module, root) -> None:
     prepare_records.write("/dev/disk/by-id/x", "/dev/sdb", 1, FSID, "raw")
-    run(ceph_host_files, fsid=FSID)
+    run_module(ceph_host_files, fsid=FSID)
     assert len(prepare_records.all_records()) == 1
-    run(ceph_host_files, fsid=FSID, data=True)
+    run_module(ceph_host_files, fsid=FSID, data=True)
     assert not (root / "records").exists()
 
 
 @pytest.mark.parametrize("owner", [FSID, OTHER])
-def test_crashes_of_containers_go_only_with_their_own_cluster(run, root, monkeypatch, owner):
+def test_crashes_of_containers_go_only_with_their_own_cluster(run_module, root, monkeypatch, owner):
     monkeypatch.setattr(layout, "container_cluster_fsid", lambda: owner)
     (root / "etc/ceph.conf").unlink()
     (root / "data/osd/ceph-7/ceph_fsid").unlink()
@@ -186,6 +190,6 @@ def test_crashes_of_containers_go_only_with_their_own_cluster(run, root, monkeyp
     (daemon / "unit.run").touch()
     assert str(dump) in file_paths.crash_dumps()
 
-    run(ceph_host_files, fsid=FSID, data=True)
+    run_module(ceph_host_files, fsid=FSID, data=True)
 
     assert dump.exists() == (root / "etc/admin.keyring").exists() == (owner == OTHER)

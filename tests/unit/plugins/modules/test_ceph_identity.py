@@ -25,8 +25,8 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_only_the_owner_can_read_the_keyrings(run, host: Path) -> None:
-    result = run(ceph_identity, **GIVEN)
+def test_only_the_owner_can_read_the_keyrings(run_module, host: Path) -> None:
+    result = run_module(ceph_identity, **GIVEN)
     assert result["written"] == [str(host / name) for name in ("ceph.conf", "admin", "mon")]
     assert keyring.key_of((host / "admin").read_text(), "client.admin") == ADMIN
     mon = (host / "mon").read_text()
@@ -34,26 +34,26 @@ def test_only_the_owner_can_read_the_keyrings(run, host: Path) -> None:
     assert {(host / name).stat().st_mode & 0o777 for name in ("admin", "mon")} == {0o600}
 
 
-def test_a_second_time_nothing_changes(run) -> None:
-    run(ceph_identity, **GIVEN)
-    assert run(ceph_identity, **GIVEN)["changed"] is False
+def test_a_second_time_nothing_changes(run_module) -> None:
+    run_module(ceph_identity, **GIVEN)
+    assert run_module(ceph_identity, **GIVEN)["changed"] is False
 
 
-def test_keys_are_not_shown(run) -> None:
-    result = run(ceph_identity, check=True, **GIVEN)
+def test_keys_are_not_shown(run_module) -> None:
+    result = run_module(ceph_identity, check=True, **GIVEN)
     assert result["changed"]
     assert ADMIN not in str(result)
     assert MON not in str(result)
 
 
-def test_check_mode_writes_nothing(run, host: Path) -> None:
-    run(ceph_identity, check=True, **GIVEN)
+def test_check_mode_writes_nothing(run_module, host: Path) -> None:
+    run_module(ceph_identity, check=True, **GIVEN)
     assert list(host.iterdir()) == []
 
 
-def test_other_lines_of_ceph_conf_stay(run, host: Path) -> None:
+def test_other_lines_of_ceph_conf_stay(run_module, host: Path) -> None:
     (host / "ceph.conf").write_text("# mine\n[global]\nms_bind_ipv6 = true\n")
-    run(ceph_identity, **GIVEN)
+    run_module(ceph_identity, **GIVEN)
     text = (host / "ceph.conf").read_text()
     assert text == f"# mine\n[global]\nms_bind_ipv6 = true\nfsid = {OURS}\n"
 
@@ -67,10 +67,10 @@ def test_other_lines_of_ceph_conf_stay(run, host: Path) -> None:
     ],
 )
 def test_an_identity_of_another_cluster_is_never_replaced(
-    run, host: Path, name: str, text: str
+    run_module, host: Path, name: str, text: str
 ) -> None:
     (host / name).write_text(text)
-    result = run(ceph_identity, **GIVEN)
+    result = run_module(ceph_identity, **GIVEN)
     assert "refused" in result["msg"]
     assert MON not in result["msg"]
     assert [path.name for path in host.iterdir()] == [name]

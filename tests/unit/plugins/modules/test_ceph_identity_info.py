@@ -41,79 +41,81 @@ def a_mon(monkeypatch: pytest.MonkeyPatch, fsid: str = OURS, epoch: int = 1, **m
     monkeypatch.setattr(mon_store, "observe", lambda: [mon])
 
 
-def test_an_empty_host_offers_a_new_identity(run) -> None:
-    result = run(ceph_identity_info)
+def test_an_empty_host_offers_a_new_identity(run_module) -> None:
+    result = run_module(ceph_identity_info)
     assert (result["fsid"], result["mon_key"], result["admin_key"]) == ("", "", "")
     assert (result["mons"], result["formed"]) == ([], False)
     assert result["offer"]["mon_key"] == "fresh"
     assert len(result["offer"]["fsid"]) == len(OURS)
 
 
-def test_the_identity_of_an_interrupted_creation_is_found(run, host: Path) -> None:
+def test_the_identity_of_an_interrupted_creation_is_found(run_module, host: Path) -> None:
     (host / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
     (host / "admin").write_text(keyring.render("client.admin", KEY))
     (host / "mon").write_text(keyring.render("mon.", KEY))
-    result = run(ceph_identity_info)
+    result = run_module(ceph_identity_info)
     assert (result["fsid"], result["mon_key"], result["admin_key"]) == (OURS, KEY, KEY)
     assert result["offer"]["mon_key"] == ""
 
 
 @pytest.mark.parametrize(("epoch", "formed"), [(0, False), (1, True), (-1, True)])
 def test_a_cluster_counts_as_formed_unless_no_mon_had_a_quorum(
-    run, monkeypatch: pytest.MonkeyPatch, epoch: int, formed: object
+    run_module, monkeypatch: pytest.MonkeyPatch, epoch: int, formed: object
 ) -> None:
     a_mon(monkeypatch, epoch=epoch)
-    assert run(ceph_identity_info, fsid=OURS)["formed"] is formed
+    assert run_module(ceph_identity_info, fsid=OURS)["formed"] is formed
 
 
-def test_a_conf_of_another_cluster_is_refused_with_advice(run, host: Path) -> None:
+def test_a_conf_of_another_cluster_is_refused_with_advice(run_module, host: Path) -> None:
     (host / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
-    message = run(ceph_identity_info, fsid=OURS)["msg"]
+    message = run_module(ceph_identity_info, fsid=OURS)["msg"]
     assert OURS in message
     assert OTHER in message
     assert f"remove {host}/ceph.conf by hand" in message
 
 
-def test_old_data_of_another_cluster_is_refused(run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_old_data_of_another_cluster_is_refused(
+    run_module, monkeypatch: pytest.MonkeyPatch
+) -> None:
     a_mon(monkeypatch, fsid=OTHER)
-    message = run(ceph_identity_info, fsid=OURS)["msg"]
+    message = run_module(ceph_identity_info, fsid=OURS)["msg"]
     assert "/var/lib/ceph/mon/ceph-a belongs to" in message
 
 
 def test_two_clusters_on_one_host_are_refused_without_a_wanted_one(
-    run, host: Path, monkeypatch: pytest.MonkeyPatch
+    run_module, host: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     a_mon(monkeypatch)
     (host / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
-    assert run(ceph_identity_info)["failed"]
+    assert run_module(ceph_identity_info)["failed"]
 
 
-def test_an_unreadable_mon_is_an_error(run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unreadable_mon_is_an_error(run_module, monkeypatch: pytest.MonkeyPatch) -> None:
     a_mon(monkeypatch, fsid="", epoch=-1, problem="timeout")
-    assert run(ceph_identity_info)["msg"].startswith("cluster state unknown")
+    assert run_module(ceph_identity_info)["msg"].startswith("cluster state unknown")
 
 
 def test_an_unreadable_mon_is_accepted_if_the_conf_names_the_cluster(
-    run, monkeypatch: pytest.MonkeyPatch, host: Path
+    run_module, monkeypatch: pytest.MonkeyPatch, host: Path
 ) -> None:
     a_mon(monkeypatch, fsid="", epoch=-1, problem="no space left")
     (host / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
-    result = run(ceph_identity_info, fsid=OURS)
+    result = run_module(ceph_identity_info, fsid=OURS)
     assert (result["fsid"], result["formed"]) == (OURS, True)
-    assert run(ceph_identity_info, fsid=OTHER)["msg"].startswith("cluster state unknown")
-    assert run(ceph_identity_info)["msg"].startswith("cluster state unknown")
+    assert run_module(ceph_identity_info, fsid=OTHER)["msg"].startswith("cluster state unknown")
+    assert run_module(ceph_identity_info)["msg"].startswith("cluster state unknown")
 
 
-def test_clusters_of_osds_are_listed(run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_clusters_of_osds_are_listed(run_module, monkeypatch: pytest.MonkeyPatch) -> None:
     label = {"id": 0, "uuid": "u", "fsid": OTHER}
     disk = devices.Device(name="sda", path="/dev/sda", type="disk", size=1, osd=label)
     monkeypatch.setattr(devices, "collect", lambda _seconds: [disk])
-    assert run(ceph_identity_info, fsid=OURS)["osd_fsids"] == [OTHER]
+    assert run_module(ceph_identity_info, fsid=OURS)["osd_fsids"] == [OTHER]
 
 
-def test_a_missing_program_is_reported_first(run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_program_is_reported_first(run_module, monkeypatch: pytest.MonkeyPatch) -> None:
     def missing(_programs: list[str]) -> None:
         raise managed_file.HostError("ceph-mon not found on store-a: install ceph-mon")
 
     monkeypatch.setattr(program, "require", missing)
-    assert "install ceph-mon" in run(ceph_identity_info)["msg"]
+    assert "install ceph-mon" in run_module(ceph_identity_info)["msg"]

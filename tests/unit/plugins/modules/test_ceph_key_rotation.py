@@ -5,7 +5,7 @@ A key never changes unless its daemon gets the new key.
 The module's `state` is the step: `begun` creates pending keys, `told` sends them to the running
 daemons in `live`, and `finished` commits them. `only_hosts` are the hosts that got the key while
 others lack it. `instances` identifies the processes from before a restart, for an OSD by its
-`up_from`. `with_pgs` returns fake maps with one placement group for each given acting set.
+`up_from`. `maps_with_pgs` returns fake maps with one placement group for each given acting set.
 """
 
 import errno
@@ -18,7 +18,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import key_rotation
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_key_rotation
 
-from tests.fakes.pg_maps import with_pgs
+from tests.fakes.pg_maps import maps_with_pgs
 
 GIVEN = {"generation": 2, "group": "osd", "users": ["osd.0"]}
 
@@ -45,35 +45,37 @@ def user(ceph, store):
     return keys
 
 
-def test_a_key_that_ceph_has_committed_by_itself_is_not_replaced_again(run, user):
-    assert run(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
+def test_a_key_that_ceph_has_committed_by_itself_is_not_replaced_again(run_module, user):
+    assert run_module(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
     user["key"] = user.pop("pending_key")
-    assert run(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
+    assert run_module(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
     assert user == {"key": "k+"}
 
 
 @pytest.mark.usefixtures("user")
-def test_a_group_gets_its_generation_with_its_last_member(run, store):
-    run(ceph_key_rotation, state="begun", **GIVEN)
-    run(ceph_key_rotation, state="finished", groups={"osd": ["osd.0", "osd.1"]}, **GIVEN)
+def test_a_group_gets_its_generation_with_its_last_member(run_module, store):
+    run_module(ceph_key_rotation, state="begun", **GIVEN)
+    run_module(ceph_key_rotation, state="finished", groups={"osd": ["osd.0", "osd.1"]}, **GIVEN)
     assert list(store) == ["ceph-orchestrator/intents/keys/osd/osd.0"]
-    run(ceph_key_rotation, state="finished", groups={"osd": ["osd.0"]}, **GIVEN)
+    run_module(ceph_key_rotation, state="finished", groups={"osd": ["osd.0"]}, **GIVEN)
     assert {name: json.loads(text) for name, text in store.items()} == {
         "ceph-orchestrator/intents/keys/osd": {"keyGeneration": 2, "keyCephVersion": "20.2.4-0"}
     }
 
 
-def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(run, user, monkeypatch):
+def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(
+    run_module, user, monkeypatch
+):
     def refuse(*_):
         raise CephError(errno.EIO, "no answer")
 
     monkeypatch.setattr(key_rotation, "_tell", refuse)
-    run(ceph_key_rotation, state="begun", **GIVEN)
-    assert run(ceph_key_rotation, state="finished", live=["osd.0"], **GIVEN)["failed"]
+    run_module(ceph_key_rotation, state="begun", **GIVEN)
+    assert run_module(ceph_key_rotation, state="finished", live=["osd.0"], **GIVEN)["failed"]
     assert user == {"key": "k", "pending_key": "k+"}
 
 
-def test_a_key_type_that_was_just_allowed_is_waited_for(run, ceph, user):
+def test_a_key_type_that_was_just_allowed_is_waited_for(run_module, ceph, user):
     create = ceph.answers["auth get-or-create-pending"]
 
     def refuse_once(**_):
@@ -81,41 +83,45 @@ def test_a_key_type_that_was_just_allowed_is_waited_for(run, ceph, user):
         raise CephError(errno.EINVAL, "creating key with insecure key type (aes) not allowed")
 
     ceph.answers["auth get-or-create-pending"] = refuse_once
-    run(ceph_key_rotation, state="begun", **GIVEN)
+    run_module(ceph_key_rotation, state="begun", **GIVEN)
     assert user == {"key": "k", "pending_key": "k+"}
 
 
-def test_the_mons_keep_their_key_while_a_host_is_off(run, user):
+def test_the_mons_keep_their_key_while_a_host_is_off(run_module, user):
     given = {"generation": 2, "group": "mon", "users": ["mon."]}
-    assert run(ceph_key_rotation, state="begun", only_hosts=["a"], **given)["new_keys"] == {
+    assert run_module(ceph_key_rotation, state="begun", only_hosts=["a"], **given)["new_keys"] == {
         "mon.": "k"
     }
-    run(ceph_key_rotation, state="finished", only_hosts=["a"], **given)
+    run_module(ceph_key_rotation, state="finished", only_hosts=["a"], **given)
     assert user["key"] == "k"
-    assert run(ceph_key_rotation, state="begun", **given)["new_keys"] == {"mon.": "k+"}
+    assert run_module(ceph_key_rotation, state="begun", **given)["new_keys"] == {"mon.": "k+"}
 
 
 @pytest.mark.usefixtures("user")
 @pytest.mark.parametrize(("release", "message"), [(18, "osd.0; osd.1"), (16, None)])
-def test_each_osd_that_does_not_take_its_key_is_named(run, ceph, monkeypatch, release, message):
+def test_each_osd_that_does_not_take_its_key_is_named(
+    run_module, ceph, monkeypatch, release, message
+):
     def refuse(daemon, *_):
         raise CephError(errno.EIO, daemon)
 
     monkeypatch.setattr(key_rotation, "_tell", refuse)
     ceph.answers["quorum_status"] = {"monmap": {"min_mon_release": release}}
-    assert run(ceph_key_rotation, state="told", live=["osd.0", "osd.1"]).get("msg") == message
+    assert (
+        run_module(ceph_key_rotation, state="told", live=["osd.0", "osd.1"]).get("msg") == message
+    )
 
 
-def test_an_osd_that_may_not_restart_keeps_its_key(run, user, ceph):
-    ceph.answers |= with_pgs([0, 1]).answers
-    result = run(ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **GIVEN)
+def test_an_osd_that_may_not_restart_keeps_its_key(run_module, user, ceph):
+    ceph.answers |= maps_with_pgs([0, 1]).answers
+    result = run_module(ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **GIVEN)
     assert result["msg"] == "osd.0 may not restart: pg 1.0 would become inactive"
     assert user == {"key": "k"}
 
 
 @pytest.mark.usefixtures("user")
-def test_the_process_from_before_a_restart_does_not_count(run, ceph):
+def test_the_process_from_before_a_restart_does_not_count(run_module, ceph):
     ceph.answers["osd dump"] = {"osds": [{"osd": 0, "up": 1, "up_from": 7}]}
     given = {**GIVEN, "state": "finished", "restarted": "osd.0", "wait": 0}
-    assert "is not back" in run(ceph_key_rotation, instances=["7"], **given)["msg"]
-    assert "failed" not in run(ceph_key_rotation, instances=["5"], **given)
+    assert "is not back" in run_module(ceph_key_rotation, instances=["7"], **given)["msg"]
+    assert "failed" not in run_module(ceph_key_rotation, instances=["5"], **given)

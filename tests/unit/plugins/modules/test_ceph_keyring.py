@@ -32,14 +32,14 @@ def entry(folder: Path, **more: str) -> dict[str, str]:
     return {"path": str(folder / "ceph-a" / "keyring"), "entity": "mgr.a", "key": KEY, **more}
 
 
-def test_the_second_run_changes_nothing(run, tmp_path: Path) -> None:
-    result = run(ceph_keyring, keyrings=[entry(tmp_path)])
+def test_the_second_run_changes_nothing(run_module, tmp_path: Path) -> None:
+    result = run_module(ceph_keyring, keyrings=[entry(tmp_path)])
     path = tmp_path / "ceph-a" / "keyring"
     assert result["written"] == [str(path)]
     assert keyring.key_of(path.read_text(), "mgr.a") == KEY
     assert path.stat().st_mode & 0o777 == 0o600
     assert path.parent.stat().st_mode & 0o777 == 0o750
-    assert run(ceph_keyring, keyrings=[entry(tmp_path)])["changed"] is False
+    assert run_module(ceph_keyring, keyrings=[entry(tmp_path)])["changed"] is False
 
 
 @pytest.fixture
@@ -49,12 +49,14 @@ def record(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "record" / "keyrings.json"
 
 
-def test_applications_share_a_file_that_the_host_then_reports(run, tmp_path: Path, record) -> None:
+def test_applications_share_a_file_that_the_host_then_reports(
+    run_module, tmp_path: Path, record
+) -> None:
     path = tmp_path / "srv" / "keyring"
     entries = [{"path": str(path), "entity": name, "key": KEY} for name in ("client.a", "client.b")]
-    assert run(ceph_keyring, noted=True, keyrings=entries)["changed"]
+    assert run_module(ceph_keyring, noted=True, keyrings=entries)["changed"]
     assert (path.stat().st_mode & 0o777, path.parent.stat().st_mode & 0o777) == (0o600, 0o755)
-    assert run(ceph_keyring, noted=True, keyrings=entries)["changed"] is False
+    assert run_module(ceph_keyring, noted=True, keyrings=entries)["changed"] is False
 
     digest = owned.digest(KEY)
     expected = {"path": str(path), "keys": {"client.a": digest, "client.b": digest}}
@@ -64,30 +66,34 @@ def test_applications_share_a_file_that_the_host_then_reports(run, tmp_path: Pat
     assert client_keyrings.collect() == [{"path": str(path), "keys": {}}]
 
 
-def test_a_shared_file_loses_one_key_and_goes_with_the_last(run, tmp_path: Path, record) -> None:
+def test_a_shared_file_loses_one_key_and_goes_with_the_last(
+    run_module, tmp_path: Path, record
+) -> None:
     path = tmp_path / "srv" / "keyring"
     first, last = (
         {"path": str(path), "entity": name, "key": KEY} for name in ("client.a", "client.b")
     )
-    run(ceph_keyring, noted=True, keyrings=[first, last])
+    run_module(ceph_keyring, noted=True, keyrings=[first, last])
     for entry, remaining_users in ((first, ["client.b"]), (last, [])):
         gone = {**entry, "state": "absent"}
-        assert run(ceph_keyring, noted=True, keyrings=[gone])["changed"]
+        assert run_module(ceph_keyring, noted=True, keyrings=[gone])["changed"]
         assert [list(reported_file["keys"]) for reported_file in client_keyrings.collect()] == [
             remaining_users
         ]
-        assert run(ceph_keyring, noted=True, keyrings=[gone])["changed"] is False
+        assert run_module(ceph_keyring, noted=True, keyrings=[gone])["changed"] is False
     assert not path.exists()
 
 
 @pytest.mark.parametrize(("mode", "after"), [(0o640, 0o640), (0o644, 0o600)])
 def test_a_file_that_an_application_owns_stays_its_own_unless_everybody_reads_it(
-    run, tmp_path: Path, record, mode: int, after: int
+    run_module, tmp_path: Path, record, mode: int, after: int
 ) -> None:
     path = tmp_path / "keyring"
     path.write_text(keyring.render("client.other", KEY))
     path.chmod(mode)
-    run(ceph_keyring, noted=True, keyrings=[{"path": str(path), "entity": "client.a", "key": KEY}])
+    run_module(
+        ceph_keyring, noted=True, keyrings=[{"path": str(path), "entity": "client.a", "key": KEY}]
+    )
     assert path.stat().st_mode & 0o777 == after
     assert keyring.key_of(path.read_text(), "client.other") == KEY
     assert keyring.key_of(path.read_text(), "client.a") == KEY
@@ -100,28 +106,28 @@ def test_a_damaged_record_counts_as_empty(record) -> None:
         assert client_keyrings.collect() == []
 
 
-def test_a_mode_that_others_can_read_is_repaired(run, tmp_path: Path) -> None:
-    run(ceph_keyring, keyrings=[entry(tmp_path)])
+def test_a_mode_that_others_can_read_is_repaired(run_module, tmp_path: Path) -> None:
+    run_module(ceph_keyring, keyrings=[entry(tmp_path)])
     path = tmp_path / "ceph-a" / "keyring"
     path.chmod(0o644)
-    assert run(ceph_keyring, keyrings=[entry(tmp_path)])["changed"]
+    assert run_module(ceph_keyring, keyrings=[entry(tmp_path)])["changed"]
     assert path.stat().st_mode & 0o777 == 0o600
 
 
-def test_diff_and_result_have_no_keys(run, tmp_path: Path) -> None:
+def test_diff_and_result_have_no_keys(run_module, tmp_path: Path) -> None:
     path = tmp_path / "ceph-a" / "keyring"
     path.parent.mkdir()
     path.write_text(keyring.render("mgr.a", KEY.replace("MARKER", "BEFORE")))
-    result = run(ceph_keyring, keyrings=[entry(tmp_path)])
+    result = run_module(ceph_keyring, keyrings=[entry(tmp_path)])
     assert result["changed"]
     assert "SYNTHETIC" not in str(result)
 
 
-def test_an_absent_file_is_removed(run, tmp_path: Path) -> None:
-    run(ceph_keyring, keyrings=[entry(tmp_path)])
+def test_an_absent_file_is_removed(run_module, tmp_path: Path) -> None:
+    run_module(ceph_keyring, keyrings=[entry(tmp_path)])
     absent = [entry(tmp_path, state="absent", key="")]
-    assert run(ceph_keyring, keyrings=absent)["removed"] == [entry(tmp_path)["path"]]
-    assert run(ceph_keyring, keyrings=absent)["changed"] is False
+    assert run_module(ceph_keyring, keyrings=absent)["removed"] == [entry(tmp_path)["path"]]
+    assert run_module(ceph_keyring, keyrings=absent)["changed"] is False
 
 
 OTHER = KEY.replace("MARKER", "BEFORE")
@@ -139,44 +145,44 @@ def crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
 
 @pytest.mark.parametrize("key", [KEY, OTHER], ids=["the right key", "another key"])
 def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
-    run, crash: dict[str, str], key: str
+    run_module, crash: dict[str, str], key: str
 ) -> None:
     theirs = "# mine\n" + keyring.render("client.crash", key)
     path = Path(crash["path"])
     path.write_text(theirs)
     present, absent = {**crash, "key": KEY}, {**crash, "state": "absent"}
 
-    assert "SYNTHETIC" not in str(run(ceph_keyring, keyrings=[present]))
+    assert "SYNTHETIC" not in str(run_module(ceph_keyring, keyrings=[present]))
     assert keyring.key_of(path.read_text(), "client.crash") == KEY
     record_file = records.FOLDER / "keyring.crash.json"
     assert record_file.stat().st_mode & 0o777 == 0o600
-    assert run(ceph_keyring, keyrings=[present])["changed"] is False
+    assert run_module(ceph_keyring, keyrings=[present])["changed"] is False
 
-    assert "SYNTHETIC" not in str(run(ceph_keyring, keyrings=[absent]))
+    assert "SYNTHETIC" not in str(run_module(ceph_keyring, keyrings=[absent]))
     assert path.read_text() == theirs
     # The service is removed after its keyring. If a run is interrupted between the two, the next
     # run removes the keyring again.
-    assert run(ceph_keyring, keyrings=[absent])["changed"] is False
+    assert run_module(ceph_keyring, keyrings=[absent])["changed"] is False
     assert path.read_text() == theirs
 
 
 def test_a_keyring_of_ours_goes_and_one_that_was_changed_since_stays(
-    run, crash: dict[str, str]
+    run_module, crash: dict[str, str]
 ) -> None:
     path = Path(crash["path"])
     present, absent = {**crash, "key": KEY}, {**crash, "state": "absent"}
-    run(ceph_keyring, keyrings=[present])
-    assert crash["path"] in run(ceph_keyring, keyrings=[absent])["removed"]
+    run_module(ceph_keyring, keyrings=[present])
+    assert crash["path"] in run_module(ceph_keyring, keyrings=[absent])["removed"]
     assert not path.exists()
 
-    run(ceph_keyring, keyrings=[present])
+    run_module(ceph_keyring, keyrings=[present])
     path.write_text(keyring.render("client.crash", OTHER))
-    run(ceph_keyring, keyrings=[absent])
+    run_module(ceph_keyring, keyrings=[absent])
     assert keyring.key_of(path.read_text(), "client.crash") == OTHER
 
 
 def test_a_keyring_of_a_service_that_was_set_up_without_a_record_goes(
-    run, crash: dict[str, str]
+    run_module, crash: dict[str, str]
 ) -> None:
     path = Path(crash["path"])
     path.write_text(keyring.render("client.crash", KEY))
@@ -184,36 +190,38 @@ def test_a_keyring_of_a_service_that_was_set_up_without_a_record_goes(
     records.FOLDER.mkdir()
     records.state_file_path("service", "crash").write_text('{"record": "r", "files": {}}')
 
-    assert run(ceph_keyring, keyrings=[{**crash, "key": KEY}])["changed"] is False
-    assert run(ceph_keyring, keyrings=[{**crash, "state": "absent"}])["removed"] == [str(path)]
+    assert run_module(ceph_keyring, keyrings=[{**crash, "key": KEY}])["changed"] is False
+    assert run_module(ceph_keyring, keyrings=[{**crash, "state": "absent"}])["removed"] == [
+        str(path)
+    ]
 
 
-def test_a_keyring_stays_where_its_record_cannot_be_read(run, crash: dict[str, str]) -> None:
-    run(ceph_keyring, keyrings=[{**crash, "key": KEY}])
+def test_a_keyring_stays_where_its_record_cannot_be_read(run_module, crash: dict[str, str]) -> None:
+    run_module(ceph_keyring, keyrings=[{**crash, "key": KEY}])
     (records.FOLDER / "keyring.crash.json").write_text("{")
-    run(ceph_keyring, keyrings=[{**crash, "state": "absent"}])
+    run_module(ceph_keyring, keyrings=[{**crash, "state": "absent"}])
     assert Path(crash["path"]).exists()
 
 
-def test_check_mode_accepts_an_empty_key(run, tmp_path: Path) -> None:
-    assert run(ceph_keyring, check=True, keyrings=[entry(tmp_path, key="")])["changed"]
+def test_check_mode_accepts_an_empty_key(run_module, tmp_path: Path) -> None:
+    assert run_module(ceph_keyring, check=True, keyrings=[entry(tmp_path, key="")])["changed"]
     assert list(tmp_path.iterdir()) == []
 
 
-def test_without_a_key_nothing_is_written(run, tmp_path: Path) -> None:
-    assert "no key given" in run(ceph_keyring, keyrings=[entry(tmp_path, key="")])["msg"]
+def test_without_a_key_nothing_is_written(run_module, tmp_path: Path) -> None:
+    assert "no key given" in run_module(ceph_keyring, keyrings=[entry(tmp_path, key="")])["msg"]
 
 
 def test_a_missing_program_is_an_error(
-    run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    run_module, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(program, "_PATH", str(tmp_path))
-    result = run(ceph_keyring, keyrings=[entry(tmp_path)], programs=["ceph-mgr"])
+    result = run_module(ceph_keyring, keyrings=[entry(tmp_path)], programs=["ceph-mgr"])
     assert "install ceph-mgr" in result["msg"]
     assert list(tmp_path.iterdir()) == []
 
 
-def test_only_a_daemon_whose_key_is_replaced_must_restart(run, tmp_path: Path) -> None:
+def test_only_a_daemon_whose_key_is_replaced_must_restart(run_module, tmp_path: Path) -> None:
     keys = (KEY, KEY, KEY.replace("AQAA", "AQAB"))
-    results = [run(ceph_keyring, keyrings=[entry(tmp_path, key=key)]) for key in keys]
+    results = [run_module(ceph_keyring, keyrings=[entry(tmp_path, key=key)]) for key in keys]
     assert [result["rekeyed"] for result in results] == [[], [], ["mgr.a"]]

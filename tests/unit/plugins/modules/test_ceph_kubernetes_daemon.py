@@ -43,24 +43,26 @@ def server(monkeypatch):
 
 
 @pytest.fixture
-def kept(run, server):
+def kept(run_module, server):
     """Return a function that runs the module for daemons, with more cluster spec fields."""
 
     def call(*daemons, **spec):
         raw = {**RAW, "spec": {**RAW["spec"], **spec}}
         given = {"cluster": raw, "node": "node-1", "fsid": FSID, "wait": 0}
-        return run(ceph_kubernetes_daemon, daemons=list(daemons), **given)
+        return run_module(ceph_kubernetes_daemon, daemons=list(daemons), **given)
 
     return call
 
 
-def test_settings_are_noted_only_with_a_new_hash_and_restart_nothing(kept, run, server):
+def test_settings_are_noted_only_with_a_new_hash_and_restart_nothing(kept, run_module, server):
     given = {"cluster": RAW, "node": "node-1", "fsid": FSID, "wait": 0}
     given["descriptions"] = {"r1": {"port": "80"}, "r2": {"port": "8080"}}
     kept(MON)
-    assert not run(ceph_kubernetes_daemon, daemons=[MON], **given)["changed"]
+    assert not run_module(ceph_kubernetes_daemon, daemons=[MON], **given)["changed"]
 
-    (mon,) = run(ceph_kubernetes_daemon, daemons=[{**MON, "record": "r2"}], **given)["daemons"]
+    (mon,) = run_module(ceph_kubernetes_daemon, daemons=[{**MON, "record": "r2"}], **given)[
+        "daemons"
+    ]
 
     assert not mon["restarted"]
     assert not kept({**MON, "record": "r2"})["changed"]
@@ -91,13 +93,15 @@ def test_a_daemon_under_maintenance_is_not_started(kept, server, daemon, name):
     assert server.find("Deployment", name)["spec"]["replicas"] == 0
 
 
-def test_a_restart_spares_a_daemon_under_maintenance(kept, run, server):
+def test_a_restart_spares_a_daemon_under_maintenance(kept, run_module, server):
     kept(MON)
     maintain(server, "rook-ceph-mon-a")
     labels = server.find("Deployment", "rook-ceph-mon-a")["spec"]["selector"]["matchLabels"]
     server.put({"kind": "Pod", "metadata": {"name": "rook-ceph-mon-a-x", "labels": labels}})
 
-    result = run(ceph_kubernetes_restart, cluster=RAW, daemons=[{"type": "mon", "id": "a"}], wait=0)
+    result = run_module(
+        ceph_kubernetes_restart, cluster=RAW, daemons=[{"type": "mon", "id": "a"}], wait=0
+    )
 
     assert result["actions"] == []
     assert ("Pod", "rook-ceph-mon-a-x") in server.objects
@@ -128,7 +132,7 @@ FILES = [
 
 
 @pytest.fixture
-def upgraded(run, monkeypatch):
+def upgraded(run_module, monkeypatch):
     """Store the Deployments of an earlier orchestrator release in a fake API server.
 
     Return the server and a function that runs the current module.
@@ -139,7 +143,7 @@ def upgraded(run, monkeypatch):
         raw = {**released.CLUSTER, "spec": {**released.CLUSTER["spec"], **spec}}
         conf = {"osd": {"crush_location": "root=default host=node-1"}}
         given = {"cluster": raw, "node": "node-1", "fsid": FSID, "wait": 0, "conf": conf}
-        return run(ceph_kubernetes_daemon, daemons=list(daemons), files=FILES, **given)
+        return run_module(ceph_kubernetes_daemon, daemons=list(daemons), files=FILES, **given)
 
     return server, call
 

@@ -30,15 +30,15 @@ MONS = [{"name": "a", "host": "node-1", "address": "192.0.2.1"}]
 
 
 @pytest.fixture
-def written(run, monkeypatch):
+def written(run_module, monkeypatch):
     """Return a function that runs the module and returns the names of the objects that it wrote."""
     monkeypatch.delenv("CEPH_CONF", raising=False)
     keys = {"mon_key": "bW9u", "admin_key": "YWRtaW4="}
 
     def call(mons=MONS, **more):
-        return run(ceph_kubernetes_identity, cluster=RAW, fsid=FSID, mons=mons, **keys, **more)[
-            "written"
-        ]
+        return run_module(
+            ceph_kubernetes_identity, cluster=RAW, fsid=FSID, mons=mons, **keys, **more
+        )["written"]
 
     return call
 
@@ -85,7 +85,7 @@ def connection(mons):
     return {"kind": "CephConnection", "metadata": metadata, "spec": {"monitors": mons}}
 
 
-def test_csi_drivers_learn_at_once_of_another_mon(written, run, monkeypatch):
+def test_csi_drivers_learn_at_once_of_another_mon(written, run_module, monkeypatch):
     monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
     server = api_server.connect(monkeypatch)
     server.served = frozenset({"CephConnection", "ClientProfile"})
@@ -99,7 +99,7 @@ def test_csi_drivers_learn_at_once_of_another_mon(written, run, monkeypatch):
 
     gone = {"type": "mon", "id": "a", "state": "absent", "data": "delete"}
     given = {"cluster": RAW, "node": "node-1", "fsid": FSID, "wait": 0}
-    run(ceph_kubernetes_daemon, daemons=[gone], **given)
+    run_module(ceph_kubernetes_daemon, daemons=[gone], **given)
     spec = server.find("CephConnection", "rook-ceph")["spec"]
     assert spec["monitors"] == ["192.0.2.2:6789"]
 
@@ -129,7 +129,7 @@ def test_check_mode_names_what_a_real_run_writes(written, monkeypatch):
         assert written(mons, check=True) == []
 
 
-def test_check_mode_names_the_objects_beside_a_daemon(run, monkeypatch):
+def test_check_mode_names_the_objects_beside_a_daemon(run_module, monkeypatch):
     server = api_server.connect(monkeypatch)
     for enabled, action in ((True, "create"), (False, "delete")):
         cluster = {**RAW, "spec": {"dashboard": {"enabled": enabled}}}
@@ -141,7 +141,7 @@ def test_check_mode_names_the_objects_beside_a_daemon(run, monkeypatch):
             "daemons": [{"type": "mgr", "id": "a"}],
         }
         before = repr(server.objects)
-        foreseen = run(ceph_kubernetes_daemon, check=True, **given)["actions"]
+        foreseen = run_module(ceph_kubernetes_daemon, check=True, **given)["actions"]
         assert repr(server.objects) == before
         assert f"{action} Service rook-ceph-mgr-dashboard" in foreseen
-        assert foreseen == run(ceph_kubernetes_daemon, **given)["actions"]
+        assert foreseen == run_module(ceph_kubernetes_daemon, **given)["actions"]

@@ -22,29 +22,29 @@ def server(monkeypatch):
     return api_server.connect(monkeypatch)
 
 
-def test_the_operator_gets_the_admin_key_first(run, server, monkeypatch, tmp_path):
+def test_the_operator_gets_the_admin_key_first(run_module, server, monkeypatch, tmp_path):
     monkeypatch.setenv("CEPH_CONF", str(tmp_path / "ceph.conf"))
     for secret in identity.identity_secrets(cluster.parse(RAW), FSID, "MON==", "OLD=="):
         server.put(secret)
     given = {"cluster": RAW, "new_keys": {"client.admin": "NEW=="}}
 
-    assert run(ceph_kubernetes_key, check=True, **given)["changed"] is True
-    assert run(ceph_kubernetes_key, **given)["written"] == SECRETS
+    assert run_module(ceph_kubernetes_key, check=True, **given)["changed"] is True
+    assert run_module(ceph_kubernetes_key, **given)["written"] == SECRETS
 
     text = str([identity.secret_values(server.find("Secret", name)) for name in SECRETS])
     assert [text.count(key) for key in ("OLD==", "NEW==", "MON==")] == [0, 3, 2]
     assert "NEW==" in (tmp_path / "keyring").read_text()
-    assert run(ceph_kubernetes_key, **given)["changed"] is False
+    assert run_module(ceph_kubernetes_key, **given)["changed"] is False
 
 
-def test_the_second_gateway_stays_until_the_first_is_replaced(run, server):
+def test_the_second_gateway_stays_until_the_first_is_replaced(run_module, server):
     labels, ready = {"rgw": "store"}, {"conditions": [{"type": "Ready", "status": "True"}]}
     spec = {"selector": {"matchLabels": labels}}
     server.put({"kind": "Deployment", "metadata": {"name": "rook-ceph-rgw-store-a"}, "spec": spec})
     for name in ("one", "two"):
         server.put({"kind": "Pod", "metadata": {"name": name, "labels": labels}, "status": ready})
 
-    result = run(ceph_kubernetes_key, cluster=RAW, restarts=["client.rgw.store.a"], wait=0)
+    result = run_module(ceph_kubernetes_key, cluster=RAW, restarts=["client.rgw.store.a"], wait=0)
 
     assert "its other pods are not replaced" in result["msg"]
     assert server.find("Pod", "two")

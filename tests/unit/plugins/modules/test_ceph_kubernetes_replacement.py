@@ -26,12 +26,12 @@ def server(monkeypatch):
 
 
 @pytest.fixture
-def set_stage(run, server):
+def set_stage(run_module, server):
     """Return a function that runs the module to set the stage of an OSD's replacement."""
 
     def call(stage, osd="3", **more):
         osds = [{"id": osd, "stage": stage}]
-        return run(ceph_kubernetes_replacement, cluster=RAW, osds=osds, **more)
+        return run_module(ceph_kubernetes_replacement, cluster=RAW, osds=osds, **more)
 
     return call
 

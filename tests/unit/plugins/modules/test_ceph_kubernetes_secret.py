@@ -19,9 +19,9 @@ WANTED = {
 
 
 @pytest.fixture
-def kept(run):
+def kept(run_module):
     """Return a function that runs the module for the given Secrets and returns its result."""
-    return lambda *secrets: run(ceph_kubernetes_secret, cluster=RAW, secrets=list(secrets))
+    return lambda *secrets: run_module(ceph_kubernetes_secret, cluster=RAW, secrets=list(secrets))
 
 
 @pytest.fixture

@@ -44,13 +44,15 @@ def server(monkeypatch):
 
 
 @pytest.fixture
-def kept(run):
+def kept(run_module):
     """Return a function that sets up the service `csi` for a spec and returns the actions."""
 
     def call(**spec):
         raw = {**RAW, "spec": spec}
         services = [{"name": "csi", "record": "r"}]
-        return run(ceph_kubernetes_service, cluster=raw, node="n", services=services)["actions"]
+        return run_module(ceph_kubernetes_service, cluster=raw, node="n", services=services)[
+            "actions"
+        ]
 
     return call
 
@@ -125,13 +127,13 @@ def with_image(image):
 
 
 @pytest.fixture
-def collect_crashes(run, server):
+def collect_crashes(run_module, server):
     """Return a function that adds a node, sets up its crash collector and returns the actions."""
 
     def call(node, image="ceph:v20"):
         server.put({"kind": "Node", "metadata": {"name": node}})
         given = {"cluster": with_image(image), "services": [{"name": "crash", "record": "r"}]}
-        return run(ceph_kubernetes_service, node=node, **given)["actions"]
+        return run_module(ceph_kubernetes_service, node=node, **given)["actions"]
 
     return call
 

@@ -1,8 +1,8 @@
 """Test which objects the module writes, and which it leaves alone.
 
 `GATEWAYS` is a manifest of NVMe-oF gateways, and `A` is the name of the first gateway's objects.
-`DRIVER` is a manifest of the COSI driver. `planned` is the planner's test module, whose `room()`
-returns the facts of a cluster with one node.
+`DRIVER` is a manifest of the COSI driver. `planned` is the planner's test module, whose
+`facts_with_workloads()` returns the facts of a cluster with one node.
 """
 
 import base64
@@ -56,8 +56,10 @@ def objects(monkeypatch):
 
 def apply(document, state="present", **spec):
     """Plan the manifest with these spec fields, and run the module for the first workload."""
-    plan = planned.plan(planned.edited(document, image="image", **spec), on=planned.room())
-    entry = planned.entries(plan)[0] | {"state": state}
+    plan = planned.plan_workloads(
+        planned.with_spec_fields(document, image="image", **spec), on=planned.facts_with_workloads()
+    )
+    entry = planned.desired_deployments(plan)[0] | {"state": state}
     return module._reconcile({"cluster": CLUSTER, "workloads": [entry]}, check=False)
 
 

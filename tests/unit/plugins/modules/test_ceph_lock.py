@@ -46,8 +46,8 @@ def theirs(seconds=300.0, *, since=0.0, held=True):
 
 
 @needs_root
-def test_a_free_lock_is_taken_on_the_host(run, file):
-    result = run(ceph_lock, **US)
+def test_a_free_lock_is_taken_on_the_host(run_module, file):
+    result = run_module(ceph_lock, **US)
 
     assert (result["changed"], result["holder"]) == (True, None)
     attempt = lock_attempts.parse_attempt(file.read_text())
@@ -57,30 +57,30 @@ def test_a_free_lock_is_taken_on_the_host(run, file):
 
 
 @needs_root
-def test_taking_it_again_extends_it(run, file):
-    run(ceph_lock, **US, seconds=10)
+def test_taking_it_again_extends_it(run_module, file):
+    run_module(ceph_lock, **US, seconds=10)
     first = lock_attempts.parse_attempt(file.read_text())
 
-    assert run(ceph_lock, **US)["changed"] is False
+    assert run_module(ceph_lock, **US)["changed"] is False
     assert lock_attempts.parse_attempt(file.read_text()).expires > first.expires
 
 
 @needs_root
-def test_a_released_lock_is_not_renewed(run, file, store):
-    run(ceph_lock, **US, in_cluster=True, renew=True)
+def test_a_released_lock_is_not_renewed(run_module, file, store):
+    run_module(ceph_lock, **US, in_cluster=True, renew=True)
 
     assert not file.exists()
     assert not store
-    run(ceph_lock, **US, in_cluster=True, seconds=10)
-    run(ceph_lock, **US, in_cluster=True, renew=True)
+    run_module(ceph_lock, **US, in_cluster=True, seconds=10)
+    run_module(ceph_lock, **US, in_cluster=True, renew=True)
     assert lock_attempts.parse_attempt(file.read_text()).seconds == 300.0
 
 
-def test_a_lock_file_of_another_owner_is_left_alone(run, file):
+def test_a_lock_file_of_another_owner_is_left_alone(run_module, file):
     file.parent.mkdir()
     file.write_text(theirs().text())
 
-    result = run(ceph_lock, **US)
+    result = run_module(ceph_lock, **US)
 
     assert (result["changed"], result["holder"]["owner"]) == (False, "root@there")
     assert result["holder"]["seconds_left"] == pytest.approx(300.0, abs=5.0)
@@ -88,68 +88,68 @@ def test_a_lock_file_of_another_owner_is_left_alone(run, file):
 
 
 @needs_root
-def test_an_expired_lock_file_is_taken_over(run, file):
+def test_an_expired_lock_file_is_taken_over(run_module, file):
     file.parent.mkdir()
     file.write_text(theirs(since=303.0).text())
 
-    result = run(ceph_lock, **US)
+    result = run_module(ceph_lock, **US)
 
     assert result["diff"] == {"before": "", "after": "root@here"}
     assert lock_attempts.parse_attempt(file.read_text()).id == "ours"
 
 
 @needs_root
-def test_with_a_quorum_the_lock_is_in_the_store_too(run, file, store):
-    assert run(ceph_lock, **US, in_cluster=True)["holder"] is None
+def test_with_a_quorum_the_lock_is_in_the_store_too(run_module, file, store):
+    assert run_module(ceph_lock, **US, in_cluster=True)["holder"] is None
 
     assert set(store) == {"ceph-orchestrator/lock/ours"}
     assert json.loads(store["ceph-orchestrator/lock/ours"])["held"] is True
 
 
-def test_if_another_owner_has_the_store_our_file_is_removed(run, file, store):
+def test_if_another_owner_has_the_store_our_file_is_removed(run_module, file, store):
     store["ceph-orchestrator/lock/theirs"] = theirs().text()
 
-    assert run(ceph_lock, **US, in_cluster=True)["holder"]["owner"] == "root@there"
+    assert run_module(ceph_lock, **US, in_cluster=True)["holder"]["owner"] == "root@there"
     assert set(store) == {"ceph-orchestrator/lock/theirs"}
     assert not file.exists()
 
 
 @needs_root
-def test_only_our_own_lock_is_released(run, file, store):
-    run(ceph_lock, **US, in_cluster=True)
+def test_only_our_own_lock_is_released(run_module, file, store):
+    run_module(ceph_lock, **US, in_cluster=True)
     store["ceph-orchestrator/lock/other"] = theirs(since=400.0).text()
 
-    assert run(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is True
+    assert run_module(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is True
     assert set(store) == {"ceph-orchestrator/lock/other"}
     assert not file.parent.exists()
     file.parent.mkdir()
     file.write_text(theirs().text())
-    assert run(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
+    assert run_module(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
     assert lock_attempts.parse_attempt(file.read_text()).id == "theirs"
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])
 @needs_root
-def test_check_mode_takes_and_releases_nothing(run, file, store, state):
-    run(ceph_lock, **US, in_cluster=True, seconds=50)
+def test_check_mode_takes_and_releases_nothing(run_module, file, store, state):
+    run_module(ceph_lock, **US, in_cluster=True, seconds=50)
     before = file.read_text(), dict(store)
 
-    run(ceph_lock, **US, in_cluster=True, state=state, check=True)
+    run_module(ceph_lock, **US, in_cluster=True, state=state, check=True)
 
     assert (file.read_text(), dict(store)) == before
 
 
-def test_check_mode_works_without_a_cluster(run, file, monkeypatch):
+def test_check_mode_works_without_a_cluster(run_module, file, monkeypatch):
     monkeypatch.setattr(ceph_lock.cluster, "lacks_connection_files", lambda: True)
 
-    assert run(ceph_lock, **US, in_cluster=True, check=True)["changed"] is True
+    assert run_module(ceph_lock, **US, in_cluster=True, check=True)["changed"] is True
     assert not file.exists()
 
 
-def test_a_release_works_after_the_cluster_was_removed(run, file, monkeypatch):
+def test_a_release_works_after_the_cluster_was_removed(run_module, file, monkeypatch):
     monkeypatch.setattr(ceph_lock.cluster, "lacks_connection_files", lambda: True)
 
-    assert run(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
+    assert run_module(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
     assert not file.parent.exists()
 
 

@@ -4,7 +4,7 @@ tests/e2e/small/test_mirroring.py shows that mirroring works.
 
 The module stores a "record" for each pool or filesystem that it mirrors; `OURS` is the one of pool
 7. `taken` means that somebody else had enabled the mirroring. A peer that is `kept` stays when it
-is no longer listed. `refusal` returns a Ceph error.
+is no longer listed. `ceph_error` returns a Ceph error.
 """
 
 import base64
@@ -27,7 +27,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared.stor
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mirroring
 
-from tests.unit.plugins.modules.conftest import FSID, Answer, refusal
+from tests.unit.plugins.modules.conftest import FSID, Answer, ceph_error
 
 IMAGES, FILES = "pool/images", "filesystem/files"
 OURS = {"id": 7, "taken": False, "mode": "image", "remote_namespace": ""}
@@ -87,61 +87,61 @@ def token(**fields):
     return base64.b64encode(json.dumps(usual | fields).encode()).decode()
 
 
-def with_peer(run, **given):
+def with_peer(run_module, **given):
     """Run the module to mirror the pool with the peer `west`, whose Secret has the given fields."""
     entry = {"name": IMAGES, "peers": [{"secret": "west", "digest": "new"}]}
-    return run(ceph_mirroring, mirrored=[entry], tokens=[{"secret": "west", **given}])
+    return run_module(ceph_mirroring, mirrored=[entry], tokens=[{"secret": "west", **given}])
 
 
-def test_nothing_is_turned_off_without_a_record(run, rbd):
-    assert not run(ceph_mirroring, mirrored=[{"name": IMAGES, "state": "absent"}])["changed"]
+def test_nothing_is_turned_off_without_a_record(run_module, rbd):
+    assert not run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "state": "absent"}])["changed"]
     assert rbd.changes == []
 
 
 @pytest.mark.parametrize("entry", [{"state": "absent"}, {"mode": "init-only"}])
-def test_mirrored_images_keep_the_mirroring_and_its_peer(run, rbd, records, entry):
+def test_mirrored_images_keep_the_mirroring_and_its_peer(run_module, rbd, records, entry):
     records[f"mirroring/{IMAGES}"], rbd.states = OURS, {"replaying": 1}
-    result = run(ceph_mirroring, mirrored=[{"name": IMAGES, **entry}])
+    result = run_module(ceph_mirroring, mirrored=[{"name": IMAGES, **entry}])
     assert result["msg"].startswith("mirroring of pool images: 1 image is still mirrored")
     assert (rbd.changes, records) == ([], {f"mirroring/{IMAGES}": OURS})
 
 
 @pytest.mark.parametrize("check", [False, True])
-def test_without_images_the_peers_go_first_and_the_record_last(run, rbd, records, check):
+def test_without_images_the_peers_go_first_and_the_record_last(run_module, rbd, records, check):
     records[f"mirroring/{IMAGES}"] = OURS
-    result = run(ceph_mirroring, check=check, mirrored=[{"name": IMAGES, "state": "absent"}])
+    result = run_module(ceph_mirroring, check=check, mirrored=[{"name": IMAGES, "state": "absent"}])
     words = ["mirror pool peer remove images u", "mirror pool disable images"]
     assert result["commands"] == [f"rbd {command}" for command in words]
     assert (rbd.changes, bool(records)) == ([] if check else words, check)
 
 
-def test_a_run_that_is_cut_off_has_claimed_its_schedules(run, ceph, rbd, records):
+def test_a_run_that_is_cut_off_has_claimed_its_schedules(run_module, ceph, rbd, records):
     """Schedules are recorded before they are added, so they stay ours if the run fails."""
     rbd.info, hourly = {"mode": "disabled"}, {"interval": "1h", "start": "", "path": ""}
-    ceph.answers["rbd mirror snapshot schedule list"] = refusal(errno.EPIPE, "gone")
-    assert run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])["failed"]
+    ceph.answers["rbd mirror snapshot schedule list"] = ceph_error(errno.EPIPE, "gone")
+    assert run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])["failed"]
     record = records[f"mirroring/{IMAGES}"]
     assert (record["unfinished"], record["taken"], record["schedules"]) == (True, False, [hourly])
 
 
-def test_a_command_that_hangs_while_the_mgr_restarts_is_sent_on_a_new_connection(run, ceph):
+def test_a_command_that_hangs_while_the_mgr_restarts_is_sent_on_a_new_connection(run_module, ceph):
     listing, hourly = "rbd mirror snapshot schedule list", {"interval": "1h", "start": ""}
-    ceph.answers[listing] = refusal(errno.ETIMEDOUT, "no answer")
+    ceph.answers[listing] = ceph_error(errno.ETIMEDOUT, "no answer")
     ceph.reconnect = lambda: ceph.answers.update({listing: {}})
-    result = run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])
+    result = run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])
     assert result["commands"] == ["rbd mirror snapshot schedule add level_spec=images/ interval=1h"]
 
 
-def test_no_peer_is_removed_while_a_token_is_missing(run, rbd, records):
+def test_no_peer_is_removed_while_a_token_is_missing(run_module, rbd, records):
     records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
-    run(ceph_mirroring, mirrored=[{"name": IMAGES, "peers": [{"secret": "renamed"}]}])
+    run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "peers": [{"secret": "renamed"}]}])
     assert (rbd.changes, records[f"mirroring/{IMAGES}"]["peers"]) == ([], [PEER])
 
 
 @pytest.mark.parametrize(("kept", "removed"), [(False, 1), (True, 0)])
-def test_a_peer_that_leaves_is_removed_unless_it_is_kept(run, rbd, records, kept, removed):
+def test_a_peer_that_leaves_is_removed_unless_it_is_kept(run_module, rbd, records, kept, removed):
     records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "kept": kept}]}
-    run(ceph_mirroring, mirrored=[{"name": IMAGES}])
+    run_module(ceph_mirroring, mirrored=[{"name": IMAGES}])
     assert (len(rbd.changes), records[f"mirroring/{IMAGES}"]["peers"]) == (removed, [])
 
 
@@ -154,69 +154,75 @@ def test_a_peer_that_leaves_is_removed_unless_it_is_kept(run, rbd, records, kept
         ({"token": token(), "direction": "up"}, "must be rx-only or rx-tx"),
     ],
 )
-def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(run, rbd, records, given, words):
+def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(
+    run_module, rbd, records, given, words
+):
     records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
-    message = with_peer(run, **given)["msg"]
+    message = with_peer(run_module, **given)["msg"]
     assert (words in message, given["token"] in message, rbd.changes) == (True, False, [])
 
 
 @pytest.mark.parametrize("listed", [[], [{"uuid": "rebuilt", "direction": "tx-only"}]])
-def test_copies_are_not_given_to_another_peer(run, rbd, records, listed):
+def test_copies_are_not_given_to_another_peer(run_module, rbd, records, listed):
     rbd.info["peers"] += listed
     records[f"mirroring/{IMAGES}"], rbd.images = {**OURS, "peers": [PEER]}, [{"name": "disk"}]
-    message = with_peer(run, token=token(fsid="rebuilt"))["msg"]
+    message = with_peer(run_module, token=token(fsid="rebuilt"))["msg"]
     assert ("would delete copies such as images/disk" in message, rbd.changes) == (True, [])
 
 
-def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(run, rbd, records):
+def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(run_module, rbd, records):
     records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "site": "north"}]}
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         mons = f"[v2:127.0.0.1:{silent.getsockname()[1]}]"
-        message = with_peer(run, token=token(mon_host=mons))["msg"]
+        message = with_peer(run_module, token=token(mon_host=mons))["msg"]
     assert f"no mon of the peer answers at {mons}" in message
     assert rbd.changes == []
 
 
-def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run, ceph, records):
+def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run_module, ceph, records):
     good, bad = ({"interval": "1h", "start": start, "path": ""} for start in ("", "25:00"))
     records[f"mirroring/{IMAGES}"] = {**OURS, "schedules": [good]}
     prefix = "rbd mirror snapshot schedule"
 
     def answer(start_time="", **_others):
-        return refusal(errno.EINVAL, "Invalid start time") if start_time else ""
+        return ceph_error(errno.EINVAL, "Invalid start time") if start_time else ""
 
     ceph.answers |= {f"{prefix} list": {}, f"{prefix} add": answer, f"{prefix} remove": answer}
 
-    assert run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [bad]}])["failed"]
+    assert run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [bad]}])["failed"]
     assert f"{prefix} remove" not in dict(ceph.sent)
-    assert "failed" not in run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [good]}])
+    assert "failed" not in run_module(
+        ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [good]}]
+    )
     assert records[f"mirroring/{IMAGES}"]["schedules"] == [good]
 
 
-def test_a_refused_retention_puts_the_old_one_back(run, ceph, records):
+def test_a_refused_retention_puts_the_old_one_back(run_module, ceph, records):
     rule = {"path": "/", "period": "h", "count": 24}
     records[f"mirroring/{FILES}"] = {"id": 1, "retention": [rule]}
     ceph.answers["fs snap-schedule status"] = [{"retention": {"h": 24}}]
     ceph.answers["fs snap-schedule retention add"] = [
-        Answer(refusal(errno.EINVAL, "no")),
+        Answer(ceph_error(errno.EINVAL, "no")),
         Answer(""),
     ]
-    result = run(ceph_mirroring, mirrored=[{"name": FILES, "retention": [{**rule, "count": 9}]}])
+    result = run_module(
+        ceph_mirroring, mirrored=[{"name": FILES, "retention": [{**rule, "count": 9}]}]
+    )
     added = dict(ceph.sent)["fs snap-schedule retention add"]
     assert (result["failed"], added["retention_spec_or_period"]) == (True, "24h")
 
 
-def test_the_key_of_another_user_with_the_same_name_is_not_given_away(run, ceph, records):
+def test_the_key_of_another_user_with_the_same_name_is_not_given_away(run_module, ceph, records):
     ceph.answers["auth get"] = [{"key": "k", "caps": {"mds": "allow *"}}]
-    message = run(ceph_mirroring, mirrored=[{"name": FILES}])["msg"]
+    message = run_module(ceph_mirroring, mirrored=[{"name": FILES}])["msg"]
     assert (f"{FS_MIRROR_USER} exists for another" in message, records) == (True, {})
 
 
-def test_a_retention_of_somebody_else_is_not_shortened(run, ceph, records):
+def test_a_retention_of_somebody_else_is_not_shortened(run_module, ceph, records):
     ceph.answers["fs snap-schedule status"] = [{"retention": {"h": 48}}]
     entry = {"name": FILES, "retention": [{"path": "/", "period": "h", "count": 24}]}
-    message = run(ceph_mirroring, mirrored=[entry])["msg"]
+    message = run_module(ceph_mirroring, mirrored=[entry])["msg"]
     assert ("the retention 48h" in message, records) == (True, {})
 
 

@@ -1,7 +1,7 @@
 """A mon is removed from the monmap only if a majority and at least two mons remain.
 
-In the result, `outside` names a mon with new addresses that is not in quorum again yet. `lost()` is
-an answer that times out.
+In the result, `outside` names a mon with new addresses that is not in quorum again yet.
+`timeout_answer()` is an answer that times out.
 """
 
 import errno
@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mon
 
-from tests.unit.plugins.modules.conftest import Answer, lost
+from tests.unit.plugins.modules.conftest import Answer, timeout_answer
 
 
 @pytest.fixture(autouse=True)
@@ -54,23 +54,23 @@ def absent(*names: str) -> list[dict[str, str]]:
     return [{"name": name} for name in names]
 
 
-def test_a_mon_is_removed_from_the_map(run, ceph) -> None:
+def test_a_mon_is_removed_from_the_map(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abcd", "abcd")
-    result = run(ceph_mon, mons=absent("d", "x"))
+    result = run_module(ceph_mon, mons=absent("d", "x"))
     assert (result["changed"], result["removed"]) == (True, ["d"])
     assert changed(ceph) == [("mon rm", {"name": "d"})]
     assert result["diff"]["after"] == {"mons": ["a", "b", "c"]}
 
 
-def test_a_missing_mon_needs_no_removal(run, ceph) -> None:
+def test_a_missing_mon_needs_no_removal(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("ab", "ab")
-    assert not run(ceph_mon, mons=absent("x"))["changed"]
+    assert not run_module(ceph_mon, mons=absent("x"))["changed"]
     assert changed(ceph) == []
 
 
-def test_check_mode_removes_nothing(run, ceph) -> None:
+def test_check_mode_removes_nothing(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
-    assert run(ceph_mon, check=True, mons=absent("c"))["removed"] == ["c"]
+    assert run_module(ceph_mon, check=True, mons=absent("c"))["removed"] == ["c"]
     assert changed(ceph) == []
 
 
@@ -88,10 +88,12 @@ LOST = "of those that stay ({}) only {} would be in quorum, which is no majority
         (dump("abcde", "abc"), "c", LOST.format("a, b, d, e", "a, b")),
     ],
 )
-def test_a_removal_that_would_cost_the_majority_is_refused(run, ceph, mons, gone, text) -> None:
+def test_a_removal_that_would_cost_the_majority_is_refused(
+    run_module, ceph, mons, gone, text
+) -> None:
     ceph.answers["mon dump"] = mons
     for check in (True, False):
-        message = run(ceph_mon, check=check, mons=absent(*gone))["msg"]
+        message = run_module(ceph_mon, check=check, mons=absent(*gone))["msg"]
         assert message == f"refused to remove mon {', '.join(gone)}: {text}"
     assert changed(ceph) == []
 
@@ -99,9 +101,9 @@ def test_a_removal_that_would_cost_the_majority_is_refused(run, ceph, mons, gone
 @pytest.mark.parametrize(
     ("names", "quorum", "gone"), [("abcd", "abc", "c"), ("abcd", "abc", "d"), ("abc", "ab", "c")]
 )
-def test_a_removal_that_leaves_a_majority_is_allowed(run, ceph, names, quorum, gone) -> None:
+def test_a_removal_that_leaves_a_majority_is_allowed(run_module, ceph, names, quorum, gone) -> None:
     ceph.answers["mon dump"] = dump(names, quorum)
-    assert run(ceph_mon, mons=absent(gone))["removed"] == [gone]
+    assert run_module(ceph_mon, mons=absent(gone))["removed"] == [gone]
 
 
 NEW = "[v2:192.0.2.0:3300]"
@@ -112,16 +114,18 @@ def present(addresses: str) -> list[dict[str, str]]:
     return [{"name": "a", "state": "present", "addrs": addresses}]
 
 
-def test_different_addresses_are_changed(run, ceph) -> None:
+def test_different_addresses_are_changed(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
-    result = run(ceph_mon, mons=present(NEW))
+    result = run_module(ceph_mon, mons=present(NEW))
     assert (result["changed"], result["readdressed"]) == (True, ["a"])
     assert changed(ceph) == [("mon set-addrs", {"name": "a", "addrs": NEW})]
     assert result["diff"]["before"]["a"] == "[v2:192.0.2.0:3300,v1:192.0.2.0:6789]"
     assert result["diff"]["after"]["a"] == NEW
 
 
-def test_no_other_address_is_changed_while_a_mon_is_out_of_quorum(run, ceph, monkeypatch) -> None:
+def test_no_other_address_is_changed_while_a_mon_is_out_of_quorum(
+    run_module, ceph, monkeypatch
+) -> None:
     monkeypatch.setattr(ceph_mon, "_REJOIN_SECONDS", 0.2)
     ceph.answers["mon dump"] = dump("abc", "abc")
     epochs = itertools.count()
@@ -131,13 +135,13 @@ def test_no_other_address_is_changed_while_a_mon_is_out_of_quorum(run, ceph, mon
     }
     both = [*present(NEW), {"name": "b", "state": "present", "addrs": "[v2:192.0.2.1:3300]"}]
 
-    result = run(ceph_mon, mons=both, wait=5)
+    result = run_module(ceph_mon, mons=both, wait=5)
 
     assert (result["readdressed"], result["outside"]) == (["a"], ["a"])
     assert changed(ceph) == [("mon set-addrs", {"name": "a", "addrs": NEW})]
 
 
-def test_a_change_without_an_answer_succeeds_if_the_quorum_returns(run, ceph) -> None:
+def test_a_change_without_an_answer_succeeds_if_the_quorum_returns(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
     epochs = itertools.count()
     ceph.answers["quorum_status"] = lambda: {
@@ -145,17 +149,17 @@ def test_a_change_without_an_answer_succeeds_if_the_quorum_returns(run, ceph) ->
         "quorum_names": ["a", "b", "c"],
     }
     ceph.answers["mon set-addrs"] = CephError(errno.ETIMEDOUT, "mon set-addrs: timed out")
-    assert run(ceph_mon, mons=present(NEW), wait=5)["readdressed"] == ["a"]
+    assert run_module(ceph_mon, mons=present(NEW), wait=5)["readdressed"] == ["a"]
 
 
-def test_a_change_of_addresses_fails_if_the_others_lose_the_quorum(run, ceph) -> None:
+def test_a_change_of_addresses_fails_if_the_others_lose_the_quorum(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
     epochs = itertools.count()
     ceph.answers["quorum_status"] = lambda: {
         "election_epoch": next(epochs),
         "quorum_names": ["a", "b"],
     }
-    message = run(ceph_mon, mons=present(NEW), wait=0.2)["msg"]
+    message = run_module(ceph_mon, mons=present(NEW), wait=0.2)["msg"]
     assert message == "after mon set-addrs a not in quorum: ['mon.c']"
 
 
@@ -168,42 +172,42 @@ def test_a_change_of_addresses_fails_if_the_others_lose_the_quorum(run, ceph) ->
     ],
     ids=["another-order", "none-given", "no-member"],
 )
-def test_equal_or_unknown_addresses_are_left_alone(run, ceph, mons) -> None:
+def test_equal_or_unknown_addresses_are_left_alone(run_module, ceph, mons) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
-    assert not run(ceph_mon, mons=mons)["changed"]
+    assert not run_module(ceph_mon, mons=mons)["changed"]
     assert changed(ceph) == []
 
 
-def test_no_address_is_changed_while_another_mon_is_missing(run, ceph) -> None:
+def test_no_address_is_changed_while_another_mon_is_missing(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "ab")
-    message = run(ceph_mon, mons=present(NEW))["msg"]
+    message = run_module(ceph_mon, mons=present(NEW))["msg"]
     assert message == "refused to change the addresses of mon a: c is out of quorum"
     assert changed(ceph) == []
 
 
-def test_a_lost_quorum_is_reported_in_time(run, ceph) -> None:
+def test_a_lost_quorum_is_reported_in_time(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abcd", "abcd")
     epochs = itertools.count()
     ceph.answers["quorum_status"] = lambda: {
         "election_epoch": next(epochs),
         "quorum_names": ["a", "b"],
     }
-    message = run(ceph_mon, mons=absent("d"), wait=0.2)["msg"]
+    message = run_module(ceph_mon, mons=absent("d"), wait=0.2)["msg"]
     assert message == "after mon rm d not in quorum: ['mon.c']"
 
 
-def test_the_quorum_is_awaited_on_a_new_connection_after_a_lost_answer(run, ceph) -> None:
+def test_the_quorum_is_awaited_on_a_new_connection_after_a_lost_answer(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abcd", "abcd")
     before, after = ({"election_epoch": epoch, "quorum_names": list("abc")} for epoch in (2, 4))
-    ceph.answers["quorum_status"] = [Answer(before), lost(), Answer(after)]
-    assert "failed" not in run(ceph_mon, mons=absent("d"))
+    ceph.answers["quorum_status"] = [Answer(before), timeout_answer(), Answer(after)]
+    assert "failed" not in run_module(ceph_mon, mons=absent("d"))
     assert ceph.connections == 2
 
 
-def test_an_endless_election_is_reported(run, ceph) -> None:
+def test_an_endless_election_is_reported(run_module, ceph) -> None:
     ceph.answers["mon dump"] = dump("abcd", "abcd")
     ceph.answers["quorum_status"] = {"election_epoch": 4, "quorum_names": list("abcd")}
-    assert "a new election" in run(ceph_mon, mons=absent("d"), wait=0.2)["msg"]
+    assert "a new election" in run_module(ceph_mon, mons=absent("d"), wait=0.2)["msg"]
 
 
 def test_ipv6_addresses_are_read_completely() -> None:

@@ -62,56 +62,58 @@ def admin(ceph, monkeypatch) -> Admin:
     return fake_admin
 
 
-def test_a_new_store_gets_a_realm_a_zone_group_and_a_zone_of_its_name(run, admin):
-    result = run(ceph_object_store, stores=[STORE])
+def test_a_new_store_gets_a_realm_a_zone_group_and_a_zone_of_its_name(run_module, admin):
+    result = run_module(ceph_object_store, stores=[STORE])
     assert admin.changes == [f"{command}{FLAGS}" for command in (*NEW, COMMIT)]
     assert result["commands"] == [f"objects: {command}" for command in (*NEW, COMMIT)]
 
 
-def test_a_complete_store_is_left_alone(run, admin):
+def test_a_complete_store_is_left_alone(run_module, admin):
     admin.names = {noun: ["objects"] for noun in admin.names}
     admin.period = ["objects"]
-    assert run(ceph_object_store, stores=[STORE])["changed"] is False
+    assert run_module(ceph_object_store, stores=[STORE])["changed"] is False
     assert admin.changes == []
 
 
-def test_an_interrupted_creation_is_finished(run, admin):
+def test_an_interrupted_creation_is_finished(run_module, admin):
     admin.names = {noun: ["objects"] for noun in admin.names}
-    run(ceph_object_store, stores=[STORE])
+    run_module(ceph_object_store, stores=[STORE])
     assert admin.changes == [COMMIT + FLAGS]
 
 
-def test_a_removed_zone_and_its_group_get_their_ids_back(run, admin):
+def test_a_removed_zone_and_its_group_get_their_ids_back(run_module, admin):
     admin.names["realm"] = admin.period = ["objects"]
     expected = ("zonegroup set", "zone create --zone-id=7 --master", COMMIT)
-    assert run(ceph_object_store, stores=[STORE])["commands"] == [
+    assert run_module(ceph_object_store, stores=[STORE])["commands"] == [
         f"objects: {command}" for command in expected
     ]
 
 
 @pytest.mark.parametrize(("realm", "joins"), [("gone", True), ("other", False), ("", False)])
-def test_a_zone_joins_a_new_realm_only_if_its_own_is_gone(run, admin, realm, joins):
+def test_a_zone_joins_a_new_realm_only_if_its_own_is_gone(run_module, admin, realm, joins):
     admin.names = {"realm": ["other"], "zonegroup": ["objects"], "zone": ["objects"]}
     admin.realm_of_zone = realm
-    assert ("objects: zone modify" in run(ceph_object_store, stores=[STORE])["commands"]) is joins
+    assert (
+        "objects: zone modify" in run_module(ceph_object_store, stores=[STORE])["commands"]
+    ) is joins
 
 
-def test_nothing_is_asked_before_the_pools_are_there(run, admin):
-    result = run(ceph_object_store, stores=[{**STORE, "pools": ["x", "objects.rgw.meta"]}])
+def test_nothing_is_asked_before_the_pools_are_there(run_module, admin):
+    result = run_module(ceph_object_store, stores=[{**STORE, "pools": ["x", "objects.rgw.meta"]}])
     assert result["msg"] == "object store objects: the pools x are not there"
     assert admin.changes == []
 
 
-def test_one_broken_store_does_not_hold_up_the_others(run, admin):
-    result = run(ceph_object_store, stores=[{"name": "bad"}, STORE])
+def test_one_broken_store_does_not_hold_up_the_others(run_module, admin):
+    result = run_module(ceph_object_store, stores=[{"name": "bad"}, STORE])
     assert (result["failed"], result["msg"]) == (True, "object store bad: no quorum")
     assert len(admin.changes) == 4
 
 
-def test_check_mode(run, admin, monkeypatch):
-    assert len(run(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
+def test_check_mode(run_module, admin, monkeypatch):
+    assert len(run_module(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
     monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
-    assert len(run(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
+    assert len(run_module(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
     assert admin.changes == []
 
 
@@ -140,55 +142,59 @@ def deleted(ceph) -> list[str]:
     return [given["pool"] for prefix, given in ceph.sent if prefix == "osd pool delete"]
 
 
-def test_a_store_with_buckets_stays_and_some_of_them_are_named(run, ceph, stores, admin):
+def test_a_store_with_buckets_stays_and_some_of_them_are_named(run_module, ceph, stores, admin):
     admin.buckets = [f"photos-{number}" for number in range(10_000)]
-    result = run(ceph_object_store, removed=[GONE])
+    result = run_module(ceph_object_store, removed=[GONE])
     named = " ".join(admin.buckets[:5])
     assert result["msg"] == f"object store objects: it is not empty: buckets: [{named} …]"
     assert (admin.changes, deleted(ceph)) == ([], [])
 
 
-def test_an_empty_store_goes_with_its_realm_and_its_pools(run, ceph, stores, admin):
-    assert run(ceph_object_store, check=True, removed=[GONE])["changed"]
+def test_an_empty_store_goes_with_its_realm_and_its_pools(run_module, ceph, stores, admin):
+    assert run_module(ceph_object_store, check=True, removed=[GONE])["changed"]
     assert (admin.changes, deleted(ceph)) == ([], [])
-    run(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[GONE])
     steps = ("zone delete", "zonegroup delete", "realm rm")
     assert admin.changes == [step + FLAGS for step in steps]
     assert deleted(ceph) == GONE["pools"]
 
 
-def test_an_interrupted_removal_goes_on_without_the_zone(run, ceph, stores, admin):
+def test_an_interrupted_removal_goes_on_without_the_zone(run_module, ceph, stores, admin):
     admin.names["zone"] = ["other"]
     admin.buckets = ["photos"]
-    assert "buckets: [photos]" in run(ceph_object_store, removed=[GONE])["msg"]
+    assert "buckets: [photos]" in run_module(ceph_object_store, removed=[GONE])["msg"]
     admin.buckets = []
-    run(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[GONE])
     assert admin.changes == [f"zonegroup delete{FLAGS}", f"realm rm{FLAGS}"]
     assert deleted(ceph) == GONE["pools"]
 
 
-def test_the_pool_that_stores_share_goes_with_the_last_store(run, ceph, stores, admin):
+def test_the_pool_that_stores_share_goes_with_the_last_store(run_module, ceph, stores, admin):
     del stores[-1]
     admin.names = {noun: ["objects"] for noun in admin.names}
-    run(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[GONE])
     assert deleted(ceph) == [*GONE["pools"], ".rgw.root"]
 
 
-def test_the_realm_of_another_store_stays_whatever_its_pools_are_for(run, ceph, stores, admin):
+def test_the_realm_of_another_store_stays_whatever_its_pools_are_for(
+    run_module, ceph, stores, admin
+):
     del stores[-1]
     assert "other" in admin.names["realm"]
-    run(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[GONE])
     assert deleted(ceph) == GONE["pools"]
 
 
-def test_pools_that_are_to_stay_stay(run, ceph, stores, admin):
+def test_pools_that_are_to_stay_stay(run_module, ceph, stores, admin):
     del stores[-1]
-    run(ceph_object_store, removed=[{**GONE, "pools": []}])
+    run_module(ceph_object_store, removed=[{**GONE, "pools": []}])
     assert (len(admin.changes), deleted(ceph)) == (3, [])
 
 
-def test_without_its_pools_no_program_runs_that_would_make_them_again(run, ceph, stores, admin):
+def test_without_its_pools_no_program_runs_that_would_make_them_again(
+    run_module, ceph, stores, admin
+):
     """`radosgw-admin` creates missing pools, so it must not run after they were deleted."""
     stores.clear()
-    run(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[GONE])
     assert (admin.changes, deleted(ceph)) == ([], [])

@@ -187,50 +187,50 @@ DEVICES = [{"path": "/dev/sdb"}, {"path": "/dev/sdc"}]
 KEYS = {"bootstrap_key": "AQA", "cleaner_key": "AQB"}
 
 
-def test_a_complete_run(run, host) -> None:
-    result = run(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
+def test_a_complete_run(run_module, host) -> None:
+    result = run_module(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert (result["changed"], host.prepared) == (True, ["/dev/sdb"])
     assert result["refused"] == [{"path": "/dev/sdc", "reason": "its size is 0"}]
     assert result["osds"] == [{"new": ["/dev/sdb"]}]
     assert (result["unfinished"], result["settled"]) == ([], [])
 
 
-def test_a_failed_device_is_listed_as_refused(run, host) -> None:
+def test_a_failed_device_is_listed_as_refused(run_module, host) -> None:
     host.failure = "on fire"
-    result = run(ceph_osd, fsid=FSID, devices=DEVICES[:1], **KEYS)
+    result = run_module(ceph_osd, fsid=FSID, devices=DEVICES[:1], **KEYS)
     assert result["refused"] == [{"path": "/dev/sdb", "reason": "on fire"}]
     assert result["osds"] == [{"new": []}]
 
 
-def test_check_mode_changes_nothing(run, host) -> None:
+def test_check_mode_changes_nothing(run_module, host) -> None:
     host.records = [prepare_records.PrepareRecord("x", "/dev/sdz", "/dev/sdz", 1, FSID)]
-    result = run(ceph_osd, check=True, fsid=FSID, devices=DEVICES)
+    result = run_module(ceph_osd, check=True, fsid=FSID, devices=DEVICES)
     assert (result["changed"], result["blank"], host.prepared) == (True, ["/dev/sdb"], [])
     assert result["unfinished"][0]["by_id"] == "/dev/sdz"
     assert len(host.records) == 1
 
 
-def test_interrupted_attempts_are_always_cleaned_up(run, host) -> None:
+def test_interrupted_attempts_are_always_cleaned_up(run_module, host) -> None:
     host.records = [prepare_records.PrepareRecord("x", "/dev/sdz", "/dev/sdz", 1, FSID)]
-    result = run(ceph_osd, fsid=FSID, devices=[], **KEYS)
+    result = run_module(ceph_osd, fsid=FSID, devices=[], **KEYS)
     assert (result["changed"], result["settled"]) == (True, ["/dev/sdz: cleared away"])
     assert result["unfinished"] == []
 
 
-def test_keys_are_required_to_make_an_osd(run, host) -> None:
-    result = run(ceph_osd, fsid=FSID, devices=DEVICES, bootstrap_key="AQA")
+def test_keys_are_required_to_make_an_osd(run_module, host) -> None:
+    result = run_module(ceph_osd, fsid=FSID, devices=DEVICES, bootstrap_key="AQA")
     assert result["failed"]
     assert "no keys of" in result["msg"]
     assert host.prepared == []
 
 
 def test_volumes_are_listed_only_if_there_are_any(
-    run, host, monkeypatch: pytest.MonkeyPatch
+    run_module, host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[bool] = []
     monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: asked.append(True) or [])
-    run(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
+    run_module(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert asked == []
     host.looks["/dev/sdb"] = look("/dev/sdb", signatures=("LVM2_member",))
-    run(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
+    run_module(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert asked == [True]

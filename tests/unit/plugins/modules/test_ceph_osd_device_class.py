@@ -15,9 +15,9 @@ def wanted(*classes: str) -> list[dict[str, object]]:
     return [{"id": osd_id, "device_class": name} for osd_id, name in enumerate(classes)]
 
 
-def test_only_osds_with_another_class_are_changed(run, ceph) -> None:
+def test_only_osds_with_another_class_are_changed(run_module, ceph) -> None:
     ceph.answers["osd tree"] = TREE
-    result = run(ceph_osd_device_class, osds=wanted("hdd", "nvme", "nvme", "hdd"))
+    result = run_module(ceph_osd_device_class, osds=wanted("hdd", "nvme", "nvme", "hdd"))
     assert result["classes"] == {"1": "nvme", "2": "nvme"}
     assert ceph.changes() == [
         ("osd crush rm-device-class", {"ids": ["osd.1"]}),
@@ -26,14 +26,14 @@ def test_only_osds_with_another_class_are_changed(run, ceph) -> None:
     ]
 
 
-def test_nothing_to_do(run, ceph) -> None:
+def test_nothing_to_do(run_module, ceph) -> None:
     ceph.answers["osd tree"] = TREE
-    assert run(ceph_osd_device_class, osds=wanted("hdd", "ssd"))["changed"] is False
+    assert run_module(ceph_osd_device_class, osds=wanted("hdd", "ssd"))["changed"] is False
     assert ceph.changes() == []
 
 
-def test_check_mode(run, ceph) -> None:
+def test_check_mode(run_module, ceph) -> None:
     ceph.answers["osd tree"] = TREE
-    result = run(ceph_osd_device_class, check=True, osds=wanted("ssd"))
+    result = run_module(ceph_osd_device_class, check=True, osds=wanted("ssd"))
     assert result["diff"] == {"before": {"osd.0": "hdd"}, "after": {"osd.0": "ssd"}}
     assert ceph.changes() == []

@@ -1,6 +1,7 @@
 """The module clears several disks at once. It refuses disks of other owners.
 
-`label()` returns a BlueStore label of our cluster `FSID`. `OTHER` is another cluster's fsid.
+`encode_label()` returns a BlueStore label of our cluster `FSID`. `OTHER_FSID` is another cluster's
+fsid.
 """
 
 import dataclasses
@@ -15,11 +16,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_disk
 
-from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, label
-from tests.unit.plugins.module_utils.disk.test_sanitize import OTHER
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, encode_label
+from tests.unit.plugins.module_utils.disk.test_sanitize import OTHER_FSID
 
 OSD = lvm_list.LvmOsd(id=0, uuid="u0", fsid=FSID, path="/dev/vg/a")
-THEIRS = lvm_list.LvmOsd(id=0, uuid="u1", fsid=OTHER, path="/dev/vg/b")
+THEIRS = lvm_list.LvmOsd(id=0, uuid="u1", fsid=OTHER_FSID, path="/dev/vg/b")
 
 
 @pytest.fixture(autouse=True)
@@ -30,10 +31,12 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
     """
     done: list[list[str]] = []
     fields_by_path = {
-        "/dev/ours": {"label": bluestore_label.parse(label())},
-        "/dev/other": {"label": bluestore_label.parse(label(meta={"ceph_fsid": OTHER}))},
+        "/dev/ours": {"label": bluestore_label.parse(encode_label())},
+        "/dev/other": {
+            "label": bluestore_label.parse(encode_label(meta={"ceph_fsid": OTHER_FSID}))
+        },
         "/dev/blank": {},
-        "/dev/busy": {"label": bluestore_label.parse(label())},
+        "/dev/busy": {"label": bluestore_label.parse(encode_label())},
     }
 
     def look(path: str) -> Any:
@@ -59,35 +62,35 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
     return done
 
 
-def test_only_our_disk_is_cleared(run, host) -> None:
+def test_only_our_disk_is_cleared(run_module, host) -> None:
     devices = ["/dev/ours", "/dev/other", "/dev/blank", "/dev/busy", "/dev/ours"]
-    result = run(ceph_osd_disk, fsid=FSID, devices=devices)
+    result = run_module(ceph_osd_disk, fsid=FSID, devices=devices)
     assert result["cleared"] == ["/dev/ours"]
     assert [refusal["path"] for refusal in result["refused"]] == ["/dev/other", "/dev/busy"]
-    assert OTHER in result["refused"][0]["reason"]
+    assert OTHER_FSID in result["refused"][0]["reason"]
     assert host[0] == ["clear", "/dev/ours", FSID, "quick"]
     assert host[1][:3] == ["udevadm", "trigger", "--settle"]
 
 
-def test_check_mode_writes_nothing(run, host) -> None:
-    result = run(ceph_osd_disk, check=True, fsid=FSID, devices=["/dev/ours"], osds=["u0"])
+def test_check_mode_writes_nothing(run_module, host) -> None:
+    result = run_module(ceph_osd_disk, check=True, fsid=FSID, devices=["/dev/ours"], osds=["u0"])
     assert result["cleared"] == ["/dev/ours", "u0"]
     assert host == []
 
 
-def test_only_volumes_of_the_cluster_are_removed(run, host) -> None:
-    result = run(ceph_osd_disk, fsid=FSID, osds=["u0", "u1", "gone"])
+def test_only_volumes_of_the_cluster_are_removed(run_module, host) -> None:
+    result = run_module(ceph_osd_disk, fsid=FSID, osds=["u0", "u1", "gone"])
     assert result["cleared"] == ["u0"]
     assert [refusal["path"] for refusal in result["refused"]] == ["u1"]
     assert host == [["ceph-volume", "lvm", "zap", "--destroy", "--osd-fsid", "u0"]]
 
 
 @pytest.mark.parametrize("path", ["/dev/vg/a", "/dev/vg/db", "/dev/vg/wal"])
-def test_volumes_of_a_running_osd_stay(run, host, monkeypatch, path) -> None:
+def test_volumes_of_a_running_osd_stay(run_module, host, monkeypatch, path) -> None:
     osd = dataclasses.replace(OSD, db="/dev/vg/db", wal="/dev/vg/wal")
     monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [osd])
     monkeypatch.setattr(device_lock, "has_running_osd", lambda device: device == path)
-    result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
+    result = run_module(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert result["refused"] == [
         {"path": "u0", "reason": f"an OSD runs on {path}, so it is left alone"}
     ]
@@ -103,40 +106,42 @@ def test_volumes_of_a_running_osd_stay(run, host, monkeypatch, path) -> None:
         ({}, False),
     ],
 )
-def test_a_database_partition_that_was_used_again_stays(run, host, monkeypatch, content, kept):
+def test_a_database_partition_that_was_used_again_stays(
+    run_module, host, monkeypatch, content, kept
+):
     osd = dataclasses.replace(OSD, db="/dev/disk/by-partuuid/0a1b2c3d-01")
     devices = ceph_osd_disk.block_devices
     partition = devices.Device("sdc1", "/dev/sdc1", "part", 1, links=(osd.db,), **content)
     monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [osd])
     monkeypatch.setattr(devices, "collect", lambda _seconds: [partition])
-    result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
+    result = run_module(ceph_osd_disk, fsid=FSID, osds=["u0"])
     targets = ["/dev/vg/a"] if kept else ["--osd-fsid", "u0"]
     assert host == [["ceph-volume", "lvm", "zap", "--destroy", *targets]]
     assert [refusal["path"] for refusal in result["refused"]] == ([osd.db] if kept else [])
 
 
-def test_unreadable_volumes_stay(run, host, monkeypatch) -> None:
+def test_unreadable_volumes_stay(run_module, host, monkeypatch) -> None:
     def fail(_device: str) -> bool:
         raise OSError(5, "Input/output error")
 
     monkeypatch.setattr(device_lock, "has_running_osd", fail)
-    result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
+    result = run_module(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert result["refused"][0]["reason"] == "/dev/vg/a: cannot be read: Input/output error"
     assert host == []
 
 
-def test_volumes_without_an_fsid_stay(run, host, monkeypatch) -> None:
+def test_volumes_without_an_fsid_stay(run_module, host, monkeypatch) -> None:
     monkeypatch.setattr(
         lvm_list, "list_osds", lambda _seconds, _errors: [dataclasses.replace(OSD, fsid="")]
     )
-    result = run(ceph_osd_disk, fsid="", osds=["u0"])
+    result = run_module(ceph_osd_disk, fsid="", osds=["u0"])
     assert (result["cleared"], len(result["refused"]), host) == ([], 1, [])
 
 
-def test_the_module_fails_if_volumes_cannot_be_listed(run, host, monkeypatch) -> None:
+def test_the_module_fails_if_volumes_cannot_be_listed(run_module, host, monkeypatch) -> None:
     monkeypatch.setattr(
         lvm_list, "list_osds", lambda _seconds, errors: errors.append("hangs") or []
     )
-    result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
+    result = run_module(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert (result["failed"], result["msg"]) == (True, "hangs")
     assert host == []

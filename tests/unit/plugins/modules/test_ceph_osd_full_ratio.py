@@ -17,28 +17,28 @@ def _dump(ceph) -> None:
     ceph.answers["osd dump"] = DUMP
 
 
-def test_only_different_ratios_are_set(run, ceph) -> None:
-    result = run(ceph_osd_full_ratio, nearfull=0.7, full=0.95)
+def test_only_different_ratios_are_set(run_module, ceph) -> None:
+    result = run_module(ceph_osd_full_ratio, nearfull=0.7, full=0.95)
     assert (result["changed"], result["set"]) == (True, ["nearfull"])
     assert result["ratios"] == {**NOW, "nearfull": 0.7}
     assert result["diff"] == {"before": NOW, "after": {**NOW, "nearfull": 0.7}}
     assert ceph.changes() == [("osd set-nearfull-ratio", {"ratio": 0.7})]
 
 
-def test_cephs_rounding_is_no_difference(run, ceph) -> None:
-    assert run(ceph_osd_full_ratio, **NOW)["changed"] is False
-    assert run(ceph_osd_full_ratio)["ratios"] == NOW
+def test_cephs_rounding_is_no_difference(run_module, ceph) -> None:
+    assert run_module(ceph_osd_full_ratio, **NOW)["changed"] is False
+    assert run_module(ceph_osd_full_ratio)["ratios"] == NOW
     assert ceph.changes() == []
 
 
-def test_check_mode(run, ceph) -> None:
-    assert run(ceph_osd_full_ratio, check=True, full=0.96)["set"] == ["full"]
+def test_check_mode(run_module, ceph) -> None:
+    assert run_module(ceph_osd_full_ratio, check=True, full=0.96)["set"] == ["full"]
     assert ceph.changes() == []
 
 
-def test_without_a_cluster_check_mode_uses_cephs_defaults(run, ceph, monkeypatch) -> None:
+def test_without_a_cluster_check_mode_uses_cephs_defaults(run_module, ceph, monkeypatch) -> None:
     monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
-    assert run(ceph_osd_full_ratio, check=True, full=0.96, nearfull=0.85)["set"] == ["full"]
+    assert run_module(ceph_osd_full_ratio, check=True, full=0.96, nearfull=0.85)["set"] == ["full"]
     assert ceph.sent == []
 
 

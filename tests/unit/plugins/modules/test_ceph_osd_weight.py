@@ -18,10 +18,10 @@ def cluster(ceph) -> None:
     }
 
 
-def test_only_a_new_osd_gets_the_initial_weight(run, ceph) -> None:
+def test_only_a_new_osd_gets_the_initial_weight(run_module, ceph) -> None:
     cluster(ceph)
     osds = [osd(0, "0.1"), osd(1, "0.25"), osd(7, "1", "1")]
-    result = run(ceph_osd_weight, osds=osds, crush_location=PLACE)
+    result = run_module(ceph_osd_weight, osds=osds, crush_location=PLACE)
     assert result["weights"] == {"1": 0.25}
     assert ceph.changes() == [
         (
@@ -31,43 +31,45 @@ def test_only_a_new_osd_gets_the_initial_weight(run, ceph) -> None:
     ]
 
 
-def test_only_a_different_affinity_is_set(run, ceph) -> None:
+def test_only_a_different_affinity_is_set(run_module, ceph) -> None:
     cluster(ceph)
     osds = [osd(0, affinity="0.5"), osd(1, affinity="0.5")]
-    result = run(ceph_osd_weight, osds=osds, crush_location=PLACE)
+    result = run_module(ceph_osd_weight, osds=osds, crush_location=PLACE)
     assert result["affinities"] == {"0": 0.5}
     assert result["diff"]["before"]["primary_affinity"] == {"osd.0": 1.0}
     assert ceph.changes() == [("osd primary-affinity", {"id": 0, "weight": 0.5})]
 
 
-def test_empty_values_change_nothing(run, ceph) -> None:
+def test_empty_values_change_nothing(run_module, ceph) -> None:
     cluster(ceph)
-    assert run(ceph_osd_weight, osds=[osd(0), osd(1)], crush_location=PLACE)["changed"] is False
+    assert (
+        run_module(ceph_osd_weight, osds=[osd(0), osd(1)], crush_location=PLACE)["changed"] is False
+    )
     assert ceph.changes() == []
 
 
-def test_check_mode(run, ceph) -> None:
+def test_check_mode(run_module, ceph) -> None:
     cluster(ceph)
-    result = run(ceph_osd_weight, check=True, osds=[osd(1, "2", "0")], crush_location=PLACE)
+    result = run_module(ceph_osd_weight, check=True, osds=[osd(1, "2", "0")], crush_location=PLACE)
     assert (result["weights"], result["affinities"]) == ({"1": 2.0}, {"1": 0.0})
     assert ceph.changes() == []
 
 
-def test_an_existing_weight_changes_only_if_a_weight_is_given(run, ceph) -> None:
+def test_an_existing_weight_changes_only_if_a_weight_is_given(run_module, ceph) -> None:
     cluster(ceph)
     osds = [{"id": 0, "weight": "1.8"}, {"id": 1, "weight": "1"}, {"id": 7, "weight": "1"}]
-    result = run(ceph_osd_weight, osds=osds)
+    result = run_module(ceph_osd_weight, osds=osds)
     assert result["weights"] == {"0": 1.8}
     assert result["diff"]["before"]["weight"] == {"osd.0": 0.5}
     assert ceph.changes() == [("osd crush reweight", {"name": "osd.0", "weight": 1.8})]
 
 
-def test_an_equal_weight_changes_nothing(run, ceph) -> None:
+def test_an_equal_weight_changes_nothing(run_module, ceph) -> None:
     cluster(ceph)
-    assert run(ceph_osd_weight, osds=[{"id": 0, "weight": "0.5"}])["changed"] is False
+    assert run_module(ceph_osd_weight, osds=[{"id": 0, "weight": "0.5"}])["changed"] is False
 
 
-def test_without_a_crush_location_no_osd_is_added(run, ceph) -> None:
+def test_without_a_crush_location_no_osd_is_added(run_module, ceph) -> None:
     cluster(ceph)
-    assert run(ceph_osd_weight, osds=[osd(1, "0.25")])["changed"] is False
+    assert run_module(ceph_osd_weight, osds=[osd(1, "0.25")])["changed"] is False
     assert ceph.changes() == []

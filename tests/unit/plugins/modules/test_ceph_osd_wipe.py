@@ -70,17 +70,17 @@ def partition(tmp_path, monkeypatch):
     return device
 
 
-def test_a_closed_partition_whose_header_names_the_osd_is_wiped(run, partition):
-    result = run(ceph_osd_wipe, fsid="ours", uuid="a")
+def test_a_closed_partition_whose_header_names_the_osd_is_wiped(run_module, partition):
+    result = run_module(ceph_osd_wipe, fsid="ours", uuid="a")
     assert (result["wiped"], result["refused"]) == ([partition.path], [])
     assert probe.read_signatures(partition.path) == probe.Content()
 
 
 @pytest.mark.parametrize("option", ["--type=luks1", "--type=luks2", "--subsystem=ceph_fsid=b"])
-def test_a_partition_with_another_luks_volume_is_left_alone(run, partition, option):
+def test_a_partition_with_another_luks_volume_is_left_alone(run_module, partition, option):
     encrypt(partition, option)
     before = Path(partition.path).read_bytes()
-    result = run(ceph_osd_wipe, fsid="ours", uuid="a")
+    result = run_module(ceph_osd_wipe, fsid="ours", uuid="a")
     cryptsetup("open", "--test-passphrase", partition.path)
     assert Path(partition.path).read_bytes() == before
     assert not result["changed"]

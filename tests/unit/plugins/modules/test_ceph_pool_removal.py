@@ -1,7 +1,7 @@
 """Test the deletion of pools, including pools that still have data.
 
-`REPLICATED` is the pool `images`, and `ANSWERS` has sample answers of Ceph by command. `emptied`
-names the pools whose images are deleted first.
+`REPLICATED_POOL` is the pool `images`, and `ANSWERS` has sample answers of Ceph by command.
+`emptied` names the pools whose images are deleted first.
 """
 
 import json
@@ -14,7 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_pool
 
 from orchestrator.kinds import states
-from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, REPLICATED
+from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, REPLICATED_POOL
 
 NOTHING = {"images": {"count": 0, "snap_count": 0}, "trash": {"count": 0, "snap_count": 0}}
 READS = ("osd crush rule dump",)
@@ -26,8 +26,8 @@ def answers(ceph, monkeypatch):
 
     An entry with only a pool's name has the objects that `rados` lists in that pool.
     """
-    erasure = {**REPLICATED, "pool": 9, "pool_name": "chunks", "type": 3}
-    ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED, erasure]}
+    erasure = {**REPLICATED_POOL, "pool": 9, "pool_name": "chunks", "type": 3}
+    ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED_POOL, erasure]}
     ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
     prepared = {
         "namespace ls --pool images": [],
@@ -53,8 +53,8 @@ def sent(ceph):
     return [command for command in ceph.changes() if command[0] not in READS]
 
 
-def test_an_empty_pool_goes_with_its_profile_and_its_rule(run, ceph, answers):
-    result = run(ceph_pool, removed=["images"])
+def test_an_empty_pool_goes_with_its_profile_and_its_rule(run_module, ceph, answers):
+    result = run_module(ceph_pool, removed=["images"])
     sure = {"yes_i_really_really_mean_it": True}
     assert result["changed"] is True
     assert sent(ceph) == [
@@ -65,8 +65,8 @@ def test_an_empty_pool_goes_with_its_profile_and_its_rule(run, ceph, answers):
     ]
 
 
-def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run, ceph, answers):
-    run(ceph_pool, removed=["old", "replicated_rule"])
+def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run_module, ceph, answers):
+    run_module(ceph_pool, removed=["old", "replicated_rule"])
     assert [name for name, _ in sent(ceph)] == [
         "config-key rm",
         "osd erasure-code-profile rm",
@@ -76,7 +76,7 @@ def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run, ceph, answers):
     ]
 
 
-def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run, ceph, answers):
+def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run_module, ceph, answers):
     inside = {"images": {"count": 1, "snap_count": 2}, "trash": {"count": 1, "snap_count": 0}}
     answers |= {
         "namespace ls --pool images": [{"name": "blue"}],
@@ -84,7 +84,7 @@ def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run, ceph, answe
         "ls --pool images --namespace blue": ["disk"],
         "trash ls --pool images --namespace blue": [{"id": "1", "name": "old"}],
     }
-    result = run(ceph_pool, removed=["images", "chunks"])
+    result = run_module(ceph_pool, removed=["images", "chunks"])
     assert result["msg"] == (
         "pool images: it is not empty: 1 image in namespace blue (disk), 1 image in the trash in "
         "namespace blue (old), 2 snapshots in namespace blue; "
@@ -93,9 +93,9 @@ def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run, ceph, answe
     assert sent(ceph) == []
 
 
-def test_objects_of_other_applications_keep_their_pool(run, ceph, answers):
+def test_objects_of_other_applications_keep_their_pool(run_module, ceph, answers):
     answers["images"] = ["csi.volumes.default", "photos.of.s3"]
-    result = run(ceph_pool, removed=["images"])
+    result = run_module(ceph_pool, removed=["images"])
     assert result["msg"] == (
         "pool images: it is not empty: 1 object that is not part of images. No forced deletion "
         "removes such data; if nobody needs it: "
@@ -104,16 +104,16 @@ def test_objects_of_other_applications_keep_their_pool(run, ceph, answers):
     assert sent(ceph) == []
 
 
-def test_the_images_of_a_mirrored_pool_are_not_deleted(run, ceph, answers):
+def test_the_images_of_a_mirrored_pool_are_not_deleted(run_module, ceph, answers):
     answers["mirror pool info images"] = {"mode": "image"}
     answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 0}}
     answers["ls --pool images"] = ["disk"]
-    result = run(ceph_pool, removed=["images"], emptied=["images"])
+    result = run_module(ceph_pool, removed=["images"], emptied=["images"])
     assert "images is mirrored" in result["msg"]
     assert sent(ceph) == []
 
 
-def test_images_are_deleted_first_if_that_is_wanted(run, ceph, answers):
+def test_images_are_deleted_first_if_that_is_wanted(run_module, ceph, answers):
     changes = ("snap unprotect images/disk@old", "snap rm --no-progress images/disk@old")
     answers |= dict.fromkeys((*changes, "trash mv images/disk"), "")
     answers |= {
@@ -122,19 +122,19 @@ def test_images_are_deleted_first_if_that_is_wanted(run, ceph, answers):
         "snap ls images/disk": [{"name": "old", "protected": "true"}],
         "trash ls images": [{"id": "5e", "name": "disk"}],
     }
-    assert run(ceph_pool, removed=["images"], emptied=["images"])["changed"]
+    assert run_module(ceph_pool, removed=["images"], emptied=["images"])["changed"]
     first, second, third, *_ = sent(ceph)
     assert (first[0], first[1]["addr"]) == ("osd blocklist", "10.0.0.7:0/1")
     assert second == ("rbd task add trash remove", {"target": "mgr", "image_id_spec": "images/5e"})
     assert third[0] == "osd pool delete"
 
 
-def test_a_snapshot_with_a_clone_keeps_its_image(run, ceph, answers):
+def test_a_snapshot_with_a_clone_keeps_its_image(run_module, ceph, answers):
     answers |= {"ls images": ["disk"], "status images/disk": {}}
     answers["snap ls images/disk"] = HostError("rbd: has children")
     answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 1}}
     answers["ls --pool images"] = ["disk"]
-    result = run(ceph_pool, removed=["images"], emptied=["images"])
+    result = run_module(ceph_pool, removed=["images"], emptied=["images"])
     assert "pool images: rbd: has children; pool images: it is not empty" in result["msg"]
     assert sent(ceph) == []
 

@@ -56,40 +56,40 @@ def kept(monkeypatch):
     return records
 
 
-def test_a_namespace_is_made_once_and_noted(run, rbd, kept):
-    assert run(ceph_rados_namespace, namespaces=[TEAM])["changed"] is True
+def test_a_namespace_is_made_once_and_noted(run_module, rbd, kept):
+    assert run_module(ceph_rados_namespace, namespaces=[TEAM])["changed"] is True
     assert (rbd.changes, kept) == ([f"rbd namespace create {PLACE}"], {"images/team-a": "7"})
     rbd.names = ["team-a"]
-    assert run(ceph_rados_namespace, namespaces=[TEAM])["changed"] is False
+    assert run_module(ceph_rados_namespace, namespaces=[TEAM])["changed"] is False
 
 
-def test_one_without_its_pool_is_named_and_the_others_are_made(run, rbd):
-    result = run(ceph_rados_namespace, namespaces=[{**TEAM, "pool": "other"}, TEAM])
+def test_one_without_its_pool_is_named_and_the_others_are_made(run_module, rbd):
+    result = run_module(ceph_rados_namespace, namespaces=[{**TEAM, "pool": "other"}, TEAM])
     assert result["msg"] == "namespace team-a of pool other: there is no such pool"
     assert rbd.changes == [f"rbd namespace create {PLACE}"]
 
 
-def test_a_namespace_with_images_stays(run, rbd, kept):
+def test_a_namespace_with_images_stays(run_module, rbd, kept):
     rbd.names, rbd.images, kept["images/team-a"] = ["team-a"], 1, "7"
-    result = run(ceph_rados_namespace, removed=[TEAM])
+    result = run_module(ceph_rados_namespace, removed=[TEAM])
     text = "it is not empty: 1 image in namespace team-a (disk)"
     assert result["msg"] == f"namespace team-a of pool images: {text}"
     assert (rbd.changes, kept) == ([], {"images/team-a": "7"})
 
 
-def test_an_empty_namespace_goes_with_its_record(run, rbd, kept):
+def test_an_empty_namespace_goes_with_its_record(run_module, rbd, kept):
     rbd.names, kept["images/team-a"] = ["team-a"], "7"
-    run(ceph_rados_namespace, removed=[TEAM])
+    run_module(ceph_rados_namespace, removed=[TEAM])
     assert (rbd.changes, kept) == ([f"rbd namespace remove {PLACE}"], {})
 
 
-def test_check_mode_changes_nothing(run, rbd, kept):
-    result = run(ceph_rados_namespace, check=True, namespaces=[TEAM])
+def test_check_mode_changes_nothing(run_module, rbd, kept):
+    result = run_module(ceph_rados_namespace, check=True, namespaces=[TEAM])
     assert result["commands"] == [f"rbd namespace create {PLACE}"]
     assert (rbd.changes, kept) == ([], {})
 
 
-def test_images_are_deleted_first_if_that_is_wanted(run, rbd, monkeypatch):
+def test_images_are_deleted_first_if_that_is_wanted(run_module, rbd, monkeypatch):
     rbd.names, emptied = ["team-a"], []
     monkeypatch.setattr(
         ceph_rados_namespace.pool_emptying,
@@ -98,11 +98,11 @@ def test_images_are_deleted_first_if_that_is_wanted(run, rbd, monkeypatch):
     )
     gone = [{**TEAM, "emptied": True}]
     for check, expected in ((True, []), (False, ["images/team-a"])):
-        run(ceph_rados_namespace, check=check, removed=gone)
+        run_module(ceph_rados_namespace, check=check, removed=gone)
         assert emptied == expected
 
 
-def test_a_namespace_of_others_is_noted_as_taken_over(run, rbd, kept):
+def test_a_namespace_of_others_is_noted_as_taken_over(run_module, rbd, kept):
     rbd.names = ["team-a"]
-    run(ceph_rados_namespace, namespaces=[TEAM])
+    run_module(ceph_rados_namespace, namespaces=[TEAM])
     assert kept == {"images/team-a": "taken-7"}

@@ -2,7 +2,7 @@
 
 The module runs `orders`, each an action on a stored request such as `REQUEST`. The action `check`
 returns `objections`, the reasons why the OSD must not be destroyed now. `return` ends a host's
-maintenance. `lost()` is a timeout.
+maintenance. `timeout_answer()` is a timeout.
 """
 
 import json
@@ -10,8 +10,8 @@ import json
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_retirement
 
-from tests.fakes.pg_maps import with_pgs
-from tests.unit.plugins.modules.conftest import lost
+from tests.fakes.pg_maps import maps_with_pgs
+from tests.unit.plugins.modules.conftest import timeout_answer
 
 OSD = {"osd": 2, "uuid": "old", "up": 0, "up_from": 1, "in": 0, "state": ["exists"]}
 REQUEST = {"id": 2, "uuid": "old", "goal": "remove", "source": "command", "done": False}
@@ -20,13 +20,13 @@ REQUEST = {"id": 2, "uuid": "old", "goal": "remove", "source": "command", "done"
 @pytest.fixture
 def maps(ceph):
     """Simulate a stretched pool with one PG: OSDs 0 and 2 in one site, 1 and 3 in the other."""
-    stretched = with_pgs([0, 2, 1, 3], stretched=True)
+    stretched = maps_with_pgs([0, 2, 1, 3], stretched=True)
     ceph.answers |= stretched.answers
     return stretched
 
 
 @pytest.fixture
-def order(run, ceph, maps):
+def order(run_module, ceph, maps):
     """Return a function that runs an action for osd.2, with changes to `REQUEST` and `OSD`."""
 
     def send(action, request=(), osd=(), *, check=False):
@@ -34,7 +34,9 @@ def order(run, ceph, maps):
         ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/osd/2/old": stored}
         maps.osds[2] = OSD | dict(osd)
         ceph.answers["osd dump"] = maps.command("osd dump") | {"crush_node_flags": {"c": ["noout"]}}
-        return run(ceph_retirement, check=check, orders=[{"key": "osd/2/old", "action": action}])
+        return run_module(
+            ceph_retirement, check=check, orders=[{"key": "osd/2/old", "action": action}]
+        )
 
     return send
 
@@ -104,27 +106,27 @@ def test_force_counts_the_copies_itself(order, ceph, maps):
     ]
 
 
-def begin_maintenance(run, osd):
+def begin_maintenance(run_module, osd):
     """Request the maintenance of host b with this OSD. Return the error message, or ""."""
     request = {"goal": "maintenance", "host": "b", "osds": [osd], "force": False}
     orders = [{"key": "host/b", "action": "store", "request": request}]
-    return run(ceph_retirement, orders=orders).get("msg", "")
+    return run_module(ceph_retirement, orders=orders).get("msg", "")
 
 
 @pytest.mark.usefixtures("maps")
-def test_a_second_host_of_a_site_is_refused_while_the_first_still_runs(run, ceph):
+def test_a_second_host_of_a_site_is_refused_while_the_first_still_runs(run_module, ceph):
     first = json.dumps({"goal": "maintenance", "host": "a", "osds": [0]})
     ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/host/a": first}
-    assert begin_maintenance(run, 2).startswith("refused: osd.0, osd.2 may not stop: pg 1.0")
-    assert begin_maintenance(run, 2).endswith("First end the maintenance of a")
-    assert begin_maintenance(run, 1) == ""
+    assert begin_maintenance(run_module, 2).startswith("refused: osd.0, osd.2 may not stop: pg 1.0")
+    assert begin_maintenance(run_module, 2).endswith("First end the maintenance of a")
+    assert begin_maintenance(run_module, 1) == ""
 
 
 @pytest.mark.usefixtures("maps")
-def test_a_timeout_does_not_advise_force(run, ceph):
-    ceph.answers["osd ok-to-stop"] = [lost()]
+def test_a_timeout_does_not_advise_force(run_module, ceph):
+    ceph.answers["osd ok-to-stop"] = [timeout_answer()]
     expected = "it is not known whether the OSDs may stop: timed out. Try again"
-    assert begin_maintenance(run, 0) == expected
+    assert begin_maintenance(run_module, 0) == expected
 
 
 @pytest.mark.parametrize("ours", [True, False])

@@ -40,9 +40,11 @@ def sent(ceph):
     return [command for command in ceph.changes() if command[0] not in (INFO, DUMP, HELD)]
 
 
-def test_a_new_group_is_made_and_spread(run, ceph, kept):
+def test_a_new_group_is_made_and_spread(run_module, ceph, kept):
     """A new group gets a distributed pin, which spreads its subvolumes over the MDS ranks."""
-    run(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "pool": "files-wide", "record": "r"}])
+    run_module(
+        ceph_subvolume_group, groups=[{**TEAM, "size": 5, "pool": "files-wide", "record": "r"}]
+    )
     assert sent(ceph) == [
         ("fs subvolumegroup create", {**PLACE, "size": 5, "pool_layout": "files-wide"}),
         ("fs subvolumegroup pin", {**PLACE, "pin_type": "distributed", "pin_setting": "1"}),
@@ -55,67 +57,71 @@ def test_a_new_group_is_made_and_spread(run, ceph, kept):
     [(5, 5, False), (5, 7, True), ("infinite", 7, True), (5, 0, False)],
     ids=["same", "other", "first", "none"],
 )
-def test_a_quota_that_differs_is_set_and_never_below_the_data(run, ceph, present, size, resized):
+def test_a_quota_that_differs_is_set_and_never_below_the_data(
+    run_module, ceph, present, size, resized
+):
     ceph.answers[INFO] = {"bytes_quota": present}
-    run(ceph_subvolume_group, groups=[{**TEAM, "size": size}])
+    run_module(ceph_subvolume_group, groups=[{**TEAM, "size": size}])
     resize = ("fs subvolumegroup resize", {**PLACE, "new_size": str(size), "no_shrink": True})
     assert (resize in sent(ceph)) is resized
 
 
-def test_a_group_that_ceph_refuses_is_named_and_not_noted_as_complete(run, ceph, kept):
+def test_a_group_that_ceph_refuses_is_named_and_not_noted_as_complete(run_module, ceph, kept):
     ceph.answers["fs subvolumegroup create"] = CephError(errno.EINVAL, "no such pool")
-    result = run(ceph_subvolume_group, groups=[{**TEAM, "record": "r"}])
+    result = run_module(ceph_subvolume_group, groups=[{**TEAM, "record": "r"}])
     assert result["msg"] == "group team-a of filesystem files: no such pool"
     assert kept == ["new-3"]
 
 
-def test_check_mode_changes_nothing(run, ceph, kept):
-    result = run(ceph_subvolume_group, check=True, groups=[{**TEAM, "record": "r"}])
+def test_check_mode_changes_nothing(run_module, ceph, kept):
+    result = run_module(ceph_subvolume_group, check=True, groups=[{**TEAM, "record": "r"}])
     assert len(result["commands"]) == 2
     assert (sent(ceph), kept) == ([], [])
 
 
-def test_a_removed_group_goes_with_our_record(run, ceph):
+def test_a_removed_group_goes_with_our_record(run_module, ceph):
     ceph.answers.update({INFO: {"bytes_quota": 5}, HELD: []})
-    assert run(ceph_subvolume_group, check=True, removed=[TEAM])["changed"]
+    assert run_module(ceph_subvolume_group, check=True, removed=[TEAM])["changed"]
     assert sent(ceph) == []
-    assert run(ceph_subvolume_group, removed=[TEAM])["changed"]
+    assert run_module(ceph_subvolume_group, removed=[TEAM])["changed"]
     key = f"{managed_resources.PREFIX}CephFilesystemSubVolumeGroup/files/team-a"
     assert sent(ceph) == [("fs subvolumegroup rm", PLACE), ("config-key rm", {"key": key})]
 
 
-def test_a_group_with_subvolumes_stays_and_they_are_named(run, ceph):
+def test_a_group_with_subvolumes_stays_and_they_are_named(run_module, ceph):
     ceph.answers.update({INFO: {"bytes_quota": 5}, HELD: [{"name": "a"}, {"name": "b"}]})
-    result = run(ceph_subvolume_group, removed=[TEAM])
+    result = run_module(ceph_subvolume_group, removed=[TEAM])
     why = "it is not empty: subvolumes: a b"
     assert (result["msg"], sent(ceph)) == (f"group team-a of filesystem files: {why}", [])
 
 
 @pytest.mark.parametrize("filesystem", ["files", "other"])
-def test_a_group_that_is_gone_needs_no_command(run, ceph, filesystem):
-    result = run(ceph_subvolume_group, removed=[{**TEAM, "filesystem": filesystem}])
+def test_a_group_that_is_gone_needs_no_command(run_module, ceph, filesystem):
+    result = run_module(ceph_subvolume_group, removed=[{**TEAM, "filesystem": filesystem}])
     assert result["changed"] is False
 
 
-def test_a_group_of_others_is_taken_over_only_if_it_agrees(run, ceph, kept):
+def test_a_group_of_others_is_taken_over_only_if_it_agrees(run_module, ceph, kept):
     ceph.answers[INFO] = {"bytes_quota": 5}
-    result = run(ceph_subvolume_group, groups=[{**TEAM, "size": 7, "record": "r"}])
+    result = run_module(ceph_subvolume_group, groups=[{**TEAM, "size": 7, "record": "r"}])
     assert "a quota of 7 bytes instead of 5" in result["msg"]
     assert (sent(ceph), kept) == ([], [])
-    run(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "record": "r"}])
+    run_module(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "record": "r"}])
     assert ([prefix for prefix, _ in sent(ceph)], kept) == (
         ["fs subvolumegroup pin"],
         ["taken-r-3"],
     )
 
 
-def test_check_mode_shows_how_a_group_of_somebody_else_differs(run, ceph):
+def test_check_mode_shows_how_a_group_of_somebody_else_differs(run_module, ceph):
     ceph.answers[INFO] = {"bytes_quota": 5}
-    result = run(ceph_subvolume_group, check=True, groups=[{**TEAM, "size": 9, "record": "r"}])
+    result = run_module(
+        ceph_subvolume_group, check=True, groups=[{**TEAM, "size": 9, "record": "r"}]
+    )
     assert "was not created here" in result["msg"]
 
 
-def test_another_pool_leaves_owner_and_mode(run, ceph):
+def test_another_pool_leaves_owner_and_mode(run_module, ceph):
     ceph.answers[INFO] = {"data_pool": "old", "uid": 7, "gid": 8, "mode": 0o42770}
-    run(ceph_subvolume_group, groups=[{**TEAM, "pool": "new"}])
+    run_module(ceph_subvolume_group, groups=[{**TEAM, "pool": "new"}])
     assert sent(ceph)[-1][1] == {**PLACE, "pool_layout": "new", "uid": 7, "gid": 8, "mode": "2770"}

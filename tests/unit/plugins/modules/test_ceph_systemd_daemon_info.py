@@ -10,12 +10,12 @@ UNITS = {
 
 
 def test_the_text_has_state_and_journal_of_each_daemon(
-    run, monkeypatch: pytest.MonkeyPatch
+    run_module, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(systemctl, "show", lambda units: {name: UNITS[name] for name in units})
     monkeypatch.setattr(systemctl, "journal_tail", lambda unit: f"{unit} says no")
     daemons = [{"type": "mgr", "id": "a"}, {"type": "osd", "id": 1}]
-    result = run(ceph_systemd_daemon_info, daemons=daemons)
+    result = run_module(ceph_systemd_daemon_info, daemons=daemons)
     assert [daemon["unit"] for daemon in result["daemons"]] == list(UNITS)
     assert result["text"] == (
         "ceph-mgr@a.service (active, started again 0 times): ceph-mgr@a.service says no; "

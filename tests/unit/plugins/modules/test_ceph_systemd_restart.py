@@ -35,20 +35,22 @@ def osds(numbers):
     return [{"type": "osd", "id": number} for number in numbers]
 
 
-def test_the_count_of_starts_is_reset_before_each_restart(run, commands):
-    assert run(ceph_systemd_restart, daemons=osds("01"))["changed"]
+def test_the_count_of_starts_is_reset_before_each_restart(run_module, commands):
+    assert run_module(ceph_systemd_restart, daemons=osds("01"))["changed"]
     assert commands == ["reset-failed 0", "restart 0", "reset-failed 1", "restart 1"]
 
 
-def test_no_daemon_stops_after_one_has_failed(run, commands):
-    assert run(ceph_systemd_restart, daemons=osds("20"))["msg"] == commands[-1] == "restart 2"
+def test_no_daemon_stops_after_one_has_failed(run_module, commands):
+    assert (
+        run_module(ceph_systemd_restart, daemons=osds("20"))["msg"] == commands[-1] == "restart 2"
+    )
 
 
-def test_check_mode_restarts_nothing(run, commands):
-    assert run(ceph_systemd_restart, check=True, daemons=osds("0"))["changed"]
+def test_check_mode_restarts_nothing(run_module, commands):
+    assert run_module(ceph_systemd_restart, check=True, daemons=osds("0"))["changed"]
     assert commands == []
 
 
-def test_a_new_key_starts_no_stopped_daemon(run, commands):
-    run(ceph_systemd_key, restarts=["osd.0", "osd.1"])
+def test_a_new_key_starts_no_stopped_daemon(run_module, commands):
+    run_module(ceph_systemd_key, restarts=["osd.0", "osd.1"])
     assert commands == ["reset-failed 0", "restart 0"]

@@ -16,8 +16,8 @@ def host(monkeypatch: pytest.MonkeyPatch) -> dict[str, systemctl.Unit]:
     return units
 
 
-def test_check_mode_lists_the_actions(run) -> None:
-    result = run(ceph_systemd_service, check=True, services=[CRASH])
+def test_check_mode_lists_the_actions(run_module) -> None:
+    result = run_module(ceph_systemd_service, check=True, services=[CRASH])
     assert result["changed"] is True
     assert result["actions"] == [
         "write /var/lib/ceph-orchestrator/service.crash.json",
@@ -27,13 +27,13 @@ def test_check_mode_lists_the_actions(run) -> None:
     assert result["diff"][-1] == {"before": {UNIT: "inactive"}, "after": {UNIT: "running"}}
 
 
-def test_an_unknown_unit_is_refused(run, host) -> None:
+def test_an_unknown_unit_is_refused(run_module, host) -> None:
     host[UNIT] = systemctl.Unit(UNIT)
-    result = run(ceph_systemd_service, services=[CRASH])
+    result = run_module(ceph_systemd_service, services=[CRASH])
     assert result["msg"] == f"systemd knows no {UNIT}: is the package ceph-base installed?"
 
 
-def test_a_missing_service_needs_no_removal(run, host) -> None:
+def test_a_missing_service_needs_no_removal(run_module, host) -> None:
     host[UNIT] = systemctl.Unit(UNIT)
-    result = run(ceph_systemd_service, services=[{**CRASH, "state": "absent"}])
+    result = run_module(ceph_systemd_service, services=[{**CRASH, "state": "absent"}])
     assert (result["changed"], result["actions"]) == (False, [])

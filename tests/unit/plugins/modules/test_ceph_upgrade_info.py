@@ -1,6 +1,6 @@
 """Test how the module waits for upgraded daemons, and until the next OSDs may stop.
 
-The result has `waited` only if the module succeeded. `with_pgs` returns fake maps with one
+The result has `waited` only if the module succeeded. `maps_with_pgs` returns fake maps with one
 placement group for each given acting set.
 """
 
@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import upgrade_checks
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_upgrade_info
 
-from tests.fakes.pg_maps import with_pgs
+from tests.fakes.pg_maps import maps_with_pgs
 
 
 def answers(version="20.2.4", *, joined=True):
@@ -35,24 +35,26 @@ def answers(version="20.2.4", *, joined=True):
     ("version", "joined", "back"),
     [("20.2.4-1.el9", True, True), ("20.2.4", False, False), ("18.2.7", True, False)],
 )
-def test_only_a_working_new_process_counts(run, ceph, daemon, *, version, joined, back):
+def test_only_a_working_new_process_counts(run_module, ceph, daemon, *, version, joined, back):
     ceph.answers.update(answers(version, joined=joined))
-    result = run(ceph_upgrade_info, daemons=[daemon], version="20.2.4", wait=0)
+    result = run_module(ceph_upgrade_info, daemons=[daemon], version="20.2.4", wait=0)
     assert ("waited" in result) is back
     assert back or f"{daemon} has not joined" in result["msg"]
 
 
 def test_each_round_of_a_wait_reads_the_osd_map_once(ceph):
-    ceph.answers |= answers() | with_pgs(osds_per_host=12).answers
+    ceph.answers |= answers() | maps_with_pgs(osds_per_host=12).answers
     restarted = [f"osd.{osd}" for osd in range(12)]
     assert upgrade_checks.why_not_rejoined(ceph, restarted, "20.2.4") == ""
     assert upgrade_checks.why_next_osds_wait(ceph, restarted, [12]) == ""
     assert [prefix for prefix, _ in ceph.sent].count("osd dump") == 2
 
 
-def test_no_answer_is_a_failure(run, ceph):
+def test_no_answer_is_a_failure(run_module, ceph):
     ceph.answers["mon metadata"] = CephError(errno.ETIMEDOUT, "no answer")
-    assert "no answer" in run(ceph_upgrade_info, daemons=["mon.a"], version="20", wait=0)["msg"]
+    assert (
+        "no answer" in run_module(ceph_upgrade_info, daemons=["mon.a"], version="20", wait=0)["msg"]
+    )
 
 
 @pytest.mark.parametrize(
@@ -63,14 +65,16 @@ def test_no_answer_is_a_failure(run, ceph):
         (30, True, ""),
     ],
 )
-def test_the_next_osd_waits_for_consent_from_fresh_reports(run, ceph, epoch, ok, expected):
+def test_the_next_osd_waits_for_consent_from_fresh_reports(run_module, ceph, epoch, ok, expected):
     """osd.0 came up in epoch 30. `ok-to-stop` counts only after its PGs have reported since."""
-    maps = with_pgs([4, 0, 1])
+    maps = maps_with_pgs([4, 0, 1])
     maps.osds[0]["up_from"], maps.pgs[0]["reported_epoch"] = 30, epoch
     ceph.answers |= answers() | maps.answers
     ceph.answers["osd ok-to-stop"] = {"ok_to_stop": ok, "osds": [1]}
     assert upgrade_checks.why_next_osds_wait(ceph, ["osd.0"], [1]) == expected
-    result = run(ceph_upgrade_info, daemons=["osd.0"], version="20.2.4", next_osds=[1], settle=0)
+    result = run_module(
+        ceph_upgrade_info, daemons=["osd.0"], version="20.2.4", next_osds=[1], settle=0
+    )
     assert "waited" in result
     flushed_osds = [given["target"] for prefix, given in ceph.sent if prefix == "flush_pg_stats"]
     assert flushed_osds == (["osd.0", "osd.4"] if expected else [])

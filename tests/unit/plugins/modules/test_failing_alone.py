@@ -1,7 +1,7 @@
 """Whatever goes wrong with one object of a module's list, the module names it and goes on.
 
-`LISTS` has, for each case, a module's name and arguments with the objects `bad` and `good`. `entry`
-returns the description of a daemon.
+`LISTS` has, for each case, a module's name and arguments with the objects `bad` and `good`.
+`make_description` returns the description of a daemon.
 """
 
 import ast
@@ -20,7 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 )
 
 from tests.contract.paths import ROOT
-from tests.fakes.descriptions import entry
+from tests.fakes.descriptions import make_description
 
 MODULES = "ansible_collections.ceph_orchestrator.ceph.plugins.modules"
 ERRORS = [ValueError("NUL"), OSError(errno.E2BIG, "too long"), KeyError("id"), RecursionError()]
@@ -69,7 +69,7 @@ LISTS = {
 
 @pytest.mark.parametrize("error", ERRORS, ids=lambda error: type(error).__name__)
 @pytest.mark.parametrize("case", LISTS)
-def test_the_next_object_has_its_turn(case, error, ceph, run, monkeypatch):
+def test_the_next_object_has_its_turn(case, error, ceph, run_module, monkeypatch):
     calls = []
 
     def failing(answer):
@@ -94,7 +94,7 @@ def test_the_next_object_has_its_turn(case, error, ceph, run, monkeypatch):
     monkeypatch.setattr(program, "run", failing(lambda *_given: "[]"))
     name, arguments = LISTS[case]
 
-    first = run(importlib.import_module(f"{MODULES}.{name}"), **arguments)["failures"][0]
+    first = run_module(importlib.import_module(f"{MODULES}.{name}"), **arguments)["failures"][0]
 
     assert ("bad" in first["object"], type(error).__name__ in first["message"]) == (True, True)
     assert any("good" in words for words in calls)
@@ -114,14 +114,14 @@ def recorder(calls, name, failing, answer=None):
 
 
 @pytest.mark.parametrize("failing", ["remove", "is_current", "set_up"])
-def test_the_next_addon_has_its_turn(failing, run, monkeypatch):
+def test_the_next_addon_has_its_turn(failing, run_module, monkeypatch):
     module, calls = importlib.import_module(f"{MODULES}.ceph_addon"), []
     monkeypatch.setattr(module.found_addons, "names", lambda: ["bad-old", "good-old"])
     monkeypatch.setattr(module.addon_setup, "remove", recorder(calls, "remove", failing))
     for name in ("is_current", "set_up"):
         monkeypatch.setattr(module.addon_setup.Addon, name, recorder(calls, name, failing))
 
-    result = run(module, addons=named(), removed=["*"])
+    result = run_module(module, addons=named(), removed=["*"])
 
     (cause,) = result["failures"]
     assert cause["object"] == ("bad-old" if failing == "remove" else "bad")
@@ -144,7 +144,7 @@ STEPS = ["files", "check", "begin", "finish", "wait"]
         ("mgr", ["bad", "good"], []),
     ],
 )
-def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run, monkeypatch):
+def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run_module, monkeypatch):
     """A set is the daemons of one store, filesystem or NFS cluster, or all mgrs.
 
     `case` is the daemon type, the ids that must fail together, and the ids that must succeed.
@@ -163,8 +163,8 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run, monkey
     for owner, name in zip(owners, STEPS, strict=True):
         monkeypatch.setattr(owner, name, recorder(calls, name, failing, []))
 
-    daemons = [entry(kind, name) for name in (*failed, *healthy)]
-    result = run(module, daemons=daemons, serve_wait=1, fsid="f")
+    daemons = [make_description(kind, name) for name in (*failed, *healthy)]
+    result = run_module(module, daemons=daemons, serve_wait=1, fsid="f")
 
     assert [cause["object"] for cause in result["failures"]] == [
         f"{kind}.{name}" for name in failed
@@ -178,28 +178,28 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run, monkey
 
 @pytest.mark.parametrize("state", ["present", "absent"])
 @pytest.mark.parametrize("answer", [CephError(errno.EIO, "lost"), [], [{}]], ids=repr)
-def test_a_user_that_cannot_be_read_is_left_as_it_is(answer, state, ceph, run):
+def test_a_user_that_cannot_be_read_is_left_as_it_is(answer, state, ceph, run_module):
     readable_user = [{"caps": {}, "key": "AQ=="}]
     ceph.answers["auth get"] = lambda entity: answer if "bad" in entity else readable_user
     ceph.answers["config-key get"] = {"clients": ["client.bad"]}
     users = [{"entity": f"client.{name}", "caps": {"mon": "allow r"}} for name in ("bad", "good")]
     users[0]["state"] = state
 
-    result = run(importlib.import_module(f"{MODULES}.ceph_auth"), users=users)
+    result = run_module(importlib.import_module(f"{MODULES}.ceph_auth"), users=users)
 
     assert [cause["object"] for cause in result["failures"]] == ["user client.bad"]
     assert ceph.changes() == [("auth caps", {"entity": "client.good", "caps": ["mon", "allow r"]})]
     assert result["keys"] == {"client.good": "AQ=="}
 
 
-def test_a_keyring_that_cannot_be_written_holds_up_no_other(run, tmp_path, monkeypatch):
+def test_a_keyring_that_cannot_be_written_holds_up_no_other(run_module, tmp_path, monkeypatch):
     module = importlib.import_module(f"{MODULES}.ceph_keyring")
     monkeypatch.setattr(module.client_keyrings, "record_paths", list)
     (tmp_path / "bad").mkdir()
     user = {"entity": "client.a", "key": "AQ==", "owner": tmp_path.owner()}
     keyrings = [{**user, "path": str(tmp_path / name)} for name in ("bad", "good")]
 
-    result = run(module, keyrings=keyrings, noted=True)
+    result = run_module(module, keyrings=keyrings, noted=True)
 
     assert [cause["object"] for cause in result["failures"]] == [str(tmp_path / "bad")]
     assert "client.a" in (tmp_path / "good").read_text()

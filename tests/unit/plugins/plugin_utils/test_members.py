@@ -1,14 +1,15 @@
 """Test that hosts keep the names of their mons and mgrs, whatever happens to the inventory.
 
-An "answer" is what `ceph_members_info` reports for the host named in `item`. `ONE` and `TWO` are
-hosts with the mon and mgr a and b, `NEW` has no daemons, and `OFF` is host one when unreachable.
+An "answer" is what `ceph_members_info` reports for the host named in `item`. `FIRST_MEMBER` and
+`SECOND_MEMBER` are hosts with the mon and mgr a and b, `NEW_HOST` has no daemons, and `OFF` is host
+one when unreachable.
 """
 
 import pytest
 from ansible.errors import AnsibleFilterError
 from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import members
 
-from tests.fakes.members import MONMAP, NEW, ONE, TWO
+from tests.fakes.members import FIRST_MEMBER, MONMAP, NEW_HOST, SECOND_MEMBER
 
 OFF = {"item": "one", "unreachable": True}
 BOTH = [{"id": "a"}, {"id": "b"}]
@@ -43,12 +44,26 @@ def without_quorum(answer):
 @pytest.mark.parametrize(
     ("answers", "expected_mons", "expected_mgrs"),
     [
-        pytest.param((blank(TWO), blank(ONE)), "a:two b:one", "a:two b:one", id="new cluster"),
-        pytest.param((TWO, ONE), "a:one b:two", "a:one b:two", id="swapped"),
-        pytest.param((NEW, ONE, TWO), "a:one b:two c:new", "a:one b:two c:new", id="in front"),
-        pytest.param((NEW, TWO), "a: b:two c:new", "b:two c:new", id="removed"),
-        pytest.param((OFF, NEW, TWO), "a: b:two c:new", "b:two c:new", id="unreachable"),
-        pytest.param((TWO, blank(ONE)), "a:one b:two", "b:two c:one", id="installed again"),
+        pytest.param(
+            (blank(SECOND_MEMBER), blank(FIRST_MEMBER)),
+            "a:two b:one",
+            "a:two b:one",
+            id="new cluster",
+        ),
+        pytest.param((SECOND_MEMBER, FIRST_MEMBER), "a:one b:two", "a:one b:two", id="swapped"),
+        pytest.param(
+            (NEW_HOST, FIRST_MEMBER, SECOND_MEMBER),
+            "a:one b:two c:new",
+            "a:one b:two c:new",
+            id="in front",
+        ),
+        pytest.param((NEW_HOST, SECOND_MEMBER), "a: b:two c:new", "b:two c:new", id="removed"),
+        pytest.param(
+            (OFF, NEW_HOST, SECOND_MEMBER), "a: b:two c:new", "b:two c:new", id="unreachable"
+        ),
+        pytest.param(
+            (SECOND_MEMBER, blank(FIRST_MEMBER)), "a:one b:two", "b:two c:one", id="installed again"
+        ),
     ],
 )
 def test_a_host_keeps_its_names(answers, expected_mons, expected_mgrs):
@@ -56,35 +71,45 @@ def test_a_host_keeps_its_names(answers, expected_mons, expected_mgrs):
 
 
 def test_an_interrupted_run_goes_on_with_its_names():
-    assert mons(blank(TWO), {**ONE, "monmap": {**MONMAP, "epoch": 0}}) == "a:one b:two"
-    assert mons({**NEW, "mons": [{"id": "e"}]}, ONE, TWO) == "a:one b:two e:new"
+    assert (
+        mons(blank(SECOND_MEMBER), {**FIRST_MEMBER, "monmap": {**MONMAP, "epoch": 0}})
+        == "a:one b:two"
+    )
+    assert (
+        mons({**NEW_HOST, "mons": [{"id": "e"}]}, FIRST_MEMBER, SECOND_MEMBER)
+        == "a:one b:two e:new"
+    )
 
 
 def test_commands_run_on_a_host_in_quorum():
-    assert placed(NEW, without_quorum(ONE), TWO)["admin_host"] == "two"
-    assert placed(NEW, without_quorum(ONE))["admin_host"] == "one"
+    assert placed(NEW_HOST, without_quorum(FIRST_MEMBER), SECOND_MEMBER)["admin_host"] == "two"
+    assert placed(NEW_HOST, without_quorum(FIRST_MEMBER))["admin_host"] == "one"
 
 
 def test_doubled_mons_are_told_apart_by_their_addresses():
-    assert mons({**TWO, "mons": BOTH}, {**ONE, "mons": BOTH}) == "a:one b:two"
+    assert mons({**SECOND_MEMBER, "mons": BOTH}, {**FIRST_MEMBER, "mons": BOTH}) == "a:one b:two"
 
 
 def test_a_host_of_another_cluster_does_not_name_the_mons():
-    foreign = {**NEW, "monmap": {"fsid": "theirs", "epoch": 9, "mons": []}}
+    foreign = {**NEW_HOST, "monmap": {"fsid": "theirs", "epoch": 9, "mons": []}}
     with pytest.raises(AnsibleFilterError, match="several clusters: new to theirs"):
-        mons(foreign, ONE)
-    assert placed(foreign, ONE, fsid=MONMAP["fsid"])["admin_host"] == "one"
+        mons(foreign, FIRST_MEMBER)
+    assert placed(foreign, FIRST_MEMBER, fsid=MONMAP["fsid"])["admin_host"] == "one"
 
 
 @pytest.mark.parametrize(
     ("name", "answers", "why"),
     [
         (mons, (), "fill the group mons"),
-        (mons, (NEW, OFF), "these gave none: one"),
-        (mons, ({**NEW, "mons": [{"id": "a"}]}, TWO), "mon.a, but not its address 192.0.2.1"),
-        (mons, ({**NEW, "addresses": []},), "new has no address"),
-        (mgrs, (ONE, {**TWO, "mgrs": BOTH}), "mgr.a is on one and two"),
-        (mgrs, (NEW, without_quorum(TWO)), "no host reaches a quorum"),
+        (mons, (NEW_HOST, OFF), "these gave none: one"),
+        (
+            mons,
+            ({**NEW_HOST, "mons": [{"id": "a"}]}, SECOND_MEMBER),
+            "mon.a, but not its address 192.0.2.1",
+        ),
+        (mons, ({**NEW_HOST, "addresses": []},), "new has no address"),
+        (mgrs, (FIRST_MEMBER, {**SECOND_MEMBER, "mgrs": BOTH}), "mgr.a is on one and two"),
+        (mgrs, (NEW_HOST, without_quorum(SECOND_MEMBER)), "no host reaches a quorum"),
     ],
 )
 def test_names_are_never_guessed(name, answers, why):

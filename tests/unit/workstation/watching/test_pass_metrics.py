@@ -9,12 +9,12 @@ from orchestrator.model.plan import Plan
 from orchestrator.reconcile.one_round import Result
 from orchestrator.workstation.watching.pass_metrics import PassMetrics
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 
 def workstation_with(failures=()):
     """Return a mock workstation whose playbook runs end with these failures."""
-    workstation = Mock(cluster=cluster())
+    workstation = Mock(cluster=make_ceph_cluster())
     workstation.interruption.event.is_set.return_value = False
     workstation.world.ansible.apply.return_value.failures = failures
     return workstation
@@ -22,9 +22,9 @@ def workstation_with(failures=()):
 
 def result_with_exporter():
     """Return the result of a run in which store-b has the probe exporter."""
-    state = facts.healthy()
+    state = facts.healthy_cluster()
     host = replace(state.hosts["store-b"], addons=(FoundAddon(name="probe"),))
-    return Result(plan=Plan(), facts=facts.changed(state, host))
+    return Result(plan=Plan(), facts=facts.with_changes(state, host))
 
 
 def test_a_bad_run_keeps_the_time_of_the_last_good_one():
@@ -45,7 +45,7 @@ def test_a_bad_run_keeps_the_time_of_the_last_good_one():
 
 
 def test_without_prometheus_no_playbook_runs():
-    workstation, result = workstation_with(), Result(plan=Plan(), facts=facts.healthy())
+    workstation, result = workstation_with(), Result(plan=Plan(), facts=facts.healthy_cluster())
     PassMetrics(interval=300).store(workstation, result, converged=True, backup_failed=False)
     workstation.world.ansible.apply.assert_not_called()
 

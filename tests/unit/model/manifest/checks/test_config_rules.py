@@ -1,12 +1,13 @@
 """Options that Ceph would refuse are refused when the manifest is read, not in a run.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
-as the file f.yaml and return the parsed manifest and the error messages.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
+messages.
 """
 
 import pytest
 
-from tests.fakes.manifests import SPEC, parse, refusals
+from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
 USED = "  storage: {useAllNodes: true}\n"
 
@@ -25,7 +26,7 @@ USED = "  storage: {useAllNodes: true}\n"
     ],
 )
 def test_sections_that_ceph_has_are_accepted(section: str) -> None:
-    parse(f'{SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
+    parse_text(f'{UP_TO_SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
 
 
 @pytest.mark.parametrize(
@@ -48,18 +49,20 @@ def test_sections_that_ceph_has_are_accepted(section: str) -> None:
 )
 def test_an_unknown_section_is_refused_with_a_suggestion(section: str, remedy: str) -> None:
     path = f'["{section}"]' if {".", "/"} & set(section) else f".{section}"
-    (problem,) = refusals(f'{SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
+    (problem,) = error_messages(
+        f'{UP_TO_SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}'
+    )
     assert problem == (
         f"f.yaml:5: spec.cephConfig{path}: is no section of Ceph's options; remedy: {remedy}"
     )
 
 
 def test_options_that_mons_do_not_store_are_refused() -> None:
-    text = SPEC + (
+    text = UP_TO_SPEC + (
         '  cephConfig: {global: {fsid: x, "mon host": y}}\n'
         "  cephConfigFromSecret: {osd: {host: {name: a, key: b}}}\n"
     )
-    assert refusals(text + USED) == [
+    assert error_messages(text + USED) == [
         (
             "f.yaml:5: spec.cephConfig.global.fsid: is an option that Ceph's mons do not store; "
             "remedy: leave it out"

@@ -1,6 +1,7 @@
 """Settings are refused if an encrypted OSD could not fetch its key with them.
 
-`refused(**spec)` returns the paths of the refused fields. `template()` is a valid claim template.
+`refused_paths(**spec)` returns the paths of the refused fields. `claim_template()` is a valid claim
+template.
 """
 
 import pytest
@@ -8,9 +9,9 @@ import pytest
 from orchestrator.model.manifest.checks import key_store_rules
 from orchestrator.model.manifest.mistakes.problems import SpecError
 from tests.fakes import facts
-from tests.unit.model.manifest.checks.test_device_set_rules import refused, template
+from tests.unit.model.manifest.checks.test_device_set_rules import claim_template, refused_paths
 
-SET = {"name": "set1", "count": 1, "encrypted": True, "volumeClaimTemplates": [template()]}
+SET = {"name": "set1", "count": 1, "encrypted": True, "volumeClaimTemplates": [claim_template()]}
 STORAGE = {"storageClassDeviceSets": [SET]}
 VAULT = {"KMS_PROVIDER": "vault", "VAULT_ADDR": "https://vault.example.com:8200\n"}
 BY_ACCOUNT = {**VAULT, "VAULT_AUTH_METHOD": "kubernetes"}
@@ -33,7 +34,7 @@ def warned(**spec):
     """Return the field name and the remedy of each warning about an unused setting."""
     return [
         (finding.path[-1], finding.remedy)
-        for finding in key_store_rules.warn_unused_settings(facts.spec(**spec))
+        for finding in key_store_rules.warn_unused_settings(facts.make_spec(**spec))
     ]
 
 
@@ -72,7 +73,9 @@ def warned(**spec):
     ],
 )
 def test_the_wrong_field_is_named(given, fields):
-    assert [path.rpartition(".")[2] for path in refused(storage=STORAGE, security=given)] == fields
+    assert [
+        path.rpartition(".")[2] for path in refused_paths(storage=STORAGE, security=given)
+    ] == fields
 
 
 @pytest.mark.parametrize(
@@ -81,7 +84,7 @@ def test_the_wrong_field_is_named(given, fields):
 )
 def test_a_token_in_the_manifest_is_refused_and_not_shown(details, name):
     with pytest.raises(SpecError, match="must not be in the manifest") as error:
-        facts.spec(storage=STORAGE, security=security({**details, name: "hvs.precious"}))
+        facts.make_spec(storage=STORAGE, security=security({**details, name: "hvs.precious"}))
     assert "precious" not in str(error.value)
 
 
@@ -108,5 +111,5 @@ def test_the_names_in_rooks_manual_lead_to_those_that_rook_reads():
 
 @pytest.mark.parametrize(("details", "count"), [(VAULT, 0), (AZURE, 1), (IBM, 1)])
 def test_a_store_that_the_lab_cannot_run_causes_a_warning(details, count):
-    spec = facts.spec(storage=STORAGE, security=security(details))
+    spec = facts.make_spec(storage=STORAGE, security=security(details))
     assert len(list(key_store_rules.warn_untested_store(spec))) == count

@@ -1,7 +1,7 @@
 """Test the size limits of fields.
 
 `limits.cut(object, most_values)` returns the object without its oversized fields, and an error for
-each of them. `manifests.whole(spec)` returns a CephCluster object with this spec.
+each of them. `manifests.cluster_document(spec)` returns a CephCluster object with this spec.
 """
 
 import pytest
@@ -32,6 +32,6 @@ def test_only_the_field_beyond_its_limit_is_cut(largest, beyond, message):
 
 
 def test_a_cluster_is_refused_with_field_and_limit():
-    raw = manifests.whole({"storage": {"deviceFilter": "a" * 20_000}})
+    raw = manifests.cluster_document({"storage": {"deviceFilter": "a" * 20_000}})
     with pytest.raises(SpecError, match=r"deviceFilter.* 20,000 characters.*at most 16,384"):
         parse_object(raw, source="here")

@@ -6,7 +6,7 @@ from tests.fakes import facts
 
 def test_modules_with_their_own_field_are_not_needed_in_the_list():
     names = ["dashboard", "alerts", "prometheus"]
-    spec = facts.spec(mgr={"modules": [{"name": name, "enabled": True} for name in names]})
+    spec = facts.make_spec(mgr={"modules": [{"name": name, "enabled": True} for name in names]})
 
     assert [
         (finding.path, finding.message) for finding in mgr_rules.warn_reserved_modules(spec)
@@ -26,7 +26,7 @@ def test_modules_with_their_own_field_are_not_needed_in_the_list():
     ],
 )
 def test_a_port_that_a_mgr_cannot_use_is_named(dashboard, warned):
-    findings = list(mgr_rules.warn_privileged_port(facts.spec(dashboard=dashboard)))
+    findings = list(mgr_rules.warn_privileged_port(facts.make_spec(dashboard=dashboard)))
 
     assert bool(findings) is warned
 
@@ -41,6 +41,6 @@ def test_a_port_that_a_mgr_cannot_use_is_named(dashboard, warned):
     ],
 )
 def test_mgrs_that_would_share_the_dashboards_port_are_named(mgr, enabled, warned):
-    spec = facts.spec(mgr=mgr, dashboard={"enabled": enabled})
+    spec = facts.make_spec(mgr=mgr, dashboard={"enabled": enabled})
 
     assert bool(list(mgr_rules.warn_shared_dashboard_port(spec))) is warned

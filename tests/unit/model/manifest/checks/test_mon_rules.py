@@ -1,12 +1,13 @@
 """Test the validation of the mon count, mon timeouts and address ranges.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse`, `refusals` and `warnings`
-read a text as the file f.yaml and return the parsed manifest, the error messages and the warnings.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text`,
+`error_messages` and `warning_messages` read a text as the file f.yaml and return the parsed
+manifest, the error messages and the warnings.
 """
 
 import pytest
 
-from tests.fakes.manifests import SPEC, parse, refusals, warnings
+from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text, warning_messages
 
 REST = "  storage: {useAllNodes: true}\n"
 
@@ -25,7 +26,7 @@ REST = "  storage: {useAllNodes: true}\n"
     ],
 )
 def test_without_a_count_there_are_three_mons_and_odd_counts_are_accepted(text, count):
-    parsed = parse(SPEC + text + REST)
+    parsed = parse_text(UP_TO_SPEC + text + REST)
 
     assert parsed.cluster.spec.mon.count == count
     assert parsed.warnings == ()
@@ -33,18 +34,22 @@ def test_without_a_count_there_are_three_mons_and_odd_counts_are_accepted(text, 
 
 @pytest.mark.parametrize("count", [2, 4, 8])
 def test_an_even_count_is_accepted_with_a_warning(count):
-    text = f"{SPEC}  mon: {{count: {count}}}\n{REST}"
+    text = f"{UP_TO_SPEC}  mon: {{count: {count}}}\n{REST}"
 
-    assert parse(text).cluster.spec.mon.count == count
-    assert any(f"spec.mon.count: {count}: is even" in warning for warning in warnings(text))
+    assert parse_text(text).cluster.spec.mon.count == count
+    assert any(f"spec.mon.count: {count}: is even" in warning for warning in warning_messages(text))
 
 
 @pytest.mark.parametrize("value", ["abc", "10", "-5m"])
 @pytest.mark.parametrize("name", ["mon", "osd", "status"])
 def test_an_invalid_timeout_is_replaced_by_the_default_with_a_warning(name, value):
-    text = f'{SPEC}  healthCheck: {{daemonHealth: {{{name}: {{timeout: "{value}"}}}}}}\n{REST}'
+    text = (
+        f'{UP_TO_SPEC}  healthCheck: {{daemonHealth: {{{name}: {{timeout: "{value}"}}}}}}\n{REST}'
+    )
 
-    duration_warnings = [warning for warning in warnings(text) if "is no duration" in warning]
+    duration_warnings = [
+        warning for warning in warning_messages(text) if "is no duration" in warning
+    ]
 
     assert len(duration_warnings) == 1
     assert f'spec.healthCheck.daemonHealth.{name}.timeout: "{value}"' in duration_warnings[0]
@@ -52,9 +57,9 @@ def test_an_invalid_timeout_is_replaced_by_the_default_with_a_warning(name, valu
 
 @pytest.mark.parametrize("value", ["0", "0s", "10m", "1h30m", ""])
 def test_a_valid_timeout_is_accepted_without_a_warning(value):
-    text = f'{SPEC}  healthCheck: {{daemonHealth: {{mon: {{timeout: "{value}"}}}}}}\n{REST}'
+    text = f'{UP_TO_SPEC}  healthCheck: {{daemonHealth: {{mon: {{timeout: "{value}"}}}}}}\n{REST}'
 
-    assert warnings(text) == []
+    assert warning_messages(text) == []
 
 
 @pytest.mark.parametrize(
@@ -75,7 +80,7 @@ def test_a_valid_timeout_is_accepted_without_a_warning(value):
     ],
 )
 def test_ranges_without_the_wanted_family_are_refused(network, problem):
-    (refusal,) = refusals(f"{SPEC}  network: {{{network}}}\n{REST}")
+    (refusal,) = error_messages(f"{UP_TO_SPEC}  network: {{{network}}}\n{REST}")
 
     assert problem in refusal
 
@@ -91,4 +96,4 @@ def test_ranges_without_the_wanted_family_are_refused(network, problem):
     ],
 )
 def test_matching_ranges_are_accepted(network):
-    assert parse(f"{SPEC}  network: {{{network}}}\n{REST}").warnings == ()
+    assert parse_text(f"{UP_TO_SPEC}  network: {{{network}}}\n{REST}").warnings == ()

@@ -1,13 +1,13 @@
 """Options in Rook's override ConfigMap apply in Kubernetes, and cause a warning on hosts.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `warnings` read a text
-as the file f.yaml and return the parsed manifest and the warnings.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`warning_messages` read a text as the file f.yaml and return the parsed manifest and the warnings.
 """
 
 import pytest
 
 from orchestrator.model.manifest import Platform
-from tests.fakes.manifests import SPEC, parse, warnings
+from tests.fakes.manifests import UP_TO_SPEC, parse_text, warning_messages
 
 CONFIG_MAP = """\
 apiVersion: v1
@@ -23,13 +23,13 @@ data:
       debug_rgw = 5
 ---
 """
-CLUSTER = f"{SPEC}  storage: {{useAllNodes: true}}\n"
+CLUSTER = f"{UP_TO_SPEC}  storage: {{useAllNodes: true}}\n"
 NAME = "rook-config-override"
 
 
 def told(name=NAME, namespace="default", cluster=CLUSTER):
     """Return the warnings for a file with the ConfigMap of this name, followed by `cluster`."""
-    return warnings(CONFIG_MAP % (name, namespace) + cluster)
+    return warning_messages(CONFIG_MAP % (name, namespace) + cluster)
 
 
 def test_each_option_is_named_with_its_place_in_the_manifest():
@@ -72,4 +72,4 @@ def test_other_config_maps_are_ignored(name, namespace):
 def test_in_kubernetes_the_options_apply():
     text = CONFIG_MAP % (NAME, "default") + CLUSTER
 
-    assert parse(text, platform=Platform.KUBERNETES).warnings == ()
+    assert parse_text(text, platform=Platform.KUBERNETES).warnings == ()

@@ -1,12 +1,13 @@
 """A placement that Kubernetes would refuse is refused when the manifest is read.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
-as the file f.yaml and return the parsed manifest and the error messages.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
+messages.
 """
 
 import pytest
 
-from tests.fakes.manifests import SPEC, parse, refusals
+from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
 TERM = (
     "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{%s}]}}}"
@@ -68,7 +69,7 @@ TOLERATION = "{tolerations: [{%s}]}"
     ],
 )
 def test_placements_that_kubernetes_would_refuse_are_refused(placement, expected):
-    (refusal,) = refusals(f"{SPEC}  placement:\n    mon: {placement}\n")
+    (refusal,) = error_messages(f"{UP_TO_SPEC}  placement:\n    mon: {placement}\n")
 
     assert refusal.startswith("f.yaml:6: spec.placement.mon.")
     assert expected in refusal
@@ -78,4 +79,6 @@ def test_placements_that_kubernetes_accepts_are_accepted():
     term = "matchExpressions: [{key: a, operator: Lt, values: ['-5']}]"
     tolerated = TOLERATION % "operator: Exists"
 
-    assert parse(f"{SPEC}  placement:\n    mon: {TERM % term}\n    all: {tolerated}\n").cluster
+    assert parse_text(
+        f"{UP_TO_SPEC}  placement:\n    mon: {TERM % term}\n    all: {tolerated}\n"
+    ).cluster

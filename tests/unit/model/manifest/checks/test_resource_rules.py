@@ -1,20 +1,23 @@
 """Limits with which a daemon cannot work are refused, with a suggestion.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
-as the file f.yaml and return the parsed manifest and the error messages.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
+messages.
 """
 
 import pytest
 
 from orchestrator.model.manifest import Platform
-from tests.fakes.manifests import SPEC, parse, refusals
+from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
 USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
 def limited(kind, limits, requests="{}"):
     """Return a manifest with these limits and requests for one kind of daemon."""
-    return f"{SPEC}  resources: {{{kind}: {{limits: {limits}, requests: {requests}}}}}\n{USED}"
+    return (
+        f"{UP_TO_SPEC}  resources: {{{kind}: {{limits: {limits}, requests: {requests}}}}}\n{USED}"
+    )
 
 
 @pytest.mark.parametrize("platform", Platform)
@@ -28,7 +31,7 @@ def limited(kind, limits, requests="{}"):
     ],
 )
 def test_a_limit_that_would_stop_the_daemon_is_refused(kind, memory, name, enough, platform):
-    assert refusals(limited(kind, f"{{memory: {memory}}}"), platform=platform) == [
+    assert error_messages(limited(kind, f"{{memory: {memory}}}"), platform=platform) == [
         (
             f'f.yaml:5: spec.resources.{kind}.limits.memory: "{memory}": is less than {name} '
             f"needs; remedy: use {enough} or more, or remove the limit"
@@ -41,13 +44,13 @@ def test_a_limit_that_would_stop_the_daemon_is_refused(kind, memory, name, enoug
     [("osd", "1120Mi"), ("mon", "64Mi"), ("mgr", "128Mi"), ("mgr-sidecar", "40Mi"), ("osd", "0")],
 )
 def test_a_limit_that_may_be_enough_is_accepted(kind, memory):
-    parse(limited(kind, f"{{memory: {memory}}}"))
+    parse_text(limited(kind, f"{{memory: {memory}}}"))
 
 
 def test_the_minimum_also_applies_to_the_resources_of_a_node():
     node = "{name: a, resources: {limits: {memory: 1Gi}}}"
 
-    assert refusals(f"{SPEC}  storage: {{nodes: [{node}]}}\n") == [
+    assert error_messages(f"{UP_TO_SPEC}  storage: {{nodes: [{node}]}}\n") == [
         (
             'f.yaml:5: spec.storage.nodes[0].resources.limits.memory: "1Gi": is less than an OSD '
             "needs; remedy: use 1120Mi or more, or remove the limit"
@@ -64,7 +67,7 @@ def test_the_minimum_also_applies_to_the_resources_of_a_node():
     ],
 )
 def test_a_limit_below_the_request_is_refused(limits, requests, name, limit, asked, platform):  # noqa: PLR0917
-    assert refusals(limited("osd", limits, requests), platform=platform) == [
+    assert error_messages(limited("osd", limits, requests), platform=platform) == [
         (
             f'f.yaml:5: spec.resources.osd.limits.{name}: "{limit}": is below the request, which '
             f"is {asked}; remedy: raise the limit, or lower the request"
@@ -76,7 +79,7 @@ def test_a_node_inherits_missing_resources_from_all_osds():
     every = "  resources: {osd: {limits: {memory: 4Gi}, requests: {memory: 4096Mi}}}\n"
     node = "{name: a, resources: {limits: {memory: 3Gi}}}"
 
-    assert refusals(f"{SPEC}{every}  storage: {{nodes: [{node}]}}\n") == [
+    assert error_messages(f"{UP_TO_SPEC}{every}  storage: {{nodes: [{node}]}}\n") == [
         (
             'f.yaml:6: spec.storage.nodes[0].resources.limits.memory: "3Gi": is below the request, '
             "which is 4096Mi; remedy: raise the limit, or lower the request"
@@ -85,5 +88,5 @@ def test_a_node_inherits_missing_resources_from_all_osds():
 
 
 def test_the_unit_of_docker_is_explained():
-    (text,) = refusals(limited("mgr", "{memory: 1024m}"))
+    (text,) = error_messages(limited("mgr", "{memory: 1024m}"))
     assert "because m means a thousandth of a byte" in text

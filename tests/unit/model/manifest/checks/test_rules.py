@@ -1,19 +1,27 @@
 """Each problem in an invalid spec is reported with its line, its value and a remedy.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse`, `refusals` and `warnings`
-read a text as the file f.yaml and return the parsed manifest, the error messages and the warnings.
-`STORAGE` is `SPEC` plus the line `storage:`. `NODES` is the line with `dataDirHostPath`, which
-Kubernetes requires if nodes are listed.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text`,
+`error_messages` and `warning_messages` read a text as the file f.yaml and return the parsed
+manifest, the error messages and the warnings. `UP_TO_STORAGE` is `UP_TO_SPEC` plus the line
+`storage:`. `DATA_DIR_LINE` is the line with `dataDirHostPath`, which Kubernetes requires if nodes
+are listed.
 """
 
 import pytest
 
 from orchestrator.model.manifest import Platform
-from tests.fakes.manifests import NODES, SPEC, STORAGE, parse, refusals, warnings
+from tests.fakes.manifests import (
+    DATA_DIR_LINE,
+    UP_TO_SPEC,
+    UP_TO_STORAGE,
+    error_messages,
+    parse_text,
+    warning_messages,
+)
 
 
 def test_all_problems_are_reported_at_once_in_the_order_of_the_lines():
-    text = SPEC + (
+    text = UP_TO_SPEC + (
         "  mon:\n    count: -1\n"
         "  mgr: {count: '2'}\n"
         "  dataDirHostPath: /rook/\n"
@@ -25,7 +33,7 @@ def test_all_problems_are_reported_at_once_in_the_order_of_the_lines():
         "    - {name: A}\n"
     )
 
-    assert refusals(text, platform=Platform.KUBERNETES) == [
+    assert error_messages(text, platform=Platform.KUBERNETES) == [
         "f.yaml:6: spec.mon.count: -1: must be at least 0; remedy: use 0 or more",
         (
             'f.yaml:7: spec.mgr.count: "2": must be an integer; '
@@ -137,9 +145,9 @@ REFUSED = [
         "spec.mon.allowMultiplePerNode: true: cannot be used with the host network and 3 mons",
     ),
     ("  mgr: {modules: [{enabled: true}]}\n", "spec.mgr.modules[0].name: is required"),
-    (NODES + "  storage: {nodes: [{}]}\n", "spec.storage.nodes[0].name: is required"),
+    (DATA_DIR_LINE + "  storage: {nodes: [{}]}\n", "spec.storage.nodes[0].name: is required"),
     (
-        NODES + "  storage: {nodes: [{name: a b}]}\n",
+        DATA_DIR_LINE + "  storage: {nodes: [{name: a b}]}\n",
         'spec.storage.nodes[0].name: "a b": must not hold spaces',
     ),
     ("  storage: {devices: [{}]}\n", "spec.storage.devices[0]: must have a name or a fullpath"),
@@ -199,7 +207,7 @@ REFUSED = [
         'spec.storage.config.size: "40G:10G": has a lowest size above the highest',
     ),
     (
-        NODES + "  storage: {nodes: [{name: a, config: {rotational: 'yes'}}]}\n",
+        DATA_DIR_LINE + "  storage: {nodes: [{name: a, config: {rotational: 'yes'}}]}\n",
         'spec.storage.nodes[0].config.rotational: "yes": must be "0" or "1"',
     ),
     (
@@ -311,26 +319,26 @@ REFUSED_FOR_PODS = [
 
 def test_ratios_may_be_equal():
     text = "  storage: {useAllNodes: true, nearFullRatio: 0.9, backfillFullRatio: 0.9}\n"
-    assert parse(SPEC + text).cluster.spec.storage.near_full_ratio == 0.9
+    assert parse_text(UP_TO_SPEC + text).cluster.spec.storage.near_full_ratio == 0.9
 
 
 @pytest.mark.parametrize(("spec", "problem"), REFUSED_FOR_PODS)
 def test_mistakes_in_fields_without_an_effect_on_hosts_are_only_refused_in_kubernetes(
     spec, problem
 ):
-    (refusal,) = refusals(SPEC + spec, platform=Platform.KUBERNETES)
+    (refusal,) = error_messages(UP_TO_SPEC + spec, platform=Platform.KUBERNETES)
 
     assert problem in refusal
-    assert parse(SPEC + spec).cluster.key.name == "my-cluster"
+    assert parse_text(UP_TO_SPEC + spec).cluster.key.name == "my-cluster"
 
 
 def test_on_hosts_such_a_mistake_causes_a_warning():
     """A mistake in a field that has no effect on hosts is only a warning there."""
     sets = "[{name: a, count: 1, tuneSlowDeviceClass: true, volumeClaimTemplates: []}]"
-    text = f"{SPEC}  storage: {{useAllNodes: true, storageClassDeviceSets: {sets}}}\n"
+    text = f"{UP_TO_SPEC}  storage: {{useAllNodes: true, storageClassDeviceSets: {sets}}}\n"
 
     place = "spec.storage.storageClassDeviceSets"
-    assert warnings(text) == [
+    assert warning_messages(text) == [
         f"f.yaml:5: this release does not act on: {place}",
         (
             f"f.yaml:5: {place}[0].tuneSlowDeviceClass: true: is not a field of CephCluster: "
@@ -341,7 +349,7 @@ def test_on_hosts_such_a_mistake_causes_a_warning():
 
 def test_a_connection_to_an_external_cluster_never_becomes_a_new_cluster():
     """`external.enable` has no effect on hosts, but a mistake in it is refused all the same."""
-    (refusal,) = refusals(SPEC + "  external: {enable: 'yes'}\n")
+    (refusal,) = error_messages(UP_TO_SPEC + "  external: {enable: 'yes'}\n")
 
     assert refusal.startswith('f.yaml:5: spec.external.enable: "yes": must be true or false')
 
@@ -349,7 +357,7 @@ def test_a_connection_to_an_external_cluster_never_becomes_a_new_cluster():
 @pytest.mark.parametrize("platform", Platform)
 @pytest.mark.parametrize(("spec", "problem"), REFUSED)
 def test_a_wrong_spec_is_refused(spec, problem, platform):
-    (refusal,) = refusals(SPEC + spec, platform=platform)
+    (refusal,) = error_messages(UP_TO_SPEC + spec, platform=platform)
     # The spec begins on line 5. In the cases about nodes, the mistake is on its last line.
     line = 5 + (spec.count("\n") - 1) * (problem.startswith("spec.storage.nodes"))
 
@@ -358,7 +366,7 @@ def test_a_wrong_spec_is_refused(spec, problem, platform):
 
 
 def test_nodes_that_are_indented_too_much_are_refused_and_not_replaced():
-    text = STORAGE + (
+    text = UP_TO_STORAGE + (
         "    useAllNodes: false\n"
         "    config:\n"
         "      nodes:\n"
@@ -366,7 +374,7 @@ def test_nodes_that_are_indented_too_much_are_refused_and_not_replaced():
         "        devices: [{name: vdb}]\n"
     )
 
-    assert refusals(text) == [
+    assert error_messages(text) == [
         (
             'f.yaml:8: spec.storage.config.nodes: [{"name": "store-a", "devices": '
             '[{"name": "vdb"}]}]: '
@@ -377,9 +385,9 @@ def test_nodes_that_are_indented_too_much_are_refused_and_not_replaced():
 
 @pytest.mark.parametrize("written", ["0123", "1e3", "on", "0x1F", "1_000", "Yes"])
 def test_the_remedy_shows_the_value_as_it_is_written(written):
-    text = f"{STORAGE}    nodes:\n    - name: {written}\n"
+    text = f"{UP_TO_STORAGE}    nodes:\n    - name: {written}\n"
 
-    assert refusals(text) == [
+    assert error_messages(text) == [
         (
             f"f.yaml:7: spec.storage.nodes[0].name: {written}: must be a string; "
             f'remedy: write it in quotes: "{written}"'
@@ -388,9 +396,9 @@ def test_the_remedy_shows_the_value_as_it_is_written(written):
 
 
 def test_a_secret_is_not_shown_in_the_remedy():
-    text = f"{SPEC}  security: {{kms: {{tokenSecretName: 12345}}}}\n"
+    text = f"{UP_TO_SPEC}  security: {{kms: {{tokenSecretName: 12345}}}}\n"
 
-    assert refusals(text, platform=Platform.KUBERNETES) == [
+    assert error_messages(text, platform=Platform.KUBERNETES) == [
         "f.yaml:5: spec.security.kms.tokenSecretName: must be a string; remedy: write it in quotes"
     ]
 
@@ -398,6 +406,6 @@ def test_a_secret_is_not_shown_in_the_remedy():
 @pytest.mark.parametrize("platform", list(Platform))
 def test_a_wrong_key_type_is_refused_everywhere(platform):
     spec = "  security: {cephx: {daemon: {keyType: aes256}}}\n"
-    (refusal,) = refusals(SPEC + spec, platform=platform)
+    (refusal,) = error_messages(UP_TO_SPEC + spec, platform=platform)
 
     assert "must be one of 'aes' or 'aes256k'; remedy: did you mean aes256k?" in refusal

@@ -2,13 +2,13 @@
 
 The manifest is refused if the mistake puts disks at risk.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `refusals` and `warnings` read a
-text as the file f.yaml and return the error messages and the warnings.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `error_messages` and
+`warning_messages` read a text as the file f.yaml and return the error messages and the warnings.
 """
 
 import pytest
 
-from tests.fakes.manifests import HEAD, SPEC, refusals, warnings
+from tests.fakes.manifests import CLUSTER_HEADER, UP_TO_SPEC, error_messages, warning_messages
 
 EVERY_DISK = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 AFFINITY = (
@@ -32,21 +32,21 @@ STORAGE = "belongs under spec.storage: correct the indentation"
 )
 @pytest.mark.parametrize(("indent", "path"), [("  ", "spec."), ("", "")])
 def test_a_selection_of_disks_outside_of_storage_is_refused(name, value, indent, path):
-    problems = refusals(f"{SPEC}{EVERY_DISK}{indent}{name}: {value}\n")
+    problems = error_messages(f"{UP_TO_SPEC}{EVERY_DISK}{indent}{name}: {value}\n")
 
     assert problems == [f"f.yaml:6: {path}{name}: {value}: {UNKNOWN}; remedy: {name} {STORAGE}"]
 
 
 def test_a_misspelt_selection_of_disks_is_refused_too():
-    (problem,) = refusals(f"{SPEC}{EVERY_DISK}  devicefilter: ^sdb$\n")
+    (problem,) = error_messages(f"{UP_TO_SPEC}{EVERY_DISK}  devicefilter: ^sdb$\n")
 
     assert problem.startswith(f'f.yaml:6: spec.devicefilter: "^sdb$": {UNKNOWN}; remedy: ')
 
 
 def test_storage_beside_spec_is_refused():
-    text = f"{HEAD}storage: {{useAllNodes: false}}\nspec:\n{EVERY_DISK}"
+    text = f"{CLUSTER_HEADER}storage: {{useAllNodes: false}}\nspec:\n{EVERY_DISK}"
 
-    assert refusals(text) == [
+    assert error_messages(text) == [
         (
             f'f.yaml:4: storage: {{"useAllNodes": false}}: {UNKNOWN}; '
             "remedy: storage belongs under spec: correct the indentation"
@@ -73,7 +73,7 @@ def test_storage_beside_spec_is_refused():
     ],
 )
 def test_a_selection_of_hosts_for_osds_is_never_ignored(slip, path, remedy):
-    (problem,) = refusals(SPEC + EVERY_DISK + slip % AFFINITY)
+    (problem,) = error_messages(UP_TO_SPEC + EVERY_DISK + slip % AFFINITY)
 
     assert problem.startswith(f"f.yaml:6: {path}: ")
     assert problem.endswith(f"{UNKNOWN}; remedy: {remedy}")
@@ -90,7 +90,7 @@ def test_a_selection_of_hosts_for_osds_is_never_ignored(slip, path, remedy):
     ],
 )
 def test_for_other_fields_the_message_names_the_right_place(slip, value, remedy):
-    assert warnings(f"{SPEC}{EVERY_DISK}  {slip}: {value}\n") == [
+    assert warning_messages(f"{UP_TO_SPEC}{EVERY_DISK}  {slip}: {value}\n") == [
         (
             f"f.yaml:6: spec.{slip}: {value}: {UNKNOWN}: ignored; "
             f"remedy: {slip} belongs under {remedy}: correct the indentation"

@@ -1,12 +1,12 @@
 """If a manifest has no CephCluster, the error names the object that was probably meant.
 
-`refusals(text)` returns the error messages for a file f.yaml with this text. `HEAD` has the
-apiVersion, kind and metadata of a CephCluster.
+`error_messages(text)` returns the error messages for a file f.yaml with this text. `CLUSTER_HEADER`
+has the apiVersion, kind and metadata of a CephCluster.
 """
 
 import pytest
 
-from tests.fakes.manifests import HEAD, refusals
+from tests.fakes.manifests import CLUSTER_HEADER, error_messages
 
 NAMESPACE = "apiVersion: v1\nkind: Namespace\n---\n"
 VALUES = (
@@ -23,7 +23,7 @@ FOUND = [
         ),
     ),
     (
-        NAMESPACE + HEAD.replace("CephCluster", "Cephcluster"),
+        NAMESPACE + CLUSTER_HEADER.replace("CephCluster", "Cephcluster"),
         'f.yaml:5: kind: "Cephcluster": is not a CephCluster; remedy: did you mean CephCluster?',
     ),
     ("toolbox: {enabled: true}\ncephClusterSpec:\n  mon: {count: 3}\n", f"f.yaml:2: {VALUES}"),
@@ -54,4 +54,4 @@ FOUND = [
 
 @pytest.mark.parametrize(("text", "problem"), FOUND)
 def test_the_message_is_about_the_object_that_was_meant(text, problem):
-    assert refusals(text) == [problem]
+    assert error_messages(text) == [problem]

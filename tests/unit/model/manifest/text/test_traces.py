@@ -2,13 +2,14 @@
 
 Most editors hide these characters.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
-as the file f.yaml and return the parsed manifest and the error messages.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
+messages.
 """
 
 import pytest
 
-from tests.fakes.manifests import SPEC, parse, refusals
+from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
 USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 PLAIN = "remedy: write a plain one"
@@ -17,24 +18,27 @@ PLAIN = "remedy: write a plain one"
 @pytest.mark.parametrize(
     ("text", "problem"),
     [
-        (f"{SPEC}{USED}  mon:\u00a0\n    count: 3\n", f"f.yaml:6: holds a no-break space; {PLAIN}"),
         (
-            f"{SPEC}{USED}  mon:\n    \u200bcount: 3\n   mgr: 1\n",
+            f"{UP_TO_SPEC}{USED}  mon:\u00a0\n    count: 3\n",
+            f"f.yaml:6: holds a no-break space; {PLAIN}",
+        ),
+        (
+            f"{UP_TO_SPEC}{USED}  mon:\n    \u200bcount: 3\n   mgr: 1\n",
             "f.yaml:7: holds an invisible character, U+200B; remedy: remove it",
         ),
         ("apiVersion:\u00a0ceph.rook.io/v1\n", f"f.yaml:1: holds a no-break space; {PLAIN}"),
         (
-            f"```yaml\n{SPEC}{USED}```\n",
+            f"```yaml\n{UP_TO_SPEC}{USED}```\n",
             "f.yaml:1: begins with ```, the mark of a code block; remedy: remove it",
         ),
         (
-            f"{SPEC}{USED}```\n",
+            f"{UP_TO_SPEC}{USED}```\n",
             "f.yaml:6: begins with ```, the mark of a code block; remedy: remove it",
         ),
     ],
 )
 def test_the_cause_of_a_yaml_error_is_named(text, problem):
-    assert refusals(text) == [problem]
+    assert error_messages(text) == [problem]
 
 
 @pytest.mark.parametrize(
@@ -45,13 +49,15 @@ def test_the_cause_of_a_yaml_error_is_named(text, problem):
     ],
 )
 def test_such_a_character_in_a_value_is_reported_because_no_disk_would_match(value, shown, message):
-    text = f"{SPEC}  storage:\n    useAllNodes: true\n    deviceFilter: {value}\n"
+    text = f"{UP_TO_SPEC}  storage:\n    useAllNodes: true\n    deviceFilter: {value}\n"
 
-    assert refusals(text) == [f'f.yaml:7: spec.storage.deviceFilter: "{shown}": {message}; {PLAIN}']
+    assert error_messages(text) == [
+        f'f.yaml:7: spec.storage.deviceFilter: "{shown}": {message}; {PLAIN}'
+    ]
 
 
 def test_a_field_after_a_no_break_space_is_not_called_unknown():
-    (refusal,) = refusals(f"{SPEC}{USED}  \u00a0mon: {{count: 5}}\n")
+    (refusal,) = error_messages(f"{UP_TO_SPEC}{USED}  \u00a0mon: {{count: 5}}\n")
 
     assert refusal == (
         f'f.yaml:6: spec["\\u00a0mon"]: "\\u00a0mon": holds a no-break space; {PLAIN}'
@@ -59,9 +65,10 @@ def test_a_field_after_a_no_break_space_is_not_called_unknown():
 
 
 def test_comments_and_options_may_have_any_text():
-    text = f"{SPEC}{USED}  # caf\u00e9\u00a0\u2014 \u201cfine\u201d\n"
+    text = f"{UP_TO_SPEC}{USED}  # caf\u00e9\u00a0\u2014 \u201cfine\u201d\n"
     options = "  cephConfig: {global: {motd: 'Don\u2019t\u00a0panic'}}\n"
 
     assert (
-        parse(text + options).cluster.spec.ceph_config["global"]["motd"] == "Don\u2019t\u00a0panic"
+        parse_text(text + options).cluster.spec.ceph_config["global"]["motd"]
+        == "Don\u2019t\u00a0panic"
     )

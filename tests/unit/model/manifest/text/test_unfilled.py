@@ -2,15 +2,22 @@
 
 No other error is reported for that value.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
-as the file f.yaml and return the parsed manifest and the error messages. `HEAD` is `SPEC` without
-the line `spec:`. `NODES` is the line with `dataDirHostPath`.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
+messages. `CLUSTER_HEADER` is `UP_TO_SPEC` without the line `spec:`. `DATA_DIR_LINE` is the line
+with `dataDirHostPath`.
 """
 
 import pytest
 
 from orchestrator.model.manifest.text import texts
-from tests.fakes.manifests import HEAD, NODES, SPEC, parse, refusals
+from tests.fakes.manifests import (
+    CLUSTER_HEADER,
+    DATA_DIR_LINE,
+    UP_TO_SPEC,
+    error_messages,
+    parse_text,
+)
 
 REMEDY = "remedy: run it through `flux envsubst` first"
 RENDER = "is a template; remedy: render it first, as `helm template` does"
@@ -19,8 +26,8 @@ USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 def test_each_placeholder_is_refused_once():
     text = (
-        SPEC
-        + NODES
+        UP_TO_SPEC
+        + DATA_DIR_LINE
         + (
             "  storage:\n"
             "    nodes:\n"
@@ -33,7 +40,7 @@ def test_each_placeholder_is_refused_once():
     )
 
     node = "spec.storage.nodes[0]"
-    assert refusals(text) == [
+    assert error_messages(text) == [
         (
             f'f.yaml:8: {node}.name: "store-1.${{DOMAIN}}": '
             f"contains ${{DOMAIN}}, which no tool has replaced; {REMEDY}"
@@ -51,14 +58,14 @@ def test_each_placeholder_is_refused_once():
 
 @pytest.mark.parametrize("form", ["${MONS}", "$MONS", "$(MONS)"])
 def test_a_placeholder_for_a_number_is_not_called_a_wrong_type(form):
-    assert refusals(f"{SPEC}{USED}  mon: {{count: '{form}'}}\n") == [
+    assert error_messages(f"{UP_TO_SPEC}{USED}  mon: {{count: '{form}'}}\n") == [
         f'f.yaml:6: spec.mon.count: "{form}": contains {form}, which no tool has replaced; {REMEDY}'
     ]
 
 
 def test_a_placeholder_in_a_filter_is_refused_because_no_disk_would_match():
-    (refusal,) = refusals(
-        f"{SPEC}  storage:\n    useAllNodes: true\n    deviceFilter: ${{DISKS}}\n"
+    (refusal,) = error_messages(
+        f"{UP_TO_SPEC}  storage:\n    useAllNodes: true\n    deviceFilter: ${{DISKS}}\n"
     )
 
     assert refusal.startswith("f.yaml:7: spec.storage.deviceFilter: ")
@@ -67,13 +74,15 @@ def test_a_placeholder_in_a_filter_is_refused_because_no_disk_would_match():
 def test_variables_that_ceph_and_other_programs_replace_are_accepted():
     options = "{log_file: '/var/log/$cluster/${type}.$id', x: 'pa$SSWORD'}"
     annotations = "  annotations: {all: {command: 'echo ${HOME}'}}\n"
-    text = f"{SPEC}{USED}  cephConfig: {{global: {options}}}\n{annotations}"
+    text = f"{UP_TO_SPEC}{USED}  cephConfig: {{global: {options}}}\n{annotations}"
 
-    assert parse(text).cluster.spec.ceph_config["global"]["x"] == "pa$SSWORD"
+    assert parse_text(text).cluster.spec.ceph_config["global"]["x"] == "pa$SSWORD"
 
 
 def test_a_placeholder_in_an_option_is_refused_without_showing_the_value():
-    (refusal,) = refusals(f"{SPEC}{USED}  cephConfig: {{global: {{x: 'secret ${{NET}}'}}}}\n")
+    (refusal,) = error_messages(
+        f"{UP_TO_SPEC}{USED}  cephConfig: {{global: {{x: 'secret ${{NET}}'}}}}\n"
+    )
 
     assert refusal == (
         "f.yaml:6: spec.cephConfig.global.x: contains ${NET}, which no tool has replaced; "
@@ -86,23 +95,25 @@ def test_a_placeholder_in_an_option_is_refused_without_showing_the_value():
     [
         ("kind: CephCluster\nmetadata:\n  name: {{ .Values.name }}\n  namespace: {{ .x }}\n", 3),
         ("# {{ not this }}\n{{- if .Values.on }}\nkind: CephCluster\n{{- end }}\n", 2),
-        (HEAD + "spec:\n  mon:\n    {{- toYaml .Values.mon | nindent 4 }}\n", 6),
+        (CLUSTER_HEADER + "spec:\n  mon:\n    {{- toYaml .Values.mon | nindent 4 }}\n", 6),
     ],
 )
 def test_an_unrendered_chart_is_called_a_template(text, line):
-    assert refusals(text) == [f"f.yaml:{line}: {RENDER}"]
+    assert error_messages(text) == [f"f.yaml:{line}: {RENDER}"]
 
 
 def test_a_template_in_quotes_is_called_a_template():
-    (refusal,) = refusals(f"{SPEC}{USED}  dataDirHostPath: '{{{{ data_dir }}}}'\n")
+    (refusal,) = error_messages(f"{UP_TO_SPEC}{USED}  dataDirHostPath: '{{{{ data_dir }}}}'\n")
 
     assert refusal == f'f.yaml:6: spec.dataDirHostPath: "{{{{ data_dir }}}}": {RENDER}'
 
 
 def test_a_placeholder_that_breaks_the_braces_around_it_is_named():
-    text = f"{SPEC}  storage:\n    nodes:\n    - {{name: ${{HOST}}, devices: []}}\n"
+    text = f"{UP_TO_SPEC}  storage:\n    nodes:\n    - {{name: ${{HOST}}, devices: []}}\n"
 
-    assert refusals(text) == [f"f.yaml:7: contains ${{HOST}}, which no tool has replaced; {REMEDY}"]
+    assert error_messages(text) == [
+        f"f.yaml:7: contains ${{HOST}}, which no tool has replaced; {REMEDY}"
+    ]
 
 
 @pytest.mark.parametrize("field", ["rgwConfig", "rgwCommandFlags"])

@@ -1,15 +1,16 @@
 """Text that no target can hold is refused by name, and text that worked stays allowed.
 
-`SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse` and `refusals` read a text
-as the file f.yaml and return the parsed manifest and the error messages.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
+`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
+messages.
 """
 
 import pytest
 
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import children
-from tests.fakes.clusters import cluster
-from tests.fakes.manifests import SPEC, parse, refusals
+from tests.fakes.clusters import make_ceph_cluster
+from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
 KINDS = {kind.name: kind for kind in CHILDREN}
 USER, CLIENT, STORE = "CephObjectStoreUser", "CephClient", "CephObjectStore"
@@ -20,7 +21,9 @@ def errors(kind, spec, **metadata):
     """Return the error messages for a resource of this kind, without the resource's name."""
     raw = {"apiVersion": KINDS[kind].api_version, "kind": kind, "spec": spec}
     raw["metadata"] = {"name": "x", "namespace": "rook-ceph", **metadata}
-    problems = children.parse_one(children.from_api_object(raw, KINDS[kind]), cluster())[1]
+    problems = children.parse_one(children.from_api_object(raw, KINDS[kind]), make_ceph_cluster())[
+        1
+    ]
     return [str(problem).removeprefix(f"{kind} rook-ceph/x: ") for problem in problems]
 
 
@@ -61,7 +64,7 @@ def test_the_value_of_an_option_is_not_shown_because_it_may_be_a_password():
 
 def test_a_key_is_one_line_also_where_the_value_is_a_document():
     """The value of a Ceph option may have several lines, but its name may not."""
-    assert refusals(SPEC + USED + '  cephConfig: {global: {"a\\n": "1"}}\n') == [
+    assert error_messages(UP_TO_SPEC + USED + '  cephConfig: {global: {"a\\n": "1"}}\n') == [
         (
             'f.yaml:6: spec.cephConfig.global["a\\n"]: holds a line break at position 2; '
             "remedy: write it on one line"
@@ -88,4 +91,6 @@ def test_documents_block_scalars_and_text_for_others_stay_allowed():
 
     assert errors(CLIENT, {"caps": caps}, annotations=notes) == []
     assert errors(USER, {"store": "s", "displayName": "Jo\n", "later": {"field": "a\nb"}}) == []
-    assert parse(SPEC + USED + options).cluster.spec.ceph_config == {"global": {"motd": "a\nb\n"}}
+    assert parse_text(UP_TO_SPEC + USED + options).cluster.spec.ceph_config == {
+        "global": {"motd": "a\nb\n"}
+    }

@@ -1,7 +1,7 @@
 """Test the calls that run in child processes with a time limit.
 
-`meet` blocks until the given number of processes have called it, which proves that they run at the
-same time. SECONDS is a generous time limit.
+`wait_for_all_processes` blocks until the given number of processes have called it, which proves
+that they run at the same time. SECONDS is a generous time limit.
 """
 
 import os
@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
 
-from tests.meeting import SECONDS, meet
+from tests.meeting import SECONDS, wait_for_all_processes
 
 
 def _act(item: str) -> str:
@@ -41,7 +41,9 @@ def test_a_hang_a_crash_and_an_exception_cost_only_one_item() -> None:
 
 
 def test_slow_items_do_not_wait_for_each_other(tmp_path: Path) -> None:
-    results = child.call_for_each("abcd", lambda item: meet(tmp_path, item, 4), SECONDS)
+    results = child.call_for_each(
+        "abcd", lambda item: wait_for_all_processes(tmp_path, item, 4), SECONDS
+    )
     assert results == dict.fromkeys("abcd")
 
 

@@ -15,7 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import
 from tests import awkward
 
 
-@pytest.mark.parametrize("value", [*awkward.PRINTABLE, *awkward.STEERING])
+@pytest.mark.parametrize("value", [*awkward.PRINTABLE, *awkward.TERMINAL_CONTROLS])
 def test_a_value_and_a_section_come_back_and_the_next_line_stays(value):
     settings = {f"client.{value}": {"first": value, "second": "2"}}
     text = ceph_conf.edit("", settings)

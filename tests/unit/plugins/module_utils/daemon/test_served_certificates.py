@@ -1,7 +1,7 @@
 """The certificate of a gateway is the one that its process presents, whatever its file holds.
 
-`pem.secret(days)` returns a certificate with that many days left, and its key. LOADED is the one
-that the process presents, and IN_FILE the one on the disk.
+`pem.make_tls_secret(days)` returns a certificate with that many days left, and its key. LOADED is
+the one that the process presents, and IN_FILE the one on the disk.
 """
 
 import socket
@@ -19,7 +19,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listen
 
 from tests import pem
 
-LOADED, IN_FILE = pem.secret(9), pem.secret(89)
+LOADED, IN_FILE = pem.make_tls_secret(9), pem.make_tls_secret(89)
 
 
 @pytest.fixture
@@ -58,4 +58,4 @@ def test_the_file_counts_only_while_the_gateway_is_down(
 
 
 def test_a_weak_key_is_named_as_the_cause():
-    assert "too weak" in secret_files._tls_problem(*pem.secret(89, bits=1024).values())
+    assert "too weak" in secret_files._tls_problem(*pem.make_tls_secret(89, bits=1024).values())

@@ -2,8 +2,9 @@
 
 Each test makes one of the checks fail.
 
-`label()` returns the BlueStore label of the OSD UUID in the cluster FSID, and `label({})` one
-without metadata. `meet` blocks until the given number of processes have called it.
+`encode_label()` returns the BlueStore label of the OSD UUID in the cluster FSID, and
+`encode_label({})` one without metadata. `wait_for_all_processes` blocks until the given number of
+processes have called it.
 """
 
 import json
@@ -26,8 +27,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     device_lock,
 )
 
-from tests.meeting import meet
-from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
+from tests.meeting import wait_for_all_processes
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_UUID, encode_label
 
 GIB = 1 << 30
 
@@ -147,19 +148,19 @@ def test_loop_devices_only_when_allowed(machine: Machine) -> None:
 
 
 def test_an_osd(machine: Machine) -> None:
-    machine.write(0, label())
-    assert machine.reason() == f"it holds the OSD {UUID} of the cluster {FSID}"
-    machine.write(0, label({}))
+    machine.write(0, encode_label())
+    assert machine.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
+    machine.write(0, encode_label({}))
     assert "of no cluster" in machine.reason()
 
 
 def test_a_damaged_label_is_not_blank(machine: Machine) -> None:
-    machine.write(0, label()[:100])
+    machine.write(0, encode_label()[:100])
     assert "cannot be read: the BlueStore label is damaged" in machine.reason()
 
 
 def test_an_osd_whose_first_label_is_overwritten(machine: Machine) -> None:
-    machine.write(GIB, label())
+    machine.write(GIB, encode_label())
     assert "holds an OSD whose head is damaged" in machine.reason()
 
 
@@ -172,12 +173,12 @@ def test_a_device_that_another_program_uses(
 
 def test_a_false_partition_inside_an_osd(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     disk = machine.path.parent / "whole"
-    disk.write_bytes(label())
+    disk.write_bytes(encode_label())
     monkeypatch.setattr(
         blank, "_label_of_disk", lambda _device: blank.bluestore_label.read(str(disk))
     )
     machine.node["type"] = "part"
-    assert machine.reason() == f"it holds the OSD {UUID} of the cluster {FSID}"
+    assert machine.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
 
 
 def partition(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -253,7 +254,7 @@ def test_devices_are_examined_at_the_same_time(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     def look(path: str) -> blank.Inspection:
-        meet(tmp_path, Path(path).name, 3)
+        wait_for_all_processes(tmp_path, Path(path).name, 3)
         return blank.Inspection(path)
 
     monkeypatch.setattr(blank, "_inspect_device", look)
@@ -280,10 +281,10 @@ def test_the_disk_is_read_and_not_the_cache(
 
     def forget(descriptor: int) -> None:
         calls.append(os.path.realpath(f"/proc/self/fd/{descriptor}"))
-        machine.write(0, label())
+        machine.write(0, encode_label())
 
     monkeypatch.setattr(device_head, "drop_cache", forget)
-    assert machine.reason() == f"it holds the OSD {UUID} of the cluster {FSID}"
+    assert machine.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
     assert calls == [str(machine.path)]
 
 

@@ -3,8 +3,8 @@
 The cases include false partitions inside OSDs, devices that are not disks, and
 unexpected data.
 
-`node` returns one device as lsblk prints it. A `Head` is what reading a device finds: its BlueStore
-label, or else its signatures (`content`) and backup `copies` of a label.
+`lsblk_device` returns one device as lsblk prints it. A `Head` is what reading a device finds: its
+BlueStore label, or else its signatures (`content`) and backup `copies` of a label.
 """
 
 import json
@@ -23,7 +23,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     udev,
 )
 
-from tests.fakes.listings import node
+from tests.fakes.listings import lsblk_device
 
 LABEL = bluestore_label.Label(
     osd_uuid="11111111-0000-4000-8000-000000000001",
@@ -96,10 +96,12 @@ def machine(monkeypatch: pytest.MonkeyPatch) -> Machine:
 
 @pytest.mark.parametrize("fstype", ["ceph_bluestore", None])
 def test_partitions_of_an_osds_disk_are_not_read(machine: Machine, fstype: str | None) -> None:
-    phantoms = [node("sdg2", type="part"), node("sdg3", type="part")]
+    phantoms = [lsblk_device("sdg2", type="part"), lsblk_device("sdg3", type="part")]
     machine.nodes = [
-        node("sdg", fstype=fstype, children=phantoms),
-        node("sdh", pttype="gpt", children=[node("sdh1", type="part", pttype="gpt")]),
+        lsblk_device("sdg", fstype=fstype, children=phantoms),
+        lsblk_device(
+            "sdh", pttype="gpt", children=[lsblk_device("sdh1", type="part", pttype="gpt")]
+        ),
     ]
     machine.heads["/dev/sdg"] = devices.DeviceContents(LABEL)
     by_name = machine.collect()
@@ -120,7 +122,7 @@ def test_partitions_of_an_osds_disk_are_not_read(machine: Machine, fstype: str |
 
 
 def test_an_unfinished_label_names_no_osd(machine: Machine) -> None:
-    machine.nodes = [node("sda")]
+    machine.nodes = [lsblk_device("sda")]
     cut = bluestore_label.Label(LABEL.osd_uuid, LABEL.size, "main", {"whoami": "4"})
     machine.heads["/dev/sda"] = devices.DeviceContents(cut)
     osd = machine.collect()["sda"].osd
@@ -129,7 +131,9 @@ def test_an_unfinished_label_names_no_osd(machine: Machine) -> None:
 
 
 def test_partitions_of_an_atari_table_are_not_read(machine: Machine) -> None:
-    machine.nodes = [node("sdg", children=[node("sdg2", type="part", **{"maj:min": "8:98"})])]
+    machine.nodes = [
+        lsblk_device("sdg", children=[lsblk_device("sdg2", type="part", **{"maj:min": "8:98"})])
+    ]
     machine.properties["8:98"] = {"ID_PART_ENTRY_SCHEME": "atari"}
     by_name = machine.collect()
     assert machine.read == ["/dev/sdg"]
@@ -137,7 +141,7 @@ def test_partitions_of_an_atari_table_are_not_read(machine: Machine) -> None:
 
 
 def test_partitions_of_a_disk_with_a_damaged_label_are_not_read(machine: Machine) -> None:
-    machine.nodes = [node("sdg", children=[node("sdg2", type="part")])]
+    machine.nodes = [lsblk_device("sdg", children=[lsblk_device("sdg2", type="part")])]
     machine.heads["/dev/sdg"] = bluestore_label.LabelError("the BlueStore label is damaged")
     by_name = machine.collect()
     assert by_name["sdg"].error == "the BlueStore label is damaged; ceph-volume sees no OSD"
@@ -147,7 +151,7 @@ def test_partitions_of_a_disk_with_a_damaged_label_are_not_read(machine: Machine
 
 
 def test_a_label_that_ceph_cannot_read_either_takes_no_extra_time(machine: Machine) -> None:
-    machine.nodes = [node("sdg")]
+    machine.nodes = [lsblk_device("sdg")]
     machine.heads["/dev/sdg"] = bluestore_label.LabelError("the BlueStore label is damaged")
     machine.opinion = raw_list.RawListError("ceph-volume raw list: no answer within 0.8 s")
     by_name = machine.collect()
@@ -158,13 +162,13 @@ def test_a_label_that_ceph_cannot_read_either_takes_no_extra_time(machine: Machi
 
 def test_devices_that_are_no_disks_are_listed_but_not_read(machine: Machine) -> None:
     machine.nodes = [
-        node("sr0", type="rom", size=1073741312),
-        node("nbd0", size=0),
-        node("nbd1", type=None, size=None),
-        node("zram0", size=4294967296),
-        node("loop3", type="loop", size=66060288, ro=True),
-        node("sdc", ro="1"),
-        node("sdd"),
+        lsblk_device("sr0", type="rom", size=1073741312),
+        lsblk_device("nbd0", size=0),
+        lsblk_device("nbd1", type=None, size=None),
+        lsblk_device("zram0", size=4294967296),
+        lsblk_device("loop3", type="loop", size=66060288, ro=True),
+        lsblk_device("sdc", ro="1"),
+        lsblk_device("sdd"),
     ]
     by_name = machine.collect()
     assert list(by_name) == ["sr0", "nbd0", "nbd1", "zram0", "loop3", "sdc", "sdd"]
@@ -177,7 +181,10 @@ def test_devices_that_are_no_disks_are_listed_but_not_read(machine: Machine) -> 
 
 
 def test_a_broken_device_costs_only_its_own_entry(machine: Machine) -> None:
-    machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
+    machine.nodes = [
+        lsblk_device("sda", children=[lsblk_device("sda1", type="part")]),
+        lsblk_device("sdb"),
+    ]
     machine.heads["/dev/sda"] = OSError(5, "Input/output error")
     machine.heads["/dev/sdb"] = devices.DeviceContents(LABEL)
     by_name = machine.collect()
@@ -192,7 +199,7 @@ def test_a_hanging_device_is_given_up_after_its_time_limit(
     hanging, good = tmp_path / "hanging", tmp_path / "good"
     os.mkfifo(hanging)
     good.write_bytes(b"\0" * 4096)
-    nodes = [node("a", path=str(hanging)), node("b", path=str(good))]
+    nodes = [lsblk_device("a", path=str(hanging)), lsblk_device("b", path=str(good))]
     monkeypatch.setattr(lsblk, "_lsblk", lambda: json.dumps({"blockdevices": nodes}))
     monkeypatch.setattr(udev, "read_record", lambda _number: udev.UdevEntry(known=True))
     monkeypatch.setattr(probe, "read_signatures", lambda _path: probe.Content())
@@ -202,10 +209,10 @@ def test_a_hanging_device_is_given_up_after_its_time_limit(
 
 
 def test_a_failed_path_of_a_multipath_disk_does_not_hide_the_disk(machine: Machine) -> None:
-    mpath = node("dm-0", type="mpath", path="/dev/mapper/mpatha")
+    mpath = lsblk_device("dm-0", type="mpath", path="/dev/mapper/mpatha")
     machine.nodes = [
-        node("sda", fstype="mpath_member", children=[mpath]),
-        node("sdb", fstype="mpath_member", children=[mpath]),
+        lsblk_device("sda", fstype="mpath_member", children=[mpath]),
+        lsblk_device("sdb", fstype="mpath_member", children=[mpath]),
     ]
     machine.heads["/dev/sda"] = OSError(5, "Input/output error")
     machine.heads["/dev/mapper/mpatha"] = devices.DeviceContents(LABEL)
@@ -216,7 +223,11 @@ def test_a_failed_path_of_a_multipath_disk_does_not_hide_the_disk(machine: Machi
 
 
 def test_a_device_without_known_content_is_probed(machine: Machine) -> None:
-    machine.nodes = [node("sda"), node("sdb", fstype="ext4"), node("sdc", mountpoints=["/x"])]
+    machine.nodes = [
+        lsblk_device("sda"),
+        lsblk_device("sdb", fstype="ext4"),
+        lsblk_device("sdc", mountpoints=["/x"]),
+    ]
     machine.heads["/dev/sda"] = devices.DeviceContents(
         content=probe.Content("crypto_LUKS", "gpt", ("crypto_LUKS", "gpt"))
     )
@@ -227,7 +238,10 @@ def test_a_device_without_known_content_is_probed(machine: Machine) -> None:
 
 
 def test_a_copy_of_the_label_shows_an_osd_with_an_overwritten_start(machine: Machine) -> None:
-    machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
+    machine.nodes = [
+        lsblk_device("sda", children=[lsblk_device("sda1", type="part")]),
+        lsblk_device("sdb"),
+    ]
     machine.heads["/dev/sdb"] = devices.DeviceContents(copies=("a copy at 1 GiB names osd.4",))
     machine.heads["/dev/sda"] = machine.heads["/dev/sdb"]
     by_name = machine.collect()
@@ -241,14 +255,14 @@ def test_a_copy_of_the_label_shows_an_osd_with_an_overwritten_start(machine: Mac
     ("fields", "properties"),
     [
         ({"fstype": "mpath_member"}, {}),
-        ({"children": [node("dm-0", type="mpath")]}, {}),
+        ({"children": [lsblk_device("dm-0", type="mpath")]}, {}),
         ({}, {"DM_MULTIPATH_DEVICE_PATH": "1"}),
     ],
 )
 def test_a_path_of_a_multipath_disk_is_recognised(
     machine: Machine, fields: dict[str, Any], properties: dict[str, str]
 ) -> None:
-    machine.nodes = [node("sda", **fields)]
+    machine.nodes = [lsblk_device("sda", **fields)]
     machine.properties["8:0"] = properties
     by_name = machine.collect()
     assert by_name["sda"].multipath_member
@@ -256,7 +270,10 @@ def test_a_path_of_a_multipath_disk_is_recognised(
 
 
 def test_the_wwn_comes_from_udev_where_lsblk_has_none(machine: Machine) -> None:
-    machine.nodes = [node("sda", wwn="0x5000c500a1b2c3d4"), node("sdb", **{"maj:min": "8:16"})]
+    machine.nodes = [
+        lsblk_device("sda", wwn="0x5000c500a1b2c3d4"),
+        lsblk_device("sdb", **{"maj:min": "8:16"}),
+    ]
     machine.properties["8:16"] = {"ID_WWN": "eui.0025385b01"}
     by_name = machine.collect()
     assert (by_name["sda"].wwn, by_name["sdb"].wwn) == ("0x5000c500a1b2c3d4", "eui.0025385b01")

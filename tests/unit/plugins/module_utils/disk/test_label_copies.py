@@ -2,14 +2,15 @@
 
 The tests use files with the layout of Ceph 20.
 
-`label()` returns the label of osd.12 with UUID and FSID, and `label({})` one without metadata.
+`encode_label()` returns the label of osd.12 with UUID and FSID, and `encode_label({})` one without
+metadata.
 """
 
 from pathlib import Path
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import label_copies
 
-from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_UUID, encode_label
 
 GIB = 1 << 30
 
@@ -30,19 +31,21 @@ def test_a_blank_disk_has_none(tmp_path: Path) -> None:
 
 
 def test_a_disk_that_is_too_small_for_copies(tmp_path: Path) -> None:
-    assert list(label_copies.find(disk(tmp_path, {0: label()}, GIB))) == []
+    assert list(label_copies.find(disk(tmp_path, {0: encode_label()}, GIB))) == []
 
 
 def test_each_position_is_checked(tmp_path: Path) -> None:
-    copies = list(label_copies.find(disk(tmp_path, {GIB: label(), 10 * GIB: label({})})))
+    copies = list(
+        label_copies.find(disk(tmp_path, {GIB: encode_label(), 10 * GIB: encode_label({})}))
+    )
     first, second = (str(copy) for copy in copies)
     assert first == (
-        f"a copy of BlueStore's label at 1 GiB names osd.12, uuid {UUID}, of the cluster {FSID}"
+        f"a copy of BlueStore's label at 1 GiB names osd.12, uuid {OSD_UUID}, of the cluster {FSID}"
     )
     assert second.startswith("a copy of BlueStore's label at 10 GiB names an unfinished OSD, uuid")
 
 
 def test_a_damaged_copy_still_shows_an_osd(tmp_path: Path) -> None:
-    torn = label()[:100].ljust(4096, b"\0")
+    torn = encode_label()[:100].ljust(4096, b"\0")
     (copy,) = label_copies.find(disk(tmp_path, {GIB: torn}))
     assert str(copy) == "a copy of BlueStore's label at 1 GiB, which is damaged too"

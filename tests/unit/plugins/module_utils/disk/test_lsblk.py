@@ -1,6 +1,6 @@
 """Test the parsing of lsblk's output, including old releases and failures.
 
-`node` returns one device as lsblk prints it.
+`lsblk_device` returns one device as lsblk prints it.
 """
 
 import json
@@ -13,15 +13,17 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     sysfs,
 )
 
-from tests.fakes.listings import node
+from tests.fakes.listings import lsblk_device
 
 
 def test_mounts_and_old_number_formats() -> None:
     text = json.dumps(
         {
             "blockdevices": [
-                node("sda", size="480103981056", ro="0", rota="1", rm="0", mountpoint="/old"),
-                node("sdb", mountpoints=["/", None, "[SWAP]"], rota="0"),
+                lsblk_device(
+                    "sda", size="480103981056", ro="0", rota="1", rm="0", mountpoint="/old"
+                ),
+                lsblk_device("sdb", mountpoints=["/", None, "[SWAP]"], rota="0"),
             ]
         }
     )
@@ -36,7 +38,7 @@ def test_mounts_and_old_number_formats() -> None:
     "model", [r"odd\x20model", "tab\there", "caf\u00e9 \u2603", r"raw\xff", '"quoted"']
 )
 def test_odd_names_never_break_the_result(model: str) -> None:
-    raw = json.dumps(node("sda", model="MODEL")).replace("MODEL", model.replace('"', '\\"'))
+    raw = json.dumps(lsblk_device("sda", model="MODEL")).replace("MODEL", model.replace('"', '\\"'))
     (device,) = lsblk.parse(f'{{"blockdevices": [{raw}]}}')
     assert json.dumps(device.result()).encode()
     assert model[:3].strip() in device.model
@@ -75,12 +77,12 @@ def test_a_missing_or_hanging_lsblk_is_an_error(
 
 
 def test_an_empty_line_of_lsblk_is_skipped() -> None:
-    text = json.dumps({"blockdevices": [{}, None, node("sdd"), {"name": None}]})
+    text = json.dumps({"blockdevices": [{}, None, lsblk_device("sdd"), {"name": None}]})
     assert [device.name for device in lsblk.parse(text)] == ["sdd"]
 
 
 def test_the_list_counts_whatever_the_exit_code_is(monkeypatch: pytest.MonkeyPatch) -> None:
-    text = json.dumps({"blockdevices": [node("sdd")]})
+    text = json.dumps({"blockdevices": [lsblk_device("sdd")]})
     complaint = "lsblk: /dev/sr0: not a block device"
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (32, text, complaint))
     assert [device.name for device in lsblk.collect([])] == ["sdd"]
@@ -91,7 +93,7 @@ def test_the_kernels_list_replaces_a_hanging_lsblk(monkeypatch: pytest.MonkeyPat
         raise TimeoutError("no answer within 5 s")
 
     monkeypatch.setattr(child, "run_with_timeout", output)
-    monkeypatch.setattr(sysfs, "tree", lambda: [node("sdd")])
+    monkeypatch.setattr(sysfs, "tree", lambda: [lsblk_device("sdd")])
     errors: list[str] = []
     assert [device.name for device in lsblk.collect(errors)] == ["sdd"]
     assert errors == ["lsblk: no answer within 5 s; the devices are those that the kernel lists"]
@@ -102,7 +104,7 @@ def test_the_kernels_list_replaces_a_hanging_lsblk(monkeypatch: pytest.MonkeyPat
 
 def test_the_result_for_sixty_devices_is_small() -> None:
     nodes = [
-        node(f"sd{number}", model="M" * 40, serial="S" * 20, wwn="0x5000c500a1b2c3d4")
+        lsblk_device(f"sd{number}", model="M" * 40, serial="S" * 20, wwn="0x5000c500a1b2c3d4")
         for number in range(60)
     ]
     parsed_devices = lsblk.parse(json.dumps({"blockdevices": nodes}))

@@ -2,7 +2,7 @@
 
 The label is read again before the write.
 
-`label()` returns the BlueStore label of the OSD UUID in the cluster FSID. An `Owner` is the
+`encode_label()` returns the BlueStore label of the OSD UUID in the cluster FSID. An `Owner` is the
 cluster's fsid and the uuids of OSDs that we created.
 """
 
@@ -19,9 +19,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     sanitize,
 )
 
-from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_UUID, encode_label
 
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OTHER_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 SIZE = 24 << 20
 OURS = sanitize.Owner(FSID)
 QUICK = sanitize.WipeOptions()
@@ -29,7 +29,7 @@ QUICK = sanitize.WipeOptions()
 
 def seen(**values: Any) -> blank.Inspection:
     """Return the inspection of a disk that holds our OSD, except for `values`."""
-    plain = {"type": "disk", "size": SIZE, "label": bluestore_label.parse(label())}
+    plain = {"type": "disk", "size": SIZE, "label": bluestore_label.parse(encode_label())}
     return blank.Inspection("/dev/by/link", "/dev/sdb", **{**plain, **values})
 
 
@@ -68,14 +68,19 @@ def test_any_other_device_is_refused_with_the_reason(values: dict[str, Any], tex
 
 
 def test_another_clusters_osd_is_refused_with_both_fsids() -> None:
-    decision = sanitize.decide_wipe(seen(), sanitize.Owner(OTHER))
-    assert decision.refusal == f"it holds the OSD {UUID} of the cluster {FSID}, not of {OTHER}"
+    decision = sanitize.decide_wipe(seen(), sanitize.Owner(OTHER_FSID))
+    assert (
+        decision.refusal
+        == f"it holds the OSD {OSD_UUID} of the cluster {FSID}, not of {OTHER_FSID}"
+    )
 
 
 def test_an_unfinished_osd_is_ours_if_we_created_its_uuid() -> None:
-    nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="main")
+    nameless = bluestore_label.Label(osd_uuid=OSD_UUID, size=SIZE, description="main")
     assert not sanitize.decide_wipe(seen(label=nameless), OURS).clear
-    assert sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(FSID, frozenset([UUID]))).clear
+    assert sanitize.decide_wipe(
+        seen(label=nameless), sanitize.Owner(FSID, frozenset([OSD_UUID]))
+    ).clear
 
 
 def test_a_label_without_fsid_does_not_match_an_empty_fsid() -> None:
@@ -83,7 +88,7 @@ def test_a_label_without_fsid_does_not_match_an_empty_fsid() -> None:
 
     The label of a DB device never names a cluster, so it does not show the owner.
     """
-    nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="bluefs db")
+    nameless = bluestore_label.Label(osd_uuid=OSD_UUID, size=SIZE, description="bluefs db")
     decision = sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(""))
     assert not decision.clear
     assert "of no cluster" in decision.refusal
@@ -98,7 +103,7 @@ def disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     with path.open("r+b") as stream:
         for position in (0, 16 << 20):
             stream.seek(position)
-            stream.write(label())
+            stream.write(encode_label())
     return path
 
 
@@ -144,7 +149,10 @@ def test_the_label_is_cleared_last_so_that_interrupted_work_can_go_on(
 @pytest.mark.parametrize(
     ("owner", "text"),
     [
-        (sanitize.Owner(OTHER), f"its label is of {FSID} now, not of {OTHER}, so it is left alone"),
+        (
+            sanitize.Owner(OTHER_FSID),
+            f"its label is of {FSID} now, not of {OTHER_FSID}, so it is left alone",
+        ),
         (OURS, "its label is gone now"),
     ],
 )

@@ -82,7 +82,7 @@ def mon(name, node):
     return kubernetes_drift.with_last_applied(built)
 
 
-def osd(number, node, made=""):
+def osd_deployment(number, node, made=""):
     """Return an OSD's Deployment. `made` is its creationTimestamp."""
     daemon = {
         "type": "osd",
@@ -101,7 +101,7 @@ def service(name):
     return kubernetes_drift.with_last_applied(kubernetes_mon.service(CLUSTER, name, "10.96.0.1"))
 
 
-def known(**given):
+def make_snapshot(**given):
     """Return a snapshot with these fields. By default, of mons a to c only a has a Deployment."""
     return kubernetes_daemons.Snapshot(
         **{
@@ -123,7 +123,7 @@ def only(found):
 
 
 def test_a_mon_as_we_made_it_needs_nothing():
-    report = only(kubernetes_daemons.list_on_node(known(), "node-1", first=False))
+    report = only(kubernetes_daemons.list_on_node(make_snapshot(), "node-1", first=False))
     assert (report["type"], report["id"], report["active"], report["enabled"]) == (
         "mon",
         "a",
@@ -136,7 +136,7 @@ def test_a_mon_as_we_made_it_needs_nothing():
 
 
 def test_a_mon_without_its_deployment_is_still_listed():
-    report = only(kubernetes_daemons.list_on_node(known(), "node-2", first=False))
+    report = only(kubernetes_daemons.list_on_node(make_snapshot(), "node-2", first=False))
     assert (report["id"], report["data"], report["active"], report["record"]) == (
         "b",
         True,
@@ -147,12 +147,12 @@ def test_a_mon_without_its_deployment_is_still_listed():
 
 def test_planned_mons_are_not_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
-    snapshot = known(mons=fresh, deployments=[])
+    snapshot = make_snapshot(mons=fresh, deployments=[])
     assert kubernetes_daemons.list_on_node(snapshot, "node-2", first=False) == []
 
 
 def test_a_mon_that_never_joined_has_epoch_0():
-    snapshot = known(
+    snapshot = make_snapshot(
         deployments=[mon("a", "node-1"), mon("b", "node-2")],
         mons=replace(MAP, highest=0),
         members=(member("a"),),
@@ -179,7 +179,7 @@ def member(name):
 )
 def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, members, found):
     mgr = kubernetes_mgr.deployment(CLUSTER, {"type": "mgr", "id": "a"}, FSID, "node-1")
-    snapshot = known(
+    snapshot = make_snapshot(
         deployments=[mon("a", "node-1"), mon("b", "node-2"), mgr],
         mons=replace(MAP, highest=highest),
         members=tuple(map(member, members)),
@@ -198,14 +198,16 @@ def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, mem
     ],
 )
 def test_an_unrecorded_quorum_is_reported(highest, members, told):
-    snapshot = known(mons=replace(MAP, highest=highest), members=tuple(map(member, members)))
+    snapshot = make_snapshot(
+        mons=replace(MAP, highest=highest), members=tuple(map(member, members))
+    )
     assert only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["drifted"] == told
 
 
 def test_planned_mons_of_a_deleted_cluster_are_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
     going = {**RAW, "metadata": {**RAW["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}}
-    snapshot = known(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
+    snapshot = make_snapshot(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
     report = only(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
     assert (report["id"], report["data"], report["active"]) == ("b", True, "inactive")
     assert (report["fsid"], report["monmap_epoch"]) == (FSID, 0)
@@ -216,7 +218,7 @@ def test_an_edit_by_hand_and_a_missing_service_are_reported():
     edited["spec"]["replicas"] = 0
     report = only(
         kubernetes_daemons.list_on_node(
-            known(deployments=[edited], services={}), "node-1", first=False
+            make_snapshot(deployments=[edited], services={}), "node-1", first=False
         )
     )
     assert report["drifted"] == [
@@ -230,7 +232,7 @@ def test_another_image_in_the_manifest_is_a_change_of_the_description():
     newer = {**RAW, "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v21"}}}
     report = only(
         kubernetes_daemons.list_on_node(
-            known(cluster=kubernetes_cluster.parse(newer)), "node-1", first=False
+            make_snapshot(cluster=kubernetes_cluster.parse(newer)), "node-1", first=False
         )
     )
     assert report["record"] == "r1.stale"
@@ -252,7 +254,7 @@ def test_rooks_own_deployments_are_recognised():
             },
         },
     }
-    snapshot = known(deployments=[rooks])
+    snapshot = make_snapshot(deployments=[rooks])
     report = next(
         daemon
         for daemon in kubernetes_daemons.list_on_node(snapshot, "node-3", first=False)
@@ -275,7 +277,7 @@ def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
         "metadata": {"labels": built["spec"]["template"]["metadata"]["labels"]},
         "spec": {"nodeName": "node-2"},
     }
-    moved = known(deployments=[built], pods=[pod], services=services)
+    moved = make_snapshot(deployments=[built], pods=[pod], services=services)
     kinds = [
         report["type"] for report in kubernetes_daemons.list_on_node(moved, "node-2", first=False)
     ]
@@ -284,11 +286,11 @@ def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
         "metadata": {**pod["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"},
         "spec": {"nodeName": "node-3"},
     }
-    stuck = known(deployments=[built], pods=[terminating_pod, pod], services=services)
+    stuck = make_snapshot(deployments=[built], pods=[terminating_pod, pod], services=services)
     assert [
         report["type"] for report in kubernetes_daemons.list_on_node(stuck, "node-3", first=False)
     ] == ["mon"]
-    waiting = known(deployments=[built], services=services)
+    waiting = make_snapshot(deployments=[built], services=services)
     kinds = [
         report["type"] for report in kubernetes_daemons.list_on_node(waiting, "node-1", first=False)
     ]
@@ -319,7 +321,7 @@ def test_an_osd_that_needs_new_pods_waits_for_cephs_consent():
         **live["spec"],
         "template": {"spec": {"containers": [{"name": "osd", "image": "mine"}]}},
     }
-    snapshot = known(deployments=[live])
+    snapshot = make_snapshot(deployments=[live])
     report = next(
         daemon
         for daemon in kubernetes_daemons.list_on_node(snapshot, "", first=False)
@@ -329,7 +331,7 @@ def test_an_osd_that_needs_new_pods_waits_for_cephs_consent():
 
 
 def test_ids_of_former_mons_are_not_used_again():
-    assert kubernetes_daemons.former_mons(known()) == [{"type": "mon", "id": "d"}]
+    assert kubernetes_daemons.former_mons(make_snapshot()) == [{"type": "mon", "id": "d"}]
 
 
 MANAGED = kubernetes_cluster.parse(
@@ -347,7 +349,7 @@ def budget(kind):
 def drifts(**given):
     """Return the drift messages of mon.a and mon.b together, for a snapshot with these fields."""
     deployments = [mon("a", "node-1"), mon("b", "node-2")]
-    snapshot = known(deployments=deployments, **given)
+    snapshot = make_snapshot(deployments=deployments, **given)
     return [
         text
         for node in ("node-1", "node-2")
@@ -376,7 +378,7 @@ def test_a_missing_configmap_is_reported_once():
 def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
     alone = mon("a", "node-1")
     alone["metadata"]["labels"][DO_NOT_RECONCILE] = ""
-    snapshot = known(deployments=[alone, mon("b", "node-2")], maps=frozenset())
+    snapshot = make_snapshot(deployments=[alone, mon("b", "node-2")], maps=frozenset())
     first, second = (
         only(kubernetes_daemons.list_on_node(snapshot, node, first=False))
         for node in ("node-1", "node-2")
@@ -395,7 +397,7 @@ def test_daemons_of_an_earlier_release_need_nothing():
             *kubernetes_mgr.services(cluster),
         )
     }
-    snapshot = known(cluster=cluster, deployments=released.deployments(), services=services)
+    snapshot = make_snapshot(cluster=cluster, deployments=released.deployments(), services=services)
     reports = kubernetes_daemons.list_on_node(snapshot, "node-1", first=True)
     assert [(report["type"], report["record"], report["drifted"]) for report in reports] == [
         ("mgr", "r1", []),
@@ -419,12 +421,12 @@ def maintained(own):
 
 
 @pytest.mark.parametrize("turned", [False, True])
-@pytest.mark.parametrize("own", [mon("a", "node-1"), osd(7, "node-4")])
+@pytest.mark.parametrize("own", [mon("a", "node-1"), osd_deployment(7, "node-4")])
 def test_a_daemon_under_maintenance_is_left_alone(own, turned):
     """`turned` reverses the order in which the two Deployments are listed."""
     deployments = maintained(own)
     node = kubernetes_cluster.pinned_node(own["spec"]["template"]["spec"])
-    snapshot = known(deployments=deployments[::-1] if turned else deployments)
+    snapshot = make_snapshot(deployments=deployments[::-1] if turned else deployments)
     report = only(kubernetes_daemons.list_on_node(snapshot, node, first=False))
     assert (report["left_alone"], report["record"]) == (True, "r1")
     assert report["running_seconds"] == -1.0
@@ -432,7 +434,9 @@ def test_a_daemon_under_maintenance_is_left_alone(own, turned):
 
 def test_the_second_deployment_counts_if_the_first_is_missing():
     twin = maintained(mon("a", "node-1"))[1]
-    report = only(kubernetes_daemons.list_on_node(known(deployments=[twin]), "node-1", first=False))
+    report = only(
+        kubernetes_daemons.list_on_node(make_snapshot(deployments=[twin]), "node-1", first=False)
+    )
     assert (report["id"], report["left_alone"]) == ("a", True)
 
 
@@ -440,7 +444,7 @@ def test_a_canary_of_rook_is_no_mon():
     canary = mon("d", "node-1")
     canary["metadata"] |= {"name": "rook-ceph-mon-d-canary"}
     canary["metadata"]["labels"]["mon_canary"] = "true"
-    snapshot = known(deployments=[mon("a", "node-1"), canary])
+    snapshot = make_snapshot(deployments=[mon("a", "node-1"), canary])
     assert only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["id"] == "a"
 
 
@@ -470,7 +474,7 @@ LATER = 1893553450.0  # 2030-01-02T03:04:10Z
     ],
 )
 def test_the_running_time_comes_from_the_container(pods, seconds):
-    snapshot = known(pods=pods, now=LATER, monmap_age=7.0)
+    snapshot = make_snapshot(pods=pods, now=LATER, monmap_age=7.0)
     report = only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
     assert (report["running_seconds"], report["monmap_age"]) == (seconds, 7.0)
 
@@ -486,17 +490,19 @@ def test_the_running_time_comes_from_the_container(pods, seconds):
     ],
 )
 def test_a_running_mon_outside_the_quorum_is_probing(quorum, began, state):
-    snapshot = known(pods=[running(began)], now=LATER, quorum=quorum)
+    snapshot = make_snapshot(pods=[running(began)], now=LATER, quorum=quorum)
     report = only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
     assert report["mon_state"] == state
 
 
 def test_the_age_of_a_deployment_is_reported():
     when = kubernetes_cluster.parse_timestamp("2030-01-02T03:04:05Z")
-    snapshot = known(deployments=[osd(7, "node-4", "2030-01-02T03:04:05Z")], now=when + 90)
+    snapshot = make_snapshot(
+        deployments=[osd_deployment(7, "node-4", "2030-01-02T03:04:05Z")], now=when + 90
+    )
     report = only(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))
     assert (report["id"], report["osd_uuid"], report["made_seconds"]) == ("7", "u-1", 90)
-    without_timestamp = known(deployments=[osd(7, "node-4")], now=when)
+    without_timestamp = make_snapshot(deployments=[osd_deployment(7, "node-4")], now=when)
     assert (
         only(kubernetes_daemons.list_on_node(without_timestamp, "node-4", first=False))[
             "made_seconds"
@@ -506,7 +512,9 @@ def test_the_age_of_a_deployment_is_reported():
 
 
 def test_osds_on_unreported_nodes_are_listed_separately():
-    snapshot = known(deployments=[mon("a", "node-9"), osd(7, "node-1"), osd(8, "node-9")])
+    snapshot = make_snapshot(
+        deployments=[mon("a", "node-9"), osd_deployment(7, "node-1"), osd_deployment(8, "node-9")]
+    )
     assert [
         report["id"] for report in kubernetes_daemons.osds_outside_nodes(snapshot, {"node-1"})
     ] == ["8"]
@@ -520,9 +528,11 @@ def test_the_mons_folders_are_listed():
         path = (volume.get("hostPath") or {}).get("path", "")
         if path.endswith("/mon-b/data"):
             volume["hostPath"]["path"] = "/data/rook/mon-b/data"
-    snapshot = known(deployments=[mon("a", "node-1"), rooks, osd(7, "node-4")])
+    snapshot = make_snapshot(deployments=[mon("a", "node-1"), rooks, osd_deployment(7, "node-4")])
     assert kubernetes_daemons.data_dirs(snapshot) == ["/data/rook", "/var/lib/rook"]
-    assert kubernetes_daemons.data_dirs(known(deployments=[osd(7, "node-4")])) == []
+    assert (
+        kubernetes_daemons.data_dirs(make_snapshot(deployments=[osd_deployment(7, "node-4")])) == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -534,7 +544,9 @@ def test_the_mons_folders_are_listed():
     ],
 )
 def test_an_osd_needs_a_restart_when_its_node_gets_its_own_conf(override, record):
-    snapshot = known(deployments=[osd(7, "node-4")], overrides=frozenset({override}))
+    snapshot = make_snapshot(
+        deployments=[osd_deployment(7, "node-4")], overrides=frozenset({override})
+    )
     assert (
         only(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))["record"] == record
     )
@@ -552,7 +564,9 @@ def test_an_equal_amount_in_another_form_changes_nothing(memory):
     live = kubernetes_mon.deployment(with_memory("4Gi"), daemon, FSID, "10.96.0.1", "node-1")
 
     reports = kubernetes_daemons.list_on_node(
-        known(cluster=with_memory(memory), deployments=[kubernetes_drift.with_last_applied(live)]),
+        make_snapshot(
+            cluster=with_memory(memory), deployments=[kubernetes_drift.with_last_applied(live)]
+        ),
         "node-1",
         first=True,
     )
@@ -573,7 +587,7 @@ KEY = f"sha256:{'ab' * 32}"
 
 def activated(message, growth=f"sha256:{'cd' * 32}", **metadata):
     """Return a pod of osd.3 whose init containers ended with the given messages."""
-    labels = osd(3, "node-1")["spec"]["template"]["metadata"]["labels"]
+    labels = osd_deployment(3, "node-1")["spec"]["template"]["metadata"]["labels"]
     steps = {"activate": message, "expand-bluefs": growth}
     ended = [
         {"name": name, "state": {"terminated": {"exitCode": 0, "message": text}}}
@@ -598,7 +612,7 @@ def activated(message, growth=f"sha256:{'cd' * 32}", **metadata):
     ],
 )
 def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
-    snapshot = known(deployments=[osd(3, "node-1")], pods=pods)
+    snapshot = make_snapshot(deployments=[osd_deployment(3, "node-1")], pods=pods)
     *_, report = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert report["key_digest"] == digest
 
@@ -606,7 +620,7 @@ def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
 @pytest.mark.parametrize("told", ["", "it has data in the new room already"])
 def test_an_osd_tells_why_it_did_not_grow(told):
     """`told` is the termination message of the init container expand-bluefs."""
-    snapshot = known(deployments=[osd(3, "node-1")], pods=[activated(KEY, told)])
+    snapshot = make_snapshot(deployments=[osd_deployment(3, "node-1")], pods=[activated(KEY, told)])
     *_, report = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert report["growth_error"] == told
 
@@ -628,12 +642,12 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
         "mons": kubernetes_identity.MonMap(),
     }
     without_budget, with_budget = (
-        known(**given),
-        known(**given, budgets={"rook-ceph-mds-files": budget}),
+        make_snapshot(**given),
+        make_snapshot(**given, budgets={"rook-ceph-mds-files": budget}),
     )
 
     assert kubernetes_daemons.list_on_node(without_budget, "node-2", first=False) == []
-    with_ready_node = known(**given, nodes=["lost"])
+    with_ready_node = make_snapshot(**given, nodes=["lost"])
     assert (
         only(kubernetes_daemons.list_on_node(with_ready_node, "lost", first=False))["id"]
         == "files-a"
@@ -656,7 +670,7 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     ],
 )
 def test_stale_endpoints_are_reported(listed, wrong):
-    snapshot = known(
+    snapshot = make_snapshot(
         deployments=[mon("a", "node-1")],
         mons=kubernetes_identity.parse_mon_map({"maxMonId": "3", **listed}),
         members=({"name": "a", "addrs": ["v2:10.96.0.1:3300"]},),
@@ -674,6 +688,6 @@ def test_stale_endpoints_are_reported(listed, wrong):
     ],
 )
 def test_a_lost_secret_is_named(loss, secret):
-    snapshot = known(deployments=[mon("a", "node-1")], **loss)
+    snapshot = make_snapshot(deployments=[mon("a", "node-1")], **loss)
     (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert report["lost_secrets"] == [secret]

@@ -1,8 +1,8 @@
 """Test how the identity of a cluster is stored in Rook's Secrets and ConfigMap.
 
-The imported `cluster()` returns a parsed CephCluster, and `mon()` the Deployment of mon.a. In a map
-of mons, `highest` is Rook's maxMonId (0 is mon.a), and `formed` says that the cluster ever had a
-quorum.
+The imported `parsed_cluster()` returns a parsed CephCluster, and `mon_deployment()` the Deployment
+of mon.a. In a map of mons, `highest` is Rook's maxMonId (0 is mon.a), and `formed` says that the
+cluster ever had a quorum.
 """
 
 import pytest
@@ -13,12 +13,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
     client_conf as kubernetes_client_conf,
 )
 
-from tests.fakes.deployments import FSID, cluster, mon
+from tests.fakes.deployments import FSID, mon_deployment, parsed_cluster
 
 
 def test_the_identity_is_rooks_secrets():
     mon_secret, mons, admin = kubernetes_identity.identity_secrets(
-        cluster(), FSID, "MONKEY", "ADMINKEY"
+        parsed_cluster(), FSID, "MONKEY", "ADMINKEY"
     )
     assert [secret["metadata"]["name"] for secret in (mon_secret, mons, admin)] == [
         "rook-ceph-mon",
@@ -37,14 +37,14 @@ def test_the_identity_is_rooks_secrets():
 
 def test_the_old_form_of_the_secret_is_read():
     old = kubernetes_identity.secret(
-        cluster(), "rook-ceph-mon", {"fsid": FSID, "mon-secret": "M", "admin-secret": "A"}
+        parsed_cluster(), "rook-ceph-mon", {"fsid": FSID, "mon-secret": "M", "admin-secret": "A"}
     )
     assert kubernetes_identity.read_identity(old).admin_key == "A"
 
 
 def test_a_restricted_user_is_not_the_admin():
     stored = kubernetes_identity.secret(
-        cluster(),
+        parsed_cluster(),
         "rook-ceph-mon",
         {
             "fsid": FSID,
@@ -77,14 +77,14 @@ def imported(**more):
     That script stored the Ceph user in a separate Secret.
     """
     first = {"fsid": FSID, "mon-secret": "mon-secret", "admin-secret": "admin-secret", **more}
-    return kubernetes_identity.secret(cluster(), "rook-ceph-mon", first)
+    return kubernetes_identity.secret(parsed_cluster(), "rook-ceph-mon", first)
 
 
 @pytest.mark.parametrize("user", ["client.healthchecker", "healthchecker"])
 def test_an_older_import_has_the_user_in_another_secret(monkeypatch, tmp_path, user):
     monkeypatch.setenv("CEPH_CONF", str(tmp_path / "own" / "ceph.conf"))
     creds = kubernetes_identity.secret(
-        cluster(), "rook-ceph-operator-creds", {"userID": user, "userKey": "K"}
+        parsed_cluster(), "rook-ceph-operator-creds", {"userID": user, "userKey": "K"}
     )
     stored = kubernetes_client_conf.Stored(
         {
@@ -111,7 +111,9 @@ def test_a_user_without_a_key_is_ignored(creds):
 def test_the_key_in_the_first_secret_comes_first():
     """A key in the Secret rook-ceph-mon wins over credentials in a separate Secret."""
     identity = kubernetes_identity.read_identity(imported(**{"ceph-secret": "K"}))
-    other = kubernetes_identity.secret(cluster(), "x", {"userID": "client.x", "userKey": "L"})
+    other = kubernetes_identity.secret(
+        parsed_cluster(), "x", {"userID": "client.x", "userKey": "L"}
+    )
     assert kubernetes_identity.with_credentials(identity, other) == identity
 
 
@@ -122,7 +124,7 @@ def test_rooks_map_of_mons_is_read_and_written():
     assert mon_map.mons["a"].addrs == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
     assert mon_map.mons["b"].addrs == "[v2:[fd00::2]:3300]"
     assert kubernetes_identity.mon_host(mon_map) == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
-    written = kubernetes_identity.endpoints_config_map(cluster(), mon_map)
+    written = kubernetes_identity.endpoints_config_map(parsed_cluster(), mon_map)
     assert kubernetes_identity.parse_mon_map(written["data"]) == mon_map
 
 
@@ -153,13 +155,15 @@ def test_keyrings_have_rooks_names(entity, name):
 
 
 def test_a_lost_map_is_rebuilt_from_the_mons_deployments():
-    recovered = kubernetes_identity.recover_mon_map([mon(), {**mon(), "metadata": {"labels": {}}}])
+    recovered = kubernetes_identity.recover_mon_map(
+        [mon_deployment(), {**mon_deployment(), "metadata": {"labels": {}}}]
+    )
     assert recovered.mons.keys() == {"a"}
     assert recovered.mons["a"] == kubernetes_identity.Mon(
         name="a", address="10.96.0.11", port=6789, node="node-1"
     )
     assert (recovered.highest, recovered.formed) == (0, True)
-    msgr2_mon = mon(network={"connections": {"requireMsgr2": True}})
+    msgr2_mon = mon_deployment(network={"connections": {"requireMsgr2": True}})
     assert kubernetes_identity.recover_mon_map([msgr2_mon]).mons["a"].port == 3300
     assert not kubernetes_identity.recover_mon_map([]).formed
 

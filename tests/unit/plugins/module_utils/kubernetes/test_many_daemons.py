@@ -1,6 +1,7 @@
 """The facts of ten times as many nodes take at most twelve times as many function calls.
 
-The imported `osd` builds an OSD's Deployment, and `known` a snapshot of the Kubernetes objects.
+The imported `osd_deployment` builds an OSD's Deployment, and `make_snapshot` a snapshot of the
+Kubernetes objects.
 """
 
 import cProfile
@@ -9,7 +10,7 @@ import pstats
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import kubernetes_view
 
-from tests.unit.plugins.module_utils.kubernetes.test_daemons import known, osd
+from tests.unit.plugins.module_utils.kubernetes.test_daemons import make_snapshot, osd_deployment
 
 OSDS_PER_NODE = 4
 
@@ -23,8 +24,8 @@ def calls_for(node_count, deleted_nodes):
     """Return how many Python function calls it takes to build the facts of so many nodes."""
     nodes = [f"node-{number}" for number in range(node_count)]
     placed = list(enumerate(nodes * OSDS_PER_NODE))
-    deployments = [osd(number, node) for number, node in placed]
-    snapshot = known(
+    deployments = [osd_deployment(number, node) for number, node in placed]
+    snapshot = make_snapshot(
         deployments=deployments,
         pods=[pod_of(deployments[number], node) for number, node in placed],
         nodes=frozenset(nodes),

@@ -2,9 +2,9 @@
 
 The objects have the same names as in Rook.
 
-Of the imported helpers, `cluster` returns a parsed CephCluster, `mon` the Deployment of mon.a, and
-`deployments` those of a mon, a mgr and an OSD. They take fields of the CephCluster's spec. `pod`
-returns a Deployment's pod spec.
+Of the imported helpers, `parsed_cluster` returns a parsed CephCluster, `mon_deployment` the
+Deployment of mon.a, and `core_deployments` those of a mon, a mgr and an OSD. They take fields of
+the CephCluster's spec. `pod_spec` returns a Deployment's pod spec.
 """
 
 from dataclasses import replace
@@ -26,11 +26,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
     scheduling as kubernetes_scheduling,
 )
 
-from tests.fakes.deployments import FSID, cluster, deployments, mon, pod
+from tests.fakes.deployments import FSID, core_deployments, mon_deployment, parsed_cluster, pod_spec
 
 
 def test_a_mons_deployment_is_like_rooks():
-    built = mon()
+    built = mon_deployment()
     assert built["metadata"]["name"] == "rook-ceph-mon-a"
     assert built["spec"]["strategy"] == {"type": "Recreate"}
     assert built["spec"]["selector"]["matchLabels"] == {
@@ -40,17 +40,17 @@ def test_a_mons_deployment_is_like_rooks():
         "mon_cluster": "rook-ceph",
         "rook_cluster": "rook-ceph",
     }
-    names = [container["name"] for container in pod(built)["initContainers"]]
+    names = [container["name"] for container in pod_spec(built)["initContainers"]]
     assert names == ["chown-container-data-dir", "init-mon-fs"]
-    (container,) = pod(built)["containers"]
+    (container,) = pod_spec(built)["containers"]
     assert container["name"] == "mon"
     assert "--public-addr=10.96.0.11" in container["args"]
     assert "--public-bind-addr=$(ROOK_POD_IP)" in container["args"]
     assert "--setuser-match-path=/var/lib/ceph/mon/ceph-a/store.db" in container["args"]
-    assert pod(built)["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}
+    assert pod_spec(built)["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}
     paths = {
         volume["name"]: volume["hostPath"]["path"]
-        for volume in pod(built)["volumes"]
+        for volume in pod_spec(built)["volumes"]
         if "hostPath" in volume
     }
     assert paths == {
@@ -83,9 +83,11 @@ MSGR2 = {"connections": {"requireMsgr2": True}}
 def test_a_mon_uses_the_old_protocol_only_if_others_do(network, address, addrs, bound):
     """A mon binds only the msgr2 port if `addrs`, by which others know it, has no v1 address."""
     daemon = {"type": "mon", "id": "a", "settings": {"public_addrv": addrs}}
-    built = kubernetes_mon.deployment(cluster(network=network), daemon, FSID, address, "node-1")
+    built = kubernetes_mon.deployment(
+        parsed_cluster(network=network), daemon, FSID, address, "node-1"
+    )
     (bind_argument,) = [
-        argument for argument in pod(built)["containers"][0]["args"] if "bind-addr" in argument
+        argument for argument in pod_spec(built)["containers"][0]["args"] if "bind-addr" in argument
     ]
     assert bind_argument == f"--public-bind-addr={bound}"
 
@@ -96,14 +98,14 @@ def test_every_step_before_a_daemon_has_its_resources():
     With a memory quota, Kubernetes refuses a pod if a container has no resources.
     """
     limits = {"limits": {"memory": "2Gi"}}
-    for built in deployments(resources=dict.fromkeys(("mon", "mgr", "osd"), limits)):
-        steps = pod(built)["initContainers"]
+    for built in core_deployments(resources=dict.fromkeys(("mon", "mgr", "osd"), limits)):
+        steps = pod_spec(built)["initContainers"]
         assert [step["resources"] for step in steps] == [limits] * len(steps)
 
 
 def test_selectors_have_no_new_labels():
     """A Deployment's selector cannot change, so descriptive labels must stay out of it."""
-    built = mon()
+    built = mon_deployment()
     labels, selector = built["metadata"]["labels"], built["spec"]["selector"]["matchLabels"]
     assert labels["app.kubernetes.io/part-of"] == "my-cluster"
     assert labels["ceph_daemon_type"] == "mon"
@@ -113,38 +115,38 @@ def test_selectors_have_no_new_labels():
 
 def test_labels_name_the_operators_namespace(monkeypatch):
     monkeypatch.setenv("POD_NAMESPACE", "operators")
-    assert mon()["metadata"]["labels"]["rook.io/operator-namespace"] == "operators"
+    assert mon_deployment()["metadata"]["labels"]["rook.io/operator-namespace"] == "operators"
 
 
 def test_objects_are_deleted_with_their_cluster():
-    (owner,) = mon()["metadata"]["ownerReferences"]
+    (owner,) = mon_deployment()["metadata"]["ownerReferences"]
     assert owner["kind"] == "CephCluster"
     assert owner["controller"] is True
-    (plain,) = kubernetes_mon.service(cluster(), "a")["metadata"]["ownerReferences"]
+    (plain,) = kubernetes_mon.service(parsed_cluster(), "a")["metadata"]["ownerReferences"]
     assert "controller" not in plain
 
 
 def test_on_the_hosts_network_a_mon_has_one_address():
-    built = mon(network={"provider": "host"})
-    assert pod(built)["hostNetwork"] is True
-    assert pod(built)["dnsPolicy"] == "ClusterFirstWithHostNet"
-    arguments = pod(built)["containers"][0]["args"]
+    built = mon_deployment(network={"provider": "host"})
+    assert pod_spec(built)["hostNetwork"] is True
+    assert pod_spec(built)["dnsPolicy"] == "ClusterFirstWithHostNet"
+    arguments = pod_spec(built)["containers"][0]["args"]
     assert not [argument for argument in arguments if argument.startswith("--public-bind-addr")]
 
 
 def test_the_service_of_a_mon_keeps_its_address():
-    built = kubernetes_mon.service(cluster(), "b", "10.96.0.12")
+    built = kubernetes_mon.service(parsed_cluster(), "b", "10.96.0.12")
     assert built["metadata"]["name"] == "rook-ceph-mon-b"
     assert built["spec"]["clusterIP"] == "10.96.0.12"
     assert [port["name"] for port in built["spec"]["ports"]] == ["tcp-msgr1", "tcp-msgr2"]
     msgr2_only = kubernetes_mon.service(
-        cluster(network={"connections": {"requireMsgr2": True}}), "b"
+        parsed_cluster(network={"connections": {"requireMsgr2": True}}), "b"
     )
     assert [port["port"] for port in msgr2_only["spec"]["ports"]] == [3300]
 
 
 def test_the_services_of_mgrs_follow_the_active_one():
-    services = kubernetes_mgr.services(cluster(dashboard={"enabled": True, "ssl": True}))
+    services = kubernetes_mgr.services(parsed_cluster(dashboard={"enabled": True, "ssl": True}))
     assert [service["metadata"]["name"] for service in services] == [
         "rook-ceph-mgr",
         "rook-ceph-mgr-dashboard",
@@ -168,7 +170,7 @@ def test_the_services_of_mgrs_follow_the_active_one():
     ],
 )
 def test_only_the_service_uses_a_low_port_of_the_dashboard(dashboard, port, inside):
-    service = kubernetes_mgr.services(cluster(dashboard=dashboard))[1]
+    service = kubernetes_mgr.services(parsed_cluster(dashboard=dashboard))[1]
     (service_port,) = service["spec"]["ports"]
     assert (service_port["port"], service_port["targetPort"]) == (port, inside)
 
@@ -185,21 +187,21 @@ LOST = {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect":
     ],
 )
 def test_a_mgr_soon_leaves_a_lost_node(asked, wanted):
-    placed = cluster(placement={"mgr": {"tolerations": asked}})
+    placed = parsed_cluster(placement={"mgr": {"tolerations": asked}})
     deployment = kubernetes_mgr.deployment(placed, {"type": "mgr", "id": "a"}, FSID, "node-1")
-    assert pod(deployment)["tolerations"] == wanted
+    assert pod_spec(deployment)["tolerations"] == wanted
 
 
 def test_the_watcher_runs_only_beside_several_mgrs():
     daemon = {"type": "mgr", "id": "a"}
     single_mgr = kubernetes_mgr.deployment(
-        cluster(mgr={"count": 1}), daemon, FSID, "node-1", "text"
+        parsed_cluster(mgr={"count": 1}), daemon, FSID, "node-1", "text"
     )
     one_of_two = kubernetes_mgr.deployment(
-        cluster(mgr={"count": 2}), daemon, FSID, "node-1", "text"
+        parsed_cluster(mgr={"count": 2}), daemon, FSID, "node-1", "text"
     )
-    assert [container["name"] for container in pod(single_mgr)["containers"]] == ["mgr"]
-    assert [container["name"] for container in pod(one_of_two)["containers"]] == [
+    assert [container["name"] for container in pod_spec(single_mgr)["containers"]] == ["mgr"]
+    assert [container["name"] for container in pod_spec(one_of_two)["containers"]] == [
         "mgr",
         "watch-active",
     ]
@@ -209,11 +211,11 @@ def test_the_watcher_runs_only_beside_several_mgrs():
 
 def test_a_probe_can_be_changed_and_turned_off():
     spec = {"healthCheck": {"livenessProbe": {"mon": {"disabled": True}}, "startupProbe": {}}}
-    container = pod(mon(**spec))["containers"][0]
+    container = pod_spec(mon_deployment(**spec))["containers"][0]
     assert "livenessProbe" not in container
     assert container["startupProbe"]["failureThreshold"] == 6
     spec = {"healthCheck": {"livenessProbe": {"mon": {"probe": {"periodSeconds": 33}}}}}
-    assert pod(mon(**spec))["containers"][0]["livenessProbe"]["periodSeconds"] == 33
+    assert pod_spec(mon_deployment(**spec))["containers"][0]["livenessProbe"]["periodSeconds"] == 33
 
 
 def test_the_placement_of_a_type_replaces_that_of_all_except_tolerations():
@@ -221,20 +223,20 @@ def test_the_placement_of_a_type_replaces_that_of_all_except_tolerations():
         "all": {"nodeAffinity": {"a": 1}, "tolerations": [{"key": "x"}]},
         "mon": {"nodeAffinity": {"b": 2}, "tolerations": [{"key": "y"}]},
     }
-    pod_placement = kubernetes_scheduling.placement(cluster(placement=placement), "mon")
+    pod_placement = kubernetes_scheduling.placement(parsed_cluster(placement=placement), "mon")
     assert pod_placement["affinity"]["nodeAffinity"] == {"b": 2}
     assert pod_placement["tolerations"] == [{"key": "x"}, {"key": "y"}]
 
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
 def test_settings_that_affect_pods_change_the_hash(kind):
-    plain = kubernetes_pod.settings_hash(cluster(), kind)
-    assert kubernetes_pod.settings_hash(cluster(), kind) == plain
-    other = cluster(cephVersion={"image": "quay.io/ceph/ceph:v21"})
+    plain = kubernetes_pod.settings_hash(parsed_cluster(), kind)
+    assert kubernetes_pod.settings_hash(parsed_cluster(), kind) == plain
+    other = parsed_cluster(cephVersion={"image": "quay.io/ceph/ceph:v21"})
     assert kubernetes_pod.settings_hash(other, kind) != plain
-    placed = cluster(placement={kind: {"tolerations": [{"key": "x"}]}})
+    placed = parsed_cluster(placement={kind: {"tolerations": [{"key": "x"}]}})
     assert kubernetes_pod.settings_hash(placed, kind) != plain
-    unrelated = cluster(storage={"useAllNodes": True})
+    unrelated = parsed_cluster(storage={"useAllNodes": True})
     assert kubernetes_pod.settings_hash(unrelated, kind) == plain
 
 
@@ -244,7 +246,7 @@ def test_settings_that_affect_pods_change_the_hash(kind):
 def test_a_budget_protects_the_quorum(count, managed, lost):
     """`lost` is the budget's maxUnavailable, or None if there is no budget."""
     spec = {"disruptionManagement": {"managePodBudgets": managed}}
-    budget = kubernetes_mon.quorum_budget(cluster(**spec), "policy/v1", count)
+    budget = kubernetes_mon.quorum_budget(parsed_cluster(**spec), "policy/v1", count)
     assert (budget["spec"]["maxUnavailable"] if budget else None) == lost
 
 
@@ -252,13 +254,13 @@ LOGS = {"logCollector": {"enabled": True, "periodicity": "24h", "maxLogSize": "2
 
 
 def test_logs_go_to_files_only_if_they_are_rotated():
-    for deployment in deployments():
-        assert "log-collector" not in [each["name"] for each in pod(deployment)["containers"]]
-        assert "--default-log-to-file=false" in pod(deployment)["containers"][0]["args"]
+    for deployment in core_deployments():
+        assert "log-collector" not in [each["name"] for each in pod_spec(deployment)["containers"]]
+        assert "--default-log-to-file=false" in pod_spec(deployment)["containers"][0]["args"]
     limits = {"limits": {"memory": "100Mi"}}
     names = []
-    for deployment in deployments(**LOGS, resources={"logcollector": limits}):
-        daemon, collector = pod(deployment)["containers"]
+    for deployment in core_deployments(**LOGS, resources={"logcollector": limits}):
+        daemon, collector = pod_spec(deployment)["containers"]
         assert "--default-log-to-file=true" in daemon["args"]
         assert (collector["name"], collector["resources"]) == ("log-collector", limits)
         name, period, kept, size, _program, socket = collector["command"][4:]
@@ -270,23 +272,26 @@ def test_logs_go_to_files_only_if_they_are_rotated():
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
 def test_a_change_of_the_rotation_changes_the_hash(kind):
-    plain = kubernetes_pod.settings_hash(cluster(), kind)
-    assert kubernetes_pod.settings_hash(cluster(logCollector={"enabled": False}), kind) == plain
-    rotated = kubernetes_pod.settings_hash(cluster(**LOGS), kind)
+    plain = kubernetes_pod.settings_hash(parsed_cluster(), kind)
+    assert (
+        kubernetes_pod.settings_hash(parsed_cluster(logCollector={"enabled": False}), kind) == plain
+    )
+    rotated = kubernetes_pod.settings_hash(parsed_cluster(**LOGS), kind)
     weekly = {"logCollector": {**LOGS["logCollector"], "periodicity": "weekly"}}
-    assert len({plain, rotated, kubernetes_pod.settings_hash(cluster(**weekly), kind)}) == 3
+    assert len({plain, rotated, kubernetes_pod.settings_hash(parsed_cluster(**weekly), kind)}) == 3
 
 
 def test_the_operators_settings_affect_the_objects():
     configured = replace(
-        cluster(), operator={"hostnameLabel": "example.com/machine", "revisionHistoryLimit": 3}
+        parsed_cluster(),
+        operator={"hostnameLabel": "example.com/machine", "revisionHistoryLimit": 3},
     )
     daemon = {"type": "mon", "id": "a", "record": "r1"}
     built = kubernetes_mon.deployment(configured, daemon, FSID, "10.96.0.11", "m-1")
-    assert pod(built)["nodeSelector"] == {"example.com/machine": "m-1"}
-    assert kubernetes_cluster.pinned_node(pod(built)) == "m-1"
-    (anti_affinity,) = pod(built)["affinity"]["podAntiAffinity"].popitem()[1]
+    assert pod_spec(built)["nodeSelector"] == {"example.com/machine": "m-1"}
+    assert kubernetes_cluster.pinned_node(pod_spec(built)) == "m-1"
+    (anti_affinity,) = pod_spec(built)["affinity"]["podAntiAffinity"].popitem()[1]
     assert anti_affinity["topologyKey"] == "example.com/machine"
     assert built["spec"]["revisionHistoryLimit"] == 3
-    assert mon()["spec"]["revisionHistoryLimit"] == 0
-    assert pod(mon())["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}
+    assert mon_deployment()["spec"]["revisionHistoryLimit"] == 0
+    assert pod_spec(mon_deployment())["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}

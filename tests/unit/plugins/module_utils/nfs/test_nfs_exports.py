@@ -8,7 +8,7 @@ same key.
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import exports
 
-WANTED = {
+WANTED_EXPORT = {
     "pseudo_path": "/files",
     "filesystem": "files",
     "path": "/",
@@ -17,7 +17,7 @@ WANTED = {
     "clients": [],
     "security_types": [],
 }
-LISTED = {
+LISTED_EXPORT = {
     "export_id": 1,
     "path": "/",
     "pseudo": "/files",
@@ -44,16 +44,19 @@ LISTED = {
 )
 def test_differences_are_named(change, told, moves):
     """`told` has the expected messages. `moves` says whether another directory is exported."""
-    wanted = exports.to_apply_format(WANTED | change)
+    wanted = exports.to_apply_format(WANTED_EXPORT | change)
 
-    assert (exports.differences(LISTED, wanted), exports.changes_directory(LISTED, wanted)) == (
+    assert (
+        exports.differences(LISTED_EXPORT, wanted),
+        exports.changes_directory(LISTED_EXPORT, wanted),
+    ) == (
         told,
         moves,
     )
 
 
 def test_with_clients_nobody_else_has_access():
-    document = exports.to_apply_format(WANTED | {"clients": ["192.0.2.7"], "squash": "root"})
+    document = exports.to_apply_format(WANTED_EXPORT | {"clients": ["192.0.2.7"], "squash": "root"})
 
     assert document["access_type"] == "none"
     assert document["clients"] == [
@@ -92,7 +95,7 @@ def test_the_user_must_be_able_to_do_what_the_export_allows(access, cap, suffice
 @pytest.mark.parametrize(("key", "has_key"), [("AQ/x==", True), ("other", False)])
 def test_a_block_of_the_mgr_is_read_without_its_key(key, has_key):
     rights = {"clients": ["192.0.2.0/24", "*.example.com"], "read_only": True, "squash": "root"}
-    wanted = exports.to_apply_format(WANTED | rights | {"security_types": ["sys", "krb5"]})
+    wanted = exports.to_apply_format(WANTED_EXPORT | rights | {"security_types": ["sys", "krb5"]})
 
     stored = exports.parse([BLOCK, "} ; { x"], auth_list(key))["/files"]
 

@@ -3,8 +3,9 @@
 The tests cover the stored record of the attempt, ceph-volume's output, the check afterwards, and
 failures.
 
-The imported `label` builds the bytes of a BlueStore label with `UUID`. `MADE` is the label of a
-finished osd.3. An `Attempt` has a device's path, and an error message (`reason`) if it failed.
+The imported `encode_label` builds the bytes of a BlueStore label with `OSD_UUID`. `MADE` is the
+label of a finished osd.3. An `Attempt` has a device's path, and an error message (`reason`) if it
+failed.
 """
 
 import contextlib
@@ -37,7 +38,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 )
 
 from orchestrator.ansible.kubernetes import jobs
-from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_UUID, encode_label
 
 PARAMETERS: dict[str, Any] = {
     "fsid": FSID,
@@ -49,7 +50,7 @@ PARAMETERS: dict[str, Any] = {
 }
 Order = ceph_volume_commands.PrepareSettings
 SHARE = osd_volumes.DeviceShare("block", "/dev/sdb", 2)
-MADE = bluestore_label.parse(label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"}))
+MADE = bluestore_label.parse(encode_label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"}))
 
 
 class Host:
@@ -58,7 +59,7 @@ class Host:
     A test sets:
 
     - `look`: the result of inspecting the disk
-    - `label`: the label that is read after ceph-volume, or the error to raise
+    - `encode_label`: the label that is read after ceph-volume, or the error to raise
     - `failure`, `changed`: the error of ceph-volume, and that of the last check before it
 
     The fake records:
@@ -85,7 +86,7 @@ class Host:
         """Replace ceph-volume. It must inherit the lock, and the device must be held open."""
         records = prepare_records.all_records()
         self.during.append((self.keyring.read_text(), len(records)))
-        output.write_text(f"Running command: ceph osd new {UUID}\n")
+        output.write_text(f"Running command: ceph osd new {OSD_UUID}\n")
         assert held == [7]
         self.commands.append(command)
         assert self.kept[-1:] != [()]
@@ -169,8 +170,8 @@ def test_a_failure_is_cleaned_up_at_once(host: Host) -> None:
     "left",
     [
         None,
-        bluestore_label.parse(label({"ceph_fsid": FSID, "whoami": "3"})),
-        bluestore_label.parse(label({"ceph_fsid": "x", "whoami": "3", "ready": "ready"})),
+        bluestore_label.parse(encode_label({"ceph_fsid": FSID, "whoami": "3"})),
+        bluestore_label.parse(encode_label({"ceph_fsid": "x", "whoami": "3", "ready": "ready"})),
         bluestore_label.LabelError("the BlueStore label is damaged"),
         OSError(5, "Input/output error"),
     ],
@@ -189,7 +190,7 @@ def test_with_lvm_all_wanted_osds_must_be_found(
     host: Host, monkeypatch: pytest.MonkeyPatch, count: int, words: str
 ) -> None:
     osd = prepare_planner.lvm_list.LvmOsd(
-        id=3, uuid=UUID, fsid=FSID, path="/dev/vg/lv", devices=("/dev/sdb",)
+        id=3, uuid=OSD_UUID, fsid=FSID, path="/dev/vg/lv", devices=("/dev/sdb",)
     )
     plan = prepare_planner.Plan("volume", 2, Order("/dev/sdb"), {}, (host.look,), (SHARE,))
     monkeypatch.setattr(osd_volumes, "ensure_volume", lambda _share, uuid, _output: f"vg/{uuid}")
@@ -229,8 +230,8 @@ def test_left_secrets_are_removed(host: Host, monkeypatch: pytest.MonkeyPatch) -
 @pytest.mark.parametrize(
     ("meta", "uuids", "unfinished"),
     [
-        ({"whoami": "3"}, (UUID,), True),
-        ({"whoami": "3", "ready": "ready"}, (UUID,), False),
+        ({"whoami": "3"}, (OSD_UUID,), True),
+        ({"whoami": "3", "ready": "ready"}, (OSD_UUID,), False),
         ({"whoami": "3"}, (), False),
     ],
 )
@@ -243,7 +244,9 @@ def test_unfinished_osds_of_ours_are_recognised(
 ) -> None:
     prepare_records.write("/dev/sdb", "/dev/sdb", 1, FSID, "raw")
     monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: uuids)
-    inspection = blank.Inspection("/dev/sdb", "/dev/sdb", label=bluestore_label.parse(label(meta)))
+    inspection = blank.Inspection(
+        "/dev/sdb", "/dev/sdb", label=bluestore_label.parse(encode_label(meta))
+    )
     assert osd_prepare.is_unfinished(inspection) is unfinished
 
 

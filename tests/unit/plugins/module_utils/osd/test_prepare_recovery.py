@@ -2,8 +2,9 @@
 
 Files replace the devices.
 
-The imported `label` builds the bytes of a BlueStore label, by default with `UUID`, the uuid of the
-interrupted OSD. `OTHER` is any other uuid. `NEW` is osd.4 in the OSD map, which has never been up.
+The imported `encode_label` builds the bytes of a BlueStore label, by default with `OSD_UUID`, the
+uuid of the interrupted OSD. `OTHER` is any other uuid. `NEW` is osd.4 in the OSD map, which has
+never been up.
 """
 
 import os
@@ -26,21 +27,21 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
     prepare_recovery,
 )
 
-from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_UUID, encode_label
 
 GIB = 1 << 30
 SIZE = 2 * GIB
 OTHER = "99999999-0000-4000-8000-000000000009"
 META = {"ceph_fsid": FSID, "whoami": "4"}
-UNFINISHED = label(META)
-FINISHED = label({**META, "ready": "ready"})
+UNFINISHED = encode_label(META)
+FINISHED = encode_label({**META, "ready": "ready"})
 
 
 class Osds:
     """A fake OSD map. Purging an OSD removes it from the map."""
 
     def __init__(self, **known: prepare_cleanup.OsdInMap) -> None:
-        self.osds = {UUID: known["ours"]} if "ours" in known else {}
+        self.osds = {OSD_UUID: known["ours"]} if "ours" in known else {}
         self.purged: list[int] = []
 
     def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
@@ -60,7 +61,7 @@ class Host:
         self.disk.touch()
         os.truncate(self.disk, SIZE)
         self.record = prepare_records.write(str(self.disk), str(self.disk), SIZE, FSID, "raw")
-        self.record.output.write_text(f"Running command: ceph -i - osd new {UUID}\n")
+        self.record.output.write_text(f"Running command: ceph -i - osd new {OSD_UUID}\n")
 
     def write(self, head: bytes, copy: bytes = b"") -> None:
         """Write the label at the start of the disk, and its copy at 1 GiB."""
@@ -122,7 +123,7 @@ def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:
 
 def test_a_complete_osd_is_kept(host: Host) -> None:
     host.write(FINISHED, FINISHED)
-    folder = host.folder(4, UUID)
+    folder = host.folder(4, OSD_UUID)
     osds = Osds(ours=NEW)
     assert prepare_recovery.recover_attempt(host.record, osds) == "osd.4 is complete"
     assert osds.purged == []
@@ -136,7 +137,7 @@ def test_a_complete_osd_is_kept(host: Host) -> None:
     [
         (UNFINISHED[:200].ljust(4096, b"\0"), b"", (False, False)),  # damaged
         (bytes(4096), UNFINISHED, (False, False)),  # only a copy is left
-        (UNFINISHED, label(uuid=OTHER), (False, True)),  # a copy of an older OSD
+        (UNFINISHED, encode_label(uuid=OTHER), (False, True)),  # a copy of an older OSD
     ],
 )
 def test_only_labels_with_our_uuid_are_removed(
@@ -147,7 +148,9 @@ def test_only_labels_with_our_uuid_are_removed(
     assert host.labels() == left
 
 
-@pytest.mark.parametrize("head", [label(uuid=OTHER), label(META, uuid=OTHER), b"\x53\xef" * 2048])
+@pytest.mark.parametrize(
+    "head", [encode_label(uuid=OTHER), encode_label(META, uuid=OTHER), b"\x53\xef" * 2048]
+)
 def test_other_data_is_left_alone(host: Host, head: bytes) -> None:
     host.write(head)
     before = host.disk.stat().st_mtime_ns
@@ -239,7 +242,9 @@ def test_programs_that_still_run_are_waited_for(
 ) -> None:
     process = tmp_path / "proc" / "77"
     process.mkdir(parents=True)
-    (process / "cmdline").write_bytes(b"/usr/bin/ceph-osd\0--mkfs\0--osd-uuid\0" + UUID.encode())
+    (process / "cmdline").write_bytes(
+        b"/usr/bin/ceph-osd\0--mkfs\0--osd-uuid\0" + OSD_UUID.encode()
+    )
     monkeypatch.setattr(prepare_recovery, "_PROC", tmp_path / "proc")
     monkeypatch.setattr(prepare_recovery, "_BUSY_SECONDS", 0.0)
     monkeypatch.setattr(prepare_recovery, "_PAUSE", 0.01)
@@ -248,19 +253,19 @@ def test_programs_that_still_run_are_waited_for(
 
 
 def test_other_folders_are_left_alone(host: Host) -> None:
-    mine, other, plain = host.folder(4, UUID), host.folder(5, OTHER), host.osds / "ceph-6"
+    mine, other, plain = host.folder(4, OSD_UUID), host.folder(5, OTHER), host.osds / "ceph-6"
     plain.mkdir()
-    prepare_recovery.clear_folders([UUID], [UUID], str(host.disk))
+    prepare_recovery.clear_folders([OSD_UUID], [OSD_UUID], str(host.disk))
     assert (mine.exists(), other.exists(), plain.exists()) == (False, True, True)
 
 
 def test_a_tmpfs_is_unmounted_before_the_folder_is_removed(
     host: Host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    folder = host.folder(4, UUID)
+    folder = host.folder(4, OSD_UUID)
     unmounted: list[str] = []
     monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", lambda: Counter([str(folder)]))
     monkeypatch.setattr(ceph_volume_run, "unmount", lambda path, *_options: unmounted.append(path))
-    prepare_recovery.clear_folders([UUID], [], str(host.disk))
+    prepare_recovery.clear_folders([OSD_UUID], [], str(host.disk))
     assert unmounted == [str(folder)]
     assert folder.exists()  # the OSD is complete, and its start makes the files again

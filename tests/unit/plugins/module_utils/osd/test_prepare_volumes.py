@@ -1,7 +1,7 @@
 """Test what is removed after an interrupted OSD preparation on LVM, and what must stay.
 
-The imported `label` builds the bytes of a BlueStore label. A verdict's `purge` has the OSD ids to
-remove from Ceph, and `dead` the uuids whose folders may be deleted.
+The imported `encode_label` builds the bytes of a BlueStore label. A verdict's `purge` has the OSD
+ids to remove from Ceph, and `dead` the uuids whose folders may be deleted.
 """
 
 from pathlib import Path
@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
     prepare_volumes,
 )
 
-from tests.unit.plugins.module_utils.disk.test_bluestore_label import label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import encode_label
 
 UUID = "11111111-0000-4000-8000-000000000001"
 OTHER = "99999999-0000-4000-8000-000000000009"
@@ -120,10 +120,10 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
 @pytest.mark.parametrize(
     ("encrypted", "content", "finished"),
     [
-        (False, label({"ready": "ready"}), True),
-        (False, label({}), False),
+        (False, encode_label({"ready": "ready"}), True),
+        (False, encode_label({}), False),
         (False, bytes(4096), False),
-        (False, label()[:100], None),
+        (False, encode_label()[:100], None),
         (False, None, None),
         (True, bytes(4096), None),
     ],
@@ -146,7 +146,7 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
     The OSD may have run. Ceph forgets it if the mons are restored from an older backup.
     """
     path = tmp_path / "volume"
-    path.write_bytes(label({"ready": "ready"}))
+    path.write_bytes(encode_label({"ready": "ready"}))
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path=str(path))
     ran: list[list[str]] = []
 

@@ -24,7 +24,7 @@ VIEW = monmap.MonView(
     members=(monmap.Member(name="a", rank=0, addrs=("v2:10.1.2.3:3300/0",)),),
 )
 TAKE = {"op": "take", "item": -1, "item_name": "default"}
-REPLICATED = {
+REPLICATED_POOL = {
     "pool": 1,
     "pool_name": "images",
     "type": 1,
@@ -43,7 +43,7 @@ REPLICATED = {
     "application_metadata": {"rbd": {"ceph-orchestrator": "CephBlockPool=images"}},
 }
 CODED = {
-    **REPLICATED,
+    **REPLICATED_POOL,
     "pool": 2,
     "pool_name": "archive",
     "type": 3,
@@ -67,7 +67,7 @@ ANSWERS: dict[str, Any] = {
             {"osd": 1, "uuid": "u1", "up": 0, "in": 0},
             {"osd": 2, "uuid": "u2", "up": 0, "in": 1},
         ],
-        "pools": [REPLICATED, CODED],
+        "pools": [REPLICATED_POOL, CODED],
         "full_ratio": 0.949999988079071,
         "backfillfull_ratio": 0.8999999761581421,
         "nearfull_ratio": 0.8500000238418579,

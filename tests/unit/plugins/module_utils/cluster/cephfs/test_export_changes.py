@@ -14,14 +14,14 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cep
     export_changes,
 )
 
-from tests.unit.plugins.module_utils.nfs.test_nfs_exports import LISTED, WANTED
+from tests.unit.plugins.module_utils.nfs.test_nfs_exports import LISTED_EXPORT, WANTED_EXPORT
 
 
 class RefusingMgr:
     """Exports only the directory `/`."""
 
     def __init__(self):
-        self.exports = [LISTED]
+        self.exports = [LISTED_EXPORT]
 
     def command(self, prefix, inbuf=b"", **_):
         if prefix == "nfs export rm":
@@ -44,7 +44,7 @@ class RefusingMgr:
 def test_the_former_export_comes_back_with_its_id(monkeypatch):
     monkeypatch.setattr("time.sleep", lambda _: None)
     mgr = RefusingMgr()
-    moved = WANTED | {"path": "/smb", "state": "present", "take_over": False}
+    moved = WANTED_EXPORT | {"path": "/smb", "state": "present", "take_over": False}
 
     failures = list(map(str, export_changes.Exports(mgr, "shares", check=False).keep([moved])))
 
@@ -55,8 +55,8 @@ def test_the_former_export_comes_back_with_its_id(monkeypatch):
 def test_a_security_type_that_ceph_19_2_3_lists_as_text_comes_back_as_a_list(monkeypatch):
     monkeypatch.setattr("time.sleep", lambda _: None)
     mgr = RefusingMgr()
-    mgr.exports = [LISTED | {"sectype": "krb5"}]
-    moved = WANTED | {"path": "/smb", "state": "present", "take_over": False}
+    mgr.exports = [LISTED_EXPORT | {"sectype": "krb5"}]
+    moved = WANTED_EXPORT | {"path": "/smb", "state": "present", "take_over": False}
 
     list(export_changes.Exports(mgr, "shares", check=False).keep([moved]))
 

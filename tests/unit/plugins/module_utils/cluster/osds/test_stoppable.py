@@ -1,8 +1,9 @@
 """OSDs may stop only if the copies of their placement groups allow it, and Ceph does too.
 
-`with_pgs` returns a fake cluster of eight hosts, with one clean placement group (PG) for each given
-acting set. Its `answers` maps commands to handlers, and `questions` lists the arguments sent with a
-command. NONE is a missing shard, NOW the current epoch, and SITES the CRUSH ids of the two sites.
+`maps_with_pgs` returns a fake cluster of eight hosts, with one clean placement group (PG) for each
+given acting set. Its `answers` maps commands to handlers, and `questions` lists the arguments sent
+with a command. NONE is a missing shard, NOW the current epoch, and SITES the CRUSH ids of the two
+sites.
 """
 
 import errno
@@ -14,7 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import stoppable
 
-from tests.fakes.pg_maps import NONE, NOW, SITES, with_pgs
+from tests.fakes.pg_maps import CURRENT_EPOCH, NO_OSD, SITES, maps_with_pgs
 
 INACTIVE = "pg 1.0 would become inactive"
 ONE_SITE = f"{INACTIVE} without a replica in each site"
@@ -46,18 +47,18 @@ def batch(maps, waiting, most=20):
         ([0, 1, 2], {}, [0, 1], INACTIVE),
         ([0, 1, 2], {"min_size": 1}, [0, 1], ""),
         ([0, 1, 2, 3, 4, 5], {"min_size": 5}, [1], ""),
-        ([0, 1, NONE, 3, 4, 5], {"min_size": 5}, [1], INACTIVE),
+        ([0, 1, NO_OSD, 3, 4, 5], {"min_size": 5}, [1], INACTIVE),
         ([0, 2, 1, 3], {"stretched": True}, [0, 1], ""),
         ([0, 2, 1, 3], {"stretched": True}, [0, 2], ONE_SITE),
         ([0, 1, 3], {"stretched": True}, [0], ONE_SITE),
     ],
 )
 def test_the_copies_decide_although_ceph_says_yes(acting, pool, stopping, reason):
-    assert why_not(with_pgs(acting, **pool), *stopping) == reason
+    assert why_not(maps_with_pgs(acting, **pool), *stopping) == reason
 
 
 def test_after_the_loss_of_a_site_the_other_one_must_keep_a_copy():
-    maps = with_pgs([0, 2, 1, 3], stretched=True, min_size=1)
+    maps = maps_with_pgs([0, 2, 1, 3], stretched=True, min_size=1)
     maps.pools[0]["peering_crush_bucket_count"] = 1
     maps.pools[0]["peering_crush_bucket_mandatory_member"] = SITES[0]
     assert (why_not(maps, 0, 1, 3), why_not(maps, 0, 2)) == ("", ONE_SITE)
@@ -79,23 +80,26 @@ def test_after_the_loss_of_a_site_the_other_one_must_keep_a_copy():
 )
 def test_only_whole_copies_that_serve_count(state, whole, reason):
     """`whole` names the copies that miss no object, as `OSD` or `OSD(shard)`."""
-    maps = with_pgs()
+    maps = maps_with_pgs()
     maps.add_pg([0, 1, 2], state, whole)
     assert why_not(maps, 0) == reason
 
 
 @pytest.mark.parametrize(
     ("change", "reason"),
-    [({"up": 0}, INACTIVE), ({"up_from": NOW + 1}, "pg 1.0 not reported since an OSD restarted")],
+    [
+        ({"up": 0}, INACTIVE),
+        ({"up_from": CURRENT_EPOCH + 1}, "pg 1.0 not reported since an OSD restarted"),
+    ],
 )
 def test_the_osd_map_overrules_an_old_report(change, reason):
-    maps = with_pgs([0, 1, 2])
+    maps = maps_with_pgs([0, 1, 2])
     maps.osds[1] |= change
     assert (why_not(maps, 0), why_not(maps, 1)) == (reason, "")
 
 
 def test_a_host_in_maintenance_counts_as_off_while_it_runs():
-    maps, request = with_pgs([0, 1, 2]), json.dumps({"goal": "maintenance", "osds": [1]})
+    maps, request = maps_with_pgs([0, 1, 2]), json.dumps({"goal": "maintenance", "osds": [1]})
     maps.answers["config-key dump"] = lambda key: {f"{key}host/b": request}
     assert why_not(maps, 0) == f"{INACTIVE} (a host in maintenance counts as off)"
     assert why_not(maps, 3) == ""
@@ -123,7 +127,7 @@ def refused(**report):
     ],
 )
 def test_ceph_must_clearly_say_yes_too(answer, reason):
-    maps = with_pgs([0, 1, 2])
+    maps = maps_with_pgs([0, 1, 2])
     maps.answers["osd ok-to-stop"] = lambda **_: answer
     assert why_not(maps, 0) == reason
 
@@ -133,7 +137,7 @@ def test_ceph_must_clearly_say_yes_too(answer, reason):
     "answer", [CephError(errno.ETIMEDOUT, "no answer"), "", [0], {"pg_ready": False}]
 )
 def test_a_missing_answer_is_neither_yes_nor_refusal_and_ends_the_search(command, answer):
-    maps = with_pgs([0, 1, 2])
+    maps = maps_with_pgs([0, 1, 2])
     maps.answers[command] = lambda **_: answer
     for result in (stoppable.check_osds(maps, [0]).result(), *search(maps, [0, 1, 2])):
         assert (result["osd"], result["ok"], result["answered"]) == (0, False, False)
@@ -150,39 +154,39 @@ def test_a_missing_answer_is_neither_yes_nor_refusal_and_ends_the_search(command
     ],
 )
 def test_a_batch_is_one_failure_domain_and_ceph_is_asked_about_just_that(pool, expected):
-    maps = with_pgs(*([osd, 12, 14] for osd in range(6)), osds_per_host=2, **pool)
+    maps = maps_with_pgs(*([osd, 12, 14] for osd in range(6)), osds_per_host=2, **pool)
     assert batch(maps, range(6)) == expected
     assert maps.questions("osd ok-to-stop") == [{"target": "mgr", "ids": [*map(str, expected)]}]
     assert [question["osd"] for question in maps.questions("pg ls-by-osd")] == expected
 
 
 def test_a_pool_with_a_small_failure_domain_slows_only_its_own_osds():
-    maps = with_pgs([0, 3, 6], [2, 3, 6], osds_per_host=3)
+    maps = maps_with_pgs([0, 3, 6], [2, 3, 6], osds_per_host=3)
     maps.add_pool(domain="osd")
     maps.add_pg([1, 4, 5])
     assert (batch(maps, [0, 1, 2]), batch(maps, [1, 0, 2])) == ([0, 2], [1])
 
 
 def test_a_rule_that_picks_one_osd_of_each_host_has_hosts_as_domains():
-    maps = with_pgs([0, 2, 4], [1, 2, 4], osds_per_host=2)
+    maps = maps_with_pgs([0, 2, 4], [1, 2, 4], osds_per_host=2)
     maps.rules[0]["steps"].insert(2, {"op": "choose_indep", "num": 1, "type": "osd"})
     assert batch(maps, range(6)) == [0, 1]
 
 
 def test_two_copies_on_one_host_do_not_stop_together():
-    maps = with_pgs([0, 1, 4], osds_per_host=4)
+    maps = maps_with_pgs([0, 1, 4], osds_per_host=4)
     assert (batch(maps, range(4)), batch(maps, range(4), most=2)) == ([0, 2, 3], [0, 2])
 
 
 def test_an_osd_that_only_ceph_refuses_does_not_hold_up_its_host():
-    maps = with_pgs(osds_per_host=2)
+    maps = maps_with_pgs(osds_per_host=2)
     yes = maps.answers["osd ok-to-stop"]
     maps.answers["osd ok-to-stop"] = lambda ids, **_: refused() if "1" in ids else yes(ids)
     assert batch(maps, [0, 1]) == batch(maps, [1, 0]) == [0]
 
 
 def test_the_partners_of_a_dead_osd_are_refused_without_a_question_for_each():
-    maps = with_pgs()
+    maps = maps_with_pgs()
     maps.add_pg([0, 1], "active+undersized")
     maps.add_pg([2, 3], "active+undersized")
     assert [answer["ok"] for answer in search(maps, range(8))] == [False] * 4 + [True]
@@ -190,9 +194,9 @@ def test_the_partners_of_a_dead_osd_are_refused_without_a_question_for_each():
 
 
 def test_the_search_ends_when_the_time_is_up():
-    assert len(search(with_pgs([0, 1]), range(8), timeout=-1.0)) == 1
+    assert len(search(maps_with_pgs([0, 1]), range(8), timeout=-1.0)) == 1
 
 
 def test_nothing_is_asked_while_no_osd_waits():
-    maps = with_pgs()
+    maps = maps_with_pgs()
     assert (search(maps, []), maps.sent) == ([], [])

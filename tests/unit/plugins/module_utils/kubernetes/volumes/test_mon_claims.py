@@ -2,7 +2,7 @@
 
 A daemon has the field `claim` if it uses a PVC. Its `pinned` says whether the pod gets a node
 selector. `ENDPOINTS` says that mons a to c have been in quorum, and `PEER` is a running mon.b.
-`deployments.mon()` is the Deployment of a mon.a that uses a folder.
+`deployments.mon_deployment()` is the Deployment of a mon.a that uses a folder.
 """
 
 import pytest
@@ -40,7 +40,7 @@ def store(monkeypatch, section, *objects):
     `section` is the CephCluster's `spec.mon`, and `objects` are in the fake API server.
     """
     api_server.connect(monkeypatch, *objects)
-    api, cluster = kubernetes_api.Api("rook-ceph"), deployments.cluster(mon=section)
+    api, cluster = kubernetes_api.Api("rook-ceph"), deployments.parsed_cluster(mon=section)
     return kubernetes_mon_claims.with_store(api, cluster, MON, "node-1")
 
 
@@ -61,7 +61,7 @@ def test_a_new_mon_gets_a_claim_without_an_owner_from_the_template_of_its_zone(m
 
 
 def test_a_mon_in_a_folder_stays_there(monkeypatch):
-    assert store(monkeypatch, GENERAL, deployments.mon()) == (MON, None)
+    assert store(monkeypatch, GENERAL, deployments.mon_deployment()) == (MON, None)
     assert store(monkeypatch, {}, ENDPOINTS) == (MON, None)
 
 
@@ -83,8 +83,8 @@ def test_a_mon_keeps_its_claim_without_a_template(monkeypatch):
 def test_a_mon_from_rook_stays_without_a_node(monkeypatch):
     unpinned = {**MON, "claim": {"name": "rook-ceph-mon-a", "pinned": False}}
     live = kubernetes_mon.deployment(
-        deployments.cluster(), unpinned, deployments.FSID, "10.0.0.1", ""
+        deployments.parsed_cluster(), unpinned, deployments.FSID, "10.0.0.1", ""
     )
 
-    assert "nodeSelector" not in deployments.pod(live)
+    assert "nodeSelector" not in deployments.pod_spec(live)
     assert store(monkeypatch, GENERAL, live, CLAIM) == (unpinned, None)

@@ -3,7 +3,7 @@
 The tests check which containers get a token, and that all parts use the same names.
 
 `program` and `stores` are modules of the Python program that runs in the encryption containers.
-`stores.ACCOUNT` is the folder of the ServiceAccount's token. `OURS` is the cluster's fsid, and
+`stores.ACCOUNT` is the folder of the ServiceAccount's token. `OUR_FSID` is the cluster's fsid, and
 "text" stands in for a program's source.
 """
 
@@ -21,12 +21,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 
 from orchestrator.model.disks import key_stores
 from tests.fakes import deployments
-from tests.fakes.facts import OURS, uuid
+from tests.fakes.facts import OUR_FSID, osd_uuid
 from tests.unit.roles.encryption import program, stores
 
 STORE = {"provider": "vault", "details": {"VAULT_BACKEND_PATH": "$(POD_NAME)"}, "secret": "token"}
 VOLUMES = {"data": "set1-data-0a", "metadata": "set1-metadata-0b", "wal": "set1-wal-0c"}
-CLAIM = {"metadata": {"name": VOLUMES["data"], "uid": uuid(3)}}
+CLAIM = {"metadata": {"name": VOLUMES["data"], "uid": osd_uuid(3)}}
 OSD = {"device_set": "set1", "volumes": VOLUMES, "key_store": STORE, "scheduling": {}}
 
 
@@ -34,23 +34,30 @@ def osd_pod():
     """Return the pod spec of the encrypted osd.3, which runs on three PVCs."""
     place = {"node": "node-1", "portable": False, "location": "host=node-1", "affinity": ""}
     claim = {**OSD, **place, "size": "1", "restart_on": "", "settings": {}}
-    daemon = {"id": 3, "osd_uuid": uuid(3), "claim": claim, "before_start": [{"argv": ["true"]}]}
-    built = osd_on_claims.deployment(deployments.cluster(), daemon, OURS, {"encryption": "text"})
+    daemon = {
+        "id": 3,
+        "osd_uuid": osd_uuid(3),
+        "claim": claim,
+        "before_start": [{"argv": ["true"]}],
+    }
+    built = osd_on_claims.deployment(
+        deployments.parsed_cluster(), daemon, OUR_FSID, {"encryption": "text"}
+    )
     return built["spec"]["template"]["spec"]
 
 
 def job_pod():
     """Return the pod spec of the Job that prepares the OSD."""
     order = {**OSD, "record": "r", "device_class": "", "resources": {}}
-    return claim_job.job(deployments.cluster(), order, CLAIM, OURS, "text")["spec"]["template"][
-        "spec"
-    ]
+    return claim_job.job(deployments.parsed_cluster(), order, CLAIM, OUR_FSID, "text")["spec"][
+        "template"
+    ]["spec"]
 
 
 def cron_job():
     """Return the CronJob that rotates the OSD's key."""
     order = {**OSD, "id": 3, "record": "r", "schedule": "@daily", "tolerations": []}
-    return key_rotation.cron_job(deployments.cluster(), order, CLAIM, "batch/v1", "text")
+    return key_rotation.cron_job(deployments.parsed_cluster(), order, CLAIM, "batch/v1", "text")
 
 
 def with_token(pod):
