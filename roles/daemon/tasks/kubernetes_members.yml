@@ -4,10 +4,10 @@
   ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
     cluster: "{{ daemon_cluster }}"
     node: "{{ _daemon_host }}"
-  loop: "{{ _daemon_asked_hosts }}"
+  loop: "{{ _daemon_hosts_to_query }}"
   loop_control:
     loop_var: _daemon_host
-  register: _daemon_answers
+  register: _daemon_host_reports
   delegate_to: "{{ ceph_admin_host }}"
   run_once: true
   no_log: true

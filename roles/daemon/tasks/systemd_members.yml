@@ -3,11 +3,11 @@
 - name: Read which mons and mgrs the hosts have
   ceph_orchestrator.ceph.ceph_members_info:
     fsid: "{{ ceph_fsid | default('') | lower }}"
-  # `_daemon_asked_hosts` has the mon hosts, the mgr hosts and the admin host.
-  loop: "{{ _daemon_asked_hosts }}"
+  # `_daemon_hosts_to_query` has the mon hosts, the mgr hosts and the admin host.
+  loop: "{{ _daemon_hosts_to_query }}"
   loop_control:
     loop_var: _daemon_host
-  register: _daemon_answers
+  register: _daemon_host_reports
   delegate_to: "{{ _daemon_host }}"
   run_once: true
   ignore_errors: true

@@ -20,12 +20,14 @@ _daemon_encryption_file:
 # The hosts that are asked for their mons and mgrs.
 _daemon_mon_hosts: >-
   {{ ceph_mons | map(attribute='host') | list if ceph_mons is defined else groups.mons | default([]) }}
-_daemon_asked_hosts: "{{ (_daemon_mon_hosts + daemon_mgr_hosts + [ceph_admin_host | default('')]) | select | unique }}"
+_daemon_hosts_to_query: >-
+  {{ (_daemon_mon_hosts + daemon_mgr_hosts + [ceph_admin_host | default('')]) | select | unique }}
 # Maps each mon host to its `ansible_host`, or to an empty text.
-_daemon_mon_group: >-
+_daemon_mon_ansible_hosts: >-
   {{ dict(_daemon_mon_hosts
           | zip(_daemon_mon_hosts | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}
-# The failed query of this host as a list of one, or an empty list. `_daemon_answers` has one result for each asked
+# The failed query of this host as a list of one, or an empty list. `_daemon_host_reports` has one result for each asked
 # host, whose name is in the loop variable `_daemon_host`. A failed result has no `mons`.
 _daemon_failed_queries: >-
-  {{ _daemon_answers.results | selectattr('_daemon_host', 'eq', inventory_hostname) | rejectattr('mons', 'defined') }}
+  {{ _daemon_host_reports.results | selectattr('_daemon_host', 'eq', inventory_hostname)
+     | rejectattr('mons', 'defined') }}

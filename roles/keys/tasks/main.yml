@@ -23,7 +23,7 @@
         # The hosts of this play, if other hosts can get the key only later. The rotation then remains unfinished.
         only_hosts: "{{ keys_only_hosts }}"
         wait: 60
-      register: _keys_begun
+      register: _keys_rotation_start
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       no_log: true
@@ -34,7 +34,7 @@
         tasks_from: new_keys
         rolespec_validate: false
       vars:
-        daemon_new_keys: "{{ _keys_begun.new_keys }}"
+        daemon_new_keys: "{{ _keys_rotation_start.new_keys }}"
         daemon_restarts: "{{ keys_restarts }}"
   rescue:
     - name: Report why the keys were not distributed
@@ -53,7 +53,7 @@
     commit_first: "{{ keys_commit_first }}"
     restarted: "{{ keys_awaited }}"
     # The ids of the daemon's processes before the restart, by which the module detects that it has restarted.
-    instances: "{{ _keys_begun.instances }}"
+    instances: "{{ _keys_rotation_start.instances }}"
     only_hosts: "{{ keys_only_hosts }}"
     # All users of each group. A group reaches the new generation when all its users have reached it.
     groups: "{{ keys_groups }}"

@@ -15,7 +15,7 @@
     mgrs: "{{ _mgr_daemons | map(attribute='id') }}"
     wait: "{{ mgr_active_timeout }}"
     fail: false
-  register: _mgr_ready
+  register: _mgr_wait_result
   delegate_to: "{{ _cluster_quorum_host }}"
   when: mgr_active_timeout | int > 0 and _mgr_daemons | length > 0
 
@@ -26,10 +26,10 @@
     rolespec_validate: false
   vars:
     daemon_instances: "{{ _mgr_instances }}"
-  when: _mgr_missing | length > 0
+  when: _mgr_not_up | length > 0
 
 - name: Make sure that the mgrs are ready
   ansible.builtin.assert:
-    that: _mgr_missing | length == 0
-    fail_msg: "not ready: {{ _mgr_missing | join(', ') }}. {{ daemon_explained.text | default('') }}"
+    that: _mgr_not_up | length == 0
+    fail_msg: "not ready: {{ _mgr_not_up | join(', ') }}. {{ daemon_explained.text | default('') }}"
     quiet: true

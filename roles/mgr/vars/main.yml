@@ -30,8 +30,8 @@ _mgr_description:
 # The dashboard's Secrets from `ceph_secrets`. The filter `secret_value` resolves a reference `{name, key}` in them.
 _mgr_secrets: "{{ lookup('ceph_orchestrator.ceph.secrets', named_in=mgr_dashboard, required=true) }}"
 _mgr_password: "{{ mgr_dashboard.password | default(none) | ceph_orchestrator.ceph.secret_value(_mgr_secrets) }}"
-# The mgrs that have not come up in time. `_mgr_ready` is the result of the task that waits for them.
-_mgr_missing: "{{ [] if ansible_check_mode else _mgr_ready.missing | default([]) }}"
+# The mgrs that have not come up in time.
+_mgr_not_up: "{{ [] if ansible_check_mode else _mgr_wait_result.missing | default([]) }}"
 _mgr_instances: "{{ _mgr_daemons | ceph_orchestrator.ceph.daemon_descriptions(_mgr_description) }}"
 
 # The template for a mgr that is removed. `{data}` says what happens to its folder: keep, aside (rename) or delete.

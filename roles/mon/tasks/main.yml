@@ -29,14 +29,14 @@
   ansible.builtin.import_tasks: keyrings.yml
   tags: mon_prepare
 
-# `_mon_joining` is true if this run adds mons to an existing cluster.
+# `_mon_joins_existing_cluster` is true if this run adds mons to an existing cluster.
 - name: Read the monmap that new mons join
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _mon_identity.fsid }}"
     wait: 0
   register: _mon_current_monmap
   delegate_to: "{{ _mon_identity.seed | default(_cluster_quorum_host, true) }}"
-  when: _mon_joining
+  when: _mon_joins_existing_cluster
   tags: mon_prepare
 
 - name: Run ceph-mon --mkfs and start the mons

@@ -7,9 +7,9 @@
   when: _mon_daemons | length > 0
   vars:
     daemon_conf: "{{ _mon_conf }}"
-    # `_mon_addressed` has the mons of this host with their addresses. `daemon_descriptions` copies the template
-    # `_mon_description` for each of them.
-    daemon_instances: "{{ _mon_addressed | ceph_orchestrator.ceph.daemon_descriptions(_mon_description) }}"
+    # `_mon_daemons_with_addresses` has the mons of this host with their addresses. `daemon_descriptions` copies the
+    # template `_mon_description` for each of them.
+    daemon_instances: "{{ _mon_daemons_with_addresses | ceph_orchestrator.ceph.daemon_descriptions(_mon_description) }}"
     daemon_ports: "{{ _mon_daemons | ceph_orchestrator.ceph.tcp_ports }}"
     # The mons of a new cluster are enabled at boot only after their first quorum.
     daemon_enabled: "{{ not _mon_identity.new }}"

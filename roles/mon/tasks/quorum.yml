@@ -13,41 +13,41 @@
   when: mon_readdressed | length > 0
 
 # A mon that has not restarted since another mon got new addresses may keep that mon out of quorum.
-# `_mon_restarted` has this host's mons that must restart for that reason.
+# `_mon_to_restart` has this host's mons that must restart for that reason.
 - name: Restart mons that keep another mon out of quorum
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: restart
     rolespec_validate: false
-  when: _mon_restarted | length > 0
+  when: _mon_to_restart | length > 0
   vars:
-    daemon_instances: "{{ _mon_restarted }}"
+    daemon_instances: "{{ _mon_to_restart }}"
 
 - name: Wait for the quorum
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _mon_identity.fsid }}"
-    mons: "{{ _mon_awaited }}"
+    mons: "{{ _mon_expected_in_quorum }}"
     first_quorum: "{{ _mon_identity.new }}"
     wait: "{{ mon_quorum_timeout }}"
     fail: false
-  register: _mon_ready
+  register: _mon_wait_result
   delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
 
-# `_mon_outside` has this host's mons that did not join in time. The tasks set `daemon_explained`.
+# `_mon_out_of_quorum` has this host's mons that did not join in time. The tasks set `daemon_explained`.
 - name: Ask why mons are not in quorum
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: explain
     rolespec_validate: false
   vars:
-    daemon_instances: "{{ _mon_outside }}"
-  when: _mon_outside | length > 0
+    daemon_instances: "{{ _mon_out_of_quorum }}"
+  when: _mon_out_of_quorum | length > 0
 
 - name: Make sure that the mons are in quorum
   ansible.builtin.assert:
-    that: _mon_ready.missing | length == 0 or ansible_check_mode
-    fail_msg: "not in quorum: {{ _mon_ready.missing | join(', ') }}. {{ daemon_explained.text | default('') }}"
+    that: _mon_wait_result.missing | length == 0 or ansible_check_mode
+    fail_msg: "not in quorum: {{ _mon_wait_result.missing | join(', ') }}. {{ daemon_explained.text | default('') }}"
     quiet: true
   any_errors_fatal: true
 

@@ -7,17 +7,19 @@
 
 # All mons of the cluster, those of this host, and those that this run handles on this host.
 _mon_members: "{{ _cluster_mons | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({})) }}"
-_mon_here: "{{ _mon_members | selectattr('host', 'eq', inventory_hostname) | list }}"
-_mon_daemons: "{{ mon_daemons | default([] if ceph_targets is defined else _mon_here) }}"
+_mon_members_on_host: "{{ _mon_members | selectattr('host', 'eq', inventory_hostname) | list }}"
+_mon_daemons: "{{ mon_daemons | default([] if ceph_targets is defined else _mon_members_on_host) }}"
 
 # The identity is the cluster's fsid and the keys of mon. and client.admin. Each host reports what it has of it. This
 # list includes hosts that fail later, because the identity must be the same from the first task to the last.
-_mon_reports: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='daemon_identity', default={}) }}"
+_mon_identity_reports: >-
+  {{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='daemon_identity', default={}) }}
 # The filter `mon_identity` takes pairs of host and report, and returns `fsid`, `mon_key`, `admin_key`, whether the
 # cluster is `new`, and the `problems` that must stop the role. `despite` lists other clusters on the hosts that are no
 # problem. The admin host has a separate report only if it is not in the play.
 _mon_identity: >-
-  {{ (ansible_play_hosts_all + [_cluster_quorum_host]) | zip(_mon_reports + [daemon_admin_identity | default({})])
+  {{ (ansible_play_hosts_all + [_cluster_quorum_host])
+     | zip(_mon_identity_reports + [daemon_admin_identity | default({})])
      | ceph_orchestrator.ceph.mon_identity(
          _cluster_mons, _mon_given_identity, new=mon_new_cluster | default(none),
          despite=none if ceph_targets is defined else mon_new_cluster_despite) }}
@@ -34,9 +36,10 @@ _mon_settings: "{{ _mon_first_settings + config_settings | default([]) }}"
 
 # The mons to create on this host. They start with the cluster's current monmap if they join an existing cluster, or
 # else with a monmap of all mons.
-_mon_missing: "{{ _mon_daemons | map(attribute='id') | difference(daemon_identity.mons | map(attribute='id')) }}"
-_mon_joining: "{{ not _mon_identity.new and _mon_missing | length > 0 }}"
-_mon_monmap: "{{ (_mon_current_monmap.mons | ceph_orchestrator.ceph.mon_members) if _mon_joining else _mon_members }}"
+_mon_ids_to_create: "{{ _mon_daemons | map(attribute='id') | difference(daemon_identity.mons | map(attribute='id')) }}"
+_mon_joins_existing_cluster: "{{ not _mon_identity.new and _mon_ids_to_create | length > 0 }}"
+_mon_monmap: >-
+  {{ (_mon_current_monmap.mons | ceph_orchestrator.ceph.mon_members) if _mon_joins_existing_cluster else _mon_members }}
 
 # What the host needs in ceph.conf.
 _mon_conf:
@@ -48,21 +51,24 @@ _mon_conf:
 
 # The type and id of this host's mons, and of those among them that must restart.
 _mon_names: "{{ _mon_daemons | ceph_orchestrator.ceph.daemon_descriptions({'type': 'mon'}) }}"
-_mon_restarted: "{{ _mon_names | selectattr('id', 'in', mon_restarts) | list }}"
+_mon_to_restart: "{{ _mon_names | selectattr('id', 'in', mon_restarts) | list }}"
 # The mons that this run handles on all hosts of the play. The plan may have further mons on the same hosts, for a later
 # run.
-_mon_planned: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='mon_daemons', default=[]) | flatten }}"
-_mon_handled_ids: "{{ (_mon_planned if ceph_targets is defined else _cluster_mons) | map(attribute='id') | list }}"
+_mon_daemons_of_all_hosts: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='mon_daemons', default=[]) | flatten }}
+_mon_handled_ids: >-
+  {{ (_mon_daemons_of_all_hosts if ceph_targets is defined else _cluster_mons) | map(attribute='id') | list }}
 _mon_present: >-
   {{ _mon_members | selectattr('host', 'in', ansible_play_hosts) | selectattr('name', 'in', _mon_handled_ids) | list }}
 # The role waits for these to join the quorum. It leaves out mons that just got new addresses and are still `outside`
 # the quorum: the next run notices those.
-_mon_awaited: "{{ _mon_present | map(attribute='name') | difference(_mon_monmap_change.outside | default([])) }}"
-# The mons that have not joined the quorum in time. `_mon_ready` is the result of the wait.
-_mon_outside_ids: "{{ _mon_ready.missing | map('regex_replace', '^mon[.]', '') }}"
-_mon_outside: "{{ _mon_names | selectattr('id', 'in', _mon_outside_ids) | list }}"
+_mon_expected_in_quorum: >-
+  {{ _mon_present | map(attribute='name') | difference(_mon_monmap_change.outside | default([])) }}
+# The mons that have not joined the quorum in time.
+_mon_out_of_quorum_ids: "{{ _mon_wait_result.missing | map('regex_replace', '^mon[.]', '') }}"
+_mon_out_of_quorum: "{{ _mon_names | selectattr('id', 'in', _mon_out_of_quorum_ids) | list }}"
 # This host's mons with their addresses.
-_mon_addressed: >-
+_mon_daemons_with_addresses: >-
   {{ _mon_daemons | ceph_orchestrator.ceph.with_addrs
      | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({})) }}
 

@@ -40,10 +40,10 @@
     daemon_conf: "{{ _osd_conf }}"
     daemon_instances: "{{ _osd_work.run | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
     daemon_files:
-      - path: "{{ _osd_activate }}"
+      - path: "{{ _osd_activate_program }}"
         content: "{{ lookup('ansible.builtin.file', 'ceph_osd_activate.py', rstrip=false) }}"
         mode: "0755"
-      - path: "{{ _osd_activate | dirname }}/ceph-osd-grow"
+      - path: "{{ _osd_activate_program | dirname }}/ceph-osd-grow"
         content: "{{ lookup('ansible.builtin.file', 'ceph_osd_grow.py', rstrip=false) }}"
         mode: "0755"
 
@@ -56,14 +56,14 @@
   vars:
     daemon_instances: "{{ _osd_work.forced | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
 
-# `_osd_awaited` has the OSDs that must run. A restarted one counts as up only after a new boot.
+# `_osd_must_come_up` has the OSDs that must run. A restarted one counts as up only after a new boot.
 - name: Wait until the OSDs are up
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
-    osds: "{{ _osd_awaited | ceph_orchestrator.ceph.filled(_osd_wait_template) }}"
+    osds: "{{ _osd_must_come_up | ceph_orchestrator.ceph.filled(_osd_wait_template) }}"
     wait: "{{ osd_up_timeout }}"
     fail: false
-  register: _osd_ready
+  register: _osd_wait_result
   delegate_to: "{{ _cluster_quorum_host }}"
   when: osd_up_timeout | int > 0 and _osd_work.run | length > 0
 

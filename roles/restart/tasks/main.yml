@@ -7,7 +7,7 @@
     # Whether an OSD restarts only if its placement groups stay active without it.
     osds_need_consent: "{{ restart_asks }}"
     wait: 60
-  register: _restart_begun
+  register: _restart_start_result
   delegate_to: "{{ _cluster_admin_host }}"
 
 - name: Restart the daemon
@@ -25,5 +25,5 @@
     daemon: "{{ restart_daemon }}"
     state: finished
     # Identifies the daemon's process before the restart, so that the module can wait for a new one.
-    instances: "{{ _restart_begun.instances }}"
+    instances: "{{ _restart_start_result.instances }}"
   delegate_to: "{{ _cluster_admin_host }}"
