@@ -425,7 +425,7 @@ def _change_users(
     owned.write(client, record, planned_record)
     failed = apply(client, changes) if changes else {}
     errors.update(failed)
-    refused = {entity for entity in new & failed.keys() if failed[entity].refused}
+    refused = {entity for entity in new & failed.keys() if failed[entity].is_refusal}
     final_record = without_released_users(planned_record, errors.without_failures(users), refused)
     owned.write(client, planned_record, final_record)
     return observe(client, [user["entity"] for user in users], errors) if changes else current

@@ -209,8 +209,8 @@ class Claims:
         )
         if self._check:
             if store.exists():
-                provisioning.look()  # raises HostError if the claim may not have this bucket
-            store.note(f"serve bucket claim {claim}")  # adds a line to `done`
+                provisioning.check_and_read()  # raises HostError if the claim may not have this bucket
+            store.log_change(f"serve bucket claim {claim}")  # adds a line to `done`
         elif store.exists():
             self.results["secrets"][claim], self.results["variables"][claim] = provisioning.apply()
         else:
@@ -223,7 +223,7 @@ class Claims:
             reclaiming.reclaim(
                 store, bucket_entries, claim_options["binding"], unlocked=claim_options["unlocked"]
             )
-        store.note(f"end bucket claim {claim_options['claim']}")
+        store.log_change(f"end bucket claim {claim_options['claim']}")
         self.results["reclaimed"].append(claim_options["claim"])
 
     def _store(self, claim_options: Entry) -> Store:

@@ -81,7 +81,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         if not module.check_mode:
             for command in pending:
                 client.command(command.prefix, **command.arguments)
-    return commands.result([command.shown for command in pending])
+    return commands.result([command.command_line for command in pending])
 
 
 def main() -> None:

@@ -1,8 +1,8 @@
 """Manages the given options in the mons' configuration database. Other options do not change.
 
 If the module's parameter `record` is true, we also keep a list of the options that we manage. In
-the code, `record` is that list (`owned.OwnedConfig`). `record.keep` and `record.keep_secret` add an
-option to it, and `record.forget` drops one. None of these changes an option in Ceph.
+the code, `record` is that list (`owned.OwnedConfig`). Its methods change only the list, and no
+option in Ceph.
 """
 
 from __future__ import annotations
@@ -270,9 +270,11 @@ def record_planned_changes(
         if desired.value is None or not desired.owned:
             continue
         if desired.secret:
-            record.keep_secret(*setting, given=desired.value, stored=desired.value)
+            record.add_secret(*setting, given=desired.value, stored=desired.value)
         elif setting in changes:
-            record.keep(*setting, desired.value, None if desired.hidden else current.get(setting))
+            record.add_setting(
+                *setting, desired.value, None if desired.hidden else current.get(setting)
+            )
 
 
 def record_applied_changes(
@@ -291,7 +293,7 @@ def record_applied_changes(
         if desired.released or is_unmanaged or is_removed:
             record.forget(*setting)
         elif desired.secret and desired.value is not None and setting in stored_values:
-            record.keep_secret(*setting, given=desired.value, stored=stored_values[setting])
+            record.add_secret(*setting, given=desired.value, stored=stored_values[setting])
 
 
 def roll_back_refused(
@@ -306,9 +308,11 @@ def roll_back_refused(
     clear refusal is undone. After a timeout, for example, Ceph may have applied the change.
     """
     for setting, failure in failures.items():
-        if failure.refused and setting in current:
-            record.take_back(*setting, old_record)  # restores this option's entry from `old_record`
-        elif failure.refused:
+        if failure.is_refusal and setting in current:
+            record.revert_entry(
+                *setting, old_record
+            )  # restores this option's entry from `old_record`
+        elif failure.is_refusal:
             record.forget(*setting)
 
 

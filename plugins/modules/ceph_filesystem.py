@@ -167,7 +167,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         new = (
             command for filesystem in wanted for command in filesystems.commands(filesystem, None)
         )
-        return commands.result([command.shown for command in new])
+        return commands.result([command.command_line for command in new])
     command_log: list[str] = []
     with cluster.connect(module.params) as client:
         existing = observe(client)
@@ -211,7 +211,7 @@ def _ensure_filesystem(
         for command in filesystems.commands(wanted, existing.get(wanted["name"])):
             if deadline is not None:
                 client.command(command.prefix, **command.arguments)
-            command_log.append(command.shown)
+            command_log.append(command.command_line)
         if deadline is not None:
             _wait_and_add_csi_group(client, wanted, deadline)
     except ANY_ERROR as error:
@@ -248,7 +248,7 @@ def _remove_filesystem(
         ):
             if deadline is not None:
                 client.command(command.prefix, **command.arguments)
-            command_log.append(command.shown)
+            command_log.append(command.command_line)
     except ANY_ERROR as error:
         yield Failure(f"filesystem {name}", error)
 

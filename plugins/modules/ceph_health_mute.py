@@ -128,7 +128,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             errors = apply(client, to_mute, to_unmute)
             # Drop a new code from our list only if Ceph has refused the mute. After another error,
             # such as a lost answer, the mute may still take effect.
-            refused = {code for code in to_mute if code in errors and errors[code].refused}
+            refused = {code for code in to_mute if code in errors and errors[code].is_refusal}
             to_drop = (unwanted - errors.keys()) | (refused - record.mutes)
             owned.write(client, planned_record, updated_record(planned_record, (), to_drop))
     now_muted = [code for code in to_mute if code not in errors]

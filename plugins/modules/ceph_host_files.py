@@ -210,8 +210,7 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
         crashes=state.crashes if data and is_ours else (),
         records=state.records if data else (),
         tools=state.tools,
-        # `keep` preserves the file's mode and owner.
-        conf=ManagedFile(cluster.CONF, reverted_conf, keep=True) if changed else None,
+        conf=ManagedFile(cluster.CONF, reverted_conf, keep_attributes=True) if changed else None,
         note=conf_record.PATH if is_ours and not reverted_conf else "",
     )
 
@@ -237,7 +236,9 @@ def apply(changes: Changes) -> None:
 def _daemon(entry: DaemonName) -> daemon_description.Daemon:
     """Describe a daemon whose data is to be deleted. Only its name and data directory matter."""
     path = str(found_daemons.data_dir(entry["type"], entry["id"]))
-    return daemon_description.Daemon(entry["type"], entry["id"], "", "", path, data=removal.DELETE)
+    return daemon_description.Daemon(
+        entry["type"], entry["id"], "", "", path, data_on_removal=removal.DELETE
+    )
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -103,7 +103,9 @@ def _keyring_file(
     has_keys = all(keyring.key_of(current[path], entity) == key for entity, key in users)
     # A keyring that the host had before we adopted it keeps its mode and owner.
     keep = as_found.had_keyring(path)
-    return managed_file.ManagedFile(path, current[path] if has_keys else text, 0o600, keep=keep)
+    return managed_file.ManagedFile(
+        path, current[path] if has_keys else text, 0o600, keep_attributes=keep
+    )
 
 
 def _keys(parameters: dict[str, Any]) -> dict[str, tuple[str, str]]:

@@ -9,8 +9,6 @@ The option `state` is one of these:
 
 The host's state file names the image in use (field `image`) and the one pulled last (`pulled`).
 Its field `packages` says that the host has switched back to packages.
-`host_image.read_state_file()` reads this file, `images.update_state_file()` updates its fields, and
-`image_view.RECORD` is its path.
 """
 
 from __future__ import annotations

@@ -123,7 +123,7 @@ def wanted_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedF
     """Return the keyring files with their desired content.
 
     A file that already has the right key is not changed. A keyring that existed when the host was
-    adopted (`as_found.had_keyring`) keeps its mode and owner (`keep`).
+    adopted keeps its mode and owner.
     """
     return [_keyring_file(entry) for entry in entries if entry["state"] == "present"]
 
@@ -133,7 +133,9 @@ def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
     if keyring.key_of(text, entry["entity"]) != entry["key"]:
         text = keyring.render(entry["entity"], entry["key"])
     keep = as_found.had_keyring(entry["path"])
-    return managed_file.ManagedFile(entry["path"], text, 0o600, entry["owner"], keep=keep)
+    return managed_file.ManagedFile(
+        entry["path"], text, 0o600, entry["owner"], keep_attributes=keep
+    )
 
 
 def _replaces_key(entry: dict[str, Any]) -> bool:
@@ -162,7 +164,7 @@ def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.Man
                 text = ceph_conf.edit(text, {entity: {"key": entry["key"]}})
             is_private = Path(path).exists() and not Path(path).stat().st_mode & _EVERYBODY
             files[path] = managed_file.ManagedFile(
-                path, text, 0o600, entry["owner"], keep=is_private
+                path, text, 0o600, entry["owner"], keep_attributes=is_private
             )
     return list(files.values())
 
@@ -194,7 +196,7 @@ def keyrings_to_restore(entries: list[dict[str, Any]]) -> list[managed_file.Mana
         if entry["state"] == "absent" and entry["service"] and Path(entry["path"]).exists()
     }
     return [
-        managed_file.ManagedFile(path, text, keep=True)
+        managed_file.ManagedFile(path, text, keep_attributes=True)
         for path, text in texts.items()
         if text is not None
     ]

@@ -108,7 +108,7 @@ class Locks:
         Return None on success. If another orchestrator run holds or requests one of the two locks,
         return its claim. We then hold neither lock.
         """
-        with self._host_store.alone():  # no other process may use the lock file meanwhile
+        with self._host_store.exclusively():  # no other process may use the lock file meanwhile
             host_claim = self._host_store.claim()
             competitor = lock_attempts.find_competing_claim(
                 [host_claim] if host_claim else [], self.mine.id, time.time()
@@ -132,7 +132,7 @@ class Locks:
     def _release_host_lock(self) -> None:
         if self._host_store.claim() is None:
             return
-        with self._host_store.alone():
+        with self._host_store.exclusively():
             host_claim = self._host_store.claim()
             if host_claim and host_claim.id == self.mine.id:
                 self._host_store.remove()

@@ -1,8 +1,7 @@
 """Mirrors pools, RADOS namespaces and filesystems to other clusters.
 
 Each is named `pool/NAME`, `pool/NAME/NAMESPACE` or `filesystem/NAME`. Its "record" is a config-key
-entry with the mirroring settings that we applied. `session.do(text, action)` logs the text, and
-runs the action unless this is check mode.
+entry with the mirroring settings that we applied.
 """
 
 from __future__ import annotations
@@ -202,12 +201,12 @@ class MirroringSetup:
             for entry in self._parameters["mirrored"]
         )
         if needed and mirror_tokens.lacks_pool_user(client):
-            self._session.do(
+            self._session.run_change(
                 f"auth get-or-create {user}",
                 partial(mirror_tokens.create_pool_user, client, key_type),
             )
         elif generation and key_rotation.client_needs_rotation(client, user, generation):
-            self._session.do(
+            self._session.run_change(
                 f"auth rotate {user}", partial(key_rotation.rotate_client, client, user, key_type)
             )
         else:
@@ -240,9 +239,11 @@ class MirroringSetup:
                 self._ids[mirror_records.without_namespace(name)],
             )
         elif state == "present":
-            self._session.do(f"turn on the mirroring of {name}", _refuse_missing)
+            self._session.run_change(f"turn on the mirroring of {name}", _refuse_missing)
         elif stored and (state == "released" or not current or not self._exists(name)):
-            self._session.do(f"forget the mirroring of {name}", partial(self._forget, name, record))
+            self._session.run_change(
+                f"forget the mirroring of {name}", partial(self._forget, name, record)
+            )
         elif stored and state != "deleted":
             if state == "deleting":
                 contents = filesystem_removal.describe_contents(self._client, name_in_ceph)

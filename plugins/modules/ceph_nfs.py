@@ -162,7 +162,7 @@ class _Task:
         if not self._check:
             for command in pool_commands:
                 self._client.command(command.prefix, **command.arguments)
-        self.done += [command.shown for command in pool_commands]
+        self.done += [command.command_line for command in pool_commands]
         if pool := _find_pool(self._client):
             for wanted in given["clusters"]:
                 with self._isolate_errors(f"NFS cluster {wanted['name']}"):

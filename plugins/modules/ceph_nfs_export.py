@@ -149,8 +149,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 cluster_exports = export_changes.Exports(
                     client, nfs_cluster, check=module.check_mode
                 )
-                # `keep` creates, updates and removes the exports. `done` lists what it changed.
-                failures += cluster_exports.keep(
+                failures += cluster_exports.reconcile(
                     [export for export in wanted if export["cluster"] == nfs_cluster]
                 )
                 done += cluster_exports.done

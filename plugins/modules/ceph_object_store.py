@@ -320,7 +320,7 @@ def _remove_store(
         for command in object_store_removal.pool_commands(store, existing_pools, last=last):
             if not check:
                 client.command(command.prefix, **command.arguments)
-            command_log.append(command.shown)
+            command_log.append(command.command_line)
         if not check:
             gateway_options.forget(client, name)
             managed_resources.delete_record(client, STORE_LAYOUT, name)

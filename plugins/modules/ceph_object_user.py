@@ -371,9 +371,8 @@ def _ensure_user(
         _check_ownership(client, record, user, existing, check=check)
     pending = list(object_users.commands(user, existing))
     if user["record"] and existing:
-        # `record.taken` means that somebody else created the user, and we adopted it.
         # A user that we created gets a key if it has none, unless the task gives its keys.
-        may_generate_key = not record.taken and not user["keys"]
+        may_generate_key = not record.is_adopted and not user["keys"]
         pending += object_users.key_commands(name, existing) if may_generate_key else ()
         if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
@@ -403,7 +402,7 @@ def _check_ownership(
     *,
     check: bool,
 ) -> None:
-    """Check and mark the user's ownership. Raise ForeignError if it is somebody else's."""
+    """Check and mark the user's ownership. Raise NotOursError if it is somebody else's."""
     if existing and user["proof"]:
         stored_hash = record.read().rpartition("-")[0]  # the text is `HASH-POOL_ID`
         if stored_hash in ("", NEW_MARK):  # we never finished creating or adopting this user

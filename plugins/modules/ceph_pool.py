@@ -264,7 +264,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["pools"]
     if module.check_mode and cluster.lacks_connection_files():
         new = (command for pool in wanted for command in pool_setup.commands(pool, None, ()))
-        return commands.result([command.shown for command in new])
+        return commands.result([command.command_line for command in new])
     command_log: list[str] = []
     with cluster.connect(module.params) as client:
         existing, rules = observe(client)
@@ -287,8 +287,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         is_recording = bool(wanted) and module.params["record"] and not module.check_mode
         if is_recording:
             _record_earlier_values(client, wanted, existing)
-        # `shown` is a command's text in the log. A pool is finished if all its texts are logged.
-        planned = {name: {command.shown for command in pending[name]} for name in pending}
+        # A pool is finished once all its command lines are in the log.
+        planned = {name: {command.command_line for command in pending[name]} for name in pending}
         failures += _add_crush_rules(client, pending, command_log, check=module.check_mode)
         failures += _set_roots(
             client, module.params["rule_roots"], command_log, check=module.check_mode
@@ -357,7 +357,7 @@ def _add_crush_rules(
                 program.require([crush_text.PROGRAM])
                 if not check:
                     crush_text.add_rule(client, **rule.arguments)
-                command_log.append(rule.shown)
+                command_log.append(rule.command_line)
             pending_commands[pool] = [command for command in pool_commands if command not in rules]
         except ANY_ERROR as error:
             pending_commands[pool] = []
@@ -473,7 +473,9 @@ def _send_commands(
             yield Failure(f"pools {', '.join(wave)}", error)
             return
         failed |= errors.keys()
-        command_log.extend(command.shown for pool, command in wave.items() if pool not in errors)
+        command_log.extend(
+            command.command_line for pool, command in wave.items() if pool not in errors
+        )
         yield from (Failure(f"pool {pool}", error) for pool, error in errors.items())
 
 

@@ -172,7 +172,7 @@ def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], ProbeResu
 
     def probe() -> ProbeResult:
         if parameters["first_quorum"]:
-            election_restarter.look()  # restarts an election that has lasted too long
+            election_restarter.restart_if_stuck()  # restarts an election that has lasted too long
         return readiness.check_local_quorum(parameters["mons"], parameters["fsid"])
 
     return probe

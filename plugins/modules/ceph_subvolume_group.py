@@ -178,7 +178,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if check and cluster.lacks_connection_files():
         return commands.result(
             [
-                command.shown
+                command.command_line
                 for group in wanted
                 for command in subvolume_groups.commands(group, None)
             ]
@@ -236,7 +236,7 @@ def _ensure_group(
         for command in subvolume_groups.commands(group, existing):
             if not check:
                 client.command(command.prefix, target="mgr", **command.arguments)
-            command_log.append(command.shown)
+            command_log.append(command.command_line)
         if group["record"]:
             owner_mark.write(group["record"])
     except ANY_ERROR as error:
@@ -266,7 +266,7 @@ def _remove_group(
             removal = commands.Command("fs subvolumegroup rm", group_arguments)
             if not check:
                 client.command(removal.prefix, target="mgr", **group_arguments)
-            command_log.append(removal.shown)
+            command_log.append(removal.command_line)
         if not check:
             managed_resources.delete_record(client, KIND, f"{filesystem}/{name}")
     except ANY_ERROR as error:

@@ -1,8 +1,8 @@
 """Runs Ceph daemons as systemd units.
 
 The Ansible roles describe each daemon independently of systemd. This module adds the systemd
-details. A daemon's `place` says where it runs: from packages, or in a container. Only a place in a
-container has an `fsid`. A daemon's `record` is the hash of its configuration.
+details. A daemon's `place` says where it runs: from packages, or in a container. The option
+`record` is the hash of its configuration.
 """
 
 from __future__ import annotations
@@ -240,7 +240,7 @@ def _with_location(entry: dict[str, Any], params: dict[str, Any]) -> Mapping[str
         return _with_location_for_removal(cast("DaemonRemoval", entry))
     moves = f"{kind}.{name}" in params["renewed"]
     return daemon_description.translate_to_host_paths(
-        entry, container_setup.target_place(kind, name, fsid, moves=moves)
+        entry, container_setup.target_place(kind, name, fsid, may_convert=moves)
     )
 
 
@@ -248,7 +248,7 @@ def _with_location_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
     place = layout.find_daemon(entry["type"], entry["id"])
     # Rename the folder. Otherwise cephadm would list it, and the next OSD with this id would reuse
     # its start script.
-    if place.fsid and entry["type"] == "osd" and entry["data"] == removal.KEEP:
+    if place.is_container and entry["type"] == "osd" and entry["data"] == removal.KEEP:
         entry = {**entry, "data": removal.ASIDE}
     return daemon_description.translate_to_host_paths(entry, place)
 
@@ -384,8 +384,8 @@ def _start_daemons(
     all_daemons = []
     for daemon in map(daemon_setup.fill_from_state_file, wanted_daemons):
         stored = records.read(daemon.type, daemon.id)
-        described = stored.description_for(daemon.record, descriptions)
-        all_daemons.append(replace(daemon, described=described))
+        described = stored.settings_to_store(daemon.config_hash, descriptions)
+        all_daemons.append(replace(daemon, hashed_settings=described))
     waiting = daemon_setup.daemons_with_postponed_restart(all_daemons)  # they may not restart now
     daemons = [daemon for daemon in all_daemons if daemon not in waiting]
     program.require(sorted({daemon.program for daemon in daemons}))
@@ -400,7 +400,7 @@ def _start_daemons(
     outdated = set(daemon_upgrade.outdated_units(upgraded))
     outdated |= {daemon.unit for daemon in daemons if daemon.name in module.params["renewed"]}
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
-    serving_setup.check_certificates(changes.starting(daemons))
+    serving_setup.check_certificates(changes.daemons_to_start(daemons))
     shown = daemon_setup.diff(state, changes)
     began = time.time()
     if not module.check_mode:

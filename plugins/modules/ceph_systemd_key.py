@@ -101,13 +101,10 @@ def _daemon_files(user: str, key: str) -> list[ManagedFile]:
 
 
 def _keyrings_with_new_key(paths: Iterable[Path], user: str, key: str) -> list[ManagedFile]:
-    """Return those keyrings that have a key of the user, with the new key in its place.
-
-    With `keep`, a file keeps its mode and owner.
-    """
+    """Return those keyrings that have a key of the user, with the new key in its place."""
     texts = {str(path.resolve()): managed_file.read(str(path)) for path in paths}
     return [
-        ManagedFile(path, ceph_conf.edit(text, {user: {"key": key}}), 0o600, keep=True)
+        ManagedFile(path, ceph_conf.edit(text, {user: {"key": key}}), 0o600, keep_attributes=True)
         for path, text in texts.items()
         if keyring.key_of(text, user)
     ]

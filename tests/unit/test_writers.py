@@ -58,7 +58,7 @@ def test_units_of_daemons_services_and_addons():
     for value in EVERY:
         step = daemon_description.SetupCommand(("/bin/a", value), creates="")
         daemon = daemon_description.Daemon(
-            "osd", "1", "", "", "", before_start=(step,), environment=(("A", value),)
+            "osd", "1", "", "", "", before_start_commands=(step,), environment=(("A", value),)
         )
         assert setting_of_unit(daemon.drop_in().content, "Environment") == [f"A={value}"]
         assert setting_of_unit(daemon.drop_in().content, "ExecStartPre") == ["/bin/a", value]

@@ -1,8 +1,6 @@
 """Applies the permanent settings of a bucket: placement, versioning and object lock.
 
 `config` has the settings of the ObjectBucketClaim (OBC), as passed to `ceph_bucket_claim`.
-
-`store.note` adds a line to the changes that the module reports.
 """
 
 from __future__ import annotations
@@ -39,7 +37,7 @@ def create(store: Store, user: User, bucket: str, config: Config) -> None:
     }
     sent = {name: value for name, value in headers.items() if value}
     store.s3(user).bucket("PUT", bucket, body=body, headers=sent)
-    store.note(f"create bucket {bucket}")
+    store.log_change(f"create bucket {bucket}")
 
 
 def check_placement(store: Store, bucket: str, config: Config) -> None:
@@ -65,7 +63,7 @@ def set_versioning_and_lock(
     if BUCKET_VERSIONING in changed and (status := config.get(BUCKET_VERSIONING)):
         body = _document("VersioningConfiguration", f"<Status>{status}</Status>")
         store.s3(user).bucket("PUT", bucket, {"versioning": ""}, body)
-        store.note(f"set the versioning of bucket {bucket}")
+        store.log_change(f"set the versioning of bucket {bucket}")
     if BUCKET_LOCK in changed or BUCKET_RETENTION in changed:
         # One request sets both the lock and the retention, so send it only when needed. Otherwise
         # it would clear a retention that an application has set, or lock a bucket whose OBC no
@@ -93,7 +91,7 @@ def _lock(store: Store, user: User, bucket: str, retention: str) -> None:
             f"bucket {bucket} exists, so {BUCKET_LOCK} needs {BUCKET_VERSIONING}: Enabled, "
             f"and Ceph 18.2.8, 19.2.3 or newer: add that key, or make another OBC ({error})"
         ) from None
-    store.note(f"set the object lock of bucket {bucket}")
+    store.log_change(f"set the object lock of bucket {bucket}")
 
 
 def _document(name: str, content: str) -> bytes:

@@ -4,10 +4,6 @@ A `binding` links a claim to its bucket and user. Its field `granted` means that
 access to an existing bucket, and `own_user` that the S3 user is created for this claim. `ready`
 means that a setup has finished, and `file` is the digest of the claim's environment file.
 `BucketEntries` keeps the bindings in the mons' config-key store.
-
-`Store.change` runs a `radosgw-admin` command, and `Store.note` adds a line to the reported changes.
-The module `permanent_settings` handles the settings that cannot be undone: the bucket's placement,
-storage class, versioning and object lock.
 """
 
 from __future__ import annotations
@@ -51,7 +47,7 @@ class Provisioning:
         self._binding = dict(entry["binding"])
         self._bucket, self._user = self._binding["bucket"], self._binding["user"]
 
-    def look(self) -> tuple[User | None, str | None]:
+    def check_and_read(self) -> tuple[User | None, str | None]:
         """Return the claim's user and the bucket's owner.
 
         Raise HostError if the claim is not allowed to have this user or this bucket.
@@ -87,7 +83,7 @@ class Provisioning:
         The result is a pair of dicts. The first has the access key and the secret key. The second
         has the variables that are not secret, such as the bucket's name.
         """
-        existing_user, owner = self.look()
+        existing_user, owner = self.check_and_read()
         changed = self._changed_keys(everything=existing_user is None or owner is None)
         # If this run is interrupted, we do not know which values it has applied. So the digests of
         # the changed values stay empty until the end. The next run then applies or clears these
@@ -111,13 +107,15 @@ class Provisioning:
     def _create_user(self) -> User:
         max_buckets = _NO_BUCKETS if self._binding["granted"] else 1
         name_options = (f"--uid={self._user}", f"--display-name={self._user}")
-        output = self._store.change("user", "create", *name_options, f"--max-buckets={max_buckets}")
+        output = self._store.run_change(
+            "user", "create", *name_options, f"--max-buckets={max_buckets}"
+        )
         return dict(object_stores.parse_json(output))
 
     def _ensure_user_has_key(self, user: User) -> User:
         if self._binding["own_user"]:
             for command in object_users.key_commands(self._user, user):
-                self._store.change(*command)
+                self._store.run_change(*command)
                 user = self._store.user(self._user) or user
         return user
 
@@ -127,7 +125,7 @@ class Provisioning:
             raise HostError(f"bucket {self._bucket} belongs to no user who could grant access")
         change = partial(policies.add_grant, bucket=self._bucket, user=self._user)
         if policies.update(self._store.s3(owner_info), self._bucket, change):
-            self._store.note(f"grant {self._user} access to bucket {self._bucket}")
+            self._store.log_change(f"grant {self._user} access to bucket {self._bucket}")
 
     def _configure(self, user: User, changed: Collection[str]) -> None:
         """Apply the changed settings.
@@ -153,19 +151,19 @@ class Provisioning:
         """Set the bucket's policy, and add a callback to `undo` that restores the old policy."""
         s3, text = self._store.s3(user), self._entry["config"].get("bucketPolicy", "")
         # Other claims may have been granted access to this bucket. Their users keep that access.
-        guests = self._records.guests(self._binding["store"], self._bucket)
+        guests = self._records.guest_users(self._binding["store"], self._bucket)
         old_policy = policies.read(s3, self._bucket)
         if policies.update(
             s3, self._bucket, partial(policies.replace_keeping_grants, text=text, guests=guests)
         ):
             undo.callback(policies.update, s3, self._bucket, lambda _refused: old_policy)
-            self._store.note(f"set the policy of bucket {self._bucket}")
+            self._store.log_change(f"set the policy of bucket {self._bucket}")
 
     def _set_lifecycle(self, user: User) -> None:
         body = self._entry["config"].get("bucketLifecycle", "").encode()
         method = "PUT" if body else "DELETE"
         self._store.s3(user).bucket(method, self._bucket, {"lifecycle": ""}, body)
-        self._store.note(f"set the lifecycle of bucket {self._bucket}")
+        self._store.log_change(f"set the lifecycle of bucket {self._bucket}")
         self._binding["lifecycle"] = self._store.lifecycle_digest(self._bucket)
 
     def _set_quota(self, scope: str, changed: Collection[str], target: str) -> None:
@@ -174,9 +172,11 @@ class Provisioning:
             return
         limits = {name: self._entry["config"].get(key, _NO_LIMIT) for key, name in options.items()}
         scope_options = (target, f"--quota-scope={scope}")
-        self._store.change("quota", "set", *scope_options, *(f"{k}={v}" for k, v in limits.items()))
+        self._store.run_change(
+            "quota", "set", *scope_options, *(f"{k}={v}" for k, v in limits.items())
+        )
         limited = any(value != _NO_LIMIT for value in limits.values())
-        self._store.change("quota", "enable" if limited else "disable", *scope_options)
+        self._store.run_change("quota", "enable" if limited else "disable", *scope_options)
 
     def _finish(self, user: User) -> tuple[dict[str, str], dict[str, str]]:
         """Store the binding as ready, and return the secret and the public variables."""

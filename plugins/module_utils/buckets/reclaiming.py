@@ -54,10 +54,10 @@ def _release_bucket(
     elif binding["retain"]:
         records.retain(binding)
     elif unlocked or not store.has_object_lock(bucket, store.user(user) or {}):
-        store.change("bucket", "rm", f"--bucket={bucket}", "--purge-objects")
+        store.run_change("bucket", "rm", f"--bucket={bucket}", "--purge-objects")
     elif not _remove_if_empty(store, bucket):  # `--purge-objects` would ignore the locks
         records.retain(binding)
-        store.note(f"keep bucket {bucket}, which has object lock and is not empty")
+        store.log_change(f"keep bucket {bucket}, which has object lock and is not empty")
 
 
 def _remove_if_empty(store: Store, bucket: str) -> bool:
@@ -66,7 +66,7 @@ def _remove_if_empty(store: Store, bucket: str) -> bool:
     If it has objects, the admin API returns an error, but `radosgw-admin` exits with 0.
     """
     try:
-        store.change("bucket", "rm", f"--bucket={bucket}")
+        store.run_change("bucket", "rm", f"--bucket={bucket}")
     except S3Error as error:
         if error.code != "BucketNotEmpty":
             raise
@@ -78,7 +78,7 @@ def _revoke(store: Store, bucket: str, owner: str, user: str) -> None:
     if not owner_info or not owner_info.get("keys"):
         return  # nobody can edit the policy; without its user, the statement allows nothing
     if policies.update(store.s3(owner_info), bucket, partial(policies.remove_grant, user=user)):
-        store.note(f"revoke the access of {user} to bucket {bucket}")
+        store.log_change(f"revoke the access of {user} to bucket {bucket}")
 
 
 def _end_access(store: Store, name: str) -> None:
@@ -91,8 +91,8 @@ def _end_access(store: Store, name: str) -> None:
     if user is None:
         return
     if not store.has_buckets(name):
-        store.change("user", "rm", uid)
+        store.run_change("user", "rm", uid)
         return
-    store.change("key", "create", uid, "--key-type=s3", "--gen-access-key", "--gen-secret")
+    store.run_change("key", "create", uid, "--key-type=s3", "--gen-access-key", "--gen-secret")
     for key in user.get("keys") or ():
-        store.change("key", "rm", uid, "--key-type=s3", f"--access-key={key['access_key']}")
+        store.run_change("key", "rm", uid, "--key-type=s3", f"--access-key={key['access_key']}")

@@ -53,7 +53,7 @@ class BucketEntries:
         """Mark the bucket as retained: it stays although its claim is deleted."""
         config_keys.put(self._ceph, self._retained_key, binding)
 
-    def guests(self, store: str, bucket: str) -> set[str]:
+    def guest_users(self, store: str, bucket: str) -> set[str]:
         """Return the S3 users of the bucket claims that use this bucket but do not own it."""
         claims = map(json.loads, self._ceph.command("config-key dump", key=_CLAIMS).values())
         granted = (binding for binding in claims if binding["granted"])

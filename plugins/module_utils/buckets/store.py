@@ -110,12 +110,12 @@ class Store:
         buckets = answer.get("buckets", answer) if isinstance(answer, dict) else answer
         return bool(buckets)
 
-    def change(self, *words: str) -> str:
+    def run_change(self, *words: str) -> str:
         """Run a `radosgw-admin` command that changes the store. Its output may contain keys."""
         if not self._is_master:
             raise HostError(f"{self.name} is in a secondary zone, where OBCs are not supported")
         output = self._run(words)
-        self.note(" ".join(word for word in words if not word.startswith("--access-key")))
+        self.log_change(" ".join(word for word in words if not word.startswith("--access-key")))
         return output
 
     @cached_property
@@ -129,7 +129,7 @@ class Store:
         admin = Admin(self._location["realm"], self._location["zonegroup"], zone)
         return Period(admin.query("period", "get")).is_master(zone)
 
-    def note(self, change: str) -> None:
+    def log_change(self, change: str) -> None:
         """Add a line to the list of changes."""
         self._done.append(f"{self.name}: {change}")
 

@@ -52,7 +52,7 @@ class CephError(Exception):
         super().__init__(self.message)
 
     @property
-    def refused(self) -> bool:
+    def is_refusal(self) -> bool:
         """Whether the cluster refused the command. A refused command has changed nothing."""
         return self.errno not in _OUTCOME_UNKNOWN
 
@@ -250,7 +250,7 @@ def read_until(deadline: float, client: CephClient, read: Callable[[], _Answer])
                 client.reconnect()
             return read()
         except CephError as error:
-            if error.refused or time.monotonic() >= deadline:
+            if error.is_refusal or time.monotonic() >= deadline:
                 raise
         is_connected = False
         time.sleep(_PAUSE_SECONDS)

@@ -65,7 +65,7 @@ class OwnedConfig:
     def _optional_fields(self) -> dict[str, Any]:
         return {"replaced": self.replaced, "users": self.users, "clients": sorted(self.clients)}
 
-    def keep(self, section: str, name: str, value: str, before: str | None = None) -> None:
+    def add_setting(self, section: str, name: str, value: str, before: str | None = None) -> None:
         """Record that we manage a setting.
 
         If somebody else had set it earlier, pass the old value as `before`.
@@ -78,7 +78,7 @@ class OwnedConfig:
         if original_value is not None:
             self.replaced.setdefault(section, {})[name] = original_value
 
-    def keep_secret(self, section: str, name: str, given: str, stored: str) -> None:
+    def add_secret(self, section: str, name: str, given: str, stored: str) -> None:
         """Record that we manage a secret setting, with its value as given and as Ceph stores it."""
         self.forget(section, name)
         entry = {"given": digest(given), "stored": digest(stored)}
@@ -90,7 +90,7 @@ class OwnedConfig:
             if section in table and not table[section]:
                 del table[section]
 
-    def take_back(self, section: str, name: str, old_record: OwnedConfig) -> None:
+    def revert_entry(self, section: str, name: str, old_record: OwnedConfig) -> None:
         """Make this record say the same about one setting as the earlier copy `old_record`.
 
         This changes only the record, and nothing in Ceph.

@@ -78,9 +78,10 @@ def authorize_ssh_key(user: str, key: str) -> list[str]:
         raise HostError(f"{path} is behind a link; add the key of `ceph cephadm get-pub-key` to it")
     created_paths = [entry for entry in (path.parent, path) if not entry.exists()]
     path.parent.mkdir(mode=0o700, exist_ok=True)
-    # With `keep`, an existing file keeps its mode and owner.
     managed_file.write(
-        ManagedFile(str(path), f"{text.rstrip()}\n{key.strip()}\n".lstrip(), 0o600, keep=True)
+        ManagedFile(
+            str(path), f"{text.rstrip()}\n{key.strip()}\n".lstrip(), 0o600, keep_attributes=True
+        )
     )
     for new_path in created_paths:
         os.chown(new_path, account.pw_uid, account.pw_gid, follow_symlinks=False)

@@ -109,11 +109,13 @@ def _fetch_targets(url: str, active: str) -> str:
 def _write(server: layout.Place, texts: dict[Path, str]) -> list[str]:
     """Write the files that have changed, and make a running Prometheus reload them."""
     files = managed_file.outdated_files(
-        ManagedFile(str(path), text, 0o644 if path.suffix == ".json" else 0o600, keep=True)
+        ManagedFile(
+            str(path), text, 0o644 if path.suffix == ".json" else 0o600, keep_attributes=True
+        )
         for path, text in texts.items()
     )
     for file in files:
         managed_file.write(file)
     if files and SUPERVISOR.running(server.type, [server.id]):
-        program.run([layout.engine(), "kill", "--signal=HUP", server.container], _SECONDS)
+        program.run([layout.engine(), "kill", "--signal=HUP", server.container_name], _SECONDS)
     return [f"write {file.path}" for file in files]

@@ -19,7 +19,7 @@ class Command:
     arguments: dict[str, Any] = field(default_factory=dict)
 
     @property
-    def shown(self) -> str:
+    def command_line(self) -> str:
         given = (f"{name}={value}" for name, value in self.arguments.items())
         return " ".join((self.prefix, *given))
 

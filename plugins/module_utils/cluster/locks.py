@@ -29,14 +29,14 @@ _FILE_MODE = 0o600
 class HostStore:
     """Stores one claim in a file on this host.
 
-    Read and write the file only inside a `with store.alone():` block.
+    Read and write the file only inside a `with store.exclusively():` block.
     """
 
     def __init__(self, path: Path = FILE) -> None:
         self._path = path
 
     @contextlib.contextmanager
-    def alone(self) -> Iterator[None]:
+    def exclusively(self) -> Iterator[None]:
         """Exclude other processes on this host, with `flock` on the file's folder."""
         self._path.parent.mkdir(parents=True, exist_ok=True)
         descriptor = os.open(self._path.parent, os.O_RDONLY | os.O_DIRECTORY)

@@ -40,7 +40,7 @@ class OwnerMark:
 
     The entry's text is `HASH-PARENT`, where HASH stands for the applied settings. HASH is `new`
     (`NEW_MARK`) while we create the resource. The text begins with `taken-` (`TAKEN_PREFIX`) if we
-    adopted the resource from somebody else; `taken` is then true.
+    adopted the resource from somebody else.
 
     `check` is Ansible's check mode.
     """
@@ -49,15 +49,15 @@ class OwnerMark:
         self, client: CephClient, kind: str, name: str, parent: int, *, check: bool
     ) -> None:
         self._entry_address, self._parent, self._check = (client, kind, name), str(parent), check
-        self.taken = False
+        self.is_adopted = False
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Check that we may manage the resource. Call this before changing anything.
 
         - If the resource does not exist yet, note in the config-key store that we are creating it.
           Later runs then know who created it, even if this run is interrupted.
-        - If somebody else created it and it differs from the manifest, raise ForeignError.
-        - If somebody else created it and it matches the manifest, adopt it and set `self.taken`.
+        - If somebody else created it and it differs from the manifest, raise NotOursError.
+        - If somebody else created it and it matches the manifest, adopt it and set `is_adopted`.
         """
         if not exists:
             self.write(NEW_MARK)
@@ -69,7 +69,7 @@ class OwnerMark:
                 f"({', '.join(differences)}). Make the manifest agree, or add the annotation "
                 "`ceph-orchestrator/take-over: yes-change-its-settings`"
             )
-        self.taken = not text or text.startswith(TAKEN_PREFIX)
+        self.is_adopted = not text or text.startswith(TAKEN_PREFIX)
 
     def read(self) -> str:
         """Return the entry, or "" if there is none that is valid."""
@@ -81,7 +81,7 @@ class OwnerMark:
         """Write the resource's entry to the config-key store. Do nothing in check mode."""
         text = f"{settings_hash}-{self._parent}" if settings_hash else self._parent
         if not self._check:
-            write_record(*self._entry_address, f"{TAKEN_PREFIX}{text}" if self.taken else text)
+            write_record(*self._entry_address, f"{TAKEN_PREFIX}{text}" if self.is_adopted else text)
 
 
 def write_record(client: CephClient, kind: str, name: str, record: str) -> None:

@@ -30,7 +30,7 @@ class Code:
     data: int
 
     @cached_property
-    def enough(self) -> int:
+    def shards_to_peer(self) -> int:
         """The number of shards with which a PG can always peer, whichever shards they are."""
         return self.data or 1
 
@@ -38,7 +38,7 @@ class Code:
         """Return whether all data can be read from the remaining shards, given by position."""
         if len(remaining) < (self.data or 1):
             return False
-        return True if len(remaining) >= self.enough else None
+        return True if len(remaining) >= self.shards_to_peer else None
 
     def can_peer(self, remaining: Collection[int]) -> bool | None:
         return self.is_readable(remaining)
@@ -51,7 +51,7 @@ class Shec(Code):
     durability: int
 
     @cached_property
-    def enough(self) -> int:
+    def shards_to_peer(self) -> int:
         return self.size - self.durability
 
 
@@ -66,7 +66,7 @@ class Lrc(Code):
     layers: tuple[str, ...]
 
     @cached_property
-    def enough(self) -> int:
+    def shards_to_peer(self) -> int:
         for losses in range(1, _MAX_LOSSES + 1):
             if any(map(self._unrecoverable, combinations(range(self.size), losses))):
                 return self.size - losses + 1

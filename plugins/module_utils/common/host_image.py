@@ -76,10 +76,9 @@ def ceph_ansible_unit(kind: str) -> str:
 def is_ceph_ansible_container(place: layout.Place) -> bool:
     """Return whether ceph-ansible runs this daemon in a container.
 
-    `place` says where a daemon's files and unit are. Its `fsid` is set only for a container in
-    cephadm's layout, whose paths include the fsid.
+    Such a daemon has the paths of the packages, so `place.is_container` is false for it.
     """
-    return not place.fsid and bool(ceph_ansible_unit(place.type))
+    return not place.is_container and bool(ceph_ansible_unit(place.type))
 
 
 def mounted_root() -> Path | None:

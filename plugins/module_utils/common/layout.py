@@ -56,11 +56,15 @@ class Place:
     fsid: str = ""
 
     @property
+    def is_container(self) -> bool:
+        return bool(self.fsid)
+
+    @property
     def name(self) -> str:
         return f"{_CEPHADM_TYPES.get(self.type, self.type)}.{self.id}"
 
     @property
-    def inside(self) -> Path:
+    def folder_in_container(self) -> Path:
         """The daemon's data folder as seen inside its container, or on the host with packages."""
         # For a mon, `kind.folder` is `mon`, and `kind.data(id)` is `ceph-<id>`.
         kind = daemon_types.by_name(self.type)
@@ -68,29 +72,33 @@ class Place:
 
     @property
     def folder(self) -> Path:
-        return DATA / self.fsid / self.name if self.fsid else self.inside
+        return DATA / self.fsid / self.name if self.is_container else self.folder_in_container
 
     @property
     def unit(self) -> str:
         packaged = daemon_types.by_name(self.type).unit(self.id)
-        return f"ceph-{self.fsid}@{self.name}.service" if self.fsid else packaged
+        return f"ceph-{self.fsid}@{self.name}.service" if self.is_container else packaged
 
     @property
     def target(self) -> str:
-        return f"ceph-{self.fsid}.target" if self.fsid else daemon_types.by_name(self.type).target
+        return (
+            f"ceph-{self.fsid}.target"
+            if self.is_container
+            else daemon_types.by_name(self.type).target
+        )
 
     @property
-    def sockets(self) -> Path:
+    def socket_folder(self) -> Path:
         return RUN / self.fsid
 
     @property
-    def container(self) -> str:
+    def container_name(self) -> str:
         return f"ceph-{self.fsid}-{self.name.replace('.', '-')}"
 
     @property
     def image(self) -> str:
         """The image that a container gets at its next start."""
-        return read_text_or_empty(self.folder / "unit.image").strip() if self.fsid else ""
+        return read_text_or_empty(self.folder / "unit.image").strip() if self.is_container else ""
 
 
 def read_text_or_empty(path: Path) -> str:
@@ -141,7 +149,7 @@ def engine() -> str:
 def find_daemon(kind: str, daemon_id: str) -> Place:
     """Return the current location of a daemon: as a container, or as a packaged daemon."""
     container, packaged = Place(kind, daemon_id, container_cluster_fsid()), Place(kind, daemon_id)
-    if not container.fsid:
+    if not container.is_container:
         return packaged
     if container.folder.exists():
         return container

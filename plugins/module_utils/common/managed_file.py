@@ -31,8 +31,8 @@ class HostError(Exception):
 class ManagedFile:
     """The desired content, mode and owner of a file on the host.
 
-    - `keep`: if true, an existing file keeps its mode and owner, and a symlink is not replaced
-    - `note`: a second file that records what this write replaces. It is written first.
+    - `keep_attributes`: if true, an existing file keeps its mode and owner, and a symlink stays
+    - `undo_record`: a second file that records what this write replaces. It is written first.
     - `secret`: if true, the file is left out of diffs
     """
 
@@ -40,8 +40,8 @@ class ManagedFile:
     content: str = field(repr=False)
     mode: int = 0o644
     owner: str = "root"
-    keep: bool = False
-    note: ManagedFile | None = None
+    keep_attributes: bool = False
+    undo_record: ManagedFile | None = None
     secret: bool = False
 
     @property
@@ -64,9 +64,9 @@ def outdated_files(files: Iterable[ManagedFile]) -> list[ManagedFile]:
 
 def write(file: ManagedFile) -> None:
     """Replace `file` atomically: after a power cut it has either the old or the new content."""
-    if file.note:
-        write(file.note)
-    target = _link_target(Path(file.path)) if file.keep else Path(file.path)
+    if file.undo_record:
+        write(file.undo_record)
+    target = _link_target(Path(file.path)) if file.keep_attributes else Path(file.path)
     target.parent.mkdir(parents=True, exist_ok=True)
     descriptor, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.")
     try:
@@ -173,7 +173,9 @@ def conf_file(
     }
     content = _edited_conf(path, edited, missing_defaults)
     edit_record = ManagedFile(conf_record.PATH, conf_record.updated_record(text, content))
-    return ManagedFile(path, content, keep=True, note=None if content == text else edit_record)
+    return ManagedFile(
+        path, content, keep_attributes=True, undo_record=None if content == text else edit_record
+    )
 
 
 def _edited_conf(path: str, text: str, settings: Mapping[str, Mapping[str, str]]) -> str:
@@ -206,7 +208,7 @@ def _non_empty_settings(settings: Mapping[str, Any]) -> dict[str, dict[str, str]
 
 def _attributes(file: ManagedFile) -> tuple[int, int, int]:
     """Return the uid, the gid and the mode that the file should have."""
-    if file.keep and Path(file.path).exists():
+    if file.keep_attributes and Path(file.path).exists():
         status = Path(file.path).stat()
         return status.st_uid, status.st_gid, status.st_mode & 0o7777
     return (*uid_and_gid(file.owner, file.path), file.mode)

@@ -24,27 +24,29 @@ _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can ta
 class SetupRecord:
     """What a host remembers about our setup of a daemon or a service.
 
-    - `text`: a hash of the settings that we applied; empty if the host remembers nothing
-    - `described`: these settings, if they were stored
+    - `config_hash`: the hash of `applied_settings`; empty if the host remembers nothing
     - `files`: maps the path of each file that we wrote to the file's digest
-    - `damage`: says why the saved data cannot be read; normally empty
-    - `was_on`: whether the systemd unit was enabled or active before our setup (None: unknown)
+    - `was_on_before_setup`: whether the systemd unit was enabled or active (None: unknown)
     """
 
-    text: str = ""
+    config_hash: str = ""
     files: dict[str, str] = field(default_factory=dict)
-    described: dict[str, str] = field(default_factory=dict)
-    damage: str = ""
-    was_on: bool | None = None
+    applied_settings: dict[str, str] = field(default_factory=dict)
+    read_error: str = ""
+    was_on_before_setup: bool | None = None
 
-    def description_for(
-        self, text: str, settings_by_hash: dict[str, dict[str, str]]
+    def settings_to_store(
+        self, config_hash: str, settings_by_hash: dict[str, dict[str, str]]
     ) -> dict[str, str]:
-        """Return the settings to store beside the config hash `text`.
+        """Return the settings to store beside `config_hash`.
 
         If the hash is unchanged, the stored settings are kept.
         """
-        return self.described if text == self.text else settings_by_hash.get(text, {})
+        return (
+            self.applied_settings
+            if config_hash == self.config_hash
+            else settings_by_hash.get(config_hash, {})
+        )
 
     def unit_changed_at(self) -> float | None:
         """Return when our files for systemd last changed, as a Unix time, or None."""
@@ -55,10 +57,10 @@ class SetupRecord:
                     times.append(Path(path).stat().st_mtime)
         return max(times, default=None)
 
-    def drifted(self) -> list[str]:
+    def describe_drift(self) -> list[str]:
         """Describe each file that has changed or disappeared since we wrote it."""
         changed_files = [f"{path}: {state}" for path, state in _file_problems(self.files) if state]
-        return [self.damage, *changed_files] if self.damage else changed_files
+        return [self.read_error, *changed_files] if self.read_error else changed_files
 
 
 def state_file_path(kind: str, daemon_id: str) -> Path:
@@ -78,7 +80,7 @@ def read(kind: str, daemon_id: str) -> SetupRecord:
     except FileNotFoundError:
         return SetupRecord()
     except (OSError, ValueError) as error:
-        return SetupRecord(damage=f"{path}: unreadable ({error})")
+        return SetupRecord(read_error=f"{path}: unreadable ({error})")
 
 
 def _parse_record(document: Any) -> SetupRecord:  # noqa: ANN401 - JSON
@@ -87,12 +89,12 @@ def _parse_record(document: Any) -> SetupRecord:  # noqa: ANN401 - JSON
     files = {str(path): str(digest) for path, digest in document.get("files", {}).items()}
     was_on, described = document.get("was_on"), document.get("described")
     return SetupRecord(
-        text=str(document.get("record") or ""),
+        config_hash=str(document.get("record") or ""),
         files=files,
-        described={name: str(described[name]) for name in described}
+        applied_settings={name: str(described[name]) for name in described}
         if isinstance(described, dict)
         else {},
-        was_on=was_on if isinstance(was_on, bool) else None,
+        was_on_before_setup=was_on if isinstance(was_on, bool) else None,
     )
 
 

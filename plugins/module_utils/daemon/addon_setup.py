@@ -80,12 +80,12 @@ class Addon:
     def is_current(self) -> bool:
         """Return whether the add-on matches its state file and `entry`, and its unit runs.
 
-        `entry["record"]` is the hash of the desired config, and `record.text` is the applied one.
+        `entry["record"]` is the hash of the desired config.
         """
         record = records.read(found_addons.KIND, self.name)
         if (
-            record.text != self.entry["record"]
-            or record.drifted()
+            record.config_hash != self.entry["record"]
+            or record.describe_drift()
             or found_addons.missing_programs(self.name)
             or record.files != self._digests()
         ):

@@ -93,7 +93,7 @@ def files_after_option_move(
     return [
         replace(record, moved={**record.moved, **all_moved}).file(),
         managed_file.ManagedFile(
-            cluster.CONF, ceph_conf.remove_options(text, to_remove), keep=True
+            cluster.CONF, ceph_conf.remove_options(text, to_remove), keep_attributes=True
         ),
     ]
 

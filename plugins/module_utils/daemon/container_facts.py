@@ -1,7 +1,4 @@
-"""Gathers facts about a host's containers. This mounts the image once after each boot.
-
-A `Place` identifies one daemon and gives its paths. Its `fsid` is set only for a container.
-"""
+"""Gathers facts about a host's containers. This mounts the image once after each boot."""
 
 from __future__ import annotations
 
@@ -35,9 +32,6 @@ def collect() -> dict[str, Any]:
     - `made_here`: the containers that have our start script
     - `own_confs`: whether any container has its own copy of ceph.conf
     - `obstacles`: what blocks a takeover
-
-    `host_image.read_state_file()` reads our state file. `host_image.mounted_root()` is the folder
-    with the image's files.
     """
     saved_images, places = host_image.read_state_file(), layout.containers()
     if not layout.accepts_containers():
@@ -128,7 +122,7 @@ def why_outdated(place: layout.Place, unit: Unit) -> str:
     if container_setup.has_old_image(place):
         return "its image is not that of the manifest"
     module = Path(container_unit.ORCH_MODULE, "module.py")
-    if place.fsid and place.type == "mgr" and unit.active == "active" and module.exists():
+    if place.is_container and place.type == "mgr" and unit.active == "active" and module.exists():
         # The host has our mgr module for `ceph orch`. Check whether the running container sees it.
         with suppress(OSError):
             if not any(Path(f"/proc/{pid}/root{module}").exists() for pid in unit.processes()):

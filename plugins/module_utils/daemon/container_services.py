@@ -1,7 +1,6 @@
 """Adapts the crash collector and log rotation to a host that runs Ceph in containers.
 
-A `Place` identifies one daemon and gives its paths. Its `image` is set only if the daemon's
-container has been set up.
+`place.image` is empty until the daemon's container has been set up.
 """
 
 from __future__ import annotations
@@ -55,8 +54,10 @@ def adapt_to_containers(service: Service) -> Service:
     if not container_setup.uses_containers():
         return service
     if service.name == "crash":
-        # With `as_found`, a removal would leave the unit on if it was on before our setup.
-        return replace(service, unit=crash_collector_place().unit, folders=(), as_found=False)
+        # A removal always stops the container, even if it ran before our setup.
+        return replace(
+            service, unit=crash_collector_place().unit, folders=(), restore_unit_state=False
+        )
     # Adapt the logrotate configuration: containers log to a folder named after the fsid.
     logs = f"/var/log/ceph/{layout.conf_fsid()}/"
     files = (

@@ -1,8 +1,6 @@
 """Creates the folders, systemd units and start scripts for containerized daemons.
 
-A `Place` identifies a daemon and gives its paths. Its `fsid` is set only for a container.
-
-`host_image.read_state_file()` reads the host's state file. There, `image` is the Ceph image chosen
+In the host's state file for images, `image` is the Ceph image chosen
 for the host, `aliases` are other names of it, and `packages` is true if the host uses packages
 instead.
 """
@@ -40,16 +38,16 @@ def uses_containers() -> bool:
     return "image" in saved_images and not saved_images.get("packages")
 
 
-def target_place(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> Place:
+def target_place(kind: str, daemon_id: str, fsid: str, *, may_convert: bool = False) -> Place:
     """Return where a daemon should run: in a container, or from packages.
 
-    An existing daemon is converted to the host's current runtime only if `moves` is true.
+    An existing daemon keeps its runtime, unless `may_convert` is true.
     """
     current = layout.find_daemon(kind, daemon_id)
     wanted = Place(kind, daemon_id, fsid if uses_containers() else "")
-    if current == wanted or moves:
+    if current == wanted or may_convert:
         return wanted
-    exists = bool(current.fsid) or _is_set_up(current)
+    exists = current.is_container or _is_set_up(current)
     return current if exists else wanted
 
 
@@ -63,7 +61,7 @@ def _is_set_up(packaged: Place) -> bool:
 
 def missing_files(places: Sequence[Place]) -> list[ManagedFile]:
     """Return the files that the containers lack. Files from cephadm or an admin are preserved."""
-    files = (file for place in places if place.fsid for file in _missing_files(place))
+    files = (file for place in places if place.is_container for file in _missing_files(place))
     return list(dict.fromkeys(files))
 
 
@@ -91,7 +89,7 @@ def _missing_files(place: Place) -> Iterator[ManagedFile]:
 def ensure(places: Sequence[Place]) -> None:
     """Create the missing folders, units and scripts of the containers among `places`."""
     for place in places:
-        if place.fsid:
+        if place.is_container:
             make_cluster_folders(place.fsid)
             managed_file.make_folder(str(place.folder), "ceph", 0o700)
             if not os.path.lexists(place.folder / "config"):

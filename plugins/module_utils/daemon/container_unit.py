@@ -4,9 +4,6 @@ The start script `unit.run` depends only on the daemon's name and image. It sour
 which has our daemon-specific settings, such as environment variables and mounts. If cephadm wrote
 `unit.run`, we preserve the script and only add the line (`HOOK`) that sources `unit.more`.
 
-A `Place` identifies one daemon. Its data is in `place.folder` on the host, which the container
-mounts at `place.inside`. `place.fsid` is empty if the daemon runs from packages.
-
 `unit.more` may set two bash arrays: `options` for the container engine, and `arguments` for the
 daemon. The files that we write begin with `FILE_HEADER`, if their format allows a comment.
 """
@@ -111,7 +108,7 @@ def osd_sysctl(fsid: str) -> ManagedFile:
 
 
 def read_start_script(place: Place) -> str:
-    return layout.read_text_or_empty(place.folder / "unit.run") if place.fsid else ""
+    return layout.read_text_or_empty(place.folder / "unit.run") if place.is_container else ""
 
 
 def read_unit_meta(place: Place) -> dict[str, Any]:
@@ -127,11 +124,11 @@ def has_our_start_script(place: Place) -> bool:
 
 def unit_file(place: Place, name: str, text: str) -> ManagedFile:
     """Return the file `unit.<name>` in the daemon's folder."""
-    return ManagedFile(f"{place.folder}/unit.{name}", text, 0o600, keep=True)
+    return ManagedFile(f"{place.folder}/unit.{name}", text, 0o600, keep_attributes=True)
 
 
 def daemon_files(place: Place, image: str, uid_gid: tuple[int, int]) -> list[ManagedFile]:
-    engine, name = layout.engine(), shlex.quote(place.container)
+    engine, name = layout.engine(), shlex.quote(place.container_name)
     stop = f"{FILE_HEADER}podman stop --ignore {name} > /dev/null\n"
     if engine == layout.DOCKER:
         stop = (
@@ -161,7 +158,7 @@ def _start_script(place: Place, image: str, uid_gid: tuple[int, int], engine: st
     options = (*_options(place, image, engine), *_extra_arguments(place, "extra_container_args"))
     arguments = (*_arguments(place, engine), *_extra_arguments(place, "extra_entrypoint_args"))
     run = shlex.join((engine, "run", *options, image, *arguments))
-    name = shlex.quote(place.container)
+    name = shlex.quote(place.container_name)
     prepare = f"podman rm --force --ignore {name} > /dev/null || true"
     if engine == layout.DOCKER:
         # Docker would create a folder in place of a missing mount source, so `ls` must fail first.
@@ -169,7 +166,8 @@ def _start_script(place: Place, image: str, uid_gid: tuple[int, int], engine: st
         prepare = f"ls -dL {sources} > /dev/null\ndocker rm --force {name} &> /dev/null || true"
     return (
         f"{FILE_HEADER}set -e\n"
-        f"mkdir -p -m 0770 {place.sockets}\nchown {uid_gid[0]}:{uid_gid[1]} {place.sockets}\n"
+        f"mkdir -p -m 0770 {place.socket_folder}\n"
+        f"chown {uid_gid[0]}:{uid_gid[1]} {place.socket_folder}\n"
         f'{prepare}\n{run} "${{arguments[@]}}"\n'
     )
 
@@ -183,7 +181,7 @@ def _extra_arguments(place: Place, field: str) -> Iterator[str]:
 
 def _options(place: Place, image: str, engine: str) -> Iterator[str]:
     yield from ("--rm", "--init", "--ipc=host", "--net=host", "--pids-limit=-1")
-    yield from ("--name", place.container)
+    yield from ("--name", place.container_name)
     if engine == layout.DOCKER:  # the unit's journal gets the output
         yield from ("--log-driver=none", "--ulimit=nofile=1048576")
     else:
@@ -200,13 +198,19 @@ def _options(place: Place, image: str, engine: str) -> Iterator[str]:
 
 def _volumes(place: Place) -> Iterator[str]:
     home = place.folder.parent
-    yield from (f"{place.sockets}:/var/run/ceph:z", f"/var/log/ceph/{place.fsid}:/var/log/ceph:z")
+    yield from (
+        f"{place.socket_folder}:/var/run/ceph:z",
+        f"/var/log/ceph/{place.fsid}:/var/log/ceph:z",
+    )
     yield from (f"{home}/crash:/var/lib/ceph/crash:z", f"{place.folder}/config:{layout.CONF}:z")
     yield "/etc/hosts:/etc/hosts:ro"
     if place.type == "crash":
         yield f"{CRASH_KEYRING}:{CRASH_KEYRING}:z"
         return
-    yield from (f"{place.folder}:{place.inside}:z", "/run/systemd/journal:/run/systemd/journal")
+    yield from (
+        f"{place.folder}:{place.folder_in_container}:z",
+        "/run/systemd/journal:/run/systemd/journal",
+    )
     if place.type in ("mon", "osd"):
         yield from ("/dev:/dev", "/run/udev:/run/udev")
     if place.type == "osd":
@@ -255,7 +259,7 @@ def shell_line_in_image(place: Place, command: Sequence[str]) -> str:
     is_script = command[0].startswith(image_view.PROGRAM.rpartition("/")[0])
     words = ("python3", f"/rootfs{command[0]}", *command[1:]) if is_script else command
     image = shlex.quote(f"{place.folder}/unit.image")
-    arguments = shlex.join((f"{place.folder}:{place.inside}", *words))
+    arguments = shlex.join((f"{place.folder}:{place.folder_in_container}", *words))
     return f'{image_view.PROGRAM} "$(< {image})" {arguments}'
 
 

@@ -4,8 +4,7 @@ The location of the data folder decides which kind a daemon is, and the folder m
 rename. After an interruption, the daemon is therefore stopped but intact, and the next run starts
 it.
 
-`daemon.place` and `layout.find_daemon()` give a daemon's desired and current paths. Their `fsid` is
-set only for a container.
+`daemon.place` has the daemon's desired paths, and `layout.find_daemon()` finds the current ones.
 """
 
 from __future__ import annotations
@@ -36,7 +35,7 @@ def check(daemon: Daemon) -> None:
     filesystem, or the target folder is not empty.
     """
     # Only the unit of a daemon from packages must exist. We write those of containers and of NFS.
-    needs_package = not daemon.fsid and daemon.type != "nfs"
+    needs_package = not daemon.is_container and daemon.type != "nfs"
     if needs_package and not systemctl.show([daemon.unit])[daemon.unit].loaded:
         raise HostError(
             f"{daemon.name} was left as it is: systemd knows no {daemon.unit}; install its package"
@@ -60,15 +59,19 @@ def move(daemon: Daemon) -> None:
     old, new = layout.find_daemon(daemon.type, daemon.id), daemon.place
     # Remove the daemon at its old place, but keep its data and the file that records its setup.
     # A tmpfs is unmounted further down, so that its keyrings can be saved first.
-    former = [replace(daemon, fsid=old.fsid, data_dir=str(old.folder), settings=(), data="keep")]
+    former = [
+        replace(
+            daemon, fsid=old.fsid, data_dir=str(old.folder), settings=(), data_on_removal="keep"
+        )
+    ]
     changes = removal.difference(removal.observe(former), former)
-    removal.apply(replace(changes, records=[], unmount=[]), _STOP_SECONDS)
-    if changes.stop and not old.fsid:
+    removal.apply(replace(changes, state_files=[], unmount=[]), _STOP_SECONDS)
+    if changes.stop and not old.is_container:
         with suppress(HostError):  # ceph-volume enables its OSDs until the next boot
             systemctl.run("disable", changes.stop, "--runtime")
     if changes.unmount:
         _unmount_tmpfs(old.folder)
-    if new.fsid:
+    if new.is_container:
         container_setup.make_cluster_folders(new.fsid)
     new.folder.parent.mkdir(parents=True, exist_ok=True)
     if old.folder.exists():
@@ -96,7 +99,9 @@ def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
     """Rename ceph-ansible's unit once nothing uses it, because it would hide the package's unit."""
     template = layout.UNITS / daemon_types.by_name(old.type).template
     enabled = layout.UNITS.glob(f"*.wants/{template.name.replace('@', '@*')}")
-    others = (place for place in layout.daemons_with_data_folder(old.type) if not place.fsid)
+    others = (
+        place for place in layout.daemons_with_data_folder(old.type) if not place.is_container
+    )
     if host_image.is_ceph_ansible_container(old) and not any(enabled) and not any(others):
         template.rename(f"{template}.ceph-ansible")
 
@@ -104,8 +109,7 @@ def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
 def fix_folder_owner(daemon: Daemon) -> None:
     """Correct the owner of the daemon's folder. The uid of `ceph` may differ in the image.
 
-    This is needed only on a host for which we have chosen an image
-    (`host_image.read_state_file()`).
+    This is needed only on a host for which we have chosen an image.
     """
     folder = Path(daemon.data_dir)
     if (

@@ -1,10 +1,7 @@
 """Parses an Ansible role's description of a daemon, and renders the daemon's systemd files.
 
-In a description, `record` is the hash of the settings that the orchestrator asked for. It is saved
-in the daemon's state file (`record_file`), so that later runs can detect changes.
-
-A daemon runs from packages or in a container. `fsid` is set only for a container, so `if self.fsid`
-means "runs in a container". A `layout.Place` gives a daemon's paths and unit name in both cases.
+The hash of the settings that the orchestrator asked for is saved in the daemon's state file, so
+that later runs can detect changes. Module options and state files call this hash `record`.
 """
 
 from __future__ import annotations
@@ -74,36 +71,36 @@ class Daemon:
 
     The description is the same for systemd and for Kubernetes.
 
-    - `init`: the commands that create the daemon's data, once
-    - `before_start`: the commands that run before each start
     - `settings`: the daemon's options in ceph.conf
-    - `data`: what a removal does with the data folder: `keep`, `aside` (rename) or `delete`
-    - `restart`: whether the daemon may be restarted now
+    - `data_on_removal`: `keep`, `aside` (rename) or `delete`
     - `restart_on`: any text. When it changes, the daemon needs a restart.
     - `mounts`: pairs of the path that the daemon sees and the path on the host
-    - `described`: the settings behind the hash `record`, in readable form
     """
 
     type: str
     id: str
-    record: str
+    config_hash: str
     program: str
     data_dir: str
     owner: str = "ceph"
-    init: tuple[SetupCommand, ...] = ()
-    before_start: tuple[SetupCommand, ...] = ()
+    init_commands: tuple[SetupCommand, ...] = ()
+    before_start_commands: tuple[SetupCommand, ...] = ()
     files: tuple[ManagedFile, ...] = ()
     environment: tuple[tuple[str, str], ...] = ()
     settings: tuple[tuple[str, str], ...] = ()
     resources: tuple[tuple[str, str], ...] = ()
     mounts: tuple[tuple[str, str], ...] = ()
-    data: str = "keep"
-    restart: bool = True
+    data_on_removal: str = "keep"
+    may_restart: bool = True
     restart_on: str = ""
     port: int = 0  # only NFS servers have it
-    described: Mapping[str, str] = field(default_factory=dict, hash=False)
+    hashed_settings: Mapping[str, str] = field(default_factory=dict, hash=False)
     fsid: str = ""  # only a container has it
     start_lines: tuple[str, ...] = ()  # what an NFS server adds to the script of its container
+
+    @property
+    def is_container(self) -> bool:
+        return self.place.is_container
 
     @property
     def place(self) -> layout.Place:
@@ -136,11 +133,11 @@ class Daemon:
         return (*nfs_unit, self.drop_in().path)
 
     @property
-    def record_path(self) -> str:
+    def state_file_path(self) -> str:
         return f"{RECORDS}/{self.name}.json"
 
     @property
-    def process(self) -> str:
+    def restart_hash(self) -> str:
         """Return a hash of all settings that take effect only after a restart."""
         restart_on = (self.restart_on,) if self.restart_on else ()
         settings = (*self.environment, *restart_on, *self.mounts, *self._docker_limits())
@@ -148,7 +145,7 @@ class Daemon:
 
     def _docker_limits(self) -> list[str]:
         """Return Docker's options for the CPU and memory limits. systemd cannot limit Docker."""
-        if not (self.resources and self.fsid and layout.engine() == layout.DOCKER):
+        if not (self.resources and self.is_container and layout.engine() == layout.DOCKER):
             return []
         resources = dict(self.resources)
         options = []
@@ -159,14 +156,18 @@ class Daemon:
         return options
 
     def owned_files(self) -> tuple[ManagedFile, ...]:
-        return (*self.files, self.drop_in(), *([self._unit_more_file()] if self.fsid else []))
+        return (
+            *self.files,
+            self.drop_in(),
+            *([self._unit_more_file()] if self.is_container else []),
+        )
 
     def _unit_more_file(self) -> ManagedFile:
         """Return `unit.more`, which a container's start script sources for our settings."""
         options = [f"--env={name}={value}" for name, value in self.environment]
         options += [f"--volume={source}:{target}:z" for target, source in self.mounts]
         options += self._docker_limits()
-        commands = [step.argv for step in self.before_start]
+        commands = [step.argv for step in self.before_start_commands]
         lines = container_unit.osd_lines(self.place, commands) if commands else self.start_lines
         return container_unit.unit_more_file(self.place, options, self._host_files(), lines)
 
@@ -186,7 +187,7 @@ class Daemon:
         return [*files_by_type.get(self.type, ()), *sorted(named_in_options)]
 
     def drop_in(self) -> ManagedFile:
-        lines = self._container_settings() if self.fsid else self._packaged_settings()
+        lines = self._container_settings() if self.is_container else self._packaged_settings()
         path = f"{_UNITS}/{self.unit}.d/orchestrator.conf"
         return ManagedFile(path, _DROP_IN + "".join(f"{line}\n" for line in lines))
 
@@ -197,10 +198,10 @@ class Daemon:
         # deleted.
         is_docker = layout.engine() == layout.DOCKER
         stop = "docker stop" if is_docker else "podman stop --ignore"
-        lines.append(f"ExecStop=-/usr/bin/{stop} {self.place.container}")
+        lines.append(f"ExecStop=-/usr/bin/{stop} {self.place.container_name}")
         if is_docker:  # a restart of Docker ends a daemon without a failure
             lines.append("Restart=always")
-        return [*lines, START_TIMEOUT] if self.before_start else lines
+        return [*lines, START_TIMEOUT] if self.before_start_commands else lines
 
     def _packaged_settings(self) -> list[str]:
         lines = [
@@ -214,22 +215,22 @@ class Daemon:
                 f"BindPaths={arguments.in_unit(source)}:{arguments.in_unit(target)}"
                 for target, source in self.mounts
             ]
-        if self.before_start:
+        if self.before_start_commands:
             # Drop the package's own ExecStartPre check: it fails until our commands create the
             # data.
             lines += [
                 START_TIMEOUT,
                 "ExecStartPre=",
-                *(_exec_start_pre_line(step.argv) for step in self.before_start),
+                *(_exec_start_pre_line(step.argv) for step in self.before_start_commands),
             ]
         return lines
 
-    def record_file(self) -> ManagedFile:
+    def state_file(self) -> ManagedFile:
         """Return the JSON file that records this daemon's setup for later runs."""
         content = {
-            "record": self.record,
-            **({"described": self.described} if self.described else {}),
-            "process": self.process,
+            "record": self.config_hash,
+            **({"described": self.hashed_settings} if self.hashed_settings else {}),
+            "process": self.restart_hash,
             "restart_on": self.restart_on,
             "environment": dict(self.environment),
             "resources": dict(self.resources),
@@ -238,7 +239,7 @@ class Daemon:
         text = json.dumps(content, indent=1, sort_keys=True) + "\n"
         # Only root may read the digests of secret files, because a digest can confirm a guess.
         secret = any(file.secret for file in self.files)
-        return ManagedFile(self.record_path, text, 0o600 if secret else 0o644, secret=secret)
+        return ManagedFile(self.state_file_path, text, 0o600 if secret else 0o644, secret=secret)
 
 
 def systemd_limits(resources: Mapping[str, str]) -> list[str]:
@@ -261,7 +262,7 @@ def translate_to_host_paths(entry: Mapping[str, Any], place: layout.Place) -> Ma
     """
     if host_image.is_ceph_ansible_container(place):
         return {**entry, "before_start": []}  # ceph-ansible's container runs these steps itself
-    if not place.fsid:
+    if not place.is_container:
         return entry
     paths = json.dumps({name: entry[name] for name in ("data_dir", "init", "before_start")})
     moved = json.loads(paths.replace(entry["data_dir"], str(place.folder)))
@@ -279,19 +280,19 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
     return Daemon(
         type=entry["type"],
         id=entry["id"],
-        record=entry["record"],
+        config_hash=entry["record"],
         program=entry["program"] or daemon_types.by_name(entry["type"]).program,
         data_dir=entry["data_dir"],
         owner=entry["owner"],
-        init=tuple(_step(step) for step in entry["init"]),
-        before_start=tuple(_step(step) for step in entry["before_start"]),
+        init_commands=tuple(_step(step) for step in entry["init"]),
+        before_start_commands=tuple(_step(step) for step in entry["before_start"]),
         files=(*files, *nfs_files),
         environment=sorted_pairs(entry["environment"]),
         settings=sorted_pairs(entry["settings"]),
         resources=tuple(pair for pair in sorted_pairs(entry.get("resources")) if pair[1] != "0"),
         mounts=sorted_pairs(secret_files.mounts(entry)),
-        data=entry["data"],
-        restart=entry.get("restart", True),
+        data_on_removal=entry["data"],
+        may_restart=entry.get("restart", True),
         restart_on=entry.get("restart_on", ""),
         port=host_server.port_of(nfs_settings) if is_nfs else 0,
         fsid=place.fsid,

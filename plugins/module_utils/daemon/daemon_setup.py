@@ -1,16 +1,8 @@
 """Sets up daemons as systemd units: reads the host's state, computes changes, and applies them.
 
-Each daemon has a JSON state file on the host, which names such as `records` and `_read_state_file`
-call its record. The file has two hashes from the last setup. The field `record` is the
-orchestrator's hash of the daemon's configuration. The field `process` covers the settings that take
-effect only after a restart.
-
-Some fields of a `Daemon`:
-
-- `fsid`: set only if the daemon runs in a container
-- `restart`: whether it may be restarted now
-- `restart_on`: a text whose change makes a restart necessary
-- `init`, `before_start`: commands (steps) that run at its first setup, and before each start
+Each daemon has a JSON state file on the host, with two hashes from the last setup. The config hash
+(key `record`) is the orchestrator's hash of the daemon's configuration. The restart hash (key
+`process`) covers the settings that take effect only after a restart.
 """
 
 from __future__ import annotations
@@ -59,11 +51,11 @@ class State:
     """The state of the host, as far as it concerns the desired daemons."""
 
     units: Mapping[str, systemctl.Unit]
-    files: Sequence[ManagedFile]  # only those that must be written
-    records: Sequence[ManagedFile]  # the state files that must be written
-    processes: Mapping[str, str]  # the hash `process` in each daemon's state file
-    missing: frozenset[str]  # paths that don't exist
-    stuck: Sequence[str] = ()  # units that run, and will not serve without a restart
+    files_to_write: Sequence[ManagedFile]
+    state_files_to_write: Sequence[ManagedFile]
+    saved_restart_hashes: Mapping[str, str]  # by the daemon's name
+    missing_paths: frozenset[str]
+    stuck_units: Sequence[str] = ()  # units that run, and will not serve without a restart
 
 
 @dataclass
@@ -78,12 +70,12 @@ class Changes:
     reload: bool = False
     enable: list[str] = field(default_factory=list)
     disable: list[str] = field(default_factory=list)
-    reset: list[str] = field(default_factory=list)
+    reset_failed: list[str] = field(default_factory=list)
     start: list[str] = field(default_factory=list)
     restart: list[str] = field(default_factory=list)
-    records: list[ManagedFile] = field(default_factory=list)
+    state_files: list[ManagedFile] = field(default_factory=list)
 
-    def starting(
+    def daemons_to_start(
         self, daemons: Sequence[daemon_description.Daemon]
     ) -> list[daemon_description.Daemon]:
         return [daemon for daemon in daemons if daemon.unit in (*self.start, *self.restart)]
@@ -97,25 +89,32 @@ class Changes:
             *(f"disable {unit}" for unit in self.disable),
             *(f"start {unit}" for unit in self.start),
             *(f"restart {unit}" for unit in self.restart),
-            *(f"write {file.path}" for file in self.records),
+            *(f"write {file.path}" for file in self.state_files),
         ]
 
 
 def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
     wanted = {file.path: file for daemon in daemons for file in daemon.owned_files()}
-    steps = [step for daemon in daemons for step in (*daemon.init, *daemon.before_start)]
+    steps = [
+        step
+        for daemon in daemons
+        for step in (*daemon.init_commands, *daemon.before_start_commands)
+    ]
     paths = [daemon.data_dir for daemon in daemons] + [step.creates for step in steps]
     names = [daemon.unit for daemon in daemons] + sorted({daemon.target for daemon in daemons})
     units = systemctl.show([*names, _ROOT_TARGET] if names else [])
     return State(
         units=units,
-        stuck=serving_setup.stuck_units(
-            [daemon for daemon in daemons if daemon.restart and _saved_restart_hash(daemon)], units
+        stuck_units=serving_setup.stuck_units(
+            [daemon for daemon in daemons if daemon.may_restart and _saved_restart_hash(daemon)],
+            units,
         ),
-        files=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
-        records=managed_file.outdated_files([daemon.record_file() for daemon in daemons]),
-        processes={daemon.name: _saved_restart_hash(daemon) for daemon in daemons},
-        missing=frozenset(path for path in paths if not os.path.lexists(path)),
+        files_to_write=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
+        state_files_to_write=managed_file.outdated_files(
+            [daemon.state_file() for daemon in daemons]
+        ),
+        saved_restart_hashes={daemon.name: _saved_restart_hash(daemon) for daemon in daemons},
+        missing_paths=frozenset(path for path in paths if not os.path.lexists(path)),
     )
 
 
@@ -149,7 +148,7 @@ def _saved_restart_hash(daemon: daemon_description.Daemon) -> str:
 
 def _read_state_file(daemon: daemon_description.Daemon) -> dict[str, Any]:
     try:
-        record = json.loads(managed_file.read(daemon.record_path))
+        record = json.loads(managed_file.read(daemon.state_file_path))
     except ValueError:
         return {}
     return record if isinstance(record, dict) else {}
@@ -166,7 +165,7 @@ def daemons_with_postponed_restart(
     changed = [
         daemon
         for daemon in daemons
-        if not daemon.restart and _saved_restart_hash(daemon) not in ("", daemon.process)
+        if not daemon.may_restart and _saved_restart_hash(daemon) not in ("", daemon.restart_hash)
     ]
     units = systemctl.show([daemon.unit for daemon in changed])
     return [daemon for daemon in changed if units[daemon.unit].running]
@@ -176,13 +175,13 @@ def fill_from_state_file(daemon: daemon_description.Daemon) -> daemon_descriptio
     """Fill in a daemon's missing settings with the values from its last setup.
 
     This is for an admin who runs the Ansible role by hand and omits some settings. In a run by the
-    orchestrator, `daemon.record` (a hash of the settings) is set, and nothing is filled in.
+    orchestrator, `daemon.config_hash` is set, and nothing is filled in.
 
-    If the admin's settings match the saved ones, `record` is restored too. If they differ, `record`
-    stays empty. This tells the orchestrator that the daemon was changed by hand.
+    If the admin's settings match the saved ones, the hash is restored too. If they differ, it stays
+    empty. This tells the orchestrator that the daemon was changed by hand.
     """
     stored = _read_state_file(daemon)
-    if daemon.record or not stored.get("record"):
+    if daemon.config_hash or not stored.get("record"):
         return daemon
     saved_settings = {
         "restart_on": str(stored.get("restart_on", "")),
@@ -192,8 +191,9 @@ def fill_from_state_file(daemon: daemon_description.Daemon) -> daemon_descriptio
     given_settings = {
         name: getattr(daemon, name) for name in saved_settings if getattr(daemon, name)
     }
-    record = str(stored["record"]) if given_settings.items() <= saved_settings.items() else ""
-    return replace(daemon, record=record, **{**saved_settings, **given_settings})
+    are_unchanged = given_settings.items() <= saved_settings.items()
+    config_hash = str(stored["record"]) if are_unchanged else ""
+    return replace(daemon, config_hash=config_hash, **{**saved_settings, **given_settings})
 
 
 def difference(
@@ -203,9 +203,11 @@ def difference(
 
     If `enabled` is false, the daemons run only until the next reboot.
     """
-    changes = Changes(files=list(state.files), records=list(state.records))
+    changes = Changes(
+        files=list(state.files_to_write), state_files=list(state.state_files_to_write)
+    )
     paths = {path for daemon in daemons for path in daemon.unit_files}
-    unit_files_change = any(file.path in paths for file in state.files)
+    unit_files_change = any(file.path in paths for file in state.files_to_write)
     # A unit is `stale` if its files have changed since systemd loaded them.
     changes.reload = unit_files_change or any(unit.stale for unit in state.units.values())
     for daemon in daemons:
@@ -222,17 +224,24 @@ def difference(
 
 def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_description.Daemon) -> None:
     unit = state.units[daemon.unit]
-    if daemon.data_dir in state.missing:
+    if daemon.data_dir in state.missing_paths:
         changes.folders.append(daemon)
-    # systemd runs `before_start` itself when it starts the daemon. So we run these steps only for
-    # a daemon that runs already, and only if the path that a step creates is missing.
-    steps = (*daemon.init, *daemon.before_start) if unit.running else daemon.init
-    changes.steps += [(daemon, step) for step in steps if step.creates in state.missing]
+    # systemd runs `before_start_commands` itself when it starts the daemon. So we run these steps
+    # only for a daemon that runs already, and only if the path that a step creates is missing.
+    steps = (
+        (*daemon.init_commands, *daemon.before_start_commands)
+        if unit.running
+        else daemon.init_commands
+    )
+    changes.steps += [(daemon, step) for step in steps if step.creates in state.missing_paths]
     if unit.active == "failed":
-        changes.reset.append(daemon.unit)
+        changes.reset_failed.append(daemon.unit)
     if not unit.running:
         changes.start.append(daemon.unit)
-    elif state.processes[daemon.name] not in ("", daemon.process) or daemon.unit in state.stuck:
+    elif (
+        state.saved_restart_hashes[daemon.name] not in ("", daemon.restart_hash)
+        or daemon.unit in state.stuck_units
+    ):
         changes.restart.append(daemon.unit)
 
 
@@ -246,7 +255,7 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
         if not os.path.lexists(step.creates):  # an earlier step may have made it
             _run_step(daemon, step)
     # An RGW that listens on no port ignores SIGTERM, so it would delay the restart.
-    serving_setup.kill_gateways_without_ports(changes.starting(daemons))
+    serving_setup.kill_gateways_without_ports(changes.daemons_to_start(daemons))
     for daemon in daemons:
         if daemon.unit in changes.start:
             # A stopped container starts with the image that is now selected for this host.
@@ -255,8 +264,8 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
     # Write the state files of MDS, RGW, NFS and mirror daemons before waiting. If the start fails,
     # the file must still show the new settings, or the previous manifest would seem to be in
     # effect. Fact gathering reports separately whether these daemons serve.
-    early_records = {daemon.record_path for daemon in daemons if daemon.type in serving.TYPES}
-    for file in changes.records:
+    early_records = {daemon.state_file_path for daemon in daemons if daemon.type in serving.TYPES}
+    for file in changes.state_files:
         if file.path in early_records:
             managed_file.write(file)
 
@@ -271,13 +280,13 @@ def finish(
     if changes.start or changes.restart:
         _wait_until_running([daemon.unit for daemon in daemons], seconds, since)
     remaining_records = {
-        daemon.record_path for daemon in daemons if daemon.type not in serving.TYPES
+        daemon.state_file_path for daemon in daemons if daemon.type not in serving.TYPES
     }
-    for file in changes.records:
+    for file in changes.state_files:
         if file.path in remaining_records:
             managed_file.write(file)
     # Delete the files from Secrets that a started or restarted daemon no longer needs.
-    for daemon in changes.starting(daemons):
+    for daemon in changes.daemons_to_start(daemons):
         secret_files.remove_unwanted(daemon.data_dir, daemon.files)
 
 
@@ -288,7 +297,7 @@ def _run_step(daemon: daemon_description.Daemon, step: daemon_description.SetupC
     """
     command = (
         ("bash", "-c", container_unit.shell_line_in_image(daemon.place, step.argv))
-        if daemon.fsid
+        if daemon.is_container
         else step.argv
     )
     if not step.staging:
@@ -315,7 +324,7 @@ def _apply_unit_changes(changes: Changes) -> None:
     elif changes.reload:
         systemctl.run("daemon-reload")
     systemctl.run("disable", changes.disable)
-    systemctl.run("reset-failed", changes.reset)
+    systemctl.run("reset-failed", changes.reset_failed)
     systemctl.run("start", changes.start, "--no-block")
     systemctl.restart(changes.restart, wait=False)
 
@@ -360,7 +369,9 @@ def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
     for server in servers:
         running = state.units[server.unit].running
         host_server.check_port(server.id, server.data_dir, server.port, running=running)
-    packaged = {daemon.unit for daemon in daemons if daemon not in servers and not daemon.fsid}
+    packaged = {
+        daemon.unit for daemon in daemons if daemon not in servers and not daemon.is_container
+    }
     missing = sorted(unit for unit in packaged if not state.units[unit].loaded)
     if missing:
         names = ", ".join(missing)
@@ -368,7 +379,7 @@ def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
 
 
 def diff(state: State, changes: Changes) -> list[dict[str, Any]]:
-    shown: list[dict[str, Any]] = [*managed_file.diff([*changes.files, *changes.records])]
+    shown: list[dict[str, Any]] = [*managed_file.diff([*changes.files, *changes.state_files])]
     touched = [*changes.start, *changes.restart]
     if touched:
         before = {name: state.units[name].active for name in touched}

@@ -258,16 +258,16 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         keyring=(folder / "keyring").is_file(),
         active=unit.active or _UNKNOWN,
         enabled=unit.enabled,
-        record=record.text,
-        described=record.described,
-        drifted=record.drifted(),
+        record=record.config_hash,
+        described=record.applied_settings,
+        drifted=record.describe_drift(),
         uptime=unit.running_seconds(),
         memory_bytes=unit.resident_bytes(),
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )
-    if place.fsid:  # it runs in a container
+    if place.is_container:
         daemon.unit, daemon.image = place.unit, place.image
-        daemon.drifted += container_facts.drift(place) if record.text else []
+        daemon.drifted += container_facts.drift(place) if record.config_hash else []
     elif kind == "osd" and host_image.is_ceph_ansible_container(place):
         daemon.data = daemon.keyring = True  # only its container sees the folder's content
     daemon.outdated = container_facts.why_outdated(place, unit)

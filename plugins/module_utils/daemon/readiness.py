@@ -77,7 +77,7 @@ class ElectionRestarter:
     def __init__(self) -> None:
         self._electing_since: dict[str, float] = {}
 
-    def look(self) -> None:
+    def restart_if_stuck(self) -> None:
         """Check the local mons once, and restart each election that has lasted too long."""
         for mon_id in mon_store.local_ids():
             view = _read_mon_view(mon_id)

@@ -31,51 +31,48 @@ _FOLDERS_TO_PRESERVE = ("/etc/ceph", "/usr/local/bin")
 class Changes:
     """The changes to make on the host. They are applied from the first field to the last.
 
-    `stop` lists the units to stop and disable. `forget` lists the files that describe our setup
-    and the host's original state. These files are deleted last, because `orchestrator release`
-    needs them to continue after an interruption.
+    `stop` lists the units to stop and disable. The state files, which describe our setup and the
+    host's original state, are deleted last, because `orchestrator release` needs them to continue
+    after an interruption.
     """
 
     files: list[managed_file.ManagedFile]
     stop: list[str]
     remove: list[Path]
-    forget: list[Path]
+    state_files_to_delete: list[Path]
 
     def actions(self) -> list[str]:
         return [
             *(f"write {file.path}" for file in self.files),
             *(f"stop and disable {unit}" for unit in self.stop),
-            *(f"remove {path}" for path in (*self.remove, *self.forget)),
+            *(f"remove {path}" for path in (*self.remove, *self.state_files_to_delete)),
         ]
 
 
-def changes(returning: Sections, *, mons_changed: bool) -> Changes:
+def changes(returning_options: Sections, *, mons_changed: bool) -> Changes:
     """Return the changes that undo the adoption of this host.
 
-    `returning` has the options that move from the mons' config database back into ceph.conf.
+    `returning_options` has the options that move from the mons' config database back into
+    ceph.conf.
 
     If the host joined the cluster after the adoption, there is no original state to restore.
     Its ceph.conf and its keyrings then stay unchanged.
     """
     original_state = as_found.read()
-    # These OSDs cannot start without our drop-in. The `shortcuts` are our symlinks, such as
-    # /usr/local/bin/ceph, that run Ceph's commands in the container image.
     dependent_osds = adoption.osds_needing_drop_in(original_state or as_found.HostAsFound())
-    files, remove = (
-        [],
-        [*container_setup.command_symlinks(), *_unit_files(dependent_osds), *_service_files()],
-    )
+    files = []
+    remove = [*container_setup.command_symlinks(), *_unit_files(dependent_osds), *_service_files()]
     if original_state:
         new_daemons = adoption.daemon_uuids().keys() - original_state.daemons.keys()
         files = managed_file.outdated_files(
-            [_restored_conf(new_daemons, returning, mons_changed=mons_changed)]
+            [_restored_conf(new_daemons, returning_options, mons_changed=mons_changed)]
         )
         remove += [
             *_added_keyrings(original_state, new_daemons),
             *_added_links(original_state, new_daemons),
         ]
     # Undo our additions to the start scripts (`unit.run`) of cephadm's containers: mainly a hook
-    # that sources our settings from `unit.more`. `is_ours` means that we wrote `unit.run`.
+    # that sources our settings from `unit.more`.
     for container in layout.containers():
         if (
             script := container_unit.read_start_script(container)
@@ -104,7 +101,7 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
         files=files,
         stop=list(_services_started_by_us()),
         remove=[path for path in dict.fromkeys(remove) if path.is_symlink() or path.exists()],
-        forget=[path for path in forget if path.exists()],
+        state_files_to_delete=[path for path in forget if path.exists()],
     )
 
 
@@ -119,7 +116,7 @@ def apply(planned: Changes) -> None:
             managed_file.remove(path)  # also removes the folder, if it is empty then
     if planned.actions():
         systemctl.run("daemon-reload")
-    for path in planned.forget:
+    for path in planned.state_files_to_delete:
         managed_file.remove(path)
     with contextlib.suppress(OSError):
         records.FOLDER.rmdir()
@@ -155,7 +152,9 @@ def _restored_conf(
     restored = conf_restore.restore_original_layout(
         original_text, without_our_lines, returning, needed
     )
-    return managed_file.ManagedFile(cluster.CONF, restored if text else original_text, keep=True)
+    return managed_file.ManagedFile(
+        cluster.CONF, restored if text else original_text, keep_attributes=True
+    )
 
 
 def _section(daemon: str) -> str:
@@ -169,7 +168,7 @@ def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
         if _daemon_of(path.parent.stem) not in dependent_osds:
             yield path
     scripts_are_needed = dependent_osds or any(
-        server.fsid for server in layout.daemons_with_data_folder("nfs")
+        server.is_container for server in layout.daemons_with_data_folder("nfs")
     )
     if not scripts_are_needed:
         for folder in file_paths.TOOLS:
@@ -183,8 +182,8 @@ def _service_files() -> Iterator[Path]:
 
 def _services_started_by_us() -> Iterator[str]:
     yield from (path.name for path in _service_files() if path.suffix == ".timer" and path.exists())
-    # `was_on` says whether the unit was enabled or active before our setup. None means unknown.
-    if records.read("service", "crash").was_on is False and not layout.containers():
+    # None would mean that we do not know whether the unit was on.
+    if records.read("service", "crash").was_on_before_setup is False and not layout.containers():
         yield "ceph-crash.service"
 
 

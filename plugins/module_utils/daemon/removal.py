@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from . import daemon_description
 
 KEEP, ASIDE, DELETE = "keep", "aside", "delete"
-"""The values of `daemon.data`: leave the data folder as it is, rename it, or delete it."""
+"""What a removal does: leave the data folder as it is, rename it, or delete it."""
 BOOT_UNITS = Path(systemctl.FOLDER, "multi-user.target.wants")
 
 
@@ -37,32 +37,29 @@ class State:
     """The units, files and settings of the daemons that will be removed."""
 
     units: Mapping[str, systemctl.Unit] = field(default_factory=dict)
-    paths: frozenset[str] = frozenset()  # files and folders that exist
-    temporary: frozenset[str] = frozenset()  # data directories on tmpfs, which can be recreated
+    existing_paths: frozenset[str] = frozenset()
+    tmpfs_folders: frozenset[str] = frozenset()  # their content can be recreated
     conf: tuple[str, str] = ("", "")  # ceph.conf as it is, and as it will be
-    activators: tuple[str, ...] = ()  # enabled units of ceph-volume
+    activation_units: tuple[str, ...] = ()  # enabled units of ceph-volume
 
 
 @dataclass
 class Changes:
     """The changes to make on the host. They are applied from the first field to the last.
 
-    - `stop`, `disable`, `reset`: units; `reset` means `systemctl reset-failed`
-    - `files`: the unit files to remove
-    - `conf`: the new ceph.conf, if it changes
-    - `unmount`, `aside`, `delete`: data folders; `aside` means that the folder is renamed
-    - `records`: the files to remove that record each daemon's setup
+    `stop`, `disable` and `reset_failed` list units. `files` and `state_files` are removed, and
+    `conf` is the new ceph.conf, if it changes. The other fields list data folders.
     """
 
     stop: list[str] = field(default_factory=list)
     disable: list[str] = field(default_factory=list)
-    reset: list[str] = field(default_factory=list)
+    reset_failed: list[str] = field(default_factory=list)
     files: list[str] = field(default_factory=list)
     conf: list[ManagedFile] = field(default_factory=list)
     unmount: list[str] = field(default_factory=list)
-    aside: list[str] = field(default_factory=list)
+    rename_folders: list[str] = field(default_factory=list)
     delete: list[str] = field(default_factory=list)
-    records: list[str] = field(default_factory=list)
+    state_files: list[str] = field(default_factory=list)
 
     def actions(self) -> list[str]:
         return [
@@ -71,9 +68,9 @@ class Changes:
             *(f"remove {path}" for path in self.files),
             *(f"write {file.path}" for file in self.conf),
             *(f"unmount {path}" for path in self.unmount),
-            *(f"put aside {path}" for path in self.aside),
+            *(f"put aside {path}" for path in self.rename_folders),
             *(f"delete {path}" for path in self.delete),
-            *(f"remove {path}" for path in self.records),
+            *(f"remove {path}" for path in self.state_files),
         ]
 
 
@@ -84,12 +81,12 @@ def observe(daemons: Sequence[daemon_description.Daemon]) -> State:
     text = managed_file.read(cluster.CONF)
     return State(
         units=systemctl.show([daemon.unit for daemon in daemons]),
-        paths=frozenset(path for path in paths if os.path.lexists(path)),
-        temporary=frozenset(
+        existing_paths=frozenset(path for path in paths if os.path.lexists(path)),
+        tmpfs_folders=frozenset(
             daemon.data_dir for daemon in daemons if mounts.is_tmpfs(daemon.data_dir)
         ),
         conf=(text, conf_record.remove_daemon_options(text, _settings(daemons))),
-        activators=tuple(
+        activation_units=tuple(
             unit for daemon in daemons if daemon.type == "osd" for unit in _activation_units(daemon)
         ),
     )
@@ -107,7 +104,7 @@ def _activation_units(osd: daemon_description.Daemon) -> list[str]:
 
 
 def _paths(daemon: daemon_description.Daemon) -> tuple[str, ...]:
-    return *daemon.unit_files, daemon.data_dir, daemon.record_path
+    return *daemon.unit_files, daemon.data_dir, daemon.state_file_path
 
 
 def _settings(daemons: Sequence[daemon_description.Daemon]) -> dict[str, list[str]]:
@@ -130,7 +127,7 @@ def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
         store = stores.get(daemon.id) if daemon.type == "mon" else None
         if not store or actual_fsid:  # no mon store, or a readable one
             continue
-        if daemon.data != KEEP and not _may_rename_mon_data(daemon, fsid):
+        if daemon.data_on_removal != KEEP and not _may_rename_mon_data(daemon, fsid):
             raise HostError(
                 f"{daemon.data_dir}: its fsid cannot be read ({store.problem}), so it is left alone"
             )
@@ -153,7 +150,7 @@ def _may_rename_mon_data(daemon: daemon_description.Daemon, fsid: str) -> bool:
     host_key = keyring.key_of(managed_file.read(cluster.MON_KEYRING), "mon.")
     comparisons = {(conf.get("fsid", "").lower(), fsid), (host_key, mon_key)}
     matches = [actual == wanted for actual, wanted in comparisons if actual and wanted]
-    return daemon.data == ASIDE and bool(matches) and all(matches)
+    return daemon.data_on_removal == ASIDE and bool(matches) and all(matches)
 
 
 def _has_mons(daemons: Sequence[daemon_description.Daemon]) -> bool:
@@ -169,35 +166,34 @@ def _cluster_fsid(
 
 
 def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Changes:
-    changes = Changes(disable=list(state.activators))
+    changes = Changes(disable=list(state.activation_units))
     for daemon in daemons:
         unit = state.units[daemon.unit]
         *unit_files, data_dir, record_path = _paths(daemon)
         if unit.active not in ("inactive", "failed"):
             changes.stop.append(daemon.unit)
         if unit.active == "failed":
-            changes.reset.append(daemon.unit)
+            changes.reset_failed.append(daemon.unit)
         if unit.enabled:
             changes.disable.append(daemon.unit)
-        changes.files += [path for path in unit_files if path in state.paths]
-        if record_path in state.paths:
-            changes.records.append(record_path)
+        changes.files += [path for path in unit_files if path in state.existing_paths]
+        if record_path in state.existing_paths:
+            changes.state_files.append(record_path)
         _add_data_folder_change(changes, state, daemon, data_dir)
     before, after = state.conf
     if after != before:
-        # With `keep`, the file keeps its mode and owner.
-        changes.conf.append(ManagedFile(cluster.CONF, after, keep=True))
+        changes.conf.append(ManagedFile(cluster.CONF, after, keep_attributes=True))
     return changes
 
 
 def _add_data_folder_change(
     changes: Changes, state: State, daemon: daemon_description.Daemon, path: str
 ) -> None:
-    if path in state.temporary:
+    if path in state.tmpfs_folders:
         changes.unmount.append(path)
-    elif path in state.paths and daemon.data == ASIDE:
-        changes.aside.append(path)
-    elif path in state.paths and daemon.data == DELETE:
+    elif path in state.existing_paths and daemon.data_on_removal == ASIDE:
+        changes.rename_folders.append(path)
+    elif path in state.existing_paths and daemon.data_on_removal == DELETE:
         changes.delete.append(path)
 
 
@@ -205,7 +201,7 @@ def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
     systemctl.run("stop", changes.stop, seconds=seconds)
     _verify_stopped(changes.stop)
     systemctl.run("disable", changes.disable)
-    systemctl.run("reset-failed", changes.reset)
+    systemctl.run("reset-failed", changes.reset_failed)
     for path in changes.files:
         managed_file.remove(Path(path))
     if changes.files:
@@ -214,11 +210,11 @@ def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
         managed_file.write(file)
     for path in changes.unmount:
         mounts.unmount(path)
-    for path in changes.aside:
+    for path in changes.rename_folders:
         _rename_data_folder(Path(path), fsid)
     for path in changes.delete:
         delete_tree(Path(path))
-    for path in changes.records:
+    for path in changes.state_files:
         Path(path).unlink(missing_ok=True)
 
 
@@ -238,7 +234,7 @@ def path_for_removed_data(path: Path, fsid: str) -> Path:
         # The path is /var/lib/ceph/<fsid>/mon.a. Move it to the cluster's folder for removed
         # daemons, under the name that it has inside the container: mon/ceph-a.
         kind, __, daemon_id = path.name.partition(".")
-        packaged_path = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)
+        packaged_path = layout.Place(kind, daemon_id).folder_in_container.relative_to(layout.DATA)
         path = layout.removed_daemons_folder(path.parent.name) / packaged_path
         path.parent.mkdir(parents=True, exist_ok=True)
     name = f"{ASIDE_PREFIX}{path.name}-{fsid}" if fsid else f"{ASIDE_PREFIX}{path.name}"
@@ -273,7 +269,7 @@ def delete_tree(path: Path) -> None:
 
 def diff(state: State, changes: Changes) -> list[dict[str, Any]]:
     shown: list[dict[str, Any]] = [*managed_file.diff(changes.conf)]
-    for path in (*changes.files, *changes.records):
+    for path in (*changes.files, *changes.state_files):
         header = {"before_header": path, "after_header": path}
         shown.append({**header, "before": managed_file.read(path), "after": ""})
     if changes.stop:

@@ -84,5 +84,5 @@ def ask_admin_socket(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: A
 def admin_sockets(daemon: str) -> list[Path]:
     kind, __, daemon_id = daemon.partition(".")
     stem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}"
-    folder = layout.find_daemon(kind, daemon_id).sockets
+    folder = layout.find_daemon(kind, daemon_id).socket_folder
     return [*folder.glob(f"{stem}.asok"), *folder.glob(f"{stem}.[0-9]*.[0-9]*.asok")]

@@ -22,7 +22,7 @@ def ask_daemon(kind: str, daemon_id: str) -> str:
     """
     entity = daemon_types.by_name(kind).entity(daemon_id)
     socket_name = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")
-    for path in layout.find_daemon(kind, daemon_id).sockets.glob("*.asok"):
+    for path in layout.find_daemon(kind, daemon_id).socket_folder.glob("*.asok"):
         if socket_name.fullmatch(path.name):
             with contextlib.suppress(CephError, KeyError, TypeError):
                 return str(admin_socket.send_command(str(path), {"prefix": "version"})["version"])

@@ -36,23 +36,21 @@ class Service:
     A service is either a systemd unit from a package or a command that runs at intervals.
 
     - `unit`: the name of the package's unit; empty if the service is a command
-    - `every`: the command's interval in seconds
-    - `record`: a hash of the settings. It is saved in the service's state file (`record_file`).
-    - `described`: the settings from which that hash was computed. They are saved with it.
+    - `config_hash`: the hash of `hashed_settings`. Both are saved in the service's state file.
     - `resources`: the resource limits for the unit
     - `present`: false if the service must be removed
-    - `as_found`: used only for a removal. If true, a unit that was enabled or active before our
-      setup stays enabled or active.
+    - `restore_unit_state`: used only for a removal. If true, a unit that was enabled or active
+      before our setup stays enabled or active.
     """
 
     name: str
     present: bool
-    as_found: bool = False
-    record: str = ""
-    described: Mapping[str, str] = field(default_factory=dict, hash=False)
+    restore_unit_state: bool = False
+    config_hash: str = ""
+    hashed_settings: Mapping[str, str] = field(default_factory=dict, hash=False)
     unit: str = ""
     command: tuple[str, ...] = ()
-    every: int = 0
+    interval_seconds: int = 0
     resources: Mapping[str, str] = field(default_factory=dict)
     files: tuple[ManagedFile, ...] = ()
     folders: tuple[str, ...] = ()
@@ -68,13 +66,13 @@ class Service:
         return self.unit or f"{self.generated_name}.timer"
 
     @property
-    def record_path(self) -> str:
+    def state_file_path(self) -> str:
         return str(records.state_file_path(KIND, self.name))
 
     @property
     def record_paths(self) -> tuple[str, ...]:
         """The paths of the two files that record our setup of the service and of its keyring."""
-        return self.record_path, str(keyring_record.record_path(self.name))
+        return self.state_file_path, str(keyring_record.record_path(self.name))
 
     def units(self) -> tuple[ManagedFile, ...]:
         """Return the unit files to write: our service and timer, or a drop-in with the limits."""
@@ -90,7 +88,7 @@ class Service:
             ),
             ManagedFile(
                 f"{UNITS}/{self.generated_name}.timer",
-                f"{_HEAD}[Timer]\nOnBootSec={self.every}\nOnUnitInactiveSec={self.every}\n\n"
+                f"{_HEAD}[Timer]\nOnBootSec={self.interval_seconds}\nOnUnitInactiveSec={self.interval_seconds}\n\n"
                 "[Install]\nWantedBy=timers.target\n",
             ),
         )
@@ -99,10 +97,10 @@ class Service:
     def drop_in(self) -> str:
         return f"{UNITS}/{self.unit}.d/orchestrator.conf"
 
-    def wanted(self) -> tuple[ManagedFile, ...]:
+    def wanted_files(self) -> tuple[ManagedFile, ...]:
         return (*self.files, *self.units())
 
-    def unwanted(self) -> tuple[str, ...]:
+    def paths_to_remove(self) -> tuple[str, ...]:
         """Return the paths of the files that we wrote and must now remove from the host.
 
         If the service is removed, return all its files. If the service stays but no longer has
@@ -115,29 +113,31 @@ class Service:
             )
         return (*(file.path for file in self.files), *unit_paths)
 
-    def record_file(self, *, was_on: bool | None = None) -> ManagedFile:
+    def state_file(self, *, was_on: bool | None = None) -> ManagedFile:
         """Return the state file. `was_on`: the unit was enabled or active before our setup."""
         content = {
-            "record": self.record,
-            **({"described": self.described} if self.described else {}),
-            "files": {file.path: file.sha256 for file in self.wanted()},
+            "record": self.config_hash,
+            **({"described": self.hashed_settings} if self.hashed_settings else {}),
+            "files": {file.path: file.sha256 for file in self.wanted_files()},
             **({} if was_on is None else {"was_on": was_on}),
         }
-        return ManagedFile(self.record_path, json.dumps(content, indent=1, sort_keys=True) + "\n")
+        return ManagedFile(
+            self.state_file_path, json.dumps(content, indent=1, sort_keys=True) + "\n"
+        )
 
 
 def parse(entry: Mapping[str, Any], descriptions: dict[str, Any] | None = None) -> Service:
     return Service(
         name=entry["name"],
         present=entry["state"] == "present",
-        as_found=bool(entry.get("as_found")),
-        record=entry["record"],
-        described=records.read(KIND, entry["name"]).description_for(
+        restore_unit_state=bool(entry.get("as_found")),
+        config_hash=entry["record"],
+        hashed_settings=records.read(KIND, entry["name"]).settings_to_store(
             entry["record"], descriptions or {}
         ),
         unit=entry["unit"] or ("" if entry["command"] else f"ceph-{entry['name']}.service"),
         command=tuple(entry["command"]),
-        every=entry["every"],
+        interval_seconds=entry["every"],
         resources={name: str(value) for name, value in (entry["resources"] or {}).items()},
         files=tuple(daemon_description.parse_file(file) for file in entry["files"]),
         folders=tuple(entry["folders"]),
@@ -150,8 +150,8 @@ class State:
 
     units: Mapping[str, systemctl.Unit]
     files: Sequence[ManagedFile] = ()  # only those that must be written
-    present: frozenset[str] = frozenset()  # the state files and unwanted files that exist
-    foreign: frozenset[str] = frozenset()  # folders that are missing or not owned by `ceph`
+    existing_paths: frozenset[str] = frozenset()  # the state files and unwanted files that exist
+    folders_to_own: frozenset[str] = frozenset()  # missing, or not owned by `ceph`
     # By service: whether its unit was enabled or active before our setup, as its state file says.
     was_on: Mapping[str, bool | None] = field(default_factory=dict)
 
@@ -160,9 +160,9 @@ class State:
 class Changes:
     """The changes to make on the host. They are applied from the first field to the last.
 
-    `first_records` lists the state files to write when we first set up a systemd unit from a
+    `first_state_files` lists the state files to write when we first set up a systemd unit from a
     package. Each saves whether the unit was originally enabled or active, so it must be written
-    before `enable`. `records` lists the other state files to write, and `forget` those to delete.
+    before `enable`.
     """
 
     stop: list[str] = field(default_factory=list)
@@ -170,11 +170,11 @@ class Changes:
     files: list[ManagedFile] = field(default_factory=list)
     folders: list[str] = field(default_factory=list)
     reload: bool = False
-    first_records: list[ManagedFile] = field(default_factory=list)
+    first_state_files: list[ManagedFile] = field(default_factory=list)
     enable: list[str] = field(default_factory=list)
     restart: list[str] = field(default_factory=list)
-    records: list[ManagedFile] = field(default_factory=list)
-    forget: list[str] = field(default_factory=list)
+    state_files: list[ManagedFile] = field(default_factory=list)
+    state_files_to_delete: list[str] = field(default_factory=list)
 
     def actions(self) -> list[str]:
         return [
@@ -182,30 +182,35 @@ class Changes:
             *(f"remove {path}" for path in self.remove),
             *(f"write {file.path}" for file in self.files),
             *(f"own {path}" for path in self.folders),
-            *(f"write {file.path}" for file in self.first_records),
+            *(f"write {file.path}" for file in self.first_state_files),
             *(f"enable {unit}" for unit in self.enable),
             *(f"start {unit}" for unit in self.restart),
-            *(f"write {file.path}" for file in self.records),
-            *(f"remove {path}" for path in self.forget),
+            *(f"write {file.path}" for file in self.state_files),
+            *(f"remove {path}" for path in self.state_files_to_delete),
         ]
 
 
 def observe(services: Sequence[Service]) -> State:
     present_services = [service for service in services if service.present]
-    paths = {path for service in services for path in (*service.unwanted(), *service.record_paths)}
+    paths = {
+        path for service in services for path in (*service.paths_to_remove(), *service.record_paths)
+    }
     return State(
         units=systemctl.show([service.main_unit for service in services]),
         files=managed_file.outdated_files(
-            [file for service in present_services for file in service.wanted()]
+            [file for service in present_services for file in service.wanted_files()]
         ),
-        present=frozenset(path for path in paths if os.path.lexists(path)),
-        foreign=frozenset(
+        existing_paths=frozenset(path for path in paths if os.path.lexists(path)),
+        folders_to_own=frozenset(
             path
             for service in present_services
             for path in service.folders
             if not _is_owned_by_ceph(path)
         ),
-        was_on={service.name: records.read(KIND, service.name).was_on for service in services},
+        was_on={
+            service.name: records.read(KIND, service.name).was_on_before_setup
+            for service in services
+        },
     )
 
 
@@ -233,21 +238,21 @@ def difference(state: State, services: Sequence[Service]) -> Changes:
 
 def _add_setup_changes(changes: Changes, state: State, service: Service) -> None:
     unit = state.units.get(service.main_unit, systemctl.Unit(service.main_unit))
-    outdated_files = [file for file in state.files if file in service.wanted()]
+    outdated_files = [file for file in state.files if file in service.wanted_files()]
     changes.files += outdated_files
-    changes.remove += [path for path in service.unwanted() if path in state.present]
-    changes.folders += [path for path in service.folders if path in state.foreign]
+    changes.remove += [path for path in service.paths_to_remove() if path in state.existing_paths]
+    changes.folders += [path for path in service.folders if path in state.folders_to_own]
     if not unit.enabled:
         changes.enable.append(service.main_unit)
     if unit.active != "active" or f"{UNITS}/{service.main_unit}" in {
         file.path for file in outdated_files
     }:
         changes.restart.append(service.main_unit)
-    if service.unit and service.record_path not in state.present:
-        changes.first_records.append(service.record_file(was_on=_is_enabled_or_active(unit)))
+    if service.unit and service.state_file_path not in state.existing_paths:
+        changes.first_state_files.append(service.state_file(was_on=_is_enabled_or_active(unit)))
     else:
-        record = service.record_file(was_on=state.was_on.get(service.name))
-        changes.records += managed_file.outdated_files([record])
+        record = service.state_file(was_on=state.was_on.get(service.name))
+        changes.state_files += managed_file.outdated_files([record])
 
 
 def _is_enabled_or_active(unit: systemctl.Unit) -> bool:
@@ -256,11 +261,13 @@ def _is_enabled_or_active(unit: systemctl.Unit) -> bool:
 
 def _add_removal_changes(changes: Changes, state: State, service: Service) -> None:
     unit = state.units.get(service.main_unit, systemctl.Unit(service.main_unit))
-    must_stay_on = service.as_found and state.was_on.get(service.name)
+    must_stay_on = service.restore_unit_state and state.was_on.get(service.name)
     if _is_enabled_or_active(unit) and not must_stay_on:
         changes.stop.append(service.main_unit)
-    changes.remove += [path for path in service.unwanted() if path in state.present]
-    changes.forget += [path for path in service.record_paths if path in state.present]
+    changes.remove += [path for path in service.paths_to_remove() if path in state.existing_paths]
+    changes.state_files_to_delete += [
+        path for path in service.record_paths if path in state.existing_paths
+    ]
 
 
 def check(state: State, services: Sequence[Service]) -> None:
@@ -291,22 +298,22 @@ def apply(changes: Changes) -> None:
         os.chown(path, *managed_file.uid_and_gid("ceph"))
     if changes.reload:
         systemctl.run("daemon-reload")
-    for file in changes.first_records:
+    for file in changes.first_state_files:
         managed_file.write(file)
     systemctl.run("enable", changes.enable)
     systemctl.restart(changes.restart)
-    for file in changes.records:
+    for file in changes.state_files:
         managed_file.write(file)
-    for path in changes.forget:
+    for path in changes.state_files_to_delete:
         Path(path).unlink(missing_ok=True)
 
 
 def diff(changes: Changes) -> list[dict[str, Any]]:
     shown: list[dict[str, Any]] = [
-        *managed_file.diff([*changes.files, *changes.first_records, *changes.records])
+        *managed_file.diff([*changes.files, *changes.first_state_files, *changes.state_files])
     ]
-    if changes.remove or changes.forget:
-        paths = [*changes.remove, *changes.forget]
+    if changes.remove or changes.state_files_to_delete:
+        paths = [*changes.remove, *changes.state_files_to_delete]
         shown.append(
             {"before": dict.fromkeys(paths, "file"), "after": dict.fromkeys(paths, "absent")}
         )

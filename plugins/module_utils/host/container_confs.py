@@ -92,7 +92,7 @@ def merge_and_link() -> list[str]:
     copies = list(filter(is_copy, paths())) if layout.container_cluster_fsid() else []
     if copies:
         text = merged_conf(managed_file.read(str(layout.CONF)))
-        managed_file.write(managed_file.ManagedFile(str(layout.CONF), text, keep=True))
+        managed_file.write(managed_file.ManagedFile(str(layout.CONF), text, keep_attributes=True))
     for path in copies:
         link_to_host_conf(path)
     return [f"link {path}" for path in copies]

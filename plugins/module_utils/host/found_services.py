@@ -69,7 +69,7 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         keyring and keyring_record.content_after_removal(name, str(CRASH_KEYRING)) is not None
     )
     preexisting = []
-    if record.was_on:
+    if record.was_on_before_setup:
         preexisting.append(UNITS[name])
     if keyring_is_not_ours:
         preexisting.append(str(CRASH_KEYRING))
@@ -81,8 +81,8 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         unit=unit.get("Id", ""),
         uptime=unit_states.as_unit(dict(unit)).running_seconds(),
         keyring=keyring,
-        record=record.text,
-        described=record.described,
-        drifted=record.drifted(),
+        record=record.config_hash,
+        described=record.applied_settings,
+        drifted=record.describe_drift(),
         stays=preexisting,
     )

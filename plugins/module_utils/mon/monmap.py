@@ -101,7 +101,7 @@ def ip_of(address: str) -> str:
 
 
 def admin_socket_path(mon_id: str) -> Path:
-    return layout.find_daemon("mon", mon_id).sockets / f"ceph-mon.{mon_id}.asok"
+    return layout.find_daemon("mon", mon_id).socket_folder / f"ceph-mon.{mon_id}.asok"
 
 
 def read_from_socket(mon_id: str) -> MonView:

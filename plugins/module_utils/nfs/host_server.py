@@ -3,8 +3,7 @@
 Each server has its own systemd unit and ganesha.conf. We leave the package's
 `nfs-ganesha.service` and /etc/ganesha alone, because somebody else may need them.
 
-`place` has the paths of one server. Its `fsid` is set only if the server is a container, and
-`place.inside` is its folder as the container sees it. In the mode `failover`, servers share a
+In the mode `failover`, servers share a
 virtual IP, and only the one that has it serves exports.
 """
 
@@ -97,7 +96,7 @@ def can_serve_ceph(root: Path) -> bool:
 
 
 def unit_path(place: Place) -> str:
-    return f"{systemctl.FOLDER}/{place.unit}{'.d/nfs.conf' if place.fsid else ''}"
+    return f"{systemctl.FOLDER}/{place.unit}{'.d/nfs.conf' if place.is_container else ''}"
 
 
 def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:
@@ -108,17 +107,17 @@ def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[Manag
         roles = {"ganesha.conf": ganesha_conf.STANDBY, "active.conf": ganesha_conf.ACTIVE}
         conf = "${CONF}"
         failover_lines = _fill_template(_ACTIVE_OR_STANDBY, place)
-        if not place.fsid:  # a container does this in its start script
+        if not place.is_container:  # a container does this in its start script
             failover_lines += f"ExecStartPre=-{_fill_template(_JOIN_GRACE_DB, place)}\n"
-    unit = (_CONTAINER if place.fsid else _UNIT).format(
+    unit = (_CONTAINER if place.is_container else _UNIT).format(
         id=place.id,
         program=PROGRAM,
         conf=f"{folder}/{conf}",
         level=_level(settings),
         choice=failover_lines,
         engine=layout.engine(),
-        pid=place.sockets / f"{place.name}.pid",
-        container=place.container,
+        pid=place.socket_folder / f"{place.name}.pid",
+        container=place.container_name,
     )
     port = port_of(settings)
     texts = {name: ganesha_conf.render(place.id, port, role) for name, role in roles.items()}
@@ -134,10 +133,11 @@ def start_lines(place: Place, settings: Mapping[str, Any]) -> tuple[str, ...]:
     They set Ganesha's arguments and, in failover mode, add the server to the grace database.
     """
     words = ("-F", "-p", f"/run/ceph/{place.name}.pid", "-L", "STDERR", "-N", _level(settings))
-    arguments = f'arguments=({shlex.join(words)} -f "{place.inside}/${{CONF:-ganesha.conf}}")'
-    in_image = (
-        f'{image_view.PROGRAM} "$(< {place.folder}/unit.image)" {place.folder}:{place.inside}'
+    arguments = (
+        f'arguments=({shlex.join(words)} -f "{place.folder_in_container}/${{CONF:-ganesha.conf}}")'
     )
+    mount = f"{place.folder}:{place.folder_in_container}"
+    in_image = f'{image_view.PROGRAM} "$(< {place.folder}/unit.image)" {mount}'
     join = f"{in_image} {_fill_template(_JOIN_GRACE_DB, place)} || true"
     return (arguments, join) if settings.get("mode") == "failover" else (arguments,)
 

@@ -37,10 +37,10 @@ class Fill:
         for number, pool in maps.pools.items():
             for pg, osds in zip(pool.pgs, places[number]):
                 if osds != pg.acting:
-                    # Move the PG's bytes from its present OSDs to its future ones. `on_disk` is the
-                    # space that one stored byte takes on each of them.
-                    self._add(osds, pg.bytes * pool.on_disk)
-                    self._add(filter(maps.used.__contains__, pg.acting), -pg.bytes * pool.on_disk)
+                    # Move the PG's bytes from its present OSDs to its future ones.
+                    raw_bytes = pg.bytes * pool.raw_per_stored_byte
+                    self._add(osds, raw_bytes)
+                    self._add(filter(maps.used.__contains__, pg.acting), -raw_bytes)
         self.shares = {osd: max(0.0, used / sizes[osd]) for osd, used in self._used.items()}
 
     def _add(self, osds: Iterable[int], size: float) -> None:
@@ -56,7 +56,7 @@ class Fill:
             for osd, pg_count in Counter(chain.from_iterable(places)).items()
             if osd in self.shares
         )
-        data_chunks = self._maps.pools[pool].needed  # k if the pool is erasure-coded, else 1
+        data_chunks = self._maps.pools[pool].min_to_read  # k if the pool is erasure-coded, else 1
         return max(0, int(min(free_bytes_per_pg, default=0) * len(places) * data_chunks))
 
 
@@ -101,9 +101,9 @@ class Forecast:
             missing_after = size - len(self._future.up_osds(osds))
             lost_replicas += missing_after - missing_before
             # The arrivals are the OSDs that receive a replica or shard of this PG.
-            if arrivals := self._future.up_osds(pool.arrivals(pg.up, osds)):
+            if arrivals := self._future.up_osds(pool.receiving_osds(pg.up, osds)):
                 moved_pgs, read_bytes = moved_pgs + 1, read_bytes + pg.bytes
-                copied_bytes += pg.bytes * len(arrivals) // pool.needed
+                copied_bytes += pg.bytes * len(arrivals) // pool.min_to_read
                 self._receivers.update(arrivals)
         before, after = self._before.free_capacity(number), self._after.free_capacity(number)
         return {

@@ -70,7 +70,7 @@ class Losses:
         }
         for number, pool in maps.pools.items():
             # With this many replicas or shards, whichever they are, a PG has enough to be active.
-            safe_count = max(pool.entry["min_size"], self._codes[number].enough)
+            safe_count = max(pool.entry["min_size"], self._codes[number].shards_to_peer)
             for seed, pg in enumerate(pool.pgs):
                 pg_id = (number, seed)
                 for osd in pg.acting:

@@ -60,15 +60,15 @@ class Pool:
         return str(self.entry["pool_name"])
 
     @property
-    def needed(self) -> int:
+    def min_to_read(self) -> int:
         """The number of replicas or shards that are needed to read the data."""
         return self.data_chunks or 1
 
     @cached_property
-    def on_disk(self) -> float:
+    def raw_per_stored_byte(self) -> float:
         """The raw bytes that one stored byte uses on each OSD, after padding and compression."""
         stored = sum(pg.bytes * (len(pg.acting) - pg.acting.count(HOLE)) for pg in self.pgs)
-        return self.raw_bytes / stored if self.raw_bytes and stored else 1 / self.needed
+        return self.raw_bytes / stored if self.raw_bytes and stored else 1 / self.min_to_read
 
     def split(self, pg_num: int) -> Pool:
         """Return the pool with at least `pg_num` PGs. New PGs are still on their parents' OSDs."""
@@ -80,7 +80,7 @@ class Pool:
         ]
         return replace(self, entry={**self.entry, "pg_num": len(pgs)}, pgs=pgs)
 
-    def arrivals(self, before: Sequence[int], after: Sequence[int]) -> list[int]:
+    def receiving_osds(self, before: Sequence[int], after: Sequence[int]) -> list[int]:
         """List the OSDs that receive data when a PG moves from `before` to `after`.
 
         For an erasure-coded pool the position matters too, because each position has a different

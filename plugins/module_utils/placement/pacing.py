@@ -75,21 +75,21 @@ class Pacing:
         places = (now.places(number), now.places(number, sent), end.places(number, sent))
         for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *places)):
             self._replicas += pg.objects * pool.entry["size"]
-            # `arrivals` lists the OSDs that receive data when a PG moves between two lists of OSDs.
             # A PG's report may be older than the OSD map, or list OSDs that do not have its objects
             # yet. So compare it with the current mapping, and count a peering or recovering PG as
             # fully misplaced.
-            copies_in_transit = len(now.up_osds(pool.arrivals(pg.acting, current)))
+            copies_in_transit = len(now.up_osds(pool.receiving_osds(pg.acting, current)))
             if any(word in pg.state for word in ("peering", "activating", "recover")):
                 copies_in_transit = pool.entry["size"]
             self._misplaced += pg.objects * copies_in_transit
             must_not_move = seed in refused or _count_osds(goal) < _count_osds(current)
-            arrivals = [] if must_not_move else pool.arrivals(current, goal)
+            arrivals = [] if must_not_move else pool.receiving_osds(current, goal)
             if copies_in_transit and not arrivals and seed in sent:
                 self.moving += 1
             if arrivals or (copies_in_transit and seed in sent):
-                # `needed` is k in an erasure-coded pool, and 1 in a replicated pool.
-                self.bytes += pg.bytes * len(pool.arrivals(pg.acting, goal)) // pool.needed
+                self.bytes += (
+                    pg.bytes * len(pool.receiving_osds(pg.acting, goal)) // pool.min_to_read
+                )
                 self.recovered_bytes += pg.bytes
             if arrivals:
                 # Ceph applies `pg-upmap-items` pairs after our upmap. So keep only the pairs that
@@ -98,7 +98,7 @@ class Pacing:
                     swap for swap in swaps.get(seed, ()) if upmaps.apply_swaps(goal, [swap]) == goal
                 ]
                 is_stuck = "degraded" in pg.state and "toofull" in pg.state
-                needs_no_upmap = not pool.arrivals(without_upmap, goal)
+                needs_no_upmap = not pool.receiving_osds(without_upmap, goal)
                 remap = PgRemap(
                     pool=number,
                     seed=seed,
@@ -139,5 +139,9 @@ def pinning_upmaps(before: SimulatedMaps, after: SimulatedMaps) -> Iterator[PgRe
     for number, pool in before.maps.pools.items():
         for seed, (old, new) in enumerate(zip(before.places(number), after.places(number))):
             gains = len(after.up_osds(new)) > len(after.up_osds(old))
-            if pool.arrivals(old, new) and _count_osds(old) == pool.entry["size"] and not gains:
+            if (
+                pool.receiving_osds(old, new)
+                and _count_osds(old) == pool.entry["size"]
+                and not gains
+            ):
                 yield PgRemap(number, seed, old, swaps=None, cost=0, urgent=False, possible=True)

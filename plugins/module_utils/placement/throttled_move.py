@@ -395,7 +395,7 @@ class Move:
 
     def _send(self, prefix: str, content: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401 - JSON
         self._save()
-        self.done.append(commands.Command(prefix, arguments).shown)
+        self.done.append(commands.Command(prefix, arguments).command_line)
         if not self._check:
             self._client.command(prefix, content, **arguments)
 
@@ -406,7 +406,7 @@ class Move:
         """
         if batch:
             self._save()
-        self.done += [commands.Command(prefix, dict(given)).shown for prefix, given in batch]
+        self.done += [commands.Command(prefix, dict(given)).command_line for prefix, given in batch]
         if self._check:
             return
         for answer in self._client.together(batch):

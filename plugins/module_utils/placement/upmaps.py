@@ -1,7 +1,6 @@
 """Simulates upmaps, the exceptions to CRUSH in the OSD map, and how the mons validate them.
 
-`dump` is the output of `ceph osd dump`. A "seed" is a PG's number within its pool, and `places`
-are the OSDs of a PG.
+`dump` is the output of `ceph osd dump`. A "seed" is a PG's number within its pool.
 """
 
 from __future__ import annotations

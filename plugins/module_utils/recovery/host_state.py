@@ -84,7 +84,9 @@ def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[s
 
     def read(osd: Mapping[str, Any]) -> dict[str, Any]:
         return osd_maps.describe(
-            osd, passphrases.get(osd["uuid"], ""), layout.find_daemon("osd", str(osd["id"])).sockets
+            osd,
+            passphrases.get(osd["uuid"], ""),
+            layout.find_daemon("osd", str(osd["id"])).socket_folder,
         )
 
     with ThreadPoolExecutor(_DISKS_AT_ONCE) as pool:

@@ -19,7 +19,7 @@ KIND = "UserNamespace"
 
 
 def check_takeover(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
-    """Raise ForeignError unless a tenant may take over this existing user.
+    """Raise NotOursError unless a tenant may take over this existing user.
 
     It must be an ordinary user whose keys are already in the tenant's Secret, which is the case if
     Rook created it.

@@ -30,21 +30,21 @@ KIND = "CephObjectStoreAccount"
 def setup_commands(account: Raw, record: managed_resources.OwnerMark) -> list[Words]:
     """List the commands that create or update the account.
 
-    Raise ForeignError if somebody else created the account and it differs from the manifest, unless
+    Raise NotOursError if somebody else created the account and it differs from the manifest, unless
     `account["take_over"]` allows us to change it.
 
     This also marks the account as managed by us, in the config-key entry `record`.
     `account["record"]` is the entry's final text: `HASH/ACCOUNT_ID/ROOT_USER`. Until a new account
     exists, the entry has `new` (NEW_MARK) in place of the hash of the settings.
 
-    An account that we adopt (`record.taken`) gets no new keys.
+    An account that we adopt gets no new keys.
     """
     existing, root = _read(account)
     commands = list(_commands(account, existing, root))
     differences = [] if account["take_over"] else [" ".join(command) for command in commands]
     if account["record"] and existing:
         record.claim(exists=True, differences=differences)
-        if account["root_display_name"] and not record.taken:
+        if account["root_display_name"] and not record.is_adopted:
             commands += object_users.key_commands(account["root_user"], root)
     elif account["record"]:
         record.write(f"{NEW_MARK}/{account['record'].partition('/')[2]}")

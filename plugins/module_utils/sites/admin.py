@@ -40,14 +40,14 @@ class Admin:
     def seconds(self) -> float:
         return max(0.0, min(object_stores.SECONDS, self.deadline - time.monotonic()))
 
-    def at(self, zonegroup: str, zone: str = "") -> Admin:
+    def for_zonegroup(self, zonegroup: str, zone: str = "") -> Admin:
         """Return a copy that addresses another zone group and zone of the same realm."""
         return replace(self, zonegroup=zonegroup, zone=zone)
 
     def query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
         return object_stores.parse_json(self.run(*words))
 
-    def find(self, *words: str) -> Any:  # noqa: ANN401 - JSON
+    def query_or_none(self, *words: str) -> Any:  # noqa: ANN401 - JSON
         """Run a query like `query`, but return None if Ceph says that the object does not exist."""
         try:
             return self.query(*words)
@@ -58,7 +58,9 @@ class Admin:
 
     def names(self, noun: str) -> list[str]:
         """List all realms, zone groups or zones of the cluster."""
-        return [str(name) for name in (self.find(noun, "list") or {}).get(f"{noun}s") or ()]
+        return [
+            str(name) for name in (self.query_or_none(noun, "list") or {}).get(f"{noun}s") or ()
+        ]
 
     def change(self, *words: str, document: Mapping[str, Any] | None = None) -> None:
         """Run a command that changes something, and log it. `document` is its JSON input."""
@@ -67,9 +69,9 @@ class Admin:
                 self._run_with(document, words)
             else:
                 self.run(*words)
-        self.note(*words)
+        self.log_change(*words)
 
-    def note(self, *words: str) -> None:
+    def log_change(self, *words: str) -> None:
         """Add a command to `log`, without running it."""
         self.log.append(f"{self.zone or self.zonegroup or self.realm}: {' '.join(words)}")
 

@@ -25,11 +25,11 @@ _AT_ONCE = 4
 def refuse_if_only_copy(admin: Admin, buckets: Sequence[str]) -> None:
     """Raise NotEmptyError unless every object in these buckets is known to exist in another zone.
 
-    `admin` runs `radosgw-admin` for this zone. Its `find` gives None if the thing does not exist.
+    `admin` runs `radosgw-admin` for this zone.
     """
     if not buckets:
         return
-    zone = admin.find("zone", "get")
+    zone = admin.query_or_none("zone", "get")
     peers, problems = _reach_peers(admin, zone) if zone else ([], ["the zone itself is gone"])
     if peers:
         # An `index_type` other than 0 marks a placement target whose buckets have no index.
@@ -56,7 +56,9 @@ def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], l
     if keys is None:
         return [], ["this zone has no keys to ask them"]
     peers, problems = [], []
-    for peer in Period(admin.find("period", "get") or {}).peers(admin.zonegroup, admin.zone):
+    for peer in Period(admin.query_or_none("period", "get") or {}).peers(
+        admin.zonegroup, admin.zone
+    ):
         try:
             peers.append(gateways.connect_to_zone(peer, keys, _PROBE_SECONDS))
         except HostError as error:  # noqa: PERF203 - other peers may have the objects

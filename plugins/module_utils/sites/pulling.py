@@ -47,7 +47,7 @@ def pull(admin: Admin, master: MasterZone) -> None:
     realm = fetch_realm(master, admin.realm)
     asked = {"realm_id": realm["id"], "period_id": realm["current_period"]}
     install(admin, realm, master.request("GET", "realm/period", asked))
-    admin.note("realm", "pull", f"--url={master.gateway.endpoint.url}")
+    admin.log_change("realm", "pull", f"--url={master.gateway.endpoint.url}")
 
 
 def install(admin: Admin, realm: dict[str, Any], period: bytes) -> None:

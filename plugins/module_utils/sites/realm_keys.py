@@ -4,9 +4,7 @@ Each zone has these keys as its system key. The master zone also has a system us
 the same keys. We also store the keys in the mons' key-value store, because a realm can
 exist before its first zone.
 
-An `Admin` runs `radosgw-admin` for one realm. `query` returns a command's JSON output, and `find`
-does the same but returns None for a missing object. `at` selects a zone group and a zone. `change`
-runs and logs a command, and `note` only logs one. `check` is Ansible's check mode.
+`admin` runs `radosgw-admin` for one realm.
 """
 
 from __future__ import annotations
@@ -51,9 +49,11 @@ def read_from_zone(admin: Admin) -> Keys | None:
     local_zones = admin.names("zone")
     if not local_zones:
         return None
-    for group in Period(admin.find("period", "get") or {}).groups:
+    for group in Period(admin.query_or_none("period", "get") or {}).groups:
         for name in (zone["name"] for zone in group["zones"] if zone["name"] in local_zones):
-            if keys := parse(admin.at(group["name"], name).query("zone", "get").get("system_key")):
+            if keys := parse(
+                admin.for_zonegroup(group["name"], name).query("zone", "get").get("system_key")
+            ):
                 return keys
     return None
 
@@ -88,7 +88,7 @@ def save_in_mons(client: CephClient, admin: Admin, keys: Keys) -> None:
     if read_from_mons(client, admin.realm) != keys:
         if not admin.check:
             config_keys.put(client, f"{_PREFIX}{admin.realm}", as_document(keys))
-        admin.note("config-key set", f"{_PREFIX}{admin.realm}")
+        admin.log_change("config-key set", f"{_PREFIX}{admin.realm}")
 
 
 def forget(client: CephClient, realm: str) -> None:
@@ -98,7 +98,7 @@ def forget(client: CephClient, realm: str) -> None:
 def ensure_system_user(admin: Admin, keys: Keys) -> None:
     """Add these keys to the realm's system user. Older keys remain, because peers may use them."""
     uid = f"{admin.realm}-system-user"
-    user = admin.find("metadata", "get", f"user:{uid}")
+    user = admin.query_or_none("metadata", "get", f"user:{uid}")
     existing_keys = list(user["data"]["keys"]) if user else []
     if keys in map(parse, existing_keys):
         return

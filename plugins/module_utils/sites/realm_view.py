@@ -61,7 +61,7 @@ def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str,
     """
     with ThreadPoolExecutor(_THREAD_COUNT) as threads:
         groups, zones = (threads.submit(admin.names, noun) for noun in ("zonegroup", "zone"))
-        realms = admin.find("realm", "list") or {}
+        realms = admin.query_or_none("realm", "list") or {}
         if admin.realm not in realms.get("realms", ()):
             return {"exists": False}
         period = periods.Period(admin.query("period", "get"))
@@ -69,7 +69,7 @@ def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str,
             zone["name"]: group["name"] for group in period.groups for zone in group["zones"]
         }
         local_zones = {
-            name: threads.submit(_zone, admin.at(group, name), period, keys, pools)
+            name: threads.submit(_zone, admin.for_zonegroup(group, name), period, keys, pools)
             for name, group in group_by_zone.items()
             if name in zones.result() and group in groups.result()
         }

@@ -4,9 +4,7 @@
 `claim` marks the resource as ours, or raises if somebody else created it with other settings, and
 `finish` stores that the setup is complete.
 
-`admin` runs `radosgw-admin` for one realm or zone group. Its `find` returns None if the object does
-not exist, `at` addresses another zone group, `check` is Ansible's check mode, and `note` reports a
-command as a change without running it.
+`admin` runs `radosgw-admin` for one realm or zone group.
 """
 
 from __future__ import annotations
@@ -39,11 +37,11 @@ def ensure_realm(
     A realm that we had set up and that somebody deleted is restored with its former id. After a
     failover to this cluster, the former master zone is not contacted.
     """
-    recorder, existing = SiteRecorder(records, REALM, entry), admin.find("realm", "get")
+    recorder, existing = SiteRecorder(records, REALM, entry), admin.query_or_none("realm", "get")
     was_deleted = not existing and recorder.was_finished
     if was_deleted:
         is_restored = restoring.restore_realm(admin, records.groups_of(admin.realm))
-        existing = admin.find("realm", "get") if is_restored else existing
+        existing = admin.query_or_none("realm", "get") if is_restored else existing
     keys_in_use = realm_keys.read_from_zone(admin) if existing else None
     keys = given_keys or keys_in_use or realm_keys.read_from_mons(records.client, admin.realm)
     is_promoted = entry["pull"] and existing and recorder.was_finished and _was_promoted(admin)
@@ -107,18 +105,21 @@ def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -
 
     A zone group that we had set up and that somebody deleted is restored from the period.
     """
-    realm = admin.find("realm", "get")
+    realm = admin.query_or_none("realm", "get")
     # In check mode, a realm that this run would create does not exist yet.
     if not realm and admin.check:
-        admin.note("zonegroup", "create")
+        admin.log_change("zonegroup", "create")
         return
     if not realm:
         raise HostError(f"its realm {admin.realm} is not there")
-    recorder, existing = SiteRecorder(records, GROUP, entry), admin.find("zonegroup", "get")
+    recorder, existing = (
+        SiteRecorder(records, GROUP, entry),
+        admin.query_or_none("zonegroup", "get"),
+    )
     was_deleted = not existing and recorder.was_finished
     if was_deleted:
         is_restored = restoring.restore_zonegroup(admin)
-        existing = admin.find("zonegroup", "get") if is_restored else existing
+        existing = admin.query_or_none("zonegroup", "get") if is_restored else existing
     if existing and existing["realm_id"] != realm["id"]:
         raise HostError(f"a zone group of this name exists outside the realm {admin.realm}")
     # Pulling a realm also brings its zone groups. These must not count as somebody else's.
@@ -134,6 +135,6 @@ def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -
 def groups_of(admin: Admin, realm_id: str) -> Iterator[Mapping[str, Any]]:
     """Yield the realm's zone groups in this cluster, even if the RGW period does not list them."""
     for name in admin.names("zonegroup"):
-        group = admin.at(name).query("zonegroup", "get")
+        group = admin.for_zonegroup(name).query("zonegroup", "get")
         if group["realm_id"] == realm_id:
             yield group

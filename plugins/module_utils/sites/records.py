@@ -93,7 +93,7 @@ class SiteRecorder:
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Mark an RGW realm, zone group or zone as managed by us.
 
-        Raise ForeignError if somebody else created it and its settings differ from the manifest.
+        Raise NotOursError if somebody else created it and its settings differ from the manifest.
         The option `take_over` turns this check off.
         """
         if not exists:
@@ -103,9 +103,9 @@ class SiteRecorder:
             self._record.claim(exists=True, differences=refused)
 
     @property
-    def taken(self) -> bool:
+    def is_adopted(self) -> bool:
         """Whether somebody else created the resource, and `claim` has adopted it."""
-        return self._record.taken
+        return self._record.is_adopted
 
     def begin(self) -> None:
         """Mark the record as unfinished, before the resource is changed."""

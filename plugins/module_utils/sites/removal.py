@@ -1,7 +1,7 @@
 """Removes zones, zone groups and realms from this cluster, unless they are still needed.
 
-`admin` runs `radosgw-admin` for the realm, zone group and zone in question. Its `find` returns None
-if the object does not exist, and its `change` runs nothing in check mode (`admin.check`).
+`admin` runs `radosgw-admin` for the realm, zone group and zone in question. In check mode
+(`admin.check`), its `change` runs nothing.
 `records` are the config-key entries that mark realms, zone groups and zones as managed by us.
 """
 
@@ -41,7 +41,7 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
     If `buckets` is true, also protect the data: raise HostError if this zone has the only copy
     of some buckets.
     """
-    period = Period(admin.find("period", "get") or {})
+    period = Period(admin.query_or_none("period", "get") or {})
     if others := period.followers(admin.zone):
         raise HostError(
             f"{admin.zone} is the master of the zones {', '.join(others)}. Promote one of "
@@ -54,7 +54,9 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
 
 
 def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
-    root = (admin.find("zone", "get") or {}).get("domain_root", f"{admin.zone}.rgw.meta:root")
+    root = (admin.query_or_none("zone", "get") or {}).get(
+        "domain_root", f"{admin.zone}.rgw.meta:root"
+    )
     pool, __, namespace = root.partition(":")
     has_pool = pool in existing_pools
     return sorted(object_store_removal.buckets_from_rados(pool, namespace)) if has_pool else []
@@ -73,7 +75,7 @@ def remove_zone(admin: Admin, records: SiteEntries, entry: Raw) -> None:
         losses.refuse_if_only_copy(
             admin, [name for name in _buckets(admin, existing_pools) if name not in accepted_losses]
         )
-    if zone := admin.find("zone", "get"):
+    if zone := admin.query_or_none("zone", "get"):
         _remove_from_period(admin, zone)
         admin.change("zone", "delete")
     _remove_pools(admin, records.client, entry["pools"], existing_pools)
@@ -117,7 +119,7 @@ def _remove_pools(
     for command in object_store_removal.pool_commands({"pools": names}, existing, last=False):
         if not admin.check:
             client.command(command.prefix, **command.arguments)
-        admin.note(command.shown)
+        admin.log_change(command.command_line)
 
 
 def remove_group(admin: Admin, records: SiteEntries, leaving: Collection[str]) -> None:
@@ -128,7 +130,7 @@ def remove_group(admin: Admin, records: SiteEntries, leaving: Collection[str]) -
 
     A group with zones in other clusters stays until the realm is deleted.
     """
-    group = admin.find("zonegroup", "get")
+    group = admin.query_or_none("zonegroup", "get")
     if group:
         _refuse_local_zones(admin, [group], leaving)
         if not {zone["name"] for zone in group["zones"]} - set(leaving):
@@ -142,7 +144,7 @@ def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collecti
     The zones in `leaving` do not count. We also look for zones in the RGW period, because an
     interrupted removal can leave a zone listed only there.
     """
-    period, local = Period(admin.find("period", "get") or {}), set(admin.names("zone"))
+    period, local = Period(admin.query_or_none("period", "get") or {}), set(admin.names("zone"))
     local_and_committed_groups = (*groups, *(period.group(group["name"]) for group in groups))
     members = {
         zone["name"] for group in local_and_committed_groups for zone in group.get("zones") or ()
@@ -153,11 +155,11 @@ def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collecti
 
 def remove_realm(admin: Admin, records: SiteEntries, leaving: Collection[str]) -> None:
     """Delete a realm and its zone groups in this cluster. Other clusters keep their copies."""
-    if realm := admin.find("realm", "get"):
+    if realm := admin.query_or_none("realm", "get"):
         groups = list(realms.groups_of(admin, realm["id"]))
         _refuse_local_zones(admin, groups, leaving)
         for group in groups:
-            admin.at(group["name"]).change("zonegroup", "delete")
+            admin.for_zonegroup(group["name"]).change("zonegroup", "delete")
         admin.change("realm", "rm")
     if not admin.check:
         realm_keys.forget(records.client, admin.realm)

@@ -4,8 +4,7 @@ Buckets and other sites refer to these by id, so recreating them under the same 
 The period survives such a deletion and still has the ids. Each function returns whether it found
 what to restore.
 
-`admin` runs `radosgw-admin` for the realm, zone group and zone that it names. Its `find` returns
-None if the object does not exist, and `at` addresses another zone group.
+`admin` runs `radosgw-admin` for the realm, zone group and zone that it names.
 """
 
 from __future__ import annotations
@@ -30,14 +29,17 @@ def restore_realm(admin: Admin, groups: Sequence[str]) -> bool:
     """
     admin_without_realm = replace(admin, realm="")
     realm_ids = {
-        (admin_without_realm.at(name).find("zonegroup", "get") or {}).get("realm_id")
+        (admin_without_realm.for_zonegroup(name).query_or_none("zonegroup", "get") or {}).get(
+            "realm_id"
+        )
         for name in groups
     }
     committed_ids = (
         name for name in admin_without_realm.names("period") if not name.endswith(":staging")
     )
     stored_periods = (
-        admin_without_realm.find("period", "get", f"--period={name}") for name in committed_ids
+        admin_without_realm.query_or_none("period", "get", f"--period={name}")
+        for name in committed_ids
     )
     realm_periods = [
         period for period in stored_periods if period and period["realm_id"] in realm_ids
@@ -47,9 +49,9 @@ def restore_realm(admin: Admin, groups: Sequence[str]) -> bool:
     period = max(realm_periods, key=lambda period: period["realm_epoch"])
     current = {"current_period": period["id"], "epoch": period["realm_epoch"]}
     document = {"id": period["realm_id"], "name": admin.realm, **current}
-    # `install` stores both with their ids through `realm pull`. `note` only reports the change.
+    # `install` stores both with their ids through `realm pull`.
     pulling.install(admin, document, json.dumps(period).encode())
-    admin.note("realm", "pull", f"--period={period['id']}")
+    admin.log_change("realm", "pull", f"--period={period['id']}")
     return True
 
 

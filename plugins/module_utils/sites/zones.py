@@ -9,8 +9,7 @@ manage the zone, and whether a change is unfinished.
 If `entry["try_endpoints"]` is set, we refuse new endpoints at which a reachable zone would become
 unreachable. `entry["pull"]` is the realm's `spec.pull.endpoint`, another URL of the master zone.
 
-`admin` runs `radosgw-admin` for this zone. Its `find` returns None if the object does not exist,
-and its `note` only logs a command, for check mode.
+`admin` runs `radosgw-admin` for this zone.
 """
 
 from __future__ import annotations
@@ -38,12 +37,12 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys 
     Raise HostError if the zone's name is taken, or if somebody else created the zone with other
     settings.
     """
-    group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
+    group, zone = admin.query_or_none("zonegroup", "get"), admin.query_or_none("zone", "get")
     if admin.check and not (group and zone):
-        return admin.note("zone", "create")
+        return admin.log_change("zone", "create")
     recorder = SiteRecorder(records, ZONE, entry)
     if not zone and recorder.was_finished and _restore(admin, records, entry, user_keys):
-        group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
+        group, zone = admin.query_or_none("zonegroup", "get"), admin.query_or_none("zone", "get")
     if not zone:
         # The zone's pools exist already, and a deletion finds them only through this record.
         recorder.begin()
@@ -85,9 +84,10 @@ def has_joined(admin: Admin) -> bool:
 
     Only then can gateways serve the zone.
     """
-    zone = admin.find("zone", "get") or {}
+    zone = admin.query_or_none("zone", "get") or {}
     return any(
-        member["id"] == zone.get("id") for member in Period(admin.find("period", "get") or {}).zones
+        member["id"] == zone.get("id")
+        for member in Period(admin.query_or_none("period", "get") or {}).zones
     )
 
 

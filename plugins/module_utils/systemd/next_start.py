@@ -48,10 +48,7 @@ def start_blocker(unit: str, properties: Mapping[str, str]) -> str:
 
 
 def _place(unit: str) -> layout.Place | None:
-    """Return the type, id and paths of the unit's daemon, or None if it is no Ceph daemon.
-
-    `place.fsid` is set only if the daemon runs in a container. `place.folder` has its data.
-    """
+    """Return the type, id and paths of the unit's daemon, or None if it is no Ceph daemon."""
     identity = layout.parse_unit_name(unit)
     if identity is None:
         return None
@@ -73,13 +70,13 @@ def _unit_obstacles(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
 
 def _filesystem_obstacles(unit: str) -> Iterator[str]:
     place = _place(unit)
-    if place and place.fsid:
+    if place and place.is_container:
         yield from _unwritable(Path(_ENGINE_FOLDERS[layout.engine()]), 0)
     if place and place.type == "mon":
         if not (place.folder / "store.db").is_dir():
             yield f"its store {place.folder}/store.db is missing; replace the mon"
         yield from _unwritable(place.folder, _mon_critical_percent(place))
-    if place and place.type == "osd" and not place.fsid:
+    if place and place.type == "osd" and not place.is_container:
         for link in (place.folder / name for name in ("block", "block.db", "block.wal")):
             if link.is_symlink() and not link.exists():
                 yield f"its device {link.readlink()} is missing; bring it back, or replace the OSD"

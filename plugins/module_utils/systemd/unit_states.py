@@ -94,7 +94,7 @@ def docker_pids_by_unit() -> dict[str, list[str]]:
     """
     if layout.engine() != layout.DOCKER:
         return {}
-    units = {f"/{place.container}": place.unit for place in layout.containers()}
+    units = {f"/{place.container_name}": place.unit for place in layout.containers()}
     command = ["docker", "container", "inspect", "--format={{.Name}} {{.State.Pid}}", *units]
     with suppress(OSError, child.ChildGoneError):  # a stopped container is an error too
         rows = map(str.split, child.run_with_timeout(command, _SECONDS)[1].strip().splitlines())

@@ -174,8 +174,7 @@ def _compute_pgs(
 
     Assume that each PG has an equal share of its pool's data, and that any PG may be recovering.
     """
-    # `SimulatedMaps` simulates the maps. Its `places` are the OSDs that each PG maps to, even if
-    # down.
+    # `osds_by_pg` includes the OSDs that are down.
     future, pgs = SimulatedMaps(maps_without_pgs), {}
     pg_temp = {entry["pgid"]: entry["osds"] for entry in maps_without_pgs.dump["pg_temp"]}
     state = "recovering" if recovering_pg_count(report) else "active"
@@ -221,8 +220,8 @@ def _estimate_used_bytes(maps: Maps, report: Json) -> dict[int, int]:
     """Estimate each OSD's used bytes from its PGs, and fit them to the sum of its device class."""
     pg_bytes: dict[int, float] = dict.fromkeys(maps.sizes, 0.0)
     for pool in maps.pools.values():
-        # All PGs of a pool count as equal. `on_disk` is the raw size of one stored byte on an OSD.
-        bytes_per_replica = pool.pgs[0].bytes * pool.on_disk if pool.pgs else 0
+        # All PGs of a pool count as equal.
+        bytes_per_replica = pool.pgs[0].bytes * pool.raw_per_stored_byte if pool.pgs else 0
         for osd, count in Counter(osd for pg in pool.pgs for osd in pg.acting).items():
             if osd in pg_bytes:
                 pg_bytes[osd] += count * bytes_per_replica

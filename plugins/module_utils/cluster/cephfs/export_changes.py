@@ -61,7 +61,7 @@ class Exports:
         self._has_replaced_export = self._awaits_restart = False
         self.done: list[str] = []
 
-    def keep(self, given: Sequence[Export]) -> Iterator[Failure]:
+    def reconcile(self, given: Sequence[Export]) -> Iterator[Failure]:
         """Create, update and remove the given exports. Yield a failure for each that fails."""
         wanted = [export for export in given if export["state"] == "present"]
         wanted.sort(key=lambda export: export["pseudo_path"])  # parents before nested exports
@@ -159,7 +159,7 @@ class Exports:
         try:
             self._apply(document)
         except CephError as error:
-            if replaced_export and error.refused:
+            if replaced_export and error.is_refusal:
                 fsal = {
                     name: value
                     for name, value in replaced_export["fsal"].items()
@@ -169,7 +169,7 @@ class Exports:
             raise
 
     def _free_id(self, former_id: int) -> int:
-        """Return the id for a new export: `former` if that is free, or else a new id.
+        """Return the id for a new export: `former_id` if that is free, or else a new id.
 
         A running server continues to map a used id to its old directory. If an export was removed
         by hand, reusing its former id makes it work again for clients that still have it mounted.
@@ -209,7 +209,7 @@ class Exports:
     def _ensure_mount_points(self, changed_path: str, future_exports: Mapping[str, Export]) -> None:
         """Create the directories on which nested exports are mounted.
 
-        `listed` has all exports as they will be after the change of the pseudo path `changed`.
+        `future_exports` has all exports as they will be after the change of `changed_path`.
         """
         for path in (path for path in future_exports if f"{path}/".startswith(f"{changed_path}/")):
             parent, directory = exports.mount_point(path, future_exports)

@@ -83,7 +83,7 @@ class Mirroring:
         """Enable mirroring, and make directories, schedules and peers match `wanted`.
 
         `record.begin` stores what this run will add, so that a later run can undo it after an
-        interruption. The `keep` methods add and remove entries until they match the wanted ones.
+        interruption.
         """
         session, record = self._session, self._record
         enabled = self._is_enabled()
@@ -91,18 +91,20 @@ class Mirroring:
         # Without a takeover, fail if somebody else has set another retention: Ceph could delete
         # snapshots that they want to keep.
         if not wanted["take_over"] and not session.check:
-            self._schedules.refuse_other_retention(wanted["retention"], record.listed("retention"))
+            self._schedules.refuse_other_retention(
+                wanted["retention"], record.get_list("retention")
+            )
         record.begin(wanted, filesystem_id, enabled=enabled)
         if lacks_caps:
-            session.do(f"fs authorize {self._name} {FS_MIRROR_USER}", self._authorize)
+            session.run_change(f"fs authorize {self._name} {FS_MIRROR_USER}", self._authorize)
         if not enabled:
             session.change_via_mgr(f"{MIRROR} enable", fs_name=self._name)
             if session.check:  # mirroring is still off, so the mgr cannot be asked about it
                 return
         self._sync_directories(wanted["directories"])
-        self._schedules.keep(wanted, record.values)
+        self._schedules.reconcile(wanted, record.values)
         record.finish(wanted)
-        self._peers.keep(wanted["peers"])
+        self._peers.reconcile(wanted["peers"])
 
     def turn_off(self) -> None:
         """Turn off the mirroring of this filesystem.
@@ -113,7 +115,7 @@ class Mirroring:
             self._peers.remove_all()  # otherwise the peers would accept no new source
             self._sync_directories(())
             self._session.change_via_mgr(f"{MIRROR} disable", fs_name=self._name)
-        self._schedules.keep({"schedules": (), "retention": ()}, self._record.values)
+        self._schedules.reconcile({"schedules": (), "retention": ()}, self._record.values)
         self._record.delete()
 
     def _is_enabled(self) -> bool:
@@ -129,7 +131,7 @@ class Mirroring:
 
         New ones are added before old ones are removed, unless they overlap, which Ceph refuses.
         """
-        leaving = [path for path in self._record.listed("directories") if path not in wanted]
+        leaving = [path for path in self._record.get_list("directories") if path not in wanted]
         overlapping = [path for path in wanted if any(_are_nested(path, old) for old in leaving)]
         independent = [path for path in wanted if path not in overlapping]
         for path in (*independent, *leaving, *overlapping):
@@ -181,7 +183,7 @@ class _Peers(mirror_steps.Peers):
         """Remove a peer: through the mons if they store its key, and otherwise through the mgr."""
         if access := self._accesses().get(uuid):
             text = f"fs mirror peer_remove {self.name} {uuid}"
-            self.session.do(text, partial(self._stop_sending, uuid, access))
+            self.session.run_change(text, partial(self._stop_sending, uuid, access))
             return
         try:  # the mgr may have the peer's key in a file
             self.session.change_via_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
@@ -216,7 +218,7 @@ class _Peers(mirror_steps.Peers):
         existing_uuid = self._by_site().get(token["site"])
         uuid = existing_uuid or str(uuid5(NAMESPACE_URL, f"{self.name} {token['site']}"))
         text = f"import the token of the Secret {wanted['secret']} into {self.name}"
-        self.session.do(text, lambda: self._store(uuid, token, is_new=not existing_uuid))
+        self.session.run_change(text, lambda: self._store(uuid, token, is_new=not existing_uuid))
         return uuid
 
     def _store(self, uuid: str, token: Mapping[str, str], *, is_new: bool) -> None:

@@ -133,7 +133,7 @@ class Mirroring:
         must_stop_mirroring = _has_other_remote(self._place, wanted, info) or goes_back_to_init_only
         if must_stop_mirroring:
             self._refuse_if_images_are_mirrored()
-        recorded_schedules = self._record.listed("schedules")
+        recorded_schedules = self._record.get_list("schedules")
         # `begin` records schedules before they are added, and marks the record as unfinished. So
         # after an interrupted run, Ceph may lack any of the recorded schedules.
         completed_schedules = [] if self._record.values.get("unfinished") else recorded_schedules
@@ -148,13 +148,13 @@ class Mirroring:
             # Ceph treats 24h and 1d as one schedule, so a wanted one may have been removed too.
             self._add_schedules(wanted["schedules"], ())
         self._record.finish(wanted)
-        self._peers.keep(wanted["peers"])  # adds the wanted peers, and removes our former ones
+        self._peers.reconcile(wanted["peers"])  # adds the wanted peers, and removes our former ones
 
     def turn_off(self) -> None:
         if query(self._place, "info")["mode"] != DISABLED:
             self._refuse_if_images_are_mirrored()
             self._refuse_if_namespaces_are_mirrored()
-            self._remove_schedules(self._record.listed("schedules"))
+            self._remove_schedules(self._record.get_list("schedules"))
             if self._is_pool:
                 self._peers.remove_all()  # Ceph demands it
             _run(self._session, "disable", self._place)
@@ -229,7 +229,7 @@ class Mirroring:
 
 def _run(session: mirror_steps.Session, *words: str) -> None:
     argv = ["rbd", "mirror", "pool", *words]
-    session.do(" ".join(argv), lambda: program.run(argv, _SECONDS))
+    session.run_change(" ".join(argv), lambda: program.run(argv, _SECONDS))
 
 
 class _Peers(mirror_steps.Peers):
@@ -253,7 +253,7 @@ class _Peers(mirror_steps.Peers):
         `sites` has the fsids of the wanted peers. The check is skipped if none of them is new, or
         if somebody else has already added a peer that sends images here.
         """
-        recorded_peers = self.record.listed("peers")
+        recorded_peers = self.record.get_list("peers")
         known_sites = {
             self.record.values.get("last_site"),  # the peer that we added last, even if it is gone
             *(peer["site"] for peer in recorded_peers),
@@ -296,7 +296,7 @@ class _Peers(mirror_steps.Peers):
         direction = token["direction"]
         argv = ["rbd", "mirror", "pool", "peer", "bootstrap", "import", self.name, "-"]
         argv += ["--direction", direction]
-        self.session.do(" ".join(argv), lambda: _import(argv, wanted))
+        self.session.run_change(" ".join(argv), lambda: _import(argv, wanted))
         if self.session.check:
             return ""
         peer = self._listed()[0]  # Ceph imports a token only for the pool's first peer

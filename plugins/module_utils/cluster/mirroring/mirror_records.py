@@ -69,7 +69,7 @@ class MirrorRecord:
         self._client, self._key, self._check = client, f"{TOPIC}{name}", check
         self.values = dict(values)
 
-    def listed(self, part: str) -> list[Any]:
+    def get_list(self, part: str) -> list[Any]:
         return list(self.values.get(part) or ())
 
     def write(self, **values: object) -> None:
@@ -87,7 +87,7 @@ class MirrorRecord:
         """
         old_and_new = {}
         for part in LISTS:
-            old = self.listed(part)
+            old = self.get_list(part)
             new = [entry for entry in wanted.get(part, ()) if entry not in old]
             old_and_new[part] = [*old, *new]
         was_enabled_by_others = self.values.get("taken", enabled)

@@ -33,7 +33,7 @@ class Session:
         self.done: list[str] = []
         self._retry_deadline = 0.0
 
-    def do(self, text: str, action: Callable[[], object]) -> None:
+    def run_change(self, text: str, action: Callable[[], object]) -> None:
         """Run `action`, except in check mode, and add its description `text` to `done`."""
         if not self.check:
             action()
@@ -41,7 +41,7 @@ class Session:
 
     def change_via_mgr(self, prefix: str, **arguments: object) -> None:
         given = {name: value for name, value in arguments.items() if value != ""}
-        self.do(Command(prefix, given).shown, lambda: self.ask_mgr(prefix, **given))
+        self.run_change(Command(prefix, given).command_line, lambda: self.ask_mgr(prefix, **given))
 
     def ask_mgr(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
         """Send a command to the mgr and return the answer. Retry while the mgr is not ready.
@@ -52,7 +52,7 @@ class Session:
             try:
                 answer = self.client.command(prefix, target="mgr", **arguments)
             except CephError as error:  # noqa: PERF203 - it is tried again
-                if self.check and _is_not_ready(error) and error.refused:
+                if self.check and _is_not_ready(error) and error.is_refusal:
                     return {}  # the mgr module may be off; only a run without check mode enables it
                 self._retry_deadline = self._retry_deadline or time.monotonic() + _TIMEOUT_SECONDS
                 if not _is_not_ready(error) or time.monotonic() > self._retry_deadline:
@@ -115,7 +115,7 @@ class Peers(ABC):
     def check_sites(self, sites: set[str]) -> None:  # noqa: B027 - not each kind needs it
         """Raise HostError if it is not safe to add these sites as mirror peers."""
 
-    def keep(self, wanted: Sequence[Entry]) -> None:
+    def reconcile(self, wanted: Sequence[Entry]) -> None:
         """Add and remove mirror peers, so that they match the list `wanted`.
 
         Peers are removed only if every entry in `wanted` has its token. We need all tokens to tell
@@ -138,8 +138,8 @@ class Peers(ABC):
             self._remove_others(sites)
         for peer in new_peers:
             self._import(peer, tokens[peer["secret"]])
-        still_wanted = [peer for peer in self.record.listed("peers") if peer["secret"] in tokens]
-        if has_all_tokens and still_wanted != self.record.listed("peers"):
+        still_wanted = [peer for peer in self.record.get_list("peers") if peer["secret"] in tokens]
+        if has_all_tokens and still_wanted != self.record.get_list("peers"):
             self.record.write(peers=still_wanted)
 
     def remove_all(self) -> None:
@@ -148,7 +148,7 @@ class Peers(ABC):
 
     def _remove_others(self, sites: set[str]) -> None:
         """Remove the peers that we added for other sites than these, unless they are `kept`."""
-        leaving = (peer for peer in self.record.listed("peers") if peer["site"] not in sites)
+        leaving = (peer for peer in self.record.get_list("peers") if peer["site"] not in sites)
         removable_uuids = {peer["uuid"] for peer in leaving if not peer["kept"]}
         for uuid in sorted(removable_uuids & set(self.uuids())):
             self.remove(uuid)
@@ -163,12 +163,12 @@ class Peers(ABC):
             ) from error
 
     def _is_imported(self, wanted: Entry, token: Mapping[str, str]) -> bool:
-        listed = self.record.listed("peers")
+        listed = self.record.get_list("peers")
         return any(_stored_peer(wanted, token, uuid) in listed for uuid in self.usable_uuids())
 
     def _import(self, wanted: Entry, token: Mapping[str, str]) -> None:
         others = [
-            peer for peer in self.record.listed("peers") if peer["secret"] != wanted["secret"]
+            peer for peer in self.record.get_list("peers") if peer["secret"] != wanted["secret"]
         ]
         uuid = self.add(wanted, token)
         peers = [*others, _stored_peer(wanted, token, uuid)]

@@ -99,7 +99,7 @@ class Schedules:
                     "`ceph-orchestrator/take-over: yes-change-its-settings`"
                 )
 
-    def keep(self, wanted: Entry, record: Entry) -> None:
+    def reconcile(self, wanted: Entry, record: Entry) -> None:
         """Make the snapshot schedules and retention rules match `wanted`.
 
         `record` has the schedules and rules that we applied earlier. Only those may be removed.

@@ -204,7 +204,7 @@ class DecommissionCommand:
             self._request = dict(request)
 
     def _send(self, prefix: str, **arguments: Any) -> None:  # noqa: ANN401 - JSON
-        self.done.append(commands.Command(prefix, arguments).shown)
+        self.done.append(commands.Command(prefix, arguments).command_line)
         if not self._check:
             self._client.command(prefix, **arguments)
 

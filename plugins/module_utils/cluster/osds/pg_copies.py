@@ -77,7 +77,7 @@ class PgCopies:
         pools = {pg.pool for pg in self._pgs_by_osd[osd].values()} & self._pools.keys()
         return self._crush.domain(osd, {self._pools[pool]["crush_rule"] for pool in pools})
 
-    def dangers(self, osd: int, stopping: Collection[int]) -> dict[str, StopRisk]:
+    def stop_risks(self, osd: int, stopping: Collection[int]) -> dict[str, StopRisk]:
         """Return the PGs that make it unsafe to stop `osd` together with the OSDs in `stopping`."""
         stopped = {osd, *stopping}
         groups = self._pgs_by_osd[osd].items()
@@ -100,7 +100,7 @@ class PgCopies:
 
     def _shortage(self, pool: Mapping[str, Any], copies: Collection[int]) -> StopRisk | None:
         """Return why a PG of the pool would be inactive with only these `copies`, or None."""
-        shards_to_decode = self._codes[pool["pool"]].enough
+        shards_to_decode = self._codes[pool["pool"]].shards_to_peer
         if len(copies) < max(pool["min_size"], shards_to_decode):
             return StopRisk.TOO_FEW_COPIES
         if pool.get("peering_crush_bucket_count") and not self._spans_sites(pool, copies):

@@ -137,7 +137,7 @@ class _Check:
         dangers: dict[str, StopRisk] = {}
         for osd in osds:
             self._read_pgs_of(osd)
-            dangers.update(self._copies.dangers(osd, osds))
+            dangers.update(self._copies.stop_risks(osd, osds))
         return _negative_answer(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
 
     def search(
@@ -184,9 +184,9 @@ class _Check:
 
         Skip reading the OSD's PGs if a PG that was read earlier already blocks the stop.
         """
-        if not self._copies.dangers(osd, stopping):
+        if not self._copies.stop_risks(osd, stopping):
             self._read_pgs_of(osd)
-        return self._copies.dangers(osd, stopping)
+        return self._copies.stop_risks(osd, stopping)
 
     def _read_pgs_of(self, osd: int) -> None:
         if osd in self._osds_with_unread_pgs:

@@ -91,5 +91,5 @@ def _edit_map(client: CephClient, edit: Callable[[str], str], is_done: Callable[
         client.command("osd setcrushmap", inbuf=compiled, prior_version=version)
     except CephError as error:
         # If librados has sent the map twice, the version is too old the second time.
-        if not error.refused or not is_done():
+        if not error.is_refusal or not is_done():
             raise

@@ -74,8 +74,8 @@ def _data_chunks(pool: Mapping[str, Any], dump: Mapping[str, Any]) -> dict[str, 
     `data_chunks`, as with LRC and SHEC.
     """
     code = erasure_codes.code_of_pool(pool, dump)
-    if code.enough > code.data > 0:
-        return {"data_chunks": code.data, "sure_chunks": code.enough}
+    if code.shards_to_peer > code.data > 0:
+        return {"data_chunks": code.data, "sure_chunks": code.shards_to_peer}
     return {"data_chunks": code.data} if code.data else {}
 
 

@@ -41,7 +41,7 @@ def remove_stale_options(
         command = commands.Command("config rm", {"who": section, "name": name})
         if not check:
             client.command(command.prefix, **command.arguments)
-        yield command.shown
+        yield command.command_line
     if recorded != set(options) and not check:
         managed_resources.write_record(client, kind, store, " ".join(sorted(options)))
 

@@ -71,15 +71,17 @@ def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
     variables = deltas.descriptions({"hosts": {"a": {"daemons": [{"record": record}]}}})
     given = yaml.safe_load(yaml.safe_dump(unsafe.mark_strings(variables)))
     monkeypatch.setattr(on_host, "FOLDER", tmp_path)
-    described = on_host.read("mds", "a").description_for(record, given)
+    described = on_host.read("mds", "a").settings_to_store(record, given)
     plain = daemon_description.Daemon("mds", "a", record, "ceph-mds", "/data")
     text = (
-        daemon_description.Daemon(**{**vars(plain), "described": described}).record_file().content
+        daemon_description.Daemon(**{**vars(plain), "hashed_settings": described})
+        .state_file()
+        .content
     )
     on_host.path_of("mds", "a").write_text(text)
 
-    assert on_host.read("mds", "a").description_for(record, {}) == {"port": "80"}
-    assert json.loads(text)["process"] == plain.process
+    assert on_host.read("mds", "a").settings_to_store(record, {}) == {"port": "80"}
+    assert json.loads(text)["process"] == plain.restart_hash
 
 
 def test_programs_get_the_stored_name_of_a_setting():

@@ -88,7 +88,7 @@ def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
         policy = policies.add_grant(policy, "b", user)
 
     after = policies.replace_keeping_grants(
-        policy, "", records.BucketEntries(ceph, "ns/name", own).guests("s", "b")
+        policy, "", records.BucketEntries(ceph, "ns/name", own).guest_users("s", "b")
     )
 
     assert [statement["Sid"] for statement in after["Statement"]] == ["alice", "ceph-user-Xy12"]

@@ -117,5 +117,5 @@ def test_a_kept_file_is_written_through_a_link_unless_another_user_made_it(
     real.write_text("old")
     link.symlink_to(real.name)
     monkeypatch.setattr("os.geteuid", lambda: real.stat().st_uid + (not own))
-    managed_file.write(ManagedFile(str(link), "new", keep=True))
+    managed_file.write(ManagedFile(str(link), "new", keep_attributes=True))
     assert (link.is_symlink(), link.read_text(), real.read_text()) == (own, "new", text)

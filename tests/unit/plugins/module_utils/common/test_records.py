@@ -26,7 +26,7 @@ def write(folder: Path, name: str, text: str) -> None:
 
 def test_a_missing_record_is_empty_without_drift() -> None:
     record = records.read("mon", "a")
-    assert (record.text, record.drifted()) == ("", [])
+    assert (record.config_hash, record.describe_drift()) == ("", [])
     assert records.recorded_daemons() == set()
 
 
@@ -38,8 +38,8 @@ def test_drift_names_each_changed_or_missing_file(folder: Path) -> None:
     files = {str(path): digest for path in (same, other, gone)}
     write(folder, "mon.a", json.dumps({"record": "5f1d", "files": files}))
     record = records.read("mon", "a")
-    assert record.text == "5f1d"
-    assert record.drifted() == [f"{gone}: missing", f"{other}: changed"]
+    assert record.config_hash == "5f1d"
+    assert record.describe_drift() == [f"{gone}: missing", f"{other}: changed"]
 
 
 @pytest.mark.parametrize(
@@ -62,15 +62,15 @@ def test_a_drop_in_without_a_timeout_is_drift_on_a_host_with_volumes(
     digest = hashlib.sha256(drop_in.read_bytes()).hexdigest()
     write(folder, "osd.3", json.dumps({"record": "5f1d", "files": {str(drop_in): digest}}))
     text = "gives the start of an OSD 90 s, and opening volumes can take longer"
-    assert records.read("osd", "3").drifted() == ([f"{drop_in}: {text}"] if drifts else [])
+    assert records.read("osd", "3").describe_drift() == ([f"{drop_in}: {text}"] if drifts else [])
 
 
 @pytest.mark.parametrize("text", ["", "[]", '{"files": []}', "\x00"])
 def test_a_damaged_record_is_drift(folder: Path, text: str) -> None:
     write(folder, "osd.3", text)
     record = records.read("osd", "3")
-    assert record.text == ""
-    assert record.drifted()[0].startswith(f"{folder}/osd.3.json: unreadable")
+    assert record.config_hash == ""
+    assert record.describe_drift()[0].startswith(f"{folder}/osd.3.json: unreadable")
 
 
 def test_identities_come_from_file_names(folder: Path) -> None:

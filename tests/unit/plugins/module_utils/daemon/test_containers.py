@@ -49,7 +49,7 @@ def test_a_host_has_daemons_of_both_runtimes(osd):
     (layout.DATA / "osd/ceph-3").mkdir(parents=True)
     units = [osd.unit, f"ceph-{FSID}@osd.2.service", "ceph-osd@3.service"]
     assert [place.unit for place in layout.daemons_with_data_folder()] == units
-    assert layout.to_host_path(f"{osd.inside}/keyring") == f"{osd.folder}/keyring"
+    assert layout.to_host_path(f"{osd.folder_in_container}/keyring") == f"{osd.folder}/keyring"
 
 
 def test_containers_of_another_cluster_are_not_ours(osd):

@@ -28,7 +28,7 @@ def test_names_match_cephs_packages() -> None:
         "osd.4",
     )
     assert daemon.program == "ceph-osd"
-    assert daemon.record_path == "/var/lib/ceph-orchestrator/osd.4.json"
+    assert daemon.state_file_path == "/var/lib/ceph-orchestrator/osd.4.json"
 
 
 def test_a_simple_drop_in_keeps_the_packages_commands() -> None:
@@ -45,7 +45,7 @@ def test_commands_before_a_start_have_time_and_need_no_restart() -> None:
     step = {"argv": ["/bin/find"], "creates": "/x", "staging": ""}
     daemon = daemon_description.parse({**ENTRY, "before_start": [step]})
     assert "[Service]\nTimeoutStartSec=10000\n" in daemon.drop_in().content
-    assert daemon.process == daemon_description.parse(ENTRY).process
+    assert daemon.restart_hash == daemon_description.parse(ENTRY).restart_hash
 
 
 def test_environment_is_quoted_as_a_value() -> None:
@@ -65,7 +65,7 @@ def test_environment_is_quoted_as_a_value() -> None:
 def test_resource_limits_need_no_restart(resources: dict[str, int], expected: str) -> None:
     daemon = daemon_description.parse({**ENTRY, "resources": resources})
     assert daemon.drop_in().content.endswith(f"[Service]\n{expected}")
-    assert daemon.process == daemon_description.parse(ENTRY).process
+    assert daemon.restart_hash == daemon_description.parse(ENTRY).restart_hash
 
 
 def test_only_environment_and_restart_on_need_a_restart() -> None:
@@ -74,19 +74,19 @@ def test_only_environment_and_restart_on_need_a_restart() -> None:
         daemon_description.parse({**ENTRY, "environment": {"A": "1"}}),
     )
     with_restart_on = daemon_description.parse({**ENTRY, "restart_on": "root=default host=a"})
-    assert len({plain.process, other.process, with_restart_on.process}) == 3
+    assert len({plain.restart_hash, other.restart_hash, with_restart_on.restart_hash}) == 3
     step = {"argv": ["x"], "creates": "/x", "staging": ""}
-    assert plain.process != other.process
+    assert plain.restart_hash != other.restart_hash
     assert (
-        plain.process
-        == daemon_description.parse({**ENTRY, "before_start": [step], "record": "s"}).process
+        plain.restart_hash
+        == daemon_description.parse({**ENTRY, "before_start": [step], "record": "s"}).restart_hash
     )
 
 
 def test_the_record_has_a_hash_of_each_file() -> None:
     shared = ManagedFile("/usr/local/libexec/x", "text")
     daemon = daemon_description.parse(ENTRY, [shared])
-    record = json.loads(daemon.record_file().content)
+    record = json.loads(daemon.state_file().content)
     assert record["record"] == "r"
     assert record["files"] == {
         shared.path: shared.sha256,
@@ -97,4 +97,4 @@ def test_the_record_has_a_hash_of_each_file() -> None:
 def test_the_order_of_a_mapping_changes_nothing() -> None:
     first = daemon_description.parse({**ENTRY, "environment": {"A": "1", "B": "2"}})
     second = daemon_description.parse({**ENTRY, "environment": {"B": "2", "A": "1"}})
-    assert (first.process, first.drop_in()) == (second.process, second.drop_in())
+    assert (first.restart_hash, first.drop_in()) == (second.restart_hash, second.drop_in())

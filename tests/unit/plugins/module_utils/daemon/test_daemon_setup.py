@@ -34,7 +34,7 @@ def limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> daemon_descripti
     daemon = daemon_description.parse(
         {**ENTRY, "record": "r", "resources": limits, "environment": environment}
     )
-    (tmp_path / "mgr.a.json").write_text(daemon.record_file().content)
+    (tmp_path / "mgr.a.json").write_text(daemon.state_file().content)
     return daemon
 
 
@@ -55,13 +55,13 @@ def test_a_record_is_kept_if_none_is_given(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     if noted is not None:
         (tmp_path / "mgr.a.json").write_text(json.dumps(noted))
-    assert daemon_setup.fill_from_state_file(described(given)).record == expected
+    assert daemon_setup.fill_from_state_file(described(given)).config_hash == expected
 
 
 def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     daemon = dataclasses.replace(described("r.n"), restart_on="public=192.0.2.0/24")
-    (tmp_path / "mgr.a.json").write_text(daemon.record_file().content)
+    (tmp_path / "mgr.a.json").write_text(daemon.state_file().content)
     assert daemon_setup.fill_from_state_file(described("")) == daemon
 
 
@@ -77,8 +77,8 @@ def test_a_run_by_hand_keeps_limits_and_environment(
         {**ENTRY, "resources": {"memory_limit": 0, "cpu_limit": 0, **given}}
     )
     filled = daemon_setup.fill_from_state_file(by_hand)
-    assert (filled.record, dict(filled.resources)["memory_limit"]) == (record, limit)
-    assert filled.process == limited.process
+    assert (filled.config_hash, dict(filled.resources)["memory_limit"]) == (record, limit)
+    assert filled.restart_hash == limited.restart_hash
     assert filled.drop_in() == limited.drop_in()
 
 
@@ -89,7 +89,7 @@ def test_other_limits_drop_the_record(
         {**ENTRY, "resources": {"memory_limit": 1 << 30, "cpu_limit": 0}}
     )
     filled = daemon_setup.fill_from_state_file(by_hand)
-    assert (filled.record, dict(filled.resources)) == ("", {"memory_limit": str(1 << 30)})
+    assert (filled.config_hash, dict(filled.resources)) == ("", {"memory_limit": str(1 << 30)})
     assert filled.environment == limited.environment
 
 
@@ -98,7 +98,7 @@ def test_settings_made_by_hand_can_be_removed_by_hand(
 ) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     limited = daemon_description.parse({**ENTRY, "resources": {"memory_limit": 1 << 30}})
-    (tmp_path / "mgr.a.json").write_text(limited.record_file().content)
+    (tmp_path / "mgr.a.json").write_text(limited.state_file().content)
     assert daemon_setup.fill_from_state_file(described("")).resources == ()
 
 
@@ -116,10 +116,10 @@ def state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.Sta
     """
     values: dict[str, object] = {
         "units": {one.unit: unit(), one.target: unit(), "ceph.target": unit()},
-        "files": [],
-        "records": [],
-        "processes": {one.name: one.process},
-        "missing": frozenset(),
+        "files_to_write": [],
+        "state_files_to_write": [],
+        "saved_restart_hashes": {one.name: one.restart_hash},
+        "missing_paths": frozenset(),
     }
     return daemon_setup.State(**{**values, **changes})  # type: ignore[arg-type]
 
@@ -133,7 +133,11 @@ def test_a_stopped_daemon_is_started_and_a_failed_one_also_reset() -> None:
     daemon = described("5f1d0c2a")
     units = {daemon.unit: unit(active="failed"), daemon.target: unit(), "ceph.target": unit()}
     changes = daemon_setup.difference(state(daemon, units=units), [daemon])
-    assert (changes.reset, changes.start, changes.restart) == ([daemon.unit], [daemon.unit], [])
+    assert (changes.reset_failed, changes.start, changes.restart) == (
+        [daemon.unit],
+        [daemon.unit],
+        [],
+    )
 
 
 @pytest.mark.parametrize(
@@ -159,13 +163,15 @@ def test_whether_a_daemon_starts_with_its_host(
 
 def test_a_written_file_alone_restarts_nothing() -> None:
     daemon = described("5f1d0c2a")
-    changes = daemon_setup.difference(state(daemon, files=[daemon.drop_in()]), [daemon])
+    changes = daemon_setup.difference(state(daemon, files_to_write=[daemon.drop_in()]), [daemon])
     assert (changes.reload, changes.restart, changes.start) == (True, [], [])
 
 
 def test_only_a_change_that_needs_a_restart_restarts() -> None:
     daemon = described("5f1d0c2a")
-    changes = daemon_setup.difference(state(daemon, processes={daemon.name: "another"}), [daemon])
+    changes = daemon_setup.difference(
+        state(daemon, saved_restart_hashes={daemon.name: "another"}), [daemon]
+    )
     assert changes.restart == [daemon.unit]
 
 
@@ -174,7 +180,7 @@ def with_init(folder: Path, script: str) -> daemon_description.Daemon:
     step = daemon_description.SetupCommand(
         ("sh", "-c", script), str(folder / "store.db"), str(folder / ".mkfs")
     )
-    return dataclasses.replace(described(""), data_dir=str(folder), init=(step,))
+    return dataclasses.replace(described(""), data_dir=str(folder), init_commands=(step,))
 
 
 @pytest.fixture
@@ -188,8 +194,8 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def made(one: daemon_description.Daemon) -> daemon_setup.Changes:
     """Set up the daemon `one` as if it had no data yet, and return the changes."""
-    missing = frozenset({step.creates for step in one.init})
-    changes = daemon_setup.difference(state(one, missing=missing), [one])
+    missing = frozenset({step.creates for step in one.init_commands})
+    changes = daemon_setup.difference(state(one, missing_paths=missing), [one])
     daemon_setup.begin(changes, [one])
     daemon_setup.finish(changes, [one], 0, 0)
     return changes
@@ -214,12 +220,12 @@ def test_an_interrupted_step_runs_again(tmp_path: Path) -> None:
 
 def test_commands_before_a_start_run_at_once_for_a_running_daemon(tmp_path: Path) -> None:
     step = daemon_description.SetupCommand(("true",), str(tmp_path / "keyring"))
-    daemon = dataclasses.replace(described(""), before_start=(step,))
+    daemon = dataclasses.replace(described(""), before_start_commands=(step,))
     missing = frozenset({step.creates})
-    running = daemon_setup.difference(state(daemon, missing=missing), [daemon])
+    running = daemon_setup.difference(state(daemon, missing_paths=missing), [daemon])
     assert running.steps == [(daemon, step)]
     units = {daemon.unit: unit(active="inactive"), daemon.target: unit(), "ceph.target": unit()}
-    stopped = daemon_setup.difference(state(daemon, missing=missing, units=units), [daemon])
+    stopped = daemon_setup.difference(state(daemon, missing_paths=missing, units=units), [daemon])
     assert stopped.steps == []
 
 
@@ -253,7 +259,7 @@ def test_a_running_daemon_that_must_not_be_restarted_waits(
     waits: bool,  # noqa: FBT001
 ) -> None:
     noted(tmp_path, monkeypatch, active)
-    daemon = dataclasses.replace(described("new"), restart=restart)
+    daemon = dataclasses.replace(described("new"), may_restart=restart)
     assert daemon_setup.daemons_with_postponed_restart([daemon]) == ([daemon] if waits else [])
 
 
@@ -263,7 +269,7 @@ def test_a_daemon_without_a_record_does_not_wait(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     assert (
         daemon_setup.daemons_with_postponed_restart(
-            [dataclasses.replace(described("new"), restart=False)]
+            [dataclasses.replace(described("new"), may_restart=False)]
         )
         == []
     )
@@ -294,7 +300,7 @@ def test_an_option_that_a_gateway_no_longer_gets_leaves_ceph_conf(tmp_path, monk
     conf = tmp_path / "ceph.conf"
     conf.write_text("[client.rgw.s.a]\nrgw_zone = s\nrgw_run_sync_thread = false\ndebug_rgw = 5\n")
     former = gateway(rgw_zone="s", rgw_run_sync_thread="false")
-    (tmp_path / "rgw.s.a.json").write_text(former.record_file().content)
+    (tmp_path / "rgw.s.a.json").write_text(former.state_file().content)
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     monkeypatch.setattr(daemon_setup.cluster, "CONF", str(conf))
 
@@ -308,7 +314,7 @@ def test_an_option_that_a_gateway_no_longer_gets_leaves_ceph_conf(tmp_path, monk
 def test_the_diff_of_a_record_shows_no_password(first: dict[str, str], password: str) -> None:
     options = str({**first, "rgw_keystone_admin_password": password})
     given = {"restart_on": options, "environment": {"A_TOKEN": password}}
-    record = daemon_description.parse({**entry("rgw", "s3.a"), **given}).record_file()
+    record = daemon_description.parse({**entry("rgw", "s3.a"), **given}).state_file()
 
     (shown,) = daemon_setup.managed_file.diff([record])
 

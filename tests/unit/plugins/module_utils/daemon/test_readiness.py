@@ -91,12 +91,12 @@ def test_a_hanging_election_is_restarted_at_intervals(
     mons["a"] = view("electing")
     restarter = readiness.ElectionRestarter()
     for _ in range(4):
-        restarter.look()
+        restarter.restart_if_stuck()
     assert asked == ["/run/ceph/ceph-mon.a.asok"]
     mons["a"] = view("leader", 0)
-    restarter.look()
+    restarter.restart_if_stuck()
     mons["a"] = view("electing")
-    restarter.look()
+    restarter.restart_if_stuck()
     assert len(asked) == 1
 
 

@@ -40,8 +40,8 @@ def state(
     one: daemon_description.Daemon, found: Unit | None = None, **values: Any
 ) -> removal.State:
     """Return a host that has all files of the daemon `one`, and its unit in the state `found`."""
-    everything = frozenset([one.drop_in().path, one.data_dir, one.record_path])
-    plain = {"units": {one.unit: found or unit()}, "paths": everything}
+    everything = frozenset([one.drop_in().path, one.data_dir, one.state_file_path])
+    plain = {"units": {one.unit: found or unit()}, "existing_paths": everything}
     return removal.State(**{**plain, **values})
 
 
@@ -72,12 +72,12 @@ def test_systemd_gets_only_the_commands_that_are_needed(
     daemon = described()
     current_unit = unit(active, enabled=enabled)
     changes = removal.difference(state(daemon, current_unit), [daemon])
-    assert (changes.stop, changes.reset, changes.disable) == expected
+    assert (changes.stop, changes.reset_failed, changes.disable) == expected
 
 
 def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
     daemon = described(data="delete")
-    gone = state(daemon, unit("inactive", enabled=False), paths=frozenset())
+    gone = state(daemon, unit("inactive", enabled=False), existing_paths=frozenset())
     assert removal.difference(gone, [daemon]).actions() == []
 
 
@@ -99,8 +99,8 @@ def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected:
         state(
             daemon,
             unit("inactive", enabled=False),
-            paths=frozenset([daemon.data_dir]),
-            temporary=tmpfs_folders,
+            existing_paths=frozenset([daemon.data_dir]),
+            tmpfs_folders=tmpfs_folders,
         ),
         [daemon],
     )
@@ -134,7 +134,7 @@ def placed(room: Path, **values: Any) -> daemon_description.Daemon:
     daemon = described(
         data_dir=str(room / "mon" / "ceph-a"), settings={"public_addr": ""}, **values
     )
-    for path in (daemon.drop_in().path, daemon.record_path, f"{daemon.data_dir}/store.db/x"):
+    for path in (daemon.drop_in().path, daemon.state_file_path, f"{daemon.data_dir}/store.db/x"):
         Path(path).parent.mkdir(parents=True, exist_ok=True)
         Path(path).write_text("x")
     (room / "ceph.conf").write_text("[global]\nfsid = x\n[mon.a]\npublic_addr = y\n")
@@ -181,7 +181,7 @@ def test_data_with_a_mount_inside_is_left_alone(
     with pytest.raises(removal.HostError, match=r"store.db is mounted there"):
         take_away(daemon)
     assert Path(daemon.data_dir, "store.db", "x").exists()
-    assert Path(daemon.record_path).exists()
+    assert Path(daemon.state_file_path).exists()
 
 
 def test_nothing_is_removed_if_the_daemon_does_not_stop(
@@ -193,7 +193,7 @@ def test_nothing_is_removed_if_the_daemon_does_not_stop(
     )
     with pytest.raises(removal.HostError, match=r"ceph-mon@a.service: still there"):
         take_away(daemon)
-    assert Path(daemon.record_path).exists()
+    assert Path(daemon.state_file_path).exists()
     assert Path(daemon.data_dir).exists()
 
 
