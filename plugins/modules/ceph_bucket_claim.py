@@ -209,8 +209,8 @@ class Claims:
         )
         if self._check:
             if store.exists():
-                provisioning.check_and_read()  # raises HostError if the claim may not have this bucket
-            store.log_change(f"serve bucket claim {claim}")  # adds a line to `done`
+                provisioning.check_and_read()  # raises if the claim may not have this bucket
+            store.log_change(f"serve bucket claim {claim}")
         elif store.exists():
             self.results["secrets"][claim], self.results["variables"][claim] = provisioning.apply()
         else:

@@ -154,7 +154,7 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run_module,
     setup, unit = module.daemon_setup, SimpleNamespace(running=True)
     monkeypatch.setattr(module.program, "require", lambda _programs: None)
     monkeypatch.setattr(module, "_prepare_runtimes", lambda *_given: [])
-    monkeypatch.setattr(setup, "with_postponed_restart", lambda _daemons: [])
+    monkeypatch.setattr(setup, "daemons_with_postponed_restart", lambda _daemons: [])
     monkeypatch.setattr(
         setup, "observe", lambda *_: SimpleNamespace(units=defaultdict(lambda: unit))
     )

@@ -1,7 +1,6 @@
 """A change that the mgr refuses leaves the export as it was.
 
-WANTED is the desired export /files, and LISTED is that export as the mgr lists it. `Exports.keep`
-applies the desired exports and yields the failures.
+WANTED is the desired export /files, and LISTED is that export as the mgr lists it.
 """
 
 import errno
@@ -46,7 +45,7 @@ def test_the_former_export_comes_back_with_its_id(monkeypatch):
     mgr = RefusingMgr()
     moved = WANTED_EXPORT | {"path": "/smb", "state": "present", "take_over": False}
 
-    failures = list(map(str, export_changes.Exports(mgr, "shares", check=False).keep([moved])))
+    failures = list(map(str, export_changes.Exports(mgr, "shares", check=False).reconcile([moved])))
 
     assert failures == ["export /files of shares: earmark has already been set by smb"]
     assert [(export["export_id"], export["path"]) for export in mgr.exports] == [(1, "/")]
@@ -58,6 +57,6 @@ def test_a_security_type_that_ceph_19_2_3_lists_as_text_comes_back_as_a_list(mon
     mgr.exports = [LISTED_EXPORT | {"sectype": "krb5"}]
     moved = WANTED_EXPORT | {"path": "/smb", "state": "present", "take_over": False}
 
-    list(export_changes.Exports(mgr, "shares", check=False).keep([moved]))
+    list(export_changes.Exports(mgr, "shares", check=False).reconcile([moved]))
 
     assert [export["sectype"] for export in mgr.exports] == [["krb5"]]
