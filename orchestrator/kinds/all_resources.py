@@ -44,7 +44,7 @@ def propose(inputs: Inputs) -> Proposal:
     # `layout` has the fsid, the mons, and the admin host, which runs `ceph` commands. `outlook` has
     # the effects of the steps that other planners have proposed, such as new daemons.
     wanted, layout, outlook = inputs.objects, inputs.layout, inputs.outlook
-    view = inputs.views.with_clients  # the facts, including hosts that are only clients
+    view = inputs.views.all_in_service  # the facts, including hosts that are only clients
     if view.cluster is None and layout.admin_host is None:
         return NOTHING  # we don't know what exists, so any advice would be misleading
     waits_for_stretch_mode = stretch.blocks_resources(inputs.spec, view)
@@ -93,7 +93,7 @@ def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
 
     The proposal also has a separate plan for each resource, from which its status is written.
     """
-    wanted, view = inputs.objects, inputs.views.with_clients
+    wanted, view = inputs.objects, inputs.views.all_in_service
     kind_plans, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
     removals = (
         remove(child, view) for child in deleted if (remove := kinds[child.key.kind].remove)

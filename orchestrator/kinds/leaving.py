@@ -10,7 +10,7 @@ Each `Kind` supplies the functions that are used here: `made` lists the resource
 dependent kind to its field that refers to this kind, and `refers_to` reads such a field.
 
 A `Child` is a resource that belongs to a CephCluster, and `CHILDREN` lists the kinds of these.
-`inputs.views.with_clients` is the version of the facts that is used to plan such resources.
+`inputs.views.all_in_service` is the version of the facts that is used to plan such resources.
 """
 
 from collections.abc import Iterator, Sequence
@@ -68,7 +68,7 @@ def report_unlisted(inputs: Inputs) -> Proposal:
 
     This covers only resources that we created and that still exist in Ceph.
     """
-    facts = inputs.views.with_clients
+    facts = inputs.views.all_in_service
     if facts.platform.stores_objects:
         return NOTHING  # in Kubernetes, users delete resources with kubectl
     in_manifest = {kind_and_ceph_name(child) for child in inputs.objects.children}
@@ -91,7 +91,7 @@ def _unlisted_notice(labels: Sequence[str]) -> Reason:
 
 def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposal:
     """Propose the step that deletes the given resources."""
-    wanted, facts = inputs.objects, inputs.views.with_clients
+    wanted, facts = inputs.objects, inputs.views.all_in_service
     if inputs.layout.admin_host is None:  # no host can run Ceph's commands
         return NOTHING
     removal_plans = [(child, _removal_plan(child, facts)) for child in sort_for_deletion(to_delete)]

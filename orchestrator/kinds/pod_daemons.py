@@ -86,11 +86,13 @@ def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host,
 def directive(view: View, host: Host, daemon: Daemon) -> Directive:
     """Return what an upgrade, a conversion or a maintenance requires of the daemon.
 
-    While any mon, mgr or OSD runs another Ceph version than the image has, the daemon is `held`:
-    it keeps its version, because it must not be upgraded before them.
+    While any mon, mgr or OSD runs another Ceph version than the image has, the daemon is
+    `is_pinned`: it keeps its version, because it must not be upgraded before them.
     """
     given = view.directive(host, daemon)
-    return replace(given, held=True) if directives.is_image_ahead(view) else given
+    return (
+        replace(given, is_pinned=True) if directives.core_daemons_differ_from_image(view) else given
+    )
 
 
 def plan_change(

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, fields, replace
 from types import MappingProxyType
 
 from orchestrator.model import adoption
-from orchestrator.model.daemons.directive import USUAL, Directive, Suspension
+from orchestrator.model.daemons.directive import NO_DIRECTIVE, Directive, Suspension
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import DaemonName, HostName
@@ -27,14 +27,14 @@ class View(Facts):
     - `upgrade`: the upgrade that is pending or under way
     - `directives`: what an upgrade, a maintenance, or a conversion between packages and containers
       asks of each daemon
-    - `outside_hosts`: the hosts that get no new daemon, because they are not part of the cluster
+    - `non_member_hosts`: the hosts that get no new daemon, because they are not part of the cluster
     - `adopted_by`: the filesystem or object store that each adopted daemon belongs to. Such a
       daemon has kept the name that another tool gave it, so only the manifest tells its resource.
     """
 
     upgrade: Upgrade | None = None
     directives: Directives = field(default_factory=dict)
-    outside_hosts: frozenset[HostName] = frozenset()
+    non_member_hosts: frozenset[HostName] = frozenset()
     adopted_by: Mapping[str, str] = field(default_factory=dict)
 
     @staticmethod
@@ -45,14 +45,15 @@ class View(Facts):
         return View(**{part.name: getattr(facts, part.name) for part in fields(Facts)})
 
     def directive(self, host: Host, daemon: Daemon) -> Directive:
-        """Return what is asked of this daemon. `USUAL` asks for nothing special.
+        """Return what is asked of this daemon. `NO_DIRECTIVE` asks for nothing special.
 
         A daemon with Rook's do-not-reconcile label (`left_alone`) is suspended, and `rest` gives
-        the label as the reason. Of its directive only `held` remains, which pins its Ceph version.
+        the label as the reason. Of its directive only `is_pinned` remains, which pins its Ceph
+        version.
         """
-        directive = self.directives.get((host.name, daemon.name), USUAL)
+        directive = self.directives.get((host.name, daemon.name), NO_DIRECTIVE)
         return (
-            Directive(held=directive.held, rest=Suspension.LABEL)
+            Directive(is_pinned=directive.is_pinned, rest=Suspension.LABEL)
             if daemon.left_alone
             else directive
         )
@@ -75,6 +76,6 @@ class View(Facts):
         """Return the view that has only these hosts."""
         return replace(self, hosts=MappingProxyType(hosts))
 
-    def expecting(self, hosts: Mapping[HostName, Host]) -> "View":
+    def with_predicted_hosts(self, hosts: Mapping[HostName, Host]) -> "View":
         """Return the view with some hosts as they will be after an earlier step."""
         return self.with_hosts({**self.hosts, **hosts}) if hosts else self

@@ -114,7 +114,7 @@ def require_admin_host(inputs: Inputs, otherwise: Reason = FIRST_QUORUM) -> Prop
     if inputs.layout.admin_host:
         return NOTHING
     blocked = (*inputs.location.findings.blocked, *propose_mons(inputs).blocked)
-    return Proposal(blocked=blocked or (otherwise,), vetoes=True)
+    return Proposal(blocked=blocked or (otherwise,), blocks_all_steps=True)
 
 
 @needs_admin_host

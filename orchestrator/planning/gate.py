@@ -165,9 +165,11 @@ class Gate:
 
     @cached_property
     def _pinned_to_version(self) -> set[str]:
-        # A directive is what an operation asks of one daemon. `held` means that the daemon must
-        # keep its version, because its turn in the upgrade has not come.
-        return {name for (_, name), directive in self.view.directives.items() if directive.held}
+        # A directive is what an operation asks of one daemon. `is_pinned` means that the daemon
+        # must keep its version, because its turn in the upgrade has not come.
+        return {
+            name for (_, name), directive in self.view.directives.items() if directive.is_pinned
+        }
 
     @cached_property
     def _pg_wait_message(self) -> str:

@@ -29,7 +29,7 @@ class Views:
     - `usable`: the hosts of the cluster; those that hold another cluster count as unreachable
     - `in_service`: `usable` without decommissioned OSDs and hosts. The planners of mons, mgrs and
       OSDs use it.
-    - `with_clients`: `inventory` without decommissioned OSDs and hosts. The planners of child
+    - `all_in_service`: `inventory` without decommissioned OSDs and hosts. The planners of child
       resources, such as a CephClient, use it. They need all hosts, because any host may get a
       client's keyring, and any unreachable host may have an RGW.
     """
@@ -37,7 +37,7 @@ class Views:
     inventory: View
     usable: View
     in_service: View
-    with_clients: View
+    all_in_service: View
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,7 +74,7 @@ class Inputs:
     location: Location
     packages: "PackagePlan"
     images: "ImagePlan"
-    expected: Context | None = None
+    predicted_context: Context | None = None
     outlook: Outlook = field(default_factory=Outlook)
 
     @property
@@ -104,9 +104,9 @@ class Inputs:
         if not (proposal.steps or proposal.later or proposal.devices):
             return self
         expected = None
-        if self.expected:
-            expected = facts_after_steps.predict_context(self.expected, proposal.steps)
-        return replace(self, expected=expected, outlook=self.outlook.after(proposal))
+        if self.predicted_context:
+            expected = facts_after_steps.predict_context(self.predicted_context, proposal.steps)
+        return replace(self, predicted_context=expected, outlook=self.outlook.after(proposal))
 
 
 Planner = Callable[[Inputs], Proposal]
@@ -121,7 +121,7 @@ def needs_admin_host(propose: Callable[[Inputs, Context], Proposal]) -> Planner:
 
     @wraps(propose)
     def planner(inputs: Inputs) -> Proposal:
-        context = inputs.expected
+        context = inputs.predicted_context
         return propose(inputs, context) if context and inputs.layout.admin_host else NOTHING
 
     return planner

@@ -50,7 +50,7 @@ def with_ports(view: View, changes: Iterable[Change]) -> View:
         for name, host in view.hosts.items()
         if name in by_host and not host.platform.places_daemons  # not in Kubernetes
     }
-    return view.expecting(hosts)  # these hosts replace those of the same names
+    return view.with_predicted_hosts(hosts)  # these hosts replace those of the same names
 
 
 def _reserved_ports(changes: Iterable[Change]) -> Iterator[HeldPort]:

@@ -105,14 +105,15 @@ def _power_off_advice(host: HostName, state: _State) -> str:
 def _osds(state: _State) -> Iterator[Operation]:
     """Yield the unfinished requests to drain, remove, replace or keep an OSD.
 
-    `osd.old` is the requested OSD while it still exists, and `osd.successor` is its replacement.
-    The goal `KEEP` means that an earlier request was canceled, so the OSD gets its former state.
+    `osd.old_osd` is the requested OSD while it still exists, and `osd.successor` is its
+    replacement. The goal `KEEP` means that an earlier request was canceled, so the OSD gets its
+    former state.
     """
     for osd in leaving_osd.find_all(state.view):
         request = osd.request
         if request.done:
             continue
-        is_leaving = osd.old is not None and request.goal is not OsdGoal.KEEP
+        is_leaving = osd.old_osd is not None and request.goal is not OsdGoal.KEEP
         is_paused = (
             is_leaving and osd.is_moving and request.id in _osds_of_paused_move(state.cluster)
         )
@@ -120,7 +121,7 @@ def _osds(state: _State) -> Iterator[Operation]:
             progress = "its data waits for the backfill"
         elif is_leaving:
             progress = "its data moves" if osd.is_moving else "it is empty"
-        elif osd.old or osd.successor:
+        elif osd.old_osd or osd.successor:
             progress = "it comes in"
         elif osd.awaits_disk:
             progress = "it waits for a new disk"

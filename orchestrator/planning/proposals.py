@@ -21,7 +21,7 @@ class Proposal:
     - `later`: changes to daemons that are postponed until the previous daemon serves again
     - `report_first`: list our `blocked` reasons first, because they cause other planners' reasons
     - `suppresses`: (code, host) of other planners' reasons that would mislead, and are hidden
-    - `vetoes`: no step of any planner may run
+    - `blocks_all_steps`: no step of any planner may run
     - `again`: plan again after this many seconds, even if nothing changes
     - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
     """
@@ -32,7 +32,7 @@ class Proposal:
     notices: tuple[Reason, ...] = ()
     report_first: bool = False
     suppresses: frozenset[tuple[str, HostName | None]] = frozenset()
-    vetoes: bool = False
+    blocks_all_steps: bool = False
     again: float | None = None
     asks: bool = False
     restarts: Restarts | None = None
@@ -52,7 +52,7 @@ def combine(proposals: Sequence[Proposal], layout: Layout) -> Plan:
         blocked=tuple(dict.fromkeys(_blocking_reasons(proposals))),
         upgrade=next((part.upgrade for part in proposals if part.upgrade), None),
     )
-    if any(part.vetoes for part in proposals):
+    if any(part.blocks_all_steps for part in proposals):
         return plan
     steps = (step for part in proposals for step in part.steps)
     queries = (query for part in reversed(proposals) for query in part.package_queries.items())

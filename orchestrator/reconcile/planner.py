@@ -178,7 +178,7 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
         return Plan()
     if not isinstance(memory.mode, Adoption | Validation):
         objects = images.with_default_image(objects, facts)
-    view = views.with_run_memory(objects, facts, memory)
+    view = views.build_view(objects, facts, memory)
     if blockers := tuple(views.blockers(objects, view, memory)):
         return Plan(blocked=blockers)
     inputs = views.build_inputs(objects, view, memory)

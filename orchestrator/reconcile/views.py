@@ -30,15 +30,16 @@ from orchestrator.planning.packages.package_plan import PackagePlan, plan_packag
 from orchestrator.reconcile.memory import Adoption, Memory, Release, Resources, Validation
 
 
-def with_run_memory(objects: Objects, facts: Facts, memory: Memory) -> View:
+def build_view(objects: Objects, facts: Facts, memory: Memory) -> View:
     """Return a view in which the hosts that failed in this run are unreachable."""
     view = View.of(facts).with_adopted_daemons(objects)
     if objects.cluster.deleting and view.identity is None:
         # Wiping erases the cluster's identity from the hosts, so use the one that we remember.
         view = replace(view, identity=memory.wiped)
     failed = memory.failed_hosts
-    # `expecting` returns a view in which the given hosts replace those of the same names.
-    return view.expecting(
+    # `with_predicted_hosts` returns a view in which the given hosts replace those of the same
+    # names.
+    return view.with_predicted_hosts(
         {name: _failed(host, failed[name]) for name, host in view.hosts.items() if name in failed}
     )
 
@@ -60,7 +61,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     packages = _packages(objects, view, memory)
     view = packages.predict(view)
     image_plan = _images(objects, view, memory, is_upgrade_paused=packages.stops_upgrade)
-    view = view.expecting(image_plan.afterwards)
+    view = view.with_predicted_hosts(image_plan.predicted_hosts)
     if not only_checks_manifest:
         view = view.with_directives(conversions.directives(view))
     view = view.with_directives(in_service.directives(view))
@@ -76,14 +77,14 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         name for name, host in usable.hosts.items() if host.reachable
     }
     # `usable` has only the cluster's hosts, and `in_service` also omits decommissioned OSDs and
-    # hosts. `with_clients` keeps unrelated hosts, because any host may get a client's keyring.
+    # hosts. `all_in_service` keeps unrelated hosts, because any host may get a client's keyring.
     # Those in `outside_hosts` get no new daemon.
     views = Views(
         inventory=view,
         usable=usable,
         in_service=in_service.without_decommissioned(usable),
-        with_clients=replace(
-            in_service.without_decommissioned(view), outside_hosts=frozenset(outside_hosts)
+        all_in_service=replace(
+            in_service.without_decommissioned(view), non_member_hosts=frozenset(outside_hosts)
         ),
     )
     if is_deletion:
@@ -101,7 +102,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         location=cluster_location,
         packages=packages,
         images=image_plan,
-        expected=cluster_location.context,
+        predicted_context=cluster_location.context,
     )
 
 

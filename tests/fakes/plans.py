@@ -77,4 +77,4 @@ def steps_in(propose: Planner, context: Context) -> tuple[Step, ...]:
     objects = Objects(cluster=replace(_CLUSTER, spec=context.spec))
     inputs = inputs_for(context.view, objects)
     place = Location(layout=context.layout, context=context)
-    return propose(replace(inputs, location=place, expected=context)).steps
+    return propose(replace(inputs, location=place, predicted_context=context)).steps

@@ -6,8 +6,8 @@ what is under way, such as an upgrade.
 
 A daemon's `record` is the hash of the configuration that we deployed it with, and `described` has
 the settings behind that hash, if they were stored. A daemon is `stuck` if its startup has failed
-but its process has not exited. Its `directive` says whether it is pinned to its version (`held`) or
-suspended (`rest`). The safety gate decides whether a daemon may stop now.
+but its process has not exited. Its `directive` says whether it is pinned to its version
+(`is_pinned`) or suspended (`rest`). The safety gate decides whether a daemon may stop now.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -232,12 +232,12 @@ class HostSet:
 
     @cached_property
     def _candidates(self) -> Sequence[Host]:
-        """The hosts that may get a new daemon. `outside_hosts` are not part of the cluster."""
+        """The hosts that may get a new daemon. `non_member_hosts` are not part of the cluster."""
         used = () if self.shares_hosts else {host.name for host, _ in self.wanted.present}
         eligible = (
             host_choice.eligible_hosts(self.view, self.wanted.type) if self.may_add_daemons else ()
         )
-        taken = self.view.outside_hosts.union(used)
+        taken = self.view.non_member_hosts.union(used)
         return [host for host in eligible if host.reachable and host.name not in taken]
 
     def _why_unsuitable(self, host: Host) -> Reason | None:
@@ -303,7 +303,7 @@ class HostSet:
         member = rollout.Member(
             daemon=daemon, down=_is_down(daemon), outage=outage, rest=directive.rest
         )
-        if directive.held or directive.rest:
+        if directive.is_pinned or directive.rest:
             record = self.wanted.describe(daemon.id)["record"]
             postponed = postponed_edits.reasons(daemon, directive, record)
             return replace(member, postponed=tuple(postponed))

@@ -103,4 +103,4 @@ def with_reserved_ports(
         new = (port for port in wanted if port.port not in of_daemon(host, name))
         if more := [replace(port, daemon=name, listens=False) for port in new]:
             changed[host_name] = replace(host, held_ports=(*host.held_ports, *more))
-    return view.expecting(changed)
+    return view.with_predicted_hosts(changed)

@@ -30,14 +30,16 @@ class PodDaemons(Daemons):
     def waits(self) -> bool:
         """Whether the MDS daemons must keep their version until an upgrade reaches them.
 
-        A daemon's directive says whether it keeps its version (`held`) or gets a new one now
-        (`upgrade_to`). `is_image_ahead` means that a mon, mgr or OSD does not run the version
-        of the image.
+        A daemon's directive says whether it keeps its version (`is_pinned`) or gets a new one now
+        (`upgrade_to`). `core_daemons_differ_from_image` means that a mon, mgr or OSD does not run
+        the version of the image.
         """
         mds_directives = [self.view.directive(host, mds) for host, mds in self.present.values()]
-        any_pinned = any(directive.held for directive in mds_directives)
+        any_pinned = any(directive.is_pinned for directive in mds_directives)
         any_upgrading = any(directive.upgrade_to for directive in mds_directives)
-        return (any_pinned and not any_upgrading) or directives.is_image_ahead(self.view)
+        return (any_pinned and not any_upgrading) or directives.core_daemons_differ_from_image(
+            self.view
+        )
 
     @cached_property
     def plan(self) -> SetPlan:

@@ -36,7 +36,9 @@ def _plan_gateways(child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Fact
         for index in range(child.spec.instances)
     ]
     # In an upgrade, no gateway restarts until all mons, mgrs and OSDs run the image's version.
-    return workloads.plan(child, entries, facts, may_restart=not directives.is_image_ahead(facts))
+    return workloads.plan(
+        child, entries, facts, may_restart=not directives.core_daemons_differ_from_image(facts)
+    )
 
 
 def _name(child: Child[NvmeofGatewaySpec], index: int) -> str:

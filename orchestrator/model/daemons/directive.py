@@ -20,17 +20,17 @@ class Directive:
     """What an upgrade, a runtime conversion or a maintenance requires of one daemon.
 
     - `upgrade_to`: the Ceph version that the daemon must get now; empty if there is none
-    - `held`: the daemon is pinned to its version, because a restart would upgrade it too early
-    - `renewal`: why the daemon must be redeployed, after its host has changed between packages and
-      containers or got another image; empty if it need not be
+    - `is_pinned`: the daemon is pinned to its version, because a restart would upgrade it too early
+    - `redeploy_reason`: why the daemon must be redeployed, after its host has changed between
+      packages and containers or got another image; empty if it need not be
     - `rest`: why the daemon is suspended; None if it is not
     """
 
     upgrade_to: str = ""
-    held: bool = False
-    renewal: str = ""
+    is_pinned: bool = False
+    redeploy_reason: str = ""
     rest: Suspension | None = None
 
 
-USUAL = Directive()
+NO_DIRECTIVE = Directive()
 """The directive of a daemon that no operation concerns."""

@@ -4,9 +4,9 @@
 set the daemon up. `daemon.drifted` lists our configuration files that are missing or were changed.
 `daemon.data` says whether the daemon has its data, and `daemon.store` why that is unusable, if so.
 
-A `Directive` says what an upgrade or a maintenance requires of the daemon: `held` pins its version,
-`rest` says why it is suspended, and `renewal` says why it must be deployed again to follow its
-host's runtime or image.
+A `Directive` says what an upgrade or a maintenance requires of the daemon: `is_pinned` pins its
+version, `rest` says why it is suspended, and `redeploy_reason` says why it must be deployed again
+to follow its host's runtime or image.
 
 A fault is a pair of the action that repairs it and the reason for the plan.
 
@@ -70,7 +70,7 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
-    if directive.held:
+    if directive.is_pinned:
         return None  # the repair might start the new version before the upgrade reaches it
     if directive.rest:
         return None  # it is suspended, and even a repair of ceph.conf would (re)start it
@@ -104,7 +104,8 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     if action is Action.UPDATE and daemon.record:
         _, differs = _differences(daemon, record, directive)
     is_outdated = (
-        bool(daemon.drifted or directive.upgrade_to or directive.renewal) or daemon.record != record
+        bool(daemon.drifted or directive.upgrade_to or directive.redeploy_reason)
+        or daemon.record != record
     )
     restarts = (
         daemon_fault is not None
@@ -155,7 +156,7 @@ def did_not_come_back(daemon: Daemon, record: str, directive: Directive) -> bool
     - The host has the new hash: the daemon started, but stopped later.
     - The host has an old hash, but the daemon's files have changed: the start failed.
     """
-    tried = (daemon.record == record and not directive.renewal) or bool(daemon.drifted)
+    tried = (daemon.record == record and not directive.redeploy_reason) or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not directive.rest
 
 
@@ -179,7 +180,7 @@ def _file_fault(daemon: Daemon, record: str, directive: Directive) -> tuple[Acti
         return Action.REPAIR, "; ".join(daemon.drifted)
     if not daemon.record:
         return Action.UPDATE, NOT_SET_UP
-    if daemon.record != record or directive.renewal:
+    if daemon.record != record or directive.redeploy_reason:
         return Action.UPDATE, _differences(daemon, record, directive)[0]
     return None
 
@@ -194,8 +195,8 @@ def _differences(
     """
     text, differences = config_hashes.compare(record, daemon.described)
     known_differences = differences if daemon.described else ()
-    if directive.renewal:
-        return directive.renewal, known_differences
+    if directive.redeploy_reason:
+        return directive.redeploy_reason, known_differences
     if not daemon.stale:
         return text, differences
     pod_settings = map(config_hashes.as_texts, daemon.pod_settings or ({}, {}))  # now, and before

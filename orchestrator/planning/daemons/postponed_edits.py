@@ -3,9 +3,9 @@
 An upgrade, a maintenance or the label `do-not-reconcile` makes the planners skip a daemon. Without
 a reason in the plan, its resource would count as up to date.
 
-A daemon's `Directive` says why it is skipped: `rest` is the reason why it is suspended, and `held`
-means that it must keep its version for now. `daemon.record` is the config hash that we applied
-last, and `daemon.described` has the settings from which that hash was computed.
+A daemon's `Directive` says why it is skipped: `rest` is the reason why it is suspended, and
+`is_pinned` means that it must keep its version for now. `daemon.record` is the config hash that we
+applied last, and `daemon.described` has the settings from which that hash was computed.
 """
 
 from collections.abc import Callable, Iterator
@@ -47,7 +47,7 @@ def of_suspended(
 
 def cause_of(directive: Directive) -> str:
     """Return why a daemon with this directive must not be changed now, or ""."""
-    return directive.rest or (UPGRADE_ORDER if directive.held else "")
+    return directive.rest or (UPGRADE_ORDER if directive.is_pinned else "")
 
 
 def reason(subject: str, cause: str) -> Reason:

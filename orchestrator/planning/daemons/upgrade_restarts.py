@@ -37,9 +37,9 @@ def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
     daemon = next(daemon for daemon in host.daemons if daemon.subject == change.subject)
     wanted_hash = dict(_wanted_config_hashes(step)).get(daemon.id, "")
     # Ask which repair the daemon would need if there were no upgrade. The directive says what
-    # operations ask of the daemon. Only its `renewal` is kept: the need to redeploy the daemon
-    # because its host has another runtime or image. `record` means a config hash.
-    without_upgrade = Directive(renewal=view.directive(host, daemon).renewal)
+    # operations ask of the daemon. Only its `redeploy_reason` is kept: the need to redeploy the
+    # daemon because its host has another runtime or image. `record` means a config hash.
+    without_upgrade = Directive(redeploy_reason=view.directive(host, daemon).redeploy_reason)
     other_repair = needed_repair(
         host, daemon, without_upgrade, record=wanted_hash, fsid=step.fsid, mons=step.mons
     )

@@ -1,7 +1,7 @@
 """Validates the `orchestrator host` commands, and builds the requests that they store.
 
 A request is an entry in the mons' config-key store, such as "drain this host". Later plans carry
-it out. Each public function returns a `RequestChange`: `stored` has the requests to store, and
+it out. Each public function returns a `RequestChange`: `to_store` has the requests to store, and
 `lines` has a description for the user.
 """
 
@@ -62,14 +62,14 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
     wipes = (f"WIPE the devices of the removed {removal.name} (--zap)" for removal in unwiped)
     requests = (
         replace(osd_request, source=earlier_sources.get(osd_request.key, Source.HOST_DRAIN))
-        for osd_request in osd_change.stored
+        for osd_request in osd_change.to_store
         if isinstance(osd_request, OsdRequest)
     )
     in_maintenance = existing_request and existing_request.goal is HostGoal.MAINTENANCE
     ended = ["  end its maintenance"] if in_maintenance else []
     return RequestChange(
         lines=(*_drain_lines(host, request, cluster), *ended, *osd_change.lines, *wipes),
-        stored=(
+        to_store=(
             *requests,
             *(replace(removal, zap=True, wiped=False) for removal in unwiped),
             request,
@@ -140,7 +140,7 @@ def maintenance(
         "  leave its daemons alone until the host is back",
         *_unmanaged_lines(host),
     )
-    return RequestChange(lines=lines, stored=(request,))
+    return RequestChange(lines=lines, to_store=(request,))
 
 
 def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
@@ -170,12 +170,13 @@ def return_to_service(facts: Facts, name: HostName) -> RequestChange:
     require_cluster(facts)
     _find(facts, name)
     existing_request = decommissioning.host_request(facts, name)
-    # Cancel the removals that the drain has requested. `osd.old` is None once an OSD is destroyed.
+    # Cancel the removals that the drain has requested. `osd.old_osd` is None once an OSD is
+    # destroyed.
     osd_change = osd_requests.cancellation(
         [
             osd.request
             for osd in leaving_osd.find_all(facts)
-            if osd.old and (osd.request.host, osd.request.source) == (name, Source.HOST_DRAIN)
+            if osd.old_osd and (osd.request.host, osd.request.source) == (name, Source.HOST_DRAIN)
         ]
     )
     if existing_request is None:
@@ -183,7 +184,10 @@ def return_to_service(facts: Facts, name: HostName) -> RequestChange:
     flag = ", and unset its noout" if existing_request.noout else ""
     return RequestChange(
         lines=(f"return {name}: let it run daemons again{flag}", *osd_change.lines),
-        stored=(*osd_change.stored, replace(existing_request, goal=HostGoal.RETURN, done=False)),
+        to_store=(
+            *osd_change.to_store,
+            replace(existing_request, goal=HostGoal.RETURN, done=False),
+        ),
     )
 
 

@@ -16,10 +16,13 @@ def directives(view: View) -> Directives:
     """Return the directives that suspend the daemons of a host until its maintenance ends.
 
     A `Directive` tells the planners how to treat one daemon. Its field `rest` says why the daemon
-    is suspended. Its field `held` says that an upgrade pins the daemon's version, and is preserved.
+    is suspended. Its field `is_pinned` says that an upgrade pins the daemon's version, and is
+    preserved.
     """
     return {
-        (host.name, daemon.name): Directive(held=view.directive(host, daemon).held, rest=why)
+        (host.name, daemon.name): Directive(
+            is_pinned=view.directive(host, daemon).is_pinned, rest=why
+        )
         for host, daemon, why in _suspended_daemons(view)
     }
 

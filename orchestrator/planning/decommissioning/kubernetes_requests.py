@@ -5,8 +5,8 @@ its Node was deleted and the manifest sets `removeOSDsIfOutAndSafeToRemove`.
 
 Both cases store the same kind of request as `orchestrator osd replace` and `osd remove` do. A
 request is canceled by changing its goal to `KEEP`. A `LeavingOsd` is a stored request with the
-OSD's present state: `old` is the OSD while it still exists, and `host` is its host while that is
-reachable. A request `destroys` if its goal is to remove or to replace the OSD.
+OSD's present state: `old_osd` is the OSD while it still exists, and `host` is its host while that
+is reachable. A request `destroys` if its goal is to remove or to replace the OSD.
 
 Here a `Daemon` is an OSD's Deployment:
 
@@ -100,7 +100,7 @@ def _new_replacements(
         request = requests_by_uuid.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
         request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
         successors = succession.successors(spec, facts, [request])
-        blocker = next((why for new in successors for why in new.obstacles()), "")
+        blocker = next((why for new in successors for why in new.blockers()), "")
         yield request, blocker or _capacity_blocker(cluster, request)
 
 
@@ -126,7 +126,7 @@ def _deleted_node_changes(
         if (
             retiring.request.source is Source.NODE_GONE
             and retiring.request.destroys
-            and retiring.old
+            and retiring.old_osd
             and retiring.host
         ):
             yield _store(

@@ -33,24 +33,24 @@ class LeavingOsd:
     cluster: Cluster
 
     @cached_property
-    def entry(self) -> Osd | None:
+    def osd_map_entry(self) -> Osd | None:
         """The OSD map's entry for this id: the old OSD, a destroyed OSD or a new OSD."""
         return next((osd for osd in self.cluster.osds if osd.id == self.request.id), None)
 
     @property
     def destroyed(self) -> bool:
-        return self.entry is not None and self.entry.uuid == DESTROYED
+        return self.osd_map_entry is not None and self.osd_map_entry.uuid == DESTROYED
 
     @property
-    def old(self) -> Osd | None:
+    def old_osd(self) -> Osd | None:
         """The OSD that the request is about. None once it is destroyed or purged."""
-        same = self.entry is not None and self.entry.uuid == self.request.uuid
-        return self.entry if same and not self.destroyed else None
+        same = self.osd_map_entry is not None and self.osd_map_entry.uuid == self.request.uuid
+        return self.osd_map_entry if same and not self.destroyed else None
 
     @property
     def successor(self) -> Osd | None:
         """The new OSD that has reused the old OSD's id, if there is one."""
-        return None if self.old or self.destroyed else self.entry
+        return None if self.old_osd or self.destroyed else self.osd_map_entry
 
     @property
     def state(self) -> RequestState:
@@ -105,14 +105,14 @@ class LeavingOsd:
     @property
     def must_go_out(self) -> bool:
         """Whether the OSD still has to be marked `out`, or to get its new CRUSH weight."""
-        if self.old is None or self.request.goal is OsdGoal.KEEP:
+        if self.old_osd is None or self.request.goal is OsdGoal.KEEP:
             return False
-        return self.old.in_ or self.wanted_weight is not None
+        return self.old_osd.in_ or self.wanted_weight is not None
 
     @property
     def is_moving(self) -> bool:
         """Whether the OSD is being taken out of service, but Ceph still needs it."""
-        leaves = self.old is not None and self.request.goal is not OsdGoal.KEEP
+        leaves = self.old_osd is not None and self.request.goal is not OsdGoal.KEEP
         return leaves and (self.must_go_out or bool(self.state.objection))
 
     @property
@@ -127,7 +127,7 @@ class LeavingOsd:
         4. If the OSD was already down before the request, it stays down. Its disk may be failing.
         5. Otherwise we start it.
         """
-        if self.old and self.old.up:
+        if self.old_osd and self.old_osd.up:
             return True
         if self.unit is None or self.facts.platform.places_daemons or not self.is_moving:
             return False
@@ -139,20 +139,20 @@ class LeavingOsd:
     def is_ending(self) -> bool:
         """Whether the OSD's Deployment is deleted, but Ceph still lists the OSD as up."""
         is_gone = self.facts.platform.places_daemons and self.host and not self.unit
-        return bool(is_gone and self.old and self.old.up)
+        return bool(is_gone and self.old_osd and self.old_osd.up)
 
     @property
     def stop_blocker(self) -> str:
         """Why we cannot stop the OSD, or "" if we can."""
         if self.unit and self.unit.daemon.left_alone:
             return "its Deployment has the label ceph.rook.io/do-not-reconcile; remove the label"
-        if self.old and self.old.up and not self.unit:
+        if self.old_osd and self.old_osd.up and not self.unit:
             return "it runs, but on no reachable host; bring the host back, or switch it off"
         return ""
 
     @property
     def may_be_destroyed(self) -> bool:
-        ready = self.old is not None and not self.is_moving and not self.stop_blocker
+        ready = self.old_osd is not None and not self.is_moving and not self.stop_blocker
         return ready and self.request.destroys
 
     @property
@@ -164,7 +164,7 @@ class LeavingOsd:
         request = self.request
         if request.goal is not OsdGoal.REPLACE or request.done or request.needs_wipe:
             return False
-        return self.old is None and self.successor is None
+        return self.old_osd is None and self.successor is None
 
 
 def find_all(facts: Facts) -> list[LeavingOsd]:

@@ -3,9 +3,10 @@
 A request is an entry in the mons' config-key store, such as "remove osd.3". Later plans carry it
 out. A `RequestChange` has the requests to store, and a description for the user.
 
-A `LeavingOsd` is a request with the OSD's present state: `old` is the OSD while it still exists,
-`successor` is a new OSD that has got its id, and `unit` is the old OSD's unit or Deployment.
-The goal `KEEP` cancels an earlier request: the OSD returns to the state that it had before.
+A `LeavingOsd` is a request with the OSD's present state: `old_osd` is the OSD while it still
+exists, `successor` is a new OSD that has got its id, and `unit` is the old OSD's unit or
+Deployment. The goal `KEEP` cancels an earlier request: the OSD returns to the state that it had
+before.
 """
 
 from collections.abc import Iterator, Sequence
@@ -48,12 +49,12 @@ def decommission(
     if zap or goal is OsdGoal.REPLACE:
         for osd in leaving_osds:
             _refuse_if_on_pvc(facts, osd.request)
-    existing_osds = [osd.old for osd in leaving_osds if osd.old]
+    existing_osds = [osd.old_osd for osd in leaving_osds if osd.old_osd]
     if not force:
         _require_enough_failure_domains(cluster, existing_osds, goal)
     described = (_lines(new, osd) for new, osd in zip(requests, leaving_osds, strict=True))
     return RequestChange(
-        lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
+        lines=tuple(line for lines in described for line in lines), to_store=tuple(requests)
     )
 
 
@@ -85,7 +86,7 @@ def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> Leavi
         # For any other command, an id that has a new OSD refers to that new OSD.
         replaces_again = goal is OsdGoal.REPLACE and leaving.request.goal is OsdGoal.REPLACE
         is_open = not leaving.request.done and (replaces_again or not leaving.successor)
-        if leaving.old or is_open:
+        if leaving.old_osd or is_open:
             return _require_possible(leaving, goal)
     if osd_map_entry:
         request = new_request(facts, cluster, osd_map_entry)
@@ -99,7 +100,7 @@ def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> Leavi
 
 def _require_possible(osd: LeavingOsd, goal: OsdGoal) -> LeavingOsd:
     request = osd.request
-    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.old is None:
+    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.old_osd is None:
         raise RefusedError(
             f"{request.name} is destroyed already, and its data cannot come back; "
             f"`orchestrator osd remove {request.id}` gives up its id"
@@ -217,7 +218,10 @@ def _lines(request: OsdRequest, osd: LeavingOsd) -> Iterator[str]:
     pvc = pvc_of(osd.facts, request.uuid)
     disks = f"PVC {pvc}" if pvc else ", ".join(request.disks) or "its disk is not found"
     yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
-    stages = (*(_drain_stage_texts(request) if osd.old else ()), *_final_stage_texts(request, pvc))
+    stages = (
+        *(_drain_stage_texts(request) if osd.old_osd else ()),
+        *_final_stage_texts(request, pvc),
+    )
     yield from (f"  {number}. {text}" for number, text in enumerate(stages, start=1))
 
 
@@ -285,7 +289,7 @@ def cancellation(requests: Sequence[OsdRequest]) -> RequestChange:
             f"{'in' if request.was_in else 'out'}, as before the request"
             for request in requests
         ),
-        stored=tuple(replace(request, goal=OsdGoal.KEEP) for request in requests),
+        to_store=tuple(replace(request, goal=OsdGoal.KEEP) for request in requests),
     )
 
 
@@ -307,4 +311,4 @@ def forget(facts: Facts, ids: Sequence[OsdId]) -> RequestChange:
         "OSD if it is blank and the manifest selects it"
         for request in forgotten
     )
-    return RequestChange(lines=tuple(lines), forgotten=tuple(forgotten))
+    return RequestChange(lines=tuple(lines), to_delete=tuple(forgotten))

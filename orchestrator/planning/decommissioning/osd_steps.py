@@ -3,7 +3,7 @@
 The steps follow Ceph's procedure: mark out, wait for safe-to-destroy, stop, then destroy or purge.
 A device is wiped only after its OSD has been destroyed or purged.
 
-A `LeavingOsd` is a stored request with the OSD's present state: `old` is the OSD while it still
+A `LeavingOsd` is a stored request with the OSD's present state: `old_osd` is the OSD while it still
 exists, `successor` is a new OSD that has got its id, and `unit` is its systemd unit or Deployment.
 A `DecommissionChange` is one line of the plan, followed by what the Ansible role `retirement` does
 for it in Ceph and on the host. Its `moves` are the edits of the OSD map that it causes. The
@@ -152,7 +152,7 @@ def _unit_changes(osd: LeavingOsd, *, reused: bool) -> Iterator[DecommissionChan
         return
     (host, daemon), name = osd.unit, osd.request.name
     stage: ReplacementStage = "ready-for-swap" if osd.awaits_disk else "in-progress"
-    if osd.old is None and (reused or osd.successor or not _keeps_deployment(osd)):
+    if osd.old_osd is None and (reused or osd.successor or not _keeps_deployment(osd)):
         text = "Ceph no longer has this OSD"
         subject = Subject(Noun.PART, f"old {name}")
         yield DecommissionChange(
@@ -199,7 +199,7 @@ def _newly_found_disks(osd: LeavingOsd) -> Iterator[DecommissionChange]:
     time, a disk may have been missing or may have had another path.
     """
     request = osd.request
-    if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:
+    if request.goal is OsdGoal.REMOVE and osd.old_osd is None and osd.host:
         disks = retired_disks.identities(retired_disks.data_devices(osd.host, request.uuid))
         if disks and disks != request.disks:
             in_ceph = work.store_task(replace(request, disks=disks))
@@ -212,7 +212,7 @@ def _newly_found_disks(osd: LeavingOsd) -> Iterator[DecommissionChange]:
 def _wipe(osd: LeavingOsd) -> Iterator[DecommissionChange]:
     """Yield the wipe of a destroyed OSD's database volume or, with --zap, of all its devices."""
     request = osd.request
-    if request.destroys and request.needs_wipe and osd.old is None and osd.host:
+    if request.destroys and request.needs_wipe and osd.old_osd is None and osd.host:
         what, why = "database", "the new OSD needs its space on the metadata device"
         if request.zap:
             what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
@@ -226,7 +226,7 @@ def _wipe(osd: LeavingOsd) -> Iterator[DecommissionChange]:
 def _completion(osd: LeavingOsd) -> Iterator[DecommissionChange]:
     """Yield the change that closes the request, once the old OSD is gone and any new one is up."""
     request, new = osd.request, osd.successor
-    if request.done or osd.old or request.goal is OsdGoal.KEEP:
+    if request.done or osd.old_osd or request.goal is OsdGoal.KEEP:
         return
     subject = request.name.part("request", "for")
     # A drained OSD is gone from Ceph here, so `restore` only deletes the request.
@@ -269,7 +269,7 @@ def blocked(osds: Sequence[LeavingOsd]) -> Iterator[Reason]:
     if moving:
         yield _movement_reason(moving)
     for osd in osds:
-        if osd.old and osd.request.destroys and not osd.is_moving and osd.stop_blocker:
+        if osd.old_osd and osd.request.destroys and not osd.is_moving and osd.stop_blocker:
             text = f"{osd.request.name} is empty, and cannot be stopped: {osd.stop_blocker}"
             # `is_ending`: the Deployment is deleted, but Ceph still lists the OSD as up.
             if osd.is_ending:
@@ -300,11 +300,12 @@ def _movement_reason(moving: Sequence[LeavingOsd]) -> Reason:
 
 def _hint(osd: LeavingOsd) -> str:
     """Return a remark for an OSD that is down while the cluster lacks replicas, or ""."""
-    if osd.old is None or osd.should_run or osd.host is None or is_whole(osd.cluster):
+    if osd.old_osd is None or osd.should_run or osd.host is None or is_whole(osd.cluster):
         return ""
     if osd.unit and deleted_pvcs.missing_pvcs(osd.facts, osd.unit.daemon):
         return " (it is down, and its PVC is gone)"
-    return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
+    cancel = f"`orchestrator osd cancel {osd.old_osd.id}`"
+    return f" (it is down; if its data is needed, {cancel} starts it)"
 
 
 def notices(osds: Sequence[LeavingOsd], reused: Collection[int]) -> Iterator[Reason]:
@@ -317,7 +318,7 @@ def notices(osds: Sequence[LeavingOsd], reused: Collection[int]) -> Iterator[Rea
                 "pulled; the next blank disk that the manifest selects on this host gets its id"
             )
             yield Reason(code="OsdAwaitsDisk", host=request.host, message=text)
-        elif request.goal is OsdGoal.DRAIN and osd.old and not osd.is_moving:
+        elif request.goal is OsdGoal.DRAIN and osd.old_osd and not osd.is_moving:
             text = (
                 f"{request.name} is empty and stays out; `orchestrator osd remove {request.id}` "
                 f"removes it, `orchestrator osd cancel {request.id}` takes it back in"

@@ -33,18 +33,18 @@ class RequestChange:
     Such a command stores or deletes requests in the cluster, for example "remove osd.3".
 
     - `lines`: text that explains the changes to the user
-    - `stored`: the OSD and host requests to store
-    - `forgotten`: the requests to delete
+    - `to_store`: the OSD and host requests to store
+    - `to_delete`: the requests to delete
     """
 
     lines: tuple[str, ...]
-    stored: tuple[Request, ...] = ()
-    forgotten: tuple[Request, ...] = ()
+    to_store: tuple[Request, ...] = ()
+    to_delete: tuple[Request, ...] = ()
 
     def predict_facts(self, facts: Facts) -> Facts:
         """Return the facts as they will be once this change is stored."""
         return decommissioning.with_requests(
-            facts, self.stored, (request.key for request in self.forgotten)
+            facts, self.to_store, (request.key for request in self.to_delete)
         )
 
     def blocker(self, plan: Plan) -> str:
@@ -56,7 +56,7 @@ class RequestChange:
         """
         if not (forecast := plan.forecast):
             return ""
-        osds = {request.id for request in self.stored if isinstance(request, OsdRequest)}
+        osds = {request.id for request in self.to_store if isinstance(request, OsdRequest)}
         edit_keys = {  # under these keys, the forecast has judged the data movement of our OSDs
             edit["key"]
             for edit in forecast.asked
@@ -76,12 +76,12 @@ class RequestChange:
             *decommissioning.osd_requests(facts),
             *decommissioning.host_requests(facts),
         )
-        new = [request for request in self.stored if request not in existing_requests]
+        new = [request for request in self.to_store if request not in existing_requests]
         osds = [
             osd for osd in leaving_osd.find_all(self.predict_facts(facts)) if osd.request in new
         ]
         changes = [_request_change(Action.CREATE, "store", request) for request in new]
-        changes += [_request_change(Action.REMOVE, "forget", request) for request in self.forgotten]
+        changes += [_request_change(Action.REMOVE, "forget", request) for request in self.to_delete]
         for osd in osds:  # mark it out or in right away, unless the plan has held that back
             changes += [
                 mark for mark in osd_steps.out_or_in_work(osd) if mark.change in plan.changes
@@ -93,10 +93,10 @@ class RequestChange:
         cluster = facts.cluster
         if cluster is None or not cluster.requests.are_known or "osds" in cluster.unanswered:
             return False
-        move, keys = cluster.move, {request.key for request in self.stored}
+        move, keys = cluster.move, {request.key for request in self.to_store}
         # `move` is the progress of a throttled backfill. `due` means that it has work for us now.
         is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
-        requests = (*self.stored, *self.forgotten)
+        requests = (*self.to_store, *self.to_delete)
         if is_moving and any(isinstance(request, OsdRequest) for request in requests):
             return False  # the throttled move must end, and restore the options that it changed
         hosts = (request for request in decommissioning.host_requests(facts) if request.key in keys)
@@ -114,7 +114,7 @@ class RequestChange:
         # Keeping an OSD and returning a host only end an earlier operation, so they are left out.
         long_running = (
             request
-            for request in self.stored
+            for request in self.to_store
             if request.goal not in {OsdGoal.KEEP, HostGoal.RETURN}
         )
         # `has_goal_of` checks that the cluster still stores the request, with the same goal.

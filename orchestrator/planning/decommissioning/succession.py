@@ -35,13 +35,13 @@ def validate_replacement(
     spec: CephClusterSpec, facts: Facts, proposal: RequestChange
 ) -> RequestChange:
     """Return the proposal with notes on the new OSDs. Raise RefusedError if one is impossible."""
-    # `stored` has the requests that the command is about to store.
-    requests = [request for request in proposal.stored if isinstance(request, OsdRequest)]
+    # `to_store` has the requests that the command is about to store.
+    requests = [request for request in proposal.to_store if isinstance(request, OsdRequest)]
     spec = host_names.resolve_in_spec(spec, facts)
     notes: list[str] = []
     for successor in successors(spec, facts, requests):
         name = successor.request.name
-        if why := next(successor.obstacles(), ""):
+        if why := next(successor.blockers(), ""):
             raise RefusedError(f"no new {name} could follow: {why}")
         notes += (f"note on the new {name}: {text}" for text in successor.notes())
     return replace(proposal, lines=(*proposal.lines, *notes))
@@ -75,7 +75,7 @@ class Successor:
     host: Host
     request: OsdRequest
 
-    def obstacles(self) -> Iterator[str]:
+    def blockers(self) -> Iterator[str]:
         """Yield the blockers that remain whichever disk is inserted, each with its remedy."""
         # `exclusion` says why the host may get no new OSDs.
         if why := self.disk_inventory.exclusion(self.host):

@@ -27,7 +27,7 @@ def propose(inputs: Inputs) -> Proposal:
     The step saves the mon addresses, the cephx caps and each host's ceph.conf. Nothing is saved
     twice. A host without daemons, such as a client, is included only if the plan changes that host.
 
-    If a part of the original state is unknown, no step may run at all (`vetoes`).
+    If a part of the original state is unknown, no step may run at all (`blocks_all_steps`).
 
     `inputs.outlook` describes the steps that other planners have proposed. Without any, nothing
     needs saving. A host `is_untouched` if another tool configured it and we have not changed it.
@@ -45,7 +45,7 @@ def propose(inputs: Inputs) -> Proposal:
     ]
     is_state_unknown = cluster and (not cluster.auth or not cluster.requests.are_known)
     if is_state_unknown and hosts:
-        return Proposal(blocked=(UNANSWERED,), vetoes=True)
+        return Proposal(blocked=(UNANSWERED,), blocks_all_steps=True)
     # `requests` is what we keep in the mons' config-key store. `adoption` is the saved state.
     must_record = cluster and not is_state_unknown and not cluster.requests.adoption
     located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
@@ -53,7 +53,7 @@ def propose(inputs: Inputs) -> Proposal:
         # A mon in quorum was found on no host, perhaps because its host is missing from the
         # inventory. Block the plan, because it would replace this healthy mon.
         missing = whole_cluster.missing_daemons(facts, cluster)
-        return Proposal(blocked=tuple(missing), vetoes=True)
+        return Proposal(blocked=tuple(missing), blocks_all_steps=True)
     if not hosts and not must_record:
         return NOTHING
     step = AdoptionStep(

@@ -3,9 +3,9 @@
 A mgr's `record` is the hash of the configuration that we applied last, and is empty if we did not
 set the mgr up. `_target` returns the wanted state of a mgr, with the hash that it should have.
 
-`view.directive(host, mgr)` says what an upgrade or a maintenance requires of a mgr. It is `held` if
-it must keep its version, so it must not restart. A host is `skipped` if a task has failed there in
-this run.
+`view.directive(host, mgr)` says what an upgrade or a maintenance requires of a mgr. It is
+`is_pinned` if it must keep its version, so it must not restart. A host is `skipped` if a task has
+failed there in this run.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -324,7 +324,7 @@ def candidates(context: Context) -> tuple[Host, ...]:
 def _repairs(context: Context) -> Iterator[MgrChange]:
     for host, mgr in _existing_mgrs(context.view):
         directive = context.view.directive(host, mgr)
-        if host.skipped or directive.held:
+        if host.skipped or directive.is_pinned:
             continue
         target = _target(context, mgr.id, host.name)
         # Removing a mgr first deletes its Ceph user. Do not recreate the user of a surplus mgr.

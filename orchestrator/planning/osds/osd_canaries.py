@@ -44,12 +44,13 @@ def startup_options_hash(record: str) -> str:
 def needs_restart(daemon: Daemon, directive: Directive, expected: str) -> bool:
     """Return whether the running OSD must restart.
 
-    It must for an upgrade, for a redeployment (`directive.renewal`), or if the startup options in
-    its stored configuration hash (`daemon.record`) differ from those in the hash `expected`.
+    It must for an upgrade, for a redeployment (`directive.redeploy_reason`), or if the startup
+    options in its stored configuration hash (`daemon.record`) differ from those in the hash
+    `expected`.
     """
     current, wanted = startup_options_hash(daemon.record), startup_options_hash(expected)
     has_old_options = bool(daemon.record) and current != wanted
-    has_old_version = bool(directive.upgrade_to or directive.renewal)
+    has_old_version = bool(directive.upgrade_to or directive.redeploy_reason)
     return daemon.running and (has_old_version or has_old_options)
 
 
@@ -131,7 +132,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
             bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
         )
         upgrade = context.view.upgrade
-        if directive.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
+        if directive.redeploy_reason or (upgrade and daemon.version not in {"", upgrade.target}):
             has_new_options = False  # it has not run the new Ceph version or runtime yet
         if has_new_options and osd.up:
             successes[wanted[osd.id]] += 1

@@ -5,8 +5,8 @@ has the OSD's uuid and the cluster's fsid. An OSD keeps running even if its devi
 removed from the manifest.
 
 A `record` is the hash of an OSD's configuration. The host stores the one that we applied last. An
-OSD's `directive` says what an upgrade or a maintenance requires: `held` pins the OSD to its
-version, `rest` suspends it, and `upgrade_to` and `renewal` demand a restart.
+OSD's `directive` says what an upgrade or a maintenance requires: `is_pinned` pins the OSD to its
+version, `rest` suspends it, and `upgrade_to` and `redeploy_reason` demand a restart.
 
 `context.known_osds` has the OSDs that Ceph lists, or is None if Ceph did not answer. In Kubernetes,
 "claim" means a PersistentVolumeClaim (PVC).
@@ -380,7 +380,9 @@ def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
     skipped_uuids = {present[need.osd] for need in needs if need.blocked}
     restarts = {need.osd: need.change for need in needs if need.change and need.restarts}
     daemons = host.daemons_of(DaemonType.OSD)
-    skipped_uuids |= {osd.osd_uuid for osd in daemons if context.view.directive(host, osd).held}
+    skipped_uuids |= {
+        osd.osd_uuid for osd in daemons if context.view.directive(host, osd).is_pinned
+    }
     skipped_uuids |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
     # `claimed` has the uuids of OSDs on PVCs. A node sees them among its disks, but they are
     # planned separately.
@@ -471,7 +473,7 @@ def _needs(
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
         directive = context.view.directive(host, daemon)
-        if directive.held or directive.rest or from_cephadm.is_left_stopped(host, daemon):
+        if directive.is_pinned or directive.rest or from_cephadm.is_left_stopped(host, daemon):
             continue
         expected = hashes.of(host, daemon)
         repair = needed_repair(
@@ -485,7 +487,7 @@ def _needs(
         )
         has_grown = osd_growth.needs_restart(daemon)
         restarts = osd_canaries.needs_restart(daemon, directive, expected) or has_grown
-        is_demanded = directive.upgrade_to or directive.renewal
+        is_demanded = directive.upgrade_to or directive.redeploy_reason
         if restarts and not is_demanded and context.disk_inventory.selector(host) is None:
             continue  # if the manifest omits the host, restart only for an upgrade or redeployment
         if osd in outdated_keys:

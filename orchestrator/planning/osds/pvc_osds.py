@@ -149,10 +149,11 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
 def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
     """Yield the change that a deployed OSD needs: a new key, a repair or a restart.
 
-    An OSD that an upgrade pins to its version (`held`), or that is suspended (`rest`), needs none.
+    An OSD that an upgrade pins to its version (`is_pinned`), or that is suspended (`rest`), needs
+    none.
     """
     directive = context.view.directive(host, daemon)
-    if directive.held or directive.rest or not _should_run(context, host, wanted.osd):
+    if directive.is_pinned or directive.rest or not _should_run(context, host, wanted.osd):
         return
     restarts = osd_canaries.needs_restart(daemon, directive, wanted.record)
     if restarts and not wanted.settings and not directive.upgrade_to:

@@ -1,8 +1,8 @@
 """Restarts daemons whose host has changed its runtime (packages or containers) or its image.
 
 A directive says what an operation requires of one daemon. Such a daemon gets a directive whose
-`renewal` says why it is redeployed. Each planner then restarts it by its usual rules, so no planner
-has to handle containers itself.
+`redeploy_reason` says why it is redeployed. Each planner then restarts it by its usual rules, so no
+planner has to handle containers itself.
 
 `daemon.record` is empty if another tool set the daemon up, and we have not adopted it yet.
 """
@@ -24,7 +24,7 @@ from orchestrator.shared.wording import join_limited
 def directives(view: View) -> Directives:
     """Return the directives for daemons that must restart for their host's runtime or image."""
     return {
-        (host.name, daemon.name): replace(view.directive(host, daemon), renewal=why)
+        (host.name, daemon.name): replace(view.directive(host, daemon), redeploy_reason=why)
         for host, daemon in _daemons_on_container_hosts(view)
         if (why := _redeployment_reason(host, daemon, view))
     }
@@ -80,7 +80,7 @@ def propose(inputs: Inputs) -> Proposal:
     A daemon that this plan adopts (`outlook.taken_over`) restarts in a later plan. The others are
     in no manifest, so they are not converted and get only a notice.
     """
-    hosts, adopted = inputs.views.with_clients.hosts.values(), inputs.outlook.taken_over
+    hosts, adopted = inputs.views.all_in_service.hosts.values(), inputs.outlook.taken_over
     foreign = [
         (host, daemon, why)
         for host in hosts
@@ -103,13 +103,13 @@ def propose(inputs: Inputs) -> Proposal:
 
 def mark_redeployments(steps: Sequence[Step], view: View) -> Sequence[Step]:
     """Return the steps, each with the names of its daemons that get another runtime or image."""
-    if not any(directive.renewal for directive in view.directives.values()):
+    if not any(directive.redeploy_reason for directive in view.directives.values()):
         return steps
     redeployed = {
         (host.name, str(daemon.name)): daemon
         for host in view.hosts.values()
         for daemon in host.daemons
-        if view.directive(host, daemon).renewal
+        if view.directive(host, daemon).redeploy_reason
     }
     return [replace(step, renewed=tuple(_redeployed_names(step, redeployed))) for step in steps]
 

@@ -60,7 +60,7 @@ class ImagePlan:
     """The tasks of each step, and the hosts as they will be afterwards."""
 
     steps: tuple[Sequence[ImageTask], ...] = ()
-    afterwards: Mapping[HostName, Host] = field(default_factory=dict)
+    predicted_hosts: Mapping[HostName, Host] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
 
 
@@ -237,8 +237,8 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
     is_idle = not any(tasks_by_step) and not facts.upgrade
     return ImagePlan(
         steps=(list(_prunes(facts)),) if is_idle else tasks_by_step,
-        afterwards={
-            **without_packages(facts).afterwards,
+        predicted_hosts={
+            **without_packages(facts).predicted_hosts,
             **{host.name: host for host in afterwards},
         },
         blocked=tuple(map(_lacks_packages, lacking_packages)),
@@ -264,7 +264,7 @@ def without_packages(facts: Facts) -> ImagePlan:
         host for host in container_hosts(facts) if not (host.containers.in_use or host.daemons)
     )
     return ImagePlan(
-        afterwards={host.name: supervisor.without_any_program(host) for host in waiting}
+        predicted_hosts={host.name: supervisor.without_any_program(host) for host in waiting}
     )
 
 

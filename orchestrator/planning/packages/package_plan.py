@@ -41,15 +41,15 @@ UNASKED = Reason(
 class PackagePlan:
     """The part of a plan that installs packages.
 
-    - `orders`: the packages to install, by host
-    - `afterwards`: predicted facts of hosts, with the programs that new daemons may use
+    - `requests`: the packages to install, by host
+    - `predicted_hosts`: predicted facts of hosts, with the programs that new daemons may use
     - `queries`: the hosts whose repositories must first be asked for their versions
     - `stops_upgrade`: the upgrade cannot begin, because a host cannot get its packages
     """
 
-    orders: Mapping[HostName, PackageRequest] = field(default_factory=dict)
+    requests: Mapping[HostName, PackageRequest] = field(default_factory=dict)
     changes: tuple[Change, ...] = ()
-    afterwards: Mapping[HostName, Host] = field(default_factory=dict)
+    predicted_hosts: Mapping[HostName, Host] = field(default_factory=dict)
     queries: Mapping[HostName, PackageRequest] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
@@ -64,21 +64,21 @@ class PackagePlan:
         pins = {}
         if self.stops_upgrade:
             pins = {
-                name: Directive(held=True)
+                name: Directive(is_pinned=True)
                 for name, directive in view.directives.items()
                 if directive.upgrade_to
             }
-        return view.with_directives(pins).expecting(self.afterwards)
+        return view.with_directives(pins).with_predicted_hosts(self.predicted_hosts)
 
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that installs packages, if the cluster may be changed at all."""
     packages, layout = inputs.packages, inputs.layout_for_prerequisites
     steps: tuple[PackageStep, ...] = ()
-    if layout.admin_host and packages.orders:
+    if layout.admin_host and packages.requests:
         step = PackageStep(
             changes=packages.changes,
-            hosts=packages.orders,
+            hosts=packages.requests,
             fsid=layout.fsid,
             mons=layout.mons,
             admin_host=layout.admin_host,
@@ -133,7 +133,7 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     )
     return replace(
         plan,
-        afterwards={**_too_old_for_a_mon(facts), **plan.afterwards},
+        predicted_hosts={**_too_old_for_a_mon(facts), **plan.predicted_hosts},
         blocked=(
             *plan.blocked,
             *mon_host_blockers,
@@ -249,11 +249,11 @@ def _from_offers(host_demands: Sequence[Demand], requested_tag: Tag, *, begun: b
     }
     without_programs = {host.name: supervisor.without_any_program(host) for host in unfit}
     return PackagePlan(
-        orders={demand.host.name: task for demand, task in install_now},
+        requests={demand.host.name: task for demand, task in install_now},
         changes=tuple(
             change for demand, task in install_now for change in _changes(demand.host, task)
         ),
-        afterwards=with_programs | without_programs,
+        predicted_hosts=with_programs | without_programs,
         blocked=tuple(_unavailable(demand, task, requested_tag) for demand, task in refused),
         notices=tuple(
             _unread_repository(demand.host)

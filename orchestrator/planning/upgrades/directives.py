@@ -1,9 +1,9 @@
 """Decides which daemons may be upgraded now, and which must keep their version.
 
 An upgrade has no plan steps of its own. This module only gives each daemon a `Directive`:
-`upgrade_to` lets it upgrade, and `held` pins it to its version. The planner of each daemon type
-then restarts those that may upgrade, with its usual checks: mons must keep their quorum, and OSDs
-must pass `ceph osd ok-to-stop`.
+`upgrade_to` lets it upgrade, and `is_pinned` pins it to its version. The planner of each daemon
+type then restarts those that may upgrade, with its usual checks: mons must keep their quorum, and
+OSDs must pass `ceph osd ok-to-stop`.
 
 A `Part` is the progress of one daemon type: `waiting` names our outdated daemons, `unseen` counts
 outdated ones that only Ceph reports, `left` covers both, and `absent` counts daemons that need no
@@ -78,7 +78,7 @@ def mark_daemons_for_upgrade(
     return replace(view, upgrade=upgrade)
 
 
-def is_image_ahead(facts: Facts) -> bool:
+def core_daemons_differ_from_image(facts: Facts) -> bool:
     """Return whether any mon, mgr or OSD runs a Ceph version that differs from the image's."""
     image = target.image_version(facts)
     running = {
@@ -123,7 +123,7 @@ def _pin_for_unknown_image(_host: Host, daemon: Daemon) -> Directive:
     These daemons are reconciled separately from the cluster. Without this rule, they could
     be upgraded too early, while the new image is still being pulled.
     """
-    return Directive(held=bool(daemon.version) and daemon.type not in CORE)
+    return Directive(is_pinned=bool(daemon.version) and daemon.type not in CORE)
 
 
 def _pin_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Directive:
@@ -137,7 +137,7 @@ def _pin_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Directiv
     restart_would_upgrade = (
         parts.is_outdated(daemon, wanted) and releases.parse_version(host.ceph_version) == wanted
     )
-    return Directive(held=works and restart_would_upgrade)
+    return Directive(is_pinned=works and restart_would_upgrade)
 
 
 def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Directive:
@@ -158,7 +158,7 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
     is_blocked = any(not down or not blocker.transient for blocker in upgrade.obstacles)
     if daemon.type is upgrade.current and not is_blocked:
         return Directive(upgrade_to=upgrade.target)
-    return Directive(held=True)
+    return Directive(is_pinned=True)
 
 
 def _versions(facts: Facts) -> Iterator[Version]:

@@ -67,7 +67,7 @@ EDITS = {
     DaemonType.FS_MIRROR: (document("CephFilesystemMirror", "mirror"), {"resources": MORE_MEMORY}),
 }
 CAUSES = {
-    "upgrade": (Directive(held=True), "upgrade of Ceph"),
+    "upgrade": (Directive(is_pinned=True), "upgrade of Ceph"),
     "maintenance": (Directive(rest=Suspension.MAINTENANCE), "in maintenance"),
     "label": (Directive(rest=Suspension.LABEL), "do-not-reconcile"),
 }
@@ -129,14 +129,14 @@ def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
 @pytest.mark.parametrize("kind", EDITS)
 def test_an_edit_of_pods_says_that_it_waits_for_the_osds_upgrade(kind, monkeypatch):
     (manifest, edit), view = EDITS[kind], running(kind, pods=True)
-    monkeypatch.setattr(directives, "is_image_ahead", lambda _facts: True)
+    monkeypatch.setattr(directives, "core_daemons_differ_from_image", lambda _facts: True)
     plan = plan_of(patched(manifest, {"spec": edit}), view)
     assert not [change for change in plan.changes if change.stops]
     assert "upgrade of Ceph" in waiting_messages(plan)
 
 
 def test_an_option_in_the_mons_says_that_it_waits_for_the_upgrade(monkeypatch):
-    monkeypatch.setattr(directives, "is_image_ahead", lambda _facts: True)
+    monkeypatch.setattr(directives, "core_daemons_differ_from_image", lambda _facts: True)
     view = in_pods.pods(*in_pods.POOLS, daemons=[in_pods.served()], config=in_pods.OPTIONS)
     assert in_pods.planned(view).blocked == ()
     plan = in_pods.planned(view, in_pods.with_gateway(rgwConfig={"rgw_max_put_size": "9"}))
@@ -155,7 +155,9 @@ def test_an_edit_of_a_workload_says_what_it_waits_for(manifest, is_labelled, wor
     deployments = [
         replace(deployment, held=is_labelled) for deployment in workloads.running(manifest)
     ]
-    monkeypatch.setattr(directives, "is_image_ahead", lambda _facts: not is_labelled)
+    monkeypatch.setattr(
+        directives, "core_daemons_differ_from_image", lambda _facts: not is_labelled
+    )
     view = workloads.room(*deployments)
     assert workloads.plan(manifest, on=view).blocked == ()
     plan = workloads.plan(workloads.edited(manifest, resources=MORE_MEMORY), on=view)

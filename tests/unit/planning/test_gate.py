@@ -211,9 +211,9 @@ def test_a_forced_removal_waits_for_the_maintenance_of_another_host(host, is_des
 
 
 def test_no_restart_upgrades_a_daemon_before_its_turn():
-    """`held` pins a daemon to its version, because a restart would upgrade it too early."""
+    """`is_pinned` pins a daemon to its version, because a restart would upgrade it too early."""
     assert code(
-        replace(cluster(), directives={("store-a", "mgr.a"): Directive(held=True)}), "mgr.a"
+        replace(cluster(), directives={("store-a", "mgr.a"): Directive(is_pinned=True)}), "mgr.a"
     )
 
 

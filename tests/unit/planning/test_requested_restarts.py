@@ -38,7 +38,7 @@ def test_only_the_mon_that_is_out_of_quorum_may_restart():
 
 
 def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
-    held = replace(HEALTHY, directives={("store-a", "osd.0"): Directive(held=True)})
+    held = replace(HEALTHY, directives={("store-a", "osd.0"): Directive(is_pinned=True)})
     for cluster_facts in (
         held,
         facts.with_daemon(HEALTHY, "store-a", DaemonType.OSD, left_alone=True),

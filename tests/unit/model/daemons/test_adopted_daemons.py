@@ -91,7 +91,7 @@ def test_the_name_of_cephadms_service_still_stands_for_its_daemons(cluster):
 def test_adopted_and_added_daemons_can_stand_in_for_each_other(cluster):
     objects, gathered, _, names = cluster
     for view in (
-        views.with_run_memory(objects, gathered, Memory()),
+        views.build_view(objects, gathered, Memory()),
         views.with_directives(objects, gathered),
     ):
         rows = roster.rows(view)

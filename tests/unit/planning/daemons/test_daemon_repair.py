@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.daemons.directive import USUAL, Directive, Suspension
+from orchestrator.model.daemons.directive import NO_DIRECTIVE, Directive, Suspension
 from orchestrator.model.facts import Conf, DaemonType, Facts, Store
 from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.plan import Action, Change
@@ -26,7 +26,7 @@ FILE = "/etc/ceph/ceph.conf"
 CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
 
 
-def need(daemon, conf=CONF, others=(), directive=USUAL):
+def need(daemon, conf=CONF, others=(), directive=NO_DIRECTIVE):
     """Return the repair that `daemon` needs, or None. `others` are daemons on the same host."""
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
     return needed_repair(host, daemon, directive, record="r", fsid=facts.OURS, mons=facts.MONS)

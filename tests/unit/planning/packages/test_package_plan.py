@@ -320,8 +320,8 @@ def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
 
     planned = for_kind("CephNFS", facts)
 
-    assert {name: order.others for name, order in planned.orders.items()} == {"store-a": ()}
-    assert "ganesha.nfsd" not in planned.afterwards["store-a"].binaries
+    assert {name: order.others for name, order in planned.requests.items()} == {"store-a": ()}
+    assert "ganesha.nfsd" not in planned.predicted_hosts["store-a"].binaries
     assert [
         reason.host for reason in planned.blocked if "nfs-ganesha-ceph" in reason.message
     ] == list(ALL)

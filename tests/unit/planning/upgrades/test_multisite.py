@@ -1,6 +1,6 @@
 """Test that an upgrade to strict signatures does not cut a zone off from its peers.
 
-`PEERS` maps a gateway to its zone, which has peers; None means that this is unknown. A `held`
+`PEERS` maps a gateway to its zone, which has peers; None means that this is unknown. A `is_pinned`
 daemon stays at its version. From `test_turns`: `after(site, "mon")` returns the facts after the
 mons were upgraded, and `CORE` stands for mons, mgrs and OSDs.
 """
@@ -62,7 +62,7 @@ def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_mani
 
     assert [obstacle.code for obstacle in marked.upgrade.obstacles] == obstacles
     ((host, gateway),) = marked.daemons(DaemonType.RGW)
-    assert marked.directive(host, gateway).held == bool(obstacles)
+    assert marked.directive(host, gateway).is_pinned == bool(obstacles)
     assert marked.hosts == cluster_facts.hosts
 
 

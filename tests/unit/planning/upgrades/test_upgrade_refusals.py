@@ -177,7 +177,7 @@ def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds
     cluster_facts = facts.changed(
         cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
     )
-    assert directives.is_image_ahead(cluster_facts) is expected
+    assert directives.core_daemons_differ_from_image(cluster_facts) is expected
 
 
 def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
