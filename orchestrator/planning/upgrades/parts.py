@@ -41,9 +41,9 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
 
 
 def died_before_upgrade(osd: Osd, view: View) -> bool:
-    """Return whether the OSD had already failed before the upgrade began.
+    """Return whether the OSD had already failed before the upgrade came to the OSDs.
 
-    The OSD must be `out`, and must have gone `down` before the first mon was upgraded.
+    The OSD must be `out`, and must have gone `down` before the first mgr was upgraded.
     Checking `out` alone is not enough: an OSD that crashes on the new version is `out` too.
     """
     if osd.in_ or osd.down_since is None or not (view.upgrade and view.cluster):
@@ -52,7 +52,8 @@ def died_before_upgrade(osd: Osd, view: View) -> bool:
     return any(
         releases.parse_version(duration.version) == target
         and osd.down_since < ended - duration.elapsed
-        for ended, duration in _durations(view.cluster, DaemonType.MON)
+        for kind in (DaemonType.MON, DaemonType.MGR)
+        for ended, duration in _durations(view.cluster, kind)
     )
 
 

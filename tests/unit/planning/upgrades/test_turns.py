@@ -181,13 +181,22 @@ def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(cluster, is_in):
 @pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
 @pytest.mark.parametrize(
     ("since", "is_in", "waits"),
-    [(99, False, False), (99, True, True), (101, False, True), (None, False, True)],
+    [
+        (99, False, False),
+        (99, True, True),
+        (139, False, False),
+        (141, False, True),
+        (None, False, True),
+    ],
 )
 def test_osds_go_on_without_one_that_was_dead_before_the_upgrade(cluster, since, is_in, waits):
-    """osd.0 has been down `since` that time, and the upgrade began at the time 100."""
+    """osd.0 has been down `since` that time, and the mons began at 100, the mgrs at 140."""
     first, *others = cluster.cluster.osds
     osds = (replace(first, up=False, in_=is_in, down_since=since), *others)
-    times = {f"upgrade/times/{NEW}/mon": {"began": 100, "ended": 130, "seconds": 9, "daemons": 3}}
+    times = {
+        f"upgrade/times/{NEW}/{kind}": {"began": at, "ended": at + 30, "seconds": 9, "daemons": 3}
+        for kind, at in (("mon", 100), ("mgr", 140))
+    }
     cluster_facts = after(cluster, "mon", "mgr", osds=osds, intents=times)
     plan = planned(
         facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, version="", active="failed")
