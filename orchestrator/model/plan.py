@@ -125,6 +125,7 @@ class Reason:
     - `object`: the resource that it is about, as in `Change`. It is ignored in comparisons, so a
       reason shared by several resources is reported only once.
     - `dangling`: the manifests refer to a resource that they do not define
+    - `spares_others`: `host` or one of its disks is broken, and nothing else waits for that
     """
 
     code: str
@@ -134,6 +135,7 @@ class Reason:
     object: ObjectKey | None = field(default=None, compare=False)
     subject: Subject | None = field(default=None, compare=False)
     dangling: bool = field(default=False, compare=False)
+    spares_others: bool = field(default=False, compare=False)
 
 
 Line = TypeVar("Line", Change, Reason)
@@ -788,6 +790,14 @@ class Plan:
     @property
     def converged(self) -> bool:
         return not self.steps and not self.blocked
+
+    @property
+    def done_except_on(self) -> tuple[HostName, ...]:
+        """The broken hosts, if all work is done but theirs. Empty if more is pending or blocked."""
+        is_rest_done = not self.steps and not self.later and self.admin_host is not None
+        if not is_rest_done or not all(reason.spares_others for reason in self.blocked):
+            return ()
+        return tuple(sorted({reason.host for reason in self.blocked if reason.host}))
 
     @property
     def changes(self) -> tuple[Change, ...]:

@@ -190,7 +190,8 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
         if not host.reachable:
             text = f"nothing is done on this host: {host.error or 'unreachable'}"
             # `refusal` is the code for why the host gave no facts.
-            yield Reason(code=host.refusal, host=host.name, message=text)
+            is_off = host.refusal == "HostUnreachable"  # the other codes are mistakes to correct
+            yield Reason(code=host.refusal, host=host.name, message=text, spares_others=is_off)
 
 
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[DiskInventory, tuple[Reason, ...]]:

@@ -178,6 +178,7 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
     commands there.
     """
     manifest_path = manifest(cluster, next_generation(cluster))
+    osds_of_the_lost_host = cluster.ceph("osd", "ls-tree", "ceph-1")
     with witness.verified_writes(partial(cluster.ssh, "ceph-2")):
         before = keys(cluster)
         for user in ("client.admin", "mon."):
@@ -185,10 +186,14 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
             cluster.lab("kill", "ceph-1")
             eventually(lambda: cluster.ssh("ceph-2", "timeout 20 ceph fsid || true"), pause=1)
             done = cluster.orchestrator("run", "--timeout", "1", manifest=manifest_path)
-            assert "until ceph-1 can get the new keys" in " ".join(done.text.split())
+            assert "ceph-1: it gets its new keys when it is back" in " ".join(done.text.split())
             kept = cluster.ssh("ceph-3", f"ceph auth get-key {user}") == before[user]
             assert kept == (user == "mon.")
-            assert cluster.ssh("ceph-3", "ceph auth get-key osd.0") == before["osd.0"]
+            if user == "client.admin":  # the OSDs of the other hosts do not wait
+                osds = {name for name in before if name.startswith("osd.")}
+                ask = "ceph auth get-key {}".format
+                old = {name for name in osds if cluster.ssh("ceph-3", ask(name)) == before[name]}
+                assert old == {f"osd.{osd}" for osd in osds_of_the_lost_host}
             cluster.lab("start", "ceph-1")
             eventually(lambda: "a,b,c" in cluster.ssh("ceph-2", "ceph mon stat"), 300, pause=2)
         run(cluster, manifest_path)

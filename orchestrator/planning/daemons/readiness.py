@@ -25,8 +25,19 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
         for text in _messages(facts, "active or standby", _starting_mgrs(facts, cluster)):
             yield Reason(code="MgrStarting", message=text, transient=True)
     if "osds" not in cluster.unanswered:
-        for text in _messages(facts, "up", _starting_osds(facts, cluster)):
-            yield Reason(code="OsdStarting", message=text, transient=True)
+        out = {str(osd.id) for osd in cluster.osds if not osd.in_}
+        # No PG waits for an OSD that is out, so those are reported apart, by host.
+        for host, osds in grouped(
+            _starting_osds(facts, cluster), lambda pair: pair[0].name if pair[1].id in out else None
+        ).items():
+            for text in _messages(facts, "up", iter(osds)):
+                yield Reason(
+                    code="OsdStarting",
+                    host=host,
+                    message=text,
+                    transient=True,
+                    spares_others=bool(host),
+                )
 
 
 def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:

@@ -27,6 +27,12 @@ OSDs come last, because their rotation can take the longest.
 
 SERVICE_USERS = {"crash": "client.crash", "exporter": "client.ceph-exporter"}
 
+UNREACHABLE_CODES = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
+"""Error codes that mean: we cannot use the host now, but it may have our keyrings.
+
+Any other code means that the host belongs to another cluster.
+"""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
@@ -63,7 +69,8 @@ def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
     """Return all members in the order of `GROUPS`. The active mgr comes after the standbys."""
     users = {"mon.", *(user.entity for user in cluster.auth)}
     daemons = list(_daemons(view, cluster))
-    candidates = (*_shared_keys(view, cluster), *daemons, *_members_without_host(cluster, daemons))
+    without_host = _members_without_host(view, cluster, daemons)
+    candidates = (*_shared_keys(view, cluster), *daemons, *without_host)
     return sorted(
         (member for member in candidates if member.name in users or not member.has_key),
         key=lambda member: (GROUPS.index(member.group), member.name == f"mgr.{cluster.mgr.active}"),
@@ -139,19 +146,35 @@ def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, obstacle:
     )
 
 
-def _members_without_host(cluster: Cluster, located: list[Member]) -> Iterator[Member]:
-    """Yield a `Member` for each mon, mgr or OSD that is in Ceph but not in `located`.
+def _members_without_host(view: View, cluster: Cluster, located: list[Member]) -> Iterator[Member]:
+    """Yield a `Member` for each daemon that is in Ceph but not in `located`.
 
-    Such a daemon is on no reachable host, so its keyring cannot be updated. Its `Member`
-    gets an `obstacle`, which prevents the key rotation.
+    Its keyring cannot be updated, so it keeps its key, and its group's rotation stays open.
+
+    Ceph's maps list only the mgrs and servers that run. So while a host is unreachable, each cephx
+    user of such a daemon counts too: the daemon may be on that host.
     """
-    names = {member.name for member in located}
-    daemons_in_ceph = (
-        *(("mon", mon.name) for mon in cluster.mons),
-        *(("mgr", name) for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),
-        *(("osd", str(osd.id)) for osd in cluster.osds),
-    )
+    names_in_ceph = {
+        **{f"mon.{mon.name}": "mon" for mon in cluster.mons},
+        **{f"mgr.{name}": "mgr" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name},
+        **{f"osd.{osd.id}": "osd" for osd in cluster.osds},
+    }
+    for group in ("mgr", *OF_RESOURCES) if unreachable_hosts(view) else ():
+        prefix = DaemonType(group).about.entity("")
+        names_in_ceph |= {
+            user.entity: group for user in cluster.auth if user.entity.startswith(prefix)
+        }
+    located_names = {member.name for member in located}
     obstacle = "it is not set up on any reachable host"
-    for group, daemon_id in daemons_in_ceph:
-        if (name := f"{group}.{daemon_id}") not in names:
+    for name, group in names_in_ceph.items():
+        if name not in located_names:
             yield Member(group=group, name=name, has_key=group != "mon", obstacle=obstacle)
+
+
+def unreachable_hosts(facts: Facts) -> list[HostName]:
+    """Return the hosts that may have daemons and keyrings of this cluster, but cannot be used."""
+    return [
+        host.name
+        for host in facts.hosts.values()
+        if not host.reachable and host.refusal in UNREACHABLE_CODES
+    ]

@@ -1,7 +1,7 @@
 """Plans the rotation of the keys of daemons and of the admin.
 
-A new rotation comes last in the plan. It begins only if all hosts are reachable and all
-mons are in quorum.
+A new rotation comes last in the plan. It leaves out dead hosts and dead OSDs. These keep their
+old keys, which stay valid, and the rotation ends when they are back or removed.
 
 An interrupted rotation comes first in the plan, because some keyrings may already have
 the new key. It is completed even if the manifest has changed.
@@ -25,10 +25,11 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import groupby
 
-from orchestrator.model.daemons import key_generations
+from orchestrator.model.daemons import key_generations, roster
 from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.facts import Cluster
+from orchestrator.model.names import HostName
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, KeyStep, Reason
 from orchestrator.model.stored_requests.retirements import HostGoal
@@ -41,11 +42,7 @@ from orchestrator.planning.keys.members import Member
 from orchestrator.planning.proposals import NOTHING, Proposal
 
 FIELD = "spec.security.cephx.daemon"
-UNREACHABLE_CODES = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
-"""Error codes that mean: we cannot use the host now, but it may have our keyrings.
-
-Any other code means that the host belongs to another cluster.
-"""
+_WAITS_FOR = "the rotation of keys waits for"
 
 MON_KEY_STAYS = Reason(
     code="MonKeyStays",
@@ -76,14 +73,12 @@ class Rotation:
     def resumed_steps(self) -> Iterator[KeyStep]:
         """Yield the steps that complete an interrupted rotation.
 
-        `stored.hosts` already have the new key. If only unreachable hosts may still lack it, a step
-        could do nothing, so there is none.
+        If only unreachable hosts may still lack a key, a step could do nothing, so there is none.
         """
         for member in self._unfinished:
-            stored = key_generations.record(self.context.view, member.record_name)
-            reachable_hosts_have_key = set(member.hosts) <= set(stored.hosts)
             is_reachable = member.hosts and not isinstance(member.obstacle, Suspension)
-            if is_reachable and not (reachable_hosts_have_key and self._unreachable_hosts):
+            if is_reachable and not self._awaits_only_unreachable_hosts(member):
+                stored = key_generations.record(self.context.view, member.record_name)
                 yield self._step([member], stored.generation)
         yield from self._restarts_of_excluded_mons()
 
@@ -112,7 +107,9 @@ class Rotation:
         ready = (
             member
             for member in self._pending
-            if not member.obstacle and member.group not in delayed_groups
+            if not member.obstacle
+            and member.group not in delayed_groups
+            and not self._is_last_of_its_service(member)
         )
         for _, batch in groupby(ready, _batch_key):
             yield self._step(list(batch), self._generation)
@@ -129,13 +126,27 @@ class Rotation:
         waiting = {*self._pending, *self._unfinished}
         waiting_groups = {member.group for member in waiting}
         for member in self._members:
-            if member.obstacle and (
-                member in waiting
-                or (member.group in waiting_groups and self._delays_its_group(member))
-            ):
-                yield _waiting_reason(
-                    f"the rotation of keys waits for {member.name}: {member.obstacle}"
-                )
+            if member.group in waiting_groups and self._delays_its_group(member):
+                yield _waiting_reason(f"{_WAITS_FOR} {member.name}: {member.obstacle}")
+            elif member in waiting and not self._may_be_on_unreachable_host(member):
+                yield from self._reasons_to_skip(member)
+        if any(
+            self._is_needed_on_unreachable_hosts(member) or self._may_be_on_unreachable_host(member)
+            for member in waiting
+        ):
+            text = "it gets its new keys when it is back; if it is gone for good, drain it"
+            yield from (_left_out_reason(host, text) for host in self._unreachable_hosts)
+
+    def _reasons_to_skip(self, member: Member) -> Iterator[Reason]:
+        """Yield why this member keeps its key for now, while the others of its group go on."""
+        text = f"{_WAITS_FOR} {member.name}"
+        if host := self._hosts_of_dead_osds.get(member.name):
+            yield _left_out_reason(host, f"{text}: it is down and out; replace or remove it")
+        elif member.obstacle:
+            yield _waiting_reason(f"{text}: {member.obstacle}")
+        elif self._is_last_of_its_service(member):
+            text += ": it must restart, and no other daemon would serve its clients"
+            yield Reason(code="KeyRotationWaits", message=text)
 
     def notices(self) -> Iterator[Reason]:
         too_old = releases.why_too_old(self.cluster)
@@ -168,13 +179,51 @@ class Rotation:
     def _delays_its_group(self, member: Member) -> bool:
         """Return whether `member` delays the key rotation of the other daemons of its type.
 
-        An unavailable OSD delays the other OSDs only if it already has its new key. The new key
-        may be the cause of its failure.
+        An unavailable mon always does, because all mons must restart for their common key.
 
-        An unavailable daemon of any other type always causes a delay. A rotation may restart a
-        second daemon, and two missing daemons could interrupt the service.
+        A daemon on an unreachable host never does. An unavailable OSD does only if it already has
+        its new key, which may be the cause of its failure.
+
+        Any other unavailable daemon causes a delay. A rotation may restart a second daemon, and two
+        missing daemons could interrupt the service.
         """
-        return bool(member.obstacle) and (member.group != "osd" or member not in self._pending)
+        if not member.obstacle:
+            return False
+        if member.group == "mon":
+            return True
+        if self._may_be_on_unreachable_host(member):
+            return False
+        return member.group != "osd" or member not in self._pending
+
+    def _may_be_on_unreachable_host(self, member: Member) -> bool:
+        if member.shared or member.hosts or not self._unreachable_hosts:
+            return False
+        return member.group != "osd" or member.name in self._osds_of_unreachable_hosts
+
+    def _is_last_of_its_service(self, member: Member) -> bool:
+        """Return whether a restart would interrupt clients, as the daemon's peers are away."""
+        if not member.restarts or member.group not in self._groups_with_daemons_away:
+            return False
+        serving = [row for row in self._daemon_rows if row.serves]
+        services = {row.set_name for row in serving if row.name == member.daemon}
+        return not any(row.set_name in services and row.name != member.daemon for row in serving)
+
+    def _is_needed_on_unreachable_hosts(self, member: Member) -> bool:
+        """Return whether an unreachable host may have a copy of a shared key.
+
+        In Kubernetes none has, because pods get their keys from Secrets.
+        """
+        if (
+            not (member.shared and self._unreachable_hosts)
+            or self.context.view.platform.has_secrets
+        ):
+            return False
+        return member.group != "mon" or "mon" in self._groups_with_daemons_away
+
+    def _awaits_only_unreachable_hosts(self, member: Member) -> bool:
+        """Return whether all reachable hosts have the new shared key, and others may lack it."""
+        stored = key_generations.record(self.context.view, member.record_name)
+        return self._is_needed_on_unreachable_hosts(member) and {*member.hosts} <= {*stored.hosts}
 
     def _unmanaged_users(self) -> list[str]:
         """Return the Ceph users of daemons that we found on no host.
@@ -220,38 +269,52 @@ class Rotation:
 
     @cached_property
     def _pending(self) -> list[Member]:
-        """The members whose key has an old generation, and whose rotation has not begun."""
+        """The members whose key has an old generation, and whose rotation has not begun.
+
+        A rotation that waits only for unreachable hosts does not keep the next one from beginning.
+        """
+        interrupted = {
+            member for member in self._unfinished if not self._awaits_only_unreachable_hosts(member)
+        }
         pending = []
         for member in self._members:
-            if member.group in self._pending_groups and member not in self._unfinished:
+            if member.group in self._pending_groups and member not in interrupted:
                 stored = key_generations.record(self.context.view, member.record_name)
                 if stored.generation < self._generation:
                     pending.append(member)
         return pending
 
     @cached_property
-    def _unreachable_hosts(self) -> list[str]:
-        """The names of unreachable hosts that may have keyrings.
+    def _unreachable_hosts(self) -> list[HostName]:
+        return members.unreachable_hosts(self.context.view)
 
-        Empty in Kubernetes, where pods get their keys from Secrets.
-        """
-        hosts = () if self.context.view.platform.has_secrets else self.context.view.hosts.values()
-        return [
-            host.name for host in hosts if not host.reachable and host.refusal in UNREACHABLE_CODES
-        ]
+    @cached_property
+    def _hosts_of_dead_osds(self) -> dict[str, str]:
+        return {
+            f"osd.{osd.id}": osd.host for osd in self.cluster.osds if not osd.up and not osd.in_
+        }
+
+    @cached_property
+    def _osds_of_unreachable_hosts(self) -> set[str]:
+        """The OSDs that CRUSH has on no host that answers."""
+        reachable = {host.name for host in self.context.view.hosts.values() if host.reachable}
+        return {f"osd.{osd.id}" for osd in self.cluster.osds if osd.host not in reachable}
+
+    @cached_property
+    def _groups_with_daemons_away(self) -> set[str]:
+        """The groups, apart from the OSDs, of which a daemon may be on an unreachable host."""
+        away = filter(self._may_be_on_unreachable_host, self._members)
+        return {member.group for member in away} - {"osd"}
+
+    @cached_property
+    def _daemon_rows(self) -> list[roster.Row]:
+        return roster.rows(self.context.view)
 
     @cached_property
     def _blocker(self) -> Reason | None:
         """The reason why a key rotation must not begin now, or None."""
         if why := releases.why_too_old(self.cluster) or self._key_type_error():
             return Reason(code="KeyRotationRefused", message=f"{FIELD}: no key is rotated: {why}")
-        if self._unreachable_hosts:
-            text = (
-                f"no further key is rotated until {', '.join(self._unreachable_hosts)} can "
-                "get the new keys; bring each host back, or take it out of the cluster and the "
-                "inventory"
-            )
-            return Reason(code="KeyRotationWaits", message=text)
         why = next(self._unstable_conditions(), "")
         return _waiting_reason(f"no further key is rotated while {why}") if why else None
 
@@ -271,16 +334,13 @@ class Rotation:
             yield "Ceph does not answer all questions"
         if len(running) > 1:
             yield "the daemons run different versions of Ceph"
+        away = {member.name for member in filter(self._may_be_on_unreachable_host, self._members)}
         for mon in cluster.mons:
-            if mon.name not in cluster.quorum_names:
+            if mon.name not in cluster.quorum_names and f"mon.{mon.name}" not in away:
                 yield f"mon.{mon.name} is out of quorum"
         for request in decommissioning.host_requests(facts):
             if request.goal is HostGoal.MAINTENANCE:
                 yield f"{request.host} is in maintenance"
-        too_few = len(facts.daemons(DaemonType.MGR)) < self.context.spec.mgr.count
-        has_unreachable = not all(host.reachable for host in facts.hosts.values())
-        if too_few and has_unreachable and facts.platform.places_daemons:
-            yield "a mgr may be on a node that is not ready"
 
     @cached_property
     def _names_by_group(self) -> Mapping[str, Sequence[str]]:
@@ -303,7 +363,7 @@ class Rotation:
         hosts = []
         if not self.context.view.platform.has_secrets:  # else the keys are in Secrets
             hosts = list(dict.fromkeys(host for member in batch for host in member.hosts))
-        skips_unreachable_hosts = self._unreachable_hosts and any(member.shared for member in batch)
+        skips_unreachable_hosts = any(map(self._is_needed_on_unreachable_hosts, batch))
         is_regular_rotation = generation == self._generation and not self._blocker
         variables = {
             **self._delivery_variables(batch),
@@ -379,3 +439,7 @@ def _change(member: Member, generation: int) -> Change:
 
 def _waiting_reason(text: str) -> Reason:
     return Reason(code="KeyRotationWaits", message=text, transient=True)
+
+
+def _left_out_reason(host: str, text: str) -> Reason:
+    return Reason(code="KeyRotationWaits", host=HostName(host), message=text, spares_others=True)

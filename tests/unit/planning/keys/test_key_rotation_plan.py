@@ -49,10 +49,10 @@ def seen(*versions, users=USERS, **view):
     return replace(facts.healthy(), cluster=facts.view(**{**usual, **view}))
 
 
-def planned(found, memory=None, **policy):
-    """Return the plan for a manifest that asks for generation 2 of the daemons' keys."""
+def planned(found, memory=None, count=2, **policy):
+    """Return the plan for a manifest that asks for `count` mgrs, and for keys of generation 2."""
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
-    spec = facts.spec(mgr={"count": 2}, security={"cephx": {"daemon": daemon}})
+    spec = facts.spec(mgr={"count": count}, security={"cephx": {"daemon": daemon}})
     return plan_for(spec, found, memory=memory)
 
 
@@ -116,7 +116,6 @@ def test_keys_that_rook_rotated_are_not_rotated_again():
         ),
         (seen(intents=None), "does not answer all questions"),
         (seen(quorum_names=("a", "b")), "mon.c is out of quorum"),
-        (facts.changed(seen(), facts.silent("store-d")), "until store-d can get the new keys"),
     ],
 )
 def test_no_rotation_begins_if_somebody_could_miss_it(found, text):
@@ -173,11 +172,35 @@ def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked()
 def test_a_shared_key_stays_open_for_a_host_that_is_off():
     """The rotation of the admin key stays unfinished until store-c has the new key too."""
     name, off, hosts = "keys/admin/client.admin", facts.silent("store-c"), ["store-a", "store-b"]
-    (step,) = planned(facts.changed(seen(intents={name: BEGUN}), off)).steps
+    step = planned(facts.changed(seen(intents={name: BEGUN}), off)).first
     assert step.roles["keys"]["keys_only_hosts"] == hosts
     served = seen(intents={name: {**BEGUN, "hosts": hosts}})
-    assert planned(facts.changed(served, off)).steps == ()
+    assert "client.admin" not in subjects(planned(facts.changed(served, off)))
+    assert subjects(planned(facts.changed(served, off), keyGeneration=3))[0] == "client.admin"
     assert list(planned(served).steps[0].hosts) == [*hosts, "store-c"]
+
+
+@pytest.mark.parametrize(
+    ("off", "quorum", "rotated"),
+    [
+        ("store-d", "abc", "client.admin mon. mon.a mon.b mon.c mgr.b mgr.a osd.0 osd.1 osd.2"),
+        ("store-c", "ab", "client.admin mgr.b mgr.a osd.0 osd.1"),  # the mons need mon.c
+        ("store-b", "ac", "client.admin osd.0 osd.2"),  # mgr.a is the last mgr
+    ],
+)
+def test_a_host_that_is_off_holds_up_only_the_keys_that_need_it(off, quorum, rotated):
+    cluster_facts = seen(quorum_names=tuple(quorum))
+    if off == "store-b":
+        alone = replace(cluster_facts.cluster.mgr, standbys=())
+        cluster_facts = seen(quorum_names=tuple(quorum), mgr=alone)
+    plan = planned(facts.changed(cluster_facts, facts.silent(off)), count=1 + (off != "store-b"))
+    assert subjects(plan) == rotated.split()
+    assert [reason.host for reason in plan.blocked if reason.spares_others] == [off, off]
+
+
+def test_the_keys_of_a_type_are_not_called_new_while_a_daemon_may_be_on_a_host_that_is_off():
+    plan = planned(facts.changed(seen(users=(*USERS, "mds.files-a")), facts.silent("store-d")))
+    assert plan.steps[-1].roles["keys"]["keys_groups"]["mds"] == ["mds.files-a"]
 
 
 def test_a_mon_that_missed_the_new_key_restarts_once():
