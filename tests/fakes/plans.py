@@ -22,9 +22,9 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.inputs import Inputs, Location, Planner
 from orchestrator.planning.outlook import Outlook
 from orchestrator.reconcile import planner, views
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
-_CLUSTER = cluster()
+_CLUSTER = make_ceph_cluster()
 
 
 def plan_for(
@@ -48,13 +48,13 @@ def plan_for(
     return planner.plan(objects, facts, memory or planner.Memory())
 
 
-def inputs_for(facts: Facts, objects: Objects | None = None) -> Inputs:
+def planner_inputs(facts: Facts, objects: Objects | None = None) -> Inputs:
     """Return what planners and passes get, with neither packages nor an upgrade."""
     memory = planner.Memory(mode=planner.Validation())
     return views.build_inputs(objects or Objects(cluster=_CLUSTER), View.of(facts), memory)
 
 
-def propose_with(
+def plan_of_planner(
     propose: Planner,
     objects: Objects,
     facts: Facts,
@@ -62,19 +62,21 @@ def propose_with(
     outlook: Outlook | None = None,
 ) -> Plan:
     """Return one planner's part of the plan, for facts that are too few for a whole cluster."""
-    inputs = inputs_for(facts, objects)
+    inputs = planner_inputs(facts, objects)
     inputs = replace(inputs, location=Location(layout=layout), outlook=outlook or Outlook())
     return proposals.combine([propose(inputs)], layout)
 
 
-def deletion_plan(doomed: Children, objects: Objects, facts: Facts, layout: Layout) -> Plan:
-    """Return the part of the plan that deletes the resources in `doomed`."""
-    return propose_with(partial(leaving.propose_deletion, to_delete=doomed), objects, facts, layout)
+def deletion_plan(to_delete: Children, objects: Objects, facts: Facts, layout: Layout) -> Plan:
+    """Return the part of the plan that deletes the resources in `to_delete`."""
+    return plan_of_planner(
+        partial(leaving.propose_deletion, to_delete=to_delete), objects, facts, layout
+    )
 
 
-def steps_in(propose: Planner, context: Context) -> tuple[Step, ...]:
+def steps_of_planner(propose: Planner, context: Context) -> tuple[Step, ...]:
     """Return the steps of one planner of the CephCluster, without those of the others."""
     objects = Objects(cluster=replace(_CLUSTER, spec=context.spec))
-    inputs = inputs_for(context.view, objects)
+    inputs = planner_inputs(context.view, objects)
     place = Location(layout=context.layout, context=context)
     return propose(replace(inputs, location=place, predicted_context=context)).steps

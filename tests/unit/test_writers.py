@@ -1,8 +1,8 @@
 """Each writer of a file or a command gets all awkward values, and its reader gets them back.
 
-`awkward` has values that need quoting or escaping. `STEERING` are those with control characters.
-`wanted.render` fills in a template for an add-on, and `permanent_settings.create` creates a claim's
-bucket.
+`awkward` has values that need quoting or escaping. `TERMINAL_CONTROLS` are those with control
+characters. `wanted.render` fills in a template for an add-on, and `permanent_settings.create`
+creates a claim's bucket.
 """
 
 import configparser
@@ -37,7 +37,7 @@ from orchestrator.model import addon_requests
 from orchestrator.model.formats import prometheus
 from tests import awkward
 
-EVERY = (*awkward.PRINTABLE, *awkward.LINE_BREAKS, *awkward.STEERING)
+EVERY = (*awkward.PRINTABLE, *awkward.LINE_BREAKS, *awkward.TERMINAL_CONTROLS)
 
 
 def setting_of_unit(text, name):

@@ -23,7 +23,7 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
-from tests.fakes.plans import propose_with
+from tests.fakes.plans import plan_of_planner
 
 VIRTUAL_IP = "192.0.2.100"
 
@@ -49,7 +49,7 @@ def with_gateways(seen, letters):
 
 
 def plan_addons(objects, seen):
-    return propose_with(
+    return plan_of_planner(
         planning.propose, objects, seen, Layout(admin_host="store-a", fsid=facts.OUR_FSID)
     )
 

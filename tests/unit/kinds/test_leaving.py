@@ -2,7 +2,7 @@
 
 `pool_facts(*pools)` returns facts with these pools, and `facts_with_filesystem()` facts with the
 filesystem FILES. We know what we created by a pool's `owner` tag, and by our markers in the mons
-(`made`). `make_subvolume_group()` is the subvolume group that MADE marks. `propose_with` runs a
+(`made`). `make_subvolume_group()` is the subvolume group that MADE marks. `plan_of_planner` runs a
 single planner, and KNOWN tells it on which host Ceph's commands run. `deletion_plan(to delete,
 manifest, facts, layout)` plans a deletion. `report_unlisted` warns about what we created and the
 manifest no longer has.
@@ -19,7 +19,7 @@ from orchestrator.model.plan import Layout
 from orchestrator.reconcile import planner
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
-from tests.fakes.plans import deletion_plan, plan_for, propose_with
+from tests.fakes.plans import deletion_plan, plan_for, plan_of_planner
 from tests.unit.kinds.filesystems.test_filesystem_planning import facts_with_filesystem
 from tests.unit.kinds.filesystems.test_group_planning import (
     FILESYSTEM_RESOURCE,
@@ -55,12 +55,12 @@ def test_only_what_was_made_here_is_told_to_be_deletable():
 def test_an_object_of_the_manifest_gets_no_notice():
     cluster_facts = facts_with_filesystem(made=MADE, pools=())
     assert (
-        propose_with(
+        plan_of_planner(
             leaving.report_unlisted, wanted(make_subvolume_group()), cluster_facts, KNOWN
         ).notices
         == ()
     )
-    (notice,) = propose_with(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
+    (notice,) = plan_of_planner(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
     assert notice.code == "NotInManifest"
 
 
@@ -68,7 +68,7 @@ def test_in_kubernetes_users_delete_objects_themselves():
     cluster_facts = pool_facts(OURS)
     pods = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     assert (
-        propose_with(
+        plan_of_planner(
             leaving.report_unlisted, wanted(), replace(cluster_facts, hosts=pods), KNOWN
         ).notices
         == ()
@@ -117,5 +117,5 @@ def test_what_needs_others_goes_first():
 
 def test_several_that_have_left_are_one_notice_with_one_command():
     cluster_facts = pool_facts(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
-    (notice,) = propose_with(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
+    (notice,) = plan_of_planner(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
     assert "`orchestrator delete CephBlockPool/images CephBlockPool/more`" in notice.message

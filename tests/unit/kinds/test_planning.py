@@ -1,6 +1,6 @@
 """Test the table of kinds, and the plan for all objects other than the CephCluster.
 
-`propose_with` runs a single planner. LAYOUT tells it the fsid, the mons, and the `admin_host` on
+`plan_of_planner` runs a single planner. LAYOUT tells it the fsid, the mons, and the `admin_host` on
 which Ceph's commands run. An Outlook says whether OSDs will restart. `mds_host_facts()` returns the
 facts of a cluster with three OSDs. A step's `roles` and `hosts` have the Ansible variables by role
 and by host, and steps run in the order of their `phase`.
@@ -26,7 +26,7 @@ from orchestrator.model.view import View
 from orchestrator.planning.outlook import Outlook
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
-from tests.fakes.plans import propose_with
+from tests.fakes.plans import plan_of_planner
 from tests.unit.kinds.filesystems.test_filesystem_planning import mds_host_facts
 
 FACTS = View(hosts={})
@@ -61,7 +61,7 @@ def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
         cluster=make_ceph_cluster(),
         children=(*wanted("a", kind="A").children, *wanted("b", kind="B").children),
     )
-    plan = propose_with(all_resources.propose, objects, FACTS, LAYOUT)
+    plan = plan_of_planner(all_resources.propose, objects, FACTS, LAYOUT)
 
     (step,) = plan.steps
     assert (step.fsid, step.mons, step.admin_host) == (facts.OUR_FSID, facts.MONS, ADMIN)
@@ -73,7 +73,7 @@ def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
 def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
     both = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    plan = propose_with(
+    plan = plan_of_planner(
         all_resources.propose, Objects(cluster=make_ceph_cluster(), children=both), FACTS, LAYOUT
     )
     assert plan.steps[-1].roles == {"pools": {"pools_wanted": ["a", "b", "a", "b"]}}
@@ -87,7 +87,7 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
 
     monkeypatch.setattr(all_resources, "CHILDREN", [planned("A"), planned("B")])
     children = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    plan = propose_with(
+    plan = plan_of_planner(
         all_resources.propose,
         Objects(cluster=make_ceph_cluster(), children=children),
         FACTS,
@@ -98,7 +98,9 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
 
 def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "CephBlockPool")])
-    plan = propose_with(all_resources.propose, wanted("a"), FACTS, replace(LAYOUT, admin_host=None))
+    plan = plan_of_planner(
+        all_resources.propose, wanted("a"), FACTS, replace(LAYOUT, admin_host=None)
+    )
     assert plan.steps == ()
 
 
@@ -112,7 +114,7 @@ def test_no_kind_stands_in_the_table_twice(what):
 def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, restarts_osds):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "Pool")])
     objects, outlook = wanted("a", kind="Pool"), Outlook(restarts_osds=restarts_osds)
-    (step,) = propose_with(all_resources.propose, objects, FACTS, LAYOUT, outlook).steps
+    (step,) = plan_of_planner(all_resources.propose, objects, FACTS, LAYOUT, outlook).steps
     assert step.roles == {"pools": {"pools_wanted": ["a"]}}
     assert step.phase > Phase.OSDS
     assert (step.phase < Phase.OSD_RESTARTS) == restarts_osds
@@ -128,7 +130,7 @@ def test_placement_groups_of_all_kinds_count_together(pg_num, told):
         Child(key=ObjectKey(row.name, "rook-ceph", "a"), spec=row.spec.model_validate(spec))
         for row, spec in ((pools.BLOCK_POOL, large), (filesystems.FILESYSTEM, files))
     )
-    plan = propose_with(
+    plan = plan_of_planner(
         all_resources.propose,
         Objects(cluster=make_ceph_cluster(), children=children),
         mds_host_facts(),

@@ -2,8 +2,9 @@
 
 Published are the addresses and dates in a status, Secret, ConfigMap or credentials. `on_hosts`,
 `in_pods` and `workloads` are the test modules for gateways on hosts, gateways in Kubernetes, and
-COSI and NVMe-oF. Their `room` and `pods` return facts (`view`), `child` a store, `served` an
-up-to-date gateway, and `planned` or `plan` a plan. `patched` merges an edit into a manifest.
+COSI and NVMe-oF. Their `facts_with_workloads` and `pods` return facts (`view`), `make_pod_store` a
+store, `served` an up-to-date gateway, and `plan_pod_store` or `plan` a plan. `merge_patched` merges
+an edit into a manifest.
 
 EDITS has a manifest for each daemon type, and an edit that needs a restart. In a Directive, `held`
 pins a daemon's version during an upgrade, and `rest` says why it is suspended. A daemon's `record`
@@ -32,8 +33,8 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.planning.upgrades import directives
 from tests import pem
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
-from tests.laws.cases import MORE_MEMORY, document, patched
+from tests.fakes.clusters import make_ceph_cluster
+from tests.laws.cases import MORE_MEMORY, make_manifest, merge_patched
 from tests.unit.kinds import test_workloads as workloads
 from tests.unit.kinds.object_stores import test_object_store_planning as on_hosts
 from tests.unit.kinds.object_stores import test_pod_gateways as in_pods
@@ -43,11 +44,13 @@ POOL = {"replicated": {"size": 3}}
 PROGRAMS = ("radosgw", "radosgw-admin", "ceph-mds", "ganesha.nfsd", "rbd-mirror", "cephfs-mirror")
 EDITS = {
     DaemonType.RGW: (
-        document("CephObjectStore", "s3", metadataPool=POOL, dataPool=POOL, gateway={"port": 80}),
+        make_manifest(
+            "CephObjectStore", "s3", metadataPool=POOL, dataPool=POOL, gateway={"port": 80}
+        ),
         {"gateway": {"port": 81}},
     ),
     DaemonType.MDS: (
-        document(
+        make_manifest(
             "CephFilesystem",
             "files",
             metadataPool=POOL,
@@ -57,14 +60,17 @@ EDITS = {
         {"metadataServer": {"resources": MORE_MEMORY}},
     ),
     DaemonType.NFS: (
-        document("CephNFS", "shares", server={"active": 1}),
+        make_manifest("CephNFS", "shares", server={"active": 1}),
         {"server": {"port": 2050}},
     ),
     DaemonType.RBD_MIRROR: (
-        document("CephRBDMirror", "mirror", count=1),
+        make_manifest("CephRBDMirror", "mirror", count=1),
         {"resources": MORE_MEMORY},
     ),
-    DaemonType.FS_MIRROR: (document("CephFilesystemMirror", "mirror"), {"resources": MORE_MEMORY}),
+    DaemonType.FS_MIRROR: (
+        make_manifest("CephFilesystemMirror", "mirror"),
+        {"resources": MORE_MEMORY},
+    ),
 }
 CAUSES = {
     "upgrade": (Directive(is_pinned=True), "upgrade of Ceph"),
@@ -75,15 +81,15 @@ CAUSES = {
 
 def plan_of(manifest, view):
     """Return the plan for the one resource in `manifest`, given the facts `view`."""
-    (plan,) = all_resources.plan_each_kind(workloads.wanted(manifest), view)
+    (plan,) = all_resources.plan_each_kind(workloads.parse_objects(manifest), view)
     return plan
 
 
 @cache
 def running(kind, pods):
     """Return the facts in which the daemons run with the first manifest of `EDITS`."""
-    view = on_hosts.room(programs=(*facts.PROGRAMS, *PROGRAMS))
-    view = facts.changed(view, *(replace(host, pods=pods) for host in view.hosts.values()))
+    view = on_hosts.store_facts(programs=(*facts.CEPH_PROGRAMS, *PROGRAMS))
+    view = facts.with_changes(view, *(replace(host, pods=pods) for host in view.hosts.values()))
     view = replace(view, cluster=replace(view.cluster, filesystems=(), made={}))
     first_plan = plan_of(EDITS[kind][0], view)
     options = (
@@ -97,7 +103,7 @@ def running(kind, pods):
             for entry in entries
         ]
         host = view.hosts[name]
-        view = facts.changed(view, replace(host, daemons=(*host.daemons, *daemons)))
+        view = facts.with_changes(view, replace(host, daemons=(*host.daemons, *daemons)))
     assert list(view.daemons(kind)), first_plan.blocked
     return view
 
@@ -118,7 +124,7 @@ def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
         {(host.name, daemon.name): directive for host, daemon in view.daemons(kind)}
     )
 
-    plan = plan_of(patched(manifest, {"spec": edit}), view)
+    plan = plan_of(merge_patched(manifest, {"spec": edit}), view)
 
     assert not [change for change in plan.changes if change.stops]
     assert words in waiting_messages(plan)
@@ -130,16 +136,22 @@ def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
 def test_an_edit_of_pods_says_that_it_waits_for_the_osds_upgrade(kind, monkeypatch):
     (manifest, edit), view = EDITS[kind], running(kind, pods=True)
     monkeypatch.setattr(directives, "core_daemons_differ_from_image", lambda _facts: True)
-    plan = plan_of(patched(manifest, {"spec": edit}), view)
+    plan = plan_of(merge_patched(manifest, {"spec": edit}), view)
     assert not [change for change in plan.changes if change.stops]
     assert "upgrade of Ceph" in waiting_messages(plan)
 
 
 def test_an_option_in_the_mons_says_that_it_waits_for_the_upgrade(monkeypatch):
     monkeypatch.setattr(directives, "core_daemons_differ_from_image", lambda _facts: True)
-    view = in_pods.pods(*in_pods.POOLS, daemons=[in_pods.served()], config=in_pods.OPTIONS)
-    assert in_pods.planned(view).blocked == ()
-    plan = in_pods.planned(view, in_pods.with_gateway(rgwConfig={"rgw_max_put_size": "9"}))
+    view = in_pods.node_facts(
+        *in_pods.POD_STORE_POOLS,
+        daemons=[in_pods.running_gateway_pods()],
+        config=in_pods.GATEWAY_OPTIONS,
+    )
+    assert in_pods.plan_pod_store(view).blocked == ()
+    plan = in_pods.plan_pod_store(
+        view, in_pods.spec_with_gateway(rgwConfig={"rgw_max_put_size": "9"})
+    )
     assert "(options rgw_max_put_size) waits" in waiting_messages(plan)
 
 
@@ -153,22 +165,27 @@ def test_an_option_in_the_mons_says_that_it_waits_for_the_upgrade(monkeypatch):
 )
 def test_an_edit_of_a_workload_says_what_it_waits_for(manifest, is_labelled, words, monkeypatch):
     deployments = [
-        replace(deployment, held=is_labelled) for deployment in workloads.running(manifest)
+        replace(deployment, held=is_labelled)
+        for deployment in workloads.workloads_after_apply(manifest)
     ]
     monkeypatch.setattr(
         directives, "core_daemons_differ_from_image", lambda _facts: not is_labelled
     )
-    view = workloads.room(*deployments)
-    assert workloads.plan(manifest, on=view).blocked == ()
-    plan = workloads.plan(workloads.edited(manifest, resources=MORE_MEMORY), on=view)
+    view = workloads.facts_with_workloads(*deployments)
+    assert workloads.plan_workloads(manifest, on=view).blocked == ()
+    plan = workloads.plan_workloads(
+        workloads.with_spec_fields(manifest, resources=MORE_MEMORY), on=view
+    )
     assert (plan.changes, words in waiting_messages(plan)) == ((), True)
 
 
 def test_a_resource_with_a_later_change_is_not_ready():
-    gateway = in_pods.served()
+    gateway = in_pods.running_gateway_pods()
     later = Change(action=Action.RESTART, subject=gateway.subject, reason="port 81")
     remaining = ObjectPlan(later=(later,))
-    state = states.compute_after_run(OBJECT_STORE, in_pods.child(), remaining, in_pods.pods(), ())
+    state = states.compute_after_run(
+        OBJECT_STORE, in_pods.make_pod_store(), remaining, in_pods.node_facts(), ()
+    )
     assert (state.phase, "port 81" in state.message) == ("Progressing", True)
 
 
@@ -190,10 +207,10 @@ ADVERTISED = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "u
     ],
 )
 def test_status_secret_and_config_map_have_the_served_address(edit, served_ports, url):
-    store = in_pods.child(patched(in_pods.SMALLEST, edit))
-    gateways = facts.gateway_pods(in_pods.STORE, **served_ports)
+    store = in_pods.make_pod_store(merge_patched(in_pods.MINIMAL_STORE_SPEC, edit))
+    gateways = facts.gateway_pods(in_pods.STORE_NAME, **served_ports)
     secret = "web" if "https" in served_ports else ""
-    view = in_pods.pods(daemons=[replace(gateways, served_secret=secret)])
+    view = in_pods.node_facts(daemons=[replace(gateways, served_secret=secret)])
 
     info = OBJECT_STORE.reported(store, view)["info"]
     assert info.get("secureEndpoint", info.get("endpoint")) == url
@@ -203,18 +220,28 @@ def test_status_secret_and_config_map_have_the_served_address(edit, served_ports
 
 
 def test_nothing_is_published_while_no_port_answers():
-    view = in_pods.pods(*in_pods.POOLS, daemons=[in_pods.served()], config=in_pods.OPTIONS)
-    status = OBJECT_STORE.reported(in_pods.child(), view)
+    view = in_pods.node_facts(
+        *in_pods.POD_STORE_POOLS,
+        daemons=[in_pods.running_gateway_pods()],
+        config=in_pods.GATEWAY_OPTIONS,
+    )
+    status = OBJECT_STORE.reported(in_pods.make_pod_store(), view)
     assert (status["info"], status["replicas"]) == ({}, 0)
-    wanted = Objects(cluster=cluster(), children=(in_pods.child(),))
-    assert planning.usability_by_store(wanted, view) == {in_pods.STORE: planning.Usability.COMING}
+    wanted = Objects(cluster=make_ceph_cluster(), children=(in_pods.make_pod_store(),))
+    assert planning.usability_by_store(wanted, view) == {
+        in_pods.STORE_NAME: planning.Usability.COMING
+    }
 
 
 def test_a_missing_certificate_is_reported_while_the_edit_waits():
-    gateways = replace(in_pods.served(), ready_pods=2, served_ports={"http": 80}, left_alone=True)
-    view = in_pods.pods(*in_pods.POOLS, daemons=[gateways], config=in_pods.OPTIONS)
-    plan = in_pods.planned(view, in_pods.with_gateway(**HTTPS))
-    assert "SecretMissing" in on_hosts.codes(plan.blocked)
+    gateways = replace(
+        in_pods.running_gateway_pods(), ready_pods=2, served_ports={"http": 80}, left_alone=True
+    )
+    view = in_pods.node_facts(
+        *in_pods.POD_STORE_POOLS, daemons=[gateways], config=in_pods.GATEWAY_OPTIONS
+    )
+    plan = in_pods.plan_pod_store(view, in_pods.spec_with_gateway(**HTTPS))
+    assert "SecretMissing" in on_hosts.reason_codes(plan.blocked)
 
 
 @pytest.mark.parametrize(
@@ -235,16 +262,18 @@ def test_a_gateway_on_a_host_is_published_with_its_own_port(listening, configure
         HeldPort(port=port, daemon=gateway.name, listens=port in listening)
         for port in (*listening, *configured)
     )
-    store = on_hosts.child("s3", {"gateway": {"port": 81}})
+    store = on_hosts.make_store("s3", {"gateway": {"port": 81}})
     assert served.listener(facts.host("store-a", held_ports=ports), gateway, store.spec).url == url
 
 
 def test_credentials_of_nfs_have_the_port_of_the_server():
     server = facts.daemon(DaemonType.NFS, "shares.a", record="old", running_seconds=60.0)
     port = HeldPort(port=2049, daemon=server.name)
-    view = facts.changed(facts.healthy(), facts.host("nas", daemons=(server,), held_ports=(port,)))
+    view = facts.with_changes(
+        facts.healthy_cluster(), facts.host("nas", daemons=(server,), held_ports=(port,))
+    )
     manifest, edit = EDITS[DaemonType.NFS]
-    wanted = workloads.wanted(patched(manifest, {"spec": edit}))
+    wanted = workloads.parse_objects(merge_patched(manifest, {"spec": edit}))
     assert nfs_access.describe(wanted.children[0], wanted, view).values["port"] == "2049"
 
 
@@ -255,11 +284,11 @@ def test_a_virtual_address_is_published_with_the_port_of_haproxy(problem, url):
     )
     holder = facts.host("store-a", addons=(proxy,), moving_addresses=("192.0.2.9/32",))
     annotations = {addon_requests.ADDRESS: "192.0.2.9", addon_requests.PORT: "81"}
-    store = replace(on_hosts.child("s3", on_hosts.SMALLEST), annotations=annotations)
-    assert addresses.virtual(store, facts.changed(facts.healthy(), holder)) == url
+    store = replace(on_hosts.make_store("s3", on_hosts.MINIMAL_STORE_SPEC), annotations=annotations)
+    assert addresses.virtual(store, facts.with_changes(facts.healthy_cluster(), holder)) == url
 
 
-OLD, NEW = (pem.secret(days)["tls.crt"] for days in (9, 89))
+OLD, NEW = (pem.make_tls_secret(days)["tls.crt"] for days in (9, 89))
 
 
 @pytest.mark.parametrize(
@@ -273,14 +302,14 @@ def test_the_date_is_that_of_the_earliest_served_certificate(of_gateway, of_prox
         certificates={"web": certificates.read(NEW), "unused": certificates.read(NEW)},
         served_certificates={"rgw.s3.a": of_gateway, "haproxy.rgw.s3": of_proxy},
     )
-    view = facts.changed(facts.healthy(), host)
+    view = facts.with_changes(facts.healthy_cluster(), host)
     assert certificates.expiries(view) == {"web": certificates.read(earliest).expires}
 
 
 def test_the_date_of_the_dashboard_is_that_of_the_served_certificate():
-    view = test_dashboard.seen(Dashboard(served=OLD))
+    view = test_dashboard.dashboard_facts(Dashboard(served=OLD))
     host = replace(view.hosts["store-a"], certificates={"web": certificates.read(NEW)})
-    dates = certificates.expiries(facts.changed(view, host), "web")
+    dates = certificates.expiries(facts.with_changes(view, host), "web")
     assert dates == {"web": certificates.read(OLD).expires}
 
 
@@ -294,16 +323,21 @@ def test_the_date_of_the_dashboard_is_that_of_the_served_certificate():
 )
 def test_the_date_in_pods_is_noted_only_after_their_rollout(state, is_noted):
     """The certificate's expiry is stored in the mons only once all pods serve with it."""
-    spec = in_pods.with_gateway(**HTTPS)
+    spec = in_pods.spec_with_gateway(**HTTPS)
     gateways = replace(
-        in_pods.served(spec), ready_pods=2, served_secret=HTTPS["sslCertificateRef"], **state
+        in_pods.running_gateway_pods(spec),
+        ready_pods=2,
+        served_secret=HTTPS["sslCertificateRef"],
+        **state,
     )
-    view = in_pods.pods(*in_pods.POOLS, daemons=[gateways], config=in_pods.OPTIONS)
+    view = in_pods.node_facts(
+        *in_pods.POD_STORE_POOLS, daemons=[gateways], config=in_pods.GATEWAY_OPTIONS
+    )
     secret = {"secrets": {"web": {"tls.crt": "d"}}, "certificates": {"web": certificates.read(NEW)}}
     hosts = (replace(host, **secret) for host in view.hosts.values())
-    view = facts.changed(view, *hosts, cluster=replace(view.cluster, intents={}))
+    view = facts.with_changes(view, *hosts, cluster=replace(view.cluster, intents={}))
 
-    (intents,) = in_pods.planned(view, spec).roles["intents"]["intents_stored"]
+    (intents,) = in_pods.plan_pod_store(view, spec).roles["intents"]["intents_stored"]
 
     dates = certificates.expiries(replace(view, cluster=replace(view.cluster, intents=intents)))
     assert dates == ({"web": certificates.read(NEW).expires} if is_noted else {})

@@ -26,7 +26,7 @@ from orchestrator.model.plan import Layout
 from tests.applications import sites as guide
 from tests.fakes import facts as fake
 from tests.fakes.clusters import make_ceph_cluster
-from tests.fakes.plans import deletion_plan, plan_for, propose_with
+from tests.fakes.plans import deletion_plan, plan_for, plan_of_planner
 from tests.unit.kinds.object_stores.test_object_store_planning import (
     MINIMAL_STORE_SPEC,
     STORE_POOLS,
@@ -69,7 +69,7 @@ def site_facts(*pools: Pool, made=(), secrets=(), **more):
 
 def plan_sites(documents, facts):
     """Return the plan for the resources of these manifests."""
-    return propose_with(all_resources.propose, parse_objects(documents), facts, LAYOUT)
+    return plan_of_planner(all_resources.propose, parse_objects(documents), facts, LAYOUT)
 
 
 def markers_after_first_run(documents, **given):

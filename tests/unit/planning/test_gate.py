@@ -1,10 +1,10 @@
 """No daemon stops while the cluster needs it, whichever operation asks.
 
-`cluster()` returns the facts of three hosts, each with a mon and an OSD. `in_ceph` replaces fields
-of Ceph's state, `with_host` those of store-c, and `with_osd` those of osd.2. `asked("remove")`
-stores that request for osd.2, and `out` marks it out. `changes` returns the planned changes as
-texts. `facts.silent` returns an unreachable host, and `intents` are the requests stored in the
-mons.
+`three_host_facts()` returns the facts of three hosts, each with a mon and an OSD. `with_ceph_state`
+replaces fields of Ceph's state, `with_store_c` those of store-c, and `with_osd2` those of osd.2.
+`with_osd2_request("remove")` stores that request for osd.2, and `with_osd2_out` marks it out.
+`planned_changes` returns the planned changes as texts. `facts.unreachable_host` returns an
+unreachable host, and `intents` are the requests stored in the mons.
 """
 
 from dataclasses import replace
@@ -21,20 +21,20 @@ from orchestrator.planning.decommissioning import host_requests
 from orchestrator.planning.gate import Gate, admit
 from orchestrator.reconcile import planner
 from tests.fakes import clusters, facts
-from tests.fakes.plans import inputs_for, plan_for
+from tests.fakes.plans import plan_for, planner_inputs
 from tests.fakes.retirement import (
-    SPEC,
-    asked,
-    changes,
-    cluster,
-    in_ceph,
-    out,
-    plan,
-    with_host,
-    with_osd,
+    BASE_SPEC,
+    make_plan,
+    planned_changes,
+    three_host_facts,
+    with_ceph_state,
+    with_osd2,
+    with_osd2_out,
+    with_osd2_request,
+    with_store_c,
 )
 
-OUTDATED = facts.with_daemon(cluster(), "store-a", DaemonType.MON, record="old")
+OUTDATED = facts.with_daemon_fields(three_host_facts(), "store-a", DaemonType.MON, record="old")
 CORDON = "node.kubernetes.io/unschedulable"
 
 
@@ -45,40 +45,40 @@ def in_maintenance(found, host="store-c"):
 
 def cordoned(found):
     """Return the facts with store-c cordoned."""
-    return with_host(found, taints=(Taint(key=CORDON, effect="NoSchedule"),))
+    return with_store_c(found, taints=(Taint(key=CORDON, effect="NoSchedule"),))
 
 
 def with_mons(found, members, quorum):
     """Return the facts with this monmap and quorum. Each letter is the name of a mon."""
     mons = tuple(replace(found.cluster.mons[0], name=name) for name in members)
-    return in_ceph(found, mons=mons, quorum_names=tuple(quorum))
+    return with_ceph_state(found, mons=mons, quorum_names=tuple(quorum))
 
 
 def code(found, name, **given):
     """Return the code of the gate's reason why the daemon must not stop, or None if it may."""
-    objection = Gate(spec=given.pop("spec", facts.spec()), view=found, **given).blocker(name)
+    objection = Gate(spec=given.pop("spec", facts.make_spec()), view=found, **given).blocker(name)
     return objection and objection.code
 
 
 @pytest.mark.parametrize(
     ("found", "members", "quorum", "allowed"),
     [
-        (cluster(), "abc", "abc", "abc"),
-        (cluster(), "abc", "ab", "c"),  # two of three: neither can be spared
-        (cluster(), "abcde", "abcd", "abcde"),
-        (cluster(), "abcde", "abc", "de"),
-        (cluster(), "ab", "ab", "ab"),  # there is no better time
-        (cluster(), "a", "a", "a"),
-        (in_maintenance(cluster()), "abc", "abc", ""),
-        (in_maintenance(cluster()), "abcde", "abcde", "abde"),
-        (in_maintenance(cluster()), "abcde", "abcd", "e"),
-        (cordoned(cluster()), "abc", "abc", ""),
-        (cordoned(cluster()), "abcde", "abcde", "abde"),
+        (three_host_facts(), "abc", "abc", "abc"),
+        (three_host_facts(), "abc", "ab", "c"),  # two of three: neither can be spared
+        (three_host_facts(), "abcde", "abcd", "abcde"),
+        (three_host_facts(), "abcde", "abc", "de"),
+        (three_host_facts(), "ab", "ab", "ab"),  # there is no better time
+        (three_host_facts(), "a", "a", "a"),
+        (in_maintenance(three_host_facts()), "abc", "abc", ""),
+        (in_maintenance(three_host_facts()), "abcde", "abcde", "abde"),
+        (in_maintenance(three_host_facts()), "abcde", "abcd", "e"),
+        (cordoned(three_host_facts()), "abc", "abc", ""),
+        (cordoned(three_host_facts()), "abcde", "abcde", "abde"),
     ],
 )
 def test_a_mon_that_the_quorum_needs_is_not_restarted(found, members, quorum, allowed):
     cluster_facts = with_mons(found, members, quorum)
-    spec = facts.spec(mon={"count": len(members)})
+    spec = facts.make_spec(mon={"count": len(members)})
     assert (
         "".join(mon for mon in members if not code(cluster_facts, f"mon.{mon}", spec=spec))
         == allowed
@@ -87,56 +87,60 @@ def test_a_mon_that_the_quorum_needs_is_not_restarted(found, members, quorum, al
 
 @pytest.mark.parametrize("members", ["a", "ab"])
 def test_the_missing_mons_are_made_before_the_only_ones_restart(members):
-    assert code(with_mons(cluster(), members, members), "mon.a") == "RestartWaits"
+    assert code(with_mons(three_host_facts(), members, members), "mon.a") == "RestartWaits"
 
 
 def test_an_edit_waits_for_a_maintenance_and_the_plan_names_the_host():
-    assert changes(OUTDATED) == ["update mon.a"]
-    planned = plan(in_maintenance(OUTDATED))
+    assert planned_changes(OUTDATED) == ["update mon.a"]
+    planned = make_plan(in_maintenance(OUTDATED))
     (reason,) = planned.blocked
     assert (reason.code, reason.host) == ("HostInMaintenance", "store-c")
-    assert changes(in_maintenance(OUTDATED)) == []
+    assert planned_changes(in_maintenance(OUTDATED)) == []
     assert [change.subject for change in planned.later] == ["mon.a"]
 
 
 def test_an_edit_waits_for_a_mon_that_is_lost():
-    cluster_facts = in_ceph(
-        facts.changed(OUTDATED, facts.silent("store-c")), quorum_names=("a", "b")
+    cluster_facts = with_ceph_state(
+        facts.with_changes(OUTDATED, facts.unreachable_host("store-c")), quorum_names=("a", "b")
     )
-    assert "update mon.a" not in changes(cluster_facts)
+    assert "update mon.a" not in planned_changes(cluster_facts)
     text = "the change of mon.a waits while mon.c is out of quorum: bring it back, or let it be"
-    assert f"{text} replaced" in [reason.message for reason in plan(cluster_facts).blocked]
+    assert f"{text} replaced" in [reason.message for reason in make_plan(cluster_facts).blocked]
 
 
 def test_ports_do_not_change_during_a_maintenance():
     network = {"connections": {"requireMsgr2": True}}
-    assert "update mon.a" in changes(cluster(), network=network)
-    assert "update mon.a" not in changes(in_maintenance(cluster()), network=network)
+    assert "update mon.a" in planned_changes(three_host_facts(), network=network)
+    assert "update mon.a" not in planned_changes(
+        in_maintenance(three_host_facts()), network=network
+    )
 
 
 @pytest.mark.parametrize("name", ["mon.a", "mon.c", "osd.0", "osd.2"])
 def test_a_cordon_counts_unless_the_daemons_tolerate_it(name):
-    assert code(cordoned(cluster()), name) == "NodeCordoned"
-    spec = facts.spec(placement={"all": {"tolerations": [{"key": CORDON, "operator": "Exists"}]}})
-    assert code(cordoned(cluster()), name, spec=spec) is None
+    assert code(cordoned(three_host_facts()), name) == "NodeCordoned"
+    spec = facts.make_spec(
+        placement={"all": {"tolerations": [{"key": CORDON, "operator": "Exists"}]}}
+    )
+    assert code(cordoned(three_host_facts()), name, spec=spec) is None
 
 
 def test_osds_that_ceph_has_not_listed_count_as_serving():
-    unlisted = in_ceph(in_maintenance(cluster()), osds=(), unanswered=("osds",))
+    unlisted = with_ceph_state(in_maintenance(three_host_facts()), osds=(), unanswered=("osds",))
     assert code(unlisted, "osd.0") == "HostInMaintenance"
 
 
 def test_the_last_mgr_outside_a_maintenance_stays():
-    assert code(in_maintenance(cluster(), "store-b"), "mgr.a") == "HostInMaintenance"
-    assert code(in_maintenance(cluster(), "store-c"), "mgr.a") is None
+    assert code(in_maintenance(three_host_facts(), "store-b"), "mgr.a") == "HostInMaintenance"
+    assert code(in_maintenance(three_host_facts(), "store-c"), "mgr.a") is None
 
 
 def test_a_reboot_is_not_held_up_by_its_own_maintenance():
-    assert code(in_maintenance(cluster()), "mon.c", own_hosts=["store-c"]) is None
+    assert code(in_maintenance(three_host_facts()), "mon.c", own_hosts=["store-c"]) is None
 
 
 def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
-    gate = Gate(spec=facts.spec(), view=in_maintenance(cluster()))
+    gate = Gate(spec=facts.make_spec(), view=in_maintenance(three_host_facts()))
     assert gate.blocker_of_monmap((), ["a"]).code == "HostInMaintenance"
     assert gate.blocker_of_monmap(["d"], ["a"]) is None
 
@@ -146,16 +150,19 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
 @pytest.mark.parametrize(
     ("found", "why"),
     [
-        (in_maintenance(cluster()), "HostInMaintenance"),
-        (cordoned(cluster()), "NodeCordoned"),
-        (in_ceph(cluster(), intents={"host/store-c": {"goal": "zzz"}}), "RequestUnreadable"),
+        (in_maintenance(three_host_facts()), "HostInMaintenance"),
+        (cordoned(three_host_facts()), "NodeCordoned"),
+        (
+            with_ceph_state(three_host_facts(), intents={"host/store-c": {"goal": "zzz"}}),
+            "RequestUnreadable",
+        ),
     ],
 )
 def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     queue = requested_restarts.in_order({name}, found)
-    assert requested_restarts.why_blocked(Gate(spec=facts.spec(), view=found), queue)
-    cluster_facts = in_ceph(found, intents={**found.cluster.intents, f"restart/{name}": {}})
-    wanted = Objects(cluster=clusters.cluster(**SPEC), children=())
+    assert requested_restarts.why_blocked(Gate(spec=facts.make_spec(), view=found), queue)
+    cluster_facts = with_ceph_state(found, intents={**found.cluster.intents, f"restart/{name}": {}})
+    wanted = Objects(cluster=clusters.make_ceph_cluster(**BASE_SPEC), children=())
     planned = planner.plan(wanted, cluster_facts, planner.Memory(mode=mode))
     assert not [step for step in planned.steps if step.stops]
     (message,) = (reason.message for reason in planned.blocked if reason.code == why)
@@ -164,20 +171,23 @@ def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
 
 def drained(found):
     """Return the facts after store-c was cordoned and the pod of osd.2 was evicted."""
-    found = with_host(cordoned(found), pods=True)
-    found = facts.with_daemon(found, "store-c", DaemonType.OSD, running_seconds=-1.0)
-    return with_osd(found, up=False)
+    found = with_store_c(cordoned(found), pods=True)
+    found = facts.with_daemon_fields(found, "store-c", DaemonType.OSD, running_seconds=-1.0)
+    return with_osd2(found, up=False)
 
 
 def test_no_osd_restarts_until_a_drain_has_ended():
-    gate = Gate(spec=facts.spec(), view=drained(cluster()))
+    gate = Gate(spec=facts.make_spec(), view=drained(three_host_facts()))
     assert gate.blocker("osd.0").code == "NodeCordoned"
     assert gate.blocker_of_all(["osd.0", "osd.2"]).host == "store-c"
 
 
 def test_an_osd_that_has_failed_may_get_its_old_settings_during_a_maintenance():
     """A batch is admitted if it has an OSD that is down, here osd.2."""
-    gate = Gate(spec=facts.spec(), view=with_osd(in_maintenance(cluster(), "store-b"), up=False))
+    gate = Gate(
+        spec=facts.make_spec(),
+        view=with_osd2(in_maintenance(three_host_facts(), "store-b"), up=False),
+    )
     assert gate.blocker_of_all(["osd.0"]).code == "HostInMaintenance"
     assert gate.blocker_of_all(["osd.0", "osd.2"]) is None
 
@@ -185,35 +195,40 @@ def test_an_osd_that_has_failed_may_get_its_old_settings_during_a_maintenance():
 @pytest.mark.parametrize("active", ["active", "inactive"])
 def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
     """The role of the mon writes the file, and would start the mon or apply its new settings."""
-    wrong = with_host(cluster(), conf=replace(cluster().hosts["store-c"].conf, present=False))
-    assert changes(wrong) == ["repair /etc/ceph/ceph.conf"]
-    resting = facts.with_daemon(in_maintenance(wrong), "store-c", DaemonType.MON, active=active)
-    assert changes(resting) == []
+    wrong = with_store_c(
+        three_host_facts(), conf=replace(three_host_facts().hosts["store-c"].conf, present=False)
+    )
+    assert planned_changes(wrong) == ["repair /etc/ceph/ceph.conf"]
+    resting = facts.with_daemon_fields(
+        in_maintenance(wrong), "store-c", DaemonType.MON, active=active
+    )
+    assert planned_changes(resting) == []
 
 
 def test_the_mgr_outside_a_maintenance_is_not_removed():
     def removals(found):
         """Return the daemons that a plan for one mgr removes, and the codes of its obstacles."""
-        planned = plan_for(facts.spec(**{**SPEC, "mgr": {"count": 1}}), found)
+        planned = plan_for(facts.make_spec(**{**BASE_SPEC, "mgr": {"count": 1}}), found)
         return [change.subject for change in planned.changes if change.ends], [
             reason.code for reason in planned.blocked
         ]
 
-    assert removals(cluster()) == (["mgr.b"], [])
-    assert removals(in_maintenance(cluster(), "store-a")) == ([], ["HostInMaintenance"])
+    assert removals(three_host_facts()) == (["mgr.b"], [])
+    assert removals(in_maintenance(three_host_facts(), "store-a")) == ([], ["HostInMaintenance"])
 
 
 @pytest.mark.parametrize(("host", "is_destroyed"), [("store-a", False), ("store-c", True)])
 def test_a_forced_removal_waits_for_the_maintenance_of_another_host(host, is_destroyed):
-    cluster_facts = out(asked("remove", force=True))
-    assert "destroy osd.2" in changes(cluster_facts)
-    assert ("destroy osd.2" in changes(in_maintenance(cluster_facts, host))) is is_destroyed
+    cluster_facts = with_osd2_out(with_osd2_request("remove", force=True))
+    assert "destroy osd.2" in planned_changes(cluster_facts)
+    assert ("destroy osd.2" in planned_changes(in_maintenance(cluster_facts, host))) is is_destroyed
 
 
 def test_no_restart_upgrades_a_daemon_before_its_turn():
     """`is_pinned` pins a daemon to its version, because a restart would upgrade it too early."""
     assert code(
-        replace(cluster(), directives={("store-a", "mgr.a"): Directive(is_pinned=True)}), "mgr.a"
+        replace(three_host_facts(), directives={("store-a", "mgr.a"): Directive(is_pinned=True)}),
+        "mgr.a",
     )
 
 
@@ -237,7 +252,7 @@ def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, 
         roles={},
         hosts={},
     )
-    cluster_facts = in_ceph(with_osd(cluster(), up=False), ok_to_stop=answers)
-    planned = admit(Plan(steps=(step,)), inputs_for(cluster_facts))
+    cluster_facts = with_ceph_state(with_osd2(three_host_facts(), up=False), ok_to_stop=answers)
+    planned = admit(Plan(steps=(step,)), planner_inputs(cluster_facts))
     assert (planned.asks, bool(planned.steps)) == (asks, is_admitted)
     assert [reason.code for reason in planned.blocked] == ["RestartWaits"] * (not is_admitted)

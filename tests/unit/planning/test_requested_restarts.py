@@ -12,14 +12,14 @@ from orchestrator.reconcile import planner
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-HEALTHY = facts.healthy()
+HEALTHY = facts.healthy_cluster()
 
 
 def plan(seen, *names):
     """Return the plan of `orchestrator restart`, with a stored request for each named daemon."""
     cluster = replace(seen.cluster, intents={f"restart/{name}": {} for name in names})
     return plan_for(
-        facts.spec(mgr={"count": 2}),
+        facts.make_spec(mgr={"count": 2}),
         replace(seen, cluster=cluster),
         memory=planner.Memory(mode=planner.Restarts()),
     )
@@ -32,7 +32,7 @@ def test_the_active_mgr_follows_its_standby():
 
 
 def test_only_the_mon_that_is_out_of_quorum_may_restart():
-    cluster_facts = replace(HEALTHY, cluster=facts.view(quorum_names=("a", "b")))
+    cluster_facts = replace(HEALTHY, cluster=facts.ceph_state(quorum_names=("a", "b")))
     assert plan(cluster_facts, "mon.a").steps == ()
     assert plan(cluster_facts, "mon.a", "mon.c").changes[0].subject == "mon.c"
 
@@ -41,7 +41,7 @@ def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
     held = replace(HEALTHY, directives={("store-a", "osd.0"): Directive(is_pinned=True)})
     for cluster_facts in (
         held,
-        facts.with_daemon(HEALTHY, "store-a", DaemonType.OSD, left_alone=True),
+        facts.with_daemon_fields(HEALTHY, "store-a", DaemonType.OSD, left_alone=True),
     ):
         planned = plan(cluster_facts, "osd.0")
         assert (planned.steps, planned.blocked[0].code) == ((), "RestartWaits")

@@ -2,7 +2,7 @@
 
 A set is the daemons of one resource, here named `s`. `facts_without_nfs()` returns the facts of
 three hosts without such daemons. `with_host_fields` replaces facts of one host, and
-`with_ceph_state` what Ceph reports. `propose_with` runs a single planner.
+`with_ceph_state` what Ceph reports. `plan_of_planner` runs a single planner.
 
 A daemon's `record` is the hash of its applied configuration, so OLD needs a restart. SILENT runs
 but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must not
@@ -29,7 +29,7 @@ from orchestrator.model.plan import Layout
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning.keys import members
 from tests.fakes import clusters, facts
-from tests.fakes.plans import propose_with
+from tests.fakes.plans import plan_of_planner
 from tests.unit.kinds.nfs.test_nfs_planning import (
     facts_without_nfs,
     with_ceph_state,
@@ -69,7 +69,7 @@ def planned(kind, seen, **fields):
         key=ObjectKey(resource_kind, "rook-ceph", "s"), spec=model.model_validate(spec | fields)
     )
     wanted = Objects(cluster=clusters.make_ceph_cluster(), children=(child,))
-    return propose_with(all_resources.propose, wanted, seen, Layout(admin_host="store-a"))
+    return plan_of_planner(all_resources.propose, wanted, seen, Layout(admin_host="store-a"))
 
 
 def running(kind, *states, pods=False):
@@ -228,7 +228,7 @@ def test_the_status_names_a_stuck_daemon_while_its_repair_waits_for_a_run():
 
 
 def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
-    plan = propose_with(
+    plan = plan_of_planner(
         all_resources.propose,
         Objects(cluster=clusters.make_ceph_cluster(), children=()),
         running("rgw", STUCK),

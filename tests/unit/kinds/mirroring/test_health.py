@@ -20,7 +20,7 @@ from orchestrator.kinds.pools import mirroring
 from orchestrator.model.applications.mirroring import Copies, DirectoryCopy, ImageGroup, Mirrored
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Layout
-from tests.fakes.plans import propose_with
+from tests.fakes.plans import plan_of_planner
 from tests.unit.kinds.mirroring.test_pool_mirroring import (
     HEALTHY_MIRRORING,
     IMAGE_MIRRORING,
@@ -87,7 +87,7 @@ def test_a_pool_without_peer_and_images_is_not_listed():
 )
 def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
     facts = facts_with(replace(SENT, there=there))
-    plan = propose_with(
+    plan = plan_of_planner(
         all_resources.propose,
         cluster_with_resources(make_pool(IMAGE_MIRRORING)),
         facts,

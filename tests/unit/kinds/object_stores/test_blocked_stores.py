@@ -63,7 +63,7 @@ def turn_after(monkeypatch, seen, resource, *done):
     host = seen.hosts["store-a"]
     nfs = facts.daemon(DaemonType.NFS, "home-a", record="r")
     seen = facts.with_changes(seen, replace(host, daemons=(*host.daemons, nfs)))
-    seen = test_turns.after(seen, *test_turns.CORE, *done)
+    seen = test_turns.with_upgraded(seen, *test_turns.CORE_TYPES, *done)
     return plan_for(facts.make_spec(), seen, children=(resource,)).upgrade.current
 
 
@@ -77,7 +77,7 @@ def test_an_upgrade_goes_past_a_blocked_store_and_comes_back(monkeypatch, zone, 
 
 
 def test_an_upgrade_goes_past_a_filesystem_whose_takeover_is_refused(monkeypatch):
-    cluster_facts = test_turns.with_mds(facts.healthy_cluster(), max_mds=2)
+    cluster_facts = test_turns.with_filesystem(facts.healthy_cluster(), max_mds=2)
     files = filesystems.make_filesystem()
     assert turn_after(monkeypatch, cluster_facts, files) == "mds"
     foreign_pools = tuple(replace(pool, owner="") for pool in cluster_facts.cluster.pools)

@@ -2,7 +2,7 @@
 
 `WANTED` has the CephBlockPool `images`, and `STEP` creates its lost pool again.
 `pools.facts_with_pools` returns the facts of a cluster with the given pools. Its `intents` are the
-records in the mons' store, or None if they could not be read. `propose_with` returns the plan of
+records in the mons' store, or None if they could not be read. `plan_of_planner` returns the plan of
 one planner.
 """
 
@@ -17,7 +17,7 @@ from orchestrator.model.applications import losses
 from orchestrator.model.plan import Action, Change, Layout, ObjectPlan, Plan
 from orchestrator.status import condition_times
 from tests.fakes import pools
-from tests.fakes.plans import propose_with
+from tests.fakes.plans import plan_of_planner
 
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
 WANTED = pools.objects_with_pool_settings("CephBlockPool", {})
@@ -61,10 +61,10 @@ def test_the_status_tells_before_the_run_and_only_once_after_a_failed_run():
 
 
 def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
-    plan = propose_with(all_resources.propose, WANTED, after_the_run(), LAYOUT)
+    plan = plan_of_planner(all_resources.propose, WANTED, after_the_run(), LAYOUT)
     assert plan.converged
     assert [(notice.code, notice.message) for notice in plan.notices] == [("NewAndEmpty", AFTER)]
-    assert not propose_with(
+    assert not plan_of_planner(
         all_resources.propose, replace(WANTED, children=()), after_the_run(), LAYOUT
     ).notices
 

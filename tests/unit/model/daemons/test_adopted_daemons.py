@@ -56,17 +56,17 @@ def cluster(request):
     """Return objects, facts, service and daemons of a resource: two adopted ones, and one added."""
     daemon_type, pattern, cephadm_service, added_id = OTHER_TOOLS[request.param]
     adopted = {host: pattern.format(host=host) for host in ("store-a", "store-b")}
-    gathered = facts.healthy()
+    gathered = facts.healthy_cluster()
     for host_name, daemon_id in {**adopted, "store-c": added_id}.items():
         host = gathered.hosts[host_name]
         daemon = facts.daemon(daemon_type, daemon_id, record="hash")
         services = {daemon.name: cephadm_service} if host_name in adopted else {}
         containers = replace(host.containers, services=services)
         host = replace(host, daemons=(*host.daemons, daemon), containers=containers)
-        gathered = facts.changed(gathered, host)
+        gathered = facts.with_changes(gathered, host)
     kind, spec = RESOURCES[daemon_type]
     ids = " ".join(adopted.values())
-    parsed = manifests.parse(
+    parsed = manifests.parse_text(
         MANIFEST.format(kind=kind, spec=spec, annotation=adoption.DAEMONS, ids=ids), kinds=CHILDREN
     )
     names = {f"{daemon_type}.{daemon_id}" for daemon_id in (*adopted.values(), added_id)}

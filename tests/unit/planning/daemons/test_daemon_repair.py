@@ -23,13 +23,13 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 FILE = "/etc/ceph/ceph.conf"
-CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
+CONF = Conf(present=True, fsid=facts.OUR_FSID, mon_host=facts.MON_HOST)
 
 
 def need(daemon, conf=CONF, others=(), directive=NO_DIRECTIVE):
     """Return the repair that `daemon` needs, or None. `others` are daemons on the same host."""
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
-    return needed_repair(host, daemon, directive, record="r", fsid=facts.OURS, mons=facts.MONS)
+    return needed_repair(host, daemon, directive, record="r", fsid=facts.OUR_FSID, mons=facts.MONS)
 
 
 def test_an_unchanged_daemon_needs_nothing():
@@ -119,15 +119,15 @@ def test_only_the_first_kind_of_daemon_repairs_ceph_conf():
 
 def test_the_file_that_mons_of_a_host_share_has_one_line():
     """The plan lists the repair of ceph.conf once, although two mons on the host use it."""
-    healthy = facts.healthy()
+    healthy = facts.healthy_cluster()
     host_a, host_b = healthy.hosts["store-a"], healthy.hosts["store-b"]
     own = {"addresses": (*host_a.addresses, *host_b.addresses), "conf": Conf()}
     host_with_two_mons = replace(host_a, daemons=(*host_a.daemons, facts.mon("b")), **own)
     others = tuple(daemon for daemon in host_b.daemons if daemon.type is not DaemonType.MON)
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         healthy, host_with_two_mons, replace(host_b, addresses=("192.0.2.9/24",), daemons=others)
     )
-    wanted = facts.spec(mon={"count": 3, "allowMultiplePerNode": True}, mgr={"count": 2})
+    wanted = facts.make_spec(mon={"count": 3, "allowMultiplePerNode": True}, mgr={"count": 2})
 
     (step,) = plan_for(wanted, cluster_facts).steps
 
@@ -138,9 +138,9 @@ def test_the_file_that_mons_of_a_host_share_has_one_line():
 def test_the_file_that_mgrs_of_a_host_share_has_one_line():
     """The plan lists the repair of ceph.conf once, although two mgrs on the host use it."""
     host = facts.host("store-d", daemons=(facts.mgr("c"), facts.mgr("d")))
-    wanted = facts.spec(mgr={"count": 4, "allowMultiplePerNode": True})
+    wanted = facts.make_spec(mgr={"count": 4, "allowMultiplePerNode": True})
 
-    plan = plan_for(wanted, facts.changed(facts.healthy(), host))
+    plan = plan_for(wanted, facts.with_changes(facts.healthy_cluster(), host))
 
     assert [change.host for change in plan.changes if change.subject == FILE] == ["store-d"]
 
@@ -200,7 +200,13 @@ def test_the_crush_location_is_checked_even_if_a_mon_has_repaired_ceph_conf(foun
     host = facts.host("store-a", conf=conf, daemons=(facts.mon("a", record="r"), daemon))
 
     need = needed_repair(
-        host, daemon, Directive(), record="r", fsid=facts.OURS, mons=facts.MONS, location=LOCATION
+        host,
+        daemon,
+        Directive(),
+        record="r",
+        fsid=facts.OUR_FSID,
+        mons=facts.MONS,
+        location=LOCATION,
     )
 
     assert (need and need.change.reason) == reason
@@ -237,7 +243,7 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
     mons = tuple(replace(mon, ports=Ports(v1=0)) for mon in facts.MONS)
     host = facts.host("store-a", conf=CONF, daemons=(daemon,))
 
-    need = needed_repair(host, daemon, Directive(), record="r", fsid=facts.OURS, mons=mons)
+    need = needed_repair(host, daemon, Directive(), record="r", fsid=facts.OUR_FSID, mons=mons)
 
     assert need is not None
     assert need.change.reason == ("it has other ports for the mons 192.0.2.1, 192.0.2.2, 192.0.2.3")
@@ -247,7 +253,7 @@ def test_pods_lose_secrets_and_not_files():
     """In Kubernetes, the messages name the missing Secret instead of a file."""
     mon = facts.mon("a", record="r")
     node = facts.host("store-a", conf=Conf(), daemons=(mon,), pods=True)
-    repair = needed_repair(node, mon, Directive(), record="r", fsid=facts.OURS, mons=facts.MONS)
+    repair = needed_repair(node, mon, Directive(), record="r", fsid=facts.OUR_FSID, mons=facts.MONS)
     assert repair.change.subject == "Secret rook-ceph-config"
 
     node = replace(node, daemons=(replace(mon, fsid="", lost_secrets=("rook-ceph-mon",)),))

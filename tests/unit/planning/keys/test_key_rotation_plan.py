@@ -4,7 +4,7 @@
 group of keys or of one member: `DONE` if generation 2 is reached, `BEGUN` if the rotation is
 unfinished. `roles["keys"]` has the variables that a step gives to the role `keys`. `ciphers` are
 the key types that the mons accept. A daemon's `record` is the hash of the configuration that we
-last applied. `facts.silent` is an unreachable host.
+last applied. `facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace
@@ -46,13 +46,13 @@ def seen(*versions, users=USERS, **view):
         "ciphers": ("aes", "aes256k"),
         "intents": {},
     }
-    return replace(facts.healthy(), cluster=facts.view(**{**usual, **view}))
+    return replace(facts.healthy_cluster(), cluster=facts.ceph_state(**{**usual, **view}))
 
 
 def planned(found, memory=None, count=2, **policy):
     """Return the plan for a manifest that asks for `count` mgrs, and for keys of generation 2."""
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
-    spec = facts.spec(mgr={"count": count}, security={"cephx": {"daemon": daemon}})
+    spec = facts.make_spec(mgr={"count": count}, security={"cephx": {"daemon": daemon}})
     return plan_for(spec, found, memory=memory)
 
 
@@ -140,7 +140,7 @@ def test_a_key_type_needs_the_consent_of_the_mons_and_a_rotation():
 def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
     cluster_facts = seen(intents=done_except("mgr", "osd"))
     for kind in (DaemonType.MGR, DaemonType.OSD):
-        cluster_facts = facts.with_daemon(cluster_facts, "store-b", kind, active="failed")
+        cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", kind, active="failed")
     plan = planned(cluster_facts)
     assert [f"{change.action} {change.subject}" for change in plan.changes] == [
         "start mgr.b",
@@ -155,7 +155,9 @@ def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
 
 def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
     cluster_facts = seen(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
-    plan = planned(facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, active="failed"))
+    plan = planned(
+        facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.OSD, active="failed")
+    )
     assert [f"{change.action} {change.subject}" for change in plan.changes] == ["start osd.0"]
     assert "waits for osd.0" in plan.blocked[0].message
     assert key_generations.is_rotating(cluster_facts, "osd")
@@ -164,19 +166,23 @@ def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
 
 def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked():
     cluster_facts = seen(intents={"keys/osd/osd.1": BEGUN})
-    cluster_facts = facts.with_daemon(cluster_facts, "store-b", DaemonType.MGR, record="old")
+    cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", DaemonType.MGR, record="old")
     first, other = planned(cluster_facts, keyRotationPolicy="Disabled").steps
     assert (first.roles["keys"]["keys_generation"], other.changes[0].subject) == (2, "mgr.b")
 
 
 def test_a_shared_key_stays_open_for_a_host_that_is_off():
     """The rotation of the admin key stays unfinished until store-c has the new key too."""
-    name, off, hosts = "keys/admin/client.admin", facts.silent("store-c"), ["store-a", "store-b"]
-    step = planned(facts.changed(seen(intents={name: BEGUN}), off)).first
+    name, off, hosts = (
+        "keys/admin/client.admin",
+        facts.unreachable_host("store-c"),
+        ["store-a", "store-b"],
+    )
+    step = planned(facts.with_changes(seen(intents={name: BEGUN}), off)).first
     assert step.roles["keys"]["keys_only_hosts"] == hosts
     served = seen(intents={name: {**BEGUN, "hosts": hosts}})
-    assert "client.admin" not in subjects(planned(facts.changed(served, off)))
-    assert subjects(planned(facts.changed(served, off), keyGeneration=3))[0] == "client.admin"
+    assert "client.admin" not in subjects(planned(facts.with_changes(served, off)))
+    assert subjects(planned(facts.with_changes(served, off), keyGeneration=3))[0] == "client.admin"
     assert list(planned(served).steps[0].hosts) == [*hosts, "store-c"]
 
 
@@ -193,13 +199,17 @@ def test_a_host_that_is_off_holds_up_only_the_keys_that_need_it(off, quorum, rot
     if off == "store-b":
         alone = replace(cluster_facts.cluster.mgr, standbys=())
         cluster_facts = seen(quorum_names=tuple(quorum), mgr=alone)
-    plan = planned(facts.changed(cluster_facts, facts.silent(off)), count=1 + (off != "store-b"))
+    plan = planned(
+        facts.with_changes(cluster_facts, facts.unreachable_host(off)), count=1 + (off != "store-b")
+    )
     assert subjects(plan) == rotated.split()
     assert [reason.host for reason in plan.blocked if reason.spares_others] == [off, off]
 
 
 def test_the_keys_of_a_type_are_not_called_new_while_a_daemon_may_be_on_a_host_that_is_off():
-    plan = planned(facts.changed(seen(users=(*USERS, "mds.files-a")), facts.silent("store-d")))
+    plan = planned(
+        facts.with_changes(seen(users=(*USERS, "mds.files-a")), facts.unreachable_host("store-d"))
+    )
     assert plan.steps[-1].roles["keys"]["keys_groups"]["mds"] == ["mds.files-a"]
 
 
@@ -223,10 +233,12 @@ def test_after_a_failed_step_no_other_key_is_rotated():
 
 def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():
     cluster_facts = seen(intents=done_except("osd"))
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, *(replace(host, pods=True) for host in cluster_facts.hosts.values())
     )
-    cluster_facts = facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, running_seconds=9.0)
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-a", DaemonType.OSD, running_seconds=9.0
+    )
     role_variables = planned(cluster_facts).steps[0].roles["keys"]
     assert (role_variables["keys_awaited"], role_variables["keys_commit_first"]) == ("osd.0", True)
 

@@ -27,7 +27,7 @@ from tests.fakes import facts
 def reason(record, **seen):
     """Return why the plan updates an outdated MDS with the facts `seen` to the hash `record`."""
     daemon = facts.daemon(DaemonType.MDS, "a", record="old", **seen)
-    host = facts.healthy().hosts["store-a"]
+    host = facts.healthy_cluster().hosts["store-a"]
     return needed_repair(host, daemon, Directive(), record=record, fsid=None, mons=()).change.reason
 
 

@@ -1,8 +1,8 @@
 """Test when hosts pull and use an image, and how daemons follow.
 
-From `test_package_plan`: `ALL` names the three hosts, `OLD` and `NEW` are Ceph versions, `running`
-returns a healthy cluster at `OLD`, `empty` returns a host without Ceph, and `altered` changes
-fields of one host.
+From `test_package_plan`: `ALL_HOSTS` names the three hosts, `OLD_VERSION` and `NEW_VERSION` are
+Ceph versions, `running_cluster_facts` returns a healthy cluster at `OLD_VERSION`,
+`host_without_ceph` returns a host without Ceph, and `with_host_fields` changes fields of one host.
 
 `plan.first` is the first step. A step's `renewed` has the daemons that it deploys again, for
 example as containers. `given_up` maps the changes that failed in this run to their errors.
@@ -34,7 +34,14 @@ from orchestrator.planning.packages import conversions
 from orchestrator.reconcile import planner
 from tests.fakes import facts as fake
 from tests.fakes.clusters import make_ceph_cluster
-from tests.unit.planning.packages.test_package_plan import ALL, NEW, OLD, altered, empty, running
+from tests.unit.planning.packages.test_package_plan import (
+    ALL_HOSTS,
+    NEW_VERSION,
+    OLD_VERSION,
+    host_without_ceph,
+    running_cluster_facts,
+    with_host_fields,
+)
 
 
 def image(version, digest="1"):
@@ -46,12 +53,12 @@ def image(version, digest="1"):
     )
 
 
-USED = Containers(in_use=True, has_commands=True, image=image(OLD))
+USED = Containers(in_use=True, has_commands=True, image=image(OLD_VERSION))
 
 
 def packaged(containers=USED):
     """Return facts in which the hosts should run containers, but the daemons do not yet."""
-    return running(Packages(), runtime=Runtime.PODMAN, containers=containers)
+    return running_cluster_facts(Packages(), runtime=Runtime.PODMAN, containers=containers)
 
 
 def contained(containers=USED):
@@ -63,13 +70,13 @@ def contained(containers=USED):
             for daemon in host.daemons
         )
         own = replace(containers, services={daemon.name: str(daemon.type) for daemon in daemons})
-        facts = altered(facts, host.name, daemons=daemons, containers=own)
+        facts = with_host_fields(facts, host.name, daemons=daemons, containers=own)
     return facts
 
 
-def of_cephadm(*obstacles, hosts=ALL):
+def of_cephadm(*obstacles, hosts=ALL_HOSTS):
     """Return a cluster that cephadm manages on `hosts`. `obstacles` prevent a takeover."""
-    facts = contained(Containers(image=image(OLD), own_confs=True))
+    facts = contained(Containers(image=image(OLD_VERSION), own_confs=True))
     modules = replace(
         facts.cluster.mgr_modules, enabled=(*facts.cluster.mgr_modules.enabled, "cephadm")
     )
@@ -77,7 +84,7 @@ def of_cephadm(*obstacles, hosts=ALL):
     return replace(facts, cluster=replace(facts.cluster, mgr_modules=modules, cephadm=state))
 
 
-def plan(facts, version=OLD, *, deleting=False, **memory):
+def plan(facts, version=OLD_VERSION, *, deleting=False, **memory):
     """Return the plan for a manifest with the image of `version`, or with none if it is ""."""
     wanted = make_ceph_cluster(cephVersion={"image": version and image(version).name})
     return planner.plan(
@@ -95,16 +102,22 @@ def orders(step):
 
 
 def test_a_new_host_gets_the_digest_that_the_others_have():
-    facts = fake.with_changes(contained(), empty("store-d", runtime=Runtime.PODMAN))
-    assert orders(plan(facts).first) == {"store-d": ("used", image(OLD).digest)}
+    facts = fake.with_changes(contained(), host_without_ceph("store-d", runtime=Runtime.PODMAN))
+    assert orders(plan(facts).first) == {"store-d": ("used", image(OLD_VERSION).digest)}
 
 
 def test_no_host_uses_an_image_until_all_have_the_same():
-    assert orders(plan(contained(), NEW).first) == dict.fromkeys(ALL, ("pulled", ""))
-    facts = contained(replace(USED, pulled=image(NEW)))
-    assert orders(plan(facts, NEW).first) == dict.fromkeys(ALL, ("used", image(NEW).digest))
-    moved = altered(facts, "store-c", containers=replace(USED, pulled=image(NEW, "2")))
-    assert orders(plan(moved, NEW).first) == {"store-c": ("pulled", image(NEW).digest)}
+    assert orders(plan(contained(), NEW_VERSION).first) == dict.fromkeys(ALL_HOSTS, ("pulled", ""))
+    facts = contained(replace(USED, pulled=image(NEW_VERSION)))
+    assert orders(plan(facts, NEW_VERSION).first) == dict.fromkeys(
+        ALL_HOSTS, ("used", image(NEW_VERSION).digest)
+    )
+    moved = with_host_fields(
+        facts, "store-c", containers=replace(USED, pulled=image(NEW_VERSION, "2"))
+    )
+    assert orders(plan(moved, NEW_VERSION).first) == {
+        "store-c": ("pulled", image(NEW_VERSION).digest)
+    }
 
 
 def test_an_older_release_is_not_even_pulled():
@@ -114,30 +127,35 @@ def test_an_older_release_is_not_even_pulled():
 
 
 def test_after_a_failed_pull_nothing_is_awaited():
-    failed = dict.fromkeys(skipped_steps.change_keys(plan(contained(), NEW).first), "no such image")
-    planned = plan(contained(), NEW, given_up=failed)
+    failed = dict.fromkeys(
+        skipped_steps.change_keys(plan(contained(), NEW_VERSION).first), "no such image"
+    )
+    planned = plan(contained(), NEW_VERSION, given_up=failed)
     assert [(reason.message, reason.transient) for reason in planned.blocked] == [
         ("no such image", False)
     ]
 
 
 def test_a_take_over_ends_where_its_image_cannot_be_used():
-    facts = contained(Containers(image=image(OLD)))
+    facts = contained(Containers(image=image(OLD_VERSION)))
     failed = dict.fromkeys(skipped_steps.change_keys(plan(facts).first), "no engine")
     planned = plan(facts, given_up=failed)
     assert (planned.steps, [reason.message for reason in planned.blocked]) == ((), ["no engine"])
 
 
 def test_only_the_inventory_sends_a_daemon_out_of_its_container():
-    facts = contained(Containers(image=image(OLD)))
+    facts = contained(Containers(image=image(OLD_VERSION)))
     assert conversions.waiting_daemons(facts) == []
     assert "mon.a" in conversions.waiting_daemons(
-        altered(facts, "store-a", runtime=Runtime.PACKAGES)
+        with_host_fields(facts, "store-a", runtime=Runtime.PACKAGES)
     )
 
 
 def test_without_an_image_the_version_stays():
-    assert plan(packaged(Containers()), "").first.hosts["store-a"]["image_name"] == image(OLD).name
+    assert (
+        plan(packaged(Containers()), "").first.hosts["store-a"]["image_name"]
+        == image(OLD_VERSION).name
+    )
 
 
 def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
@@ -149,7 +167,7 @@ def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
 
 def test_no_daemon_leaves_for_packages_of_another_version():
     planned = plan(
-        altered(contained(), "store-a", runtime=Runtime.PACKAGES, ceph_version="16.2.15")
+        with_host_fields(contained(), "store-a", runtime=Runtime.PACKAGES, ceph_version="16.2.15")
     )
     assert "PackageUnavailable" in [reason.code for reason in planned.blocked]
     assert not [step for step in planned.steps if step.renewed or isinstance(step, ImageStep)]
@@ -167,7 +185,7 @@ def test_nothing_comes_before_or_without_the_take_over():
     ("facts", "more", "words"),
     [
         (of_cephadm("an upgrade is under way"), {}, "an upgrade is under way"),
-        (of_cephadm(hosts=(*ALL, "store-d")), {}, "lacks store-d"),
+        (of_cephadm(hosts=(*ALL_HOSTS, "store-d")), {}, "lacks store-d"),
         (of_cephadm(), {"deleting": True}, "cephadm manages"),
         (of_cephadm(), {"mode": planner.Restarts()}, "cephadm manages"),
     ],
@@ -181,11 +199,13 @@ def test_cephadm_keeps_its_cluster(facts, more, words):
 
 def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
     facts = contained()
-    for host in ALL:
+    for host in ALL_HOSTS:
         gateway = replace(facts.hosts[host].daemons[0], type=DaemonType.RGW, id=f"s3.{host}.abcdef")
         nfs = OtherContainer(name=f"nfs.{host}", unit="unit", active="failed")
         own = replace(USED, services={gateway.name: "rgw.s3", nfs.name: "nfs"}, others=(nfs,))
-        facts = altered(facts, host, daemons=(*facts.hosts[host].daemons, gateway), containers=own)
+        facts = with_host_fields(
+            facts, host, daemons=(*facts.hosts[host].daemons, gateway), containers=own
+        )
     assert {row.service for row in roster.rows(facts) if row.type == "rgw"} == {"rgw.s3"}
     assert [addon.serves for addon in roster.addons(facts)] == [False] * 3
     condition = status.end_of_pass_condition(replace(plan(facts), steps=(), blocked=()), None)
@@ -199,8 +219,10 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
 
 
 def test_a_new_tag_before_the_old_digest_is_refused():
-    (reason,) = plan(contained(), f"{NEW}@{image(OLD).digest.partition('@')[2]}").blocked
-    assert f"its digest is that of Ceph {OLD}" in reason.message
+    (reason,) = plan(
+        contained(), f"{NEW_VERSION}@{image(OLD_VERSION).digest.partition('@')[2]}"
+    ).blocked
+    assert f"its digest is that of Ceph {OLD_VERSION}" in reason.message
 
 
 def test_an_osd_that_cephadm_left_stopped_is_named_and_not_started():
@@ -209,7 +231,7 @@ def test_an_osd_that_cephadm_left_stopped_is_named_and_not_started():
         replace(daemon, active="failed", record="") if daemon.type is DaemonType.OSD else daemon
         for daemon in facts.hosts["store-a"].daemons
     )
-    planned = plan(altered(facts, "store-a", daemons=daemons))
+    planned = plan(with_host_fields(facts, "store-a", daemons=daemons))
     assert not [change for change in planned.changes if change.action == "start"]
     assert [notice.host for notice in planned.notices if notice.code == "UnmanagedDaemonDown"] == [
         "store-a"
@@ -218,7 +240,7 @@ def test_an_osd_that_cephadm_left_stopped_is_named_and_not_started():
 
 def test_docker_is_planned_as_podman_is_and_never_beside_it():
     facts = contained(replace(USED, engine="podman"))
-    (reason,) = plan(altered(facts, "store-a", runtime=Runtime.DOCKER)).blocked
+    (reason,) = plan(with_host_fields(facts, "store-a", runtime=Runtime.DOCKER)).blocked
     assert (reason.code, reason.host) == ("RuntimeDiffers", "store-a")
-    facts = fake.with_changes(facts, empty("store-d", runtime=Runtime.DOCKER))
-    assert orders(plan(facts).first) == {"store-d": ("used", image(OLD).digest)}
+    facts = fake.with_changes(facts, host_without_ceph("store-d", runtime=Runtime.DOCKER))
+    assert orders(plan(facts).first) == {"store-d": ("used", image(OLD_VERSION).digest)}

@@ -18,12 +18,12 @@ from orchestrator.model.plan import Action, CreationStep, PackageStep, Plan
 from orchestrator.planning.packages import package_plan
 from orchestrator.planning.upgrades import host_target
 from tests.fakes import facts as fake
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_for
 
 NAMES = ("ceph-common", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mgr-dashboard")
-ALL = ("store-a", "store-b", "store-c")
-OLD, NEW = "18.2.7", "20.2.4"
+ALL_HOSTS = ("store-a", "store-b", "store-c")
+OLD_VERSION, NEW_VERSION = "18.2.7", "20.2.4"
 
 
 def apt(*versions: str, **values: Any) -> Packages:
@@ -34,41 +34,41 @@ def apt(*versions: str, **values: Any) -> Packages:
     return Packages(manager="apt", offers=offers if versions else None, **values)
 
 
-def empty(name: str, *versions: str, **values: Any) -> Host:
+def host_without_ceph(name: str, *versions: str, **values: Any) -> Host:
     """Return a host without Ceph, whose repositories offer these versions."""
     return fake.host(name, binaries=(), packages=apt(*versions), **values)
 
 
-def running(packages: Packages, **values: Any) -> Facts:
+def running_cluster_facts(packages: Packages, **values: Any) -> Facts:
     """Return the facts of a healthy cluster whose daemons run the old version."""
-    facts = fake.healthy()
-    values = {"ceph_version": OLD, "binaries": ("ceph", *fake.PROGRAMS), **values}
+    facts = fake.healthy_cluster()
+    values = {"ceph_version": OLD_VERSION, "binaries": ("ceph", *fake.CEPH_PROGRAMS), **values}
     hosts = (
         replace(
             host,
             packages=packages,
-            daemons=tuple(replace(daemon, version=OLD) for daemon in host.daemons),
+            daemons=tuple(replace(daemon, version=OLD_VERSION) for daemon in host.daemons),
             **values,
         )
         for host in facts.hosts.values()
     )
     counts = {"mon": 3, "mgr": 2, "osd": 3, "overall": 8}
-    view = fake.view(
-        versions={kind: {f"ceph version {OLD}": count} for kind, count in counts.items()},
+    view = fake.ceph_state(
+        versions={kind: {f"ceph version {OLD_VERSION}": count} for kind, count in counts.items()},
         status={"health": {"status": "HEALTH_OK"}},
         intents={},
     )
-    return fake.changed(facts, *hosts, cluster=view)
+    return fake.with_changes(facts, *hosts, cluster=view)
 
 
-def altered(facts: Facts, name: str, **values: Any) -> Facts:
+def with_host_fields(facts: Facts, name: str, **values: Any) -> Facts:
     """Return the facts with these fields of one host replaced."""
-    return fake.changed(facts, replace(facts.hosts[name], **values))
+    return fake.with_changes(facts, replace(facts.hosts[name], **values))
 
 
 def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
     """Return the plan for a manifest whose image has this tag, or that names no image."""
-    wanted = cluster(
+    wanted = make_ceph_cluster(
         cephVersion={"image": tag and f"quay.io/ceph/ceph:{tag}"},
         mgr={"count": 2},
         storage={"useAllNodes": True, "useAllDevices": True},
@@ -99,53 +99,75 @@ def told(found: Plan) -> dict[str, str]:
     ],
 )
 def test_the_tag_names_the_version(image: str, tag: tuple[int, ...]) -> None:
-    assert host_target.image_tag(fake.spec(cephVersion={"image": image})) == tag
+    assert host_target.image_tag(fake.make_spec(cephVersion={"image": image})) == tag
 
 
 @pytest.mark.parametrize(
-    ("tag", "release"), [("", "tentacle"), ("v18", "reef"), ("v21", "umbrella"), ("v18.2.7", OLD)]
+    ("tag", "release"),
+    [("", "tentacle"), ("v18", "reef"), ("v21", "umbrella"), ("v18.2.7", OLD_VERSION)],
 )
 def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str) -> None:
-    planned = plan(Facts(hosts=fake.hosts(*map(empty, ALL))), tag)
+    planned = plan(Facts(hosts=fake.hosts_by_name(*map(host_without_ceph, ALL_HOSTS))), tag)
 
     assert [query.release for query in planned.package_queries.values()] == [release] * 3
     assert planned.steps == ()
 
 
-@pytest.mark.parametrize(("tag", "version"), [("", NEW), ("v18", "18.2.10"), ("v18.2.7", OLD)])
+@pytest.mark.parametrize(
+    ("tag", "version"), [("", NEW_VERSION), ("v18", "18.2.10"), ("v18.2.7", OLD_VERSION)]
+)
 def test_empty_hosts_get_packages_and_then_the_cluster(tag: str, version: str) -> None:
     planned = plan(
-        Facts(hosts=fake.hosts(*(empty(host_name, OLD, "18.2.10", NEW) for host_name in ALL))), tag
+        Facts(
+            hosts=fake.hosts_by_name(
+                *(
+                    host_without_ceph(host_name, OLD_VERSION, "18.2.10", NEW_VERSION)
+                    for host_name in ALL_HOSTS
+                )
+            )
+        ),
+        tag,
     )
 
-    assert installs(planned) == dict.fromkeys(ALL, version)
+    assert installs(planned) == dict.fromkeys(ALL_HOSTS, version)
     assert isinstance(planned.steps[1], CreationStep)
 
 
 @pytest.mark.parametrize("tag", ["v16", "v20"])
 def test_no_cluster_begins_with_our_packages_of_another_release(tag: str) -> None:
     hosts = (
-        fake.host(host_name, ceph_version=OLD, packages=apt(OLD, ours=True)) for host_name in ALL
+        fake.host(host_name, ceph_version=OLD_VERSION, packages=apt(OLD_VERSION, ours=True))
+        for host_name in ALL_HOSTS
     )
-    planned = plan(Facts(hosts=fake.hosts(*hosts)), tag)
+    planned = plan(Facts(hosts=fake.hosts_by_name(*hosts)), tag)
 
     assert planned.steps == ()
     assert "PackageUnavailable" in told(planned)
 
 
 def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
-    members = (empty(name, NEW, groups=("mons", "osds")) for name in ALL)
-    by_hand = empty("store-d", NEW, groups=("osds",), package_policy=Policy.UNMANAGED)
-    hosts = fake.hosts(*members, by_hand, empty("web-e", NEW), empty("localhost", NEW))
+    members = (host_without_ceph(name, NEW_VERSION, groups=("mons", "osds")) for name in ALL_HOSTS)
+    by_hand = host_without_ceph(
+        "store-d", NEW_VERSION, groups=("osds",), package_policy=Policy.UNMANAGED
+    )
+    hosts = fake.hosts_by_name(
+        *members,
+        by_hand,
+        host_without_ceph("web-e", NEW_VERSION),
+        host_without_ceph("localhost", NEW_VERSION),
+    )
 
-    assert tuple(installs(plan(Facts(hosts=hosts)))) == ALL
+    assert tuple(installs(plan(Facts(hosts=hosts)))) == ALL_HOSTS
 
 
 @pytest.mark.parametrize("tag", ["v16", "v20", "v22.2.0", "latest"])
 @pytest.mark.parametrize("policy", [Policy.UNSET, Policy.UNMANAGED])
 def test_the_image_changes_nothing_where_people_install(tag: str, policy: Policy) -> None:
     """If the orchestrator does not manage the packages, the image's tag only causes a notice."""
-    facts = fake.changed(running(apt(OLD, NEW), package_policy=policy), empty("store-d", OLD))
+    facts = fake.with_changes(
+        running_cluster_facts(apt(OLD_VERSION, NEW_VERSION), package_policy=policy),
+        host_without_ceph("store-d", OLD_VERSION),
+    )
     planned = plan(facts, tag)
 
     assert (installs(planned), planned.upgrade, planned.blocked) == ({}, None, ())
@@ -154,13 +176,13 @@ def test_the_image_changes_nothing_where_people_install(tag: str, policy: Policy
 
 @pytest.mark.parametrize("tag", ["", "v18", "v18.2.7"])
 def test_a_cluster_at_its_version_asks_no_repository(tag: str) -> None:
-    planned = plan(running(apt(ours=True)), tag)
+    planned = plan(running_cluster_facts(apt(ours=True)), tag)
 
     assert (installs(planned), planned.package_queries, planned.upgrade) == ({}, {}, None)
 
 
 def test_newer_packages_on_one_host_are_named() -> None:
-    planned = plan(altered(running(apt()), "store-c", ceph_version="18.2.8"))
+    planned = plan(with_host_fields(running_cluster_facts(apt()), "store-c", ceph_version="18.2.8"))
 
     assert told(planned)["VersionsDiffer"].startswith(
         "Ceph 18.2.8 is installed, but mon.c runs 18.2.7"
@@ -172,34 +194,49 @@ def test_newer_packages_on_one_host_are_named() -> None:
 def test_packages_upgraded_by_hand_restart_daemons_on_request(
     policy: Policy, *, restarts: bool
 ) -> None:
-    planned = plan(running(apt(), ceph_version=NEW, package_policy=policy), "v20")
+    planned = plan(
+        running_cluster_facts(apt(), ceph_version=NEW_VERSION, package_policy=policy), "v20"
+    )
 
     assert any(change.action is Action.UPGRADE for change in planned.changes) == restarts
 
 
 def test_a_new_host_gets_the_version_of_the_mons() -> None:
-    facts = fake.changed(running(apt(ours=True)), empty("store-d", OLD, "18.2.8", NEW))
+    facts = fake.with_changes(
+        running_cluster_facts(apt(ours=True)),
+        host_without_ceph("store-d", OLD_VERSION, "18.2.8", NEW_VERSION),
+    )
 
-    assert installs(plan(facts, "v18")) == {"store-d": OLD}
+    assert installs(plan(facts, "v18")) == {"store-d": OLD_VERSION}
 
 
 def test_the_dashboard_is_added_at_the_installed_version() -> None:
-    planned = plan(running(apt(OLD, NEW, ours=True)), dashboard={"enabled": True})
+    planned = plan(
+        running_cluster_facts(apt(OLD_VERSION, NEW_VERSION, ours=True)), dashboard={"enabled": True}
+    )
 
-    assert installs(planned) == dict.fromkeys(ALL, OLD)
+    assert installs(planned) == dict.fromkeys(ALL_HOSTS, OLD_VERSION)
     assert "ceph-mgr-dashboard" in {change.subject for change in planned.changes}
 
 
 def test_a_host_with_only_osds_gets_its_packages_after_the_mons() -> None:
-    facts = running(apt(NEW), package_policy=Policy.MANAGED)
-    osds = (fake.daemon(DaemonType.OSD, "7", version=OLD, record="r"),)
-    more = fake.host("store-d", ceph_version=OLD, packages=apt(NEW, ours=True), daemons=osds)
+    facts = running_cluster_facts(apt(NEW_VERSION), package_policy=Policy.MANAGED)
+    osds = (fake.daemon(DaemonType.OSD, "7", version=OLD_VERSION, record="r"),)
+    more = fake.host(
+        "store-d", ceph_version=OLD_VERSION, packages=apt(NEW_VERSION, ours=True), daemons=osds
+    )
 
-    assert installs(plan(fake.changed(facts, more), "v20")) == dict.fromkeys(ALL, NEW)
+    assert installs(plan(fake.with_changes(facts, more), "v20")) == dict.fromkeys(
+        ALL_HOSTS, NEW_VERSION
+    )
 
 
 def test_no_upgrade_begins_if_one_host_cannot_get_the_packages() -> None:
-    facts = altered(running(apt(NEW, ours=True)), "store-b", packages=apt(OLD, ours=True))
+    facts = with_host_fields(
+        running_cluster_facts(apt(NEW_VERSION, ours=True)),
+        "store-b",
+        packages=apt(OLD_VERSION, ours=True),
+    )
     planned = plan(facts, "v20")
 
     assert (installs(planned), planned.upgrade) == ({}, None)
@@ -208,7 +245,7 @@ def test_no_upgrade_begins_if_one_host_cannot_get_the_packages() -> None:
 
 @pytest.mark.parametrize(("tag", "code"), [("v21", "UpgradeTooFar"), ("v16", "DowngradeRefused")])
 def test_a_refused_version_is_not_installed(tag: str, code: str) -> None:
-    planned = plan(running(apt("16.2.15", "21.2.0", ours=True)), tag)
+    planned = plan(running_cluster_facts(apt("16.2.15", "21.2.0", ours=True)), tag)
 
     assert (planned.steps, list(told(planned))) == ((), [code])
 
@@ -217,7 +254,7 @@ def test_a_refused_version_is_not_installed(tag: str, code: str) -> None:
 def test_no_upgrade_in_a_pause_in_bad_health_or_without_a_quorum(
     view: dict[str, Any] | None,
 ) -> None:
-    facts = running(apt(NEW, ours=True))
+    facts = running_cluster_facts(apt(NEW_VERSION, ours=True))
 
     assert (
         installs(plan(replace(facts, cluster=view and replace(facts.cluster, **view)), "v20")) == {}
@@ -225,20 +262,21 @@ def test_no_upgrade_in_a_pause_in_bad_health_or_without_a_quorum(
 
 
 def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -> None:
-    facts = running(apt(ours=True), ceph_version=NEW)
-    half = apt(NEW, ours=True, unfinished=NEW)
-    planned = plan(altered(facts, "store-a", ceph_version="", packages=half), "v20")
+    facts = running_cluster_facts(apt(ours=True), ceph_version=NEW_VERSION)
+    half = apt(NEW_VERSION, ours=True, unfinished=NEW_VERSION)
+    planned = plan(with_host_fields(facts, "store-a", ceph_version="", packages=half), "v20")
 
-    assert installs(planned) == {"store-a": NEW}
+    assert installs(planned) == {"store-a": NEW_VERSION}
     assert "mon.a" not in {change.subject for change in planned.changes}
 
 
 @pytest.mark.parametrize(
-    ("tag", "version", "release"), [("v20", NEW, "tentacle"), ("v20.2.5", "20.2.5", "20.2.5")]
+    ("tag", "version", "release"),
+    [("v20", NEW_VERSION, "tentacle"), ("v20.2.5", "20.2.5", "20.2.5")],
 )
 def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, release: str) -> None:
-    half = apt(NEW, "20.2.5", ours=True, unfinished=NEW)
-    order = plan(running(half, ceph_version=""), tag).first.hosts["store-a"]
+    half = apt(NEW_VERSION, "20.2.5", ours=True, unfinished=NEW_VERSION)
+    order = plan(running_cluster_facts(half, ceph_version=""), tag).first.hosts["store-a"]
 
     assert (order.version, order.release) == (version, release)
 
@@ -251,36 +289,40 @@ def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, rel
     ],
 )
 def test_no_mon_is_upgraded_if_another_would_stay_behind(state: dict[str, Any]) -> None:
-    facts = altered(running(apt(NEW, ours=True)), "store-a", ceph_version=NEW)
-    planned = plan(altered(facts, "store-c", **state), "v20")
+    facts = with_host_fields(
+        running_cluster_facts(apt(NEW_VERSION, ours=True)), "store-a", ceph_version=NEW_VERSION
+    )
+    planned = plan(with_host_fields(facts, "store-c", **state), "v20")
 
     assert not {Action.UPGRADE, Action.INSTALL} & {change.action for change in planned.changes}
     assert "lacks the new packages" in told(planned)["UpgradeRefused"]
 
 
-@pytest.mark.parametrize("version", [OLD, "18.2.9"])
+@pytest.mark.parametrize("version", [OLD_VERSION, "18.2.9"])
 def test_a_version_whose_mon_does_not_start_can_be_replaced(version: str) -> None:
-    facts = running(apt(OLD, "18.2.9", ours=True))
-    facts = altered(
+    facts = running_cluster_facts(apt(OLD_VERSION, "18.2.9", ours=True))
+    facts = with_host_fields(
         facts, "store-a", ceph_version="18.2.8", daemons=(fake.mon("a", active="failed"),)
     )
 
     assert installs(plan(facts, f"v{version}")) == {"store-a": version}
 
 
-@pytest.mark.parametrize(("quorum", "installed"), [("abc", {}), ("ab", {"store-d": NEW})])
+@pytest.mark.parametrize(("quorum", "installed"), [("abc", {}), ("ab", {"store-d": NEW_VERSION})])
 def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[str, str]) -> None:
-    facts = running(apt(ours=True), ceph_version=NEW)
-    for name in ALL:
+    facts = running_cluster_facts(apt(ours=True), ceph_version=NEW_VERSION)
+    for name in ALL_HOSTS:
         others = facts.hosts[name].daemons[1:]
-        facts = altered(facts, name, daemons=(fake.mon(name[-1], version=NEW), *others))
-    versions = {**facts.cluster.versions, "mon": {f"ceph version {NEW}": 3}}
+        facts = with_host_fields(
+            facts, name, daemons=(fake.mon(name[-1], version=NEW_VERSION), *others)
+        )
+    versions = {**facts.cluster.versions, "mon": {f"ceph version {NEW_VERSION}": 3}}
     view = replace(
         facts.cluster, versions=versions, quorum_names=tuple(quorum), intents={"upgrade/pause": {}}
     )
-    spare = fake.host("store-d", ceph_version=OLD, packages=apt(NEW, ours=True))
+    spare = fake.host("store-d", ceph_version=OLD_VERSION, packages=apt(NEW_VERSION, ours=True))
 
-    assert installs(plan(fake.changed(facts, spare, cluster=view), "v20")) == installed
+    assert installs(plan(fake.with_changes(facts, spare, cluster=view), "v20")) == installed
 
 
 GANESHA = dict.fromkeys(("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-grace"), "4.3-2")
@@ -289,13 +331,15 @@ GANESHA = dict.fromkeys(("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-g
 def for_kind(kind: str, facts: Facts) -> package_plan.PackagePlan:
     """Return the package plan for a cluster with one resource of this kind, such as CephNFS."""
     child = Child(key=ObjectKey(kind, "rook-ceph", "x"), spec=None)
-    return package_plan.plan_packages(Objects(cluster=cluster(), children=(child,)), facts)
+    return package_plan.plan_packages(
+        Objects(cluster=make_ceph_cluster(), children=(child,)), facts
+    )
 
 
 def offering(*names: str, others: dict[str, str]) -> Packages:
-    """Return a package state at `OLD` that also offers `names`, and the non-Ceph `others`."""
-    full = dict.fromkeys(NAMES, f"{OLD}-1")
-    versions = {OLD: full | dict.fromkeys(names, f"{OLD}-1")}
+    """Return packages at `OLD_VERSION`, with offers of `names` and of the non-Ceph `others`."""
+    full = dict.fromkeys(NAMES, f"{OLD_VERSION}-1")
+    versions = {OLD_VERSION: full | dict.fromkeys(names, f"{OLD_VERSION}-1")}
     offers = Offers(versions=versions, others=others, installed=full)
     return Packages(manager="apt", ours=True, offers=offers)
 
@@ -310,13 +354,17 @@ def offering(*names: str, others: dict[str, str]) -> Packages:
     ],
 )
 def test_packages_come_with_the_resource_that_needs_them(kind: str, names: list[str]) -> None:
-    planned = for_kind(kind, running(offering("rbd-mirror", "cephfs-mirror", others=GANESHA)))
+    planned = for_kind(
+        kind, running_cluster_facts(offering("rbd-mirror", "cephfs-mirror", others=GANESHA))
+    )
 
     assert [change.subject for change in planned.changes if change.host == "store-a"] == names
 
 
 def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
-    facts = altered(running(offering(others={})), "store-a", binaries=("ceph",))
+    facts = with_host_fields(
+        running_cluster_facts(offering(others={})), "store-a", binaries=("ceph",)
+    )
 
     planned = for_kind("CephNFS", facts)
 
@@ -324,102 +372,126 @@ def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
     assert "ganesha.nfsd" not in planned.predicted_hosts["store-a"].binaries
     assert [
         reason.host for reason in planned.blocked if "nfs-ganesha-ceph" in reason.message
-    ] == list(ALL)
+    ] == list(ALL_HOSTS)
 
 
 def test_without_a_tag_the_default_release_is_preferred() -> None:
-    planned = plan(Facts(hosts=fake.hosts(*(empty(host_name, NEW, "21.2.0") for host_name in ALL))))
+    planned = plan(
+        Facts(
+            hosts=fake.hosts_by_name(
+                *(host_without_ceph(host_name, NEW_VERSION, "21.2.0") for host_name in ALL_HOSTS)
+            )
+        )
+    )
 
-    assert installs(planned) == dict.fromkeys(ALL, NEW)
+    assert installs(planned) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
 
 
 def test_a_bad_version_is_named_before_it_is_installed() -> None:
     planned = plan(
-        Facts(hosts=fake.hosts(*(empty(host_name, "19.2.1") for host_name in ALL))), "v19"
+        Facts(
+            hosts=fake.hosts_by_name(
+                *(host_without_ceph(host_name, "19.2.1") for host_name in ALL_HOSTS)
+            )
+        ),
+        "v19",
     )
 
-    assert installs(planned) == dict.fromkeys(ALL, "19.2.1")
+    assert installs(planned) == dict.fromkeys(ALL_HOSTS, "19.2.1")
     assert "copied onto itself; use 19.2.2 or later" in told(planned)["VersionNotAdvised"]
 
 
 def answering(**values: Any) -> Packages:
-    """Return a package state that offers `NEW`, with these fields of the offers replaced."""
-    packages = apt(NEW, ours=True)
+    """Return a package state that offers `NEW_VERSION`, with these fields in the offers."""
+    packages = apt(NEW_VERSION, ours=True)
     return replace(packages, offers=replace(packages.offers, **values))
 
 
 @pytest.mark.parametrize(
     ("answer", "code"),
     [
-        ({"conflicts": {NEW: "the cause"}}, "PackageConflict"),
+        ({"conflicts": {NEW_VERSION: "the cause"}}, "PackageConflict"),
         ({"versions": {}, "error": "the cause", "named_failed": True}, "RepositoryFailed"),
     ],
 )
 def test_no_mon_is_upgraded_if_a_host_with_only_osds_could_not_follow(answer, code) -> None:
-    osds = (fake.daemon(DaemonType.OSD, "7", version=OLD, record="r"),)
-    last = fake.host("store-d", ceph_version=OLD, packages=answering(**answer), daemons=osds)
-    planned = plan(fake.changed(running(apt(NEW, ours=True)), last), "v20")
+    osds = (fake.daemon(DaemonType.OSD, "7", version=OLD_VERSION, record="r"),)
+    last = fake.host(
+        "store-d", ceph_version=OLD_VERSION, packages=answering(**answer), daemons=osds
+    )
+    planned = plan(
+        fake.with_changes(running_cluster_facts(apt(NEW_VERSION, ours=True)), last), "v20"
+    )
 
     assert (installs(planned), planned.upgrade) == ({}, None)
     assert "(the cause)" in told(planned)[code]
 
 
 def test_all_hosts_are_asked_for_a_dry_run_of_the_tag() -> None:
-    queries = plan(running(apt(ours=True)), "v20").package_queries
+    queries = plan(running_cluster_facts(apt(ours=True)), "v20").package_queries
 
-    assert {name: order.tag for name, order in queries.items()} == dict.fromkeys(ALL, "20")
+    assert {name: order.tag for name, order in queries.items()} == dict.fromkeys(ALL_HOSTS, "20")
 
 
 def test_a_failed_repository_of_the_host_is_named_and_stops_nothing() -> None:
-    planned = plan(running(answering(error="404")), "v20")
+    planned = plan(running_cluster_facts(answering(error="404")), "v20")
 
-    assert installs(planned) == dict.fromkeys(ALL, NEW)
+    assert installs(planned) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
     assert told(planned)["RepositoryFailed"].endswith("404")
 
 
-@pytest.mark.parametrize(("version", "is_needed"), [(NEW, False), ("21.2.0", True)])
+@pytest.mark.parametrize(("version", "is_needed"), [(NEW_VERSION, False), ("21.2.0", True)])
 def test_the_mgrs_optional_modules_are_installed_where_they_are_apart(version, is_needed):
     """The package with the mgr's standard modules is needed for Ceph 21, but not for 20."""
     name = "ceph-mgr-modules-standard"
     offers = Offers(versions={version: dict.fromkeys((*NAMES, name), f"{version}-1")})
     packages = Packages(manager="apt", offers=offers)
-    hosts = (fake.host(host_name, binaries=(), packages=packages) for host_name in ALL)
-    planned = plan(fake.changed(fake.empty(), *hosts))
+    hosts = (fake.host(host_name, binaries=(), packages=packages) for host_name in ALL_HOSTS)
+    planned = plan(fake.with_changes(fake.empty_hosts(), *hosts))
     assert (name in planned.first.hosts["store-a"].names) is is_needed
-    asked = plan(fake.changed(fake.empty(), *map(empty, ALL))).package_queries
+    asked = plan(
+        fake.with_changes(fake.empty_hosts(), *map(host_without_ceph, ALL_HOSTS))
+    ).package_queries
     assert name in asked["store-a"].names
 
 
 def client(name: str, version: str, *offered: str) -> Host:
     """Return a host that has only the `ceph` command, at `version`."""
-    return replace(empty(name, *offered), binaries=("ceph",), ceph_version=version)
+    return replace(host_without_ceph(name, *offered), binaries=("ceph",), ceph_version=version)
 
 
-@pytest.mark.parametrize("version", ["16.2.15", OLD, NEW])
+@pytest.mark.parametrize("version", ["16.2.15", OLD_VERSION, NEW_VERSION])
 @pytest.mark.parametrize("tag", ["", "v20"])
 def test_a_client_alone_is_an_empty_host_for_a_new_cluster(version: str, tag: str) -> None:
-    hosts = (client("store-a", version, NEW), client("store-b", NEW, NEW), empty("store-c", NEW))
+    hosts = (
+        client("store-a", version, NEW_VERSION),
+        client("store-b", NEW_VERSION, NEW_VERSION),
+        host_without_ceph("store-c", NEW_VERSION),
+    )
 
-    planned = plan(Facts(hosts=fake.hosts(*hosts)), tag)
+    planned = plan(Facts(hosts=fake.hosts_by_name(*hosts)), tag)
 
-    assert (installs(planned), planned.blocked) == (dict.fromkeys(ALL, NEW), ())
+    assert (installs(planned), planned.blocked) == (dict.fromkeys(ALL_HOSTS, NEW_VERSION), ())
     assert isinstance(planned.steps[1], CreationStep)
 
 
 def test_a_client_of_an_existing_cluster_gets_no_packages() -> None:
-    facts = fake.changed(running(apt(OLD, ours=True)), client("store-d", OLD, OLD))
+    facts = fake.with_changes(
+        running_cluster_facts(apt(OLD_VERSION, ours=True)),
+        client("store-d", OLD_VERSION, OLD_VERSION),
+    )
 
     assert installs(plan(facts)) == {}
 
 
 def test_a_distribution_without_ceph_gives_only_that_cause() -> None:
     nothing = Packages(manager="dnf", offers=Offers())
-    hosts = (replace(empty(name), packages=nothing) for name in ALL)
+    hosts = (replace(host_without_ceph(name), packages=nothing) for name in ALL_HOSTS)
 
-    planned = plan(Facts(hosts=fake.hosts(*hosts)))
+    planned = plan(Facts(hosts=fake.hosts_by_name(*hosts)))
 
     assert [(why.code, why.host) for why in planned.blocked] == [
-        ("PackageUnavailable", name) for name in ALL
+        ("PackageUnavailable", name) for name in ALL_HOSTS
     ]
     assert planned.blocked[0].message == (
         "no repository has Ceph in any version (found: none); set ceph_package_repository in the "

@@ -12,7 +12,7 @@ from orchestrator.model.facts import Service
 from orchestrator.model.plan import HostStep, OsdStep
 from orchestrator.planning.services import host_services
 from tests.fakes import facts
-from tests.fakes.plans import plan_for, steps_in
+from tests.fakes.plans import plan_for, steps_of_planner
 
 CRASH = Service(name="crash", installed=True, active="active", enabled=True)
 ROTATE = Service(name="logrotate", installed=True, active="inactive")
@@ -36,7 +36,7 @@ def room(*services):
 
 def service_change_lines(found, **spec):
     """Return a text for each change of services that is planned for these facts and this spec."""
-    steps = steps_in(host_services.propose, facts.planner_context(found, **spec))
+    steps = steps_of_planner(host_services.propose, facts.planner_context(found, **spec))
     return [
         f"{change.action} {change.subject} on {change.host}: {change.reason}"
         for step in steps
@@ -146,7 +146,7 @@ BEFORE = ("ceph-crash.service", KEYRING)
 def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it():
     ours = running_service(facts.make_spec(), "crash", stays=BEFORE)
     idle = facts.with_changes(room(), facts.host("store-d", services=(ours,)))
-    (step,) = steps_in(host_services.propose, facts.planner_context(idle))
+    (step,) = steps_of_planner(host_services.propose, facts.planner_context(idle))
 
     (change,) = step.changes
     assert change.reason == (
@@ -155,7 +155,7 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
     )
     assert step.services[0].services[0].settings == {"as_found": True}
 
-    (step,) = steps_in(
+    (step,) = steps_of_planner(
         host_services.propose, facts.planner_context(room(ours), crashCollector={"disable": True})
     )
 

@@ -1,9 +1,9 @@
 """An upgrade holds the autoscaler from its first restart to its end, on hosts and in pods.
 
 To hold it is to set Ceph's flag `noautoscale` (`FLAG`). `NOTE` is the entry in the mons' store that
-marks the flag as the orchestrator's. From `test_turns`: `after(cluster, "mon")` returns the facts
-after the mons were upgraded, `CORE` stands for mons, mgrs and OSDs, and `upgraded` returns the
-daemons that the changes upgrade.
+marks the flag as the orchestrator's. From `test_turns`: `with_upgraded(cluster, "mon")` returns the
+facts after the mons were upgraded, `CORE_TYPES` stands for mons, mgrs and OSDs, and
+`upgraded_names` returns the daemons that the changes upgrade.
 """
 
 from dataclasses import replace
@@ -15,9 +15,15 @@ from orchestrator.model.facts import Pool, Setting
 from orchestrator.model.plan import ConfigStep
 from orchestrator.planning import operations
 from tests.fakes import facts
-from tests.unit.planning.upgrades.test_turns import CORE, after, cluster, planned, upgraded
+from tests.unit.planning.upgrades.test_turns import (
+    CORE_TYPES,
+    plan_upgrade,
+    upgrade_facts,
+    upgraded_names,
+    with_upgraded,
+)
 
-__all__ = ["cluster"]
+__all__ = ["upgrade_facts"]
 
 NOTE, FLAG = {"upgrade/autoscaler": {}}, {"": ("noautoscale",)}
 
@@ -30,31 +36,34 @@ def states(plan):
 
 
 @pytest.mark.parametrize("intents", [{}, NOTE], ids=["at first", "after a killed run"])
-def test_the_hold_comes_before_the_first_mon(cluster, intents):
-    plan = planned(after(cluster, intents=intents, osd_flags={}))
+def test_the_hold_comes_before_the_first_mon(upgrade_facts, intents):
+    plan = plan_upgrade(with_upgraded(upgrade_facts, intents=intents, osd_flags={}))
     assert states(plan) == ["held"]
     assert [f"{change.action} {change.subject}" for change in plan.first.changes] == [
         "set noautoscale"
     ]
-    assert upgraded(plan.steps[1].changes) == ["mon.a"]
+    assert upgraded_names(plan.steps[1].changes) == ["mon.a"]
 
 
 @pytest.mark.parametrize("intents", [{}, NOTE], ids=["an admin's", "ours"])
-def test_a_flag_that_is_set_stays_during_the_upgrade(cluster, intents):
-    assert states(planned(after(cluster, "mon", intents=intents, osd_flags=FLAG))) == []
+def test_a_flag_that_is_set_stays_during_the_upgrade(upgrade_facts, intents):
+    assert (
+        states(plan_upgrade(with_upgraded(upgrade_facts, "mon", intents=intents, osd_flags=FLAG)))
+        == []
+    )
 
 
-def test_a_paused_upgrade_sets_nothing(cluster):
-    assert states(planned(after(cluster, osd_flags={}), pause="true")) == []
+def test_a_paused_upgrade_sets_nothing(upgrade_facts):
+    assert states(plan_upgrade(with_upgraded(upgrade_facts, osd_flags={}), pause="true")) == []
 
 
 @pytest.mark.parametrize(
     ("mons", "expected"), [("18.2.0", []), ("18.2.1", ["held"]), ("19.2.0", ["held"])]
 )
-def test_mons_that_lack_the_flag_are_upgraded_first(cluster, mons, expected):
-    versions = {**after(cluster).cluster.versions, "mon": {f"ceph version {mons}": 3}}
-    plan = planned(after(cluster, versions=versions, osd_flags={}))
-    assert (states(plan), upgraded(plan.changes)[0]) == (expected, "mon.a")
+def test_mons_that_lack_the_flag_are_upgraded_first(upgrade_facts, mons, expected):
+    versions = {**with_upgraded(upgrade_facts).cluster.versions, "mon": {f"ceph version {mons}": 3}}
+    plan = plan_upgrade(with_upgraded(upgrade_facts, versions=versions, osd_flags={}))
+    assert (states(plan), upgraded_names(plan.changes)[0]) == (expected, "mon.a")
 
 
 @pytest.mark.parametrize(
@@ -67,19 +76,21 @@ def test_mons_that_lack_the_flag_are_upgraded_first(cluster, mons, expected):
     ],
     ids=["ours", "after a killed run", "an admin's", "unknown versions"],
 )
-def test_the_end_gives_back_only_what_was_borrowed(cluster, view, expected):
+def test_the_end_gives_back_only_what_was_borrowed(upgrade_facts, view, expected):
     """After the upgrade, the flag is cleared only if the orchestrator has set it."""
-    assert states(planned(after(cluster, *CORE, **view))) == expected
+    assert states(plan_upgrade(with_upgraded(upgrade_facts, *CORE_TYPES, **view))) == expected
 
 
 def test_the_hold_stays_while_the_version_of_the_image_is_unknown():
-    cluster_facts = after(facts.healthy_cluster(), *CORE, intents=NOTE, osd_flags=FLAG)
+    cluster_facts = with_upgraded(
+        facts.healthy_cluster(), *CORE_TYPES, intents=NOTE, osd_flags=FLAG
+    )
     hosts = (replace(host, pods=True, ceph_version="") for host in cluster_facts.hosts.values())
-    assert states(planned(facts.with_changes(cluster_facts, *hosts))) == []
+    assert states(plan_upgrade(facts.with_changes(cluster_facts, *hosts))) == []
 
 
-def test_status_shows_the_hold_and_a_release_waits_for_it(cluster):
-    cluster_facts = after(cluster, *CORE, intents=NOTE, osd_flags=FLAG)
+def test_status_shows_the_hold_and_a_release_waits_for_it(upgrade_facts):
+    cluster_facts = with_upgraded(upgrade_facts, *CORE_TYPES, intents=NOTE, osd_flags=FLAG)
     (upgrade,) = operations.find_open(facts.make_spec(), cluster_facts)
     assert upgrade.progress == "daemons: 8 of 20.2.4; it holds the autoscaler"
     assert operations.unfinished(facts.make_spec(), cluster_facts) == ["upgrade of Ceph"]
@@ -112,7 +123,7 @@ def test_the_splits_of_ceph_21_are_announced(old, new, mode, option, codes):
         )
         for host in facts.healthy_cluster().hosts.values()
     )
-    plan = planned(
+    plan = plan_upgrade(
         facts.with_changes(facts.healthy_cluster(), *hosts, cluster=view),
         cephVersion={"image": f"ceph:v{new}", "allowUnsupported": True},
     )

@@ -1,6 +1,7 @@
 """Test that the note about old keys names only the steps that are left.
 
-The note is the notice `KeysInsecure`. `health` returns a Ceph status with these health checks.
+The note is the notice `KeysInsecure`. `status_with_checks` returns a Ceph status with these health
+checks.
 """
 
 import pytest
@@ -8,7 +9,7 @@ import pytest
 from orchestrator.model.facts import AuthEntity
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
-from tests.unit.planning.upgrades.test_turns import health
+from tests.unit.planning.upgrades.test_turns import status_with_checks
 
 CODES = ("AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS")
 ASKED = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
@@ -22,7 +23,7 @@ def steps(old_key, policy, generation):
     """
     types = {"osd.0": "aes256k", old_key: "aes"}
     view = facts.ceph_state(
-        status=health(*CODES, severity="HEALTH_ERR"),
+        status=status_with_checks(*CODES, severity="HEALTH_ERR"),
         ciphers=("aes", "aes256k"),
         auth=tuple(AuthEntity(entity=name, caps={}, key_type=types[name]) for name in types),
         intents={"keys/osd": {"keyGeneration": generation}},

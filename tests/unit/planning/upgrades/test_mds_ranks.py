@@ -1,9 +1,9 @@
 """Test changes of `max_mds` beside a warning of an MDS, from the plan to Ceph's command.
 
 To confirm a change is to send it with `yes_i_really_mean_it`. `files` has the helpers of the
-filesystem tests. From `test_turns`: `after(facts, *CORE)` returns the facts after mons, mgrs and
-OSDs were upgraded, `with_mds` adds a filesystem, `health` returns a status with these checks, and
-`codes` returns the codes of what blocks a plan.
+filesystem tests. From `test_turns`: `with_upgraded(facts, *CORE)` returns the facts after mons,
+mgrs and OSDs were upgraded, `with_filesystem` adds a filesystem, `status_with_checks` returns a
+status with these checks, and `blocker_codes` returns the codes of what blocks a plan.
 """
 
 from dataclasses import replace
@@ -15,10 +15,20 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cep
 
 from tests.unit.kinds.filesystems import test_filesystem_planning as files
 from tests.unit.planning.upgrades import test_turns
-from tests.unit.planning.upgrades.test_turns import CORE, after, codes, health, upgraded, with_mds
+from tests.unit.planning.upgrades.test_turns import (
+    CORE_TYPES,
+    blocker_codes,
+    status_with_checks,
+    upgraded_names,
+    with_filesystem,
+    with_upgraded,
+)
 
-cluster = test_turns.cluster
-WARNING, MUTED = health("MDS_CLIENT_RECALL"), health("MDS_CLIENT_RECALL", muted=True)
+upgrade_facts = test_turns.upgrade_facts
+WARNING, MUTED = (
+    status_with_checks("MDS_CLIENT_RECALL"),
+    status_with_checks("MDS_CLIENT_RECALL", muted=True),
+)
 
 
 def sent(plan, present, role="filesystems", variable="filesystems_wanted"):
@@ -56,13 +66,17 @@ def test_more_ranks_are_confirmed_with_a_note():
 
 def test_fewer_ranks_wait_and_no_mds_is_removed():
     plan = edited(2, 1, WARNING)
-    assert (plan.changes, codes(plan)) == ((), ["MdsUnhealthy"])
+    assert (plan.changes, blocker_codes(plan)) == ((), ["MdsUnhealthy"])
     assert "2 to 1 active MDS while Ceph reports MDS_CLIENT_RECALL (why)" in plan.blocked[0].message
 
 
 @pytest.mark.parametrize(
     ("status", "version"),
-    [(MUTED, "20.2.4"), (health("MDS_UP_LESS_THAN_MAX"), "20.2.4"), (WARNING, "18.2.7")],
+    [
+        (MUTED, "20.2.4"),
+        (status_with_checks("MDS_UP_LESS_THAN_MAX"), "20.2.4"),
+        (WARNING, "18.2.7"),
+    ],
 )
 def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
     assert sent(edited(2, 1, status, version), 2) == [("1", True)]
@@ -70,18 +84,20 @@ def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
 
 def upgrading(seen, ranks, status, **fields):
     """Return the codes of the upgrade's obstacles, and the plan, when the MDS are next."""
-    seen = after(with_mds(seen, max_mds=ranks, ranks=ranks), *CORE, status=status)
-    plan = test_turns.planned(seen, children=(files.make_filesystem(),), **fields)
+    seen = with_upgraded(
+        with_filesystem(seen, max_mds=ranks, ranks=ranks), *CORE_TYPES, status=status
+    )
+    plan = test_turns.plan_upgrade(seen, children=(files.make_filesystem(),), **fields)
     return [obstacle.code for obstacle in plan.upgrade.obstacles], plan
 
 
-def test_an_upgrade_waits_before_it_reduces_the_ranks(cluster):
-    obstacles, plan = upgrading(cluster, 2, WARNING)
+def test_an_upgrade_waits_before_it_reduces_the_ranks(upgrade_facts):
+    obstacles, plan = upgrading(upgrade_facts, 2, WARNING)
     assert (obstacles, plan.changes) == (["MdsUnhealthy"], ())
 
 
-def test_an_upgrade_with_one_rank_goes_on(cluster):
-    assert upgraded(upgrading(cluster, 1, WARNING)[1].changes)
+def test_an_upgrade_with_one_rank_goes_on(upgrade_facts):
+    assert upgraded_names(upgrading(upgrade_facts, 1, WARNING)[1].changes)
 
 
 @pytest.mark.parametrize(
@@ -92,6 +108,6 @@ def test_an_upgrade_with_one_rank_goes_on(cluster):
         (WARNING, {"continueUpgradeAfterChecksEvenIfNotHealthy": True}),
     ],
 )
-def test_an_upgrade_confirms_what_the_user_has_accepted(cluster, status, fields):
-    obstacles, plan = upgrading(cluster, 2, status, **fields)
+def test_an_upgrade_confirms_what_the_user_has_accepted(upgrade_facts, status, fields):
+    obstacles, plan = upgrading(upgrade_facts, 2, status, **fields)
     assert (obstacles, sent(plan.first, 2, "mds", "mds_alone")) == ([], [("1", True)])

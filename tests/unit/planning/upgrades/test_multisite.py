@@ -1,8 +1,8 @@
 """Test that an upgrade to strict signatures does not cut a zone off from its peers.
 
 `PEERS` maps a gateway to its zone, which has peers; None means that this is unknown. A `is_pinned`
-daemon stays at its version. From `test_turns`: `after(site, "mon")` returns the facts after the
-mons were upgraded, and `CORE` stands for mons, mgrs and OSDs.
+daemon stays at its version. From `test_turns`: `with_upgraded(site, "mon")` returns the facts after
+the mons were upgraded, and `CORE_TYPES` stands for mons, mgrs and OSDs.
 """
 
 import json
@@ -18,18 +18,23 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.planning.upgrades import multisite
 from tests.fakes import clusters, facts
 from tests.unit.planning.upgrades import test_turns
-from tests.unit.planning.upgrades.test_turns import CORE, after, planned, upgraded
+from tests.unit.planning.upgrades.test_turns import (
+    CORE_TYPES,
+    plan_upgrade,
+    upgraded_names,
+    with_upgraded,
+)
 
-cluster = test_turns.cluster
+upgrade_facts = test_turns.upgrade_facts
 OPTION, CODE = "rgw_sigv4_insecure", "MultisiteSignatures"
 PEERS = {"s.a": "paris"}
 
 
 @pytest.fixture
-def site(cluster):
+def site(upgrade_facts):
     """Return the facts of a healthy cluster with the gateway rgw.s.a on store-a."""
-    host, gateway = cluster.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
-    return facts.changed(cluster, replace(host, daemons=(*host.daemons, gateway)))
+    host, gateway = upgrade_facts.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
+    return facts.with_changes(upgrade_facts, replace(host, daemons=(*host.daemons, gateway)))
 
 
 def stored(values):
@@ -54,10 +59,12 @@ def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_mani
     fields = {"zone": {"name": "paris"}, "gateway": {"port": 80, "rgwConfig": in_manifest}}
     spec = ObjectStoreSpec.model_validate_json(json.dumps(fields))
     store = Child(key=ObjectKey("CephObjectStore", "rook-ceph", "s"), spec=spec)
-    cluster_facts = after(site, *CORE, gateways_with_peers=peers, config=stored(in_mons))
+    cluster_facts = with_upgraded(
+        site, *CORE_TYPES, gateways_with_peers=peers, config=stored(in_mons)
+    )
 
     marked = upgrading.mark_daemons(
-        Objects(cluster=clusters.cluster(), children=(store,)), cluster_facts
+        Objects(cluster=clusters.make_ceph_cluster(), children=(store,)), cluster_facts
     )
 
     assert [obstacle.code for obstacle in marked.upgrade.obstacles] == obstacles
@@ -70,17 +77,17 @@ def test_the_option_is_announced_before_and_recalled_afterwards(site):
     def note(plan):
         return "".join(reason.message for reason in plan.notices if reason.code == CODE)
 
-    first = planned(after(site))
-    assert upgraded(first.changes)
+    first = plan_upgrade(with_upgraded(site))
+    assert upgraded_names(first.changes)
     assert f"ceph config set client.rgw {OPTION} true" in note(first)
     assert "remove it" in note(
-        planned(after(site, *CORE, "rgw", config=stored({"client": "true"})))
+        plan_upgrade(with_upgraded(site, *CORE_TYPES, "rgw", config=stored({"client": "true"})))
     )
-    assert note(planned(after(site, *CORE, "rgw"))) == ""
+    assert note(plan_upgrade(with_upgraded(site, *CORE_TYPES, "rgw"))) == ""
 
 
 def test_the_option_stays_with_a_version_that_rejects_its_own_requests(site):
-    cluster_facts = after(site, *CORE, "rgw", config=stored({"client": "true"}))
+    cluster_facts = with_upgraded(site, *CORE_TYPES, "rgw", config=stored({"client": "true"}))
     cluster = replace(cluster_facts.cluster, versions={"rgw": {"ceph version 19.2.6": 1}})
     (note,) = multisite.notices(replace(cluster_facts, cluster=cluster))
     assert "upgraded to 19.2.7 or later, because 19.2.6 can reject" in note.message
@@ -88,9 +95,9 @@ def test_the_option_stays_with_a_version_that_rejects_its_own_requests(site):
 
 def test_a_fault_of_gateways_is_named_only_before_they_get_it(site):
     def advice(*done):
-        notices = planned(after(site, *done)).notices
+        notices = plan_upgrade(with_upgraded(site, *done)).notices
         return [note.message for note in notices if note.code == "VersionNotAdvised"]
 
     fault = "Ceph 20.2.4 rejects presigned S3 uploads with an unsigned Content-Type"
     assert advice() == [f"{fault}; use 20.2.5 or later"]
-    assert advice(*CORE, "rgw") == []
+    assert advice(*CORE_TYPES, "rgw") == []

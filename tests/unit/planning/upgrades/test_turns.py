@@ -3,7 +3,7 @@
 Each test runs for hosts and for pods.
 
 `intents` is what the orchestrator has stored in the mons, such as a pause or the times of an
-upgrade. `facts.silent` returns an unreachable host. `plan.first` is the first step, and
+upgrade. `facts.unreachable_host` returns an unreachable host. `plan.first` is the first step, and
 `variables.for_step(...).extra` has its Ansible variables. The change "oldest release of OSDs" sets
 `require-osd-release`, which ends an upgrade.
 """
@@ -27,19 +27,19 @@ from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems
 
 OLD, NEW = "18.2.7", "20.2.4"
 TEXTS = {OLD: f"ceph version {OLD} (1) reef (stable)", NEW: f"ceph version {NEW} (2) tentacle"}
-CORE = ("mon", "mgr", "osd")
+CORE_TYPES = ("mon", "mgr", "osd")
 
 
 @pytest.fixture(params=["hosts", "pods"])
-def cluster(request, monkeypatch):
+def upgrade_facts(request, monkeypatch):
     """Return the facts of a healthy cluster, on hosts or in pods, whose target is `NEW`."""
     monkeypatch.setattr(target, "desired_version", lambda _spec, _facts: (20, 2, 4))
-    cluster_facts = facts.healthy()
+    cluster_facts = facts.healthy_cluster()
     hosts = (replace(host, pods=request.param == "pods") for host in cluster_facts.hosts.values())
-    return facts.changed(cluster_facts, *hosts)
+    return facts.with_changes(cluster_facts, *hosts)
 
 
-def after(found, *done, **view):
+def with_upgraded(found, *done, **view):
     """Return the facts after a part of the upgrade.
 
     A daemon has the new version if its name begins with one of the prefixes in `done`.
@@ -67,118 +67,141 @@ def after(found, *done, **view):
         "required_osd_release": "reef",
         "ok_to_stop": tuple(StopAnswer(osd=osd, ok=True, osds=(0, 1, 2)) for osd in range(3)),
     }
-    return facts.changed(found, *hosts, cluster=replace(found.cluster, **{**usual, **view}))
+    return facts.with_changes(found, *hosts, cluster=replace(found.cluster, **{**usual, **view}))
 
 
-def health(*codes, severity="HEALTH_WARN", muted=False):
+def status_with_checks(*codes, severity="HEALTH_WARN", muted=False):
     """Return a Ceph status with these health checks. The message of each is "why"."""
     check = {"severity": severity, "summary": {"message": "why"}, "muted": muted}
     return {"health": {"status": severity, "checks": dict.fromkeys(codes, check)}}
 
 
-def planned(found, pause="false", children=(), **fields):
+def plan_upgrade(found, pause="false", children=(), **fields):
     """Return the plan for these facts. `pause` is the value of the pause annotation."""
-    spec = facts.spec(mgr={"count": 2}, **fields)
+    spec = facts.make_spec(mgr={"count": 2}, **fields)
     return plan_for(spec, found, children=children, annotations={PAUSE_ANNOTATION: pause})
 
 
-def upgraded(changes):
+def upgraded_names(changes):
     """Return the names of the daemons that these changes upgrade."""
     return [change.subject for change in changes if change.action is Action.UPGRADE]
 
 
-def codes(plan):
+def blocker_codes(plan):
     """Return the codes of the reasons that block the plan."""
     return [reason.code for reason in plan.blocked]
 
 
-def with_mds(found, **filesystem):
+def with_filesystem(found, **filesystem):
     """Add the filesystem `files`, whose active MDS is files-a."""
-    view = filesystems.served(filesystems=(replace(filesystems.FILES, **filesystem),)).cluster
+    view = filesystems.facts_with_filesystem(
+        filesystems=(replace(filesystems.FILESYSTEM_IN_CEPH, **filesystem),)
+    ).cluster
     host = found.hosts["store-a"]
     own = (facts.daemon(DaemonType.MDS, f"files-{letter}", record="r") for letter in "ab")
-    return facts.changed(found, replace(host, daemons=(*host.daemons, *own)), cluster=view)
+    return facts.with_changes(found, replace(host, daemons=(*host.daemons, *own)), cluster=view)
 
 
-def test_daemons_are_upgraded_in_cephs_order_from_facts_alone(cluster):
-    cluster = facts.with_daemon(cluster, "store-a", DaemonType.MON, mon_state="leader")
+def test_daemons_are_upgraded_in_cephs_order_from_facts_alone(upgrade_facts):
+    upgrade_facts = facts.with_daemon_fields(
+        upgrade_facts, "store-a", DaemonType.MON, mon_state="leader"
+    )
     done, batches = [], []
-    while (plan := planned(after(cluster, *done))).upgrade:
+    while (plan := plan_upgrade(with_upgraded(upgrade_facts, *done))).upgrade:
         assert "oldest release of OSDs" not in [change.subject for change in plan.changes]
-        batch = next(filter(None, (upgraded(step.changes) for step in plan.steps)))
+        batch = next(filter(None, (upgraded_names(step.changes) for step in plan.steps)))
         done += batch
         batches.append(" ".join(batch))
-    leader_last = not cluster.hosts["store-a"].pods
+    leader_last = not upgrade_facts.hosts["store-a"].pods
     assert batches[:3] == [f"mon.{name}" for name in ("bca" if leader_last else "abc")]
     assert batches[3:] == ["mgr.b", "mgr.a", "osd.0", "osd.1 osd.2"]
     assert "oldest release of OSDs" in [change.subject for change in plan.changes]
 
 
-def test_no_other_change_restarts_a_daemon_before_its_turn(cluster):
+def test_no_other_change_restarts_a_daemon_before_its_turn(upgrade_facts):
     limits = {"limits": {"memory": "8Gi"}}
-    plan = planned(after(cluster), resources={"mgr": limits, "osd": limits})
+    plan = plan_upgrade(with_upgraded(upgrade_facts), resources={"mgr": limits, "osd": limits})
     assert not [change for change in plan.changes if change.subject.startswith(("mgr.", "osd."))]
 
 
 @pytest.mark.parametrize(("done", "expected"), [("mon.a", False), ("mon", True)])
-def test_no_osd_is_made_that_is_newer_than_the_mons(cluster, done, expected):
-    host = cluster.hosts["store-a"]
-    cluster_facts = facts.changed(
-        cluster, replace(host, devices=(*host.devices, facts.disk("sdc")))
+def test_no_osd_is_made_that_is_newer_than_the_mons(upgrade_facts, done, expected):
+    host = upgrade_facts.hosts["store-a"]
+    cluster_facts = facts.with_changes(
+        upgrade_facts, replace(host, devices=(*host.devices, facts.disk("sdc")))
     )
-    plan = planned(after(cluster_facts, done), storage={"useAllNodes": True, "useAllDevices": True})
+    plan = plan_upgrade(
+        with_upgraded(cluster_facts, done), storage={"useAllNodes": True, "useAllDevices": True}
+    )
     assert any(change.action is Action.PREPARE for change in plan.changes) is expected
 
 
-def test_osds_wait_for_cephs_consent(cluster):
+def test_osds_wait_for_cephs_consent(upgrade_facts):
     answers = tuple(StopAnswer(osd=osd, ok=False, reason="pg 1.0") for osd in range(3))
-    plan = planned(after(cluster, "mon", "mgr", ok_to_stop=answers))
-    assert (upgraded(plan.changes), codes(plan)) == ([], ["NotOkToStop"])
+    plan = plan_upgrade(with_upgraded(upgrade_facts, "mon", "mgr", ok_to_stop=answers))
+    assert (upgraded_names(plan.changes), blocker_codes(plan)) == ([], ["NotOkToStop"])
 
 
-def test_each_check_that_blocks_is_named(cluster):
-    cluster_facts = after(
-        cluster, "mon", status=health("MON_DOWN", "PG_DAMAGED", "FS_DEGRADED", "OTHER")
+def test_each_check_that_blocks_is_named(upgrade_facts):
+    cluster_facts = with_upgraded(
+        upgrade_facts,
+        "mon",
+        status=status_with_checks("MON_DOWN", "PG_DAMAGED", "FS_DEGRADED", "OTHER"),
     )
-    plan = planned(cluster_facts)
-    assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeUnhealthy"] * 2)
+    plan = plan_upgrade(cluster_facts)
+    assert (upgraded_names(plan.changes), blocker_codes(plan)) == ([], ["UpgradeUnhealthy"] * 2)
     assert "MON_DOWN (why)" in plan.blocked[0].message
     assert "PG_DAMAGED (why)" in plan.blocked[1].message
-    assert upgraded(planned(cluster_facts, skipUpgradeChecks=True).changes)
-    assert upgraded(planned(after(cluster, status=health("MON_DOWN", muted=True))).changes)
+    assert upgraded_names(plan_upgrade(cluster_facts, skipUpgradeChecks=True).changes)
+    assert upgraded_names(
+        plan_upgrade(
+            with_upgraded(upgrade_facts, status=status_with_checks("MON_DOWN", muted=True))
+        ).changes
+    )
 
 
-def test_any_error_prevents_the_start_but_not_the_rest(cluster):
-    status = health("MGR_MODULE_ERROR", severity="HEALTH_ERR")
-    plan = planned(after(cluster, status=status))
-    assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeRefused"])
+def test_any_error_prevents_the_start_but_not_the_rest(upgrade_facts):
+    status = status_with_checks("MGR_MODULE_ERROR", severity="HEALTH_ERR")
+    plan = plan_upgrade(with_upgraded(upgrade_facts, status=status))
+    assert (upgraded_names(plan.changes), blocker_codes(plan)) == ([], ["UpgradeRefused"])
     assert "MGR_MODULE_ERROR (why)" in plan.blocked[0].message
-    assert upgraded(planned(after(cluster, "mon.a", status=status)).changes)
+    assert upgraded_names(
+        plan_upgrade(with_upgraded(upgrade_facts, "mon.a", status=status)).changes
+    )
 
 
 @pytest.mark.parametrize(("done", "listed"), [("mgr.b", OLD), ("mgr", NEW)])
-def test_nothing_follows_a_daemon_that_is_not_back(cluster, done, listed):
+def test_nothing_follows_a_daemon_that_is_not_back(upgrade_facts, done, listed):
     """The upgrade waits while Ceph lists the version of only one of the two mgrs."""
-    versions = {**after(cluster, "mon", done).cluster.versions, "mgr": {TEXTS[listed]: 1}}
-    plan = planned(after(cluster, "mon", done, versions=versions))
-    assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeWaits"])
+    versions = {
+        **with_upgraded(upgrade_facts, "mon", done).cluster.versions,
+        "mgr": {TEXTS[listed]: 1},
+    }
+    plan = plan_upgrade(with_upgraded(upgrade_facts, "mon", done, versions=versions))
+    assert (upgraded_names(plan.changes), blocker_codes(plan)) == ([], ["UpgradeWaits"])
 
 
-def test_an_old_mon_on_an_unreachable_host_holds_back_the_mgrs(cluster):
-    plan = planned(facts.changed(after(cluster, "mon.a", "mon.b"), facts.silent("store-c")))
-    assert (upgraded(plan.changes), plan.upgrade.current) == ([], "mon")
+def test_an_old_mon_on_an_unreachable_host_holds_back_the_mgrs(upgrade_facts):
+    plan = plan_upgrade(
+        facts.with_changes(
+            with_upgraded(upgrade_facts, "mon.a", "mon.b"), facts.unreachable_host("store-c")
+        )
+    )
+    assert (upgraded_names(plan.changes), plan.upgrade.current) == ([], "mon")
 
 
 @pytest.mark.parametrize("is_in", [True, False])
-def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(cluster, is_in):
-    first, *others = cluster.cluster.osds
+def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(upgrade_facts, is_in):
+    first, *others = upgrade_facts.cluster.osds
     osds = (replace(first, up=False, in_=is_in), *others)
-    versions = after(cluster, *CORE).cluster.versions
-    plan = planned(after(cluster, "mon", "mgr", "osd.1", "osd.2", osds=osds, versions=versions))
+    versions = with_upgraded(upgrade_facts, *CORE_TYPES).cluster.versions
+    plan = plan_upgrade(
+        with_upgraded(upgrade_facts, "mon", "mgr", "osd.1", "osd.2", osds=osds, versions=versions)
+    )
     assert bool(plan.upgrade) is is_in
 
 
-@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
+@pytest.mark.parametrize("upgrade_facts", ["hosts"], indirect=True)
 @pytest.mark.parametrize(
     ("since", "is_in", "waits"),
     [
@@ -189,64 +212,80 @@ def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(cluster, is_in):
         (None, False, True),
     ],
 )
-def test_osds_go_on_without_one_that_was_dead_before_the_upgrade(cluster, since, is_in, waits):
+def test_osds_go_on_without_one_that_was_dead_before_the_upgrade(
+    upgrade_facts, since, is_in, waits
+):
     """osd.0 has been down `since` that time, and the mons began at 100, the mgrs at 140."""
-    first, *others = cluster.cluster.osds
+    first, *others = upgrade_facts.cluster.osds
     osds = (replace(first, up=False, in_=is_in, down_since=since), *others)
     times = {
         f"upgrade/times/{NEW}/{kind}": {"began": at, "ended": at + 30, "seconds": 9, "daemons": 3}
         for kind, at in (("mon", 100), ("mgr", 140))
     }
-    cluster_facts = after(cluster, "mon", "mgr", osds=osds, intents=times)
-    plan = planned(
-        facts.with_daemon(cluster_facts, "store-a", DaemonType.OSD, version="", active="failed")
+    cluster_facts = with_upgraded(upgrade_facts, "mon", "mgr", osds=osds, intents=times)
+    plan = plan_upgrade(
+        facts.with_daemon_fields(
+            cluster_facts, "store-a", DaemonType.OSD, version="", active="failed"
+        )
     )
-    assert upgraded(plan.changes) == ([] if waits else ["osd.1"])
+    assert upgraded_names(plan.changes) == ([] if waits else ["osd.1"])
 
 
-def test_osds_are_upgraded_on_a_host_that_gets_no_new_ones(cluster):
+def test_osds_are_upgraded_on_a_host_that_gets_no_new_ones(upgrade_facts):
     storage = {"useAllNodes": False, "nodes": [{"name": "store-b"}]}
-    assert upgraded(planned(after(cluster, "mon", "mgr"), storage=storage).changes) == ["osd.0"]
+    assert upgraded_names(
+        plan_upgrade(with_upgraded(upgrade_facts, "mon", "mgr"), storage=storage).changes
+    ) == ["osd.0"]
 
 
-def test_no_working_mon_gets_the_new_version_while_ceph_does_not_answer(cluster):
-    cluster_facts = facts.with_daemon(after(cluster), "store-a", DaemonType.MON, record="stale")
-    assert planned(facts.changed(cluster_facts, cluster=None)).changes == ()
-
-
-@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
-def test_a_gateway_that_does_not_tell_its_version_is_not_taken_for_upgraded(cluster):
-    host, gateway = cluster.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
-    cluster_facts = after(
-        facts.changed(cluster, replace(host, daemons=(*host.daemons, gateway))), *CORE
+def test_no_working_mon_gets_the_new_version_while_ceph_does_not_answer(upgrade_facts):
+    cluster_facts = facts.with_daemon_fields(
+        with_upgraded(upgrade_facts), "store-a", DaemonType.MON, record="stale"
     )
-    plan = planned(facts.with_daemon(cluster_facts, "store-a", DaemonType.RGW, version=""))
+    assert plan_upgrade(facts.with_changes(cluster_facts, cluster=None)).changes == ()
+
+
+@pytest.mark.parametrize("upgrade_facts", ["hosts"], indirect=True)
+def test_a_gateway_that_does_not_tell_its_version_is_not_taken_for_upgraded(upgrade_facts):
+    host, gateway = upgrade_facts.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
+    cluster_facts = with_upgraded(
+        facts.with_changes(upgrade_facts, replace(host, daemons=(*host.daemons, gateway))),
+        *CORE_TYPES,
+    )
+    plan = plan_upgrade(
+        facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.RGW, version="")
+    )
     assert "rgw.s.a (its admin socket" in plan.blocked[0].message
 
 
-def test_a_newer_patch_release_behind_the_same_tag_is_no_upgrade(cluster):
+def test_a_newer_patch_release_behind_the_same_tag_is_no_upgrade(upgrade_facts):
     newer = {"ceph version 20.2.5 (3) tentacle": 3}
-    versions = {**after(cluster, *CORE).cluster.versions, "osd": newer}
-    assert planned(after(cluster, *CORE, versions=versions)).upgrade is None
+    versions = {**with_upgraded(upgrade_facts, *CORE_TYPES).cluster.versions, "osd": newer}
+    assert (
+        plan_upgrade(with_upgraded(upgrade_facts, *CORE_TYPES, versions=versions)).upgrade is None
+    )
 
 
 @pytest.mark.parametrize(
     ("before", "paused"), [("true", True), ("mon", True), ("mgr", True), ("osd", False)]
 )
-def test_both_kinds_of_pause_hold_from_the_named_daemons_on(cluster, before, paused):
+def test_both_kinds_of_pause_hold_from_the_named_daemons_on(upgrade_facts, before, paused):
     """A pause is a stored request or an annotation. Here the mgrs are next."""
-    stored = after(cluster, "mon", intents={"upgrade/pause": {"before": before}})
-    for plan in (planned(stored), planned(after(cluster, "mon"), pause=before)):
-        assert codes(plan) == ["UpgradePaused"] * paused
-        assert bool(upgraded(plan.changes)) is not paused
+    stored = with_upgraded(upgrade_facts, "mon", intents={"upgrade/pause": {"before": before}})
+    for plan in (
+        plan_upgrade(stored),
+        plan_upgrade(with_upgraded(upgrade_facts, "mon"), pause=before),
+    ):
+        assert blocker_codes(plan) == ["UpgradePaused"] * paused
+        assert bool(upgraded_names(plan.changes)) is not paused
 
 
 @pytest.mark.parametrize("unknown", [{"intents": None}, {"versions": {}}, {"status": {}}])
-def test_nothing_is_upgraded_without_cephs_answers(cluster, unknown):
-    assert upgraded(planned(after(cluster, **unknown)).changes) == []
+def test_nothing_is_upgraded_without_cephs_answers(upgrade_facts, unknown):
+    assert upgraded_names(plan_upgrade(with_upgraded(upgrade_facts, **unknown)).changes) == []
 
 
-def test_the_plan_shows_the_whole_path_with_the_last_times(cluster):
+def test_the_plan_shows_the_whole_path_with_the_last_times(upgrade_facts):
     times = {"began": 0, "ended": 900, "seconds": 300, "daemons": 3}
     intents = {
         "upgrade/times/16.2.15/osd": {**times, "ended": 400},
@@ -254,7 +293,7 @@ def test_the_plan_shows_the_whole_path_with_the_last_times(cluster):
         f"upgrade/times/{OLD}/mon": {"seconds": "damaged"},
         f"upgrade/times/{NEW}/mon": times,
     }
-    plan = planned(after(cluster, "mon", intents=intents))
+    plan = plan_upgrade(with_upgraded(upgrade_facts, "mon", intents=intents))
     assert plans.plan_text(ClusterKey("a", "b"), plan).split("\n\n")[1].splitlines() == [
         "upgrade from Ceph 18.2.7 to 20.2.4",
         "  done   mon  3 of 3: one at a time, while the others keep the quorum",
@@ -268,96 +307,112 @@ def test_the_plan_shows_the_whole_path_with_the_last_times(cluster):
     assert "current: mgr" in documents.dumps(documents.plan_document(plan), "yaml")
 
 
-def test_the_upgrade_of_a_mon_is_locked_on_its_host_too(cluster):
-    cluster_facts = after(cluster, "mon.a")
-    run = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS)
+def test_the_upgrade_of_a_mon_is_locked_on_its_host_too(upgrade_facts):
+    cluster_facts = with_upgraded(upgrade_facts, "mon.a")
+    run = variables.for_step(plan_upgrade(cluster_facts).first, cluster_facts, facts.OUR_FSID)
     assert locking.hosts_to_lock(run, cluster_facts) == ("store-a", "store-b")
 
 
-def test_a_run_gets_its_daemons_and_the_time_so_far(cluster):
-    cluster_facts = after(cluster, "mon.a", intents={f"upgrade/times/{NEW}/mon": {"seconds": 7}})
-    extra = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS).extra
+def test_a_run_gets_its_daemons_and_the_time_so_far(upgrade_facts):
+    cluster_facts = with_upgraded(
+        upgrade_facts, "mon.a", intents={f"upgrade/times/{NEW}/mon": {"seconds": 7}}
+    )
+    extra = variables.for_step(
+        plan_upgrade(cluster_facts).first, cluster_facts, facts.OUR_FSID
+    ).extra
     assert (extra["upgrade_daemons"], extra["upgrade_times"]) == (["mon.b"], {"seconds": 7})
 
 
-@pytest.mark.parametrize("kind", CORE)
-def test_only_a_daemon_on_a_host_that_needs_nothing_else_gets_the_short_playbook(cluster, kind):
+@pytest.mark.parametrize("kind", CORE_TYPES)
+def test_only_a_daemon_on_a_host_that_needs_nothing_else_gets_the_short_playbook(
+    upgrade_facts, kind
+):
     def playbook(**fields):
-        steps = planned(after(cluster, *CORE[: CORE.index(kind)]), **fields).steps
-        return variables.playbook(next(step for step in steps if upgraded(step.changes)))
+        steps = plan_upgrade(
+            with_upgraded(upgrade_facts, *CORE_TYPES[: CORE_TYPES.index(kind)]), **fields
+        ).steps
+        return variables.playbook(next(step for step in steps if upgraded_names(step.changes)))
 
-    assert playbook() == (f"{kind}.yml" if cluster.hosts["store-a"].pods else "upgrade.yml")
+    assert playbook() == (f"{kind}.yml" if upgrade_facts.hosts["store-a"].pods else "upgrade.yml")
     assert playbook(resources={kind: {"limits": {"memory": "8Gi"}}}) == f"{kind}.yml"
 
 
-@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
-def test_the_short_playbook_asks_consent_for_the_whole_batch(cluster):
-    cluster_facts = after(cluster, "mon", "mgr", "osd.0")
-    extra = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS).extra
+@pytest.mark.parametrize("upgrade_facts", ["hosts"], indirect=True)
+def test_the_short_playbook_asks_consent_for_the_whole_batch(upgrade_facts):
+    cluster_facts = with_upgraded(upgrade_facts, "mon", "mgr", "osd.0")
+    extra = variables.for_step(
+        plan_upgrade(cluster_facts).first, cluster_facts, facts.OUR_FSID
+    ).extra
     assert extra["upgrade_consent_osds"] == [1, 2]
     assert extra["upgrade_daemons_by_host"] == {"store-b": ["osd.1"], "store-c": ["osd.2"]}
 
 
-@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
+@pytest.mark.parametrize("upgrade_facts", ["hosts"], indirect=True)
 @pytest.mark.parametrize(
     ("done", "asked"),
     [("mon.a", None), ("mon.a mon.b", [0, 1, 2]), ("mon", None), ("mon mgr.b", [0, 1, 2])],
 )
-def test_the_last_mon_and_the_last_mgr_ask_which_osds_may_follow(cluster, done, asked):
-    cluster_facts = after(cluster, *done.split())
-    extra = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS).extra
+def test_the_last_mon_and_the_last_mgr_ask_which_osds_may_follow(upgrade_facts, done, asked):
+    cluster_facts = with_upgraded(upgrade_facts, *done.split())
+    extra = variables.for_step(
+        plan_upgrade(cluster_facts).first, cluster_facts, facts.OUR_FSID
+    ).extra
     assert extra.get("facts_restarting_osds") == asked
     assert bool(extra.get("upgrade_respawning_mgrs")) is (done == "mon.a mon.b")
 
 
-def test_the_host_of_an_upgraded_mon_is_locked_too(cluster):
-    cluster_facts = after(cluster, "mon.a")
-    run = variables.for_step(planned(cluster_facts).first, cluster_facts, facts.OURS)
+def test_the_host_of_an_upgraded_mon_is_locked_too(upgrade_facts):
+    cluster_facts = with_upgraded(upgrade_facts, "mon.a")
+    run = variables.for_step(plan_upgrade(cluster_facts).first, cluster_facts, facts.OUR_FSID)
     assert locking.hosts_to_lock(run, cluster_facts) == ("store-a", "store-b")
 
 
-def test_errors_about_old_keys_are_announced_and_explained_until_they_end(cluster):
+def test_errors_about_old_keys_are_announced_and_explained_until_they_end(upgrade_facts):
     def note(*done, **view):
-        notices = planned(after(cluster, *done, **view)).notices
+        notices = plan_upgrade(with_upgraded(upgrade_facts, *done, **view)).notices
         return "".join(notice.message for notice in notices if notice.code == "KeysInsecure")
 
     code = "AUTH_INSECURE_SERVICE_TICKETS"
     assert "after the upgrade, in spec.security.cephx.daemon set keyType: aes256k" in note()
-    assert note(*CORE, status=health(code, severity="HEALTH_ERR")) == (
+    assert note(*CORE_TYPES, status=status_with_checks(code, severity="HEALTH_ERR")) == (
         f"Ceph reports HEALTH_ERR for the old type of keys ({code}), but clients keep working; "
         "run `ceph mon set auth_service_cipher aes256k`"
     )
-    assert note(*CORE, status=health(code, severity="HEALTH_ERR", muted=True)) == note(*CORE) == ""
+    assert (
+        note(*CORE_TYPES, status=status_with_checks(code, severity="HEALTH_ERR", muted=True))
+        == note(*CORE_TYPES)
+        == ""
+    )
 
 
-def test_the_upgrade_is_not_finished_before_the_mds(cluster):
-    plan = planned(after(with_mds(cluster), *CORE))
+def test_the_upgrade_is_not_finished_before_the_mds(upgrade_facts):
+    plan = plan_upgrade(with_upgraded(with_filesystem(upgrade_facts), *CORE_TYPES))
     assert "oldest release of OSDs" not in [change.subject for change in plan.changes]
     assert not plan.converged
 
 
 def filesystem_plan(found, pause="false"):
     """Return the plan for a manifest that also has the CephFilesystem `files`."""
-    return planned(found, pause, (filesystems.child(),))
+    return plan_upgrade(found, pause, (filesystems.make_filesystem(),))
 
 
-@pytest.mark.parametrize("cluster", ["pods"], indirect=True)
-def test_mds_do_not_get_an_image_whose_version_is_not_known_yet(cluster, monkeypatch):
+@pytest.mark.parametrize("upgrade_facts", ["pods"], indirect=True)
+def test_mds_do_not_get_an_image_whose_version_is_not_known_yet(upgrade_facts, monkeypatch):
     monkeypatch.undo()
-    cluster_facts = after(with_mds(cluster))
+    cluster_facts = with_upgraded(with_filesystem(upgrade_facts))
     hosts = (replace(host, ceph_version="") for host in cluster_facts.hosts.values())
-    assert filesystem_plan(facts.changed(cluster_facts, *hosts)).changes == ()
+    assert filesystem_plan(facts.with_changes(cluster_facts, *hosts)).changes == ()
 
 
-def test_a_filesystem_is_left_alone_until_the_osds_are_upgraded(cluster):
-    changes = filesystem_plan(after(with_mds(cluster), "mon", "mgr")).changes
+def test_a_filesystem_is_left_alone_until_the_osds_are_upgraded(upgrade_facts):
+    changes = filesystem_plan(with_upgraded(with_filesystem(upgrade_facts), "mon", "mgr")).changes
     assert [change.subject for change in changes] == ["osd.0"]
 
 
 @pytest.mark.parametrize("state", [{}, {"standby_replay": False, "ranks": 2}])
-def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(cluster, state):
-    plan = filesystem_plan(after(with_mds(cluster, **state), *CORE))
-    assert upgraded(plan.changes)[0] == "mds.files-b"
+def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(upgrade_facts, state):
+    plan = filesystem_plan(with_upgraded(with_filesystem(upgrade_facts, **state), *CORE_TYPES))
+    assert upgraded_names(plan.changes)[0] == "mds.files-b"
     (before,) = plan.first.roles["mds"]["mds_alone"]
     (afterwards,) = plan.first.roles["filesystems"]["filesystems_wanted"]
     assert {
@@ -366,15 +421,22 @@ def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(cluster, state
 
 
 @pytest.mark.parametrize(("done", "restored"), [("mds.files-b", False), ("mds", True)])
-def test_its_settings_return_only_when_all_its_mds_are_upgraded(cluster, done, restored):
-    plan = filesystem_plan(after(with_mds(cluster, standby_replay=False), *CORE, done), "true")
-    assert ("set standby_replay of filesystem files" in filesystems.lines(plan)) is restored
+def test_its_settings_return_only_when_all_its_mds_are_upgraded(upgrade_facts, done, restored):
+    plan = filesystem_plan(
+        with_upgraded(with_filesystem(upgrade_facts, standby_replay=False), *CORE_TYPES, done),
+        "true",
+    )
+    assert ("set standby_replay of filesystem files" in filesystems.change_lines(plan)) is restored
 
 
-def test_a_known_passing_cause_is_named_without_an_override(cluster):
+def test_a_known_passing_cause_is_named_without_an_override(upgrade_facts):
     def message(code, **view):
-        status = {**health(code), "pgmap": view.pop("pgmap", {})}
-        return planned(after(cluster, "mon", status=status, **view)).blocked[0].message
+        status = {**status_with_checks(code), "pgmap": view.pop("pgmap", {})}
+        return (
+            plan_upgrade(with_upgraded(upgrade_facts, "mon", status=status, **view))
+            .blocked[0]
+            .message
+        )
 
     peering = {"num_pgs": 1, "pgs_by_state": [{"state_name": "peering", "count": 1}]}
     assert message("PG_AVAILABILITY", pgmap=peering) == (

@@ -14,19 +14,21 @@ from tests.fakes.plans import plan_for
 def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
     """Return facts in which daemons run these versions, and the image has the version `image`."""
     daemon_counts = {f"ceph version {version} (0123) tentacle (stable)": 3 for version in versions}
-    cluster_facts = facts.changed(
-        facts.healthy(),
-        cluster=facts.view(
+    cluster_facts = facts.with_changes(
+        facts.healthy_cluster(),
+        cluster=facts.ceph_state(
             versions={"overall": daemon_counts}, status={"health": {"status": health}}
         ),
     )
     hosts = (replace(host, pods=pods, ceph_version=image) for host in cluster_facts.hosts.values())
-    return facts.changed(cluster_facts, *hosts)
+    return facts.with_changes(cluster_facts, *hosts)
 
 
 def codes(found, **spec):
     """Return the codes of the reasons why the image's version is refused."""
-    return [reason.code for reason in version_checks.blocking_reasons(facts.spec(**spec), found)]
+    return [
+        reason.code for reason in version_checks.blocking_reasons(facts.make_spec(**spec), found)
+    ]
 
 
 @pytest.mark.parametrize(
@@ -57,7 +59,7 @@ def test_another_build_of_the_release_is_an_upgrade_too(hosts, before, expected)
         {"image": ["ceph:v20.2.4-2", None]},
     )
     for host in hosts:
-        cluster_facts = facts.with_daemon(
+        cluster_facts = facts.with_daemon_fields(
             cluster_facts,
             f"store-{host}",
             DaemonType.MON,
@@ -82,7 +84,7 @@ def test_an_upgrade_is_refused_if_some_daemons_would_keep_the_old_release(image,
     cluster_facts = running("19.2.3", image=image)
     one_old_daemon = {"ceph version 19.2.3 (0123) squid (stable)": 1}
     versions = {**cluster_facts.cluster.versions, "rbd-mirror": one_old_daemon, "tcmu-runner": {}}
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
     )
     assert codes(cluster_facts, **spec) == expected
@@ -99,7 +101,7 @@ def test_an_upgrade_that_has_begun_continues():
         running("19.2.3", health="HEALTH_ERR", pods=False),
         running("19.2.3", health="HEALTH_ERR", image=""),
         running(health="HEALTH_ERR"),
-        facts.changed(running("19.2.3"), cluster=None),
+        facts.with_changes(running("19.2.3"), cluster=None),
     ],
 )
 def test_the_same_release_or_an_unknown_one_is_not_refused(found):
@@ -125,10 +127,10 @@ def test_a_downgrade_is_always_refused(skip):
 )
 def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, words):
     cluster_facts = running(*versions)
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, required_osd_release=required)
     )
-    plan = plan_for(facts.spec(skipUpgradeChecks=True), cluster_facts)
+    plan = plan_for(facts.make_spec(skipUpgradeChecks=True), cluster_facts)
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeTooFar", False)
     assert words in reason.message
@@ -137,19 +139,21 @@ def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, wo
 def test_a_gateway_that_is_ahead_does_not_allow_a_jump():
     cluster_facts = running("16.2.15", "20.2.4")
     versions = {**cluster_facts.cluster.versions, "mon": {"ceph version 16.2.15": 3}}
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
     )
     assert codes(cluster_facts) == ["UpgradeTooFar"]
 
 
 def test_a_jump_is_refused_without_a_quorum_too():
-    cluster_facts = facts.with_daemon(running(), "store-a", facts.DaemonType.MON, version="16.2.15")
-    assert codes(facts.changed(cluster_facts, cluster=None)) == ["UpgradeTooFar"]
+    cluster_facts = facts.with_daemon_fields(
+        running(), "store-a", facts.DaemonType.MON, version="16.2.15"
+    )
+    assert codes(facts.with_changes(cluster_facts, cluster=None)) == ["UpgradeTooFar"]
 
 
 def test_a_refused_upgrade_changes_nothing():
-    plan = plan_for(facts.spec(), running("19.2.3", health="HEALTH_ERR"))
+    plan = plan_for(facts.make_spec(), running("19.2.3", health="HEALTH_ERR"))
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeRefused", True)
@@ -158,7 +162,7 @@ def test_a_refused_upgrade_changes_nothing():
 
 
 def test_a_deletion_is_not_refused_as_an_upgrade():
-    plan = plan_for(facts.spec(), running("19.2.3", health="HEALTH_ERR"), deleting=True)
+    plan = plan_for(facts.make_spec(), running("19.2.3", health="HEALTH_ERR"), deleting=True)
 
     assert "UpgradeRefused" not in [reason.code for reason in plan.blocked]
 
@@ -174,7 +178,7 @@ def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds
         "osd": {f"ceph version {osds} (0123) (stable)": 1},
         "mds": {"ceph version 19.2.3 (0123) squid (stable)": 1},
     }
-    cluster_facts = facts.changed(
+    cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
     )
     assert directives.core_daemons_differ_from_image(cluster_facts) is expected
@@ -186,7 +190,7 @@ def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
     managed = (
         replace(node, package_policy=Policy.MANAGED) for node in cluster_facts.hosts.values()
     )
-    cluster_facts = facts.changed(cluster_facts, *managed)
+    cluster_facts = facts.with_changes(cluster_facts, *managed)
     one_old_daemon = {"ceph version 19.2.3 (0123) squid (stable)": 1}
     cluster = replace(
         cluster_facts.cluster,
@@ -195,8 +199,8 @@ def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
     host = next(iter(cluster_facts.hosts.values()))
     ours = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
     host = replace(host, daemons=(*host.daemons, ours))
-    assert codes(facts.changed(cluster_facts, host, cluster=cluster), **spec) == []
+    assert codes(facts.with_changes(cluster_facts, host, cluster=cluster), **spec) == []
 
     two = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one_old_daemon, 2)}
-    beside_another = facts.changed(cluster_facts, host, cluster=replace(cluster, versions=two))
+    beside_another = facts.with_changes(cluster_facts, host, cluster=replace(cluster, versions=two))
     assert codes(beside_another, **spec) == ["UpgradeRefused"]

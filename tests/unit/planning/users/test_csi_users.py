@@ -15,7 +15,7 @@ from orchestrator.planning.services import host_services
 from orchestrator.planning.users import caps, csi_users
 from tests.fakes import facts
 from tests.fakes.foreign import MGR_USERS
-from tests.fakes.plans import plan_for, steps_in
+from tests.fakes.plans import plan_for, steps_of_planner
 
 ASKED = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
 NEWEST = ("aes256k",)
@@ -48,7 +48,7 @@ def seen(auth=(), ciphers=NEWEST, **view):
 
 def work(found, **spec):
     """Return the reason and the service's settings for each planned change of a service."""
-    steps = steps_in(host_services.propose, facts.planner_context(found, **spec))
+    steps = steps_of_planner(host_services.propose, facts.planner_context(found, **spec))
     return [(change.reason, service.settings) for step in steps for change, service in _each(step)]
 
 

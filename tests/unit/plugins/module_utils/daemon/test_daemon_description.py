@@ -1,8 +1,8 @@
 """Test the files that are rendered from a role's description of a daemon.
 
-`entry` returns a description without special settings. `record` is the hash of the daemon's
-configuration. `process` is the hash of the settings that need a restart, and `restart_on` is any
-text whose change forces one.
+`make_description` returns a description without special settings. `record` is the hash of the
+daemon's configuration. `process` is the hash of the settings that need a restart, and `restart_on`
+is any text whose change forces one.
 """
 
 import json
@@ -15,9 +15,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
     daemon_description,
 )
 
-from tests.fakes.descriptions import entry
+from tests.fakes.descriptions import make_description
 
-ENTRY = entry("osd", "4", record="r")
+ENTRY = make_description("osd", "4", record="r")
 
 
 def test_names_match_cephs_packages() -> None:

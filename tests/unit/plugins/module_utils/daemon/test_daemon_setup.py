@@ -1,8 +1,8 @@
 """Test which actions set up the described daemons, for different states of a host.
 
-`entry` returns a description without special settings. A daemon's state file has two hashes:
-`record` of its configuration, and `process` of the settings that need a restart. A "run by hand" is
-an admin's run of the role, which passes no `record`.
+`make_description` returns a description without special settings. A daemon's state file has two
+hashes: `record` of its configuration, and `process` of the settings that need a restart. A "run by
+hand" is an admin's run of the role, which passes no `record`.
 """
 
 import dataclasses
@@ -15,9 +15,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
     daemon_setup,
 )
 
-from tests.fakes.descriptions import entry
+from tests.fakes.descriptions import make_description
 
-ENTRY = entry("mgr", "a")
+ENTRY = make_description("mgr", "a")
 
 
 def described(record: str) -> daemon_description.Daemon:
@@ -294,7 +294,7 @@ def test_a_unit_with_an_alias_starts_with_its_host_without_enable(
 def test_an_option_that_a_gateway_no_longer_gets_leaves_ceph_conf(tmp_path, monkeypatch):
     def gateway(**settings):
         return daemon_description.parse(
-            {**entry("rgw", "s.a"), "settings": settings, "restart_on": str(settings)}
+            {**make_description("rgw", "s.a"), "settings": settings, "restart_on": str(settings)}
         )
 
     conf = tmp_path / "ceph.conf"
@@ -314,7 +314,7 @@ def test_an_option_that_a_gateway_no_longer_gets_leaves_ceph_conf(tmp_path, monk
 def test_the_diff_of_a_record_shows_no_password(first: dict[str, str], password: str) -> None:
     options = str({**first, "rgw_keystone_admin_password": password})
     given = {"restart_on": options, "environment": {"A_TOKEN": password}}
-    record = daemon_description.parse({**entry("rgw", "s3.a"), **given}).state_file()
+    record = daemon_description.parse({**make_description("rgw", "s3.a"), **given}).state_file()
 
     (shown,) = daemon_setup.managed_file.diff([record])
 
