@@ -725,14 +725,14 @@ def observe(
     device_timeout: float,
     cluster_timeout: float,
     secret_digests: Mapping[str, Any] | None = None,
-    restart_queue: questions.ExtraQueries = questions.NONE_WAITING,
+    extra_queries: questions.ExtraQueries = questions.NO_EXTRA_QUERIES,
     *,
     speaks: bool = False,
 ) -> dict[str, Any]:
     """Gather all facts about the host and its cluster.
 
     Normally, only the host of the leader mon queries the cluster. With `speaks=True`, any host
-    whose mon is in quorum queries it. `restart_queue` has the OSDs to check with `ok-to-stop`, and
+    whose mon is in quorum queries it. `extra_queries` has the OSDs to check with `ok-to-stop`, and
     the switches for other optional queries. `secret_digests` has digests by Secret name and key.
 
     The function fails only if the host's disks cannot be listed.
@@ -788,7 +788,7 @@ def observe(
     }
     return {
         "host": host,
-        "cluster": _cluster(reporting_mons, cluster_timeout, secret_digests or {}, restart_queue),
+        "cluster": _cluster(reporting_mons, cluster_timeout, secret_digests or {}, extra_queries),
     }
 
 
@@ -854,7 +854,7 @@ def _cluster(
     views: dict[str, monmap.MonView],
     timeout: float,
     secret_digests: Mapping[str, Any],
-    restart_queue: questions.ExtraQueries,
+    extra_queries: questions.ExtraQueries,
 ) -> dict[str, Any] | None:
     """Query the cluster through the first mon in `views`, which has each mon's own status by id."""
     if not views:
@@ -863,7 +863,7 @@ def _cluster(
 
     mon_id, view = next(iter(views.items()))
     secrets = {digest for keys in secret_digests.values() for digest in keys.values()}
-    return cluster_view.collect(view, timeout, _keyrings(mon_id), secrets, restart_queue)
+    return cluster_view.collect(view, timeout, _keyrings(mon_id), secrets, extra_queries)
 
 
 def _keyrings(mon_id: str) -> list[tuple[str, str]]:
@@ -901,7 +901,7 @@ def main() -> None:
     )
     params = module.params
     layout.CALLER.runtime = params["runtime"] or ""
-    restart_queue = questions.ExtraQueries(
+    extra_queries = questions.ExtraQueries(
         params["restarting_osds"],
         params["restarting_at_once"],
         grown=params["grown_osds"],
@@ -920,7 +920,7 @@ def main() -> None:
             params["device_timeout"],
             params["cluster_timeout"],
             params["secret_facts"].get("secrets", params["digests"]),
-            restart_queue,
+            extra_queries,
             speaks=params["speaks"],
         )
     except devices.DeviceError as error:

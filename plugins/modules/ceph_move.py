@@ -72,7 +72,7 @@ from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, commands, intents
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.placement import throttled_move
-from ..module_utils.shared.stored import MOVE_INTENT, MOVE_REQUEST
+from ..module_utils.shared.stored import MOVE_REQUEST, MOVE_STATE_KEY
 
 _TRIES = 20
 
@@ -80,13 +80,13 @@ _TRIES = 20
 def _store_request(module: AnsibleModule) -> dict[str, Any]:
     """Store the request in the config-key store, if a move is under way.
 
-    "Intents" are our entries in that store. `MOVE_INTENT` has the progress of the current move,
+    "Intents" are our entries in that store. `MOVE_STATE_KEY` has the progress of the current move,
     and `MOVE_REQUEST` the user's request, such as `{"wish": "pause"}`.
     """
     request = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
         stored = intents.read_all(client)
-        if MOVE_INTENT not in stored or stored.get(MOVE_REQUEST) == request:
+        if MOVE_STATE_KEY not in stored or stored.get(MOVE_REQUEST) == request:
             return commands.result([])
         if not module.check_mode:
             intents.put(client, MOVE_REQUEST, request)

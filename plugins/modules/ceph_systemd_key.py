@@ -87,7 +87,7 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
 
 
 def _daemon_files(user: str, key: str) -> list[ManagedFile]:
-    kind, daemon_id = daemon_types.of_entity(user)
+    kind, daemon_id = daemon_types.parse_entity(user)
     folder = layout.find_daemon(kind.name, daemon_id).folder
     files = _keyrings_with_new_key([folder / "keyring"], user, key)
     if not files:
@@ -111,7 +111,7 @@ def _keyrings_with_new_key(paths: Iterable[Path], user: str, key: str) -> list[M
 
 
 def _restart(daemon: str) -> None:
-    kind, daemon_id = daemon_types.of_entity(daemon)
+    kind, daemon_id = daemon_types.parse_entity(daemon)
     if SUPERVISOR.running(kind.name, [daemon_id]):
         SUPERVISOR.restart(kind.name, daemon_id, _RESTART_SECONDS)
 

@@ -31,7 +31,8 @@ from module_utils.ceph.ceph_client import CephClient
 from module_utils.placement import forecast, maps
 with CephClient() as client:
     told = forecast.Forecast(maps.read(client), json.loads(sys.argv[1]))
-places = {maps.pg_name(p, n): osds for p in told.places for n, osds in enumerate(told.places[p])}
+pools = told.osds_by_pg
+places = {maps.pg_name(p, n): osds for p in pools for n, osds in enumerate(pools[p])}
 print(json.dumps([places, told.figures()]))
 """
 

@@ -53,11 +53,11 @@ FAULTS = [
         *("restart_osd:0 host_fails:2 waiting_run", "would become inactive"),
     ),
     (
-        *(f"{CHECKS}.objections_to_stopping", answer(()), (4, 1, 3, False)),
+        *(f"{CHECKS}.reasons_not_to_stop", answer(()), (4, 1, 3, False)),
         *("maintenance:0 maintenance:2", "without the hosts in maintenance"),
     ),
     (
-        *(f"{CHECKS}.objection_to_destroying", answer(""), (5, 1, 3, False)),
+        *(f"{CHECKS}.why_not_destroy", answer(""), (5, 1, 3, False)),
         *("host_fails:4 remove_osd:0 run", "has cost PG"),
     ),
     (
@@ -86,14 +86,14 @@ FAULTS = [
     ),
     (
         *(
-            f"{CHECKS}._objection_to_stopping",
+            f"{CHECKS}._why_not_stop",
             answer(""),
             ERASURE_CODED,
         ),
         *("disk_fails:0 maintenance:4", "has cost PG 2."),
     ),
     (
-        *(f"{CHECKS}.objection_to_destroying", answer(""), ERASURE_CODED),
+        *(f"{CHECKS}.why_not_destroy", answer(""), ERASURE_CODED),
         "host_fails:4 status host_fails:3 host_fails:2 force_osd_out:3 force_osd_out:2 run",
         "has cost the data of PG 2.",
     ),

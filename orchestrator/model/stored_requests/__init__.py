@@ -35,10 +35,10 @@ class StoredRequests:
     hosts = Prefix(retirements.HOST_PREFIX, HostRequest.parse)
     restarts = Prefix("restart/", requests.RestartRequest.parse)  # by daemon
     reboots = Prefix("reboot/", requests.RebootRequest.parse)  # by host
-    move = Key(stored.MOVE_INTENT, requests.StoredMove.parse)
+    move = Key(stored.MOVE_STATE_KEY, requests.StoredMove.parse)
     move_request = Key(stored.MOVE_REQUEST, requests.MoveRequest.parse)
     upgrade_pause = Key("upgrade/pause", requests.UpgradePause.parse)
-    autoscaler_hold = Key(stored.AUTOSCALER_INTENT, requests.AutoscalerHold.parse)
+    autoscaler_hold = Key(stored.AUTOSCALER_KEY, requests.AutoscalerHold.parse)
 
     # Records of what was done or found.
     cephx_keys = Prefix("keys/", records.KeyRecord.parse)  # by "GROUP" or "GROUP/USER"
@@ -46,7 +46,7 @@ class StoredRequests:
     last_reboot = Key("reboots/last", records.LastReboot.parse)
     last_backup = Key("backup/last", records.LastBackup.parse)
     adoption = Key("adoption/cluster", records.AdoptionRecord.parse)
-    cephadm = Key(stored.CEPHADM_INTENT, records.CephadmRecord.parse)
+    cephadm = Key(stored.CEPHADM_KEY, records.CephadmRecord.parse)
     earlier_values = Prefix(stored.EARLIER_VALUES, records.EarlierValues.parse)  # by scope
     losses = Prefix("lost/", records.Loss.parse)  # by "OWNER/SUBJECT"
     certificates = Prefix("certificate/", records.CertificateNote.parse)  # by object store

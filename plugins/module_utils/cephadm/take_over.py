@@ -15,7 +15,7 @@ from ..cluster import cluster, intents
 from ..common import managed_file
 from ..daemon import readiness
 from ..host.file_paths import CEPHADM_STATE
-from ..shared.stored import CEPHADM_INTENT
+from ..shared.stored import CEPHADM_KEY
 from . import state
 
 if TYPE_CHECKING:
@@ -39,14 +39,14 @@ def pause(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {blocker}")
     # An intent is a note of ours in the mons' config-key store. If this one exists, an earlier run
     # has saved the original state, which must not be overwritten.
-    if CEPHADM_INTENT not in intents.read_all(client):
+    if CEPHADM_KEY not in intents.read_all(client):
         text = json.dumps({"config-key": cephadm_entries, "config": options}, indent=1)
         managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
         takeover = {
             "paused": cephadm_entries.get("pause") == "true",
             "daemons": drop_osds(parameters["daemons"]),
         }
-        intents.put(client, CEPHADM_INTENT, takeover)
+        intents.put(client, CEPHADM_KEY, takeover)
     # `ceph orch pause` works only if cephadm is the orchestrator backend. `wait_while_blocked`
     # retries it.
     if any(

@@ -90,7 +90,7 @@ def process_ids(client: CephClient, daemon: str) -> set[str]:
 
     The id is a gid or an epoch. It changes when the daemon restarts.
     """
-    kind, name = daemon_types.of_entity(daemon)
+    kind, name = daemon_types.parse_entity(daemon)
     if kind.name in _SERVICES:
         return {str(gid) for gid in _in_service_map(client, _SERVICES[kind.name], name)}
     finder = {"mon": _mon_instances, "mgr": _mgr_instances, "osd": _osd_instances}[kind.name]

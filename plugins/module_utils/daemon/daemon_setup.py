@@ -208,8 +208,7 @@ def difference(
     )
     paths = {path for daemon in daemons for path in daemon.unit_files}
     unit_files_change = any(file.path in paths for file in state.files_to_write)
-    # A unit is `stale` if its files have changed since systemd loaded them.
-    changes.reload = unit_files_change or any(unit.stale for unit in state.units.values())
+    changes.reload = unit_files_change or any(unit.needs_reload for unit in state.units.values())
     for daemon in daemons:
         _add_daemon_changes(changes, state, daemon)
         if state.units[daemon.unit].enabled != enabled:
@@ -339,7 +338,7 @@ def _enable(units: Sequence[str]) -> None:
     kinds = {
         unit: daemon_types.by_name(identity[0]) for unit, identity in identities.items() if identity
     }
-    aliased = [unit for unit, kind in kinds.items() if kind.aliased]
+    aliased = [unit for unit, kind in kinds.items() if kind.has_alias]
     for target in sorted({kinds[unit].target for unit in aliased}):
         systemctl.run(
             "add-wants", [unit for unit in aliased if kinds[unit].target == target], target

@@ -176,8 +176,8 @@ def _stopped_mon_ids(
 
     A mon's store may be opened only while the mon has no process.
     """
-    # A unit is `pausing` while systemd waits to restart its process.
-    pausing = {name for name, unit in (states or {}).items() if unit.pausing}
+    # A unit is `awaits_restart` while systemd waits to restart its process.
+    pausing = {name for name, unit in (states or {}).items() if unit.awaits_restart}
     return {
         daemon.id
         for daemon in daemons

@@ -231,7 +231,7 @@ def difference(state: State, services: Sequence[Service]) -> Changes:
             _add_removal_changes(changes, state, service)
     changed = {*(file.path for file in changes.files), *changes.remove}
     changes.reload = any(path.startswith(UNITS) for path in changed) or any(
-        unit.stale for unit in state.units.values()
+        unit.needs_reload for unit in state.units.values()
     )
     return changes
 

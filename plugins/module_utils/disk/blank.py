@@ -39,7 +39,7 @@ class Inspection:
     read_only: bool = False
     in_use: bool = False
     signatures: tuple[str, ...] = ()
-    around: tuple[str, ...] = ()  # signatures of the whole disk, if this is a partition
+    parent_signatures: tuple[str, ...] = ()  # signatures of the whole disk, if this is a partition
     mountpoint: str = ""
     children: tuple[str, ...] = ()
     label: bluestore_label.Label | None = None
@@ -100,7 +100,7 @@ def _inspect_device(path: str) -> Inspection:
             read_only=node.get("ro") in (True, "1"),
             in_use=_is_in_use(device),
             signatures=_content(device, node),
-            around=_parent_disk_signatures(device),
+            parent_signatures=_parent_disk_signatures(device),
             mountpoint=str(node.get("mountpoint") or ""),
             children=tuple(str(child["name"]) for child in node.get("children") or ()),
             label=label,
@@ -147,8 +147,8 @@ def _reasons(inspection: Inspection, *, allow_loop: bool) -> Iterator[str]:
     yield from unavailable_reasons(inspection)
     if inspection.signatures:
         yield f"it holds {', '.join(inspection.signatures)}"
-    if inspection.around:
-        yield f"the disk around it holds {', '.join(inspection.around)}"
+    if inspection.parent_signatures:
+        yield f"the disk around it holds {', '.join(inspection.parent_signatures)}"
     if inspection.copies:
         yield f"it holds an OSD whose head is damaged: {'; '.join(inspection.copies)}"
     if inspection.in_use:

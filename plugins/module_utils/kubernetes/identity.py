@@ -275,7 +275,7 @@ def keyring_name(entity: str) -> str:
     if entity == ADMIN:
         return ADMIN_KEYRING
     fixed_name = _SECRET_NAMES.get(entity) or kubernetes_csi.secret_name(entity)
-    daemon_type, daemon_id = daemon_types.of_entity(entity)
+    daemon_type, daemon_id = daemon_types.parse_entity(entity)
     daemon_secret_name = (
         daemon_type.secret(daemon_id) if daemon_type.name in daemon_types.TYPES else ""
     )

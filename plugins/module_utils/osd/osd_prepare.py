@@ -85,7 +85,7 @@ class Osds:
     def __init__(self, client: CephClient) -> None:
         self._client = client
 
-    def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
+    def osds_by_uuid(self) -> dict[str, prepare_cleanup.OsdInMap]:
         return {
             str(osd["uuid"]): prepare_cleanup.OsdInMap(
                 int(osd["osd"]), _is_new(osd), _last_start_if_new(osd)

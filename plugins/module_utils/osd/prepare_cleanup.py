@@ -40,7 +40,7 @@ class OsdInMap:
 
     - `new`: whether it is certain that the OSD has never been up
     - `up_from`: the epoch of the last start under this OSD id. Ids are reused, so this start may
-      belong to an older OSD (see `since()`). The field is set only if Ceph reports the OSD as
+      belong to an older OSD. The field is set only if Ceph reports the OSD as
       `new` and down.
     """
 
@@ -48,7 +48,7 @@ class OsdInMap:
     new: bool
     up_from: int = 0
 
-    def since(self, epoch: int) -> OsdInMap:
+    def ignoring_starts_until(self, epoch: int) -> OsdInMap:
         """Return this OSD, and set `new` if only an older OSD with the same id has been up.
 
         `epoch` is the OSD map epoch just before this OSD was created. For example, `epoch` is
@@ -62,17 +62,16 @@ class OsdInMap:
 class CleanupDecision:
     """The cleanup steps after an OSD preparation. They run in the order of the fields.
 
-    - `purge`: the ids of the OSDs to remove from Ceph
-    - `dead`: the uuids of the OSDs whose folders may be deleted
+    - `discarded_uuids`: the uuids of the OSDs whose folders may be deleted
     - `wipe`: whether to wipe the device's labels
-    - `keep`: whether the record of the preparation stays for a later run
+    - `keep_record`: whether the record of the preparation stays for a later run
     - `why`: a message for the user
     """
 
-    purge: tuple[int, ...] = ()
-    dead: tuple[str, ...] = ()
+    ids_to_purge: tuple[int, ...] = ()
+    discarded_uuids: tuple[str, ...] = ()
     wipe: bool = False
-    keep: bool = False
+    keep_record: bool = False
     why: str = ""
 
 
@@ -83,7 +82,7 @@ def decide(
     if not uuids:
         return CleanupDecision(why="it had made no OSD yet")
     if not device_state.present:
-        return CleanupDecision(keep=True, why="its device is not here")
+        return CleanupDecision(keep_record=True, why="its device is not here")
     if device_state.uuid in uuids:
         return _decide_with_our_label(uuids, device_state, osds_in_map)
     if device_state.uuid:
@@ -100,7 +99,9 @@ def _decide_without_label(
     started = [f"osd.{osds_in_map[uuid].id}" for uuid in uuids if uuid not in dead]
     also = f"; {', '.join(started)} has run since and is left alone" if started else ""
     return CleanupDecision(
-        purge=_new_ids(dead, osds_in_map), dead=dead, why=f"its device {state}{also}"
+        ids_to_purge=_new_ids(dead, osds_in_map),
+        discarded_uuids=dead,
+        why=f"its device {state}{also}",
     )
 
 
@@ -111,14 +112,18 @@ def _decide_with_our_label(
     others = tuple(uuid for uuid in uuids if uuid != device_state.uuid)
     if osd and (device_state.finished or not osd.new):
         return CleanupDecision(
-            purge=_new_ids(others, osds_in_map), dead=others, why=f"osd.{osd.id} is complete"
+            ids_to_purge=_new_ids(others, osds_in_map),
+            discarded_uuids=others,
+            why=f"osd.{osd.id} is complete",
         )
     if device_state.finished:
         why = f"the OSD {device_state.uuid} is complete, but Ceph does not know it: left alone"
-        return CleanupDecision(purge=_new_ids(others, osds_in_map), dead=others, why=why)
+        return CleanupDecision(
+            ids_to_purge=_new_ids(others, osds_in_map), discarded_uuids=others, why=why
+        )
     return CleanupDecision(
-        purge=_new_ids(uuids, osds_in_map),
-        dead=tuple(uuids),
+        ids_to_purge=_new_ids(uuids, osds_in_map),
+        discarded_uuids=tuple(uuids),
         wipe=True,
         why=f"the OSD {device_state.uuid} was cut off: cleared away",
     )

@@ -42,7 +42,7 @@ _UDEV_SECONDS = 10.0
 class OsdMapAccess(Protocol):
     """The operations on Ceph's OSD map that the cleanup needs."""
 
-    def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
+    def osds_by_uuid(self) -> dict[str, prepare_cleanup.OsdInMap]:
         """Map the uuid of each OSD to what Ceph knows about the OSD."""
 
     def purge_new(self, osd_id: int) -> None:
@@ -53,22 +53,22 @@ def recover_attempt(record: prepare_records.PrepareRecord, osd_map: OsdMapAccess
     """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
-    # OSD ids are reused. `since` ignores a start from before this attempt, by an older OSD.
+    # OSD ids are reused, so a start from before this attempt was that of an older OSD.
     osds_in_map = {
-        uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osd_map).items()
+        uuid: osd.ignoring_starts_until(record.epoch)
+        for uuid, osd in _read_osd_map(uuids, osd_map).items()
     }
     if record.mode == "raw":
         cleanup = prepare_cleanup.decide(uuids, inspect_device(record), osds_in_map)
     else:
         # The attempt used LVM. Its unfinished volumes are destroyed right here.
         cleanup = prepare_volumes.destroy_unfinished(record, osds_in_map)
-    for osd_id in cleanup.purge:
+    for osd_id in cleanup.ids_to_purge:
         osd_map.purge_new(osd_id)
-    # `dead` has the uuids of the OSDs whose folders may be deleted.
-    clear_folders(uuids, cleanup.dead, record.device_now())
+    clear_folders(uuids, cleanup.discarded_uuids, record.device_now())
     if cleanup.wipe:
         wipe(record.device_now(), uuids)
-    if not cleanup.keep:  # otherwise the record stays for a later run
+    if not cleanup.keep_record:
         prepare_records.delete(record)
     return cleanup.why
 
@@ -80,11 +80,11 @@ def _read_osd_map(
 
     If an expected OSD is missing, the map may be stale. It is then read again after one second.
     """
-    osds_in_map = osd_map.known()
+    osds_in_map = osd_map.osds_by_uuid()
     if all(uuid in osds_in_map for uuid in uuids):
         return osds_in_map
     time.sleep(_SETTLE_SECONDS)
-    return osd_map.known()
+    return osd_map.osds_by_uuid()
 
 
 def inspect_device(record: prepare_records.PrepareRecord) -> prepare_cleanup.DeviceContent:

@@ -31,8 +31,8 @@ def destroy_unfinished(
     """Destroy the volumes of unfinished OSDs.
 
     `record` is the host's note about the interrupted preparation, with the OSD uuids, volumes and
-    volume groups that it created. The result has the ids of the OSDs to `purge` from Ceph, and in
-    `dead` the uuids of those whose folders may be deleted.
+    volume groups that it created. The result says which OSDs to purge from Ceph, and whose folders
+    may be deleted.
     """
     uuids = record.uuids()
     mkfs_finished = {
@@ -58,7 +58,9 @@ def destroy_unfinished(
     outcome = (
         f"{complete_count} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
     )
-    return prepare_cleanup.CleanupDecision(purge=ids_to_purge, dead=uuids_to_destroy, why=outcome)
+    return prepare_cleanup.CleanupDecision(
+        ids_to_purge=ids_to_purge, discarded_uuids=uuids_to_destroy, why=outcome
+    )
 
 
 @contextlib.contextmanager

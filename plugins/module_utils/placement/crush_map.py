@@ -39,7 +39,7 @@ class CrushMap:
     max_threads = 4  # leave CPU time for the mon on this host
 
     seeds_at_once = 16384
-    """How many PG numbers ("seeds") one call of `places` should map. Calls run in parallel."""
+    """How many PG numbers ("seeds") one call of `map_pgs` should map. Calls run in parallel."""
 
     def __init__(self, compiled: bytes) -> None:
         self.compiled = compiled
@@ -150,7 +150,7 @@ class CrushMap:
             devices += f"device {osd} osd.{osd}{class_suffix}\n"
         return from_text(_DEVICE.sub("", self._text()).replace("# devices\n", devices))
 
-    def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
+    def map_pgs(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
         """Return the OSDs that CRUSH chooses for each PG number in `seeds`, ignoring upmaps.
 
         `pool` is the pool's entry in `ceph osd dump`, where the key "pool" has its id.

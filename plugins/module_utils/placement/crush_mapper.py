@@ -1,7 +1,7 @@
 """Maps PGs to OSDs by a CRUSH rule, in Python, with the same results as Ceph.
 
 A bucket is fast only if it chooses for many PGs at once. So the rule runs as one generator for each
-PG, which yields a `Request` whenever it needs a bucket's choice. `Mapper.places` collects the
+PG, which yields a `Request` whenever it needs a bucket's choice. `Mapper.map_pgs` collects the
 requests of many PGs, and sends each generator its answer.
 
 As in Ceph, `x` is the number that stands for a PG, and `r` counts its replicas and retries.
@@ -90,7 +90,7 @@ class Mapper:
         rule = {rule["rule_id"]: rule for rule in crush["rules"]}[pool["crush_rule"]]
         self._steps = list(_parse_steps(rule, crush, self._size))
 
-    def places(self, inputs: Sequence[int], reweights: Mapping[int, float]) -> list[list[int]]:
+    def map_pgs(self, inputs: Sequence[int], reweights: Mapping[int, float]) -> list[list[int]]:
         """Return the OSDs for each x in `inputs`. `reweights` has the reweights below 1."""
         self._reweights = {osd: round(weight * _ONE) for osd, weight in reweights.items()}
         self._out = {osd for osd, reweight in self._reweights.items() if not reweight}
@@ -108,7 +108,7 @@ class Mapper:
         Each round advances all generators to their next request. Then each bucket answers all of
         its requests in one call.
         """
-        places: list[list[int]] = [[] for __ in inputs]
+        osds_by_pg: list[list[int]] = [[] for __ in inputs]
         runs = [self._run_rule(x) for x in inputs]
         answers: list[tuple[int, Any]] = [(index, None) for index in range(len(inputs))]
         while answers:
@@ -117,7 +117,7 @@ class Mapper:
                 try:
                     bucket, position, r = runs[index].send(item)
                 except StopIteration as finished:  # noqa: PERF203 - a generator returns this way
-                    places[index] = finished.value
+                    osds_by_pg[index] = finished.value
                 else:
                     # A bucket may have a row of weights for each replica position. Later positions
                     # use its last row.
@@ -128,7 +128,7 @@ class Mapper:
                 choose = bucket.choose_again if self.remembers else bucket.choose
                 items = choose([(inputs[index], r) for index, r in requests], weight_row)
                 answers += zip([index for index, __ in requests], items)
-        return places
+        return osds_by_pg
 
     def _run_rule(self, x: int) -> Choosing:
         """Run the rule's steps for one PG. `current` has the items that the last step chose."""

@@ -3,7 +3,7 @@
 It can also be converted to text for crushtool. That is needed for rule steps that our Python
 `Mapper` does not know, such as those of MSR (multi-step retry) rules, and is faster for huge pools.
 
-A "seed" is a PG's number within its pool, and `places` lists the OSDs of each PG.
+A "seed" is a PG's number within its pool.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ class _Mapping(NamedTuple):
 
     mapper: Mapper
     inputs: Sequence[int]
-    places: list[list[int]]
+    osds_by_pg: list[list[int]]
 
 
 class DumpedCrush(CrushMap):
@@ -79,12 +79,12 @@ class DumpedCrush(CrushMap):
         edited._mapped = self._mapped
         return edited
 
-    def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
+    def map_pgs(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
         try:
             return self._places_in_python(pool, seeds, reweights)
         except UnknownStepError as unknown_step:
             try:
-                return super().places(pool, seeds, reweights)
+                return super().map_pgs(pool, seeds, reweights)
             except HostError as error:
                 raise HostError(f"{unknown_step}, and {error}") from error
 
@@ -98,13 +98,13 @@ class DumpedCrush(CrushMap):
         """
         mapper, inputs, today = self._mapping_today(pool, seeds)
         if any(reweights.get(osd, 1) > weight for osd, weight in self._reweights.items()):
-            return mapper.places(inputs, reweights)
+            return mapper.map_pgs(inputs, reweights)
         lowered = {osd for osd, weight in reweights.items() if weight != self._reweights.get(osd)}
         affected = [pg for pg, osds in enumerate(today) if not lowered.isdisjoint(osds)]
-        places = list(today)
-        for pg, osds in zip(affected, mapper.places([inputs[pg] for pg in affected], reweights)):
-            places[pg] = osds
-        return places
+        osds_by_pg = list(today)
+        for pg, osds in zip(affected, mapper.map_pgs([inputs[pg] for pg in affected], reweights)):
+            osds_by_pg[pg] = osds
+        return osds_by_pg
 
     def _mapping_today(self, pool: Json, seeds: range) -> _Mapping:
         """Map the PGs with today's reweights, and cache the result."""
@@ -114,8 +114,8 @@ class DumpedCrush(CrushMap):
             replicas_so_far = sum(size * len(mapped) for *__, size, mapped in (*self._mapped, key))
             mapper = Mapper(self.dump, pool, remembers=replicas_so_far <= _REMEMBERED_REPLICAS)
             inputs = _inputs(pool, seeds)
-            places = self._by_crushtool(pool, seeds) or mapper.places(inputs, self._reweights)
-            self._mapped[key] = _Mapping(mapper, inputs, places)
+            osds_by_pg = self._by_crushtool(pool, seeds) or mapper.map_pgs(inputs, self._reweights)
+            self._mapped[key] = _Mapping(mapper, inputs, osds_by_pg)
             # Later calls mostly map only the few PGs of lost OSDs, so the cache can be afforded.
             mapper.remembers = True
         return self._mapped[key]
@@ -124,7 +124,7 @@ class DumpedCrush(CrushMap):
         """Map a huge pool with crushtool, if that is installed. The result is the same."""
         if len(seeds) * pool["size"] > _REMEMBERED_REPLICAS:
             with suppress(HostError):
-                return super().places(pool, seeds, self._reweights)
+                return super().map_pgs(pool, seeds, self._reweights)
         return None
 
     @cached_property

@@ -1,8 +1,8 @@
 """Predicts how much data would move after edits of the CRUSH or OSD map, and finds harmful edits.
 
-An edit is harmful if PGs would lose replicas, or an OSD would become too full. `places` lists the
-OSDs of each PG, by pool. A "seed" is a PG's number within its pool. An edit is a dict such as
-`{"osd": 3, "reweight": 0}`; the option `question` of the module ceph_host_info lists the fields.
+An edit is harmful if PGs would lose replicas, or an OSD would become too full. A "seed" is a PG's
+number within its pool. An edit is a dict such as `{"osd": 3, "reweight": 0}`; the option `question`
+of the module ceph_host_info lists the fields.
 """
 
 from __future__ import annotations
@@ -21,21 +21,21 @@ if TYPE_CHECKING:
     from .maps import Maps, Pool
 
     Json = Mapping[str, Any]
-    Places = Mapping[int, Sequence[Sequence[int]]]
+    OsdsByPg = Mapping[int, Sequence[Sequence[int]]]
     Seeds = Mapping[int, Collection[int]]
 
 
 class Fill:
-    """How full each OSD will be once the PGs have moved to the OSDs in `places`.
+    """How full each OSD will be once the PGs have moved to the OSDs in `osds_by_pg`.
 
     `sizes` has each OSD's capacity in bytes. The result, `shares`, has the used fraction of it.
     """
 
-    def __init__(self, maps: Maps, sizes: Mapping[int, int], places: Places) -> None:
-        self._maps, self._sizes, self._places = maps, sizes, places
+    def __init__(self, maps: Maps, sizes: Mapping[int, int], osds_by_pg: OsdsByPg) -> None:
+        self._maps, self._sizes, self._osds_by_pg = maps, sizes, osds_by_pg
         self._used = {osd: float(maps.used.get(osd, 0)) for osd, size in sizes.items() if size}
         for number, pool in maps.pools.items():
-            for pg, osds in zip(pool.pgs, places[number]):
+            for pg, osds in zip(pool.pgs, osds_by_pg[number]):
                 if osds != pg.acting:
                     # Move the PG's bytes from its present OSDs to its future ones.
                     raw_bytes = pg.bytes * pool.raw_per_stored_byte
@@ -50,14 +50,14 @@ class Fill:
 
     def free_capacity(self, pool: int) -> int:
         """Return how many bytes clients can add to the pool until its first OSD is full."""
-        places, limit = self._places[pool], self._maps.dump["full_ratio"]
+        osds_by_pg, limit = self._osds_by_pg[pool], self._maps.dump["full_ratio"]
         free_bytes_per_pg = (
             (limit - self.shares[osd]) * self._sizes[osd] / pg_count
-            for osd, pg_count in Counter(chain.from_iterable(places)).items()
+            for osd, pg_count in Counter(chain.from_iterable(osds_by_pg)).items()
             if osd in self.shares
         )
         data_chunks = self._maps.pools[pool].min_to_read  # k if the pool is erasure-coded, else 1
-        return max(0, int(min(free_bytes_per_pg, default=0) * len(places) * data_chunks))
+        return max(0, int(min(free_bytes_per_pg, default=0) * len(osds_by_pg) * data_chunks))
 
 
 class Forecast:
@@ -70,14 +70,15 @@ class Forecast:
     def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
         maps = _with_split_pools(maps, edits)
         self._maps, self._future = maps, SimulatedMaps(maps, edits)
-        current: Places = {pool: [pg.up for pg in maps.pools[pool].pgs] for pool in maps.pools}
-        self.places = current
+        current: OsdsByPg = {pool: [pg.up for pg in maps.pools[pool].pgs] for pool in maps.pools}
+        self.osds_by_pg = current
         if edits:
-            self.places = {
-                pool: self._future.places(pool, (sent or {}).get(pool, ())) for pool in maps.pools
+            self.osds_by_pg = {
+                pool: self._future.osds_by_pg(pool, (sent or {}).get(pool, ()))
+                for pool in maps.pools
             }
         self._before = Fill(maps, maps.sizes, current)
-        self._after = Fill(maps, self._future.sizes, self.places)
+        self._after = Fill(maps, self._future.sizes, self.osds_by_pg)
         self._receivers: set[int] = set()
         self._pools = [self._compare(number, pool) for number, pool in maps.pools.items()]
 
@@ -90,7 +91,7 @@ class Forecast:
         """
         size = self._future.pools[number]["size"]
         moved_pgs = copied_bytes = read_bytes = undersized_pgs = lost_replicas = 0
-        for pg, osds in zip(pool.pgs, self.places[number]):
+        for pg, osds in zip(pool.pgs, self.osds_by_pg[number]):
             # HOLE is Ceph's placeholder for a shard that has no OSD.
             if osds == pg.up and size == len(osds) and HOLE not in osds:
                 continue

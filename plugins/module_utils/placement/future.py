@@ -1,4 +1,4 @@
-"""Computes the OSDs of every PG (its "places") after simulated edits of the CRUSH and OSD maps.
+"""Computes the OSDs of every PG after simulated edits of the CRUSH and OSD maps.
 
 An edit is a dict such as `{"osd": 3, "reweight": 0}`. The option `question` of the module
 ceph_host_info describes its fields. A "seed" is a PG's number within its pool.
@@ -95,19 +95,19 @@ class SimulatedMaps:
         ]
         mappings: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
         with ThreadPoolExecutor(min(os.cpu_count() or 1, self.crush.max_threads)) as threads:
-            answers = threads.map(lambda job: self.crush.places(job[0], job[1], lowered), jobs)
-            for (entry, __), places in zip(jobs, answers):
-                mappings[entry["pool"]] += places
+            answers = threads.map(lambda job: self.crush.map_pgs(job[0], job[1], lowered), jobs)
+            for (entry, __), osds_by_pg in zip(jobs, answers):
+                mappings[entry["pool"]] += osds_by_pg
         return mappings
 
-    def places(self, pool: int, without: Collection[int] = ()) -> list[list[int]]:
+    def osds_by_pg(self, pool: int, without: Collection[int] = ()) -> list[list[int]]:
         """List the OSDs of each PG in the pool, including OSDs that are down.
 
         Ignore the `pg-upmap` entries of the PG numbers in `without`.
         """
         entry, crush_choices = self.pools[pool], self._crush_mappings[pool]
         # While pgp_num is below pg_num, the additional PGs have the OSDs of their parents.
-        places = crush_choices + [
+        osds_by_pg = crush_choices + [
             crush_choices[parent_seed(seed, len(crush_choices))]
             for seed in range(len(crush_choices), entry["pg_num"])
         ]
@@ -118,10 +118,10 @@ class SimulatedMaps:
             out = [osd for osd, weight in self.reweights.items() if not weight]
             validator = upmaps.Validator(self.crush, entry, out)
             for seed in {*full_upmaps, *swaps}:
-                places[seed] = validator.places(
-                    places[seed], full_upmaps.get(seed), swaps.get(seed, ())
+                osds_by_pg[seed] = validator.apply_upmaps(
+                    osds_by_pg[seed], full_upmaps.get(seed), swaps.get(seed, ())
                 )
-        return places
+        return osds_by_pg
 
     def up_osds(self, osds: Sequence[int]) -> list[int]:
         """Return those of the OSDs that exist and are up after the edits."""

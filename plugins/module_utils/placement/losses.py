@@ -203,7 +203,7 @@ class Losses:
         osds = forecast.figures()["osds"]
         fills = {osd["id"]: osd["after"] for osd in osds if osd["after"] is not None}
         sized = {osd: fill for osd, fill in fills.items() if osd in self._maps.sizes}
-        return RecoveryEstimate(self._maps, forecast.places, sized)
+        return RecoveryEstimate(self._maps, forecast.osds_by_pg, sized)
 
     def _forecast_without(self, lost: Collection[int]) -> Forecast:
         """Forecast the placement once these OSDs, and all that are down, are marked out."""

@@ -43,8 +43,8 @@ class PgRemap:
 class Pacing:
     """Lists the remaps that turn the `present` mapping of PGs into the final mapping `end`.
 
-    Both mappings are simulations of the cluster's maps (`SimulatedMaps`). Their `places` lists the
-    OSDs of each PG. We hold a PG back, or move it, with a `pg-upmap` entry: "our upmap".
+    Both mappings are simulations of the cluster's maps (`SimulatedMaps`). We hold a PG back, or
+    move it, with a `pg-upmap` entry: "our upmap".
 
     By pool, `sent` has the numbers (seeds) of the PGs that have our upmap, and `refused` those
     whose upmap the mons rejected. The results are:
@@ -72,8 +72,12 @@ class Pacing:
     ) -> None:
         pool, swaps = now.maps.pools[number], upmaps.pg_upmap_items(now.maps.dump, number)
         # Each PG's OSDs now, now without our upmap, and at the end without our upmap.
-        places = (now.places(number), now.places(number, sent), end.places(number, sent))
-        for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *places)):
+        mappings = (
+            now.osds_by_pg(number),
+            now.osds_by_pg(number, sent),
+            end.osds_by_pg(number, sent),
+        )
+        for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *mappings)):
             self._replicas += pg.objects * pool.entry["size"]
             # A PG's report may be older than the OSD map, or list OSDs that do not have its objects
             # yet. So compare it with the current mapping, and count a peering or recovering PG as
@@ -130,14 +134,14 @@ class Pacing:
         return chosen
 
 
-def _count_osds(places: Sequence[int]) -> int:
-    return len(places) - places.count(HOLE)
+def _count_osds(osds: Sequence[int]) -> int:
+    return len(osds) - osds.count(HOLE)
 
 
 def pinning_upmaps(before: SimulatedMaps, after: SimulatedMaps) -> Iterator[PgRemap]:
     """Yield the upmaps that pin each PG to its current OSDs, unless it would gain a replica."""
     for number, pool in before.maps.pools.items():
-        for seed, (old, new) in enumerate(zip(before.places(number), after.places(number))):
+        for seed, (old, new) in enumerate(zip(before.osds_by_pg(number), after.osds_by_pg(number))):
             gains = len(after.up_osds(new)) > len(after.up_osds(old))
             if (
                 pool.receiving_osds(old, new)

@@ -17,7 +17,7 @@ from ..common.crush_rules import named_steps
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
-    from .forecast import Places
+    from .forecast import OsdsByPg
     from .maps import Maps
 
 _WATCHED_OSDS = 24
@@ -42,11 +42,11 @@ class _PoolGroup:
 class RecoveryEstimate:
     """Estimates the highest OSD utilization after a loss.
 
-    `places` lists the OSDs of each PG, by pool. `fills` has the utilization of each OSD that is in,
+    `osds_by_pg` is indexed by pool. `fills` has the utilization of each OSD that is in,
     once the PGs are on those OSDs.
     """
 
-    def __init__(self, maps: Maps, places: Places, fills: Mapping[int, float]) -> None:
+    def __init__(self, maps: Maps, osds_by_pg: OsdsByPg, fills: Mapping[int, float]) -> None:
         self._maps, self._fills = maps, fills
         self._groups: dict[frozenset[int], _PoolGroup] = defaultdict(_PoolGroup)
         self._members: dict[tuple[frozenset[int], int | None], tuple[dict[int, int], int]] = {}
@@ -55,7 +55,7 @@ class RecoveryEstimate:
             roots = (step["item"] for step in steps if step["op"] == "take")
             usable = frozenset(osd for root in roots for osd in maps.crush.osds_in(root))
             group = self._groups[usable]
-            for pg, osds in zip(pool.pgs, places[number]):
+            for pg, osds in zip(pool.pgs, osds_by_pg[number]):
                 size = int(
                     pg.bytes * pool.raw_per_stored_byte
                 )  # the space that the PG takes on each OSD

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any
 from ..ceph import config_dump
 from ..ceph.ceph_client import CephError
 from ..cluster import commands, intents
-from ..shared.stored import MOVE_INTENT, MOVE_REQUEST
+from ..shared.stored import MOVE_REQUEST, MOVE_STATE_KEY
 from . import maps, move_state, upmaps
 from .crush_map import ONE
 from .future import SimulatedMaps
@@ -61,15 +61,15 @@ class Move:
     Sets of OSD ids and of PG numbers ("seeds") are stored as bitmaps; `to_bitmap` encodes them.
 
     `requested_state` is what the user has asked for, such as `pause` or `undo`. An "edit" is a
-    change of one OSD's `weight` or `reweight`. `SimulatedMaps` simulates the PGs' OSDs after edits.
+    change of one OSD's `weight` or `reweight`.
     """
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check, self.maps = client, check, maps.read(client)
-        # The "intents" are our entries in the config-key store. MOVE_INTENT has the move's state,
-        # MOVE_REQUEST the user's request for the move, and other keys those for OSDs and hosts.
+        # These entries have the move's state, the user's request for the move (MOVE_REQUEST), and
+        # the requests for OSDs and hosts.
         stored = intents.read_all(client)
-        self._saved = stored.get(MOVE_INTENT)
+        self._saved = stored.get(MOVE_STATE_KEY)
         self.record = (
             MoveState(**deepcopy(self._saved))
             if self._saved
@@ -351,7 +351,7 @@ class Move:
             self._save()
         elif self._saved:
             self._forget(MOVE_REQUEST)
-            self._forget(MOVE_INTENT)
+            self._forget(MOVE_STATE_KEY)
 
     def _override_option(self, option: str) -> None:
         if self._options.get(option) != _OUR_VALUES[option]:
@@ -384,9 +384,9 @@ class Move:
             self._forget(MOVE_REQUEST)
         if asdict(self.record) != self._saved:
             self._saved = asdict(self.record)
-            self.done.append(f"config-key set {intents.PREFIX}{MOVE_INTENT}")
+            self.done.append(f"config-key set {intents.PREFIX}{MOVE_STATE_KEY}")
             if not self._check:
-                intents.put(self._client, MOVE_INTENT, self._saved)
+                intents.put(self._client, MOVE_STATE_KEY, self._saved)
 
     def _forget(self, key: str) -> None:
         self.done.append(f"config-key rm {intents.PREFIX}{key}")

@@ -41,8 +41,8 @@ def _of_pool(entries: Sequence[Json], pool: int) -> dict[int, Json]:
     }
 
 
-def apply_swaps(places: Sequence[int], swaps: Pairs) -> list[int]:
-    result = list(places)
+def apply_swaps(pg_osds: Sequence[int], swaps: Pairs) -> list[int]:
+    result = list(pg_osds)
     for old, new in swaps:
         if old in result and new not in result:
             result[result.index(old)] = new
@@ -72,7 +72,9 @@ class Validator:
             self._choices.append((step, domain_of))
         self._size, self._out = pool["size"], frozenset(out)
 
-    def places(self, raw: list[int], full_upmap: Sequence[int] | None, swaps: Pairs) -> list[int]:
+    def apply_upmaps(
+        self, raw: list[int], full_upmap: Sequence[int] | None, swaps: Pairs
+    ) -> list[int]:
         """Return a PG's OSDs after its upmaps are applied. Invalid upmaps are ignored.
 
         `raw` is CRUSH's choice, `full_upmap` the `pg-upmap` entry, and `swaps` the `pg-upmap-items`
@@ -81,8 +83,8 @@ class Validator:
         if full_upmap and (len(full_upmap) != self._size or self._out.intersection(full_upmap)):
             return raw
         valid_swaps = [(old, new) for old, new in swaps if old in raw and new not in self._out]
-        places = apply_swaps(full_upmap or raw, valid_swaps)
-        return places if self._allows([osd for osd in places if osd != HOLE]) else raw
+        pg_osds = apply_swaps(full_upmap or raw, valid_swaps)
+        return pg_osds if self._allows([osd for osd in pg_osds if osd != HOLE]) else raw
 
     def _allows(self, osds: Sequence[int]) -> bool:
         """Return whether the pool's rule allows a PG to be on these OSDs.

@@ -27,10 +27,10 @@ class DaemonType:
     - `entities`: the pattern for sections in ceph.conf. Except for mons, it is also the
       pattern for cephx users.
     - `deployments`: the pattern for Kubernetes Deployments
-    - `own_secret`: whether each daemon's keyring is in a separate Secret
-    - `aliased`: whether the systemd unit file has an alias that is valid for only one daemon.
+    - `has_own_secret`: whether each daemon's keyring is in a separate Secret
+    - `has_alias`: whether the systemd unit file has an alias that is valid for only one daemon.
       `systemctl enable` refuses such units.
-    - `own_target`: whether Ceph's packages have a systemd target for this type
+    - `has_own_target`: whether Ceph's packages have a systemd target for this type
     - `needs_record`: if true, the host's facts list a daemon only if we have set it up.
       The administrator manages the other daemons of this type.
     """
@@ -42,9 +42,9 @@ class DaemonType:
     entities: str
     deployments: str
     ports: tuple[str, ...] = OTHER_PORTS
-    own_secret: bool = True
-    aliased: bool = False
-    own_target: bool = True
+    has_own_secret: bool = True
+    has_alias: bool = False
+    has_own_target: bool = True
     needs_record: bool = False
 
     @property
@@ -59,7 +59,7 @@ class DaemonType:
 
     @property
     def target(self) -> str:
-        return f"{self.units.partition('@')[0]}.target" if self.own_target else "ceph.target"
+        return f"{self.units.partition('@')[0]}.target" if self.has_own_target else "ceph.target"
 
     def unit(self, daemon_id: str) -> str:
         return self.units.replace(ANY, daemon_id)
@@ -80,7 +80,7 @@ class DaemonType:
 
         Return "" if the daemons of this type have no separate Secrets.
         """
-        return f"{self.deployment(daemon_id)}-keyring" if self.own_secret else ""
+        return f"{self.deployment(daemon_id)}-keyring" if self.has_own_secret else ""
 
 
 def with_standard_names(name: str) -> DaemonType:
@@ -96,9 +96,9 @@ def with_standard_names(name: str) -> DaemonType:
 
 
 TYPES = {
-    "mon": replace(with_standard_names("mon"), ports=MON_PORTS, own_secret=False),
+    "mon": replace(with_standard_names("mon"), ports=MON_PORTS, has_own_secret=False),
     "mgr": with_standard_names("mgr"),
-    "osd": replace(with_standard_names("osd"), own_secret=False),
+    "osd": replace(with_standard_names("osd"), has_own_secret=False),
     "mds": with_standard_names("mds"),
     "rgw": replace(
         with_standard_names("rgw"),
@@ -106,7 +106,7 @@ TYPES = {
         units=f"ceph-radosgw@rgw.{ANY}.service",
         folders=f"radosgw/ceph-rgw.{ANY}",
         entities=f"client.rgw.{ANY}",
-        aliased=True,
+        has_alias=True,
     ),
     "rbd-mirror": replace(
         with_standard_names("rbd-mirror"),
@@ -131,7 +131,7 @@ TYPES = {
         program="ganesha.nfsd",
         entities=f"client.nfs-ganesha.{ANY}",
         ports=(),
-        own_target=False,
+        has_own_target=False,
     ),
 }
 
@@ -147,7 +147,7 @@ def parse_unit_name(unit: str) -> tuple[str, str] | None:
     return next((identity for identity in candidates if identity[1]), None)
 
 
-def of_entity(entity: str) -> tuple[DaemonType, str]:
+def parse_entity(entity: str) -> tuple[DaemonType, str]:
     """Return the type and id of a daemon with a name such as `mgr.a` or `client.rgw.store.a`.
 
     For `client.fs-mirror`, both the type and the id are `fs-mirror`.

@@ -1,7 +1,7 @@
 """Names that we store in Ceph, shared by the orchestrator and the modules. Never change them.
 
-A "record" is a config-key entry for a resource that we manage. An "intent" is a config-key entry
-for work that takes several runs.
+A "record" is a config-key entry for a resource that we manage. A "stored request" is a config-key
+entry for work that takes several runs.
 """
 
 from __future__ import annotations
@@ -22,18 +22,18 @@ VOLATILE_KEYS = (
 )
 """Config-keys that change often. They are ignored when checking whether a backup is current."""
 
-# Intents.
+# The keys of stored requests, below `ceph-orchestrator/intents/`.
 EARLIER_VALUES = "earlier/"
-"""The prefix of the intents with the values that settings had before we changed them."""
-AUTOSCALER_INTENT = "upgrade/autoscaler"
-"""The intent that shows that an upgrade has set the flag `noautoscale`."""
-CEPHADM_INTENT = "adoption/cephadm"
-MOVE_INTENT = "move/current"
-"""The intent with the progress of throttled rebalancing."""
+"""The prefix of the entries with the values that settings had before we changed them."""
+AUTOSCALER_KEY = "upgrade/autoscaler"
+"""The entry that shows that an upgrade has set the flag `noautoscale`."""
+CEPHADM_KEY = "adoption/cephadm"
+MOVE_STATE_KEY = "move/current"
+"""The entry with the progress of throttled rebalancing."""
 MOVE_REQUEST = "move/wish"
 """An admin's request to `pause` or `undo` throttled rebalancing.
 
-It has its own key, because the admin may write it while a run updates `MOVE_INTENT`.
+It has its own key, because the admin may write it while a run updates `MOVE_STATE_KEY`.
 """
 
 # The values of records.

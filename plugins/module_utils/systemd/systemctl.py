@@ -43,10 +43,10 @@ class Unit:
     active: str = "inactive"
     sub: str = ""
     enabled: bool = False
-    stale: bool = False  # its files have changed, so it needs a daemon-reload
+    needs_reload: bool = False  # its files have changed since systemd loaded them
     restarts: int = 0
     result: str = ""
-    queued: bool = False  # systemd has a job for it, so its state is about to change
+    has_job: bool = False  # systemd is about to change its state
     started: float = 0.0  # on the monotonic clock
     properties: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
 
@@ -92,10 +92,10 @@ def parse(block: str) -> Unit:
         active=values.get("ActiveState", "inactive"),
         sub=values.get("SubState", ""),
         enabled=values.get("UnitFileState") in ("enabled", "enabled-runtime", "static"),
-        stale=values.get("NeedDaemonReload") == "yes",
+        needs_reload=values.get("NeedDaemonReload") == "yes",
         restarts=int(restarts) if restarts.isdecimal() else 0,
         result=values.get("Result", ""),
-        queued=values.get("Job", "") not in ("", "0"),
+        has_job=values.get("Job", "") not in ("", "0"),
         started=int(values.get(_STARTED) or 0) / 1e6,
         properties=values,
     )
@@ -141,7 +141,7 @@ def wait_running(
     until, state = begun + timeout, initial_states
     while True:
         now = time.monotonic()
-        waiting = {name: unit for name, unit in state.items() if unit.queued or not unit.running}
+        waiting = {name: unit for name, unit in state.items() if unit.has_job or not unit.running}
         if any(
             unit.sub in _PREPARING or unit.active == "deactivating" for unit in waiting.values()
         ):
@@ -154,7 +154,7 @@ def wait_running(
 
 
 def has_failed(unit: Unit, initial_state: Unit) -> bool:
-    ended = unit.active == "failed" and not unit.queued
+    ended = unit.active == "failed" and not unit.has_job
     return ended or unit.restarts - initial_state.restarts >= _RESTARTS
 
 

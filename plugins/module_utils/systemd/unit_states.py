@@ -32,14 +32,14 @@ class UnitsError(Exception):
 class Unit:
     """The state of one systemd unit.
 
-    `started` is the start time of its process on the monotonic clock, or 0 if unknown. `pausing` is
-    true while systemd waits to restart the process (`auto-restart`).
+    `started` is the start time of its process on the monotonic clock, or 0 if unknown.
+    `awaits_restart` is true while systemd waits to restart the process (`auto-restart`).
     """
 
     active: str
     enabled: bool
     started: float = 0.0
-    pausing: bool = False
+    awaits_restart: bool = False
     pid: str = ""
     name: str = field(default="", compare=False)
     properties: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
@@ -162,7 +162,7 @@ def as_unit(values: dict[str, str]) -> Unit:
         active=values.get("ActiveState", ""),
         enabled=values.get("UnitFileState", "").startswith("enabled"),
         started=_seconds(values.get(_STARTED, "")),
-        pausing=values.get("SubState", "").startswith("auto-restart"),
+        awaits_restart=values.get("SubState", "").startswith("auto-restart"),
         pid=values.get("MainPID", ""),
         name=values.get("Id", ""),
         properties=values,

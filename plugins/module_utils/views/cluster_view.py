@@ -35,7 +35,7 @@ from ..common.failure import ANY_ERROR, describe
 from ..mon import local_mon
 from ..s3 import store_view
 from ..sites import realm_view
-from .questions import NONE_WAITING, ExtraQueries
+from .questions import NO_EXTRA_QUERIES, ExtraQueries
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -62,22 +62,15 @@ _COMMANDS = (
     _LOCKS,
     _PG_LIMIT,
 )
-# The keys in `answers` for results that are not the output of one Ceph command. Among them:
-#
-# - MADE: our records of the pools, filesystems and other objects that we created
-# - INTENTS: the stored requests of users, such as the removal of an OSD
-# - REQUESTS: how far Ceph is with the requests to take OSDs or hosts out of service
-# - SPARE: the OSDs that are safe to destroy
-# - GROWN: the OSDs that are larger than their CRUSH weight
-# - SECRETS: the digests of the config values that must not be shown
-# - OWNED: our record of the config options, health mutes and users that we manage
+# The keys in `answers` for results that are not the output of one Ceph command. SECRETS has the
+# digests of the config values that must not be shown.
 SECRETS = "secrets"
-SPARE = "spare osds"
-REQUESTS = "request states"
-GROWN = "grown osds"
+SAFE_TO_DESTROY = "spare osds"
+REQUEST_STATES = "request states"
+GROWN_OSDS = "grown osds"
 USAGE = "osd usage"
-MADE = "made objects"
-INTENTS = "intents"
+MANAGED_RESOURCES = "made objects"
+STORED_REQUESTS = "intents"
 NAMESPACES = "rados namespaces"
 REALMS = "realms"
 PEERS = "zone peers"
@@ -85,7 +78,7 @@ FILES = "files"
 CEPHADM = "cephadm"
 STORES = "object stores"
 MIRRORING = "mirroring"
-OWNED = f"config-key get {owned.KEY}"
+OWNED_CONFIG = f"config-key get {owned.KEY}"
 _LOGIN_ERRORS = (errno.EACCES, errno.EPERM, errno.ENOENT)
 _CONNECTION_ERRORS = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
 
@@ -95,7 +88,7 @@ def collect(
     timeout: float,
     keyrings: Sequence[tuple[str, str]],
     secret_digests: Collection[str] = (),
-    restart_queue: ExtraQueries = NONE_WAITING,
+    extra_queries: ExtraQueries = NO_EXTRA_QUERIES,
 ) -> dict[str, Any]:
     """Gather facts about the cluster. The result also lists the errors that occurred.
 
@@ -104,9 +97,7 @@ def collect(
       pair, the next pair is tried.
     - `secret_digests`: digests of secret values. A config option with such a value is shown only
       as its digest.
-    - `restart_queue`: the OSDs that wait for a restart (`osds`), to check with `ok-to-stop`, and
-      how many may stop together (`most`). It also carries the options of `run_queries`, and the
-      `question` for `_placement_facts`.
+    - `extra_queries`: what else to ask, such as which OSDs may stop for a restart
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
@@ -122,23 +113,23 @@ def collect(
                     client,
                     errors,
                     timeout,
-                    grown=restart_queue.grown,
-                    thorough=restart_queue.thorough,
-                    claimed=restart_queue.claimed,
-                    only_claims=restart_queue.only_claims,
+                    grown=extra_queries.grown,
+                    thorough=extra_queries.thorough,
+                    claimed=extra_queries.claimed,
+                    only_claims=extra_queries.only_claims,
                 )
                 stoppable_osds = stoppable.check_until_ok(
-                    client, restart_queue.osds, restart_queue.most, timeout
+                    client, extra_queries.osds, extra_queries.max_osds, timeout
                 )
                 placement_facts = _placement_facts(
-                    client, answers.get(INTENTS), restart_queue.question
+                    client, answers.get(STORED_REQUESTS), extra_queries.question
                 )
             break
         except ceph_client.CephError as error:
             errors.append(f"connect: {error.message}")
             if error.errno not in _LOGIN_ERRORS:
                 break
-    ok_to_stop = {"ok_to_stop": stoppable_osds} if restart_queue.osds else {}
+    ok_to_stop = {"ok_to_stop": stoppable_osds} if extra_queries.osds else {}
     return {
         **quorum_facts(mon_view),
         **build_sections(answers, errors, secret_digests),
@@ -196,24 +187,24 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
         for command in _COMMANDS
     }
     questions[config_dump.COMMAND] = partial(config_dump.read_options, client)
-    questions[MADE] = partial(managed_resources.dump_records, client)
-    questions[INTENTS] = partial(intents.dump, client)
-    questions[OWNED] = partial(large_entries.get, client, owned.KEY)
+    questions[MANAGED_RESOURCES] = partial(managed_resources.dump_records, client)
+    questions[STORED_REQUESTS] = partial(intents.dump, client)
+    questions[OWNED_CONFIG] = partial(large_entries.get, client, owned.KEY)
     questions["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
-    questions[SPARE] = lambda: spare_osds.query(
+    questions[SAFE_TO_DESTROY] = lambda: spare_osds.query(
         client, answers.get("osd dump"), answers.get("mgr dump")
     )
-    questions[REQUESTS] = lambda: decommission_checks.request_states(
-        client, answers.get(INTENTS), answers.get("osd dump"), answers.get("mgr dump")
+    questions[REQUEST_STATES] = lambda: decommission_checks.request_states(
+        client, answers.get(STORED_REQUESTS), answers.get("osd dump"), answers.get("mgr dump")
     )
     questions[CEPHADM] = lambda: (
         cephadm.describe(client) if cephadm.is_module_enabled(answers.get("mgr dump")) else None
     )
     if grown:
-        questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
+        questions[GROWN_OSDS] = lambda: grown_osds.query(client, answers.get("mgr dump"))
     questions[PEERS] = lambda: zone_peers.query(client, answers.get("versions"), timeout)
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
-    questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MADE))
+    questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MANAGED_RESOURCES))
     questions[FILES] = lambda: file_view.query(client, answers, timeout)
     # This comes last, so that an unreachable peer takes no time from other queries.
     questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
@@ -231,11 +222,13 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
             errors.append(f"{command}: odd answer ({describe(error)})")
     if USAGE not in answers and "df" in answers:  # unknown usage must not look like empty pools
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
-    if MADE in answers:  # this needs no mgr, and has its own timeout
-        records = store_view.filter_bucket_claims(answers[MADE], only_claims)
+    if MANAGED_RESOURCES in answers:  # this needs no mgr, and has its own timeout
+        records = store_view.filter_bucket_claims(answers[MANAGED_RESOURCES], only_claims)
         answers[STORES] = store_view.query(client, answers, records, claimed, thorough=thorough)
         seconds = max(timeout, until - time.monotonic())
-        answers[REALMS] = realm_view.query(client, answers[MADE], answers.get("osd dump"), seconds)
+        answers[REALMS] = realm_view.query(
+            client, answers[MANAGED_RESOURCES], answers.get("osd dump"), seconds
+        )
     return answers
 
 
@@ -261,7 +254,7 @@ def build_sections(
 
     If an answer cannot be parsed, only the sections that depend on it are left out.
     """
-    object_records = answers.get(MADE)
+    object_records = answers.get(MANAGED_RESOURCES)
     secret_option_digests = (
         gateway_options.secret_options(managed_resources.parse_records(object_records))
         if isinstance(object_records, dict)
@@ -519,10 +512,10 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "versions": (("versions",), require_dict),
     "df": (("df",), capacity),
     "osds": (("osd dump", "osd tree"), osds),
-    "safe_to_destroy": ((SPARE,), pass_through),
-    "request_states": ((REQUESTS,), pass_through),
+    "safe_to_destroy": ((SAFE_TO_DESTROY,), pass_through),
+    "request_states": ((REQUEST_STATES,), pass_through),
     "cephadm": ((CEPHADM,), pass_through),
-    "grown_osds": ((GROWN,), pass_through),
+    "grown_osds": ((GROWN_OSDS,), pass_through),
     "osd_usage": ((USAGE,), pass_through),
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),
@@ -538,17 +531,17 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "mutes": (("status",), mutes),
     "mgr": (("mgr dump",), mgr),
     "mgr_modules": (("mgr dump",), mgr_modules),
-    "owned": ((OWNED,), config_view.normalize_record),
-    "config": ((config_dump.COMMAND, OWNED, SECRETS), config_view.describe_settings),
+    "owned": ((OWNED_CONFIG,), config_view.normalize_record),
+    "config": ((config_dump.COMMAND, OWNED_CONFIG, SECRETS), config_view.describe_settings),
     "dashboard": (("dashboard",), config_view.describe_dashboard),
     "auth": (("auth ls",), describe_users),
     "locks": ((_LOCKS,), lock_holders),
-    "intents": ((INTENTS,), intents.parse),
+    "intents": ((STORED_REQUESTS,), intents.parse),
     "rados_namespaces": ((NAMESPACES,), pass_through),
     "realms": ((REALMS,), pass_through),
     "gateways_with_peers": ((PEERS,), pass_through),
     "mirroring": ((MIRRORING,), pass_through),
     "files": ((FILES,), pass_through),
     "object_stores": ((STORES,), pass_through),
-    "made": ((MADE,), managed_resources.parse_records),
+    "made": ((MANAGED_RESOURCES,), managed_resources.parse_records),
 }

@@ -11,10 +11,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class ExtraQueries:
-    """The OSDs that wait for a restart, and options for the queries about OSDs.
+    """What to ask Ceph beyond the usual facts.
 
-    - `osds`: the ids of the waiting OSDs, to check with `ok-to-stop`
-    - `most`: how many OSDs may restart at the same time
+    - `osds`: the OSDs that wait for a restart, to check with `ok-to-stop`
+    - `max_osds`: how many OSDs may restart at the same time
     - `grown`: whether to also find OSDs that are larger than their CRUSH weight
     - `thorough`: whether to read long lists completely, instead of a sample
     - `claimed`: store, bucket and user of each ObjectBucketClaim in Kubernetes
@@ -23,7 +23,7 @@ class ExtraQueries:
     """
 
     osds: Sequence[int] = ()
-    most: int = 1
+    max_osds: int = 1
     grown: bool = False
     thorough: bool = False
     claimed: Sequence[tuple[str, str, str]] = ()
@@ -31,4 +31,4 @@ class ExtraQueries:
     only_claims: Sequence[str] | None = None
 
 
-NONE_WAITING = ExtraQueries()
+NO_EXTRA_QUERIES = ExtraQueries()

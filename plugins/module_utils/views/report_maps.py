@@ -180,7 +180,7 @@ def _compute_pgs(
     state = "recovering" if recovering_pg_count(report) else "active"
     for number, pool in maps_without_pgs.pools.items():
         size = stored_bytes(stats[number]) // pool.entry["pg_num"] if number in stats else 0
-        up = [_alive(osds, pool, future) for osds in future.places(number)]
+        up = [_alive(osds, pool, future) for osds in future.osds_by_pg(number)]
         acting = (pg_temp.get(maps.pg_name(number, seed)) for seed in range(len(up)))
         # The fields of `Pg` are: objects, bytes, state, up set, acting set.
         pgs[number] = [

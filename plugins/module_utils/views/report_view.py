@@ -127,7 +127,7 @@ class Report:
             "fs dump": report["fsmap"],
             cluster_view.USAGE: self._usage(),
             # A report lacks our config-key entry that lists the settings that we manage.
-            cluster_view.OWNED: None,
+            cluster_view.OWNED_CONFIG: None,
             **self._answers,
         }
 

@@ -58,5 +58,5 @@
     tasks_from: quorum
     rolespec_validate: false
   vars:
-    daemon_mons: "{{ _mon_present }}"
+    daemon_mons: "{{ _mon_handled }}"
     daemon_enabled: "{{ not _mon_identity.new }}"

@@ -58,12 +58,12 @@ _mon_daemons_of_all_hosts: >-
   {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='mon_daemons', default=[]) | flatten }}
 _mon_handled_ids: >-
   {{ (_mon_daemons_of_all_hosts if ceph_targets is defined else _cluster_mons) | map(attribute='id') | list }}
-_mon_present: >-
+_mon_handled: >-
   {{ _mon_members | selectattr('host', 'in', ansible_play_hosts) | selectattr('name', 'in', _mon_handled_ids) | list }}
 # The role waits for these to join the quorum. It leaves out mons that just got new addresses and are still `outside`
 # the quorum: the next run notices those.
 _mon_expected_in_quorum: >-
-  {{ _mon_present | map(attribute='name') | difference(_mon_monmap_change.outside | default([])) }}
+  {{ _mon_handled | map(attribute='name') | difference(_mon_monmap_change.outside | default([])) }}
 # The mons that have not joined the quorum in time.
 _mon_out_of_quorum_ids: "{{ _mon_wait_result.missing | map('regex_replace', '^mon[.]', '') }}"
 _mon_out_of_quorum: "{{ _mon_names | selectattr('id', 'in', _mon_out_of_quorum_ids) | list }}"

@@ -63,7 +63,7 @@ class Crush(crush_map.CrushMap):
     def with_classes(self, changed, order):
         return self
 
-    def places(self, pool, seeds, reweights):
+    def map_pgs(self, pool, seeds, reweights):
         """Return the OSDs of each PG of a pool."""
         tree = tuple((host, tuple(osds.items())) for host, osds in self.hosts.items())
         lowered = tuple(sorted(reweights.items()))

@@ -40,7 +40,7 @@ COMMON = {
     "mgr_daemons": [{"id": "a"}],
     "rgw_daemons": [{"id": "s.a", "settings": {}, "port": 8080}, {"id": "t.a", "settings": {}}],
     "daemon_identity": {"mons": [{"id": "a"}]},
-    "_mon_present": "{{ ceph_mons }}",
+    "_mon_handled": "{{ ceph_mons }}",
 }
 CASES: dict[str, dict[str, Any]] = {
     "mgr_unmanaged": {"mgr_ports": ["9283/tcp"]},

@@ -1,7 +1,7 @@
 """Asks Ceph whether an OSD may be destroyed, and whether the daemons of a host may stop.
 
-Each check returns an objection, also called a blocker: a text that says why the action is not safe.
-The text is empty only if Ceph clearly confirms that the action is safe.
+Each check returns a text that says why the action is not safe. The text is empty only if Ceph
+clearly confirms that the action is safe.
 
 In this file, a "request" is a config-key entry that asks for such an action:
 
@@ -60,7 +60,7 @@ class Checks:
     def has_noout(self, bucket: str) -> bool:
         return "noout" in (self.dump.get("crush_node_flags") or {}).get(bucket, ())
 
-    def objection_to_destroying(self, request: Request) -> str:
+    def why_not_destroy(self, request: Request) -> str:
         """Return why the request's OSD must not be destroyed now, or "" if that is safe."""
         if self.osds[request["id"]]["in"]:
             return "it is not out"
@@ -147,7 +147,7 @@ class Checks:
             request for request in self.requests.values() if request.get("goal") == "maintenance"
         ]
 
-    def objections_to_stopping(self, request: Request) -> Iterator[str]:
+    def reasons_not_to_stop(self, request: Request) -> Iterator[str]:
         """Yield the reasons why the OSDs, mons or MDS daemons of a host must not stop.
 
         The check includes the daemons of all hosts in maintenance, because those hosts may stop at
@@ -159,11 +159,11 @@ class Checks:
             ids = sorted(
                 {name for maintenance in (request, *others) for name in maintenance.get(field, ())}
             )
-            why = self._objection_to_stopping(kind, ids) if request.get(field) else ""
+            why = self._why_not_stop(kind, ids) if request.get(field) else ""
             if why:
                 yield f"{', '.join(f'{kind}.{name}' for name in ids)} may not stop: {why}"
 
-    def _objection_to_stopping(self, kind: str, ids: list[Any]) -> str:
+    def _why_not_stop(self, kind: str, ids: list[Any]) -> str:
         if kind == "osd":
             answer = stoppable.check_osds(self._client, ids)
             if not answer.answered:
@@ -220,5 +220,5 @@ def _states(checks: Checks, *, has_mgr: bool) -> Iterator[tuple[str, RequestFact
         if key.startswith("host/") and request.get("goal") == "maintenance":
             yield key, checks.maintenance_state(request)
         elif key.startswith("osd/") and checks.old_osd(request):
-            why = checks.objection_to_destroying(request) if has_mgr else "no mgr is active"
+            why = checks.why_not_destroy(request) if has_mgr else "no mgr is active"
             yield key, {"objection": why}

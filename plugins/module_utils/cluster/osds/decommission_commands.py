@@ -55,7 +55,7 @@ class DecommissionCommand:
         """Return why the OSD must not be stopped and destroyed now, or an empty text."""
         if self._request.get("goal") not in _DESTROYING or not self._old_osd:
             return f"{self._key}: the request or its OSD is gone"
-        why = self._checks.objection_to_destroying(self._request)
+        why = self._checks.why_not_destroy(self._request)
         return f"osd.{self._request['id']}: {why}" if why else ""
 
     def store(self) -> None:
@@ -74,7 +74,7 @@ class DecommissionCommand:
 
     def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
         """Check that the host's daemons may stop, store the request, and set `noout`."""
-        why = "" if request["force"] else "; ".join(self._checks.objections_to_stopping(request))
+        why = "" if request["force"] else "; ".join(self._checks.reasons_not_to_stop(request))
         if why:
             other_hosts = {maintenance.get("host", "") for maintenance in self._checks.maintenances}
             other_hosts -= {request.get("host"), ""}

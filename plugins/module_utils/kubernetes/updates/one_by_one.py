@@ -35,7 +35,7 @@ def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
     if daemon == services.USERS[services.EXPORTER]:
         deployments = api.list("Deployment", f"app={services.APPS[services.EXPORTER]}")
     else:
-        kind, daemon_id = daemon_types.of_entity(daemon)
+        kind, daemon_id = daemon_types.parse_entity(daemon)
         deployments = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
     return [live for live in deployments if not kubernetes_cluster.has_do_not_reconcile(live)]
 

@@ -26,7 +26,7 @@ from orchestrator.planning.decommissioning import osd_requests
 from orchestrator.planning.moves import consequences
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.forecast_answers import with_forecast
-from orchestrator.shared.stored import MOVE_INTENT, MOVE_REQUEST
+from orchestrator.shared.stored import MOVE_REQUEST, MOVE_STATE_KEY
 from tests.fakes import clusters, facts
 from tests.fakes.retirement import (
     BASE_SPEC,
@@ -86,7 +86,7 @@ def codes(reasons):
 
 def moving(found, wish="", **progress):
     """Return the facts during a gentle move. `wish` is the user's request, such as "pause"."""
-    stored = {MOVE_INTENT: {"share": 0.02, "hours": ""}, MOVE_REQUEST: {"wish": wish}}
+    stored = {MOVE_STATE_KEY: {"share": 0.02, "hours": ""}, MOVE_REQUEST: {"wish": wish}}
     return with_ceph_state(found, move=Move(**progress), intents=found.cluster.intents | stored)
 
 

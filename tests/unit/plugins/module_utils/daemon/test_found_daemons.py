@@ -179,7 +179,7 @@ def test_a_stores_problem_is_refused_or_broken(host: Host, number: int, state: s
 
 def test_the_store_of_a_mon_between_two_starts_is_read(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
-    pausing = unit_states.Unit(active="activating", enabled=True, pausing=True)
+    pausing = unit_states.Unit(active="activating", enabled=True, awaits_restart=True)
     host.units = {"ceph-mon@a.service": pausing}
     host.running["a"] = CephError(errno.ECONNREFUSED, "nobody listens")
     host.stopped["a"] = monmap.MonView(fsid=OURS, epoch=2)
@@ -192,7 +192,7 @@ def test_a_mon_that_has_just_started_is_looked_at_when_it_answers_or_has_ended(
 ) -> None:
     host.put("mon/ceph-a/store.db/MANIFEST")
     started = unit_states.Unit(active="active", enabled=True, started=time.monotonic())
-    pausing = unit_states.Unit(active="activating", enabled=True, pausing=True)
+    pausing = unit_states.Unit(active="activating", enabled=True, awaits_restart=True)
     states = iter([started, started, pausing])
     monkeypatch.setattr(unit_states, "show", lambda _names: {"ceph-mon@a.service": next(states)})
     monkeypatch.setattr(time, "sleep", lambda _seconds: None)

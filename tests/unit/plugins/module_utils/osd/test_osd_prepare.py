@@ -306,7 +306,7 @@ def client(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> type[Client]:
 
 def test_an_osd_is_new_until_it_has_been_up(client: type[Client]) -> None:
     with osd_prepare.connect_for_cleanup(PARAMETERS) as osds:
-        assert {uuid: osd.new for uuid, osd in osds.known().items()} == {
+        assert {uuid: osd.new for uuid, osd in osds.osds_by_uuid().items()} == {
             "0": True,
             "1": False,
             "2": False,

@@ -44,7 +44,7 @@ class Osds:
         self.osds = {OSD_UUID: known["ours"]} if "ours" in known else {}
         self.purged: list[int] = []
 
-    def known(self) -> dict[str, prepare_cleanup.OsdInMap]:
+    def osds_by_uuid(self) -> dict[str, prepare_cleanup.OsdInMap]:
         return dict(self.osds)
 
     def purge_new(self, osd_id: int) -> None:

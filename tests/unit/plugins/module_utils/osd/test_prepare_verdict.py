@@ -69,22 +69,22 @@ def test_raw(
     expected: tuple[tuple[int, ...], bool, bool],
 ) -> None:
     verdict = prepare_cleanup.decide(uuids, found, known)
-    assert (verdict.purge, verdict.wipe, verdict.keep) == expected
+    assert (verdict.ids_to_purge, verdict.wipe, verdict.keep_record) == expected
     assert verdict.why
 
 
 def test_only_an_abandoned_osd_loses_its_folder() -> None:
-    assert prepare_cleanup.decide((OURS,), CUT, NEW).dead == (OURS,)
-    assert prepare_cleanup.decide((OURS,), BLANK, NEW).dead == (OURS,)
+    assert prepare_cleanup.decide((OURS,), CUT, NEW).discarded_uuids == (OURS,)
+    assert prepare_cleanup.decide((OURS,), BLANK, NEW).discarded_uuids == (OURS,)
     for known in (NEW, STARTED, {}):
-        assert prepare_cleanup.decide((OURS,), WHOLE, known).dead == ()
-    assert prepare_cleanup.decide((OURS,), BLANK, STARTED).dead == ()
-    assert prepare_cleanup.decide((OURS,), DeviceContent(present=False), NEW).dead == ()
+        assert prepare_cleanup.decide((OURS,), WHOLE, known).discarded_uuids == ()
+    assert prepare_cleanup.decide((OURS,), BLANK, STARTED).discarded_uuids == ()
+    assert prepare_cleanup.decide((OURS,), DeviceContent(present=False), NEW).discarded_uuids == ()
 
 
 @pytest.mark.parametrize("found", [CUT, WHOLE, BLANK, OTHER, DeviceContent(present=False)])
 def test_the_number_of_an_osd_that_has_run_is_kept(found: DeviceContent) -> None:
-    assert prepare_cleanup.decide((OURS,), found, STARTED).purge == ()
+    assert prepare_cleanup.decide((OURS,), found, STARTED).ids_to_purge == ()
 
 
 @pytest.mark.parametrize(
@@ -117,7 +117,9 @@ def test_volumes(
 
 
 def test_the_default_verdict_does_nothing() -> None:
-    assert CleanupDecision() == CleanupDecision(purge=(), dead=(), wipe=False, keep=False, why="")
+    assert CleanupDecision() == CleanupDecision(
+        ids_to_purge=(), discarded_uuids=(), wipe=False, keep=False, why=""
+    )
 
 
 @pytest.mark.parametrize(
@@ -125,4 +127,7 @@ def test_the_default_verdict_does_nothing() -> None:
 )
 def test_a_reused_id_is_new_until_it_starts_again(up_from, epoch, new):
     """`up_from` is the last start of this id, `epoch` the epoch before the OSD was created."""
-    assert prepare_cleanup.OsdInMap(3, new=False, up_from=up_from).since(epoch).new is new
+    assert (
+        prepare_cleanup.OsdInMap(3, new=False, up_from=up_from).ignoring_starts_until(epoch).new
+        is new
+    )

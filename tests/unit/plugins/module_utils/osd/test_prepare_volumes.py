@@ -112,7 +112,7 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
         OTHER: prepare_cleanup.OsdInMap(9, new=True),
     }
     verdict = prepare_volumes.destroy_unfinished(record, known)
-    assert (verdict.purge, verdict.dead) == ((4,), (UUID,))
+    assert (verdict.ids_to_purge, verdict.discarded_uuids) == ((4,), (UUID,))
     changes = [argv for argv in ran if argv[0] not in {"lvs", "pvs"}]
     assert changes == [["ceph-volume", "lvm", "zap", "--osd-fsid", UUID, *options]]
 
@@ -164,7 +164,7 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
     verdict = prepare_volumes.destroy_unfinished(
         prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", "batch"), {}
     )
-    assert (verdict.purge, verdict.dead) == ((), ())
+    assert (verdict.ids_to_purge, verdict.discarded_uuids) == ((), ())
     assert {argv[0] for argv in ran} == {"lvs", "pvs"}
 
 

@@ -3,7 +3,7 @@
 `crushtool_checksums.json` has checksums of crushtool's results. With UPDATE_GOLDEN=1, the installed
 crushtool is run, and the file is written again.
 
-`places` returns the OSDs of each PG. `ONE` is the weight 1.0 in CRUSH's fixed-point format.
+`map_pgs` returns the OSDs of each PG. `ONE` is the weight 1.0 in CRUSH's fixed-point format.
 """
 
 import json
@@ -165,7 +165,7 @@ def of_crushtool(seed, edit):
     """Return the checksum of the placement that the real crushtool computes for a case."""
     dump, pool, reweights = random_case(seed)
     crush = CrushMap(dumped_crush.DumpedCrush(dump).compiled)
-    return checksum(edited(crush, edit).places(pool, PGS, reweights))
+    return checksum(edited(crush, edit).map_pgs(pool, PGS, reweights))
 
 
 @pytest.mark.parametrize(("seed", "edit"), CASES)
@@ -173,7 +173,7 @@ def test_python_places_pgs_as_crushtool_does(checksums, seed, edit):
     dump, pool, reweights = random_case(seed)
     # Half of the reweights are today's, so that the others remap only the PGs of their OSDs.
     crush = dumped_crush.DumpedCrush(dump, dict([*reweights.items()][::2]))
-    places = edited(crush, edit).places(pool, PGS, reweights)
+    places = edited(crush, edit).map_pgs(pool, PGS, reweights)
     assert checksum(places) == checksums[f"{seed} {edit}"]
 
 
@@ -186,7 +186,7 @@ def test_a_pool_uses_its_own_weight_set():
     dump, pool, _ = random_case(4)
     own = dump | {"choose_args": {"-1": [], str(pool["pool"]): dump["choose_args"]["-1"]}}
     shared, by_own, without = (
-        dumped_crush.DumpedCrush(crush).places(pool, PGS, {})
+        dumped_crush.DumpedCrush(crush).map_pgs(pool, PGS, {})
         for crush in (dump, own, dump | {"choose_args": {}})
     )
     assert shared == by_own != without
@@ -197,4 +197,4 @@ def test_an_msr_rule_needs_crushtool(monkeypatch):
     dump, pool, _ = random_case(2)
     dump["rules"][0]["steps"].insert(0, {"op": "set_msr_descents", "num": 100})
     with pytest.raises(HostError, match="unknown step set_msr_descents, and crushtool not found"):
-        dumped_crush.DumpedCrush(dump).places(pool, PGS, {})
+        dumped_crush.DumpedCrush(dump).map_pgs(pool, PGS, {})

@@ -38,7 +38,7 @@ DRAIN = {"key": "drain", "osd": 0, "reweight": 0}
 class FirstThatAreIn(CrushMap):
     """A fake CRUSH that puts every PG on the lowest-numbered OSDs that have no reweight."""
 
-    def places(self, pool, seeds, reweights):
+    def map_pgs(self, pool, seeds, reweights):
         return [[osd for osd in range(4) if osd not in reweights][: pool["size"]] for _ in seeds]
 
 
@@ -164,7 +164,7 @@ def test_a_pool_that_lacks_a_copy_gains_no_room():
 def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
     cluster_maps = cluster(down=[1])
     cluster_maps.crush.dump["choose_args"] = {"1": []}
-    cluster_maps.crush.places = super(FirstThatAreIn, cluster_maps.crush).places
+    cluster_maps.crush.map_pgs = super(FirstThatAreIn, cluster_maps.crush).map_pgs
     (loss,) = losses.Losses(cluster_maps, losses.OPTIONS).together(["osd.0"])["losses"]
     assert (loss["inactive_pgs"], "weight set" in loss["healing"]["unknown"]) == (
         {"data": 10},
@@ -198,5 +198,5 @@ def test_a_hybrid_rule_keeps_an_upmap_to_the_host_of_its_ssd():
         0: {"steps": [step for take in takes for step in (take, choose, {"op": "emit"})]}
     }
     validator = upmaps.Validator(crush, {"crush_rule": 0, "size": 3}, ())
-    assert validator.places([0, 2], None, [(2, 1)]) == [0, 1]
-    assert validator.places([0, 1, 2], None, [(1, 3)]) == [0, 1, 2]
+    assert validator.apply_upmaps([0, 2], None, [(2, 1)]) == [0, 1]
+    assert validator.apply_upmaps([0, 1, 2], None, [(1, 3)]) == [0, 1, 2]

@@ -27,7 +27,7 @@ RETRYING = replace(UP, active="activating", sub="auto-restart")
 
 def test_the_output_of_systemctl_is_read() -> None:
     unit = systemctl.parse(SHOWN)
-    assert (unit.running, unit.enabled, unit.stale, unit.restarts) == (True, True, True, 3)
+    assert (unit.running, unit.enabled, unit.needs_reload, unit.restarts) == (True, True, True, 3)
 
 
 def test_a_target_runs_without_a_process() -> None:

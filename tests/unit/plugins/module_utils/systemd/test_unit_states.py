@@ -1,6 +1,6 @@
 """Test how the states of Ceph's units are read from `systemctl show`.
 
-A unit is `pausing` while it waits for its automatic restart, and `wanted` unless it is both
+A unit is `awaits_restart` while it waits for its automatic restart, and `wanted` unless it is both
 disabled and inactive. `started` is in seconds of the monotonic clock.
 """
 
@@ -41,7 +41,9 @@ def test_states() -> None:
     units = unit_states.parse(SHOWN)
     assert units == {
         "ceph-mon@a.service": unit_states.Unit(active="active", enabled=True, started=120.5),
-        "ceph-osd@3.service": unit_states.Unit(active="activating", enabled=False, pausing=True),
+        "ceph-osd@3.service": unit_states.Unit(
+            active="activating", enabled=False, awaits_restart=True
+        ),
         "ceph-mgr@b.service": unit_states.Unit(active="inactive", enabled=False),
     }
     assert [unit.wanted for unit in units.values()] == [True, True, False]

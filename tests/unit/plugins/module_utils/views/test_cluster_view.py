@@ -1,9 +1,10 @@
 """Test how the answers of Ceph commands become the sections of the cluster's facts.
 
 `run_queries` collects the answers, and `build_sections` converts them. `ANSWERS` has an answer for
-each command. Its keys such as `cluster_view.SPARE` name queries that are no plain command: `SPARE`
-gives the OSDs that are safe to destroy, `GROWN` those that are larger than their CRUSH weight, and
-`MADE` the config-key entries of the resources that we created.
+each command. Its keys such as `cluster_view.SAFE_TO_DESTROY` name queries that are no plain
+command: `SAFE_TO_DESTROY` gives the OSDs that are safe to destroy, `GROWN_OSDS` those that are
+larger than their CRUSH weight, and `MANAGED_RESOURCES` the config-key entries of the resources that
+we created.
 """
 
 import base64
@@ -140,16 +141,18 @@ ANSWERS: dict[str, Any] = {
     "auth ls": {"auth_dump": [{"entity": "mgr.a", "key": KEY, "caps": {"mon": "profile mgr"}}]},
     "config-key dump": {},
     "config get": ceph_client.decode_output(b"500\n"),
-    cluster_view.OWNED: None,
-    cluster_view.INTENTS: {},
+    cluster_view.OWNED_CONFIG: None,
+    cluster_view.STORED_REQUESTS: {},
     cluster_view.USAGE: None,
     cluster_view.MIRRORING: {},
     cluster_view.FILES: {},
     cluster_view.CEPHADM: None,
-    cluster_view.REQUESTS: {},
-    cluster_view.MADE: {"ceph-orchestrator/made/CephObjectStoreUser/objects/alice": '"5e"'},
-    cluster_view.SPARE: [1],
-    cluster_view.GROWN: [{"id": 0, "weight": 0.5, "size": 1.0}],
+    cluster_view.REQUEST_STATES: {},
+    cluster_view.MANAGED_RESOURCES: {
+        "ceph-orchestrator/made/CephObjectStoreUser/objects/alice": '"5e"'
+    },
+    cluster_view.SAFE_TO_DESTROY: [1],
+    cluster_view.GROWN_OSDS: [{"id": 0, "weight": 0.5, "size": 1.0}],
     "dashboard": None,
 }
 
@@ -262,7 +265,7 @@ def test_osds_that_are_not_needed_are_listed() -> None:
     assert shaped()[0]["safe_to_destroy"] == [1]
     client, errors = Client(ANSWERS), []
     results = cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
-    assert (results[cluster_view.SPARE], errors) == ([1], [])
+    assert (results[cluster_view.SAFE_TO_DESTROY], errors) == ([1], [])
 
 
 def test_osds_that_have_grown_are_listed() -> None:
@@ -270,12 +273,12 @@ def test_osds_that_have_grown_are_listed() -> None:
     assert shaped()[0]["grown_osds"] == grown
     client, errors = Client(ANSWERS), []
     results = cluster_view.run_queries(client, errors, 5.0, grown=True)  # type: ignore[arg-type]
-    assert (results[cluster_view.GROWN], errors) == (grown, [])
+    assert (results[cluster_view.GROWN_OSDS], errors) == (grown, [])
 
 
 def test_the_mgr_is_asked_only_if_needed() -> None:
     client, errors = Client(ANSWERS), []
-    assert cluster_view.GROWN not in cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
+    assert cluster_view.GROWN_OSDS not in cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
 
 
 def test_the_required_release_of_osds_is_shown() -> None:
