@@ -103,7 +103,7 @@ def pod(cluster: dict[str, Any], node: str) -> dict[str, Any]:
     """
     job = jobs.job(cluster, node)
     metadata = {
-        "name": kube_names.job_name(jobs.PREPARE.template, node),
+        "name": kube_names.job_name(jobs.PREPARE.name_template, node),
         "namespace": job["metadata"]["namespace"],
         "labels": {"app": "by-hand"},
     }

@@ -107,11 +107,11 @@ class AnsibleEnvironment:
     """Builds the environment variables for programs such as ansible-playbook.
 
     - `config`: the user's ansible.cfg
-    - `here`: the directory in which the user started the command
+    - `working_dir`: the directory in which the user started the command
     """
 
     config: Config
-    here: Path
+    working_dir: Path
 
     def environment(self, forks: int) -> dict[str, str]:
         """Return the environment variables that every Ansible program gets."""
@@ -181,7 +181,7 @@ class AnsibleEnvironment:
         """Return Ansible's search path for collections, with our own directory first."""
         variable = "ANSIBLE_COLLECTIONS_PATH"
         configured = self.config.get(variable, ("defaults", "collections_path"))
-        base_directory = self.config.start(variable, self.here)
+        base_directory = self.config.start(variable, self.working_dir)
         user_paths = [
             str(base_directory / config_file.expand_path(path)) for path in configured.split(":")
         ]

@@ -134,7 +134,7 @@ class Launch:
                 quiet=True,
             )
             # Relative paths start from the user's working directory.
-            self._runner.config.cwd = str(self.setup.ansible_environment.here)
+            self._runner.config.cwd = str(self.setup.ansible_environment.working_dir)
             self.command: list[str] = self._runner.config.command
             self._runner.config.command = [*_program_command(PLAYBOOK), *self.command[1:]]
             self._cleanup = cleanup.pop_all()

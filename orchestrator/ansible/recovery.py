@@ -27,8 +27,7 @@ class RecoveryRunner:
     """Runs `recover.yml` on the hosts.
 
     - `apply`: runs a playbook with the given variables
-    - `file`: a temporary file on disk that carries the OSD maps between hosts
-    - `wait`: a timeout in seconds
+    - `osdmaps_file`: a temporary file on disk that carries the OSD maps between hosts
     - `backup`: a decrypted archive in base64
     - `passphrases`: the passphrases of encrypted OSDs, by OSD uuid
     """
@@ -36,8 +35,8 @@ class RecoveryRunner:
     apply: Callable[[Variables], Outcome]
     facts: Facts
     fsid: Fsid
-    file: Path
-    wait: float
+    osdmaps_file: Path
+    timeout_seconds: float
     backup: str = field(default="", repr=False)
     passphrases: Mapping[str, str] = field(default_factory=dict, repr=False)
 
@@ -45,7 +44,7 @@ class RecoveryRunner:
     def _hosts(self) -> list[HostName]:
         return [name for name, host in self.facts.hosts.items() if host.reachable]
 
-    def look(self, read: str) -> tuple[dict[HostName, HostScan], Outcome]:
+    def scan_hosts(self, read: str) -> tuple[dict[HostName, HostScan], Outcome]:
         """Scan all reachable hosts with the Ansible module `ceph_recovery`.
 
         `read` is "stores" to read the mons' stores, or "begun" to read only the marker of an
@@ -74,9 +73,9 @@ class RecoveryRunner:
                 return self.apply(replace(variables, hosts=hosts))
             finally:
                 if step.kind is StepKind.REBUILD:
-                    self.file.unlink(missing_ok=True)
+                    self.osdmaps_file.unlink(missing_ok=True)
 
-    def unlocking(self, plan: Recovery, owner: Owner) -> Variables:
+    def unlock_variables(self, plan: Recovery, owner: Owner) -> Variables:
         """Return the variables that release the lock which the recovery's steps have taken."""
         return locking.unlock_variables(self._locked(self._variables(plan, plan.steps[0]), owner))
 
@@ -114,10 +113,10 @@ class RecoveryRunner:
                 "recovery_step": step.kind.value,
                 "recovery_mon": plan.first.name if plan.first else "",
                 "recovery_addrs": plan.first.addrs if plan.first else "",
-                "recovery_wait": self.wait,
+                "recovery_wait": self.timeout_seconds,
                 "recovery_holders": key_hosts,
                 "recovery_source": next(export_hosts, ""),
-                "recovery_file": str(self.file),
+                "recovery_file": str(self.osdmaps_file),
             },
         )
 

@@ -63,7 +63,7 @@ def devices(  # noqa: PLR0913 - one for each option
     ending.exit_if_no_facts(workstation, outcome)
     with daemons.opened_shell(target, workstation) as shell:
         if locate:
-            if not (located := disks.named(daemons.gather_facts(workstation), locate)):
+            if not (located := disks.find_by_name(daemons.gather_facts(workstation), locate)):
                 raise click.UsageError(
                     f"--locate {locate}: no reachable host has this disk; name it as osd.3, as "
                     "HOST:DEVICE, or by its serial number"

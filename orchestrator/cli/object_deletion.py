@@ -24,13 +24,13 @@ def plan(workstation: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     The deletion is first tried in Ansible's check mode. This can fail, for example if a pool still
     has RBD images. The plan then has no steps, and `plan.blocked` gives the reasons.
     """
-    deletable_resources, outcome = workstation.deletable()
+    deletable_resources, outcome = workstation.deletable_resources()
     ending.exit_if_no_facts(workstation, outcome)
     workstation.world.memory.mode = ObjectDeletion(
         tuple(_find_resource(name, kind, deletable_resources) for name, kind in wanted.items())
     )
     deletion, _ = workstation.plan()
-    rehearsed = workstation.rehearse() if deletion.steps else ()
+    rehearsed = workstation.dry_run() if deletion.steps else ()
     failures = [failure for _, outcome in rehearsed for failure in outcome.failures]
     texts = [*map(str, causes_of(failures))] or [failure.message for failure in failures]
     reasons = tuple(Reason(code="ObjectNotDeleted", message=text) for text in dict.fromkeys(texts))

@@ -52,7 +52,7 @@ def plan(  # noqa: PLR0913 - one for each option
     workstation.world.thorough = thorough
     computed_plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
-    dry_runs = workstation.rehearse() if diff else ()  # runs the steps in Ansible's check mode
+    dry_runs = workstation.dry_run() if diff else ()  # runs the steps in Ansible's check mode
     if output == "text":
         echo(plans.plan_text(workstation.cluster.key, computed_plan, verbose=verbose))
         if dry_runs:

@@ -124,7 +124,7 @@ def _run_check_mode(
     with view.showing(check=True):
         plan, outcome = workstation.plan()
         ending.exit_if_no_facts(workstation, outcome)
-        dry_runs = workstation.rehearse()
+        dry_runs = workstation.dry_run()
     if output == "json":
         document = {
             **documents.plan_document(plan),

@@ -108,15 +108,15 @@ def watch(
         manifest=str(target.manifest),
         inventories=target.inventories,
         pace=Pace(interval=interval),
-        notifier=Notifier.of(os.environ),
-        ways=Callbacks(
-            files=partial(_files_to_watch, target.manifest),
-            read=reader.read,
-            workstation=lambda cluster: reader.workstation(cluster, view, ansible_passwords),
+        notifier=Notifier.from_environment(os.environ),
+        callbacks=Callbacks(
+            list_manifest_files=partial(_files_to_watch, target.manifest),
+            read_manifest=reader.read,
+            build_workstation=lambda cluster: reader.workstation(cluster, view, ansible_passwords),
             run=run,
             conclude=_summarize_run,
             back_up=partial(_back_up_and_report, PassMetrics(interval=interval)),
-            tell=_message_printer(output),
+            print_line=_message_printer(output),
         ),
     )
     if output != "json" and sys.stderr.isatty():
@@ -124,7 +124,7 @@ def watch(
             f"a run follows each edit, or after {interval:g} s; Ctrl-C ends this"
         )
     try:
-        signal_number = loop.until_ended()
+        signal_number = loop.run_until_signal()
     except UnusableError as error:
         ending.print_to_stderr(str(error))
         sys.exit(ending.USAGE)

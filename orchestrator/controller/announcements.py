@@ -26,7 +26,7 @@ EXPECTED = frozenset(
 
 
 class EventWriter(Protocol):
-    """A function that writes an Event, like `Events.tell`.
+    """A function that writes an Event, like `Events.write`.
 
     `raw` is the object that the Event is about, and `kind` is Normal or Warning. An Event with a
     `topic` reports a lasting state: a new text for that topic replaces the former one.

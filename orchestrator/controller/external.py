@@ -65,7 +65,7 @@ def connect_and_report(
             cluster, facts, status.connected_condition(), before, now
         ),
     )
-    return PassResult(ending=Ending.CONVERGED, again=RESYNC_SECONDS), ceph_state
+    return PassResult(ending=Ending.CONVERGED, requeue_after=RESYNC_SECONDS), ceph_state
 
 
 def delete_imported_objects(connection: Connection, managed: ManagedCluster) -> None:

@@ -71,7 +71,7 @@ class ClusterAnsible(Ansible, Protocol):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Guarded:
+class GuardedRunner:
     """Runs Ansible, but checks before each run that the reconcile pass may continue.
 
     It has three callbacks:
@@ -140,7 +140,7 @@ class ChildRunner:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class UntilCanceled:
+class CancelableStatusSink:
     """A StatusSink that stops writing the status when the reconcile pass is cancelled.
 
     The next pass then writes the status.

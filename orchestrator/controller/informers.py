@@ -60,17 +60,17 @@ Failed = Callable[[Kind, Exception], None]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Subject:
+class WatchSpec:
     """Describes which Kubernetes objects an informer watches.
 
-    - `view`: returns the fields of an object that are compared to detect a change
+    - `compared_fields`: returns the fields of an object that are compared to detect a change
     - `metadata_only`: request only metadata, so that the data of Secrets is never received
     - `reports_initial_list`: report the objects of the initial list as added
     - `optional`: if the kind is not installed or access is forbidden, act as if it had no objects
     """
 
     kind: Kind
-    view: View
+    compared_fields: View
     namespace: str = ""
     labels: str = ""
     metadata_only: bool = False
@@ -94,11 +94,11 @@ class Version:
 
 
 @dataclass(slots=True)
-class CutEvents:
-    """Wraps the response of a watch, and trims each object with `cut` before it is cached."""
+class TrimmedWatchResponse:
+    """Wraps the response of a watch, and trims each object with `trim` before it is cached."""
 
     response: Any
-    cut: pages.Cut
+    trim: pages.Cut
 
     def stream(self, **_options: object) -> Iterator[bytes]:
         for line in filter(None, iter_resp_lines(self.response)):
@@ -106,7 +106,7 @@ class CutEvents:
             yield json.dumps(event).encode() + b"\n"
 
     def _cut_event(self, event: dict[str, Any]) -> dict[str, Any]:
-        return {**event, "object": self.cut(event["object"])}
+        return {**event, "object": self.trim(event["object"])}
 
     def __getattr__(self, name: str) -> Any:  # noqa: ANN401 - urllib3's own
         return getattr(self.response, name)
@@ -117,7 +117,7 @@ class Source:
     """Sends the requests of the informer to the API server."""
 
     connection: Connection
-    subject: Subject
+    watch_spec: WatchSpec
     resync_seconds: int
     failures: int = 0
 
@@ -132,28 +132,28 @@ class Source:
             # The client's informer reacts to 410 Gone by listing all objects again.
             raise ApiException(status=GONE, reason="the watch failed again and again")
         request = partial(
-            self.connection.resource(self.subject.kind).get,
+            self.connection.resource(self.watch_spec.kind).get,
             serialize=False,
-            namespace=self.subject.namespace or None,
-            label_selector=self.subject.labels or None,
+            namespace=self.watch_spec.namespace or None,
+            label_selector=self.watch_spec.labels or None,
             resource_version=arguments.get("resource_version"),
             timeout_seconds=arguments.get("timeout_seconds"),
             watch=watching or None,
             header_params=self._headers(watching=watching),
             _request_timeout=(CONNECT_SECONDS, self.resync_seconds + LATE_SECONDS),
         )
-        # `of_watched` drops oversized metadata, and `dict` keeps the whole object.
-        cut: pages.Cut = excerpts.of_watched if self.subject.metadata_only else dict
+        # `trim_watched_object` drops oversized metadata, and `dict` keeps the whole object.
+        cut: pages.Cut = excerpts.trim_watched_object if self.watch_spec.metadata_only else dict
         if watching:
             # Bookmarks keep our resourceVersion current while nothing changes. The server would
             # refuse a version that is too old.
-            return CutEvents(request(allow_watch_bookmarks=True), cut)
+            return TrimmedWatchResponse(request(allow_watch_bookmarks=True), cut)
         items, version = pages.read_list(request, cut)
         self.failures = 0
         return Listing(items=items, metadata=Version(version))
 
     def _headers(self, *, watching: bool) -> dict[str, str]:
-        if not self.subject.metadata_only:
+        if not self.watch_spec.metadata_only:
             return {}
         return {"Accept": METADATA if watching else METADATA_LIST}
 
@@ -162,14 +162,14 @@ class Source:
 class Informer:
     """Watches one kind of Kubernetes object, and reports each relevant change to a callback.
 
-    `on_change` is that callback. `failed` is called with each error of a list or watch request.
+    `on_change` is that callback. `on_error` is called with each error of a list or watch request.
     `synced` is set when the initial list is complete and the first watch begins.
     """
 
     connection: Connection
-    subject: Subject
+    watch_spec: WatchSpec
     on_change: OnChange
-    failed: Failed = lambda _kind, _error: None
+    on_error: Failed = lambda _kind, _error: None
     resync_seconds: int = RESYNC_SECONDS
     synced: threading.Event = field(default_factory=threading.Event)
     _seen_objects: SeenObjects = field(init=False)
@@ -183,8 +183,8 @@ class Informer:
     _was_served: bool = False  # a watch has connected before, so the kind was installed then
 
     def __post_init__(self) -> None:
-        self._seen_objects = SeenObjects(self.subject.view)
-        self._source = Source(self.connection, self.subject, self.resync_seconds)
+        self._seen_objects = SeenObjects(self.watch_spec.compared_fields)
+        self._source = Source(self.connection, self.watch_spec, self.resync_seconds)
         self._informer = SharedInformer(
             self._read, resync_period=self.resync_seconds, key_func=identity_text
         )
@@ -215,7 +215,7 @@ class Informer:
         try:
             response = self._source.read(**arguments)
         except (ApiException, DynamicApiError, NotServedError) as error:
-            if not (self.subject.optional and _is_missing_or_forbidden(error)):
+            if not (self.watch_spec.optional and _is_missing_or_forbidden(error)):
                 raise
             return self._simulate_empty_list(watching=watching)
         if watching:
@@ -250,14 +250,14 @@ class Informer:
 
     def _on_added_or_modified(self, raw: dict[str, Any]) -> None:
         self._source.failures = 0
-        change = self._seen_objects.seen(raw)
+        change = self._seen_objects.observe(raw)
         if change is not ChangeType.NONE and (
-            self.subject.reports_initial_list or self.synced.is_set()
+            self.watch_spec.reports_initial_list or self.synced.is_set()
         ):
             self._report_change(change, raw)
 
     def _on_deleted(self, raw: dict[str, Any]) -> None:
-        if self._seen_objects.gone(raw) is not ChangeType.NONE:
+        if self._seen_objects.forget(raw) is not ChangeType.NONE:
             self._report_change(ChangeType.DELETED, raw)
 
     def _report_change(self, change: ChangeType, raw: dict[str, Any]) -> None:
@@ -272,8 +272,8 @@ class Informer:
         try:
             self.on_change(change, raw)
         except Exception:  # noqa: BLE001 - logged, whatever it is
-            self._seen_objects.gone(raw)
-            log.exception("what was seen could not be acted on", kind=str(self.subject.kind))
+            self._seen_objects.forget(raw)
+            log.exception("what was seen could not be acted on", kind=str(self.watch_spec.kind))
 
     def _back_off(self, error: Exception) -> None:
         """Wait after an error. This blocks the informer's thread and so delays its next attempt."""
@@ -282,7 +282,7 @@ class Informer:
         if _http_status(error) == GONE:
             self._stopped.wait(_backoff_seconds(self._count_expiry() - 1))
             return
-        self.failed(self.subject.kind, error)
+        self.on_error(self.watch_spec.kind, error)
         # The server answers 429 while it fills its watch cache. Do not count that as a failure: the
         # resulting list request would slow it down further.
         if _http_status(error) != HTTPStatus.TOO_MANY_REQUESTS:

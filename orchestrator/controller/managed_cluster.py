@@ -42,7 +42,7 @@ class ManagedCluster:
     def uid(self) -> str:
         return self.source.uid
 
-    def edited(self, raw: Raw) -> bool:
+    def cancel_pass_if_outdated(self, raw: Raw) -> bool:
         """Cancel the running reconcile pass if an edit of the CephCluster has made it outdated.
 
         For example, a change of the spec cancels the pass. Returns whether the pass was cancelled.
@@ -53,7 +53,7 @@ class ManagedCluster:
             self.cancellation.token.cancel("the CephCluster was edited")
         return outdated
 
-    def cordoned(self, node: str) -> None:
+    def cancel_restart_on_node(self, node: str) -> None:
         """Cancel a step that restarts a pod on this node: the new pod could not be scheduled."""
         token, nodes = self.restarting
         if node in nodes:

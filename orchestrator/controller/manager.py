@@ -14,12 +14,12 @@ from orchestrator.controller import object_changes
 from orchestrator.controller.background import csi_drivers
 from orchestrator.controller.background.alerting import AlertingLoop
 from orchestrator.controller.background.backups import Backups
-from orchestrator.controller.background.budget_loop import WATCHED, BudgetLoop
+from orchestrator.controller.background.budget_loop import WATCHED_NAME_PREFIXES, BudgetLoop
 from orchestrator.controller.background.discovery_role import DiscoveryRole
 from orchestrator.controller.background.health_intervals import Intervals, intervals
 from orchestrator.controller.background.monitor import Monitor
 from orchestrator.controller.background.pod_checks import PodChecks
-from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
+from orchestrator.controller.informers import RESYNC_SECONDS, Informer, WatchSpec
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.namespace_guard import NamespaceGuard
 from orchestrator.controller.next_pass import PassResult
@@ -78,9 +78,9 @@ _CHILD_KINDS = frozenset(kind.name for kind in CHILDREN)
 # What the informers watch for ObjectBucketClaims (OBCs): the Secret and the ConfigMap that each
 # claim gets (`DELIVERED`), and the ObjectBuckets and StorageClasses (`WITHOUT_NAMESPACE`).
 _OBJECTS_OF_OBCS = tuple(
-    Subject(
+    WatchSpec(
         kind=kind,
-        view=object_changes.owned_view,
+        compared_fields=object_changes.owned_view,
         labels=PROVISIONER_LABEL if kind.name in claims.DELIVERED else "",
         metadata_only=True,
         optional=True,
@@ -105,22 +105,17 @@ MakeManagedCluster = Callable[[Raw], ManagedCluster]
 class ManagerInputs:
     """The dependencies and settings of a Manager. All Managers of a process share them.
 
-    - `managed`: creates the operator's state for one CephCluster
-    - `make_pass`, `make_object_pass`: run one pass over a CephCluster, or over its child resources
-    - `make_budget_loop`: creates the loop that updates a cluster's PodDisruptionBudgets
-    - `namespace_guard`: manages the finalizers that protect PVCs and the Secrets with disk keys
     - `namespace`: the Manager handles only CephClusters in this namespace. Empty means all.
-    - `operator_namespace`: the namespace with the reports of the disk discovery daemons
-    - `settings_changed`: a callback for changes of the operator's ConfigMap
-    - `awaited_namespaces`: a function that takes a kind, such as ObjectBucketClaim. It returns
-      the namespace of each CephCluster that must still clean up a deleted object of this kind.
+    - `namespaces_with_pending_cleanup`: takes a kind, such as ObjectBucketClaim. It returns the
+      namespace of each CephCluster that must still clean up a deleted object of this kind.
+    - `namespace_guard`: manages the finalizers that protect PVCs and the Secrets with disk keys
     """
 
     connection: Connection
     metrics: Metrics
-    managed: MakeManagedCluster
-    make_pass: Pass
-    make_object_pass: ObjectPass
+    make_managed_cluster: MakeManagedCluster
+    run_cluster_pass: Pass
+    run_resource_pass: ObjectPass
     make_budget_loop: Callable[[ManagedCluster], BudgetLoop]
     release_orphans: Callable[[str], None]
     environment: Mapping[str, str]
@@ -128,8 +123,10 @@ class ManagerInputs:
     operator_namespace: str = ""
     resync_seconds: int = RESYNC_SECONDS
     pass_locks: PassLocks = field(default_factory=PassLocks)
-    settings_changed: Callable[[], None] = lambda: None
-    awaited_namespaces: Callable[[kinds.Kind], frozenset[str]] = lambda _kind: frozenset()
+    on_settings_change: Callable[[], None] = lambda: None
+    namespaces_with_pending_cleanup: Callable[[kinds.Kind], frozenset[str]] = lambda _kind: (
+        frozenset()
+    )
     backups: Backups | None = None
     namespace_guard: NamespaceGuard | None = None
 
@@ -140,9 +137,6 @@ class Manager:
 
     Each informer reports its changes one after the other, but informers run in parallel.
     `resource_threads` has one thread for each CephCluster (by uid), for its child resources.
-
-    `queue.add` requests a pass at once, and `queue.wake` after a delay. `queue.nudge` also waits
-    for the end of the backoff that follows a failed pass.
     """
 
     inputs: ManagerInputs
@@ -160,7 +154,7 @@ class Manager:
         self.worker = Worker(
             queue=self.queue,
             managed_cluster_of=self.managed_clusters.get,
-            make_pass=self._make_pass,
+            run_pass=self._run_cluster_pass,
             metrics=self.inputs.metrics,
             pass_locks=self.inputs.pass_locks,
         )
@@ -174,7 +168,8 @@ class Manager:
             informer.start()
         drivers = csi_drivers.DriverWatch(
             drivers=Drivers(self.inputs.connection, self.inputs.operator_namespace),
-            creates=self.inputs.environment.get(csi_drivers.CREATE, "").lower() == "true",
+            creates_missing_drivers=self.inputs.environment.get(csi_drivers.CREATE, "").lower()
+            == "true",
             clusters=lambda: tuple(self.managed_clusters.values()),
             on_installed=self._on_drivers,
         )
@@ -199,7 +194,7 @@ class Manager:
         """
         self._stopped.set()
         # Wake the thread that updates the discovery daemons' Role, so that it sees the stop.
-        self.discovery_role.due.set()
+        self.discovery_role.update_requested.set()
         self.queue.close()
         with self._lock:
             managed_clusters = tuple(self.managed_clusters.values())
@@ -212,8 +207,7 @@ class Manager:
             stopper.start()
         ended = self.worker.stop()
         resource_threads_ended = [
-            thread.ended(RESOURCE_THREAD_SECONDS)
-            for thread in tuple(self.resource_threads.values())
+            thread.join(RESOURCE_THREAD_SECONDS) for thread in tuple(self.resource_threads.values())
         ]
         if self.inputs.namespace_guard:
             self.inputs.namespace_guard.report_at_exit(managed_clusters)
@@ -225,23 +219,23 @@ class Manager:
             and not any(stopper.is_alive() for stopper in stoppers)
         )
 
-    def trouble(self) -> str:
+    def liveness_error(self) -> str:
         """Return the reason why this manager can't work any more. Empty if it works."""
         return "" if self.worker.alive else "the dispatcher of passes has ended"
 
-    def behind(self) -> str:
+    def readiness_error(self) -> str:
         """Return a message that lists the informers that have not synced yet.
 
         Returns "" if all informers have synced.
         """
         names = [
-            str(informer.subject.kind)
+            str(informer.watch_spec.kind)
             for informer in self.informers
             if not informer.synced.is_set()
         ]
         return f"not listed yet: {', '.join(names)}" if names else ""
 
-    def _make_pass(self, managed: ManagedCluster, token: Token) -> PassResult:
+    def _run_cluster_pass(self, managed: ManagedCluster, token: Token) -> PassResult:
         """Run a reconcile pass for one CephCluster.
 
         A separate thread upgrades the MDS daemons and gateways. Wake that thread if an upgrade
@@ -250,7 +244,7 @@ class Manager:
         guard = self.inputs.namespace_guard
         if guard:
             guard.protect(managed)
-        pass_result = self.inputs.make_pass(managed, token)
+        pass_result = self.inputs.run_cluster_pass(managed, token)
         if guard:  # the pass may have created PVCs
             guard.protect(managed)
         upgrade = pass_result.result.plan.upgrade if pass_result.result else None
@@ -261,26 +255,24 @@ class Manager:
         return pass_result
 
     def _informers(self) -> list[Informer]:
-        # A `Subject` says what an informer watches. Its `view` selects the fields in which a
-        # difference counts as a change.
-        clusters = Subject(
+        clusters = WatchSpec(
             kind=CEPH_CLUSTER,
-            view=object_changes.cluster_view,
+            compared_fields=object_changes.cluster_view,
             namespace=self.inputs.namespace,
             reports_initial_list=True,
         )
-        nodes = Subject(kind=NODE, view=object_changes.node_view)
-        discovered_disks = Subject(
+        nodes = WatchSpec(kind=NODE, compared_fields=object_changes.node_view)
+        discovered_disks = WatchSpec(
             kind=CONFIG_MAP,
-            view=object_changes.owned_view,
+            compared_fields=object_changes.owned_view,
             namespace=self.inputs.operator_namespace or self.inputs.namespace,
             labels=DISCOVERED,
             metadata_only=True,
         )
         owned = [
-            Subject(
+            WatchSpec(
                 kind=kind,
-                view=object_changes.owned_view,
+                compared_fields=object_changes.owned_view,
                 namespace=self.inputs.namespace,
                 labels=object_changes.CLUSTER_LABEL,
                 metadata_only=True,
@@ -289,9 +281,9 @@ class Manager:
             for kind in (*OWNED, *OPTIONAL_KINDS)
         ]
         children = [
-            Subject(
+            WatchSpec(
                 kind=Kind(kind.api_version, kind.name),
-                view=object_changes.cluster_view,
+                compared_fields=object_changes.cluster_view,
                 namespace=self.inputs.namespace,
                 metadata_only=True,
                 reports_initial_list=True,  # it may have been deleted while we were down
@@ -299,17 +291,17 @@ class Manager:
             )
             for kind in CHILDREN
         ]
-        settings = Subject(
+        settings = WatchSpec(
             kind=CONFIG_MAP,
-            view=object_changes.owned_view,
+            compared_fields=object_changes.owned_view,
             namespace=self.inputs.operator_namespace or self.inputs.namespace,
             metadata_only=True,
         )
         # `PROTECTED` selects the PVCs of mons and OSDs, and the Secrets with disk keys.
         volumes = [
-            Subject(
+            WatchSpec(
                 kind=kind,
-                view=is_being_deleted,
+                compared_fields=is_being_deleted,
                 namespace=self.inputs.namespace,
                 labels=labels,
                 metadata_only=True,
@@ -321,36 +313,42 @@ class Manager:
         return [
             self._informer(clusters, self._on_cluster),
             *(
-                self._informer(subject, partial(self._on_volume_claim, subject.kind))
-                for subject in volumes
+                self._informer(watch_spec, partial(self._on_volume_claim, watch_spec.kind))
+                for watch_spec in volumes
             ),
             self._informer(settings, self._on_settings),
             self._informer(nodes, self._on_node),
             self._informer(discovered_disks, self._on_discovery),
-            *(self._informer(subject, self._on_owned) for subject in owned),
+            *(self._informer(watch_spec, self._on_owned) for watch_spec in owned),
             *(
-                self._informer(subject, partial(self._on_child, subject.kind.name))
-                for subject in children
+                self._informer(watch_spec, partial(self._on_child, watch_spec.kind.name))
+                for watch_spec in children
             ),
             *(
                 self._informer(
-                    replace(subject, namespace=""), partial(self._on_child_anywhere, kind)
+                    replace(watch_spec, namespace=""), partial(self._on_child_anywhere, kind)
                 )
-                for kind, subject in zip(CHILDREN, children, strict=True)
+                for kind, watch_spec in zip(CHILDREN, children, strict=True)
                 # Resources of such a kind may be in another namespace than their CephCluster.
                 if kind.cluster_namespace
             ),
             *(
                 self._informer(
-                    subject, partial(self._wake_all_child_reconcilers, subject.kind.name)
+                    watch_spec, partial(self._wake_all_child_reconcilers, watch_spec.kind.name)
                 )
-                for subject in _OBJECTS_OF_OBCS
+                for watch_spec in _OBJECTS_OF_OBCS
             ),
         ]
 
-    def _informer(self, subject: Subject, on_change: Callable[[ChangeType, Raw], None]) -> Informer:
+    def _informer(
+        self, watch_spec: WatchSpec, on_change: Callable[[ChangeType, Raw], None]
+    ) -> Informer:
         return Informer(
-            self.inputs.connection, subject, on_change, _log_watch_error, self.inputs.resync_seconds
+            self.inputs.connection,
+            watch_spec,
+            on_change,
+            _log_watch_error,
+            self.inputs.resync_seconds,
         )
 
     def _on_cluster(self, change: ChangeType, raw: Raw) -> None:
@@ -361,10 +359,10 @@ class Manager:
         elif change is ChangeType.ADDED:
             self._start_managing(key, raw)
         elif (managed := self.managed_clusters.get(key)) and managed.uid == uid:
-            if managed.edited(raw):
+            if managed.cancel_pass_if_outdated(raw):
                 log.info("the CephCluster was edited: its run is cancelled", cluster=str(key))
             # Reset the backoff, because the change may have fixed the failure.
-            self.worker.backoff.succeeded(key)
+            self.worker.backoff.reset(key)
             self._wake_budget_loop(key)
             # An annotation can ask that each pass reads all resources, instead of a sample.
             if is_thorough(raw):
@@ -376,7 +374,7 @@ class Manager:
 
     def _start_managing(self, key: ClusterKey, raw: Raw) -> None:
         log.info("a CephCluster is in charge", cluster=str(key), uid=uid_of(raw))
-        managed = self.inputs.managed(raw)
+        managed = self.inputs.make_managed_cluster(raw)
         self.budget_loops[key] = self.inputs.make_budget_loop(managed)
         self.budget_loops[key].start()
         with self._lock:
@@ -388,14 +386,16 @@ class Manager:
         monitor = Monitor(
             managed=managed,
             intervals=lambda: self._intervals(managed),
-            wake=self.queue.nudge,
+            queue_pass=self.queue.add_respecting_backoff,
             is_mon_check_paused=lambda: self._is_mon_check_paused(key),
             metrics=self.inputs.metrics,
         )
         monitor.start()
-        write_event = self.budget_loops[key].tell
-        PodChecks(managed=managed, connection=self.inputs.connection, tell=write_event).start()
-        resource_thread = ResourceThread(managed=managed, make_pass=self.inputs.make_object_pass)
+        write_event = self.budget_loops[key].write_event
+        PodChecks(
+            managed=managed, connection=self.inputs.connection, write_event=write_event
+        ).start()
+        resource_thread = ResourceThread(managed=managed, run_pass=self.inputs.run_resource_pass)
         self.resource_threads[managed.uid] = resource_thread
         resource_thread.start()
 
@@ -410,7 +410,7 @@ class Manager:
         self.resource_threads.pop(uid).wake()
         del self.budget_loops[key]
         self.queue.forget(key)
-        self.worker.backoff.succeeded(key)
+        self.worker.backoff.reset(key)
         self.inputs.metrics.forget(key)
 
     def _queue_other_clusters(self, key: ClusterKey) -> None:
@@ -426,12 +426,12 @@ class Manager:
     def _on_node(self, change: ChangeType, raw: Raw) -> None:
         if change is not ChangeType.CHANGED:
             # The Role of the discovery daemons names one ConfigMap for each node, so update it.
-            self.discovery_role.due.set()
+            self.discovery_role.update_requested.set()
         for key, managed in tuple(self.managed_clusters.items()):
             if change is ChangeType.CHANGED and raw.get("spec", {}).get("unschedulable"):
                 # This cancels a step that restarts a pod on the node.
-                managed.cordoned(raw["metadata"]["name"])
-            self.queue.wake(key, NODE_SECONDS)
+                managed.cancel_restart_on_node(raw["metadata"]["name"])
+            self.queue.add_after(key, NODE_SECONDS)
             self._wake_budget_loop(key)
 
     def _wake_budget_loop(self, key: ClusterKey) -> None:
@@ -440,7 +440,7 @@ class Manager:
 
     def _on_drivers(self) -> None:
         for key in tuple(self.managed_clusters):
-            self.queue.wake(key, 0)
+            self.queue.add_after(key, 0)
 
     def _on_discovery(self, change: ChangeType, raw: Raw) -> None:
         """Queue a reconcile pass for all clusters, because the disks of a node have changed.
@@ -450,7 +450,7 @@ class Manager:
         """
         del change, raw
         for key in tuple(self.managed_clusters):
-            self.queue.nudge(key, NODE_SECONDS)
+            self.queue.add_respecting_backoff(key, NODE_SECONDS)
 
     def _on_volume_claim(self, kind: Kind, change: ChangeType, raw: Raw) -> None:
         """Queue a pass for a deleted PVC at once: its daemon can be saved only while it runs."""
@@ -458,11 +458,11 @@ class Manager:
             self.inputs.namespace_guard.release_if_deleted(kind, raw)
         for key in tuple(self.managed_clusters):
             if change is not ChangeType.ADDED and key.namespace == key_of(raw).namespace:
-                self.queue.wake(key, NODE_SECONDS)
+                self.queue.add_after(key, NODE_SECONDS)
 
     def _on_settings(self, change: ChangeType, raw: Raw) -> None:
         if raw["metadata"]["name"] == SETTINGS and change is not ChangeType.DELETED:
-            self.inputs.settings_changed()
+            self.inputs.on_settings_change()
 
     def _on_owned(self, change: ChangeType, raw: Raw) -> None:
         """Queue a reconcile pass if an object that the operator owns was changed or deleted.
@@ -474,9 +474,9 @@ class Manager:
             return
         owner = object_changes.owner_of(raw)
         if owner in self.managed_clusters and owner:
-            self.queue.nudge(owner)
-            # `WATCHED` has the name prefixes of the budgets and of the OSDs' Deployments.
-            if raw["metadata"]["name"].startswith(WATCHED):
+            self.queue.add_respecting_backoff(owner)
+            # A PodDisruptionBudget or the Deployment of an OSD has changed.
+            if raw["metadata"]["name"].startswith(WATCHED_NAME_PREFIXES):
                 self._wake_budget_loop(owner)
         elif object_changes.is_owned_by(raw, affected_claims.UNRELATED_KINDS):
             # The owner, such as a CephBlockPool, affects no OBC, so the pass need not read any.
@@ -503,7 +503,7 @@ class Manager:
         del change
         for key, managed in tuple(self.managed_clusters.items()):
             if key.namespace == key_of(raw).namespace and is_being_deleted(managed.source.latest):
-                self.queue.nudge(key)
+                self.queue.add_respecting_backoff(key)
         self._wake_child_reconcilers(
             key_of(raw).namespace, affected_claims.claims_concerned(kind, raw)
         )
@@ -521,7 +521,7 @@ class Manager:
             if self.inputs.namespace:  # the operator manages only this namespace
                 namespaces = frozenset({self.inputs.namespace})
             else:
-                namespaces = self.inputs.awaited_namespaces(kind)
+                namespaces = self.inputs.namespaces_with_pending_cleanup(kind)
             with ExitStack() as releases:  # runs every callback, even if one raises
                 for namespace in namespaces:
                     releases.callback(self._release_orphans, namespace)

@@ -37,12 +37,12 @@ class NamespaceGuard:
     def protect(self, managed: ManagedCluster) -> None:
         """Bring the finalizers of a cluster's PVCs and disk keys up to date.
 
-        None is added if the CephCluster is being deleted, or has Rook's do-not-reconcile label
-        (`skipped`). `managed.source.latest` is the CephCluster as it was last read.
+        None is added if the CephCluster is being deleted, or has Rook's do-not-reconcile label.
+        `managed.source.latest` is the CephCluster as it was last read.
         """
         view, namespace = cluster_view(managed.source.latest), managed.key.namespace
         _call_and_log_errors(lambda: data_protection.release_deleted(self.connection, namespace))
-        if not (view.deleting or view.skipped):
+        if not (view.deleting or view.do_not_reconcile):
             _call_and_log_errors(lambda: data_protection.protect(self.connection, namespace))
 
     def release_if_deleted(self, kind: Kind, raw: Raw) -> None:

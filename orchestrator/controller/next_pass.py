@@ -37,14 +37,14 @@ class Ending(StrEnum):
 class PassResult:
     """How a reconcile pass of the operator ended, and when the next pass starts.
 
-    - `again`: the seconds until the next pass. With None, the next pass needs a trigger, such
-      as an edit of the CephCluster.
-    - `backoff`: if True, `again` is ignored and the delay grows with each failure
+    - `requeue_after`: the seconds until the next pass. With None, the next pass needs a trigger,
+      such as an edit of the CephCluster.
+    - `backoff`: if True, `requeue_after` is ignored and the delay grows with each failure
     - `result`: the Result of `converge`; None if the pass ended before that call
     """
 
     ending: Ending
-    again: float | None = None
+    requeue_after: float | None = None
     backoff: bool = False
     text: str = ""
     result: Result | None = None
@@ -62,11 +62,13 @@ def _classify_result(result: Result) -> PassResult:
         text = "; ".join(str(failure) for failure in result.outcome.failures)
         return PassResult(ending=Ending.FAILED, backoff=True, text=text)
     if result.plan.steps:
-        return PassResult(ending=Ending.BLOCKED, again=TRANSIENT_SECONDS)
+        return PassResult(ending=Ending.BLOCKED, requeue_after=TRANSIENT_SECONDS)
     if result.plan.blocked:
         text = "; ".join(reason.message for reason in result.plan.blocked)
         is_transient = all(reason.transient for reason in result.plan.blocked)
         pause = TRANSIENT_SECONDS if is_transient else BLOCKED_SECONDS
-        return PassResult(ending=Ending.BLOCKED, again=pause, text="" if is_transient else text)
+        return PassResult(
+            ending=Ending.BLOCKED, requeue_after=pause, text="" if is_transient else text
+        )
     again = max(TRANSIENT_SECONDS, result.plan.again or RESYNC_SECONDS)
-    return PassResult(ending=Ending.CONVERGED, again=min(RESYNC_SECONDS, again))
+    return PassResult(ending=Ending.CONVERGED, requeue_after=min(RESYNC_SECONDS, again))

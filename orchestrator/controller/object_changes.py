@@ -44,26 +44,28 @@ class ChangeType(StrEnum):
 class SeenObjects:
     """Detects changes in the Kubernetes objects of one kind.
 
-    - `view`: a function that takes an object and returns the fields to compare
-    - `known`: the last seen values of these fields, for each object
+    - `compared_fields`: a function that takes an object and returns the fields to compare
+    - `last_values`: the last seen values of these fields, for each object
     """
 
-    view: View
-    known: dict[tuple[str, str, str], Hashable] = field(default_factory=dict)
+    compared_fields: View
+    last_values: dict[tuple[str, str, str], Hashable] = field(default_factory=dict)
 
-    def seen(self, raw: Raw) -> ChangeType:
+    def observe(self, raw: Raw) -> ChangeType:
         """Record the current version of a Kubernetes object. Returns ADDED, CHANGED or NONE."""
-        name, view = identity(raw), self.view(raw)
-        before = self.known.get(name)
-        self.known[name] = view
+        name, view = identity(raw), self.compared_fields(raw)
+        before = self.last_values.get(name)
+        self.last_values[name] = view
         if before is None:
             return ChangeType.ADDED
         return ChangeType.NONE if before == view else ChangeType.CHANGED
 
-    def gone(self, raw: Raw) -> ChangeType:
+    def forget(self, raw: Raw) -> ChangeType:
         """Forget a deleted object. Returns DELETED, or NONE if the object was not known."""
         return (
-            ChangeType.NONE if self.known.pop(identity(raw), None) is None else ChangeType.DELETED
+            ChangeType.NONE
+            if self.last_values.pop(identity(raw), None) is None
+            else ChangeType.DELETED
         )
 
 
@@ -87,7 +89,7 @@ class ClusterView:
 
     generation: int
     deleting: bool
-    skipped: bool
+    do_not_reconcile: bool
     labels: tuple[tuple[str, str], ...]
     annotations: tuple[tuple[str, str], ...]
 
@@ -103,7 +105,7 @@ def cluster_view(raw: Raw) -> ClusterView:
     return ClusterView(
         generation=generation if isinstance(generation, int) else 0,
         deleting=bool(meta.get("deletionTimestamp")),
-        skipped=DO_NOT_RECONCILE in labels or labels.get(OLDER_SKIP_LABEL) == "true",
+        do_not_reconcile=DO_NOT_RECONCILE in labels or labels.get(OLDER_SKIP_LABEL) == "true",
         labels=_sorted_pairs(labels),
         annotations=_sorted_pairs(mapping_at(meta, "annotations")),
     )
@@ -114,7 +116,7 @@ def must_cancel_pass(before: ClusterView, after: ClusterView) -> bool:
     return (
         after.generation != before.generation
         or after.deleting != before.deleting
-        or (after.skipped and not before.skipped)
+        or (after.do_not_reconcile and not before.do_not_reconcile)
     )
 
 

@@ -19,7 +19,12 @@ from orchestrator.ansible.run import Callbacks, OnProgress
 from orchestrator.controller.announcements import EventWriter, announce_plan
 from orchestrator.controller.background.backups import Backups
 from orchestrator.controller.background.budget_loop import BudgetLoop
-from orchestrator.controller.guard import ChildRunner, ClusterAnsible, Guarded, UntilCanceled
+from orchestrator.controller.guard import (
+    CancelableStatusSink,
+    ChildRunner,
+    ClusterAnsible,
+    GuardedRunner,
+)
 from orchestrator.controller.informers import RESYNC_SECONDS
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import Manager, ManagerInputs
@@ -27,7 +32,7 @@ from orchestrator.controller.namespace_guard import NamespaceGuard
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.process import logs, server
 from orchestrator.controller.process.leadership import Leadership
-from orchestrator.controller.process.lease import Lease, Times
+from orchestrator.controller.process.lease import Lease, LeaseTiming
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.process.server import Pages
@@ -77,7 +82,7 @@ class Settings:
     listen: tuple[str, int] | None = None
     level: str = "INFO"
     resync_seconds: int = RESYNC_SECONDS
-    times: Times = field(default_factory=Times)
+    times: LeaseTiming = field(default_factory=LeaseTiming)
     environment: Mapping[str, str] = field(default_factory=lambda: dict(os.environ))
 
 
@@ -130,16 +135,17 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
     )
     inputs = manager_inputs(settings, connection, lease, metrics, ansible_for)
     if IN_A_POD in settings.environment:
-        inputs = replace(inputs, settings_changed=lambda: _restart_operator(signals))
+        inputs = replace(inputs, on_settings_change=lambda: _restart_operator(signals))
     leadership = Leadership(
-        lease=lease, make=lambda: Manager(inputs), signals=signals, metrics=metrics
+        lease=lease, make_manager=lambda: Manager(inputs), signals=signals, metrics=metrics
     )
-    # `trouble` answers /healthz and `behind` answers /readyz, each with an error message or "".
-    pages = Pages(metrics=metrics.text, alive=leadership.trouble, ready=leadership.behind)
+    pages = Pages(
+        metrics=metrics.text, alive=leadership.liveness_error, ready=leadership.readiness_error
+    )
     for warning in operator_settings.invalid_value_warnings(settings.environment):
         log.warning(warning)
     log.info("the operator begins", identity=lease.identity, namespace=settings.namespace or "*")
-    with signals.noticed():
+    with signals.catch_signals():
         if settings.listen is None:
             leadership.serve()
         else:
@@ -162,13 +168,12 @@ def manager_inputs(
 ) -> ManagerInputs:
     """Build the dependencies of the controller's Manager, such as its reconcilers.
 
-    - `make_pass` reconciles a CephCluster, and `make_object_pass` its child resources.
-    - `patience` limits the seconds that a pass waits for the list of tenants' resources, such as
-      the ObjectBucketClaims of other namespaces.
+    - `run_cluster_pass` reconciles a CephCluster, and `run_resource_pass` its child resources.
+    - `list_timeout` limits the seconds that a pass waits for the list of tenants' resources, such
+      as the ObjectBucketClaims of other namespaces.
     - `make_budget_loop` creates the loop that maintains a cluster's PodDisruptionBudgets.
-    - `tell` writes a Kubernetes Event.
     """
-    clusters = ManagedClusters(
+    clusters = ManagedClusterFactory(
         settings=settings,
         connection=connection,
         lease=lease,
@@ -180,14 +185,16 @@ def manager_inputs(
     return ManagerInputs(
         connection=connection,
         metrics=metrics,
-        managed=clusters.managed,
-        make_pass=Passes(
-            connection=connection, tell=event_writer(connection), profiles=csi_profiles
+        make_managed_cluster=clusters.create,
+        run_cluster_pass=Passes(
+            connection=connection, write_event=event_writer(connection), profiles=csi_profiles
         ).run,
-        make_object_pass=replace(child_passes, patience=tenant_reads.PATIENCE_SECONDS).run,
-        make_budget_loop=lambda managed: BudgetLoop(managed=managed, tell=event_writer(connection)),
+        run_resource_pass=replace(child_passes, list_timeout=tenant_reads.PATIENCE_SECONDS).run,
+        make_budget_loop=lambda managed: BudgetLoop(
+            managed=managed, write_event=event_writer(connection)
+        ),
         release_orphans=child_passes.objects.release_orphans,
-        awaited_namespaces=child_passes.objects.awaited_namespaces,
+        namespaces_with_pending_cleanup=child_passes.objects.namespaces_with_pending_cleanup,
         environment=settings.environment,
         namespace=settings.namespace,
         operator_namespace=settings.operator_namespace,
@@ -195,8 +202,8 @@ def manager_inputs(
         namespace_guard=NamespaceGuard(connection),
         backups=Backups(
             environment=settings.environment,
-            ask=partial(backups.ask, settings.kubeconfig),
-            tell=event_writer(connection),
+            take_backup=partial(backups.call_backup_program, settings.kubeconfig),
+            write_event=event_writer(connection),
             metrics=metrics,
         ),
     )
@@ -208,7 +215,9 @@ def client_profiles(settings: Settings, connection: Connection) -> ClientProfile
     The ClientProfiles are written to the namespace $POD_NAMESPACE. The Ansible roles use the
     same namespace.
     """
-    return ClientProfiles(connection=connection, home=settings.environment.get("POD_NAMESPACE", ""))
+    return ClientProfiles(
+        connection=connection, operator_namespace=settings.environment.get("POD_NAMESPACE", "")
+    )
 
 
 def object_passes(
@@ -223,7 +232,7 @@ def object_passes(
             settings=operator_settings.read(environment or {}),
             warn=_warn_once,
         ),
-        tell=event_writer(connection),
+        write_event=event_writer(connection),
     )
 
 
@@ -243,7 +252,7 @@ def event_writer(connection: Connection) -> EventWriter:
 
     def tell(raw: Raw, kind: str, reason: str, message: str, topic: str = "") -> None:
         try:
-            events.tell(raw, kind, reason, message, topic)
+            events.write(raw, kind, reason, message, topic)
         except StoreError as error:
             log.warning("the event could not be written", reason=reason, why=str(error))
         except Exception:  # noqa: BLE001 - logged; no pass ends because of an Event
@@ -257,12 +266,12 @@ class Listeners:
     """Callbacks that report the progress of a reconcile pass."""
 
     on_step: Callable[[Plan, Step], None]
-    ended: Callable[[ClusterKey, Outcome], None]
+    on_outcome: Callable[[ClusterKey, Outcome], None]
     on_progress: OnProgress = lambda _progress: None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ManagedClusters:
+class ManagedClusterFactory:
     """Creates a ManagedCluster for each CephCluster."""
 
     settings: Settings
@@ -271,11 +280,12 @@ class ManagedClusters:
     listeners: Listeners
     ansible_for: AnsibleFor
 
-    def managed(self, raw: Raw) -> ManagedCluster:
+    def create(self, raw: Raw) -> ManagedCluster:
         """Build all that the operator needs to reconcile the CephCluster `raw`.
 
-        The `World` bundles the stores, the runner and the clock for the reconcile loop. `Guarded`
-        wraps the runner with checks that the pass is not canceled and that we hold the Lease.
+        The `World` bundles the stores, the runner and the clock for the reconcile loop.
+        `GuardedRunner` wraps the runner with checks that the pass is not canceled and that we hold
+        the Lease.
         """
         key, uid = key_of(raw), uid_of(raw)
         apply_operator_settings = operator_settings.read(self.settings.environment).applied
@@ -298,13 +308,13 @@ class ManagedClusters:
 
         world = World(
             specs=source,
-            statuses=UntilCanceled(inner=statuses, canceled=cancellation.canceled),
+            statuses=CancelableStatusSink(inner=statuses, canceled=cancellation.canceled),
             identities=IdentityObjects(self.connection),
-            ansible=Guarded(
+            ansible=GuardedRunner(
                 inner=ansible,
                 check_canceled=cancellation.check,
                 confirm_lease=self._confirm_lease,
-                on_outcome=lambda outcome: self.listeners.ended(key, outcome),
+                on_outcome=lambda outcome: self.listeners.on_outcome(key, outcome),
             ),
             now=_now,
             owner=_lock_owner(uid),
@@ -322,7 +332,7 @@ class ManagedClusters:
                 namespace=key.namespace,
                 inner=ansible,
                 confirm_lease=self._confirm_lease,
-                on_outcome=lambda outcome: self.listeners.ended(key, outcome),
+                on_outcome=lambda outcome: self.listeners.on_outcome(key, outcome),
             ),
             health=ansible.health,
         )
@@ -363,7 +373,7 @@ def log_and_metrics(metrics: Metrics) -> Listeners:
             failed_tasks=[failure.task for failure in outcome.failures],
         )
 
-    return Listeners(on_step=_log_step_start, ended=ended)
+    return Listeners(on_step=_log_step_start, on_outcome=ended)
 
 
 _STEP_NAMES: Mapping[type[Step], str] = {PvcStep: "claim", DecommissionStep: "retirement"}

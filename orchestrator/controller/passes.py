@@ -8,7 +8,7 @@ The pass starts with these checks:
 - If the CephCluster is being deleted, do other resources still depend on it?
 
 Then the pass calls `converge`, as the command line does, and reports the result. This module
-also adds the finalizer (`source.hold`) and removes it (`source.release`).
+also adds the finalizer (`source.add_finalizer`) and removes it (`source.remove_finalizer`).
 
 If a CephCluster was deleted only indirectly, `Orphans.disown` removes the owner references of its
 objects, so that Kubernetes does not delete them. `Orphans.adopt` sets these references again.
@@ -73,15 +73,14 @@ DAEMONS_REMOVED = (
 class Passes:
     """Reconciles CephClusters. The state of each cluster is in its ManagedCluster.
 
-    `tell` writes an Event. `patience_seconds` is how long `converge` may wait for a blocker.
+    `patience_seconds` is how long `converge` may wait for a blocker.
 
     In the methods, `raw` is the CephCluster as the API server returned it. `managed.source` reads
     and changes that object, and `managed.world` has the stores, caches and clock for `converge`.
-    In a PassResult, `again` is the number of seconds until the next pass.
     """
 
     connection: Connection
-    tell: EventWriter
+    write_event: EventWriter
     profiles: ClientProfiles
     patience_seconds: float = 0.0
 
@@ -95,11 +94,11 @@ class Passes:
             return PassResult(ending=Ending.GONE)
         view = cluster_view(raw)
         structlog.contextvars.bind_contextvars(generation=view.generation)
-        if view.skipped:
+        if view.do_not_reconcile:
             labels = raw["metadata"]["labels"]
             label = DO_NOT_RECONCILE if DO_NOT_RECONCILE in labels else OLDER_SKIP_LABEL
             text = f'reconcile of CephCluster "{managed.key}" is skipped: it has label {label}'
-            self.tell(raw, NORMAL, "ReconcileSkipped", text)
+            self.write_event(raw, NORMAL, "ReconcileSkipped", text)
             return PassResult(ending=Ending.SKIPPED, text=text)
         try:
             return self._check_and_reconcile(managed, raw, token)
@@ -116,7 +115,7 @@ class Passes:
         other_clusters = self._other_cluster_names(managed)
         # Deleting a surplus CephCluster must not touch the Ceph cluster that another one owns.
         if is_being_deleted(raw) and other_clusters and not self._owns_ceph_cluster(managed):
-            managed.source.release()
+            managed.source.remove_finalizer()
             return PassResult(ending=Ending.GONE)
         manifest = parse_object(raw, source=f"CephCluster {managed.key}")
         cluster = manifest.cluster
@@ -129,9 +128,9 @@ class Passes:
         # A CephCluster without our finalizer is new. It adopts what a deleted one has left.
         if FINALIZER not in raw["metadata"].get("finalizers", ()):
             Orphans(self.connection).adopt(CLUSTER_KIND, raw)
-        managed.source.hold()
+        managed.source.add_finalizer()
         for problem in manifest.warnings:
-            self.tell(raw, WARNING, "FieldWithoutEffect", str(problem))
+            self.write_event(raw, WARNING, "FieldWithoutEffect", str(problem))
         if cluster.spec.external.enable:
             return self._connect_external(managed, cluster, raw)
         return self._converge_and_report(managed, raw, token)
@@ -153,7 +152,7 @@ class Passes:
             return None
         if decision.intent is DeletionIntent.KEEP:
             orphans.disown(CLUSTER_KIND, raw)
-            managed.source.release()
+            managed.source.remove_finalizer()
             return PassResult(ending=Ending.GONE)
         # It is not clear that the user wants the deletion, so keep the finalizer and wait.
         blocked = condition_times.deletion_condition(
@@ -161,11 +160,11 @@ class Passes:
         )
         self._write_condition(managed, status.deleting_condition())
         self._write_condition(managed, blocked)
-        self.tell(raw, WARNING, decision.code, decision.message)
+        self.write_event(raw, WARNING, decision.code, decision.message)
         if decision.code == INDIRECT:
             orphans.disown(CLUSTER_KIND, raw)
         again = next_pass.DEPENDENTS_SECONDS
-        return PassResult(ending=Ending.BLOCKED, again=again, text=decision.message)
+        return PassResult(ending=Ending.BLOCKED, requeue_after=again, text=decision.message)
 
     def _connect_external(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object
@@ -177,7 +176,7 @@ class Passes:
             self._write_metrics_objects(cluster, raw, ceph_state)
             self._write_csi_objects(cluster, raw, ceph_state)
             for reason in external_drivers.map_warnings(cluster.spec, ceph_state):
-                self.tell(raw, WARNING, reason.code, reason.message)
+                self.write_event(raw, WARNING, reason.code, reason.message)
         self._write_result_events(managed, raw, pass_result)
         return pass_result
 
@@ -189,12 +188,12 @@ class Passes:
         If this fails, the error is reported in an Event and the reconcile pass continues.
         """
         try:
-            complete = Metrics(self.connection, raw).keep(cluster, ceph_state)
+            complete = Metrics(self.connection, raw).ensure(cluster, ceph_state)
         except StoreError as error:
-            self.tell(raw, WARNING, "ExternalMetricsFailed", str(error))
+            self.write_event(raw, WARNING, "ExternalMetricsFailed", str(error))
             return
         if not complete:  # Kubernetes has no ServiceMonitors, or we may not use them
-            self.tell(raw, WARNING, UNSERVED.code, UNSERVED.message)
+            self.write_event(raw, WARNING, UNSERVED.code, UNSERVED.message)
 
     def _write_csi_objects(self, cluster: CephCluster, raw: Object, ceph_state: Cluster) -> None:
         """Write the CephConnection and ClientProfile of an external cluster for CSI drivers.
@@ -208,7 +207,7 @@ class Passes:
         try:
             self.profiles.connect(cluster.key.namespace, specs)
         except StoreError as error:
-            self.tell(raw, WARNING, "ExternalDriversFailed", str(error))
+            self.write_event(raw, WARNING, "ExternalDriversFailed", str(error))
 
     def _other_cluster_names(self, managed: ManagedCluster) -> tuple[str, ...]:
         """Return the names of the other CephClusters in the namespace.
@@ -234,7 +233,7 @@ class Passes:
         If the CephCluster is being deleted and never had any daemons, its finalizer is removed.
         """
         if is_being_deleted(raw) and not self._may_have_data(managed, raw):
-            managed.source.release()
+            managed.source.remove_finalizer()
             return PassResult(ending=Ending.GONE)
         world = managed.world
         managed.statuses.change(
@@ -267,11 +266,11 @@ class Passes:
             if "foregroundDeletion" in raw["metadata"].get("finalizers", ()):
                 # This finalizer of Kubernetes remains until the deletion has ended.
                 blocked = replace(blocked, message=f"{blocked.message}. {DAEMONS_REMOVED}")
-                self.tell(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
+                self.write_event(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
             self._write_condition(managed, status.deleting_condition())
             self._write_condition(managed, blocked)
             again = next_pass.DEPENDENTS_SECONDS
-            return PassResult(ending=Ending.BLOCKED, again=again, text=blocked.message)
+            return PassResult(ending=Ending.BLOCKED, requeue_after=again, text=blocked.message)
         before = managed.statuses.get(managed.key)
         if condition_times.find_condition(before, condition_times.DELETION_IS_BLOCKED):
             self._write_condition(managed, condition_times.deletion_allowed_condition(managed.key))
@@ -298,9 +297,9 @@ class Passes:
             log.warning("CSI drivers still know the deleted cluster", why=str(error))
             profiles_deleted = True
         if not profiles_deleted:
-            return PassResult(ending=Ending.BLOCKED, again=next_pass.TRANSIENT_SECONDS)
+            return PassResult(ending=Ending.BLOCKED, requeue_after=next_pass.TRANSIENT_SECONDS)
         data_protection.release_all(self.connection, managed.key.namespace)
-        managed.source.release()
+        managed.source.remove_finalizer()
         return PassResult(ending=Ending.GONE)
 
     def _dependents(self, cluster: CephCluster) -> dict[str, tuple[str, ...]]:
@@ -341,7 +340,7 @@ class Passes:
         if image_error:
             text = f"{image_error}. Meanwhile the cluster keeps {running_image(raw)}"
             memory.unusable_image = Reason(code="ImageUnusable", message=text)
-            announce(self.tell, raw, [memory.unusable_image])
+            announce(self.write_event, raw, [memory.unusable_image])
         else:
             source.unchecked_image, memory.unusable_image = "", None
 
@@ -349,16 +348,16 @@ class Passes:
         self, managed: ManagedCluster, raw: Object, pass_result: PassResult
     ) -> None:
         if pass_result.result:
-            announce_plan(self.tell, raw, pass_result.result.plan)
+            announce_plan(self.write_event, raw, pass_result.result.plan)
         if pass_result.text:
             self._write_failure_event(raw, pass_result.text)
         elif pass_result.ending is Ending.CONVERGED:
             text = f'successfully configured CephCluster "{managed.key}"'
-            self.tell(raw, NORMAL, "ReconcileSucceeded", text)
+            self.write_event(raw, NORMAL, "ReconcileSucceeded", text)
 
     def _write_failure_event(self, raw: Object, text: str) -> None:
         message = f'failed to reconcile CephCluster "{key_of(raw)}". {text}'
-        self.tell(raw, WARNING, "ReconcileFailed", message)
+        self.write_event(raw, WARNING, "ReconcileFailed", message)
 
     def _write_condition(self, managed: ManagedCluster, condition: Condition) -> None:
         """Write a condition to the CephCluster's status, unless it is already there.

@@ -4,9 +4,10 @@ A cluster is in the queue only once, and has only one pass at a time. After a fa
 cluster waits for a retry delay (backoff). There are three ways to request a pass:
 
 - `add`: use it when the spec was edited. The pass starts now, or right after the running pass.
-- `nudge`: use it when we may have changed the object ourselves, such as a Deployment. The pass
-  waits for the backoff. Otherwise a failing pass could trigger itself without a pause.
-- `wake`: use it when somebody else changed the object, such as a Node. The pass does not wait
+- `add_respecting_backoff`: use it when we may have changed the object ourselves, such as a
+  Deployment. The pass waits for the backoff. Otherwise a failing pass could trigger itself without
+  a pause.
+- `add_after`: use it when somebody else changed the object, such as a Node. The pass does not wait
   for the backoff, because a new node may fix the failure.
 """
 
@@ -46,7 +47,7 @@ class WorkQueue:
             else:
                 self._schedule(key, self.clock())
 
-    def nudge(self, key: ClusterKey, seconds: float = NUDGE_SECONDS) -> None:
+    def add_respecting_backoff(self, key: ClusterKey, seconds: float = NUDGE_SECONDS) -> None:
         """Request a reconcile pass after the given delay, but do not shorten a failure backoff."""
         with self._changed:
             if key in self._running:
@@ -54,7 +55,7 @@ class WorkQueue:
             elif key not in self._in_backoff:
                 self._schedule(key, self.clock() + seconds)
 
-    def wake(self, key: ClusterKey, seconds: float) -> None:
+    def add_after(self, key: ClusterKey, seconds: float) -> None:
         """Request a reconcile pass after the given delay, even during a failure backoff."""
         with self._changed:
             if key in self._running:
@@ -80,22 +81,26 @@ class WorkQueue:
                 self._changed.wait(min(moments) - now if moments else None)
             return None
 
-    def done(self, key: ClusterKey, again: float | None = None, *, hold: bool = False) -> None:
+    def done(
+        self, key: ClusterKey, requeue_after: float | None = None, *, is_backoff: bool = False
+    ) -> None:
         """Mark a cluster's reconcile pass as finished, and schedule the next pass.
 
-        - `again`: the delay in seconds. A call of `add`, `nudge` or `wake` may shorten it.
-        - `hold`: if True, the delay is a failure backoff, which `nudge` does not shorten
+        - `requeue_after`: the delay in seconds. A call of `add`, `add_respecting_backoff` or
+          `add_after` may shorten it.
+        - `is_backoff`: if True, the delay is a failure backoff, which `add_respecting_backoff` does
+          not shorten
         """
         with self._changed:
             added, nudged = key in self._rerun_at_once, key in self._rerun_after_nudge
             for keys in (self._running, self._rerun_at_once, self._rerun_after_nudge):
                 keys.discard(key)
             now = self.clock()
-            if again is not None:
-                self._schedule(key, now + again)
+            if requeue_after is not None:
+                self._schedule(key, now + requeue_after)
             if added:
                 self._schedule(key, now)
-            elif hold:
+            elif is_backoff:
                 self._in_backoff.add(key)
             elif nudged:
                 self._schedule(key, now + NUDGE_SECONDS)
@@ -154,11 +159,11 @@ class Backoff:
     ceiling: float = 300.0
     _failures: dict[ClusterKey, int] = field(default_factory=dict)
 
-    def failed(self, key: ClusterKey) -> float:
+    def next_delay(self, key: ClusterKey) -> float:
         """Count one more failure, and return the seconds to wait before the next attempt."""
         count = self._failures.get(key, 0)
         self._failures[key] = count + 1
         return float(min(self.ceiling, self.first * 2 ** min(count, 32)))
 
-    def succeeded(self, key: ClusterKey) -> None:
+    def reset(self, key: ClusterKey) -> None:
         self._failures.pop(key, None)

@@ -60,7 +60,7 @@ class Worker:
 
     queue: WorkQueue
     managed_cluster_of: Callable[[ClusterKey], ManagedCluster | None]
-    make_pass: Pass
+    run_pass: Pass
     metrics: Metrics
     pass_locks: PassLocks = field(default_factory=PassLocks)
     backoff: Backoff = field(default_factory=Backoff)
@@ -102,15 +102,17 @@ class Worker:
                 pass_result = self._run_pass_with_metrics(key)
         finally:
             self._passes.discard(threading.current_thread())
-            self.queue.done(key, self._next_pass_delay(key, pass_result), hold=pass_result.backoff)
+            self.queue.done(
+                key, self._next_pass_delay(key, pass_result), is_backoff=pass_result.backoff
+            )
 
     def _next_pass_delay(self, key: ClusterKey, pass_result: PassResult) -> float | None:
         """Return the seconds until the next pass, or None if it waits for a trigger."""
         if pass_result.backoff:
-            return self.backoff.failed(key)
+            return self.backoff.next_delay(key)
         if pass_result.ending is not Ending.CANCELED:
-            self.backoff.succeeded(key)
-        return pass_result.again
+            self.backoff.reset(key)
+        return pass_result.requeue_after
 
     def _run_pass_with_metrics(self, key: ClusterKey) -> PassResult:
         # Create the time series before the pass, so that an alert also fires if the first pass
@@ -142,9 +144,11 @@ class Worker:
         if managed is None:
             return PassResult(ending=Ending.GONE)
         if not self.pass_locks.try_acquire(key):
-            return PassResult(ending=Ending.BLOCKED, again=BUSY_SECONDS, text="a pass still ends")
+            return PassResult(
+                ending=Ending.BLOCKED, requeue_after=BUSY_SECONDS, text="a pass still ends"
+            )
         try:
-            return self.make_pass(managed, managed.cancellation.begin())
+            return self.run_pass(managed, managed.cancellation.begin())
         except CanceledError as error:
             return PassResult(ending=Ending.CANCELED, text=str(error))
         except (StoreError, OSError) as error:

@@ -22,4 +22,4 @@ def render_last_run(
     if record is None:
         raise StoreError(f"{key}: another version noted the last run; run again and then report")
     tasks = {run.run: read(home.runs(key), run.run, run.playbook) for run in record.runs}
-    return page(record, tasks, status, created_at, running=files.FileLock(home).held(key))
+    return page(record, tasks, status, created_at, running=files.FileLock(home).is_held(key))

@@ -39,11 +39,11 @@ class Home:
 
     root: Path
 
-    def of(self, key: ClusterKey) -> Path:
+    def cluster_folder(self, key: ClusterKey) -> Path:
         return self.root / key.namespace / key.name
 
     def runs(self, key: ClusterKey) -> Path:
-        return self.of(key) / "runs"
+        return self.cluster_folder(key) / "runs"
 
     def clusters(self) -> tuple[ClusterKey, ...]:
         """Return the clusters whose status is stored on this workstation."""
@@ -83,7 +83,7 @@ def store_generation(home: Home, cluster: CephCluster) -> None:
 
 
 def _generation_path(home: Home, cluster: CephCluster) -> Path:
-    return home.of(cluster.key) / "generation.json"
+    return home.cluster_folder(cluster.key) / "generation.json"
 
 
 def _digest(cluster: CephCluster) -> str:
@@ -98,18 +98,18 @@ class StatusFile:
     home: Home
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
-        return _read(self.home.of(key) / "status.json")
+        return _read(self.home.cluster_folder(key) / "status.json")
 
     def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
         self.put(key, change(self.get(key)))
 
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
-        _write(self.home.of(key) / "status.json", status)
+        _write(self.home.cluster_folder(key) / "status.json", status)
 
     def forget(self, key: ClusterKey) -> None:
         """Delete the stored status and generation number, because the cluster is gone."""
         for name in ("status.json", "generation.json"):
-            _remove(self.home.of(key) / name)
+            _remove(self.home.cluster_folder(key) / name)
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,10 +119,10 @@ class LastRunFile:
     home: Home
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
-        return _read(self.home.of(key) / "last-run.json")
+        return _read(self.home.cluster_folder(key) / "last-run.json")
 
     def put(self, key: ClusterKey, record: dict[str, Any]) -> None:
-        _write(self.home.of(key) / "last-run.json", record)
+        _write(self.home.cluster_folder(key) / "last-run.json", record)
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +136,7 @@ class IdentityFile:
     home: Home
 
     def _path(self, key: ClusterKey) -> Path:
-        return self.home.of(key) / "identity.json"
+        return self.home.cluster_folder(key) / "identity.json"
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
         """Return the stored identity, or None. Raises StoreError if the file is damaged."""
@@ -187,13 +187,13 @@ class IdentityFile:
 def hints(home: Home, key: ClusterKey) -> dict[str, Any]:
     """Return the values that short commands have cached to save time. They may be stale."""
     with suppress(StoreError):
-        return _read(home.of(key) / "hints.json")
+        return _read(home.cluster_folder(key) / "hints.json")
     return {}
 
 
 def add_hints(home: Home, key: ClusterKey, **new: object) -> None:
     with suppress(StoreError):
-        _write(home.of(key) / "hints.json", hints(home, key) | new)
+        _write(home.cluster_folder(key) / "hints.json", hints(home, key) | new)
 
 
 def read_lock_owner(home: Home, key: ClusterKey) -> Owner:
@@ -204,7 +204,7 @@ def read_lock_owner(home: Home, key: ClusterKey) -> Owner:
     stored = str(_read(_owner_path(home, key)).get("id", ""))
     name = f"{_user()}@{socket.gethostname()}"
     # Include the path, so that a copy of this directory cannot share a lock with the original.
-    text = f"{stored} {name} {home.of(key).resolve()}"
+    text = f"{stored} {name} {home.cluster_folder(key).resolve()}"
     return Owner(name=name, id=hashlib.sha256(text.encode()).hexdigest()[:16] if stored else "")
 
 
@@ -219,7 +219,7 @@ def ensure_lock_owner(home: Home, key: ClusterKey) -> Owner:
 
 
 def _owner_path(home: Home, key: ClusterKey) -> Path:
-    return home.of(key) / "owner.json"
+    return home.cluster_folder(key) / "owner.json"
 
 
 def _user() -> str:
@@ -241,7 +241,7 @@ class FileLock:
 
         If another process has the lock, raise StoreError with the pid of that process.
         """
-        path = self.home.of(key) / "lock"
+        path = self.home.cluster_folder(key) / "lock"
         _make_private_directory(path.parent)
         with _open_lock_file(path) as file:
             if not _try_lock(file, fcntl.LOCK_EX):
@@ -249,9 +249,9 @@ class FileLock:
             _write_pid(file, path)
             yield
 
-    def held(self, key: ClusterKey) -> bool:
+    def is_held(self, key: ClusterKey) -> bool:
         """Return whether a run for this cluster is active on this workstation."""
-        path = self.home.of(key) / "lock"
+        path = self.home.cluster_folder(key) / "lock"
         if not path.exists():
             return False
         with _open_lock_file(path) as file:
@@ -269,7 +269,7 @@ def _write_pid(file: TextIO, path: Path) -> None:
 def _try_lock(file: TextIO, kind: int) -> bool:
     """Try to lock the file. Returns whether this worked.
 
-    It tries twice, because another process may lock the file briefly in `FileLock.held()`.
+    It tries twice, because another process may lock the file briefly in `FileLock.is_held()`.
     """
     for pause in (0.05, 0.0):
         try:

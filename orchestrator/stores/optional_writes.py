@@ -19,11 +19,11 @@ ReportError = Callable[[str], None]
 class Statuses:
     """A StatusSink that keeps the status in memory if it can't be written.
 
-    `inner` is the real store, and `tell` reports a write error to the user.
+    `inner` is the real store.
     """
 
     inner: StatusSink
-    tell: ReportError
+    report_error: ReportError
     _unwritten: dict[ClusterKey, dict[str, Any]] = field(default_factory=dict)
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
@@ -37,7 +37,7 @@ class Statuses:
             self.inner.put(key, status)
         except StoreError as error:
             self._unwritten[key] = status
-            self.tell(str(error))
+            self.report_error(str(error))
         else:
             self._unwritten.pop(key, None)
 
@@ -54,11 +54,11 @@ class Identities:
     error and keep this fact in memory. That is enough, because later runs can ask the mons.
 
     A write error in `begin()` is still raised, because a new fsid must be stored.
-    `inner` is the real store, and `tell` reports a write error to the user.
+    `inner` is the real store.
     """
 
     inner: IdentityStore
-    tell: ReportError
+    report_error: ReportError
     _unwritten: dict[ClusterKey, StoredIdentity] = field(default_factory=dict)
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
@@ -72,7 +72,7 @@ class Identities:
             self.inner.establish(key, fsid)
         except StoreError as error:
             self._unwritten[key] = StoredIdentity(fsid=fsid, established=True)
-            self.tell(str(error))
+            self.report_error(str(error))
         else:
             self._unwritten.pop(key, None)
 

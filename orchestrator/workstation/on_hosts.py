@@ -57,14 +57,14 @@ class Interruption:
     """Remembers that Ctrl-C or SIGTERM arrived, so that the run can stop cleanly."""
 
     event: threading.Event = field(default_factory=threading.Event)
-    number: int = 0  # the number of the signal, or 0 if none has arrived
+    signal_number: int = 0  # the number of the signal, or 0 if none has arrived
 
     def catch_signals(self) -> AbstractContextManager[None]:
         """Catch SIGINT and SIGTERM inside a `with` block."""
         return signals.temporary_handler((signal.SIGINT, signal.SIGTERM), self._record_signal)
 
     def _record_signal(self, number: int) -> None:
-        self.number = number
+        self.signal_number = number
         self.event.set()
 
     def sleep(self, seconds: float) -> None:
@@ -115,7 +115,7 @@ class Workstation:
         facts, plan = result.facts, result.plan
         if (
             not (facts and plan.admin_host and orch_backend.is_on(facts))
-            or self.interruption.number
+            or self.interruption.signal_number
         ):
             return result
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
@@ -194,7 +194,7 @@ class Workstation:
     def _apply_unlocked(self, run_variables: variables.Variables, *, check: bool) -> Outcome:
         return self.world.ansible.apply(run_variables, check=check)
 
-    def deletable(self) -> tuple[Children, Outcome | None]:
+    def deletable_resources(self) -> tuple[Children, Outcome | None]:
         """Return the deletable resources (such as pools), and the outcome of gathering facts."""
         with self.interruption.catch_signals():
             facts, gathering = one_round.get_or_gather_facts(
@@ -203,7 +203,7 @@ class Workstation:
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
         return leaving.deletable_resources(objects, facts), gathering
 
-    def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
+    def dry_run(self) -> tuple[tuple[Step, Outcome], ...]:
         """Do a dry run: run all steps in Ansible's check mode to show their changes."""
         with self.interruption.catch_signals():
             steps = one_round.dry_run(self.cluster.key, self.world)
@@ -308,7 +308,7 @@ def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     case, the status is corrected to say that no run is active.
     """
     stored = files.StatusFile(home).get(key)
-    if not stored or files.FileLock(home).held(key):
+    if not stored or files.FileLock(home).is_held(key):
         return stored
     return status.mark_no_active_run(stored, datetime.now(UTC))
 
@@ -328,7 +328,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
     If an earlier run was killed, its leftover processes are terminated first. `head_start` is an
     Ansible process that was launched early, to save time.
     """
-    Processes(home.of(manifest.cluster.key) / "processes").end_leftovers()
+    Processes(home.cluster_folder(manifest.cluster.key) / "processes").end_leftovers()
     cluster = files.with_generation(home, manifest.cluster)
     interruption = Interruption()
     facts: dict[ClusterKey, Facts] = {}

@@ -21,7 +21,7 @@ from orchestrator.controller.next_pass import Ending, PassResult
 from orchestrator.controller.operator import (
     AnsibleFor,
     Listeners,
-    ManagedClusters,
+    ManagedClusterFactory,
     Settings,
     client_profiles,
     event_writer,
@@ -228,18 +228,18 @@ def build_kubernetes_workstation(
     lease_was_free = _is_free(lease)
     # While the command does not hold the Lease, it is only a "visit". A visit uses its own Job
     # names and keeps its ConfigMaps in memory, so that it does not disturb a running operator.
-    visit = Visit(lasts=lambda: not lease.held, announce=on_job)
-    clusters = ManagedClusters(
+    visit = Visit(is_active=lambda: not lease.is_held, on_job_start=on_job)
+    clusters = ManagedClusterFactory(
         settings=settings,
         connection=connection,
         lease=lease,
         listeners=Listeners(
-            on_step=recorder.on_step, ended=_ignore_outcome, on_progress=recorder.on_progress
+            on_step=recorder.on_step, on_outcome=_ignore_outcome, on_progress=recorder.on_progress
         ),
-        ansible_for=runner_for(settings, lambda: lease_was_free or lease.held, visit),
+        ansible_for=runner_for(settings, lambda: lease_was_free or lease.is_held, visit),
     )
     csi_profiles = client_profiles(settings, connection)
-    managed = clusters.managed(raw)
+    managed = clusters.create(raw)
     managed.cancellation.token = managed.child_runner.cancellation.token = Token(interruption.event)
     managed.world.children = partial(
         children.list_valid_resources, connection, settings=operator_config
@@ -259,9 +259,11 @@ def build_kubernetes_workstation(
         recorder=recorder,
         managed=managed,
         lease=lease,
-        passes=Passes(connection=connection, tell=event_writer(connection), profiles=csi_profiles),
+        passes=Passes(
+            connection=connection, write_event=event_writer(connection), profiles=csi_profiles
+        ),
         object_passes=replace(
-            object_passes(connection, csi_profiles, settings.environment), view=view
+            object_passes(connection, csi_profiles, settings.environment), progress_view=view
         ),
     )
 
@@ -323,7 +325,7 @@ def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
     def renew() -> None:
         while not ended.wait(lease.times.retry):
             lease.confirm()
-            if not lease.held:
+            if not lease.is_held:
                 token.cancel("the Lease was lost")
 
     renewing = threading.Thread(target=renew, name="lease", daemon=True)

@@ -36,14 +36,14 @@ class Hosts:
         with self._interruption.catch_signals():
             outcome = self.runner.observe(query)
         if outcome.canceled:
-            raise FailedError(outcome, self._interruption.number)
+            raise FailedError(outcome, self._interruption.signal_number)
         return outcome
 
     def facts(self) -> Facts:
         outcome = self.observe()
         members = self.runner.members()
         if one_round.failed_before_any_result(outcome):
-            raise FailedError(outcome, self._interruption.number)
+            raise FailedError(outcome, self._interruption.signal_number)
         return answers.build_facts(members, outcome)
 
 

@@ -247,7 +247,11 @@ class Life:
     def recover(self, _number=0):
         workstation = self.workstation()
         recover = Recover(
-            workstation=workstation, backup=None, lost=(), patience=0, say=self.ceph.acts.append
+            workstation=workstation,
+            backup=None,
+            declared_lost=(),
+            timeout_seconds=0,
+            print_line=self.ceph.acts.append,
         )
         with suppress(FailedError, choice.RefusedError):
             if not (plan := recover.propose()).blocked:

@@ -58,8 +58,8 @@ def with_remedy(text: str) -> Explanation:
         return Explanation(
             f"the lookup {cause}", "correct it in the inventory, such as in ceph_secrets"
         )
-    # `failures.explained` recognises SSH errors, such as a changed host key.
-    if login_failure := failures.explained(text):
+    # `failures.explain` recognises SSH errors, such as a changed host key.
+    if login_failure := failures.explain(text):
         return login_failure
     text = text.removeprefix("Task failed: ")
     remedy = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")

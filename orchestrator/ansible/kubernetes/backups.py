@@ -13,7 +13,7 @@ OPERATOR = "rook-ceph-operator"
 _PROGRAM = "module_utils.views.kubernetes_backup"
 
 
-def ask(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
+def call_backup_program(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
     """Call the program `kubernetes_backup`, and return its answer.
 
     Raise StoreError if the mons do not answer, and FactsError after any other failure.

@@ -20,9 +20,12 @@ _SELECTOR = f"app={NAME}"
 _HOME = "/tmp"  # noqa: S108 - a volume of this pod alone
 _CEPH_UID = 2016
 # The Job uses the entries `cmd-reporter` of manifest sections such as `resources`. It also gets the
-# tolerations of the placements in `beside`.
-_PURPOSE = jobs.Purpose(
-    template=f"{NAME}-{{}}", labels={"app": NAME}, key="cmd-reporter", beside=("all", "mon")
+# tolerations of the placements in `tolerations_from`.
+_PURPOSE = jobs.JobType(
+    name_template=f"{NAME}-{{}}",
+    labels={"app": NAME},
+    manifest_key="cmd-reporter",
+    tolerations_from=("all", "mon"),
 )
 
 

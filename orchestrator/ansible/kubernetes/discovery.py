@@ -25,7 +25,7 @@ class Discovered:
 
     devices: Mapping[str, bool] = field(default_factory=dict)
 
-    def news(self, before: "Discovered") -> bool:
+    def has_new_devices(self, before: "Discovered") -> bool:
         """Return whether a device was added or wiped since the previous report."""
         return any(
             name not in before.devices or (empty and not before.devices[name])

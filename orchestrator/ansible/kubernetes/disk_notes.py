@@ -40,23 +40,24 @@ class NodeState:
     signature: str = ""
     discovered: Discovered = field(default_factory=Discovered)
 
-    def stale(self, now: "NodeState") -> bool:
+    def requires_rescan(self, now: "NodeState") -> bool:
         """Return whether the node has changed in a way that requires a new disk scan.
 
-        `news` is true if the discovery daemon reports a device that was added or wiped since.
+        `has_new_devices` is true if the discovery daemon reports a device that was added or wiped
+        since.
         """
-        return self.signature != now.signature or now.discovered.news(self.discovered)
+        return self.signature != now.signature or now.discovered.has_new_devices(self.discovered)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CachedScan:
-    """A cached disk scan of one node: its result (`report`) and the node's state (`basis`)."""
+    """A cached disk scan of one node: its result (`report`) and the node's state (`node_state`)."""
 
-    basis: NodeState
+    node_state: NodeState
     report: Raw
 
 
-NO_SCAN = CachedScan(basis=NodeState(), report={})
+NO_SCAN = CachedScan(node_state=NodeState(), report={})
 
 
 def node_states(
@@ -82,13 +83,13 @@ def possible_osd_nodes(
     all_nodes: Sequence[nodes.Node],
     outcome: Outcome,
     *,
-    asked: bool,
+    ceph_has_answered: bool,
     scanned: Callable[[], Collection[HostName]] = tuple,
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
     Normally these are the nodes that the manifest selects for OSDs. But OSDs need a mon quorum,
-    so the result is empty until Ceph has answered (`asked`).
+    so the result is empty until Ceph has answered (`ceph_has_answered`).
 
     During the cluster's deletion, the cleanup policy decides instead. If it wipes the disks,
     return every node that the cluster may have used. Otherwise return no nodes.
@@ -99,7 +100,7 @@ def possible_osd_nodes(
     spec = _spec(cluster)
     if deleting and spec.cleanup_policy.confirmation != DESTROY:
         return []
-    if not deleting and not asked:
+    if not deleting and not ceph_has_answered:
         return []
     facts = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
     if deleting:
@@ -158,7 +159,7 @@ def hosts_to_rescan(
         host.name
         for host in hosts
         if host.reachable
-        and cached_scans.get(host.name, NO_SCAN).basis.stale(
+        and cached_scans.get(host.name, NO_SCAN).node_state.requires_rescan(
             current_states.get(host.name, NodeState())
         )
     ]

@@ -11,7 +11,7 @@ from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.discovery import Discovered
 from orchestrator.ansible.kubernetes.disk_notes import CachedScan, NodeState
 from orchestrator.ansible.kubernetes.job_pods import JobWatch
-from orchestrator.ansible.kubernetes.jobs import Purpose
+from orchestrator.ansible.kubernetes.jobs import JobType
 from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
@@ -81,11 +81,11 @@ class Disks:
             self._keeps_pods = False
             if self._retained_pods:
                 with suppress(OSError, StoreError):  # the next pass retries the cleanup
-                    self.sweep()
+                    self.delete_jobs_and_pods()
 
     @contextmanager
     def scan_pods(
-        self, node_names: Iterable[HostName], purpose: Purpose = jobs.PREPARE
+        self, node_names: Iterable[HostName], purpose: JobType = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
         """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
 
@@ -100,11 +100,11 @@ class Disks:
             if self._keeps_pods and pods:
                 self._retained_pods |= pods
             else:
-                self.sweep()
+                self.delete_jobs_and_pods()
 
     @contextmanager
-    def reached(
-        self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
+    def access_pods(
+        self, wanted: Iterable[HostName], purpose: JobType = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
         """Provide a pod with disk access on each given node, and yield the pod names.
 
@@ -118,9 +118,11 @@ class Disks:
         try:
             yield self._reusable_pods(names, purpose) or self._start_pods(names, purpose)
         finally:
-            self.sweep()
+            self.delete_jobs_and_pods()
 
-    def mons(self, pods: Mapping[HostName, str]) -> dict[HostName, tuple[mon_folders.Folder, ...]]:
+    def read_mon_folders(
+        self, pods: Mapping[HostName, str]
+    ) -> dict[HostName, tuple[mon_folders.Folder, ...]]:
         """Return the mon data directories that the given pods have found on their nodes.
 
         A node is left out if its pod hasn't finished the search.
@@ -131,7 +133,7 @@ class Disks:
         by_node = ((name, folders_by_pod.get(pod)) for name, pod in pods.items())
         return {name: folders for name, folders in by_node if folders is not None}
 
-    def _reuse_or_start_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
+    def _reuse_or_start_pods(self, names: list[HostName], purpose: JobType) -> dict[HostName, str]:
         """Return a running pod for each given node. Pods of the last disk scan are reused."""
         nodes_with_pod = [name for name in names if name in self._retained_pods]
         reused = self._reusable_pods(nodes_with_pod, purpose) if nodes_with_pod else {}
@@ -142,7 +144,7 @@ class Disks:
             return reused
         return reused | self._wait_for_pods(self._create_jobs(remaining, purpose), purpose)
 
-    def _reusable_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
+    def _reusable_pods(self, names: list[HostName], purpose: JobType) -> dict[HostName, str]:
         """Return the pods of the last disk scan, if they can be reused on all given nodes.
 
         Reuse has two conditions. The purpose must be to prepare OSDs (`jobs.PREPARE`), and every
@@ -165,7 +167,7 @@ class Disks:
         )
         return sum(map(is_running, pods)) == len(pod_names)
 
-    def sweep(self) -> None:
+    def delete_jobs_and_pods(self) -> None:
         """Delete all Jobs and pods that give access to the cluster's disks.
 
         This includes leftovers from an operator that was killed.
@@ -188,11 +190,11 @@ class Disks:
     def _namespace(self) -> str:
         return str(self._cluster()["metadata"]["namespace"])
 
-    def _start_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        self.sweep()
+    def _start_pods(self, names: list[HostName], purpose: JobType) -> dict[HostName, str]:
+        self.delete_jobs_and_pods()
         return self._wait_for_pods(self._create_jobs(names, purpose), purpose)
 
-    def _create_jobs(self, names: list[HostName], purpose: Purpose) -> dict[HostName, JobWatch]:
+    def _create_jobs(self, names: list[HostName], purpose: JobType) -> dict[HostName, JobWatch]:
         api, cluster = self._api(), self._cluster()
         bodies = {name: jobs.job(cluster, name, purpose) for name in names}
         return {
@@ -201,7 +203,7 @@ class Disks:
         }
 
     def _wait_for_pods(
-        self, watches: Mapping[HostName, JobWatch], purpose: Purpose
+        self, watches: Mapping[HostName, JobWatch], purpose: JobType
     ) -> dict[HostName, str]:
         """Wait until the pods of the given Jobs are running. Return each node's pod name.
 
@@ -226,8 +228,8 @@ class Disks:
     def _is_any_node_ready(self, names: set[HostName]) -> bool:
         """Return whether at least one of the nodes is Ready, so that its pod may still start."""
         all_nodes = nodes.read(self._api().nodes(), self._settings)
-        # `member.name` is the node's host name for Ceph. `trouble` says why the node is unusable.
-        ready = {node.member.name for node in all_nodes if not node.trouble}
+        # `member.name` is the node's host name for Ceph.
+        ready = {node.member.name for node in all_nodes if not node.not_ready_reason}
         return not ready.isdisjoint(names)
 
     def notes(self) -> dict[HostName, CachedScan]:
@@ -247,14 +249,15 @@ class Disks:
                 signature=str(data.get("signature", "")),
                 discovered=discovery.parse(str(data.get("discovered", ""))),
             )
-            scans[HostName(data["node"])] = CachedScan(basis=basis, report=report)
+            scans[HostName(data["node"])] = CachedScan(node_state=basis, report=report)
         return scans
 
-    def note(self, node: HostName, basis: NodeState, report: Raw) -> None:
+    def cache_scan(self, node: HostName, node_state: NodeState, report: Raw) -> None:
         """Cache the result of a node's disk scan in a ConfigMap.
 
-        `basis` is the node's state before the scan, which later shows whether the scan is outdated.
-        Its `signature` is a hash of the node's properties and of the manifest's disk selection.
+        `node_state` is the node's state before the scan, which later shows whether the scan is
+        outdated. Its `signature` is a hash of the node's properties and of the manifest's disk
+        selection.
         """
         metadata = self._cluster()["metadata"]
         scanned_fields = disk_fields(report)
@@ -270,8 +273,8 @@ class Disks:
                 },
                 "data": {
                     "node": node,
-                    "signature": basis.signature,
-                    "discovered": basis.discovered.text(),
+                    "signature": node_state.signature,
+                    "discovered": node_state.discovered.text(),
                     "report": json.dumps(scanned_fields),
                 },
             }
@@ -284,17 +287,16 @@ class Disks:
         later wiped or plugged in again.
         """
         for node, scan in self.notes().items():
-            state = current_states.get(node, scan.basis)
-            # `stale(state)` is true if the change needs a new scan.
-            if state != scan.basis and not scan.basis.stale(state):
-                self.note(node, state, scan.report)
+            state = current_states.get(node, scan.node_state)
+            if state != scan.node_state and not scan.node_state.requires_rescan(state):
+                self.cache_scan(node, state, scan.report)
 
-    def forget(self, names: Iterable[HostName]) -> None:
+    def delete_cached_scans(self, names: Iterable[HostName]) -> None:
         """Delete the cached disk scans of the given nodes, to force a new scan."""
         for node in names:
             self._api().delete_config_map(kube_names.object_name(SCAN_CONFIG_MAP, node))
 
-    def discovered(self) -> dict[str, Discovered]:
+    def discovery_reports(self) -> dict[str, Discovered]:
         """Return the discovery daemon's report for each node.
 
         The keys are names of Node objects.

@@ -18,19 +18,19 @@ from orchestrator.shared.well_known import HOSTNAME_LABEL, OSD_ENVIRONMENT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Purpose:
+class JobType:
     """Describes one type of Job, such as the Job that prepares OSDs.
 
-    - `template`: the name of the Job, with `{}` in place of the node name
-    - `key`: the name of the Job in sections of the manifest such as `resources`
-    - `beside`: the Job also gets the tolerations of these daemon types
+    - `name_template`: the name of the Job, with `{}` in place of the node name
+    - `manifest_key`: the name of the Job in sections of the manifest such as `resources`
+    - `tolerations_from`: the Job also gets the tolerations of these daemon types
     - `searches_mon_data`: if True, the first container searches the node for mon data
     """
 
-    template: str
+    name_template: str
     labels: Mapping[str, str]
-    key: str
-    beside: tuple[str, ...]
+    manifest_key: str
+    tolerations_from: tuple[str, ...]
     searches_mon_data: bool = False
 
 
@@ -40,26 +40,26 @@ _MONS_AND_OSDS = ("all", "mon", "arbiter", "osd")
 `arbiter` is the key for the tiebreaker mon of a stretch cluster.
 """
 
-PREPARE = Purpose(
-    template="rook-ceph-osd-prepare-{}",
+PREPARE = JobType(
+    name_template="rook-ceph-osd-prepare-{}",
     labels={"app": "rook-ceph-osd-prepare"},
-    key="prepareosd",
-    beside=("all", "osd"),
+    manifest_key="prepareosd",
+    tolerations_from=("all", "osd"),
 )
-MON_SEARCH = replace(PREPARE, beside=_MONS_AND_OSDS, searches_mon_data=True)
+MON_SEARCH = replace(PREPARE, tolerations_from=_MONS_AND_OSDS, searches_mon_data=True)
 """The Job that checks whether a node holds mon data from another cluster.
 
 It runs before a new cluster is created, on each node that is chosen for a mon. After the check,
 the Job's pod is reused to scan the node's disks.
 """
 
-CLEANUP = Purpose(
-    template="cluster-cleanup-job-{}",
+CLEANUP = JobType(
+    name_template="cluster-cleanup-job-{}",
     labels={"app": "rook-ceph-cleanup", "rook-ceph-cleanup": "true"},
-    key="cleanup",
-    beside=_MONS_AND_OSDS,
+    manifest_key="cleanup",
+    tolerations_from=_MONS_AND_OSDS,
 )
-LAST_SCAN = replace(PREPARE, beside=(*CLEANUP.beside, CLEANUP.key))
+LAST_SCAN = replace(PREPARE, tolerations_from=(*CLEANUP.tolerations_from, CLEANUP.manifest_key))
 """The Job that scans a node's disks before the cleanup Job runs.
 
 It has all tolerations of the cleanup Job, because both Jobs must reach the same nodes.
@@ -91,7 +91,7 @@ _DATA = "rook-data"  # the name of the volume for the node's dataDirHostPath
 Object = dict[str, Any]
 
 
-def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Object:
+def job(cluster: Mapping[str, Any], node: str, purpose: JobType = PREPARE) -> Object:
     """Build a Job whose pod lets Ansible work on the disks of one node.
 
     `cluster` is the CephCluster object. The caller must add the operator's settings to it, under
@@ -105,7 +105,7 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
         "apiVersion": "batch/v1",
         "kind": "Job",
         "metadata": {
-            "name": kube_names.job_name(purpose.template, node),
+            "name": kube_names.job_name(purpose.name_template, node),
             "namespace": metadata["namespace"],
             "labels": labels,
             "ownerReferences": [ownership.reference(metadata)] if "uid" in metadata else [],
@@ -128,15 +128,15 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
     }
 
 
-def _deadline_seconds(spec: Mapping[str, Any], purpose: Purpose) -> int:
+def _deadline_seconds(spec: Mapping[str, Any], purpose: JobType) -> int:
     sanitize = (spec.get("cleanupPolicy") or {}).get("sanitizeDisks") or {}
     overwrites = purpose is CLEANUP and sanitize.get("method") == "complete"
     return OVERWRITE_SECONDS if overwrites else DEADLINE_SECONDS
 
 
-def _metadata_from_spec(spec: Mapping[str, Any], section: str, purpose: Purpose) -> dict[str, str]:
+def _metadata_from_spec(spec: Mapping[str, Any], section: str, purpose: JobType) -> dict[str, str]:
     by_key = spec.get(section) or {}
-    return {**(by_key.get("all") or {}), **(by_key.get(purpose.key) or {})}
+    return {**(by_key.get("all") or {}), **(by_key.get(purpose.manifest_key) or {})}
 
 
 def _hostname_label(cluster: Mapping[str, Any]) -> str:
@@ -148,7 +148,7 @@ def _needs_privileges(cluster: Mapping[str, Any]) -> bool:
 
 
 def _pod(
-    metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose, *, privileged: bool
+    metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: JobType, *, privileged: bool
 ) -> Object:
     """Build the Job's pod spec. `privileged` only affects the init container.
 
@@ -160,7 +160,7 @@ def _pod(
     network = spec.get("network") or {}
     uses_host_network = network.get("provider") == "host" or bool(network.get("hostNetwork"))
     priority_classes = spec.get("priorityClassNames") or {}
-    priority = priority_classes.get(purpose.key) or priority_classes.get("all")
+    priority = priority_classes.get(purpose.manifest_key) or priority_classes.get("all")
     volumes = {  # the path in the container: (the volume's name, the path on the node)
         "/dev": ("devices", "/dev"),
         "/run/udev": ("udev", "/run/udev"),
@@ -215,11 +215,11 @@ def _image(spec: Mapping[str, Any]) -> Object:
     }
 
 
-def _resources(spec: Mapping[str, Any], purpose: Purpose) -> Object:
-    return (spec.get("resources") or {}).get(purpose.key) or {}
+def _resources(spec: Mapping[str, Any], purpose: JobType) -> Object:
+    return (spec.get("resources") or {}).get(purpose.manifest_key) or {}
 
 
-def _mon_search_container(spec: Mapping[str, Any], purpose: Purpose, *, privileged: bool) -> Object:
+def _mon_search_container(spec: Mapping[str, Any], purpose: JobType, *, privileged: bool) -> Object:
     """Build the init container that searches the node for mon data, on a read-only mount."""
     return {
         "name": mon_folders.STEP,
@@ -231,7 +231,7 @@ def _mon_search_container(spec: Mapping[str, Any], purpose: Purpose, *, privileg
     }
 
 
-def tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
+def tolerations(spec: Mapping[str, Any], purpose: JobType) -> list[Object]:
     """Return the Job's tolerations.
 
     The Job must be able to run on the same nodes as the daemons it works on, such as OSDs.
@@ -240,7 +240,7 @@ def tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
     placement = spec.get("placement") or {}
     sets = (spec.get("storage") or {}).get("storageClassDeviceSets") or ()
     placements = (
-        *(placement.get(kind) for kind in (*purpose.beside, purpose.key)),
+        *(placement.get(kind) for kind in (*purpose.tolerations_from, purpose.manifest_key)),
         *(device_set.get("placement") for device_set in sets),
     )
     return [

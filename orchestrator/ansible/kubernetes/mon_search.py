@@ -73,7 +73,7 @@ class MonSearch:
         if not names:
             return {}
         with self.disks.scan_pods(names, jobs.MON_SEARCH) as pods:
-            return self.disks.mons(pods)
+            return self.disks.read_mon_folders(pods)
 
     def _is_secret_lost(self) -> bool:
         """Return whether the cluster was created earlier, but its mon Secret is now missing.

@@ -32,15 +32,16 @@ class Node:
 
     - `member`: the node as a host of the inventory
     - `object_name`: the name of the Node object; the name in the inventory may differ
-    - `trouble`: why the node is not ready; empty if it is ready
-    - `boot`: the Node's uid and boot ID; it changes if the node reboots or is created again
+    - `not_ready_reason`: why the node is not ready; empty if it is ready
+    - `boot_identity`: the Node's uid and boot ID; it changes if the node reboots or is created
+      again
     """
 
     member: Member
     object_name: str
-    trouble: str
+    not_ready_reason: str
     memory_bytes: int
-    boot: str
+    boot_identity: str
 
 
 def read(raw: Iterable[Raw], settings: OperatorSettings = USUAL) -> tuple[Node, ...]:
@@ -63,9 +64,9 @@ def _node(raw: Raw, settings: OperatorSettings) -> Node:
             pods=True,
         ),
         object_name=str(metadata["name"]),
-        trouble=_not_ready_reason(status),
+        not_ready_reason=_not_ready_reason(status),
         memory_bytes=quantities.whole(str((status.get("capacity") or {}).get("memory") or "0")),
-        boot=f"{metadata.get('uid', '')} {info.get('bootID', '')}",
+        boot_identity=f"{metadata.get('uid', '')} {info.get('bootID', '')}",
     )
 
 
@@ -96,9 +97,9 @@ def _not_ready_reason(status: Raw) -> str:
 def not_ready_failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
     """Return an "unreachable" Failure for each NotReady node."""
     return tuple(
-        Failure(host=node.member.name, task="", message=node.trouble, unreachable=True)
+        Failure(host=node.member.name, task="", message=node.not_ready_reason, unreachable=True)
         for node in nodes
-        if node.trouble
+        if node.not_ready_reason
     )
 
 
@@ -108,5 +109,7 @@ def disk_scan_hash(node: Node, disk_selection: Mapping[str, Any]) -> str:
     The hash covers the node's disk selection in the manifest, its device class and its boot ID.
     """
     class_label = {key: value for key, value in node.member.labels.items() if key == NODE_CLASS}
-    text = json.dumps([disk_selection, node.boot, class_label], sort_keys=True, default=str)
+    text = json.dumps(
+        [disk_selection, node.boot_identity, class_label], sort_keys=True, default=str
+    )
     return hashlib.sha256(text.encode()).hexdigest()[:16]

@@ -10,7 +10,8 @@ name of one of the program's steps or tasks, and its arguments.
 
 `recovery.kept` lists the mon stores that the cluster continues with, newest first. If
 `recovery.forced` is set, the mons in `recovery.others` are removed from the monmap. `node.member`
-has a node's name and address, and `node.trouble` says why the node is not ready, or is empty.
+has a node's name and address, and `node.not_ready_reason` says why the node is not ready, or is
+empty.
 """
 
 import base64
@@ -54,9 +55,10 @@ class NodeRecoveryRunner:
     """Scans the nodes, and runs the steps of one recovery.
 
     - `cluster`: the CephCluster. It has no uid if it has not been applied yet.
-    - `saved`: the Kubernetes objects in the backup
+    - `backup_objects`: the Kubernetes objects in the backup
     - `passphrases`: the passphrases of encrypted OSDs, by the OSD's uuid
-    - `stores`, `damaged`: the mon stores that the scan has read, and (mon, node) of damaged ones
+    - `mon_stores`, `damaged_stores`: the mon stores that the scan has read, and (mon, node) of
+      damaged ones
     - `unreachable`: why a node could not be scanned, by the node's name
     """
 
@@ -64,17 +66,17 @@ class NodeRecoveryRunner:
     kubeconfig: Path | None
     cluster: Raw
     settings: OperatorSettings
-    saved: Sequence[Raw] = field(repr=False)
+    backup_objects: Sequence[Raw] = field(repr=False)
     backup: str = field(default="", repr=False)
     passphrases: Mapping[str, str] = field(default_factory=dict, repr=False)
     scans: dict[HostName, HostScan] = field(default_factory=dict)
-    stores: list[MonStore] = field(default_factory=list)
-    damaged: list[tuple[str, str]] = field(default_factory=list)
+    mon_stores: list[MonStore] = field(default_factory=list)
+    damaged_stores: list[tuple[str, str]] = field(default_factory=list)
     unreachable: dict[str, str] = field(default_factory=dict)
     _pod_names: dict[str, str] = field(default_factory=dict)
 
     @cached_property
-    def known(self) -> Raw:
+    def recorded_cluster(self) -> Raw:
         """The fsid, mons and OSDs stored in the namespace. The mons may come from the backup.
 
         `fsid` is empty if the mon Secret is gone. An OSD's `node` is empty if it is not pinned to
@@ -83,9 +85,9 @@ class NodeRecoveryRunner:
         return self._step("read", self._object_in_backup(MON_ENDPOINTS))
 
     @property
-    def listed(self) -> Raw:
+    def mons_in_endpoints(self) -> Raw:
         """The mons in the live ConfigMap rook-ceph-mon-endpoints, ignoring the backup."""
-        return self.known["mons"] if self.known["has_endpoints"] else {}
+        return self.recorded_cluster["mons"] if self.recorded_cluster["has_endpoints"] else {}
 
     @contextmanager
     def scanning_nodes(self) -> Iterator[None]:
@@ -93,19 +95,24 @@ class NodeRecoveryRunner:
 
         The pods run on the nodes of mons and OSDs, or on all nodes if those are unknown.
         """
-        daemon_nodes = {daemon["node"] for daemon in (*self.listed.values(), *self.known["osds"])}
-        if not self.listed or "" in daemon_nodes:
+        daemon_nodes = {
+            daemon["node"]
+            for daemon in (*self.mons_in_endpoints.values(), *self.recorded_cluster["osds"])
+        }
+        if not self.mons_in_endpoints or "" in daemon_nodes:
             daemon_nodes = set(self._nodes)
         nodes_to_scan = [node for name, node in self._nodes.items() if name in daemon_nodes]
         tolerate_all_taints = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
         cluster = {**self.cluster, "spec": {**self.cluster["spec"], **tolerate_all_taints}}
-        # `reached` starts a pod on each node, and gives the pod names by node. The third argument
-        # of `Disks` says that the scan is never cancelled.
+        # `access_pods` starts a pod on each node, and gives the pod names by node. The third
+        # argument of `Disks` says that the scan is never cancelled.
         disks = Disks(lambda: self.api, lambda: cluster, lambda: False, self.settings)
-        with disks.reached(node.member.name for node in nodes_to_scan if not node.trouble) as pods:
+        with disks.access_pods(
+            node.member.name for node in nodes_to_scan if not node.not_ready_reason
+        ) as pods:
             self._pod_names = {str(name): pod for name, pod in pods.items()}
             self.unreachable = {
-                node.member.name: node.trouble or "no pod has started there"
+                node.member.name: node.not_ready_reason or "no pod has started there"
                 for node in nodes_to_scan
                 if node.member.name not in pods
             }
@@ -119,15 +126,15 @@ class NodeRecoveryRunner:
         except FactsError as error:
             self.unreachable[node] = str(error)
             return
-        self.stores.extend([MonStore(node=node, **store) for store in report["stores"]])
-        self.damaged.extend([(mon, node) for mon in report["damaged"]])
+        self.mon_stores.extend([MonStore(node=node, **store) for store in report["stores"]])
+        self.damaged_stores.extend([(mon, node) for mon in report["damaged"]])
 
     def scan_osds(self, fsid: str) -> None:
         """Read the OSDs on each reachable node into `scans`.
 
         An OSD on a PVC that no scan has found is listed under the pseudo host "claims".
         """
-        pvc_osd_ids = [osd["id"] for osd in self.known["osds"] if osd["on_claim"]]
+        pvc_osd_ids = [osd["id"] for osd in self.recorded_cluster["osds"] if osd["on_claim"]]
         arguments = {"fsid": fsid, "passphrases": self.passphrases, "on_claims": pvc_osd_ids}
         users = tuple(self._users["names"])
 
@@ -164,7 +171,9 @@ class NodeRecoveryRunner:
         must keep running. `plan.source` is the OSD whose maps are used. If the mon still has an
         older store (`plan.outdated`), that store is renamed to `copy`.
         """
-        lost_node_addresses = [node.member.address for node in self._nodes.values() if node.trouble]
+        lost_node_addresses = [
+            node.member.address for node in self._nodes.values() if node.not_ready_reason
+        ]
         self._step("stop", {"kept": [plan.mon]})
         self._step(
             "stop_others", {"kept": [osd.id for osd in plan.kept], "lost": lost_node_addresses}
@@ -189,26 +198,28 @@ class NodeRecoveryRunner:
             "caps": inputs.caps,
             "several_ranks": inputs.several_ranks,
         }
-        mon = {"mon": plan.mon, "addrs": self.known["addrs"][plan.mon]}
+        mon = {"mon": plan.mon, "addrs": self.recorded_cluster["addrs"][plan.mon]}
         notes = self._on_node(plan.node, task="build", copy=copy, given=options, **mon)["notes"]
         stores = {store["mon"]: store for store in self._on_node(plan.node, task="look")["stores"]}
         return MonStore(node=plan.node, **stores[plan.mon]), notes
 
-    def missing(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
+    def missing_objects(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
         """Return the backup's objects that match `wanted` and do not exist in the namespace."""
         get, namespace = self.api.connection.get, self.api.namespace
         return [
             body
-            for body in filter(wanted, self.saved)
+            for body in filter(wanted, self.backup_objects)
             if not get(Kind("v1", body["kind"]), namespace, body["metadata"]["name"])
         ]
 
     @cached_property
     def to_restore(self) -> list[Raw]:
         """The backup's objects that must be created again in the namespace."""
-        if self.known["fsid"]:
+        if self.recorded_cluster["fsid"]:
             return []  # the namespace is intact, so missing objects were deleted on purpose
-        return self.missing(lambda body: body["metadata"]["name"].startswith(_RESTORED_FROM_BACKUP))
+        return self.missing_objects(
+            lambda body: body["metadata"]["name"].startswith(_RESTORED_FROM_BACKUP)
+        )
 
     def services(self, recovery: Recovery) -> dict[str, str]:
         """Return the address of each mon that is behind a Service.
@@ -223,7 +234,9 @@ class NodeRecoveryRunner:
         # On the host network, a mon's address may differ from its node's because it is in a second
         # network of the node. So refuse only if the node's own address has changed.
         for mon in mons:
-            previous_node_address = mapping_at(self.known, "mons", mon["name"]).get("node_address")
+            previous_node_address = mapping_at(self.recorded_cluster, "mons", mon["name"]).get(
+                "node_address"
+            )
             if previous_node_address != mon["node_address"]:
                 raise RefusedError(
                     f"mon.{mon['name']} has the address {mon['address']}, and its node has "
@@ -233,7 +246,7 @@ class NodeRecoveryRunner:
 
     def keys(self, newest: MonStore, warn: Callable[[str], None]) -> Raw:
         """Return the keys needed to recreate the mon Secret, or {} if that Secret still exists."""
-        if self.known["fsid"]:
+        if self.recorded_cluster["fsid"]:
             return {}
         try:
             return self._on_node(newest.node, task="keys", mon=newest.mon)
@@ -268,15 +281,15 @@ class NodeRecoveryRunner:
                     store.node, task="prepare", mon=store.mon, copy=copy, alone=recovery.forced
                 )
         mons_with_folders = (
-            *(store.mon for store in self.stores),
-            *(mon for mon, _ in self.damaged),
+            *(store.mon for store in self.mon_stores),
+            *(mon for mon, _ in self.damaged_stores),
         )
         restore_arguments = {
             "objects": self.to_restore,
             "mons": self._mons(recovery),
             "used": [
-                *self.known["used"],
-                *self.known["mons"],
+                *self.recorded_cluster["used"],
+                *self.recorded_cluster["mons"],
                 *recovery.others,
                 *mons_with_folders,
             ],
@@ -290,7 +303,7 @@ class NodeRecoveryRunner:
         members = recovery.kept[0].members  # the newest monmap: (address, port) by mon name
         return [
             {
-                **self.known["mons"].get(store.mon, {}),
+                **self.recorded_cluster["mons"].get(store.mon, {}),
                 "name": store.mon,
                 "address": members[store.mon][0],
                 "port": members[store.mon][1],
@@ -305,7 +318,7 @@ class NodeRecoveryRunner:
         return {node.member.name: node for node in nodes.read(self.api.nodes(), self.settings)}
 
     def _object_in_backup(self, name: str) -> Raw:
-        return next((body for body in self.saved if body["metadata"]["name"] == name), {})
+        return next((body for body in self.backup_objects if body["metadata"]["name"] == name), {})
 
     def _on_node(self, node: str, **given: object) -> Raw:
         """Run a task of the program in the node's scan pod, and return its result."""

@@ -25,25 +25,25 @@ DISK_ACCESS_TASK = "Reach the disks of the node"
 
 
 def ready_nodes(all_nodes: Sequence[nodes.Node]) -> list[nodes.Node]:
-    """Return the nodes that are ready. For the others, `trouble` says why they are not."""
-    return [node for node in all_nodes if not node.trouble]
+    """Return the nodes that are ready."""
+    return [node for node in all_nodes if not node.not_ready_reason]
 
 
 def build_outcome(
-    all_nodes: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, CachedScan]
+    all_nodes: Sequence[nodes.Node], answer: Raw, cached_scans: Mapping[HostName, CachedScan]
 ) -> Outcome:
     """Build an Outcome with a report for each node, including the node's cached disk scan.
 
     `answer` has the gathered facts: `hosts` by node name, `cluster` for Ceph, and `secret_facts`
     about the Secrets. The report of the first ready node also has the state of the Ceph cluster.
-    `notes` has the cached disk scan of each node.
+    `cached_scans` has the cached disk scan of each node.
     """
     ready = ready_nodes(all_nodes)
     reports = {
         HostName(name): {
             "host": {
                 **host,
-                **disk_fields(notes.get(HostName(name), NO_SCAN).report),
+                **disk_fields(cached_scans.get(HostName(name), NO_SCAN).report),
                 **answer.get("secret_facts", {}),
             },
             "cluster": answer["cluster"] if name == ready[0].member.name else None,

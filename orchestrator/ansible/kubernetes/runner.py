@@ -34,10 +34,10 @@ from orchestrator.ansible.kubernetes.fact_gathering import (
     FactsError,
     FactsReader,
 )
-from orchestrator.ansible.kubernetes.jobs import Purpose
+from orchestrator.ansible.kubernetes.jobs import JobType
 from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recorded_fsid
 from orchestrator.ansible.kubernetes.reports import FACTS_PLAYBOOK
-from orchestrator.ansible.kubernetes.versions import Detector
+from orchestrator.ansible.kubernetes.versions import ImageDetector
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
 from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.processes import Processes
@@ -75,7 +75,7 @@ SLOW_SCAN_SECONDS = 20.0
 After a slow scan, the state of the pods and of Ceph is read again.
 """
 
-NEED_DISKS: Mapping[str, Purpose] = {
+NEED_DISKS: Mapping[str, JobType] = {
     "osd.yml": jobs.PREPARE,
     "wipe.yml": jobs.PREPARE,
     "cleanup.yml": jobs.CLEANUP,
@@ -102,13 +102,10 @@ class ClusterRunner:
     - `on_detection()`: is called before a Job starts that detects the image's Ceph version
 
     `visit` is set if a user's command, and not the operator, uses this runner. While
-    `visit.lasts()` is true, that command works without the operator's Lease. See `visits.py`.
+    `visit.is_active()` is true, that command works without the operator's Lease. See `visits.py`.
 
-    Two helpers do much of the work:
-
-    - `_looker.look(parameters)` queries Ceph and the API server in a subprocess.
-    - `_disks` starts the pods that give access to the nodes' disks, and caches the disk scans.
-      `notes()` returns the cached scans, `note()` stores one, and `forget()` discards some.
+    Ceph and the API server are queried in a subprocess. Disks are reached through the pods of Jobs,
+    and the result of each disk scan is cached.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -165,7 +162,7 @@ class ClusterRunner:
             settings,
             lambda: self._discovery_api,
         )
-        self._images = Detector(
+        self._images = ImageDetector(
             lambda: self._api,
             self._cluster_object,
             canceled,
@@ -194,7 +191,7 @@ class ClusterRunner:
         For a new cluster, the search for mon data runs at the same time as the check of the
         image. So the nodes also download the image at the same time.
         """
-        self._disks.sweep()  # delete leftover Jobs and pods that give access to disks
+        self._disks.delete_jobs_and_pods()  # left over from an earlier pass
         search_early = (
             not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
         )
@@ -220,7 +217,7 @@ class ClusterRunner:
         disk_nodes = variables.targets if purpose and not on_pvcs else ()
         try:
             # `pods` maps each node to its pod with disk access, if that pod could start.
-            with self._disks.reached(disk_nodes, purpose or jobs.PREPARE) as pods:
+            with self._disks.access_pods(disk_nodes, purpose or jobs.PREPARE) as pods:
                 nodes_without_pod = [name for name in disk_nodes if name not in pods]
                 if nodes_without_pod:
                     return self._missing_pod_outcome(variables.playbook, nodes_without_pod)
@@ -228,7 +225,7 @@ class ClusterRunner:
                 with self._scan_in_background(early_scans):
                     outcome = self._run_playbook(variables, pods, check=check)
             if not outcome.ok and not check:
-                self._disks.forget(disk_nodes)
+                self._disks.delete_cached_scans(disk_nodes)
             if outcome.canceled or check:
                 return outcome
             return self._refresh_reports(outcome, variables, states_before_scan)
@@ -282,13 +279,13 @@ class ClusterRunner:
         """Return, by daemon, why a new pod of that daemon could not start.
 
         `question` maps each daemon to check to the names of its edited settings. If Kubernetes
-        cannot be asked, that error is the obstacle of every daemon.
+        cannot be ceph_has_answered, that error is the obstacle of every daemon.
         """
         parameters = {"module": NEXT_PODS, "cluster": self._cluster_object(), "daemons": question}
         try:
             answers_by_daemon = self._looker.look(parameters)["obstacles"]
         except OSError as error:
-            unknown = StartObstacle(message=f"Kubernetes could not be asked: {error}")
+            unknown = StartObstacle(message=f"Kubernetes could not be ceph_has_answered: {error}")
             return dict.fromkeys(question, unknown)
         return {name: StartObstacle(**answer) for name, answer in answers_by_daemon.items()}
 
@@ -298,7 +295,7 @@ class ClusterRunner:
         version = {**cluster["spec"]["cephVersion"], "image": image}
         upgraded_cluster = {**cluster, "spec": {**cluster["spec"], "cephVersion": version}}
         try:
-            return self._images.trouble(upgraded_cluster, is_upgrade=True)
+            return self._images.image_error(upgraded_cluster, is_upgrade=True)
         except (OSError, StoreError) as error:  # such as a quota that allows no Job
             return f"the image {image} could not be checked: {error}"
 
@@ -307,7 +304,7 @@ class ClusterRunner:
 
         The image isn't checked while the cluster is being deleted.
         """
-        return "" if self._is_deleted else self._images.trouble()
+        return "" if self._is_deleted else self._images.image_error()
 
     @property
     def _is_deleted(self) -> bool:
@@ -452,12 +449,16 @@ class ClusterRunner:
         if not has_answered and self._alone():
             outcome = self._mon_search.add_foreign_mons(all_nodes, outcome, mon_data)
         stale_nodes = (
-            self._nodes_to_rescan(all_nodes, outcome, asked=has_answered) if self._alone() else []
+            self._nodes_to_rescan(all_nodes, outcome, ceph_has_answered=has_answered)
+            if self._alone()
+            else []
         )
         # A new cluster has no mons yet. Its disks are scanned later, while the first mons start.
         is_new_cluster = not has_answered and not stale_nodes and self._alone()
         self._nodes_to_scan_early = (
-            self._nodes_to_rescan(all_nodes, outcome, asked=True) if is_new_cluster else []
+            self._nodes_to_rescan(all_nodes, outcome, ceph_has_answered=True)
+            if is_new_cluster
+            else []
         )
         if not stale_nodes:
             return outcome
@@ -483,7 +484,7 @@ class ClusterRunner:
         self, outcome: Outcome, states_before_scan: Mapping[HostName, NodeState]
     ) -> None:
         for name, report in outcome.reports.items():
-            self._disks.note(name, states_before_scan.get(name, NodeState()), report["host"])
+            self._disks.cache_scan(name, states_before_scan.get(name, NodeState()), report["host"])
 
     def _query_cluster(
         self,
@@ -494,8 +495,7 @@ class ClusterRunner:
         """Query the API server about each Ready node, and query Ceph for its state."""
         ready = reports.ready_nodes(all_nodes)
         secret_facts = Secrets(self._secrets()).facts()
-        # `presumed` falls back to the version in the image's tag if none has been detected.
-        image = self._images.detected() if self._alone() else self._images.presumed()
+        image = self._images.detected() if self._alone() else self._images.detected_or_from_tag()
         pod = self._pod_for_ceph()
         pod_location = {"pod": pod, "container": inventory.CONTAINER}
         answer = self._looker.look(
@@ -549,17 +549,21 @@ class ClusterRunner:
     @property
     def _is_without_lease(self) -> bool:
         """Whether a user's command uses this runner without holding the operator's Lease."""
-        return bool(self._visit and self._visit.lasts())
+        return bool(self._visit and self._visit.is_active())
 
     def _nodes_to_rescan(
-        self, all_nodes: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
+        self, all_nodes: Sequence[nodes.Node], outcome: Outcome, *, ceph_has_answered: bool
     ) -> list[HostName]:
         """Return the nodes that may hold OSDs and need a new disk scan.
 
-        `asked` says whether Ceph has answered. Until then, no node is scanned for new OSDs.
+        Until Ceph has answered, no node is scanned for new OSDs.
         """
         hosts = disk_notes.possible_osd_nodes(
-            self._cluster_object(), all_nodes, outcome, asked=asked, scanned=self._disks.notes
+            self._cluster_object(),
+            all_nodes,
+            outcome,
+            ceph_has_answered=ceph_has_answered,
+            scanned=self._disks.notes,
         )
         if not hosts:
             return []
@@ -597,7 +601,7 @@ class ClusterRunner:
 
     def _node_states(self, all_nodes: Sequence[nodes.Node]) -> dict[HostName, NodeState]:
         return disk_notes.node_states(
-            all_nodes, self._cluster_object()["spec"], self._disks.discovered()
+            all_nodes, self._cluster_object()["spec"], self._disks.discovery_reports()
         )
 
     def _secrets(self) -> manifest_secrets.Values:
@@ -619,7 +623,7 @@ class ClusterRunner:
     @property
     def _api(self) -> Api:
         namespace = str(self._cluster_object()["metadata"]["namespace"])
-        if self._visit and self._visit.lasts():
+        if self._visit and self._visit.is_active():
             return VisitorApi(self._connection, namespace, self._visit)
         return Api(self._connection, namespace)
 

@@ -146,7 +146,7 @@ def _placement(spec: Raw) -> Object:
     }
 
 
-class Detector:
+class ImageDetector:
     """Detects the Ceph version in the container image of one cluster.
 
     The last result is cached in Rook's ConfigMap. The callback `begun()` is called before a
@@ -164,7 +164,7 @@ class Detector:
         self._api, self._cluster, self._canceled, self._begun = api, cluster, canceled, begun
         self._announced_image = ""
 
-    def trouble(self, cluster: Raw | None = None, *, is_upgrade: bool = False) -> str:
+    def image_error(self, cluster: Raw | None = None, *, is_upgrade: bool = False) -> str:
         """Return the reason to reject a CephCluster's image, or "" if the image is acceptable.
 
         This needs the image's Ceph version. If the version is not cached, a Job detects it first.
@@ -197,7 +197,7 @@ class Detector:
             programs=None if programs is None else tuple(programs.split()),
         )
 
-    def presumed(self) -> Image:
+    def detected_or_from_tag(self) -> Image:
         """Return what is known about the manifest's image, for a preview. This starts no Job.
 
         If no detection result is cached, the version is taken from the image's tag, such as
@@ -209,7 +209,7 @@ class Detector:
 
     def is_unchecked_but_plausible(self) -> bool:
         """Return whether the image is not checked yet, but its tag names a supported version."""
-        version_in_tag = f"ceph version {self.presumed().version}"
+        version_in_tag = f"ceph version {self.detected_or_from_tag().version}"
         return not self.detected().version and not image_error(
             version_in_tag, "", allow_unsupported=False
         )
@@ -261,8 +261,7 @@ class Detector:
         A node that is not ready is skipped, so that it does not block the upgrade of the others.
         """
         api = self._api()
-        # A node's `trouble` is empty if the node is ready.
-        ready = {node.object_name for node in nodes.read(api.nodes()) if not node.trouble}
+        ready = {node.object_name for node in nodes.read(api.nodes()) if not node.not_ready_reason}
         pod_specs = (pod["spec"] for pod in api.pods(f"ceph_daemon_type,{self._cluster_selector}"))
         pod_spec_by_node = {
             spec["nodeName"]: spec for spec in pod_specs if spec.get("nodeName") in ready

@@ -21,13 +21,13 @@ _SELECTOR_LABELS = ("app", "rook_cluster")
 class Visit:
     """The Jobs and the in-memory ConfigMaps of one command that runs without the Lease.
 
-    - `lasts`: returns True during the visit, and False while the command holds the Lease
-    - `announce`: receives the name of each Job before it is created
+    - `is_active`: returns True during the visit, and False while the command holds the Lease
+    - `on_job_start`: receives the name of each Job before it is created
     - `jobs`: maps each Job name that the operator would use to the name that we use
     """
 
-    lasts: Callable[[], bool]
-    announce: Callable[[str], None]
+    is_active: Callable[[], bool]
+    on_job_start: Callable[[str], None]
     name: str = field(default_factory=lambda: f"{APP}-{uuid.uuid4().hex[:6]}")
     jobs: dict[str, str] = field(default_factory=dict)
     config_maps: dict[str, Object] = field(default_factory=dict)
@@ -50,7 +50,7 @@ class VisitorApi(Api):
     ) -> Object:
         own_name = f"{self.visit.name}-{uuid.uuid4().hex[:6]}"
         self.visit.jobs[body["metadata"]["name"]] = own_name
-        self.visit.announce(own_name)
+        self.visit.on_job_start(own_name)
         job = self._relabelled(body)
         job["metadata"]["name"] = own_name
         template = self._relabelled(body["spec"]["template"])

@@ -84,7 +84,9 @@ def _save(path: Path, content: bytes) -> None:
         os.link(copy.name, path)
 
 
-def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable[[bytes, Any], Any]:
+def with_json_cache(
+    parse: Callable[[bytes, Any], Any], cache_dir: Path
+) -> Callable[[bytes, Any], Any]:
     """Wrap Ansible's parser for `meta/runtime.yml`, so that its results are cached as JSON.
 
     This saves time, because every Ansible program parses such a file with 10,000 lines at startup.
@@ -104,12 +106,12 @@ def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable
     return remembered
 
 
-def remember_routing(cache_dir: Path) -> None:
+def cache_routing(cache_dir: Path) -> None:
     """Make Ansible cache its parsed `meta/runtime.yml` files, which route names to plugins."""
     from ansible.utils.collection_loader import _collection_finder as finder  # noqa: PLC0415
 
     if parse := getattr(finder, "_meta_yml_to_dict", None):  # Ansible lets tools replace it
-        finder._meta_yml_to_dict = remembering(parse, cache_dir)  # noqa: SLF001
+        finder._meta_yml_to_dict = with_json_cache(parse, cache_dir)  # noqa: SLF001
 
 
 def _modules(folder: Path) -> list[Path]:
@@ -157,7 +159,8 @@ def run_program(cache_root: str, sources: str) -> None:
     """Run the Ansible program in `sys.argv`. If this Ansible release is tested, use the cache.
 
     `holding.wait()` pauses a process that was started early until the command needs it.
-    `listing.beside()` also lists the inventory in a child process, if the command asked for that.
+    `listing.list_in_background()` also lists the inventory in a child process, if the command asked
+    for that.
     """
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
@@ -166,7 +169,7 @@ def run_program(cache_root: str, sources: str) -> None:
 
     if not patch_ansible(sys.argv[0]):
         holding.wait()
-        with listing.beside():
+        with listing.list_in_background():
             runpy.run_path(sys.argv[0], run_name="__main__")
         return
     gc.freeze()  # so that the forked workers share these objects and do not copy them
@@ -175,10 +178,10 @@ def run_program(cache_root: str, sources: str) -> None:
     with suppress(OSError, RuntimeError):  # without the cache, the run is only slower
         version = fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
         our_cache = Path(cache_root).expanduser() / version
-        remember_routing(our_cache)
+        cache_routing(our_cache)
         restore_modules(our_cache, ansible_cache)
     try:
-        with listing.beside():
+        with listing.list_in_background():
             runpy.run_path(sys.argv[0], run_name="__main__")
     finally:
         if our_cache:

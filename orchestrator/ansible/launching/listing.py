@@ -40,7 +40,7 @@ def read(folder: Path) -> Listing | None:
 
 
 @contextmanager
-def beside() -> Iterator[None]:
+def list_in_background() -> Iterator[None]:
     """List the inventory in a child process during the `with` block, if the environment says so."""
     request = os.environ.pop(REQUEST_VARIABLE, "")
     pid = os.fork() if request else None

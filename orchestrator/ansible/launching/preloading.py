@@ -116,7 +116,10 @@ class Templates:
         task_templates = list(templates_in([task.args, task.delegate_to, connection_strings]))
         conditions = [task.when, task.args.get("that")]
         texts_with_variables = [*task_templates, *_strings_in(conditions)]
-        for text in [*task_templates, *templates_behind(texts_with_variables, variables)]:
+        for text in [
+            *task_templates,
+            *templates_of_used_variables(texts_with_variables, variables),
+        ]:
             if text not in self._code_by_template:
                 self._code_by_template[text] = self._compile(text)
 
@@ -133,7 +136,9 @@ class Templates:
         return None
 
 
-def templates_behind(texts: Iterable[str], variables: Mapping[str, Any]) -> Iterator[str]:
+def templates_of_used_variables(
+    texts: Iterable[str], variables: Mapping[str, Any]
+) -> Iterator[str]:
     """Yield the templates in the variables that `texts` use, directly or through other variables.
 
     Each word counts as a possible variable name. So the result may include unused templates.

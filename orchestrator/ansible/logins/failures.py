@@ -12,7 +12,7 @@ _UNKNOWN = re.compile(r"host key is known for (\S{1,300}) and you have requested
 _DROPPED = re.compile(r"The SSH server (\S{1,300}) drops logins before they begin")
 
 
-def explained(text: str) -> Explanation | None:
+def explain(text: str) -> Explanation | None:
     """Return the explanation, or None if the text is about something else."""
     if (host := _CHANGED.search(text)) and (file := _OFFENDING.search(text)):
         key = _FINGERPRINT.search(text)

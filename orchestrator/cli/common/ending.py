@@ -164,7 +164,7 @@ def exit_code_and_messages(
             *state_notes,
             lock_warning if is_locked else "",
         )
-        return INTERRUPTED + workstation.interruption.number, (
+        return INTERRUPTED + workstation.interruption.signal_number, (
             *filter(None, earlier_lines),
             f"{key}: {text}",
         )

@@ -49,8 +49,8 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
     workstation = quiet_workstation(target)
     facts = gather_facts(workstation)
     with opened_shell(target, workstation) as shell:
-        # `completed` adds to each row what the facts lack, and only the shell can find out.
-        ceph_daemons = shell.completed(
+        # `add_details` adds to each row what the facts lack, and only the shell can find out.
+        ceph_daemons = shell.add_details(
             [row for row in roster.rows(facts) if row.type in (types or TYPES)]
         )
     rows = [*ceph_daemons, *(() if types else roster.auxiliary_processes(facts))]

@@ -44,9 +44,9 @@ class Command:
         procedure = Recover(
             workstation=workstation,
             backup=self.backup,
-            lost=self.lost,
-            patience=self.patience,
-            say=echo,
+            declared_lost=self.lost,
+            timeout_seconds=self.patience,
+            print_line=echo,
         )
         try:
             plan = self._restore_quorum(procedure, check=check, yes=yes)

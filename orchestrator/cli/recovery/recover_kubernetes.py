@@ -54,9 +54,9 @@ def recover(  # noqa: PLR0913 - one for each option
     try:
         cluster = Recover(
             backup=backup,
-            lost=lost,
+            declared_lost=lost,
             operator_namespace=target.operator_namespace,
-            say=echo,
+            print_line=echo,
             warn=ending.print_to_stderr,
         ).run(
             partial(_build_runner, target, backup),
@@ -87,7 +87,7 @@ def _await_operator(target: options.Target, backup: Backup | None, timeout: floa
     workstation = kubernetes.build_workstation(
         target, reading.quiet_progress_view(), preview=False, on_job=lambda _name: None
     )
-    if missing := recovery_waiting.until_served(workstation, timeout, echo):
+    if missing := recovery_waiting.wait_until_serving(workstation, timeout, echo):
         lines = "".join(f"blocked: {escaping.line(text)}\n" for text in missing)
         lines += "if the operator runs, it goes on. `orchestrator plan` says what is left"
         later = ", and `orchestrator backup verify` what is newer than the backup" if backup else ""
@@ -105,9 +105,10 @@ def _build_runner(target: options.Target, backup: Backup | None) -> NodeRecovery
     stored_settings = on_nodes.stored_settings(connection, target.operator_namespace)
     settings = operator_settings.read(stored_settings)
     cluster = settings.applied(kubernetes.stored_or_given_cluster(target))
-    # A `Visit` lets a command work without holding the operator's Lease. `lasts` is always true,
-    # because this command never takes the Lease. `announce` would print the name of each Job.
-    visit = Visit(lasts=lambda: True, announce=lambda _name: None)
+    # A `Visit` lets a command work without holding the operator's Lease. `is_active` is always
+    # true, because this command never takes the Lease. `on_job_start` would print the name of each
+    # Job.
+    visit = Visit(is_active=lambda: True, on_job_start=lambda _name: None)
     if backup and "kubernetes.json" not in backup.files:
         raise RefusedError("the backup is of another cluster, which is on hosts")
     return NodeRecoveryRunner(
@@ -116,7 +117,7 @@ def _build_runner(target: options.Target, backup: Backup | None) -> NodeRecovery
         # `told` has the operator's non-default settings, for the code that builds the pods.
         cluster={**cluster, "operator": settings.told},
         settings=settings,
-        saved=json.loads(backup.files["kubernetes.json"])["items"] if backup else (),
+        backup_objects=json.loads(backup.files["kubernetes.json"])["items"] if backup else (),
         backup=backup.as_text if backup else "",
         passphrases=backup.passphrases if backup else {},
     )

@@ -72,7 +72,7 @@ class AlertingLoop:
     def _update(self, managed: ManagedCluster) -> None:
         # `raw` is the CephCluster as the API server last sent it.
         raw = managed.source.latest
-        if not raw or is_being_deleted(raw) or cluster_view(raw).skipped:
+        if not raw or is_being_deleted(raw) or cluster_view(raw).do_not_reconcile:
             return
         cluster = parse_object(raw, source=f"CephCluster {managed.key}").cluster
         facts = managed.world.cache.facts.get(managed.key)

@@ -20,27 +20,22 @@ PAUSE_SECONDS = 60.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Backups:
-    """Saves a backup of each cluster that has changed.
-
-    - `ask`: takes the backup (the function `kubernetes.backups.ask`)
-
-    - `tell`: writes an Event
-    """
+    """Saves a backup of each cluster that has changed."""
 
     environment: Mapping[str, str]
-    ask: Callable[..., Mapping[str, Any]]
-    tell: EventWriter
+    take_backup: Callable[..., Mapping[str, Any]]
+    write_event: EventWriter
     metrics: Metrics
 
     def run(self, clusters: Callable[[], Iterable[ManagedCluster]], end: threading.Event) -> None:
         while not end.wait(PAUSE_SECONDS):
             for managed in clusters():
                 try:
-                    self.keep(managed.source.latest)
+                    self.back_up_if_changed(managed.source.latest)
                 except Exception:  # noqa: BLE001 - logged; the backups must go on
                     log.exception("the backup broke", cluster=str(managed.key))
 
-    def keep(self, cluster: Raw) -> None:
+    def back_up_if_changed(self, cluster: Raw) -> None:
         """Back up one CephCluster if it has changed, and report the result in an Event."""
         if not _has_own_mons(cluster):
             return
@@ -51,19 +46,21 @@ class Backups:
             log.warning("the backup failed", cluster=str(key), why=str(error))
             self.metrics.failures.labels(key.namespace, key.name, "backup").inc()
             self.metrics.backup_succeeded.labels(key.namespace, key.name).set(0)
-            self.tell(cluster, WARNING, "BackupFailed", str(error), "backup")
+            self.write_event(cluster, WARNING, "BackupFailed", str(error), "backup")
             return
         if self.environment.get(destination.FOLDER):
             self.metrics.backup_succeeded.labels(key.namespace, key.name).set(1)
         if file:
-            self.tell(cluster, NORMAL, "BackupSaved", f"saved in {file}", "backup")
+            self.write_event(cluster, NORMAL, "BackupSaved", f"saved in {file}", "backup")
 
     def _save(self, namespace: str) -> str:
         wanted = destination.read(self.environment)
         if wanted is None:
             return ""
         folder, recipients = str(wanted.folder), wanted.recipients
-        return str(self.ask(namespace=namespace, folder=folder, recipients=recipients)["file"])
+        return str(
+            self.take_backup(namespace=namespace, folder=folder, recipients=recipients)["file"]
+        )
 
 
 def _has_own_mons(cluster: Raw) -> bool:

@@ -36,7 +36,7 @@ from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
 
 PULSE_SECONDS = 2.0
 FAILURE_SECONDS = 10.0
-WATCHED = (PDB_STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
+WATCHED_NAME_PREFIXES = (PDB_STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
 """The prefixes of the names of the budgets and of the OSDs' Deployments."""
 
 
@@ -45,11 +45,11 @@ class BudgetLoop:
     """Polls a cheap summary of Ceph (`pulse`), and rewrites the budgets when needed.
 
     It gathers the full facts only if the summary has changed, `wake` was called, or the next
-    scheduled check is due. `tell` writes an Event.
+    scheduled check is due.
     """
 
     managed: ManagedCluster
-    tell: EventWriter
+    write_event: EventWriter
     clock: Callable[[], float] = time.monotonic
     _woken: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
@@ -72,7 +72,8 @@ class BudgetLoop:
             # If one of these nodes is cordoned during the step, this token cancels the pass.
             self.managed.restarting = self.managed.cancellation.token, nodes
             if any(name.startswith("osd.") for name in step.stops):
-                self.follow()  # the budgets may still allow evictions on the last drained node
+                # The budgets may still allow evictions on the last drained node.
+                self.update_budgets()
             on_step(plan, step)
 
         world.memory.has_budget_loop, world.on_step = True, before_step
@@ -87,7 +88,7 @@ class BudgetLoop:
         with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
             while not self.managed.stopped.is_set():
                 try:
-                    self.follow()
+                    self.update_budgets()
                 except (CanceledError, StoreError, OSError) as error:
                     log.warning("the budgets could not be checked", why=str(error))
                 except Exception:  # noqa: BLE001 - logged; the protection must go on
@@ -97,7 +98,7 @@ class BudgetLoop:
                     continue
                 self.managed.stopped.wait(FAILURE_SECONDS)
 
-    def follow(self) -> None:
+    def update_budgets(self) -> None:
         """Update the budgets if needed. Raises StoreError, OSError or CanceledError."""
         with self._lock:
             is_due = self._woken.is_set() or self.clock() >= self._next_check
@@ -128,7 +129,11 @@ class BudgetLoop:
         """
         key, connection = self.managed.key, self.managed.source.connection
         raw = connection.get(CEPH_CLUSTER, key.namespace, key.name)
-        if not raw or cluster_view(raw).skipped or value_at(raw, "spec", "external", "enable"):
+        if (
+            not raw
+            or cluster_view(raw).do_not_reconcile
+            or value_at(raw, "spec", "external", "enable")
+        ):
             return None
         deletion_blocked = condition_times.find_condition(
             raw.get("status") or {}, DELETION_IS_BLOCKED
@@ -153,7 +158,9 @@ class BudgetLoop:
             if not outcome.ok:
                 why = "; ".join(map(str, outcome.failures))
                 text = f"the disruption budgets are outdated: {why}"
-                self.tell(self.managed.source.latest, WARNING, "ReconcileFailed", text, "budgets")
+                self.write_event(
+                    self.managed.source.latest, WARNING, "ReconcileFailed", text, "budgets"
+                )
                 raise StoreError(text)
         # `plan.again` is the delay that the planner asks for. `facts.cluster` is None if the mons
         # did not answer.

@@ -26,13 +26,13 @@ Served = tuple[str, str, str]
 
 @dataclass(slots=True, kw_only=True)
 class DriverWatch:
-    """Checks the CSI drivers every few seconds. With `creates`, it creates missing Drivers.
+    """Checks the CSI drivers every few seconds, and may create the missing ones.
 
     It calls `on_installed` each time that the CRDs of ceph-csi-operator appear.
     """
 
     drivers: Drivers
-    creates: bool
+    creates_missing_drivers: bool
     clusters: Callable[[], Iterable[ManagedCluster]]
     on_installed: Callable[[], None]
     # Whether the CRDs existed at the last check. It starts as True, because all clusters reconcile
@@ -42,10 +42,10 @@ class DriverWatch:
     def run(self, end: threading.Event) -> None:
         while not end.is_set():
             with suppress(StoreError):
-                self.look()
+                self.check_drivers()
             end.wait(PAUSE_SECONDS)
 
-    def look(self) -> None:
+    def check_drivers(self) -> None:
         """Check the drivers once, and write the condition to the status of each CephCluster."""
         was_installed = self._installed
         self._installed = self.drivers.are_kinds_served()  # whether the CRDs are installed
@@ -64,10 +64,10 @@ class DriverWatch:
                 _write(managed, ("False", "DriversNotReady", text) if is_unconfigured else served)
 
     def _evaluate_drivers(self) -> Served:
-        """Return the condition for the Drivers, after creating the missing ones if `creates`."""
-        namespace = self.drivers.home
+        """Create the missing Drivers if that is enabled, and return the condition for all."""
+        namespace = self.drivers.operator_namespace
         names = self.drivers.names() if self._installed else []
-        if self._installed and self.creates:
+        if self._installed and self.creates_missing_drivers:
             names = sorted((*names, *self.drivers.create_missing(names)))
         if not names:
             text = f"{namespace} has no Driver of ceph-csi-operator; see docs/volumes.md"
@@ -81,7 +81,7 @@ def _write(managed: ManagedCluster, served: Served) -> None:
     """Put the condition into the status of a CephCluster, unless it is there already.
 
     Only a cluster in the phase Ready, Connected or Progressing gets it. A cluster with Rook's
-    `do-not-reconcile` label (`skipped`) is left alone.
+    `do-not-reconcile` label is left alone.
     """
     entry = condition_times.condition_entry(VOLUMES_SERVED, *served)
 
@@ -99,5 +99,5 @@ def _write(managed: ManagedCluster, served: Served) -> None:
         )
         return {**status, "conditions": [stamped, *others]}
 
-    if not cluster_view(managed.source.latest).skipped:
+    if not cluster_view(managed.source.latest).do_not_reconcile:
         managed.statuses.change(managed.key, with_condition)

@@ -28,11 +28,11 @@ def rules_for(nodes: Iterable[str]) -> list[Object]:
 
 @dataclass(frozen=True, slots=True)
 class DiscoveryRole:
-    """Updates the Role's rules at startup, periodically, and whenever the event `due` is set."""
+    """Updates the Role's rules at startup, periodically, and on request."""
 
     connection: Connection
     namespace: str
-    due: threading.Event = field(default_factory=threading.Event)
+    update_requested: threading.Event = field(default_factory=threading.Event)
 
     def run(self, stopped: threading.Event) -> None:
         while not stopped.is_set():
@@ -42,8 +42,8 @@ class DiscoveryRole:
             except StoreError as error:
                 log.warning("the discovery's Role could not be written", why=str(error))
                 pause = RESYNC_SECONDS if isinstance(error, ForbiddenError) else RETRY_SECONDS
-            if self.due.wait(pause):
-                self.due.clear()
+            if self.update_requested.wait(pause):
+                self.update_requested.clear()
 
     def _write(self) -> None:
         if role := self.connection.get(ROLE, self.namespace, NAME):

@@ -34,15 +34,11 @@ UNREADABLE = "the mons' answer is not understood"
 
 
 class DataState(NamedTuple):
-    """The state of the OSDs and their data. A change of this state triggers a reconcile pass.
+    """The state of the OSDs and their data. A change of this state triggers a reconcile pass."""
 
-    `down` has the ids of the OSDs that are down, and `spare` those that Ceph calls safe to destroy.
-    `whole` says whether the data has its full redundancy.
-    """
-
-    down: frozenset[int] = frozenset()
-    whole: bool = True
-    spare: frozenset[int] = frozenset()
+    down_osds: frozenset[int] = frozenset()
+    is_fully_redundant: bool = True
+    osds_safe_to_destroy: frozenset[int] = frozenset()
     has_osds: bool = True
 
 
@@ -50,8 +46,8 @@ class DataState(NamedTuple):
 class Monitor:
     """Runs the health checks of one CephCluster.
 
-    The checks end when the CephCluster is deleted or the operator stops. `wake` queues a reconcile
-    pass. `is_mon_check_paused` returns True while missing mons must be ignored.
+    The checks end when the CephCluster is deleted or the operator stops. `is_mon_check_paused`
+    returns True while missing mons must be ignored.
 
     `managed` is the operator's state for this cluster. Its `health()` asks Ceph, and its `world`
     has the clock and the cached facts of the last pass.
@@ -59,7 +55,7 @@ class Monitor:
 
     managed: ManagedCluster
     intervals: Callable[[], Intervals]
-    wake: Callable[[ClusterKey], None]
+    queue_pass: Callable[[ClusterKey], None]
     is_mon_check_paused: Callable[[], bool]
     metrics: Metrics
     clock: Callable[[], float] = time.monotonic
@@ -131,7 +127,7 @@ class Monitor:
             self._write_health(cluster, why)
         if "mon" in due and self._has_missing_mons(cluster) and not self.is_mon_check_paused():
             log.info("mons are out of quorum: a pass is made")
-            self.wake(self.managed.key)
+            self.queue_pass(self.managed.key)
         if "osd" in due and cluster:
             self._wake_on_osd_change(cluster)
 
@@ -163,13 +159,15 @@ class Monitor:
     def _wake_on_osd_change(self, cluster: Cluster) -> None:
         """Trigger a reconcile pass if the state of the OSDs or of their data has changed."""
         data_state = DataState(
-            down=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),
-            whole=planning.is_whole(cluster),
-            spare=frozenset(map(int, cluster.safe_to_destroy or ())),
+            down_osds=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),
+            is_fully_redundant=planning.is_whole(cluster),
+            osds_safe_to_destroy=frozenset(map(int, cluster.safe_to_destroy or ())),
             has_osds=bool(cluster.osds),
         )
         if data_state != self._last_data_state:
             self._last_data_state = data_state
-            down = sorted(data_state.down)
-            log.info("the state of the OSDs has changed", down=down, whole=data_state.whole)
-            self.wake(self.managed.key)
+            down = sorted(data_state.down_osds)
+            log.info(
+                "the state of the OSDs has changed", down=down, whole=data_state.is_fully_redundant
+            )
+            self.queue_pass(self.managed.key)

@@ -28,14 +28,14 @@ _SHOWN_PODS = 5
 
 @dataclass(slots=True, kw_only=True)
 class PodChecks:
-    """Checks the pods of one CephCluster. `tell` writes an Event.
+    """Checks the pods of one CephCluster.
 
     `managed.source.latest` is the current CephCluster object.
     """
 
     managed: ManagedCluster
     connection: Connection
-    tell: EventWriter
+    write_event: EventWriter
     _pending_before: frozenset[str] = frozenset()
     _reported: str | None = None
     _confirmed_roles: Mapping[str, str] = field(default_factory=dict)
@@ -67,7 +67,7 @@ class PodChecks:
         self.managed.statuses.change(self.managed.key, lambda before: self._with_text(before, text))
         self._reported = text
         if text:
-            self.tell(self.managed.source.latest, WARNING, PODS_PENDING, text)
+            self.write_event(self.managed.source.latest, WARNING, PODS_PENDING, text)
 
     def _with_text(self, status: dict[str, Any], text: str) -> dict[str, Any]:
         """Return the status with `text` as the message of PodsPending. "" removes the condition."""
@@ -87,8 +87,10 @@ class PodChecks:
         """
         pods = self._pods(",app=rook-ceph-mgr", "status.phase=Running")
         roles = {pod["metadata"]["uid"]: _label(pod, "mgr_role") for pod in pods}
-        # `skipped` means that the CephCluster has the label `do-not-reconcile`.
-        if roles == self._confirmed_roles or cluster_view(self.managed.source.latest).skipped:
+        if (
+            roles == self._confirmed_roles
+            or cluster_view(self.managed.source.latest).do_not_reconcile
+        ):
             return
         active = text_at(self.managed.health() or {}, "mgr", "active")
         wrong = _wrong_roles(pods, active) if active else {}

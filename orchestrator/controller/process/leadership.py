@@ -17,12 +17,12 @@ POLL_SECONDS = 0.5
 class Leadership:
     """The main loop of the operator process.
 
-    The `Manager` does the reconciling. `make` builds a new one each time the Lease is acquired,
-    and after SIGHUP.
+    The `Manager` does the reconciling. `make_manager` builds a new one each time the Lease is
+    acquired, and after SIGHUP.
     """
 
     lease: Lease
-    make: Callable[[], Manager]
+    make_manager: Callable[[], Manager]
     signals: Signals
     metrics: Metrics
     manager: Manager | None = None
@@ -39,7 +39,7 @@ class Leadership:
         self._renewing = renewing
         try:
             while not self.signals.ending:
-                if self.lease.held:
+                if self.lease.is_held:
                     self._run_manager()
                 else:
                     self.signals.wait(POLL_SECONDS)
@@ -51,20 +51,20 @@ class Leadership:
             self.lease.release()
             log.info("the operator has ended")
 
-    def trouble(self) -> str:
+    def liveness_error(self) -> str:
         """Return an error message for /healthz, or "" if the operator is healthy."""
         renewing, manager = self._renewing, self.manager
         if renewing and not renewing.is_alive() and not self._ended.is_set():
             return "the Lease is neither asked for nor renewed any more"
-        return manager.trouble() if manager else ""
+        return manager.liveness_error() if manager else ""
 
-    def behind(self) -> str:
+    def readiness_error(self) -> str:
         """Return a message for /readyz that says what isn't ready, or "" if all is ready.
 
         An operator that waits for the Lease counts as ready.
         """
         manager = self.manager
-        return manager.behind() if manager else ""
+        return manager.readiness_error() if manager else ""
 
     def _renew(self) -> None:
         while not self._ended.is_set():
@@ -74,7 +74,7 @@ class Leadership:
 
     def _run_manager(self) -> None:
         log.info("the Lease is held", identity=self.lease.identity)
-        self.manager = self.make()
+        self.manager = self.make_manager()
         self.manager.start()
         reason = self._wait_for_stop_reason()
         log.info("the manager stops", why=reason)
@@ -88,7 +88,7 @@ class Leadership:
             self.signals.wait(POLL_SECONDS)
             if self.signals.ending:
                 return "the operator ends"
-            if not self.lease.held:
+            if not self.lease.is_held:
                 return "the Lease was lost"
             if self.signals.was_reload_requested():
                 return "SIGHUP: the manager is rebuilt"

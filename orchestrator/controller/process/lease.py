@@ -29,7 +29,7 @@ from orchestrator.stores.kubernetes.connection import LEASE, Connection
 
 NAME = "ceph-orchestrator"
 DURATION_SECONDS, DEADLINE_SECONDS, RETRY_SECONDS = 30, 20, 3
-"""The defaults for the Lease's duration, renew deadline and retry period (see `Times`).
+"""The defaults for the Lease's duration, renew deadline and retry period (see `LeaseTiming`).
 
 They are twice as long as in client-go, so that a restart of the API server doesn't interrupt a run
 that prepares disks.
@@ -44,7 +44,7 @@ NO_LEASE = (AttributeError, KeyError, TypeError, ValueError)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Times:
+class LeaseTiming:
     """The timing of the leader election, in seconds.
 
     - `duration`: another operator may take the Lease this long after the last renewal
@@ -69,7 +69,7 @@ class Lease:
     connection: Connection
     namespace: str
     identity: str
-    times: Times = field(default_factory=Times)
+    times: LeaseTiming = field(default_factory=LeaseTiming)
     clock: Callable[[], float] = seconds_since_boot
     _election: LeaderElection = field(init=False)
     _lock: threading.Lock = field(default_factory=threading.Lock)
@@ -93,7 +93,7 @@ class Lease:
         )
 
     @property
-    def held(self) -> bool:
+    def is_held(self) -> bool:
         """Return whether this operator holds the Lease.
 
         This operator holds it for a limited time after each renewal. During that time, other
@@ -111,12 +111,12 @@ class Lease:
             requested_at = self.clock()
             if self._try_acquire_or_renew():
                 self._renewed = requested_at
-            return self.held
+            return self.is_held
 
     def release(self) -> None:
         """Release the Lease, so that another operator can take it before it expires."""
         with self._lock:
-            if not self.held:
+            if not self.is_held:
                 return
             self._renewed = None
             lock = self._election.election_config.lock
@@ -155,7 +155,7 @@ class Lease:
         return LeaderElectionRecord("", "1", record.acquire_time, record.renew_time)
 
 
-def _api_with_short_timeout(api: client.CoordinationV1Api, times: Times) -> SimpleNamespace:
+def _api_with_short_timeout(api: client.CoordinationV1Api, times: LeaseTiming) -> SimpleNamespace:
     """Return the kubernetes client's methods for Leases, with a short request timeout.
 
     The timeout leaves time for two renewal attempts before `times.deadline` expires.

@@ -19,7 +19,7 @@ class Signals:
     ending: bool = False
     reloading: bool = False
 
-    def noticed(self) -> AbstractContextManager[None]:
+    def catch_signals(self) -> AbstractContextManager[None]:
         """Handle SIGTERM, SIGINT and SIGHUP inside a `with` statement.
 
         The previous signal handlers are restored afterwards.

@@ -49,8 +49,9 @@ def reconcile_without_ceph(
     playbook_resource_keys = {resource.child.key for resource in for_playbook}
     for resource in resources:
         if resource.child.key not in playbook_resource_keys:
-            # `isolate` calls the function, and reports an error in this resource's status.
-            writer.isolate(resource, partial(_serve_without_ceph, writer, resource, profiles))
+            writer.call_or_report_error(
+                resource, partial(_serve_without_ceph, writer, resource, profiles)
+            )
     return for_playbook
 
 
@@ -60,16 +61,17 @@ def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles:
     is_supported = kind.profile is not None or _is_external(resource)
     # Only kinds that may be in any namespace, such as an OBC, have `cluster_namespace`.
     is_of_tenant = bool(kind.cluster_namespace)
-    # `skipped` means that the resource has Rook's do-not-reconcile label.
-    if not (is_supported or is_of_tenant) or cluster_view(resource.raw).skipped:
+    if not (is_supported or is_of_tenant) or cluster_view(resource.raw).do_not_reconcile:
         return
     if resource.deleting:
         # Go on only if a user meant this resource, and did not just delete its CRD, for example.
-        if Removals(writer=writer).indirect.deleted_on_purpose([resource]):
-            has_finalizer = resource.held
+        if Removals(writer=writer).indirect_deletions.deleted_on_purpose([resource]):
+            has_finalizer = resource.has_finalizer
             if has_finalizer and kind.name in external.SERVED:
-                writer.tell(resource.raw, WARNING, "LeftInCeph", UNREMOVED)  # a Kubernetes Event
-            writer.release(resource)  # removes the finalizer
+                writer.write_event(
+                    resource.raw, WARNING, "LeftInCeph", UNREMOVED
+                )  # a Kubernetes Event
+            writer.remove_finalizer(resource)  # removes the finalizer
     elif not is_supported:
         writer.write_status(resource, NOT_EXTERNAL)
     elif writer.validate(resource) and writer.add_finalizer(resource):
@@ -80,4 +82,4 @@ def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles:
 
 def _is_external(resource: ChildResource) -> bool:
     """Return whether the resource could be parsed, and describes an external object store."""
-    return not resource.is_unknown and resource.kind.is_external(resource.child.spec)
+    return not resource.is_unparsable and resource.kind.is_external(resource.child.spec)

@@ -27,15 +27,15 @@ class IndirectDeletions:
 
     - `try_write`: calls a function that writes to Kubernetes, and returns its result. If the write
       fails, it returns False and an Event says why.
-    - `isolate`: calls a function and reports its errors in the status of one resource
-    - `retry`: collects the resources that need another pass soon
+    - `call_or_report_error`: calls a function and reports its errors in the status of one resource
+    - `to_retry`: collects the resources that need another pass soon
     """
 
     objects: Objects
     try_write: Callable[[ChildResource, Callable[[ChildResource], bool | None]], bool]
     write_status: Callable[[ChildResource, State], None]
-    isolate: Callable[[ChildResource, Callable[[], bool]], bool | None]
-    retry: set[ObjectKey]
+    call_or_report_error: Callable[[ChildResource, Callable[[], bool]], bool | None]
+    to_retry: set[ObjectKey]
 
     def deleted_on_purpose(self, deleted: Sequence[ChildResource]) -> list[ChildResource]:
         """Return the resources that a user has deleted on purpose. Keep the data of the others."""
@@ -44,7 +44,7 @@ class IndirectDeletions:
         return [
             resource
             for resource in deleted
-            if self.isolate(
+            if self.call_or_report_error(
                 resource, partial(self._is_deleted_on_purpose, resource, intents, orphans)
             )
         ]
@@ -54,9 +54,9 @@ class IndirectDeletions:
 
         Returns the resources that may be planned in this pass.
         """
-        orphans, already_in_retry = Orphans(self.objects.connection), set(self.retry)
+        orphans, already_in_retry = Orphans(self.objects.connection), set(self.to_retry)
         for resource in resources:
-            has_our_finalizer = resource.held
+            has_our_finalizer = resource.has_finalizer
             was_reported_invalid = resource.problems and resource.phase
             is_new = not (has_our_finalizer or was_reported_invalid)
             if resource.kind.has_finalizer and is_new:
@@ -64,15 +64,15 @@ class IndirectDeletions:
                 if adopted and resource.kind.context:
                     # A kind with a `context` function reads other objects, such as a Secret, for
                     # its planner. They were read before the adoption, so read them again.
-                    self.retry.add(resource.child.key)
-        postponed = self.retry - already_in_retry
+                    self.to_retry.add(resource.child.key)
+        postponed = self.to_retry - already_in_retry
         return [resource for resource in resources if resource.child.key not in postponed]
 
     def _is_deleted_on_purpose(
         self, resource: ChildResource, intents: DeletionIntents, orphans: Orphans
     ) -> bool:
         kind, raw = resource.kind, resource.raw
-        decision = intents.of(kind, raw, resource.cluster_namespace)
+        decision = intents.decide(kind, raw, resource.cluster_namespace)
         if decision.intent is DeletionIntent.DELETE:
             # The user has confirmed the deletion with an annotation. While it was blocked, we may
             # have removed the owner references, so set them again.
@@ -90,5 +90,5 @@ class IndirectDeletions:
         if decision.code == INDIRECT:  # disown now: somebody may remove the finalizer by hand
             self.try_write(resource, lambda _: orphans.disown(kind, raw))
         else:
-            self.retry.add(resource.child.key)
+            self.to_retry.add(resource.child.key)
         return False

@@ -3,8 +3,7 @@
 This pass never waits for the pass over the CephCluster itself, which may take hours while OSDs
 restart. An error of a resource is reported only in the status of that resource.
 
-Tenants' resources, such as ObjectBucketClaims (OBCs), may be in any namespace. A resource is
-`held` while it has our finalizer, and `release` removes that finalizer.
+Tenants' resources, such as ObjectBucketClaims (OBCs), may be in any namespace.
 """
 
 import time
@@ -26,7 +25,7 @@ from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
 from orchestrator.controller.resources.object_work import ObjectWork, Planned, is_new_work
 from orchestrator.controller.resources.object_writer import ObjectWriter
-from orchestrator.controller.resources.tenant_reads import Read
+from orchestrator.controller.resources.tenant_reads import BackgroundCall
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model.daemons import key_generations
@@ -40,7 +39,7 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import objects
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER
-from orchestrator.stores.kubernetes.objects import OF_TENANTS, ChildResource
+from orchestrator.stores.kubernetes.objects import TENANT_KINDS, ChildResource
 
 WAITING_SECONDS = 10.0
 """The retry interval for child resources while the CephCluster is not ready, as in Rook."""
@@ -61,16 +60,13 @@ WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready y
 class ObjectPasses:
     """Reconciles child resources, such as CephBlockPools.
 
-    - `objects`: reads the resources from the API server
-    - `tell`: writes Kubernetes Events
-    - `view`: the progress display of the command line, if any
-    - `patience`: the timeout in seconds for listing the tenants' resources; None has no limit
+    `list_timeout` limits the seconds for listing the tenants' resources; None has no limit.
     """
 
     objects: objects.Objects
-    tell: EventWriter
-    view: ProgressView | None = None
-    patience: float | None = None
+    write_event: EventWriter
+    progress_view: ProgressView | None = None
+    list_timeout: float | None = None
 
     def run(self, managed: ManagedCluster, claims: Claims = None) -> float | None:
         """Reconcile the child resources once.
@@ -81,14 +77,17 @@ class ObjectPasses:
         Returns the seconds until the next reconcile pass, or None after a failure. Raises
         CanceledError, StoreError or OSError. Any other exception is a bug.
         """
-        writer, began = ObjectWriter(objects=self.objects, tell=self.tell), time.monotonic()
+        writer, began = (
+            ObjectWriter(objects=self.objects, write_event=self.write_event),
+            time.monotonic(),
+        )
         delay = self._read_and_reconcile(writer, managed, claims)
         writer.report_oversized(max(OVERSIZED_SECONDS, time.monotonic() - began))
-        if delay and managed.tenant_reads.is_behind:
+        if delay and managed.tenant_reads.is_stale:
             # This pass used an outdated list of the tenants' resources. The changes that it has
             # missed will not trigger another pass, so run again soon.
             return min(delay, WAITING_SECONDS)
-        return min(delay, WRITE_RETRY_SECONDS) if delay and writer.unwritten else delay
+        return min(delay, WRITE_RETRY_SECONDS) if delay and writer.to_retry else delay
 
     def _read_and_reconcile(
         self, writer: ObjectWriter, managed: ManagedCluster, claims: Claims
@@ -96,7 +95,7 @@ class ObjectPasses:
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
         if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
-        if cluster_view(raw).skipped:  # it has Rook's label `do-not-reconcile`
+        if cluster_view(raw).do_not_reconcile:
             return WAITING_SECONDS  # nothing wakes this thread when the label is removed
         try:
             source = f"CephCluster {managed.key}"
@@ -121,8 +120,8 @@ class ObjectPasses:
                 return RESYNC_SECONDS
         work = ObjectWork(
             writer=writer,
-            removals=Removals(writer=writer, unlisted=list_error),
-            reporter=Reporter(writer=writer, managed=managed, view=self.view),
+            removals=Removals(writer=writer, tenant_list_error=list_error),
+            reporter=Reporter(writer=writer, managed=managed, progress_view=self.progress_view),
             managed=managed,
             cluster=cluster,
             query=query,
@@ -136,10 +135,12 @@ class ObjectPasses:
 
         Returns None if the caller must read all resources instead.
         """
-        if claims is not None and not managed.tenant_reads.is_behind:
+        if claims is not None and not managed.tenant_reads.is_stale:
             with suppress(StoreError):
-                read = Read(partial(self.objects.list_with_changed_claims, cluster, claims))
-                return read.result(self.patience)
+                read = BackgroundCall(
+                    partial(self.objects.list_with_changed_claims, cluster, claims)
+                )
+                return read.result(self.list_timeout)
         return None
 
     def _read_all(
@@ -151,10 +152,10 @@ class ObjectPasses:
         """
         list_tenants = partial(self.objects.list_tenants, cluster.key.namespace)
         try:
-            listed = managed.tenant_reads.take(list_tenants, self.patience)
+            listed = managed.tenant_reads.fetch(list_tenants, self.list_timeout)
         except StoreError as error:
             log.warning("the pass goes on without the objects of tenants", why=str(error))
-            others = self.objects.found(cluster, {kind.name: () for kind in OF_TENANTS})
+            others = self.objects.found(cluster, {kind.name: () for kind in TENANT_KINDS})
             return others, str(error)
         return self.objects.found(cluster, listed), ""
 
@@ -168,17 +169,19 @@ def _reconcile(
     resources wait. Returns the seconds until the next pass, or None after a failure.
     """
     cluster, removals = work.cluster, work.removals
-    active = [resource for resource in all_children if not cluster_view(resource.raw).skipped]
+    active = [
+        resource for resource in all_children if not cluster_view(resource.raw).do_not_reconcile
+    ]
     to_apply = [resource for resource in active if not resource.deleting and not cluster.deleting]
     deleted = [
         resource
         for resource in active
-        if resource.deleting and resource.held and resource.kind.remove
+        if resource.deleting and resource.has_finalizer and resource.kind.remove
     ]
     # A resource may be deleted indirectly, not by a user's choice. Its data is then kept, and a new
     # resource of the same kind and name adopts it.
-    deleted = removals.indirect.deleted_on_purpose(deleted)
-    to_apply = removals.indirect.adopt(to_apply)
+    deleted = removals.indirect_deletions.deleted_on_purpose(deleted)
+    to_apply = removals.indirect_deletions.adopt(to_apply)
     # A deleted resource that has a duplicate only loses its finalizer.
     deleted = removals.without_duplicates(deleted, all_children)
     if not (to_apply and usable):
@@ -187,7 +190,7 @@ def _reconcile(
         write_replication(work.managed, None if to_apply else ())
     if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
         for resource in deleted:  # all data of the cluster will be destroyed
-            work.writer.release(resource)
+            work.writer.remove_finalizer(resource)
     elif (to_apply or deleted) and usable:
         removable = removals.without_dependents(deleted, all_children)
         return _apply_and_remove(work, to_apply, removable, len(deleted))
@@ -217,7 +220,9 @@ def _apply_and_remove(
 
     Returns the seconds until the next reconcile pass, or None after a failure.
     """
-    valid = work.admit(to_apply)  # adds our finalizer to valid resources, and reports the others
+    valid = work.validate_and_add_finalizers(
+        to_apply
+    )  # adds our finalizer to valid resources, and reports the others
     if not removable and not valid:
         return WAITING_SECONDS if deleted_count else RESYNC_SECONDS
 
@@ -256,13 +261,13 @@ def _report_and_schedule(
 
     Returns the seconds until the next reconcile pass, or None after a failure.
     """
-    # `isolate` calls a function. If that raises, it reports the error in the resource's status and
-    # returns None.
-    facts, isolate = planned.facts, work.writer.isolate
+    facts, call_or_report_error = planned.facts, work.writer.call_or_report_error
     tried = [resource for resource in planned.valid if resource.child.key not in untried]
     phases = work.reporter.write_statuses(tried, planned.plan.resources, facts, failures)
     released = [
-        isolate(resource, partial(work.removals.release_if_removed, resource, facts, failures))
+        call_or_report_error(
+            resource, partial(work.removals.release_if_removed, resource, facts, failures)
+        )
         for resource in planned.removable
     ]
 
@@ -276,7 +281,7 @@ def _report_and_schedule(
     if waits_for_ceph:
         return WAITING_SECONDS
     poll_intervals = [
-        isolate(resource, partial(resource.kind.poll_seconds, resource.child))
+        call_or_report_error(resource, partial(resource.kind.poll_seconds, resource.child))
         for resource in (*planned.valid, *planned.removable)
     ]
     all_ready = phases <= {Phase.READY}

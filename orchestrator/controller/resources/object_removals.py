@@ -19,34 +19,29 @@ from orchestrator.model.outcome import Failure, causes_of
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
 from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.events import WARNING
-from orchestrator.stores.kubernetes.objects import OF_TENANTS, ChildResource
+from orchestrator.stores.kubernetes.objects import TENANT_KINDS, ChildResource
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Removals:
     """The handling of deleted resources during one pass.
 
-    `unlisted` is the error if the tenants' resources, such as OBCs, could not be listed in this
-    pass. To "release" a resource means to remove its finalizer; until then it is `held`.
-    `writer.isolate` calls a function for one resource. If that raises, it writes the error to the
-    resource's status and returns None. `writer.tell` writes an Event.
-
-    A resource has the Kubernetes object in `raw`, and the parsed object in `child`. It `is_unknown`
-    if it could not be parsed at all.
+    `tenant_list_error` is set if the tenants' resources, such as OBCs, could not be listed in this
+    pass. A resource has the Kubernetes object in `raw`, and the parsed object in `child`.
     """
 
     writer: ObjectWriter
-    unlisted: str = ""
+    tenant_list_error: str = ""
 
     @property
-    def indirect(self) -> IndirectDeletions:
+    def indirect_deletions(self) -> IndirectDeletions:
         """The handler for resources that were deleted indirectly, as with their namespace."""
         return IndirectDeletions(
             objects=self.writer.objects,
             try_write=self.writer.try_write,
             write_status=self.writer.write_status,
-            isolate=self.writer.isolate,
-            retry=self.writer.unwritten,
+            call_or_report_error=self.writer.call_or_report_error,
+            to_retry=self.writer.to_retry,
         )
 
     def without_duplicates(
@@ -57,12 +52,15 @@ class Removals:
         remaining = [
             resource
             for resource in all_children
-            if resource.child.key not in deleted_keys and (resource.held or not resource.deleting)
+            if resource.child.key not in deleted_keys
+            and (resource.has_finalizer or not resource.deleting)
         ]
         unique = []
         for resource in deleted:
             release_if_duplicate = partial(self._release_if_duplicate, resource, remaining)
-            if self.writer.isolate(resource, release_if_duplicate) is False:  # None is an error
+            if (
+                self.writer.call_or_report_error(resource, release_if_duplicate) is False
+            ):  # None is an error
                 unique.append(resource)
         return unique
 
@@ -73,7 +71,9 @@ class Removals:
         return [
             resource
             for resource in deleted
-            if self.writer.isolate(resource, partial(self._is_removable, resource, all_children))
+            if self.writer.call_or_report_error(
+                resource, partial(self._is_removable, resource, all_children)
+            )
         ]
 
     def passes_checks(
@@ -105,7 +105,7 @@ class Removals:
                 return False
         affected = dependents.notices(resource.kind, resource.child, facts) if plan.changes else ()
         for notice in (*plan.notices, *affected):
-            self.writer.tell(resource.raw, WARNING, notice.code, notice.message)
+            self.writer.write_event(resource.raw, WARNING, notice.code, notice.message)
         return True
 
     def release_removed(self, resources: Sequence[ChildResource], facts: Facts) -> None:
@@ -118,10 +118,10 @@ class Removals:
         def release(resource: ChildResource) -> None:
             # The state is None if the removal is complete.
             if states.state_after_removal(resource.kind, resource.child, facts, ()) is None:
-                self.writer.release(resource)
+                self.writer.remove_finalizer(resource)
 
         for resource in resources:
-            self.writer.isolate(resource, partial(release, resource))
+            self.writer.call_or_report_error(resource, partial(release, resource))
 
     def release_if_removed(
         self, resource: ChildResource, facts: Facts, failures: Sequence[Failure]
@@ -134,7 +134,7 @@ class Removals:
         if state:
             self.writer.write_status(resource, state)
         else:
-            self.writer.release(resource)
+            self.writer.remove_finalizer(resource)
         return state is None
 
     def _release_if_duplicate(
@@ -146,24 +146,27 @@ class Removals:
         The pool must stay in Ceph for the other CephBlockPool. Returns whether there is a
         duplicate.
         """
-        has_duplicate = not resource.is_unknown and any(
+        has_duplicate = not resource.is_unparsable and any(
             other.kind is resource.kind and _may_be_the_same(resource, other) for other in remaining
         )
         if has_duplicate:
-            self.writer.release(resource)
+            self.writer.remove_finalizer(resource)
         return has_duplicate
 
     def _is_removable(self, resource: ChildResource, all_children: Sequence[ChildResource]) -> bool:
         """Return whether a deleted resource may be removed. If not, its status says why."""
-        if resource.is_unknown:  # a guess could remove somebody else's pool or bucket
+        if resource.is_unparsable:  # a guess could remove somebody else's pool or bucket
             self.writer.write_status(
                 resource, State(phase=Phase.DELETING, message=resource.problems)
             )
             return False
         # `needed_by` has the kinds that may depend on this resource. If tenants own such a kind,
         # and their resources could not be listed, we cannot rule out dependents.
-        if self.unlisted and any(kind.name in resource.kind.needed_by for kind in OF_TENANTS):
-            text = f"it waits until the objects that may depend on it are known: {self.unlisted}"
+        if self.tenant_list_error and any(
+            kind.name in resource.kind.needed_by for kind in TENANT_KINDS
+        ):
+            error = self.tenant_list_error
+            text = f"it waits until the objects that may depend on it are known: {error}"
             self.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
             return False
         blocking = self.writer.objects.dependents(resource, all_children)
@@ -181,7 +184,7 @@ def _may_be_the_same(deleted: ChildResource, other: ChildResource) -> bool:
     If one of them cannot be parsed, their raw names are compared.
     """
     name = deleted.kind.called(deleted.child)  # its name in Ceph
-    if not other.is_unknown:
+    if not other.is_unparsable:
         with suppress(Exception):
             return other.kind.called(other.child) == name
     deleted_name, other_name = (

@@ -30,17 +30,13 @@ from orchestrator.stores.kubernetes.objects import ChildResource
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reporter:
-    """Writes the statuses and Events of one pass.
-
-    `writer.tell` writes one Event. `managed` is the CephCluster that the resources belong to.
-    `view` is the progress display of the command line, if any.
-    """
+    """Writes the statuses and Events of one pass over the resources of one CephCluster."""
 
     writer: ObjectWriter
     managed: ManagedCluster
-    view: ProgressView | None = None
+    progress_view: ProgressView | None = None
 
-    def show(
+    def report_plan(
         self,
         wanted: Objects,
         facts: Facts,
@@ -63,9 +59,9 @@ class Reporter:
             return old if overview.numbers(new) == overview.numbers(old) else new
 
         self.managed.statuses.change(self.managed.key, with_new_counts)
-        if self.view:
+        if self.progress_view:
             step, outcome = ran or (None, None)
-            self.view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
+            self.progress_view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
 
     def announce_notices(
         self,
@@ -84,7 +80,7 @@ class Reporter:
         for resource in resources:
             key = resource.child.key
             announce(
-                self.writer.tell,
+                self.writer.write_event,
                 resource.raw,
                 (*plan.resources[key].notices, *replication_notices.get(key, ())),
             )
@@ -93,7 +89,7 @@ class Reporter:
             for notice in plan.notices
             if notice.code == "TooManyPlacementGroups" and not notice.object
         )
-        announce(self.writer.tell, self.managed.source.latest, cluster_notices)
+        announce(self.writer.write_event, self.managed.source.latest, cluster_notices)
 
     def warn_of_risks(self, step: Step) -> None:
         """Write a warning Event on the CephCluster if the step has changes that carry a risk."""
@@ -102,7 +98,7 @@ class Reporter:
         if text and (
             raw := self.writer.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name)
         ):
-            self.writer.tell(raw, WARNING, "LessSafe", text)
+            self.writer.write_event(raw, WARNING, "LessSafe", text)
 
     def warn_of_losses(
         self, valid: Sequence[ChildResource], plans: Mapping[ObjectKey, ObjectPlan]
@@ -110,7 +106,7 @@ class Reporter:
         """Write a warning Event for each thing that Ceph has lost and that the plan re-creates."""
         for resource in valid:
             for notice in losses.notices(losses.planned(plans[resource.child.key].changes)):
-                self.writer.tell(resource.raw, WARNING, notice.code, notice.message)
+                self.writer.write_event(resource.raw, WARNING, notice.code, notice.message)
 
     def write_statuses(
         self,
@@ -131,9 +127,9 @@ class Reporter:
             return self.writer.write_profile_and_status(resource, profiles, state)
 
         not_ready_first = sorted(resources, key=lambda resource: resource.ready)
-        # `isolate` reports an error in the resource's own status, so that the others go on.
         return {
-            self.writer.isolate(resource, partial(report, resource)) for resource in not_ready_first
+            self.writer.call_or_report_error(resource, partial(report, resource))
+            for resource in not_ready_first
         }
 
 

@@ -60,7 +60,9 @@ class ObjectWork:
     cluster: CephCluster
     query: FactsQuery = USUAL_QUERY
 
-    def admit(self, resources: Sequence[ChildResource]) -> list[ChildResource]:
+    def validate_and_add_finalizers(
+        self, resources: Sequence[ChildResource]
+    ) -> list[ChildResource]:
         """Add finalizers to the valid resources and return them. Report errors of the others.
 
         `without_failing` calls a function on all resources together. It reports and drops those
@@ -94,18 +96,18 @@ class ObjectWork:
         # Write the state of the replication between sites to the CephCluster's status.
         write_replication(self.managed, replicated.collect(wanted, facts))
         # Check again that the deletions are intended, because gathering the facts took a while.
-        removable = self.removals.indirect.deleted_on_purpose(removable)
+        removable = self.removals.indirect_deletions.deleted_on_purpose(removable)
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
         if plan.admin_host is None:  # the host that would run Ceph's commands
             return None
-        self.reporter.show(wanted, facts, plan)
+        self.reporter.report_plan(wanted, facts, plan)
         self.reporter.announce_notices(valid, wanted, facts, plan)
         return Planned(valid=valid, removable=removable, wanted=wanted, facts=facts, plan=plan)
 
     def run_playbook(self, planned: Planned, step: Step) -> Outcome:
         """Warn of the risks of a step, and run it. One playbook run makes all its changes."""
-        if self.reporter.view:
-            self.reporter.view.on_step(planned.plan, step)
+        if self.reporter.progress_view:
+            self.reporter.progress_view.on_step(planned.plan, step)
         self.reporter.warn_of_risks(step)
         self.reporter.warn_of_losses(planned.valid, planned.plan.resources)
         arguments = variables.for_step(step, planned.facts, step.fsid or Fsid(""))
@@ -124,7 +126,7 @@ class ObjectWork:
         plan = make_plan(self.managed, wanted, removable, gathered, self.query)
         if plan.admin_host is None:
             return None
-        self.reporter.show(wanted, facts, plan, ran=(step, outcome))
+        self.reporter.report_plan(wanted, facts, plan, ran=(step, outcome))
         self.reporter.announce_notices(valid, wanted, facts, plan)
         return Planned(valid=valid, removable=removable, wanted=wanted, facts=facts, plan=plan)
 
@@ -133,7 +135,7 @@ class ObjectWork:
     ) -> tuple[Plan, Sequence[ChildResource]]:
         """Return the plan, and the deleted resources that have passed their checks.
 
-        If a check raises, `isolate` reports the error in that resource's status and returns None.
+        If a check raises, the error goes into that resource's status, and the resource stays.
         """
         plan = make_plan(self.managed, wanted, deleted, facts, self.query)
         passes_checks = partial(self.removals.passes_checks, self.managed, plan)
@@ -141,7 +143,7 @@ class ObjectWork:
             resource
             for resource in deleted
             if plan.admin_host
-            and self.writer.isolate(resource, partial(passes_checks, resource, facts))
+            and self.writer.call_or_report_error(resource, partial(passes_checks, resource, facts))
         ]
         if len(removable) != len(deleted):
             plan = make_plan(self.managed, wanted, removable, facts, self.query)
@@ -215,7 +217,7 @@ def _fresh_or_same(old: ChildResource, fresh: Mapping[str, ChildResource]) -> Ch
     return `old`.
     """
     new = fresh.get(old.child.uid, old)
-    is_usable = not new.is_unknown and (new.deleting or not new.problems)
+    is_usable = not new.is_unparsable and (new.deleting or not new.problems)
     return new if new.deleting == old.deleting and is_usable else old
 
 

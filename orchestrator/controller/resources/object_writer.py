@@ -24,7 +24,10 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.spec import CephCluster
 from orchestrator.stores import StoreError, StoreUnavailableError
 from orchestrator.stores.kubernetes import client_profiles, objects
-from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
+from orchestrator.stores.kubernetes.client_profiles import (
+    CRD_MISSING_MESSAGE,
+    STILL_DELETING_MESSAGE,
+)
 from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Object
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
@@ -42,16 +45,13 @@ BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
 class ObjectWriter:
     """The writes of one pass to the API server.
 
-    - `objects`: the client that makes the writes. Its `hold` adds the finalizer, `release` removes
-      it, and `put` writes the status and returns whether that has changed.
-    - `tell`: writes an Event
-    - `unwritten`: collects the resources that need another pass soon, as after a failed write
+    - `to_retry`: collects the resources that need another pass soon, as after a failed write
     - `oversized`: collects the resources that are too large, for `report_oversized`
     """
 
     objects: objects.Objects
-    tell: EventWriter
-    unwritten: set[ObjectKey] = field(default_factory=set)
+    write_event: EventWriter
+    to_retry: set[ObjectKey] = field(default_factory=set)
     oversized: list[ChildResource] = field(default_factory=list)
 
     def validate(self, resource: ChildResource) -> bool:
@@ -59,7 +59,7 @@ class ObjectWriter:
         if resource.lacks_context:
             # A Secret or ConfigMap that it needs could not be read. No watch tells us when that
             # becomes readable, so try again soon.
-            self.unwritten.add(resource.child.key)
+            self.to_retry.add(resource.child.key)
         if resource.is_oversized:
             self.oversized.append(resource)
         elif resource.problems:
@@ -77,7 +77,7 @@ class ObjectWriter:
             if time.monotonic() < until:
                 self.write_status(resource, State(phase=Phase.FAILURE, message=resource.problems))
             else:
-                self.unwritten.add(resource.child.key)
+                self.to_retry.add(resource.child.key)
 
     def add_finalizer(self, resource: ChildResource) -> bool:
         """Add the finalizer to a resource, before anything is created for it in Ceph.
@@ -87,36 +87,40 @@ class ObjectWriter:
         """
         # `kind.remove` is set only for kinds whose deletion removes something from Ceph.
         needed = resource.kind.remove and resource.kind.has_finalizer
-        has_finalizer = self.try_write(resource, self.objects.hold) if needed else True
+        has_finalizer = self.try_write(resource, self.objects.add_finalizer) if needed else True
         if has_finalizer and resource.has_outdated_status:
             self.write_status(resource, BEGUN)
         return has_finalizer
 
-    def release(self, resource: ChildResource) -> None:
+    def remove_finalizer(self, resource: ChildResource) -> None:
         """Remove the finalizer, so that Kubernetes finishes the deletion."""
-        self.try_write(resource, self.objects.release)
+        self.try_write(resource, self.objects.remove_finalizer)
 
     def write_status(self, resource: ChildResource, state: State) -> None:
         """Write the status of a child resource.
 
         If the status has changed, write an Event too.
         """
-        if not self.try_write(resource, lambda current: self.objects.put(current, state)):
+        if not self.try_write(resource, lambda current: self.objects.write_status(current, state)):
             return
         name = f'{resource.kind.name} "{key_of(resource.raw)}"'
         if state.phase is Phase.READY:
-            self.tell(resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
+            self.write_event(
+                resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}"
+            )
         elif state.leaving:  # its removal from Ceph begins
-            self.tell(resource.raw, NORMAL, "Deleting", f"deleting {name}")
-            self.tell(resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}")
+            self.write_event(resource.raw, NORMAL, "Deleting", f"deleting {name}")
+            self.write_event(
+                resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}"
+            )
         elif state.phase is Phase.PROGRESSING:
             if state is not BEGUN:
-                self.tell(
+                self.write_event(
                     resource.raw, NORMAL, "ReconcileRequeuing", f"{name} waits: {state.message}"
                 )
         else:
             text = f"failed to reconcile {name}. {state.message}"
-            self.tell(resource.raw, WARNING, "ReconcileFailed", text)
+            self.write_event(resource.raw, WARNING, "ReconcileFailed", text)
 
     def write_profile_and_status(
         self, resource: ChildResource, profiles: Profiles, computed_state: State
@@ -131,7 +135,7 @@ class ObjectWriter:
             resource.child.key.namespace for resource in resources if resource.kind.profile
         ]
         try:
-            return self.objects.profiles.held(namespaces[0]) if namespaces else {}
+            return self.objects.profiles.list_by_name(namespaces[0]) if namespaces else {}
         except StoreError:
             return {}  # each resource then reports the error in its own status
 
@@ -148,13 +152,15 @@ class ObjectWriter:
         if profiles and client_profiles.is_up_to_date(profiles, namespace, wanted):
             return state
         try:
-            # `keep` creates or updates the profile, and returns "" or a message. UNSERVED says that
-            # the CRD is not installed, and LEAVING that an old profile is still being deleted.
-            unserved = profiles is None
-            problem = UNSERVED if unserved else self.objects.profiles.keep(namespace, wanted)
+            is_crd_missing = profiles is None
+            problem = (
+                CRD_MISSING_MESSAGE
+                if is_crd_missing
+                else self.objects.profiles.ensure(namespace, wanted)
+            )
         except StoreError as error:
             return replace(state, phase=Phase.FAILURE, message=str(error))
-        phase = Phase.PROGRESSING if problem == LEAVING else state.phase
+        phase = Phase.PROGRESSING if problem == STILL_DELETING_MESSAGE else state.phase
         text = "; ".join(part for part in (state.message, problem) if part)
         return replace(state, phase=phase, message=text)
 
@@ -168,12 +174,14 @@ class ObjectWriter:
         try:
             return bool(write(resource))
         except Exception as error:  # noqa: BLE001 - the other resources go on
-            self.tell(
+            self.write_event(
                 resource.raw, WARNING, "ReconcileFailed", self._log_and_plan_retry(resource, error)
             )
             return False
 
-    def isolate(self, resource: ChildResource, work: Callable[[], Value]) -> Value | None:
+    def call_or_report_error(
+        self, resource: ChildResource, work: Callable[[], Value]
+    ) -> Value | None:
         """Call `work` and return its result. On an error, report it in the status; return None."""
         try:
             return work()
@@ -211,7 +219,7 @@ class ObjectWriter:
         if isinstance(error, StoreUnavailableError):
             # If the whole API server is down, this request raises and ends the pass.
             self.objects.connection.list(CEPH_CLUSTER, resource.cluster_namespace)
-        self.unwritten.add(resource.child.key)
+        self.to_retry.add(resource.child.key)
         text = str(error) if isinstance(error, StoreError) else defects.describe(error)
         log.warning("an object has failed", object=str(resource.child.key), why=text)
         return text

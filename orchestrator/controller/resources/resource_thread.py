@@ -32,7 +32,7 @@ class ResourceThread:
     """
 
     managed: ManagedCluster
-    make_pass: ObjectPass
+    run_pass: ObjectPass
     _woken: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
     _claims: affected_claims.Claims = None
@@ -53,7 +53,7 @@ class ResourceThread:
             self._failures, self._claims = 0, affected_claims.merged(self._claims, claims)
             self._woken.set()
 
-    def ended(self, seconds: float) -> bool:
+    def join(self, seconds: float) -> bool:
         """Wait for the running reconcile pass to end. Returns False if the timeout expires.
 
         Call `managed.stop` first, so that no new pass starts.
@@ -82,7 +82,7 @@ class ResourceThread:
         """Run one reconcile pass. Returns the seconds until the next pass."""
         again = None
         try:
-            again = self.make_pass(self.managed, claims)
+            again = self.run_pass(self.managed, claims)
         except CanceledError as error:
             log.info("the pass over objects was cancelled", why=str(error))
         except (StoreError, OSError) as error:

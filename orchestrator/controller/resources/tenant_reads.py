@@ -28,7 +28,7 @@ class ListTimeoutError(StoreError):
     """The API server has not finished its answer within the timeout."""
 
 
-class Read(Generic[Value]):
+class BackgroundCall(Generic[Value]):
     """Runs one call in a daemon thread. An executor's thread would delay the process's exit."""
 
     def __init__(self, call: Callable[[], Value]) -> None:
@@ -60,26 +60,26 @@ class Read(Generic[Value]):
 class TenantReads:
     """Lists the tenants' resources of one cluster. A slow request may outlast a pass.
 
-    `is_behind` is True if the last pass got no list, or a possibly stale list that an earlier pass
+    `is_stale` is True if the last pass got no list, or a possibly stale list that an earlier pass
     had requested.
     """
 
-    is_behind: bool = False
-    _read: Read[Listed] | None = field(default=None, repr=False)
+    is_stale: bool = False
+    _read: BackgroundCall[Listed] | None = field(default=None, repr=False)
 
-    def take(self, call: Callable[[], Listed], seconds: float | None) -> Listed:
+    def fetch(self, call: Callable[[], Listed], seconds: float | None) -> Listed:
         """Return the result of the pending request, or else of a new one.
 
         Raises StoreError, such as ListTimeoutError if it takes longer than `seconds`.
         """
         earlier = self._read if self._read and not self._read.is_stale else None
-        read = earlier or Read(call)
+        read = earlier or BackgroundCall(call)
         self._read = None
-        self.is_behind = True  # this stays if the request fails
+        self.is_stale = True  # this stays if the request fails
         try:
             listed = read.result(seconds)
         except ListTimeoutError:
             self._read = read
             raise
-        self.is_behind = earlier is not None
+        self.is_stale = earlier is not None
         return listed

@@ -18,12 +18,12 @@ from orchestrator.stores.kubernetes.finder import Finder
 
 
 class Parsed(NamedTuple):
-    """A validated resource. If `is_unknown`, parsing crashed and only its name is reliable."""
+    """A validated resource. If `is_unparsable`, parsing crashed and only its name is reliable."""
 
     child: Child[Any]
     problems: tuple[str, ...]
     warnings: tuple[str, ...] = ()
-    is_unknown: bool = False
+    is_unparsable: bool = False
 
 
 def parse_isolated(raw: Object, prepared: children.Object, cluster: CephCluster) -> Parsed:
@@ -45,7 +45,7 @@ def parse_isolated(raw: Object, prepared: children.Object, cluster: CephCluster)
         deleting=is_being_deleted(raw),
         uid=uid_of(raw),
     )
-    return Parsed(name_only, (defect,), is_unknown=True)
+    return Parsed(name_only, (defect,), is_unparsable=True)
 
 
 def list_valid_resources(

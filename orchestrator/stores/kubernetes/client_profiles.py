@@ -32,11 +32,13 @@ MOUNTING = ("kernelMountOptions", "fuseMountOptions")
 Their values are copied from the cluster-wide ClientProfile.
 """
 
-UNSERVED = (
+CRD_MISSING_MESSAGE = (
     "CSI drivers cannot use its clusterID yet: the server has no ClientProfiles (csi.ceph.io/v1); "
     "install the operator of the CSI drivers"
 )
-LEAVING = "it waits until the operator of the CSI drivers has removed its old ClientProfile"
+STILL_DELETING_MESSAGE = (
+    "it waits until the operator of the CSI drivers has removed its old ClientProfile"
+)
 
 DELETION_TIMEOUT = timedelta(minutes=1)
 """How long to wait for the CSI operator to finalize a deleted ClientProfile."""
@@ -46,25 +48,24 @@ DELETION_TIMEOUT = timedelta(minutes=1)
 class ClientProfiles:
     """Writes and deletes the ClientProfile resources of ceph-csi.
 
-    They are stored in `home`, the operator's namespace. If `home` is empty, they are stored in
-    the cluster's namespace.
+    They are stored in the operator's namespace, or in the cluster's if that is not known.
     """
 
     connection: Connection
-    home: str = ""
+    operator_namespace: str = ""
 
-    def keep(self, namespace: str, wanted: ClientProfile) -> str:
+    def ensure(self, namespace: str, wanted: ClientProfile) -> str:
         """Create or update a ClientProfile for the Ceph cluster in the given namespace.
 
         Returns "" on success, or a message if CSI drivers cannot use the profile yet:
 
-        - `UNSERVED`: the ClientProfile CRD is not installed
-        - `LEAVING`: an old profile with the same name is still being deleted
+        - `CRD_MISSING_MESSAGE`: the ClientProfile CRD is not installed
+        - `STILL_DELETING_MESSAGE`: an old profile with the same name is still being deleted
 
         Raises StoreError if the profile's clusterID is invalid or already taken.
         """
         if not self._is_crd_installed:
-            return UNSERVED
+            return CRD_MISSING_MESSAGE
         if wanted.cluster_id == namespace:
             raise _cluster_id_taken_error(wanted)
         if not kube_names.VALID.fullmatch(wanted.cluster_id):
@@ -73,13 +74,13 @@ class ClientProfiles:
                 "make the object again with small letters, digits and hyphens"
             )
         profile = retry_on_conflict(lambda: self._ensure_profile(namespace, wanted)) or {}
-        return LEAVING if is_being_deleted(profile) else ""
+        return STILL_DELETING_MESSAGE if is_being_deleted(profile) else ""
 
-    def held(self, namespace: str) -> Mapping[str, Object] | None:
+    def list_by_name(self, namespace: str) -> Mapping[str, Object] | None:
         """Return all ClientProfiles by name, or None if the ClientProfile CRD is not installed."""
         if not self._is_crd_installed:
             return None
-        profiles = self.connection.list(CLIENT_PROFILE, self.home or namespace)
+        profiles = self.connection.list(CLIENT_PROFILE, self.operator_namespace or namespace)
         return {str(metadata(profile).get("name")): profile for profile in profiles}
 
     def connect(self, namespace: str, specs: Mapping[Kind, Mapping[str, Any]]) -> None:
@@ -88,11 +89,17 @@ class ClientProfiles:
             return
         for kind, spec in specs.items():
             retry_on_conflict(
-                partial(self._create_or_merge, kind, self.home or namespace, namespace, spec)
+                partial(
+                    self._create_or_merge,
+                    kind,
+                    self.operator_namespace or namespace,
+                    namespace,
+                    spec,
+                )
             )
 
     def _ensure_profile(self, namespace: str, wanted: ClientProfile) -> Object:
-        home = self.home or namespace
+        home = self.operator_namespace or namespace
         live = self.connection.get(CLIENT_PROFILE, home, wanted.cluster_id)
         if live and not _has_same_target(live.get("spec") or {}, namespace, wanted):
             raise _cluster_id_taken_error(wanted)
@@ -119,12 +126,12 @@ class ClientProfiles:
             return live
         return self.connection.replace(kind, {**live, "spec": _with_node_secret(merged)})
 
-    def drop(self, namespace: str, cluster_id: str) -> None:
+    def delete(self, namespace: str, cluster_id: str) -> None:
         """Delete the ClientProfile of a deleted RADOS namespace or subvolume group.
 
         This never deletes the cluster-wide ClientProfile or a ClientProfile of another cluster.
         """
-        home = self.home or namespace
+        home = self.operator_namespace or namespace
         if not cluster_id or cluster_id == namespace or not self._is_crd_installed:
             return
         live = self.connection.get(CLIENT_PROFILE, home, cluster_id)
@@ -140,7 +147,7 @@ class ClientProfiles:
         Returns False while the CSI operator is still deleting a ClientProfile. The caller must
         then try again later. After the timeout `DELETION_TIMEOUT`, the method returns True anyway.
         """
-        home = self.home or namespace
+        home = self.operator_namespace or namespace
         if not self._is_crd_installed:
             return True
         self.connection.delete(CLIENT_PROFILE, home, namespace)

@@ -119,7 +119,7 @@ class OneCluster:
 
     def decide_deletion(self, raw: Object) -> DeletionDecision:
         """Decide whether the deletion of the CephCluster was meant to destroy its data."""
-        return DeletionIntents(self.connection).of(CLUSTER_KIND, raw, self.key.namespace)
+        return DeletionIntents(self.connection).decide(CLUSTER_KIND, raw, self.key.namespace)
 
     def read(self) -> Object | None:
         """Read the CephCluster and cache it in `self.latest`.
@@ -132,11 +132,11 @@ class OneCluster:
         self.latest = raw
         return raw
 
-    def hold(self) -> None:
+    def add_finalizer(self) -> None:
         """Add the finalizer, so that the CephCluster stays until the Ceph cluster is removed."""
         self._update_finalizers(lambda names: names if FINALIZER in names else [*names, FINALIZER])
 
-    def release(self) -> None:
+    def remove_finalizer(self) -> None:
         """Remove the finalizer, so that Kubernetes can delete the object."""
         self._update_finalizers(lambda names: [name for name in names if name != FINALIZER])
 

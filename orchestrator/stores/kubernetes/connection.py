@@ -62,11 +62,11 @@ class NotServedError(StoreError):
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A Kubernetes kind and its API version. `older` is the fallback version for old servers."""
+    """A Kubernetes kind and its API version. Old servers may have only the fallback version."""
 
     api_version: str
     name: str
-    older: str = ""
+    fallback_api_version: str = ""
 
     def __str__(self) -> str:
         return f"{self.name} ({self.api_version})"
@@ -74,11 +74,13 @@ class Kind:
 
 CEPH_CLUSTER = Kind("ceph.rook.io/v1", "CephCluster")
 CONFIG_MAP = Kind("v1", "ConfigMap")
-CRON_JOB = Kind("batch/v1", "CronJob", older="batch/v1beta1")
+CRON_JOB = Kind("batch/v1", "CronJob", fallback_api_version="batch/v1beta1")
 DEPLOYMENT = Kind("apps/v1", "Deployment")
 EVENT = Kind("v1", "Event")
-DISRUPTION_BUDGET = Kind("policy/v1", "PodDisruptionBudget", older="policy/v1beta1")
-ENDPOINT_SLICE = Kind("discovery.k8s.io/v1", "EndpointSlice", older="discovery.k8s.io/v1beta1")
+DISRUPTION_BUDGET = Kind("policy/v1", "PodDisruptionBudget", fallback_api_version="policy/v1beta1")
+ENDPOINT_SLICE = Kind(
+    "discovery.k8s.io/v1", "EndpointSlice", fallback_api_version="discovery.k8s.io/v1beta1"
+)
 JOB = Kind("batch/v1", "Job")
 LEASE = Kind("coordination.k8s.io/v1", "Lease")
 NODE = Kind("v1", "Node")
@@ -118,8 +120,8 @@ class Connection:
             with self._discovering:
                 return self.dynamic.resources.get(api_version=kind.api_version, kind=kind.name)
         except ResourceNotFoundError as error:
-            if kind.older:
-                return self.resource(Kind(kind.older, kind.name))
+            if kind.fallback_api_version:
+                return self.resource(Kind(kind.fallback_api_version, kind.name))
             raise NotServedError(f"the API server serves no {kind}") from error
 
     def served(self, api_version: str) -> tuple[Kind, ...]:
@@ -169,7 +171,7 @@ class Connection:
                 field_selector=fields or None,
                 _request_timeout=(CONNECT_SECONDS, ANSWER_SECONDS),
             )
-            trim_object = partial(excerpts.of_listed, kind.api_version, kind.name, labels)
+            trim_object = partial(excerpts.trim_listed_object, kind.api_version, kind.name, labels)
             return pages.read_list(request_page, trim_object)[0]  # without the resourceVersion
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:

@@ -67,7 +67,7 @@ class DeletionIntents:
     _terminating: dict[str, bool] = field(default_factory=dict)
     _terminating_crds: tuple[str, ...] | None = None
 
-    def of(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> DeletionDecision:
+    def decide(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> DeletionDecision:
         """Decide what to do with the deleted object `raw`. After a read error, never `DELETE`."""
         annotation = text_at(raw, "metadata", "annotations", DELETION_ANNOTATION)
         if annotation in {KEEP_DATA, DELETE_DATA}:  # the user has decided

@@ -21,10 +21,10 @@ _SPEC = {
 
 @dataclass(frozen=True, slots=True)
 class Drivers:
-    """The drivers in `home`, the operator's namespace. The methods raise StoreError."""
+    """The CSI drivers in the operator's namespace. The methods raise StoreError."""
 
     connection: Connection
-    home: str
+    operator_namespace: str
 
     def are_kinds_served(self) -> bool:
         """Return whether the CRDs of the CSI operator are installed.
@@ -34,7 +34,7 @@ class Drivers:
         return {CEPH_CONNECTION, CLIENT_PROFILE} <= set(self.connection.served(DRIVER.api_version))
 
     def names(self) -> list[str]:
-        listed = self.connection.list(DRIVER, self.home)
+        listed = self.connection.list(DRIVER, self.operator_namespace)
         return sorted(text_at(driver, "metadata", "name") for driver in listed)
 
     def create_missing(self, present: list[str]) -> list[str]:
@@ -47,7 +47,10 @@ class Drivers:
         for ending in ("rbd.csi.ceph.com", "cephfs.csi.ceph.com"):
             if not any(name.endswith(ending) for name in present):
                 head = {"apiVersion": DRIVER.api_version, "kind": DRIVER.name}
-                metadata = {"name": f"{self.home}.{ending}", "namespace": self.home}
+                metadata = {
+                    "name": f"{self.operator_namespace}.{ending}",
+                    "namespace": self.operator_namespace,
+                }
                 self.connection.create(DRIVER, {**head, "metadata": metadata, "spec": _SPEC})
                 created.append(metadata["name"])
         return created
@@ -58,7 +61,7 @@ class Drivers:
             (DEPLOYMENT, "ctrlplugin", "availableReplicas"),
             (DAEMON_SET, "nodeplugin", "numberAvailable"),
         ):
-            workload = self.connection.get(kind, self.home, f"{name}-{part}")
+            workload = self.connection.get(kind, self.operator_namespace, f"{name}-{part}")
             if not mapping_at(workload, "status").get(ready_count_field):
                 state = "has no ready pod" if workload else "is missing"
                 yield f"{kind.name} {name}-{part} {state}"
@@ -66,4 +69,6 @@ class Drivers:
     def has_connection_to(self, cluster_namespace: str) -> bool:
         """Return whether the drivers can find the mons of a cluster."""
         kinds = (CEPH_CONNECTION, CLIENT_PROFILE)
-        return all(self.connection.get(kind, self.home, cluster_namespace) for kind in kinds)
+        return all(
+            self.connection.get(kind, self.operator_namespace, cluster_namespace) for kind in kinds
+        )

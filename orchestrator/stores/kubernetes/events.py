@@ -28,7 +28,7 @@ class Events:
     _recent: dict[str, tuple[str, datetime]] = field(default_factory=dict)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def tell(
+    def write(
         self, raw: Mapping[str, Any], kind: str, reason: str, message: str, topic: str = ""
     ) -> None:
         """Write an Event about a Kubernetes object. `kind` is Normal or Warning.

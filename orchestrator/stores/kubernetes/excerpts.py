@@ -41,14 +41,14 @@ class Excerpt(dict[str, Any]):
     errors: tuple[Finding, ...] = ()
 
 
-def of_listed(api_version: str, kind_name: str, labels: str, raw: Object) -> Object:
+def trim_listed_object(api_version: str, kind_name: str, labels: str, raw: Object) -> Object:
     """Return the excerpt of a listed object, or the whole object if only an admin can write it.
 
     `labels` is the list's label selector. `PROVISIONER_LABEL` selects the Secrets and ConfigMaps
     of OBCs. If one of these is too large, only its namespace and name are returned.
     """
     if kind := _KINDS.get((api_version, kind_name)):
-        return of_resource(kind, raw)
+        return trim_resource(kind, raw)
     if labels != PROVISIONER_LABEL:
         return raw
     trimmed = _without_managed_fields(raw)
@@ -57,7 +57,7 @@ def of_listed(api_version: str, kind_name: str, labels: str, raw: Object) -> Obj
     return Excerpt(metadata={key: text_at(raw, "metadata", key) for key in ("namespace", "name")})
 
 
-def of_resource(kind: Kind, raw: Raw) -> Excerpt:
+def trim_resource(kind: Kind, raw: Raw) -> Excerpt:
     """Return the excerpt of a resource, such as an OBC, with a well-formed status."""
     if isinstance(raw, Excerpt):
         return raw
@@ -89,7 +89,7 @@ def readable_status(raw: Raw) -> Object:
     return status
 
 
-def of_watched(raw: Object) -> Object:
+def trim_watched_object(raw: Object) -> Object:
     """Return an object's metadata for an informer, without oversized values.
 
     An oversized mapping is replaced by its digest, so that its changes are still detected. Our own

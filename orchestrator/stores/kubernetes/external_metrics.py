@@ -40,7 +40,7 @@ class Metrics:
     connection: Connection
     raw: Mapping[str, Any]
 
-    def keep(self, cluster: CephCluster, ceph_state: Cluster) -> bool:
+    def ensure(self, cluster: CephCluster, ceph_state: Cluster) -> bool:
         """Create or update the Service, Endpoints and ServiceMonitor for the mgrs' metrics.
 
         They are deleted if the manifest disables metrics. Returns False if metrics are enabled but

@@ -80,24 +80,24 @@ class Finder:
 
     def objects(self, kind: TableKind) -> list[Object]:
         """Return the trimmed objects of this kind that belong to the cluster."""
-        listed = self.everywhere(kind)
+        listed = self.objects_of_all_clusters(kind)
         if kind.cluster_namespace is None:
             return listed
         return [raw for raw in listed if self.cluster_namespace(kind, raw) == self.namespace]
 
-    def everywhere(self, kind: TableKind) -> list[Object]:
+    def objects_of_all_clusters(self, kind: TableKind) -> list[Object]:
         """Return the trimmed objects of this kind, without checking to which cluster they belong.
 
         Kinds that may be in any namespace are listed in all namespaces.
         """
         listed = self._list_resources(kind, self.namespace).values()
-        return [excerpts.of_resource(kind, raw) for raw in listed]
+        return [excerpts.trim_resource(kind, raw) for raw in listed]
 
     def cluster_namespace(self, kind: TableKind, raw: Object) -> str:
         """Return the namespace of the object's CephCluster, or "" if the object has no cluster."""
         if kind.cluster_namespace is None:
             return key_of(raw).namespace
-        raw = excerpts.of_resource(kind, raw)
+        raw = excerpts.trim_resource(kind, raw)
         try:
             # Ignore edits of immutable fields, because they could point to another cluster.
             namespace = kind.cluster_namespace(
@@ -119,7 +119,7 @@ class Finder:
 
         An error that affects only this object is stored in the result instead of being raised.
         """
-        excerpt = excerpts.of_resource(kind, raw)
+        excerpt = excerpts.trim_resource(kind, raw)
         failures: dict[tuple[str, str, str], Finding] = {}
 
         def get(kind_name: str, namespace: str, name: str) -> Raw | None:

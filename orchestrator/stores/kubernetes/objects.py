@@ -54,7 +54,7 @@ from orchestrator.stores.kubernetes.orphans import Orphans
 
 MOST_SINGLE_READS = 10
 """Up to this many objects are read one by one. For more, their whole kind is listed."""
-OF_TENANTS = tuple(kind for kind in CHILDREN if kind.cluster_namespace)
+TENANT_KINDS = tuple(kind for kind in CHILDREN if kind.cluster_namespace)
 
 Listed = Mapping[str, Sequence[tuple[Object, children.Object]]]
 """The objects of each kind, by the kind's name. Each is a pair: its excerpt, and it prepared."""
@@ -69,7 +69,7 @@ class ChildResource:
     - `problems`: why the object is invalid; empty if it is valid
     - `cluster_namespace`: the namespace of its CephCluster
     - `lacks_context`: one of the problems is a Secret or ConfigMap that could not be read
-    - `is_unknown`: reading it has raised an exception, so `child` has nothing but its name
+    - `is_unparsable`: reading it has raised an exception, so `child` has nothing but its name
     """
 
     kind: TableKind
@@ -79,7 +79,7 @@ class ChildResource:
     warnings: str = ""
     cluster_namespace: str = ""
     lacks_context: bool = False
-    is_unknown: bool = False
+    is_unparsable: bool = False
 
     @property
     def is_oversized(self) -> bool:
@@ -94,7 +94,7 @@ class ChildResource:
         return int(metadata(self.raw).get("generation") or 0)
 
     @property
-    def held(self) -> bool:
+    def has_finalizer(self) -> bool:
         """Whether the resource has our finalizer, which stays until the cleanup in Ceph is done."""
         return self.kind.finalizer in (metadata(self.raw).get("finalizers") or ())
 
@@ -122,7 +122,7 @@ class ChildResource:
         return str(condition.get("message") or "no pass has looked at it yet")
 
     @property
-    def asked(self) -> Kind:
+    def api_kind(self) -> Kind:
         """The API version and kind, for requests to the API server."""
         return Kind(self.kind.api_version, self.kind.name)
 
@@ -163,7 +163,7 @@ class Objects:
     def list_tenants(self, namespace: str) -> Listed:
         """Return the cluster's resources of the kinds that tenants write. Raises StoreError."""
         finder = self._finder(namespace)
-        return {kind.name: finder.resources(kind) for kind in OF_TENANTS}
+        return {kind.name: finder.resources(kind) for kind in TENANT_KINDS}
 
     def list_with_changed_claims(
         self, cluster: CephCluster, changed: Collection[str]
@@ -213,7 +213,7 @@ class Objects:
                 for name in sorted(claim_names):
                     raw = self.connection.get(api_kind, *name.split("/"))
                     if raw and finder.cluster_namespace(kind, raw) == namespace:
-                        yield excerpts.of_resource(kind, raw), finder.prepared(kind, raw)
+                        yield excerpts.trim_resource(kind, raw), finder.prepared(kind, raw)
             elif kind is not NOTIFICATION:
                 yield from finder.resources(kind)
 
@@ -226,7 +226,7 @@ class Objects:
         def parsed(raw: Object, prepared: children.Object) -> ChildResource:
             old = cached.get(uid_of(raw))
             is_reusable = old and not (
-                old.lacks_context or old.is_unknown or prepared.lacks_context
+                old.lacks_context or old.is_unparsable or prepared.lacks_context
             )
             if old and is_reusable and (old.raw, old.child.context) == (raw, prepared.context):
                 return old
@@ -258,9 +258,9 @@ class Objects:
         fresh = []
         for resource in resources:
             with suppress(StoreError):
-                raw, kind = self._reread_object(resource.asked, resource.raw), resource.kind
+                raw, kind = self._reread_object(resource.api_kind, resource.raw), resource.kind
                 if raw and finder.cluster_namespace(kind, raw) == cluster.key.namespace:
-                    excerpt = excerpts.of_resource(kind, raw)
+                    excerpt = excerpts.trim_resource(kind, raw)
                     fresh.append(_parse_resource(excerpt, finder.prepared(kind, excerpt), cluster))
         return fresh
 
@@ -296,12 +296,12 @@ class Objects:
             if key.name in referenced_names(spec.get(reference)):
                 yield key_of(raw).name
 
-    def hold(self, resource: ChildResource) -> bool:
+    def add_finalizer(self, resource: ChildResource) -> bool:
         """Set the finalizer. Returns False if the object was edited or deleted in the meantime.
 
         Kubernetes refuses a new finalizer for an object that is being deleted.
         """
-        if resource.held:
+        if resource.has_finalizer:
             return True
         finalizer = resource.kind.finalizer
         exists = False
@@ -314,13 +314,13 @@ class Objects:
 
         change_finalizers(
             self.connection,
-            resource.asked,
+            resource.api_kind,
             read,
             lambda names: [*names, *({finalizer} - set(names))],
         )
         return exists
 
-    def release(self, resource: ChildResource) -> None:
+    def remove_finalizer(self, resource: ChildResource) -> None:
         """Delete the object's ClientProfile, then remove the finalizer.
 
         Kubernetes can then delete the object.
@@ -358,19 +358,19 @@ class Objects:
 
     def _release_orphan(self, kind: TableKind, raw: Object, namespace: str) -> None:
         """Release a deleted object. Keep what clients need, unless its data was meant to go."""
-        decision = DeletionIntents(self.connection).of(kind, raw, namespace)
+        decision = DeletionIntents(self.connection).decide(kind, raw, namespace)
         if decision.intent is DeletionIntent.DELETE:
             self._release_object(kind, raw)
         else:
             self.release_and_keep(kind, raw)
 
-    def awaited_namespaces(self, kind: TableKind) -> frozenset[str]:
+    def namespaces_with_pending_cleanup(self, kind: TableKind) -> frozenset[str]:
         """Return the namespaces of the CephClusters that must clean up objects of this kind.
 
         An object that is being deleted stays until its CephCluster has done the cleanup.
         """
         finder = self._finder("")
-        deleted = filter(is_being_deleted, finder.everywhere(kind))
+        deleted = filter(is_being_deleted, finder.objects_of_all_clusters(kind))
         return frozenset(finder.cluster_namespace(kind, raw) for raw in deleted) - {""}
 
     def _release_object(self, kind: TableKind, raw: Object) -> None:
@@ -378,7 +378,7 @@ class Objects:
             claims.release(self.connection, raw)
         # `kind.profile` is set if objects of this kind have a ClientProfile for the CSI driver.
         if kind.profile and not self._is_profile_shared(raw):
-            self.profiles.drop(key_of(raw).namespace, _cluster_id(raw))
+            self.profiles.delete(key_of(raw).namespace, _cluster_id(raw))
         self._remove_finalizer(kind, raw)
 
     def _remove_finalizer(self, kind: TableKind, raw: Object) -> None:
@@ -406,7 +406,7 @@ class Objects:
             if not is_being_deleted(other)
         )
 
-    def put(self, resource: ChildResource, state: State) -> bool:
+    def write_status(self, resource: ChildResource, state: State) -> bool:
         """Write `state` into the object's status. Return whether the status has changed.
 
         The fields in `Kind.polled` are refreshed regularly, so they do not count as a change.
@@ -431,7 +431,7 @@ class Objects:
             polled = resource.kind.polled
             written = _without(after, polled) != _without(before, polled)
             updated = {**current, "status": after}
-            return self.connection.replace(resource.asked, updated, subresource="status")
+            return self.connection.replace(resource.api_kind, updated, subresource="status")
 
         retry_on_conflict(write_status)
         return written
@@ -461,7 +461,7 @@ class Objects:
 
     def _reread_if_unedited(self, resource: ChildResource) -> Object | None:
         """Read the object again. Returns None if it is gone or was edited."""
-        current = self._reread_object(resource.asked, resource.raw)
+        current = self._reread_object(resource.api_kind, resource.raw)
         same = current and metadata(current).get("generation") == resource.generation
         return current if same else None
 
@@ -525,7 +525,7 @@ def _dependents_anywhere(
 
 def _may_refer_to(dependent: ChildResource, reference: str, name: str) -> bool:
     """Return whether the field `reference` has this name. If in doubt, assume that it does."""
-    if not dependent.is_unknown:
+    if not dependent.is_unparsable:
         with suppress(Exception):
             return dependent.kind.refers_to(dependent.child, reference) == name
     return text_at(dependent.raw, "spec", reference) in {"", name}
@@ -546,7 +546,7 @@ def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster
         warnings="; ".join(warnings),
         cluster_namespace=cluster.key.namespace,
         lacks_context=prepared.lacks_context,
-        is_unknown=is_unknown,
+        is_unparsable=is_unknown,
     )
 
 

@@ -98,7 +98,7 @@ def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
         yield Check("warning", "networks", text)
 
 
-def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
+def check_hosts_and_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     """Yield all checks for hosts that have passed `fatal_checks`."""
     osd_counts = Counter(
         decision.host for decision in plan.devices if decision.state is State.SELECTED
@@ -201,12 +201,12 @@ def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
     for host in facts.hosts:
         # Such a host was reported above.
         with suppress(shells.UnreachableError, OSError, ValueError):
-            ranges[host] = offset(shell.on_host(host, shells.program("clock"), as_root=False))
-    yield from skew(ranges)
+            ranges[host] = clock_offset(shell.on_host(host, shells.program("clock"), as_root=False))
+    yield from clock_skew_checks(ranges)
 
 
-def skew(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
-    """Yield a warning if two clocks certainly differ too much. `ranges` comes from `offset`."""
+def clock_skew_checks(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
+    """Yield a warning if two clocks certainly differ too much. See `clock_offset` for `ranges`."""
     if not ranges:
         return
     ahead = max(ranges, key=lambda host: ranges[host][0])
@@ -216,7 +216,7 @@ def skew(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
         yield f"{ahead} is {seconds:.2f} s ahead of {behind}, and mons allow {_DRIFT_SECONDS} s"
 
 
-def offset(command: Sequence[str]) -> tuple[float, float]:
+def clock_offset(command: Sequence[str]) -> tuple[float, float]:
     """Return the lower and upper bound, in seconds, of how far a remote clock is ahead of ours."""
     lower_bounds, upper_bounds = list[float](), list[float]()
     with subprocess.Popen(

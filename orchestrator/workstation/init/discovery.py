@@ -59,7 +59,7 @@ def examine(
         facts = _gather_facts(workstation)
         with ssh_shell.opened(workstation) as shell:
             shell.connect(facts.hosts)
-            return texts, list(checks.of_plan(workstation.plan()[0], facts, shell))
+            return texts, list(checks.check_hosts_and_plan(workstation.plan()[0], facts, shell))
 
 
 def _address_and_port(login: Variables) -> str:

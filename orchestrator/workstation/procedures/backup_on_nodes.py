@@ -29,7 +29,9 @@ def save(  # noqa: PLR0913 - where the cluster is, and what to save
     """Save a backup in a new file. With `recorded`, the mons note it as the latest backup."""
     connection = connect(kubeconfig)
     pod = backups.operators_pod(Api(connection, operator_namespace))
-    call_operator = partial(backups.ask, kubeconfig, namespace=key.namespace, pod=pod)
+    call_operator = partial(
+        backups.call_backup_program, kubeconfig, namespace=key.namespace, pod=pod
+    )
     backup = call_operator(recipients=recipients)
     _write_new(file, backup["archive"])
     if recorded:

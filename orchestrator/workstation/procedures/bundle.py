@@ -85,9 +85,10 @@ def _orchestrator_files(
     parts = {
         "plan": documents.plan_document(plan),
         "status": workstation.world.statuses.get(key),
-        # `roster.rows` lists the daemons, and `completed` adds details such as a pod's memory use.
+        # `roster.rows` lists the daemons, and `add_details` adds details such as a pod's memory
+        # use.
         "daemons": daemon_lists.document(
-            [*shell.completed(roster.rows(facts)), *roster.auxiliary_processes(facts)], facts
+            [*shell.add_details(roster.rows(facts)), *roster.auxiliary_processes(facts)], facts
         ),
         "devices": devices.devices_document(workstation.devices()[0]),
         "versions": {

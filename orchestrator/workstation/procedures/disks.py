@@ -39,7 +39,7 @@ def health(
     }
 
 
-def named(facts: Facts, name: str) -> list[tuple[HostName, Device]]:
+def find_by_name(facts: Facts, name: str) -> list[tuple[HostName, Device]]:
     """Return the disks that match `name`: a serial number, `osd.N`, or `host:path`."""
     return [
         (host.name, disk)

@@ -36,12 +36,12 @@ def gather_facts(workstation: Workstation) -> Facts:
 def require_facts(workstation: Workstation, gathering: Outcome | None) -> None:
     """Raise FailedError if the fact gathering was cancelled, or if Ansible itself failed."""
     if gathering and (gathering.canceled or one_round.failed_before_any_result(gathering)):
-        raise FailedError(gathering, workstation.interruption.number)
+        raise FailedError(gathering, workstation.interruption.signal_number)
 
 
 def require_ok(workstation: Workstation, outcome: Outcome, advice: str = "") -> None:
     if outcome.canceled or not outcome.ok:
-        raise FailedError(outcome, workstation.interruption.number, advice)
+        raise FailedError(outcome, workstation.interruption.signal_number, advice)
 
 
 def gather_and_run(

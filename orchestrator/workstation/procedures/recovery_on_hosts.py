@@ -33,15 +33,14 @@ class Recover:
     """One recovery on hosts.
 
     Call `propose`, then `carry_out`, then do a normal reconcile run, and then call `end`.
-    `lost` names what the admin has declared lost with `--lost`. `patience` is the timeout in
-    seconds, and `say` prints a line.
+    `declared_lost` has the names that the admin gave with `--lost`.
     """
 
     workstation: Workstation
     backup: Backup | None
-    lost: Sequence[str]
-    patience: float
-    say: Callable[[str], None]
+    declared_lost: Sequence[str]
+    timeout_seconds: float
+    print_line: Callable[[str], None]
     _runner: RecoveryRunner = field(init=False)
     _scans: Mapping[HostName, HostScan] = field(init=False)
     _printed_notes: set[tuple[HostName, str]] = field(init=False, default_factory=set)
@@ -58,15 +57,17 @@ class Recover:
             apply=workstation.world.ansible.apply,
             facts=facts,
             fsid=fsid,
-            file=workstation.home.runs(workstation.cluster.key).with_name("osd-maps"),
-            wait=self.patience,
+            osdmaps_file=workstation.home.runs(workstation.cluster.key).with_name("osd-maps"),
+            timeout_seconds=self.timeout_seconds,
             backup=backup.as_text if backup else "",
             passphrases=backup.passphrases if backup else {},
         )
         with workstation.interruption.catch_signals():
-            # `look` scans the hosts. With a quorum, it reads only the marker ("begun"). Without
-            # one, it must read the mons' stores.
-            scans, outcome = self._runner.look("begun" if census.has_quorum(facts) else "stores")
+            # `scan_hosts` scans the hosts. With a quorum, it reads only the marker ("begun").
+            # Without one, it must read the mons' stores.
+            scans, outcome = self._runner.scan_hosts(
+                "begun" if census.has_quorum(facts) else "stores"
+            )
         self._scans = scans
         self._require_ok(outcome)
         if any(scan.begun for scan in scans.values()) and not census.has_quorum(facts):
@@ -75,7 +76,7 @@ class Recover:
         objects = Objects(
             cluster=workstation.cluster, children=workstation.world.children(workstation.cluster)
         )
-        recovery_inputs = inputs.gather(objects, backup, self.lost)
+        recovery_inputs = inputs.gather(objects, backup, self.declared_lost)
         return on_hosts.plan(workstation.cluster.spec, facts, scans, recovery_inputs)
 
     def carry_out(self, plan: Recovery, owner: Owner) -> None:
@@ -83,14 +84,16 @@ class Recover:
         with self.workstation.interruption.catch_signals():
             try:
                 for number, step in enumerate(plan.steps, 1):
-                    self.say(f"[{number}/{len(plan.steps)}] {step.text}")
+                    self.print_line(f"[{number}/{len(plan.steps)}] {step.text}")
                     self._require_ok(self._runner.run(plan, step, owner))
                     # These steps start one mon: with a reduced monmap, or with a rebuilt store.
                     if plan.first and step.kind in {StepKind.REDUCE, StepKind.REBUILD}:
-                        self.say(f"mon.{plan.first.name} has a quorum")
+                        self.print_line(f"mon.{plan.first.name} has a quorum")
             finally:
                 if plan.steps:
-                    self.workstation.world.ansible.release(self._runner.unlocking(plan, owner))
+                    self.workstation.world.ansible.release(
+                        self._runner.unlock_variables(plan, owner)
+                    )
         self.workstation.world.cache.facts.clear()
 
     def end(self, plan: Recovery, run: Result) -> Result:
@@ -118,7 +121,9 @@ class Recover:
         it times out.
         """
         for step in (step for step in plan.steps if step.kind is StepKind.SERVE):
-            outcome = replace(self._runner, wait=min(self.patience, 60)).run(plan, step)
+            outcome = replace(self._runner, timeout_seconds=min(self.timeout_seconds, 60)).run(
+                plan, step
+            )
             self._require_ok(outcome)
             if any(answer["unserved"] for answer in outcome.recovery.values()):
                 text = "the mons are back, but some data cannot be used; see `ceph health detail`"
@@ -133,7 +138,7 @@ class Recover:
         for host, answer in outcome.recovery.items():
             for note in answer.get("notes", ()):
                 if (host, note) not in self._printed_notes:
-                    self.say(f"note: {host}: {note}")
+                    self.print_line(f"note: {host}: {note}")
                 self._printed_notes.add((host, note))
         if outcome.holder:  # another command holds the cluster lock
             locked = locks.locked_reason(outcome.holder)

@@ -2,10 +2,10 @@
 
 There are two kinds of plan. A `Recovery` restores the cluster from mon stores that still exist on
 the nodes (`kept`), and drops the other mons (`others`). A `Rebuild` first creates a new mon store
-from the OSDs. `runner.known` has what the namespace still knows of the cluster; its "fsid" is empty
-if the Secret rook-ceph-mon is lost. `runner.listed` has the mons in the ConfigMap
-rook-ceph-mon-endpoints, `runner.stores` the mon stores that the scan has found, and `runner.saved`
-the Kubernetes objects in the backup.
+from the OSDs. `runner.recorded_cluster` has what the namespace still knows of the cluster; its
+"fsid" is empty if the Secret rook-ceph-mon is lost. `runner.mons_in_endpoints` has the mons in the
+ConfigMap rook-ceph-mon-endpoints, `runner.mon_stores` the mon stores that the scan has found, and
+`runner.backup_objects` the Kubernetes objects in the backup.
 """
 
 import json
@@ -46,16 +46,17 @@ _BY_HAND = "docs/recovery-kubernetes.md says how"
 class Recover:
     """One recovery in Kubernetes.
 
-    - `lost`: the names of mons, OSDs and hosts that will not come back
-    - `copy`: the name of the folder into which each mon's store is copied before it is changed
+    - `declared_lost`: the names of mons, OSDs and hosts that will not come back
+    - `store_copy_folder`: the name of the folder into which each mon's store is copied before it is
+      changed
     """
 
     backup: Backup | None
-    lost: Sequence[str]
+    declared_lost: Sequence[str]
     operator_namespace: str
-    say: Callable[[str], None]
+    print_line: Callable[[str], None]
     warn: Callable[[str], None]
-    copy: str = field(
+    store_copy_folder: str = field(
         default_factory=lambda: time.strftime("before-recovery-%Y%m%dT%H%M%SZ", time.gmtime())
     )
 
@@ -82,11 +83,11 @@ class Recover:
             search_purpose = "for the stores of its mons on the nodes"
             if confirmed_plan:
                 search_purpose = "whether that still holds"
-            self.say(f"{key_of(runner.cluster)}: looking {search_purpose}")
+            self.print_line(f"{key_of(runner.cluster)}: looking {search_purpose}")
             with runner.scanning_nodes():
                 plan_text, carry_out = self._plan(runner)
                 if plan_text != confirmed_plan:
-                    self.say("\n".join((plan_text, *self._warnings(runner))))
+                    self.print_line("\n".join((plan_text, *self._warnings(runner))))
                 if check:
                     return runner.cluster
                 if ask is None or plan_text == confirmed_plan:
@@ -109,32 +110,32 @@ class Recover:
     def _plan(self, runner: NodeRecoveryRunner) -> tuple[str, Callable[[], None]]:
         """Return the plan's text, and the function that carries it out."""
         fsid = self.backup.fsid if self.backup else _fsid(runner)
-        fsids = {fsid} if fsid else {store.fsid for store in runner.stores}
+        fsids = {fsid} if fsid else {store.fsid for store in runner.mon_stores}
         # `answers`: the store's mon runs and has a quorum. `is_blank`: no OSD was ever up in it.
         # Without a usable store, the OSDs are scanned too, since a rebuild may be needed.
-        has_usable_store = any(store.answers and not store.is_blank for store in runner.stores)
+        has_usable_store = any(store.answers and not store.is_blank for store in runner.mon_stores)
         if len(fsids) == 1 and not has_usable_store:
             runner.scan_osds(fsids.pop())
-        self.say(escaping.lines(sorted(_scan_result_lines(runner))))
+        self.print_line(escaping.lines(sorted(_scan_result_lines(runner))))
         inputs = RecoveryInputs(
-            lost=self.lost, backup_epochs=self.backup.epochs if self.backup else (0, 0)
+            lost=self.declared_lost, backup_epochs=self.backup.epochs if self.backup else (0, 0)
         )
         plan = on_nodes.plan(_node_facts(runner, fsid), inputs)
         if isinstance(plan, Recovery):
-            text = escaping.lines(_restore_lines(runner, plan, self.copy))
-            return text, lambda: self._restore(runner, plan, self.copy)
-        inputs = gather(_objects(runner), self.backup, self.lost)
-        text = escaping.lines(_rebuild_lines(runner, plan, fsid, inputs, self.copy))
+            text = escaping.lines(_restore_lines(runner, plan, self.store_copy_folder))
+            return text, lambda: self._restore(runner, plan, self.store_copy_folder)
+        inputs = gather(_objects(runner), self.backup, self.declared_lost)
+        text = escaping.lines(_rebuild_lines(runner, plan, fsid, inputs, self.store_copy_folder))
         return text, lambda: self._rebuild(runner, plan, fsid, inputs)
 
     def _rebuild(
         self, runner: NodeRecoveryRunner, plan: Rebuild, fsid: str, inputs: RecoveryInputs
     ) -> None:
         _set_pause_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
-        self.say("stopping the daemons, and making the store; that takes some minutes")
-        store, notes = runner.rebuild(plan, fsid, inputs, self.copy)
+        self.print_line("stopping the daemons, and making the store; that takes some minutes")
+        store, notes = runner.rebuild(plan, fsid, inputs, self.store_copy_folder)
         for note in notes:
-            self.say(f"note: {note}")
+            self.print_line(f"note: {note}")
         # The new store needs no copy, so no folder is named.
         self._restore(runner, Recovery(kept=(store,), others=(), forced=False), "")
 
@@ -158,12 +159,14 @@ def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str
         yield f"{api.namespace} lacks the accounts of Ceph's pods; install the operator first"
     if backup and _fsid(runner) not in {"", backup.fsid}:
         yield f"the backup is of another cluster ({backup.fsid}) than {_fsid(runner)}"
-    for namespace in {body["metadata"]["namespace"] for body in runner.saved} - {api.namespace}:
+    for namespace in {body["metadata"]["namespace"] for body in runner.backup_objects} - {
+        api.namespace
+    }:
         yield f"the backup is of the namespace {namespace}, and volumes name their cluster by it"
     if "volumeClaimTemplate" in json.dumps(spec.get("mon")):
         yield f"mons on PVCs must be brought back by hand; {_BY_HAND}"
-    if not runner.known["fsid"] and value_at(spec, "storage", "storageClassDeviceSets"):
-        missing_pvcs = runner.missing(lambda body: body["kind"] == _PVC.name)
+    if not runner.recorded_cluster["fsid"] and value_at(spec, "storage", "storageClassDeviceSets"):
+        missing_pvcs = runner.missing_objects(lambda body: body["kind"] == _PVC.name)
         if missing_pvcs or not api.connection.list(
             _PVC, api.namespace, labels="ceph.rook.io/DeviceSet"
         ):
@@ -172,21 +175,21 @@ def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str
 
 
 def _fsid(runner: NodeRecoveryRunner) -> str:
-    return str(runner.known["fsid"]) or recorded_fsid(runner.cluster)
+    return str(runner.recorded_cluster["fsid"]) or recorded_fsid(runner.cluster)
 
 
 def _node_facts(runner: NodeRecoveryRunner, fsid: str) -> on_nodes.NodeFacts:
-    has_secret = bool(runner.known["fsid"])
+    has_secret = bool(runner.recorded_cluster["fsid"])
     return on_nodes.NodeFacts(
-        stores=runner.stores,
+        stores=runner.mon_stores,
         scans=runner.scans,
         fsid=fsid,
-        mon_nodes={name: mon["node"] for name, mon in runner.known["mons"].items()},
-        listed=runner.listed,
-        used=runner.known["used"],
-        damaged=[mon for mon, _ in runner.damaged],
+        mon_nodes={name: mon["node"] for name, mon in runner.recorded_cluster["mons"].items()},
+        listed=runner.mons_in_endpoints,
+        used=runner.recorded_cluster["used"],
+        damaged=[mon for mon, _ in runner.damaged_stores],
         unreachable=runner.unreachable,
-        is_whole=has_secret and bool(runner.listed) and not _is_unfinished(runner),
+        is_whole=has_secret and bool(runner.mons_in_endpoints) and not _is_unfinished(runner),
         is_stretched=bool(value_at(runner.cluster, "spec", "mon", "stretchCluster")),
         unconfirmed_folder="" if has_secret else jobs.data_dir(runner.cluster["spec"]),
     )
@@ -201,13 +204,15 @@ def _objects(runner: NodeRecoveryRunner) -> Objects:
 
 
 def _scan_result_lines(runner: NodeRecoveryRunner) -> Iterator[str]:
-    for store in runner.stores:
+    for store in runner.mon_stores:
         # `commits` is the store's last Paxos version, and `epoch` is that of its monmap.
         state = f"version {store.commits} of {store.fsid}" if store.epoch else "nothing"
         state += ", and knows no OSD" if store.epoch and store.is_blank else ""
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
-    for mon, node in runner.damaged:
-        if mon in runner.listed or not runner.listed:  # removed mons leave their folders behind
+    for mon, node in runner.damaged_stores:
+        if (
+            mon in runner.mons_in_endpoints or not runner.mons_in_endpoints
+        ):  # removed mons leave their folders behind
             yield f"  {node}: the store of mon.{mon} cannot be read"
     for node, scan in runner.scans.items():
         if intact := [osd.name for osd in scan.osds if not osd.problem]:
@@ -233,10 +238,10 @@ def _restore_lines(
     for body in runner.to_restore:
         yield f"  restore  {body['kind']} {body['metadata']['name']} from the backup"
     yield "  write    ConfigMap rook-ceph-mon-endpoints"
-    if not runner.known["fsid"]:
+    if not runner.recorded_cluster["fsid"]:
         yield f"  write    Secret rook-ceph-mon, with the keys in the store of mon.{newest.mon}"
         yield "not restored: your own Secrets, and the volumes and OBCs of applications"
-        if not runner.saved:
+        if not runner.backup_objects:
             yield "lost without a backup: rook-config-override, and keys of encrypted PVCs"
     if recovery.others:
         yield f"afterwards the operator replaces {_names(recovery.others)}"

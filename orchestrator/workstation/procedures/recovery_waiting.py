@@ -15,12 +15,12 @@ _PAUSE_SECONDS = 10.0
 _ACTIVE = r"\bactive\b"
 
 
-def until_served(
-    workstation: on_hosts.Workstation, patience: float, say: Callable[[str], None]
+def wait_until_serving(
+    workstation: on_hosts.Workstation, timeout_seconds: float, print_line: Callable[[str], None]
 ) -> list[str]:
     """Wait until the cluster serves clients, and return an empty list.
 
-    After `patience` seconds without progress, return messages about what is still missing.
+    After `timeout_seconds` seconds without progress, return messages about what is still missing.
     """
     seen_states: set[tuple[str, ...]] = set()
     deadline = 0.0
@@ -31,8 +31,8 @@ def until_served(
         missing = dict(_missing(plan, workstation.world.cache.facts[workstation.cluster.key]))
         if missing and tuple(missing) not in seen_states:
             seen_states.add(tuple(missing))
-            deadline = time.monotonic() + patience
-            say(f"waiting: {join_limited(list(missing))}")
+            deadline = time.monotonic() + timeout_seconds
+            print_line(f"waiting: {join_limited(list(missing))}")
         if not missing or time.monotonic() >= deadline:
             return list(missing.values())
         time.sleep(_PAUSE_SECONDS)

@@ -41,7 +41,7 @@ class Shell(Protocol):
         `since` is in seconds, or 0 for no limit. `tail` is a number of lines, or -1 for no limit.
         """
 
-    def completed(self, rows: Sequence[Row]) -> list[Row]:
+    def add_details(self, rows: Sequence[Row]) -> list[Row]:
         """Return the daemon rows with details that the facts lack, such as a pod's memory use."""
 
 

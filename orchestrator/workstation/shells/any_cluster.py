@@ -47,7 +47,7 @@ def from_host(
     if process.returncode == _SSH_FAILED:
         # The user's argument may name a file or a host, so the message rules out both.
         unreachable = f"{host} is no file, and SSH does not reach it: {_stderr_tail(process)}"
-        raise UnreachableError(str(failures.explained(process.stderr) or unreachable))
+        raise UnreachableError(str(failures.explain(process.stderr) or unreachable))
     if process.returncode:
         raise UnreachableError(f"on {host}, {_why_no_answer(process)}")
     return process.stdout

@@ -84,7 +84,7 @@ class PodShell:
             f"--max-log-requests={len(pods) + 1}",
         )
 
-    def completed(self, rows: Sequence[Row]) -> list[Row]:
+    def add_details(self, rows: Sequence[Row]) -> list[Row]:
         """Replace each daemon's row with one row for each of its pods, if it has any."""
         completed_rows: list[Row] = []
         for row in rows:
@@ -157,7 +157,7 @@ class PodShell:
 
     @cached_property
     def _node_troubles(self) -> dict[str, str]:
-        return {node.object_name: node.trouble for node in nodes.read(self._nodes)}
+        return {node.object_name: node.not_ready_reason for node in nodes.read(self._nodes)}
 
     @cached_property
     def _nodes(self) -> Sequence[Raw]:

@@ -90,7 +90,7 @@ class SshShell:
         names = daemon.unit, daemon.type.about.entity(daemon.id) if isinstance(daemon, Row) else ""
         return self.on_host(daemon.host, shells.program("log", *names, since, tail, int(follow)))
 
-    def completed(self, rows: Sequence[Row]) -> list[Row]:
+    def add_details(self, rows: Sequence[Row]) -> list[Row]:
         """Return the daemon rows unchanged. Only the Shell for pods has details to add."""
         return list(rows)
 

@@ -8,12 +8,12 @@ from pathlib import Path
 VARIABLES = ("group_vars", "host_vars")
 
 
-def fingerprint(paths: Iterable[Path]) -> str:
+def hash_inventories(paths: Iterable[Path]) -> str:
     """Return a hash of the inventories in `paths`, with their variables."""
-    return of_files(file for path in paths for file in _files(path))
+    return hash_files(file for path in paths for file in _files(path))
 
 
-def of_files(files: Iterable[Path]) -> str:
+def hash_files(files: Iterable[Path]) -> str:
     """Return a hash of the names and contents of files.
 
     An unreadable file counts as empty. The error is reported later, when the file is parsed.

@@ -20,7 +20,7 @@ from orchestrator.planning.mons import failover_notices
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation.on_hosts import Workstation
-from orchestrator.workstation.watching.fingerprints import fingerprint, of_files
+from orchestrator.workstation.watching.fingerprints import hash_files, hash_inventories
 from orchestrator.workstation.watching.pace import Pace
 from orchestrator.workstation.watching.signals import Signals
 from orchestrator.workstation.watching.systemd import Notifier
@@ -49,24 +49,21 @@ class Conclusion:
 class Callbacks:
     """The callbacks that the watch loop gets from the command-line code.
 
-    - `files`: lists the current files of the manifest, which can change if it is a folder
-    - `read`: reads the CephCluster from the manifest
-    - `workstation`: builds the `Workstation`, the object that runs Ansible for this cluster
-    - `tell`: prints a line
+    - `list_manifest_files`: the files can change if the manifest is a folder
     - `back_up`: is called after each run, and returns a warning or ""
-    - `chance`: returns a random number for the jitter
+    - `random_fraction`: returns a random number for the jitter
     """
 
-    files: Callable[[], tuple[Path, ...]]
-    read: Callable[[], CephCluster]
-    workstation: Callable[[CephCluster], Workstation]
+    list_manifest_files: Callable[[], tuple[Path, ...]]
+    read_manifest: Callable[[], CephCluster]
+    build_workstation: Callable[[CephCluster], Workstation]
     run: Callable[[Workstation], Result]
     conclude: Callable[[Workstation, Result], Conclusion]
-    tell: Callable[[str], None]
+    print_line: Callable[[str], None]
     back_up: Callable[[Workstation, Result], str] = lambda _station, _result: ""
     pause: Callable[[float], None] = time.sleep
     clock: Callable[[], float] = time.monotonic
-    chance: Callable[[], float] = random.random
+    random_fraction: Callable[[], float] = random.random
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -83,9 +80,9 @@ class Watch:
 
     The loop runs until a signal ends it.
 
-    `ways` has the callbacks of the command. `pace` computes the pause between two runs, and
-    `notifier` reports the loop's state to the service manager. `signals.ended` is the number of the
-    signal that ends the loop, and `signals.again` is set by SIGHUP.
+    `pace` computes the pause between two runs, and
+    `notifier` reports the loop's state to the service manager. `signals.stop_signal` is the number
+    of the signal that ends the loop, and `signals.rerun_requested` is set by SIGHUP.
 
     `_last_fingerprints` has the hashes of the manifest and the inventory at the last poll.
     `_accepted_fingerprints` has the hashes that the loop has already reacted to.
@@ -94,7 +91,7 @@ class Watch:
     manifest: str
     inventories: tuple[Path, ...]
     pace: Pace
-    ways: Callbacks
+    callbacks: Callbacks
     notifier: Notifier
     signals: Signals = field(default_factory=Signals)
     _key: ClusterKey | None = None
@@ -106,22 +103,22 @@ class Watch:
     _last_error: str = ""
     _current_run: _CurrentRun | None = None
 
-    def until_ended(self) -> int:
+    def run_until_signal(self) -> int:
         """Reconcile in a loop until a signal ends it, and return the signal's number.
 
         Raises UnusableError if the manifest can't be used at the start.
         """
-        self._key = self.ways.read().key
+        self._key = self.callbacks.read_manifest().key
         with self.signals.catch_signals():
             self.notifier.ready()
-            while not self.signals.ended:
-                if self.signals.again or self._changed:
+            while not self.signals.stop_signal:
+                if self.signals.rerun_requested or self._changed:
                     self._last_error = ""  # after an edit or SIGHUP, print the same error again
-                self.signals.again = self._changed = False
+                self.signals.rerun_requested = self._changed = False
                 pause = self._reconcile_once()
                 self._wait_for_next_run(pause)
             self.notifier.stopping()
-        return self.signals.ended
+        return self.signals.stop_signal
 
     def _reconcile_once(self) -> float:
         """Reconcile once, or print why that is not possible.
@@ -129,13 +126,13 @@ class Watch:
         Return the number of seconds to wait before the next run.
         """
         self._accepted_fingerprints = self._last_fingerprints = self._file_fingerprints()
-        began = self.ways.clock()
+        began = self.callbacks.clock()
         try:
             cluster = self._read_cluster()
-            workstation = self.ways.workstation(cluster)
+            workstation = self.callbacks.build_workstation(cluster)
             with self._poll_in_background(_CurrentRun(workstation=workstation, cluster=cluster)):
-                result = self.ways.run(workstation)
-                warning = self.ways.back_up(workstation, result)
+                result = self.callbacks.run(workstation)
+                warning = self.callbacks.back_up(workstation, result)
         except UnusableError as error:
             self._waits_for_edit = True
             self._report_error_once(f"{error}; waiting for a change")
@@ -153,12 +150,12 @@ class Watch:
                 cluster.spec,
                 result.facts,
                 usual=min(self._usual_pause(), result.plan.again or math.inf),
-                run_seconds=self.ways.clock() - began,
+                run_seconds=self.callbacks.clock() - began,
             )
         return self._usual_pause()
 
     def _usual_pause(self) -> float:
-        return self.pace.delay(self._failures, self.ways.chance())
+        return self.pace.delay(self._failures, self.callbacks.random_fraction())
 
     def _report_error_once(self, text: str) -> None:
         """Print an error that prevents a run. The same error is not printed twice in a row."""
@@ -168,7 +165,7 @@ class Watch:
 
     def _read_cluster(self) -> CephCluster:
         self._waits_for_edit = False
-        cluster = self.ways.read()
+        cluster = self.callbacks.read_manifest()
         if cluster.key != self._key:
             raise UnusableError(
                 f"Error: {self.manifest} is about {cluster.key} now, and this watches {self._key}"
@@ -177,21 +174,23 @@ class Watch:
 
     def _handle_result(self, workstation: Workstation, result: Result) -> None:
         # A run catches signals itself, so take over the number of a signal that has ended it.
-        self.signals.ended = self.signals.ended or workstation.interruption.number
-        if result.outcome and result.outcome.canceled and not self.signals.ended:
+        self.signals.stop_signal = (
+            self.signals.stop_signal or workstation.interruption.signal_number
+        )
+        if result.outcome and result.outcome.canceled and not self.signals.stop_signal:
             return  # `_cancel_outdated_run` has already said so
-        conclusion = self.ways.conclude(workstation, result)
+        conclusion = self.callbacks.conclude(workstation, result)
         self._failures = 0 if conclusion.converged else self._failures + 1
         self._report_status(conclusion.text)
 
     def _wait_for_next_run(self, pause: float) -> None:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""
-        next_run = self.ways.clock() + pause
-        while not (self.signals.ended or self.signals.again or self._changed):
-            if self.ways.clock() >= next_run and not self._waits_for_edit:
+        next_run = self.callbacks.clock() + pause
+        while not (self.signals.stop_signal or self.signals.rerun_requested or self._changed):
+            if self.callbacks.clock() >= next_run and not self._waits_for_edit:
                 return
             self._poll_files()
-            self.ways.pause(POLL_SECONDS)
+            self.callbacks.pause(POLL_SECONDS)
 
     @contextmanager
     def _poll_in_background(self, current_run: _CurrentRun) -> Iterator[None]:
@@ -225,7 +224,7 @@ class Watch:
             self._cancel_outdated_run(inventory=fingerprints[1] != self._accepted_fingerprints[1])
             self._accepted_fingerprints = fingerprints
             self._changed = True
-        if self._current_run and self.signals.ended:
+        if self._current_run and self.signals.stop_signal:
             self._current_run.workstation.interruption.event.set()
 
     def _cancel_outdated_run(self, *, inventory: bool) -> None:
@@ -237,7 +236,7 @@ class Watch:
         if current_run is None:
             return
         try:
-            wanted = self.ways.read()
+            wanted = self.callbacks.read_manifest()
         except UnusableError:
             return
         if inventory or wanted != current_run.cluster:
@@ -247,8 +246,8 @@ class Watch:
 
     def _file_fingerprints(self) -> tuple[str, str]:
         """Return two hashes: that of the manifest's files, and that of the inventories."""
-        return of_files(self.ways.files()), fingerprint(self.inventories)
+        return hash_files(self.callbacks.list_manifest_files()), hash_inventories(self.inventories)
 
     def _report_status(self, text: str) -> None:
         self.notifier.status(text)
-        self.ways.tell(text)
+        self.callbacks.print_line(text)

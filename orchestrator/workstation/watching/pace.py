@@ -16,8 +16,8 @@ class Pace:
 
     interval: float
 
-    def delay(self, failures: int, chance: float) -> float:
-        """Return the seconds until the next run. `chance` is a random number from 0 to 1.
+    def delay(self, failures: int, random_fraction: float) -> float:
+        """Return the seconds until the next run. `random_fraction` is a random number from 0 to 1.
 
         After a failure the next run comes soon. The pause doubles with each failure in a row, up to
         the interval.
@@ -25,4 +25,4 @@ class Pace:
         seconds = self.interval
         if failures:
             seconds = min(seconds, FIRST_RETRY_SECONDS * 2.0 ** min(failures - 1, 30))
-        return seconds * (1 + JITTER * (2 * chance - 1))
+        return seconds * (1 + JITTER * (2 * random_fraction - 1))

@@ -13,11 +13,12 @@ class Signals:
 
     The fields are plain values, because a signal handler can set such values safely.
 
-    `ended` is the number of the signal that ends the command, or 0. `again` is set by SIGHUP.
+    `stop_signal` is the number of the signal that ends the command, or 0. `rerun_requested` is set
+    by SIGHUP.
     """
 
-    ended: int = 0
-    again: bool = False
+    stop_signal: int = 0
+    rerun_requested: bool = False
 
     def catch_signals(self) -> AbstractContextManager[None]:
         """Catch SIGHUP, SIGINT and SIGTERM inside a `with` block, then restore the old handlers."""
@@ -27,6 +28,6 @@ class Signals:
 
     def _record_signal(self, number: int) -> None:
         if number == signal.SIGHUP:
-            self.again = True
+            self.rerun_requested = True
         else:
-            self.ended = number
+            self.stop_signal = number

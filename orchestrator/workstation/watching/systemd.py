@@ -14,7 +14,7 @@ class Notifier:
     address: str
 
     @classmethod
-    def of(cls, environment: Mapping[str, str]) -> "Notifier":
+    def from_environment(cls, environment: Mapping[str, str]) -> "Notifier":
         return cls(address=environment.get("NOTIFY_SOCKET", ""))
 
     def ready(self) -> None:

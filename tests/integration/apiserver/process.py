@@ -14,7 +14,7 @@ import sys
 from pathlib import Path
 
 from orchestrator.controller import operator
-from orchestrator.controller.process.lease import Times
+from orchestrator.controller.process.lease import LeaseTiming
 from orchestrator.stores import files
 from tests.fakes.operators import Runners, Scripted
 from tests.integration.apiserver.site import BRISK
@@ -32,7 +32,7 @@ def main(home: Path, kubeconfig: Path, namespace: str) -> None:
         kubeconfig=kubeconfig,
         namespace=namespace,
         listen=("127.0.0.1", int(os.environ["PORT"])),
-        times=Times() if os.environ.get("USUAL_LEASE") else BRISK,
+        times=LeaseTiming() if os.environ.get("USUAL_LEASE") else BRISK,
     )
     operator.serve(settings, Runners(prepare=prepare))
 

@@ -15,7 +15,7 @@ import yaml
 
 from orchestrator.controller import operator
 from orchestrator.controller.manager import Manager
-from orchestrator.controller.process.lease import Lease, Times
+from orchestrator.controller.process.lease import Lease, LeaseTiming
 from orchestrator.controller.process.metrics import Metrics
 from orchestrator.kinds.table import KINDS
 from orchestrator.stores import files
@@ -34,7 +34,7 @@ from tests.waiting import eventually
 
 CRD = Kind("apiextensions.k8s.io/v1", "CustomResourceDefinition")
 NAMESPACE = Kind("v1", "Namespace")
-BRISK = Times(duration=6, deadline=4, retry=1)
+BRISK = LeaseTiming(duration=6, deadline=4, retry=1)
 SPEC = {
     "dataDirHostPath": "/var/lib/rook",
     "mon": {"count": 3},
@@ -107,7 +107,7 @@ class Site:
         manager.start()
         try:
             # Wait until the manager's watches have caught up with the API server.
-            eventually(lambda: not manager.behind())
+            eventually(lambda: not manager.readiness_error())
             yield manager
         finally:
             assert manager.stop("the test ends")

@@ -2,8 +2,8 @@
 
 When the cluster or a part is deleted, its settings are removed.
 
-A part is a RADOS namespace or a subvolume group. `profiles.keep` creates or updates its
-ClientProfile, and returns "" or why drivers cannot use it yet. `profiles.drop` deletes it. `site`
+A part is a RADOS namespace or a subvolume group. `profiles.ensure` creates or updates its
+ClientProfile, and returns "" or why drivers cannot use it yet. `profiles.delete` deletes it. `site`
 is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
 `site.apply(**spec)` creates or edits the CephCluster `c1`. `imported` creates the Secret and
 ConfigMap of an external cluster, and `answering` makes that cluster report `ANSWER`.
@@ -33,8 +33,8 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.client_profiles import (
     CEPH_CONNECTION,
     CLIENT_PROFILE,
-    LEAVING,
-    UNSERVED,
+    CRD_MISSING_MESSAGE,
+    STILL_DELETING_MESSAGE,
     ClientProfiles,
     is_up_to_date,
 )
@@ -103,7 +103,7 @@ def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
     site: Site, profiles: ClientProfiles
 ) -> None:
     wanted = ids.for_rados_namespace(site.namespace, "replicapool", "namespace-a")
-    assert profiles.keep(site.namespace, wanted) == ""
+    assert profiles.ensure(site.namespace, wanted) == ""
     created = get(site, CLIENT_PROFILE, wanted.cluster_id)
     secret = {"name": "rook-csi-rbd-provisioner", "namespace": site.namespace}
     assert created["spec"] == {
@@ -116,9 +116,9 @@ def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
             "radosNamespace": "namespace-a",
         },
     }
-    profiles.keep(site.namespace, wanted)
+    profiles.ensure(site.namespace, wanted)
     assert get(site, CLIENT_PROFILE, wanted.cluster_id) == created
-    profiles_by_name = profiles.held(site.namespace) or {}
+    profiles_by_name = profiles.list_by_name(site.namespace) or {}
     assert is_up_to_date(profiles_by_name, site.namespace, wanted)
     assert not is_up_to_date(profiles_by_name, site.namespace, group(site))
 
@@ -129,12 +129,12 @@ def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
 ) -> None:
     keep()
     wanted = group(site)
-    profiles.keep(site.namespace, wanted)
+    profiles.ensure(site.namespace, wanted)
     more = {"spec": {"cephFs": {"fuseMountOptions": {"debug": "true"}, "radosNamespace": ""}}}
     site.connection.patch(CLIENT_PROFILE, site.namespace, wanted.cluster_id, more)
 
     keep(csi={"cephfs": {"kernelMountOptions": "ms_mode=secure"}})
-    profiles.keep(site.namespace, wanted)
+    profiles.ensure(site.namespace, wanted)
     cephfs_spec = get(site, CLIENT_PROFILE, wanted.cluster_id)["spec"]["cephFs"]
     assert cephfs_spec["kernelMountOptions"] == {"ms_mode": "secure"}
     assert (cephfs_spec["fuseMountOptions"], cephfs_spec["radosNamespace"]) == (
@@ -145,17 +145,17 @@ def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
 
 
 def test_a_cluster_id_belongs_to_one_part(site: Site, profiles: ClientProfiles, keep: Any) -> None:
-    profiles.keep(site.namespace, group(site, chosen="team"))
+    profiles.ensure(site.namespace, group(site, chosen="team"))
     both = ids.for_rados_namespace(site.namespace, "images", "team", chosen="team")
-    assert profiles.keep(site.namespace, both) == ""  # drivers for pools and for filesystems
+    assert profiles.ensure(site.namespace, both) == ""  # drivers for pools and for filesystems
     assert set(get(site, CLIENT_PROFILE, "team")["spec"]) == {"cephConnectionRef", "cephFs", "rbd"}
 
     keep()
     for taken in ("team", site.namespace):
         with pytest.raises(StoreError, match=f'"{taken}": is the clusterID of something else'):
-            profiles.keep(site.namespace, group(site, "group-b", chosen=taken))
+            profiles.ensure(site.namespace, group(site, "group-b", chosen=taken))
     with pytest.raises(StoreError, match='"Team_A": cannot be the name of a ClientProfile'):
-        profiles.keep(site.namespace, group(site, chosen="Team_A"))
+        profiles.ensure(site.namespace, group(site, chosen="Team_A"))
 
 
 def test_a_deleted_part_is_forgotten_and_the_whole_cluster_is_not(
@@ -163,11 +163,11 @@ def test_a_deleted_part_is_forgotten_and_the_whole_cluster_is_not(
 ) -> None:
     keep()
     wanted = group(site)
-    profiles.keep(site.namespace, wanted)
-    profiles.drop("elsewhere", wanted.cluster_id)
-    profiles.drop(site.namespace, site.namespace)
+    profiles.ensure(site.namespace, wanted)
+    profiles.delete("elsewhere", wanted.cluster_id)
+    profiles.delete(site.namespace, site.namespace)
     assert get(site, CLIENT_PROFILE, wanted.cluster_id)
-    profiles.drop(site.namespace, wanted.cluster_id)
+    profiles.delete(site.namespace, wanted.cluster_id)
     assert not get(site, CLIENT_PROFILE, wanted.cluster_id)
     assert get(site, CLIENT_PROFILE)
 
@@ -176,12 +176,12 @@ def test_a_profile_that_is_being_cleaned_up_is_waited_for(
     site: Site, profiles: ClientProfiles
 ) -> None:
     wanted = group(site)
-    profiles.keep(site.namespace, wanted)
+    profiles.ensure(site.namespace, wanted)
     cleaned(site, wanted.cluster_id, [CLEANING])
-    profiles.drop(site.namespace, wanted.cluster_id)
-    assert profiles.keep(site.namespace, wanted) == LEAVING
+    profiles.delete(site.namespace, wanted.cluster_id)
+    assert profiles.ensure(site.namespace, wanted) == STILL_DELETING_MESSAGE
     cleaned(site, wanted.cluster_id, None)
-    assert profiles.keep(site.namespace, wanted) == ""
+    assert profiles.ensure(site.namespace, wanted) == ""
 
 
 def cleaned(site: Site, name: str, finalizers: list[str] | None) -> None:
@@ -241,8 +241,8 @@ def test_drivers_reach_an_external_cluster_until_it_is_deleted(site: Site) -> No
 def test_without_the_drivers_operator_nothing_fails(site: Site, profiles: ClientProfiles) -> None:
     drivers.remove(site.connection)
     try:
-        assert profiles.keep(site.namespace, group(site)) == UNSERVED
-        profiles.drop(site.namespace, "some")
+        assert profiles.ensure(site.namespace, group(site)) == CRD_MISSING_MESSAGE
+        profiles.delete(site.namespace, "some")
         assert profiles.delete_for_cluster(site.namespace, datetime.now(UTC))
     finally:
         drivers.serve(site.connection)

@@ -103,7 +103,7 @@ class Scene:
         `cluster` is the namespace of their CephCluster, if it is not their own.
         """
         objects, intents = [(kind, self.get(kind)) for kind in KINDS], DeletionIntents(api)
-        answers = (intents.of(kind, raw, cluster or self.namespace) for kind, raw in objects)
+        answers = (intents.decide(kind, raw, cluster or self.namespace) for kind, raw in objects)
         return {(answer.intent, answer.code) for answer in answers}
 
     def account(self, *rights: tuple[str, str]) -> Connection:
@@ -326,7 +326,7 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
     scene.api.delete(CRD, "", table.pools.BLOCK_POOL.crd)
     force_away_and_apply(scene, table.pools.BLOCK_POOL.crd)
     pool = eventually(lambda: scene.get(table.pools.BLOCK_POOL))
-    answer = DeletionIntents(scene.api).of(table.pools.BLOCK_POOL, pool, scene.namespace)
+    answer = DeletionIntents(scene.api).decide(table.pools.BLOCK_POOL, pool, scene.namespace)
     assert (answer.intent, answer.code) == INDIRECT
 
 

@@ -19,7 +19,7 @@ from pathlib import Path
 import pytest
 import urllib3
 
-from orchestrator.controller.informers import Informer, Subject
+from orchestrator.controller.informers import Informer, WatchSpec
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.shared.well_known import PROVISIONER_LABEL
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, connect
@@ -134,8 +134,11 @@ def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, 
     informers = [
         Informer(
             site.connection,
-            Subject(
-                kind=api_kind(kind), view=cluster_view, namespace=site.namespace, metadata_only=True
+            WatchSpec(
+                kind=api_kind(kind),
+                compared_fields=cluster_view,
+                namespace=site.namespace,
+                metadata_only=True,
             ),
             lambda _news, raw: event_sizes.append(len(json.dumps(raw))),
         )

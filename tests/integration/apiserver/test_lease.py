@@ -1,7 +1,7 @@
 """Only the operator that holds the Lease does any work, even after its machine was suspended.
 
-`confirm()` takes or renews the Lease, and returns whether this operator holds it. `Times` are in
-seconds after the last renewal: the holder stops at `deadline`, and another may take over after
+`confirm()` takes or renews the Lease, and returns whether this operator holds it. `LeaseTiming` are
+in seconds after the last renewal: the holder stops at `deadline`, and another may take over after
 `duration`. `BRISK` has a duration of 6 seconds. `site` is the test's namespace.
 """
 
@@ -9,12 +9,12 @@ from dataclasses import dataclass
 
 import pytest
 
-from orchestrator.controller.process.lease import NAME, Lease, Times
+from orchestrator.controller.process.lease import NAME, Lease, LeaseTiming
 from orchestrator.stores.kubernetes.connection import LEASE
 from tests.integration.apiserver.site import BRISK, Site
 from tests.waiting import eventually
 
-LONG = Times(duration=600, deadline=500, retry=2)
+LONG = LeaseTiming(duration=600, deadline=500, retry=2)
 
 
 @dataclass
@@ -27,7 +27,9 @@ class Clock:
         return self.now
 
 
-def lease(site: Site, identity: str, clock: Clock | None = None, times: Times = LONG) -> Lease:
+def lease(
+    site: Site, identity: str, clock: Clock | None = None, times: LeaseTiming = LONG
+) -> Lease:
     return Lease(site.connection, site.namespace, identity, times=times, clock=clock or Clock())
 
 
@@ -36,7 +38,7 @@ def test_the_first_takes_it_and_the_second_waits(site: Site) -> None:
 
     assert first.confirm()
     assert not second.confirm()
-    assert (first.held, second.held) == (True, False)
+    assert (first.is_held, second.is_held) == (True, False)
     assert second.holder() == "a"
 
 
@@ -46,7 +48,7 @@ def test_a_released_lease_is_taken_at_once(site: Site) -> None:
     second.confirm()
     first.release()
 
-    assert not first.held
+    assert not first.is_held
     assert first.holder() == ""
     assert second.confirm()
     assert second.holder() == "b"
@@ -68,7 +70,7 @@ def test_a_holder_that_slept_too_long_has_lost_it(site: Site) -> None:
     eventually(other.confirm)
     clock.now += 40
 
-    assert not sleeper.held
+    assert not sleeper.is_held
     assert not sleeper.confirm()
     assert other.holder() == "b"
     sleeper.release()
@@ -77,14 +79,14 @@ def test_a_holder_that_slept_too_long_has_lost_it(site: Site) -> None:
 
 def test_a_holder_that_cannot_renew_it_keeps_it_until_the_deadline(site: Site) -> None:
     clock = Clock()
-    holder = lease(site, "a", clock, Times(duration=30, deadline=20, retry=2))
+    holder = lease(site, "a", clock, LeaseTiming(duration=30, deadline=20, retry=2))
     holder.confirm()
     holder._election.election_config.lock.api_instance = Away()
     clock.now += 19
     assert holder.confirm()
     clock.now += 2
     assert not holder.confirm()
-    assert not holder.held
+    assert not holder.is_held
 
 
 class Away:
@@ -102,7 +104,7 @@ def test_a_holder_that_is_renewed_goes_on_holding_it(site: Site) -> None:
     assert holder.confirm()
     clock.now += 400
 
-    assert holder.held
+    assert holder.is_held
 
 
 @pytest.mark.parametrize("identity", ["pod-1", "host_3f2"])

@@ -5,8 +5,8 @@
 namespaces. `site.passes(result)` counts the reconciles that ended with that result. `site.runner()`
 is the cluster's fake Ansible runner. `site.runners.prepare` is called with each new cluster's
 runner. A playbook pauses while the runner's event `held` is set, and the event `busy` is set during
-that pause. `canceled` counts the canceled runs. `manager.trouble()` is empty while the operator is
-healthy.
+that pause. `canceled` counts the canceled runs. `manager.liveness_error()` is empty while the
+operator is healthy.
 """
 
 import gc
@@ -105,7 +105,7 @@ def test_an_api_server_that_was_killed_is_found_again(
         eventually(lambda: other.ready(generation=2))
         eventually(lambda: len(manager.managed_clusters) == 1)
 
-        assert manager.trouble() == ""
+        assert manager.liveness_error() == ""
         assert other.passes("failed") == 0
         assert other.runner().machines.fsids == {other.status()["ceph"]["fsid"]}
     gc.collect()  # so that such a socket is found in this test and in no other

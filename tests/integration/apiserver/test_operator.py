@@ -463,7 +463,7 @@ def test_a_bug_in_one_cluster_does_not_affect_others(site: Site) -> None:
         other.apply()
         eventually(other.ready)
 
-        assert manager.trouble() == ""
+        assert manager.liveness_error() == ""
 
 
 @pytest.mark.parametrize("conflicts", [1, 5])

@@ -1,8 +1,8 @@
 """The requests around a run of Ansible, against a real API server.
 
 `Api` makes them for the operator. `VisitorApi` makes them for a visitor: a command that runs
-without the Lease. A visitor gives its Jobs names of its own, passes each name to `announce`, and
-keeps its ConfigMaps (its notes) in memory. `site` is the test's namespace.
+without the Lease. A visitor gives its Jobs names of its own, passes each name to `on_job_start`,
+and keeps its ConfigMaps (its notes) in memory. `site` is the test's namespace.
 """
 
 import pytest
@@ -44,7 +44,7 @@ def test_a_deleted_job_frees_its_name_at_once(site: Site) -> None:
 
 def test_a_visitor_and_an_operator_do_not_see_or_delete_each_others_jobs(site: Site) -> None:
     announced: list[str] = []
-    visit = Visit(lasts=lambda: True, announce=announced.append)
+    visit = Visit(is_active=lambda: True, on_job_start=announced.append)
     operator = Api(site.connection, site.namespace)
     visitor = VisitorApi(site.connection, site.namespace, visit)
     pod = {"restartPolicy": "Never", "containers": [{"name": "scan", "image": "ceph"}]}
@@ -66,7 +66,9 @@ def test_a_visitor_and_an_operator_do_not_see_or_delete_each_others_jobs(site: S
 
 def test_the_notes_of_a_visitor_stay_in_its_memory(site: Site) -> None:
     operator = Api(site.connection, site.namespace)
-    visitor = VisitorApi(site.connection, site.namespace, Visit(lasts=lambda: True, announce=print))
+    visitor = VisitorApi(
+        site.connection, site.namespace, Visit(is_active=lambda: True, on_job_start=print)
+    )
     operator.put_config_map({"metadata": METADATA, "data": {"by": "operator"}})
     stored = operator.config_map("scan")
 

@@ -58,9 +58,9 @@ def test_a_clock_that_is_ahead_is_named():
         "import sys, time\nwhile sys.stdin.readline(): print(time.time() + 600, flush=True)"
     )
     # An offset is the lower and upper bound of how many seconds a host's clock is ahead.
-    clock_offsets = {"a": (0.0, 0.0), "b": checks.offset([sys.executable, "-c", fast_clock])}
-    assert "ahead of a" in next(checks.skew(clock_offsets))
-    assert list(checks.skew({"a": (0.0, 0.0), "slow line": (-1.0, 3.0)})) == []
+    clock_offsets = {"a": (0.0, 0.0), "b": checks.clock_offset([sys.executable, "-c", fast_clock])}
+    assert "ahead of a" in next(checks.clock_skew_checks(clock_offsets))
+    assert list(checks.clock_skew_checks({"a": (0.0, 0.0), "slow line": (-1.0, 3.0)})) == []
 
 
 @pytest.mark.parametrize(

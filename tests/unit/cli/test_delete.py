@@ -89,7 +89,7 @@ def test_yes_takes_the_cluster_away_and_forgets_it(built, fake, somebody, tmp_pa
     assert result.exit_code == 0
     assert result.stderr == "rook-ceph/test: deleted\n"
     assert not any(unit.active == "active" for unit in daemons(fake))
-    left = {path.name for path in home(tmp_path).of(KEY).iterdir()}
+    left = {path.name for path in home(tmp_path).cluster_folder(KEY).iterdir()}
     assert not {"identity.json", "status.json", "generation.json"} & left
 
 
@@ -124,10 +124,10 @@ def test_a_silent_host_is_named_and_the_identity_stays(built, fake, tmp_path):
 
     assert result.exit_code == 3
     assert "blocked: HostUnreachable: store-3: " in result.stderr
-    assert (home(tmp_path).of(KEY) / "identity.json").exists()
+    assert (home(tmp_path).cluster_folder(KEY) / "identity.json").exists()
     fake.machines.machines["store-3"].reachable = True
     assert built("delete", "-f", "F", "-i", "I", "--yes").exit_code == 0
-    assert not (home(tmp_path).of(KEY) / "identity.json").exists()
+    assert not (home(tmp_path).cluster_folder(KEY) / "identity.json").exists()
 
 
 def test_a_reason_that_blocks_everything_is_shown_once(orchestrator, fake):
@@ -151,7 +151,7 @@ def test_a_run_takes_back_an_interrupted_deletion(built, fake, tmp_path):
 
 
 def test_after_an_interrupted_deletion_the_generation_goes_on(built, fake, tmp_path):
-    path = home(tmp_path).of(KEY) / "generation.json"
+    path = home(tmp_path).cluster_folder(KEY) / "generation.json"
     generation = {**json.loads(path.read_text()), "generation": 4}
     path.write_text(json.dumps(generation))
     fake.machines.cut_after = 3

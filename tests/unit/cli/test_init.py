@@ -25,7 +25,7 @@ def said(monkeypatch):
     def lines(seen, *topics, answer=""):
         monkeypatch.setattr(checks, "_clocks", lambda *_: ())
         monkeypatch.setattr(checks.shells, "outputs", lambda *_: ({"store-b": answer}, {}))
-        all_checks = checks.of_plan(plan_for(facts.spec(), seen), seen, None)
+        all_checks = checks.check_hosts_and_plan(plan_for(facts.spec(), seen), seen, None)
         return [f"{check.verdict} {check.text}" for check in all_checks if check.topic in topics]
 
     return lines

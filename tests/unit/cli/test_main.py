@@ -115,7 +115,7 @@ def test_a_manifest_that_is_no_text_exits_with_2(orchestrator, tmp_path):
 
 
 def test_a_damaged_state_exits_with_3_and_is_named(built, tmp_path):
-    path = home(tmp_path).of(KEY) / "status.json"
+    path = home(tmp_path).cluster_folder(KEY) / "status.json"
     path.write_text("{")
 
     result = built("status")

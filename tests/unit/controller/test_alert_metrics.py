@@ -29,8 +29,11 @@ def test_a_backup_is_reported_only_if_backups_are_on(environment, answer, value)
     """`answer` is the result of taking the backup. `value` is the metric, or None if absent."""
     metrics = Metrics()
     Backups(
-        environment=environment, ask=Mock(side_effect=[answer]), tell=Mock(), metrics=metrics
-    ).keep(CLUSTER)
+        environment=environment,
+        take_backup=Mock(side_effect=[answer]),
+        write_event=Mock(),
+        metrics=metrics,
+    ).back_up_if_changed(CLUSTER)
     labels = CLUSTER["metadata"]
     assert metrics.registry.get_sample_value(alerts.BACKUP_SUCCEEDED, labels) == value
 

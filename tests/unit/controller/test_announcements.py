@@ -45,9 +45,9 @@ def test_a_lasting_note_is_one_event_that_is_written_when_it_changes_or_ages():
     server.get.return_value = {"count": 1}
     writer = Events(server, now)
     for text in ("60 s", "60 s", "30 s", "30 s"):
-        writer.tell(RAW, "Warning", "MonFailoverPending", text, "0")
+        writer.write(RAW, "Warning", "MonFailoverPending", text, "0")
     now.return_value += REPEAT_INTERVAL
-    writer.tell(RAW, "Warning", "MonFailoverPending", "30 s", "0")
+    writer.write(RAW, "Warning", "MonFailoverPending", "30 s", "0")
 
     writes = [call.args[2:] for call in server.patch.call_args_list]
     assert [body["message"] for _, body in writes] == ["60 s", "30 s", "30 s"]

@@ -49,7 +49,9 @@ class Scene:
             child_runner=SimpleNamespace(inner=self, facts=self.facts, apply=self.apply),
         )
         self.loop = BudgetLoop(
-            managed=managed, tell=lambda *event: self.events.append(event), clock=lambda: self.now
+            managed=managed,
+            write_event=lambda *event: self.events.append(event),
+            clock=lambda: self.now,
         )
 
     def show(self, facts):
@@ -81,7 +83,7 @@ class Scene:
 def scene():
     """Return the scene after the loop has looked once and written the first budgets."""
     new_scene = Scene()
-    new_scene.loop.follow()
+    new_scene.loop.update_budgets()
     assert new_scene.written == [""], "an error in another field does not hold the budgets up"
     return new_scene
 
@@ -89,24 +91,24 @@ def scene():
 def test_only_a_change_that_matters_costs_a_look(scene):
     scrubbing = {"state_name": "active+clean+scrubbing", "count": 9}
     scene.show(room(pgs={**CLEAN, "pgs_by_state": [scrubbing]}))
-    scene.loop.follow()
+    scene.loop.update_budgets()
     assert scene.looks == 1
 
     scene.show(room(1, pgs=WEAK))
-    scene.loop.follow()
+    scene.loop.update_budgets()
     scene.show(room(pgs=MOVING))
-    scene.loop.follow()
+    scene.loop.update_budgets()
     assert (scene.looks, scene.written) == (3, ["", "store-b", ""])
 
 
 def test_a_wake_and_the_time_of_a_drain_bring_a_look(scene):
     """Facts are gathered after a wake, and again after a minute while a host drains."""
     scene.show(room(1, pgs=WEAK))
-    scene.loop.follow()
+    scene.loop.update_budgets()
     scene.loop.wake()
-    scene.loop.follow()
+    scene.loop.update_budgets()
     scene.now += 60
-    scene.loop.follow()
+    scene.loop.update_budgets()
     assert scene.looks == 4
 
 
@@ -114,11 +116,11 @@ def test_a_failed_write_is_told_and_tried_again(scene):
     scene.show(room(1, pgs=WEAK))
     scene.failures = (Failure(host="n", task="", message="forbidden"),)
     with pytest.raises(StoreError, match="forbidden"):
-        scene.loop.follow()
+        scene.loop.update_budgets()
     assert "budgets are outdated" in scene.events[0][3]
 
     scene.failures = ()
-    scene.loop.follow()
+    scene.loop.update_budgets()
     assert scene.written == ["", "store-b"]
 
 
@@ -134,7 +136,7 @@ def test_a_cluster_with_the_label_is_left_alone(scene):
     scene.labels = {"ceph.rook.io/do-not-reconcile": ""}
     scene.show(room(1, pgs=WEAK))
     scene.loop.wake()
-    scene.loop.follow()
+    scene.loop.update_budgets()
     assert scene.looks == 1
 
 
@@ -143,9 +145,9 @@ def test_a_cordon_cancels_only_the_restart_of_a_daemon_on_that_node(scene):
     scene.loop.start()
     change = SimpleNamespace(stops="mon.c", host="store-c")
     scene.world.on_step(None, SimpleNamespace(stops=("mon.c",), changes=(change,)))
-    ManagedCluster.cordoned(managed, "store-a")
+    ManagedCluster.cancel_restart_on_node(managed, "store-a")
     assert not managed.cancellation.canceled()
-    ManagedCluster.cordoned(managed, "store-c")
+    ManagedCluster.cancel_restart_on_node(managed, "store-c")
     assert managed.cancellation.token.reason == "the node store-c was cordoned"
 
 
@@ -154,7 +156,7 @@ def test_a_cordon_cancels_only_the_restart_of_a_daemon_on_that_node(scene):
 )
 def test_the_noout_of_a_drained_node_comes_back(scene, flags, reasons):
     scene.show(room(0, pgs=WEAK, cordoned=["store-a"], osd_flags=flags))
-    scene.loop.follow()
+    scene.loop.update_budgets()
     notes = {"draining": "store-a", "noout": "true"}
     drained_facts = with_budgets(scene.seen, **MADE, record=scene.record, notes=notes)
     spec = fake.spec(disruptionManagement={"managePodBudgets": True})
@@ -166,10 +168,10 @@ def test_the_budgets_follow_while_a_deletion_is_blocked_and_not_otherwise(scene)
     scene.deleted = {"metadata": {"deletionTimestamp": "2030-01-02T03:04:05Z"}}
     scene.show(room(1, pgs=WEAK))
     scene.loop.wake()
-    scene.loop.follow()
+    scene.loop.update_budgets()
     assert scene.written == [""]
 
     scene.deleted["status"] = {"conditions": [{"type": "DeletionIsBlocked", "status": "True"}]}
     scene.now += 10
-    scene.loop.follow()
+    scene.loop.update_budgets()
     assert scene.written == ["", "store-b"]

@@ -27,7 +27,10 @@ def watch(*clusters, creates=False, listed=OWN, lacking=""):
     )
     drivers = Drivers(connection, "storage")
     return DriverWatch(
-        drivers=drivers, creates=creates, clusters=lambda: clusters, on_installed=Mock()
+        drivers=drivers,
+        creates_missing_drivers=creates,
+        clusters=lambda: clusters,
+        on_installed=Mock(),
     )
 
 
@@ -53,7 +56,7 @@ def test_each_installation_is_told_once(answers, calls):
 )
 def test_only_missing_drivers_are_made_and_only_on_request(creates, made):
     driver_watch = watch(creates=creates)
-    driver_watch.look()
+    driver_watch.check_drivers()
     calls = driver_watch.drivers.connection.create.call_args_list
     assert [call.args[1]["metadata"]["name"] for call in calls] == made
 
@@ -69,7 +72,7 @@ def test_only_missing_drivers_are_made_and_only_on_request(creates, made):
 )
 def test_the_condition_says_what_volumes_lack(state, status, words):
     managed = Mock(source=Mock(latest={}), world=Mock(now=lambda: datetime.now(UTC)))
-    watch(managed, **state).look()
+    watch(managed, **state).check_drivers()
     change = managed.statuses.change.call_args.args[1]
     after = change({"phase": "Ready"})
     (condition,) = after["conditions"]

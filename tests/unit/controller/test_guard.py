@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 import pytest
 
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.controller.guard import Guarded, UntilCanceled
+from orchestrator.controller.guard import CancelableStatusSink, GuardedRunner
 from orchestrator.controller.tokens import CanceledError, Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
@@ -55,7 +55,7 @@ def cancellation():
 
 
 def guarded(inner, cancellation, *, confirm_lease=lambda: None, on_outcome=lambda _outcome: None):
-    return Guarded(
+    return GuardedRunner(
         inner=inner,
         check_canceled=cancellation.check,
         confirm_lease=confirm_lease,
@@ -103,7 +103,7 @@ def test_a_lock_can_always_be_released(inner, cancellation):
 
 def test_a_cancelled_pass_writes_no_status(cancellation):
     inner = Statuses(status={"phase": "Ready"})
-    statuses = UntilCanceled(inner=inner, canceled=cancellation.canceled)
+    statuses = CancelableStatusSink(inner=inner, canceled=cancellation.canceled)
     statuses.put(KEY, {"phase": "Progressing"})
     cancellation.token.cancel("edited")
     statuses.put(KEY, {"phase": "Progressing", "state": "Error", "message": "canceled"})

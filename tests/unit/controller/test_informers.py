@@ -15,7 +15,7 @@ from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import MaxRetryError
 
 from orchestrator.controller import informers
-from orchestrator.controller.informers import Informer, Subject
+from orchestrator.controller.informers import Informer, WatchSpec
 from orchestrator.controller.object_changes import cluster_view, owned_view
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
@@ -120,7 +120,7 @@ def told_by(script):
     failures: list[Exception] = []
     informer = Informer(
         server,
-        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
+        WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view, reports_initial_list=True),
         lambda what, raw: news.put((str(what), raw["metadata"]["name"], raw["metadata"]["uid"])),
         lambda _kind, error: failures.append(error),
     )
@@ -268,7 +268,7 @@ def test_the_periodic_list_repairs_what_was_missed():
     news = []
     informer = Informer(
         server,
-        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
+        WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view, reports_initial_list=True),
         lambda what, raw: news.append((str(what), raw["metadata"]["uid"])),
         resync_seconds=1,
     )
@@ -286,7 +286,7 @@ def test_a_stop_ends_a_watch_that_waits():
     server = Server([a_list("95")])
     informer = Informer(
         server,
-        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
+        WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view, reports_initial_list=True),
         lambda *_: None,
     )
     informer.start()
@@ -301,7 +301,7 @@ def test_it_is_synced_after_the_first_list():
     server = Server([a_list("95")])
     informer = Informer(
         server,
-        Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True),
+        WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view, reports_initial_list=True),
         lambda *_: None,
     )
     assert not informer.synced.is_set()
@@ -318,7 +318,7 @@ def test_objects_at_the_start_are_reported_only_if_announced():
     news = []
     informer = Informer(
         server,
-        Subject(kind=CEPH_CLUSTER, view=cluster_view),
+        WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view),
         lambda what, raw: news.append((str(what), raw["metadata"]["uid"])),
     )
     informer.start()
@@ -342,7 +342,7 @@ def of_monitors(script, *, optional=True, resync_seconds=1):
     Return the informer, the server, and the lists that collect changes and failures.
     """
     server, news, failures = Server(script), [], []
-    subject = Subject(kind=SERVICE_MONITOR, view=owned_view, optional=optional)
+    subject = WatchSpec(kind=SERVICE_MONITOR, compared_fields=owned_view, optional=optional)
     informer = Informer(
         server,
         subject,
@@ -425,7 +425,9 @@ def test_a_change_whose_handling_failed_is_reported_again():
             raise OSError("no space left on device")
 
     informer = Informer(
-        server, Subject(kind=CEPH_CLUSTER, view=cluster_view, reports_initial_list=True), full
+        server,
+        WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view, reports_initial_list=True),
+        full,
     )
     informer.start()
     assert server.done.wait(SECONDS)

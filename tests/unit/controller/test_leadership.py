@@ -1,6 +1,6 @@
 """Test what /healthz answers while an operator waits for the Lease or has lost it.
 
-`trouble()` returns the error for /healthz, or "" if the operator is healthy.
+`liveness_error()` returns the error for /healthz, or "" if the operator is healthy.
 """
 
 import threading
@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from orchestrator.controller.process.leadership import Leadership
-from orchestrator.controller.process.lease import Times
+from orchestrator.controller.process.lease import LeaseTiming
 from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.process.signals import Signals
 from tests.waiting import eventually
@@ -18,9 +18,13 @@ from tests.waiting import eventually
 def leadership(confirm):
     """Return a Leadership whose fake Lease calls `confirm` to acquire or renew itself."""
     lease = SimpleNamespace(
-        held=False, confirm=confirm, release=lambda: None, times=Times(retry=0), identity="me"
+        is_held=False,
+        confirm=confirm,
+        release=lambda: None,
+        times=LeaseTiming(retry=0),
+        identity="me",
     )
-    return Leadership(lease=lease, make=None, signals=Signals(), metrics=Metrics())
+    return Leadership(lease=lease, make_manager=None, signals=Signals(), metrics=Metrics())
 
 
 def serving(one):
@@ -40,13 +44,13 @@ def ended(one, thread):
 
 def test_an_operator_that_waits_for_the_lease_is_healthy():
     operator = leadership(lambda: False)
-    assert operator.trouble() == ""
+    assert operator.liveness_error() == ""
     thread = serving(operator)
     assert eventually(lambda: operator._renewing)
-    assert operator.trouble() == ""
+    assert operator.liveness_error() == ""
     assert ended(operator, thread)
 
-    assert operator.trouble() == ""
+    assert operator.liveness_error() == ""
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
@@ -57,5 +61,5 @@ def test_the_probe_fails_if_the_lease_is_not_renewed_any_more():
     operator = leadership(broken)
     thread = serving(operator)
 
-    assert "neither asked for nor renewed" in eventually(operator.trouble)
+    assert "neither asked for nor renewed" in eventually(operator.liveness_error)
     assert ended(operator, thread)

@@ -9,7 +9,7 @@ import pytest
 from kubernetes import client
 from kubernetes.client.exceptions import ApiException
 
-from orchestrator.controller.process.lease import Lease, Times
+from orchestrator.controller.process.lease import Lease, LeaseTiming
 
 
 @pytest.fixture
@@ -50,7 +50,7 @@ def test_after_a_failed_release_it_is_not_held_any_more(lease, error):
     lease._election.election_config.lock.get = raising(error)
     lease.release()
 
-    assert lease.held is False
+    assert lease.is_held is False
 
 
 @pytest.mark.parametrize(("deadline", "seconds"), [(20, 10), (4, 5.0)])
@@ -63,7 +63,7 @@ def test_it_is_asked_for_twice_before_a_deadline(monkeypatch, deadline, seconds)
         raise ApiException(status=503)
 
     monkeypatch.setattr(client.CoordinationV1Api, "read_namespaced_lease", read)
-    times = Times(duration=30, deadline=deadline, retry=3)
+    times = LeaseTiming(duration=30, deadline=deadline, retry=3)
     timed_lease = Lease(SimpleNamespace(api=None), "ns", "me", times=times)
 
     assert timed_lease.confirm() is False

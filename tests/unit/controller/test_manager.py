@@ -1,7 +1,7 @@
 """Test which objects the manager watches, and which changes start a reconcile pass.
 
 A lane is a cluster's thread in `resource_threads`. It reconciles the cluster's other resources
-(`CHILDREN`), such as pools. An informer's `subject` says what it watches.
+(`CHILDREN`), such as pools. An informer's `watch_spec` says what it watches.
 """
 
 from dataclasses import replace
@@ -36,9 +36,9 @@ def inputs(**more):
     return ManagerInputs(
         connection=None,
         metrics=Metrics(),
-        managed=None,
-        make_pass=None,
-        make_object_pass=None,
+        make_managed_cluster=None,
+        run_cluster_pass=None,
+        run_resource_pass=None,
         make_budget_loop=None,
         release_orphans=lambda _namespace: None,
         environment={},
@@ -72,7 +72,8 @@ def due(manager, seconds):
 def test_all_that_a_cluster_is_made_of_is_watched():
     manager = Manager(inputs())
     watched = {
-        informer.subject.kind.name: informer.subject for informer in reversed(manager.informers)
+        informer.watch_spec.kind.name: informer.watch_spec
+        for informer in reversed(manager.informers)
     }
     children = [kind.name for kind in CHILDREN]
 
@@ -117,9 +118,11 @@ def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
     """`clusters` and `disks` are the namespaces watched for each. "" means all namespaces."""
     informers = Manager(inputs(**given)).informers
     of_disks = [
-        informer.subject for informer in informers if informer.subject.labels == "app=rook-discover"
+        informer.watch_spec
+        for informer in informers
+        if informer.watch_spec.labels == "app=rook-discover"
     ]
-    others = {informer.subject.namespace for informer in informers} - {"", disks}
+    others = {informer.watch_spec.namespace for informer in informers} - {"", disks}
 
     assert [subject.namespace for subject in of_disks] == [disks]
     assert others == {clusters} - {""}
@@ -145,9 +148,9 @@ def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_dele
 def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, current, expected):
     upgrade, woken = Upgrade(sources=(), target="20.2.4", parts=(), current=current), []
     pass_result = next_pass.from_result(Result(plan=Plan(upgrade=upgrade)))
-    manager.inputs = replace(manager.inputs, make_pass=lambda _managed, _token: pass_result)
+    manager.inputs = replace(manager.inputs, run_cluster_pass=lambda _managed, _token: pass_result)
     manager.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
-    assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is pass_result
+    assert manager.worker.run_pass(manager.managed_clusters[KEY], None) is pass_result
     assert woken == expected
 
 
@@ -176,7 +179,7 @@ def failed(manager):
     """Put the cluster in the state after a failed reconcile, with a retry in five minutes."""
     manager.queue.add(KEY)
     assert manager.queue.get(0) == KEY
-    manager.queue.done(KEY, again=300, hold=True)
+    manager.queue.done(KEY, requeue_after=300, is_backoff=True)
 
 
 def test_a_new_node_ends_the_pause_after_a_failure(manager):
@@ -202,7 +205,7 @@ def test_changed_disks_start_a_pass(manager):
 
 
 def test_claims_are_watched_in_all_namespaces_also_by_an_operator_of_one():
-    subjects = [informer.subject for informer in Manager(inputs(namespace="storage")).informers]
+    subjects = [informer.watch_spec for informer in Manager(inputs(namespace="storage")).informers]
     assert {subject.namespace for subject in subjects if subject.kind.name == CLAIM.name} == {
         "",
         "storage",
@@ -216,7 +219,9 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
     That is `own` if the operator manages only this namespace, and else the awaited ones.
     """
     released, woken = [], []
-    given = inputs(namespace=own, awaited_namespaces=lambda _kind: frozenset({"ns", "lost"}))
+    given = inputs(
+        namespace=own, namespaces_with_pending_cleanup=lambda _kind: frozenset({"ns", "lost"})
+    )
     manager = Manager(replace(given, release_orphans=released.append))
     manager.managed_clusters[KEY] = SimpleNamespace()
     manager.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(KEY))
@@ -227,7 +232,7 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
 
 def test_a_namespace_that_fails_keeps_no_other_from_releasing_its_claims():
     asked = []
-    given = inputs(awaited_namespaces=lambda _kind: frozenset("abc"))
+    given = inputs(namespaces_with_pending_cleanup=lambda _kind: frozenset("abc"))
     manager = Manager(replace(given, release_orphans=lambda name: asked.append(name) or 1 / 0))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
     with pytest.raises(ZeroDivisionError):

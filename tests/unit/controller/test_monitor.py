@@ -103,7 +103,7 @@ def monitor(ceph, statuses, woken, clock):
     return Monitor(
         managed=managed,
         intervals=lambda: Intervals(status=60.0, mon=45.0, osd=60.0),
-        wake=woken.append,
+        queue_pass=woken.append,
         is_mon_check_paused=lambda: False,
         metrics=Metrics(),
         clock=lambda: clock.now,

@@ -1,7 +1,7 @@
 """Test when the next reconcile pass is scheduled.
 
-In a `PassResult`, `again` is the seconds until the next pass. With `backoff`, the delay grows with
-each failure instead. `text` is the problem to report.
+In a `PassResult`, `requeue_after` is the seconds until the next pass. With `backoff`, the delay
+grows with each failure instead. `text` is the problem to report.
 """
 
 from dataclasses import replace
@@ -29,14 +29,14 @@ def judged(result):
 def test_a_converged_cluster_is_looked_at_again_at_the_resync():
     pass_result = judged(Result(plan=Plan(), outcome=outcome()))
 
-    assert pass_result == PassResult(ending=Ending.CONVERGED, again=600.0)
+    assert pass_result == PassResult(ending=Ending.CONVERGED, requeue_after=600.0)
 
 
 @pytest.mark.parametrize(("planned", "again"), [(0.1, 5.0), (60.0, 60.0), (3600.0, 600.0)])
 def test_the_plan_can_ask_for_an_earlier_pass(planned, again):
     pass_result = judged(Result(plan=Plan(again=planned), outcome=outcome()))
 
-    assert pass_result == PassResult(ending=Ending.CONVERGED, again=again)
+    assert pass_result == PassResult(ending=Ending.CONVERGED, requeue_after=again)
 
 
 def test_a_failed_run_backs_off_and_says_why():
@@ -58,7 +58,7 @@ def test_a_transient_block_is_checked_soon_and_not_reported():
 
     pass_result = judged(Result(plan=Plan(blocked=(reason,))))
 
-    assert pass_result == PassResult(ending=Ending.BLOCKED, again=5.0)
+    assert pass_result == PassResult(ending=Ending.BLOCKED, requeue_after=5.0)
 
 
 def test_a_lasting_block_is_reported_and_checked_less_often():
@@ -67,4 +67,6 @@ def test_a_lasting_block_is_reported_and_checked_less_often():
 
     pass_result = judged(Result(plan=Plan(blocked=(passing, lasting))))
 
-    assert pass_result == PassResult(ending=Ending.BLOCKED, again=60.0, text="electing; no disk")
+    assert pass_result == PassResult(
+        ending=Ending.BLOCKED, requeue_after=60.0, text="electing; no disk"
+    )

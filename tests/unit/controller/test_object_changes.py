@@ -31,29 +31,29 @@ def cluster(generation=1, **more):
 def seen():
     """Return a change detector for CephClusters.
 
-    Its method `seen` records a version of an object, and `gone` a deletion. Both return the type of
-    the change.
+    Its method `observe` records a version of an object, and `forget` a deletion. Both return the
+    type of the change.
     """
     return SeenObjects(cluster_view)
 
 
 def test_an_object_is_added_once(seen):
-    assert seen.seen(cluster()) is ChangeType.ADDED
-    assert seen.seen(cluster()) is ChangeType.NONE
+    assert seen.observe(cluster()) is ChangeType.ADDED
+    assert seen.observe(cluster()) is ChangeType.NONE
 
 
 def test_our_own_status_is_no_change(seen):
-    seen.seen(cluster())
+    seen.observe(cluster())
     written = cluster(resourceVersion="91", managedFields=[{"manager": "us"}])
     written["status"] = {"phase": "Progressing"}
 
-    assert seen.seen(written) is ChangeType.NONE
+    assert seen.observe(written) is ChangeType.NONE
 
 
 def test_a_finalizer_is_no_change(seen):
-    seen.seen(cluster())
+    seen.observe(cluster())
 
-    assert seen.seen(cluster(finalizers=["cephcluster.ceph.rook.io"])) is ChangeType.NONE
+    assert seen.observe(cluster(finalizers=["cephcluster.ceph.rook.io"])) is ChangeType.NONE
 
 
 @pytest.mark.parametrize(
@@ -66,25 +66,25 @@ def test_a_finalizer_is_no_change(seen):
     ],
 )
 def test_edits_of_people_are_changes(seen, change):
-    seen.seen(cluster())
+    seen.observe(cluster())
 
-    assert seen.seen(cluster(**change)) is ChangeType.CHANGED
+    assert seen.observe(cluster(**change)) is ChangeType.CHANGED
 
 
 def test_a_new_object_under_an_old_name_is_another_one(seen):
-    seen.seen(cluster(uid="u1"))
+    seen.observe(cluster(uid="u1"))
 
     assert identity_text(cluster(uid="u1")) != identity_text(cluster(uid="u9"))
-    assert seen.gone(cluster(uid="u1")) is ChangeType.DELETED
-    assert seen.seen(cluster(uid="u9")) is ChangeType.ADDED
+    assert seen.forget(cluster(uid="u1")) is ChangeType.DELETED
+    assert seen.observe(cluster(uid="u9")) is ChangeType.ADDED
 
 
 def test_a_deletion_is_reported_once(seen):
-    assert seen.gone(cluster()) is ChangeType.NONE
-    seen.seen(cluster())
+    assert seen.forget(cluster()) is ChangeType.NONE
+    seen.observe(cluster())
 
-    assert seen.gone(cluster()) is ChangeType.DELETED
-    assert seen.gone(cluster()) is ChangeType.NONE
+    assert seen.forget(cluster()) is ChangeType.DELETED
+    assert seen.forget(cluster()) is ChangeType.NONE
 
 
 @pytest.mark.parametrize("metadata", [None, {}, {"name": None, "labels": None, "uid": None}])

@@ -40,13 +40,13 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
         ),
     )
     reporter = Reporter(
-        writer=None, managed=managed, view=SimpleNamespace(on_result=results.append)
+        writer=None, managed=managed, progress_view=SimpleNamespace(on_result=results.append)
     )
 
     # The same plan is reported twice. Each report appends a status, at a later time.
     plan = make_plan(managed, wanted, (), facts.healthy(), USUAL_QUERY)
     for _ in range(2):
-        reporter.show(wanted, facts.healthy(), plan)
+        reporter.report_plan(wanted, facts.healthy(), plan)
 
     rows = status_history[1]["overview"]["daemons"]
     counts = {row["type"]: (row["running"], row["wanted"]) for row in rows if "wanted" in row}

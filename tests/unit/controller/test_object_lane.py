@@ -18,7 +18,7 @@ from tests.waiting import eventually
 def lane(make_pass):
     """Return the thread that reconciles a cluster's objects with `make_pass`. It is not started."""
     managed = SimpleNamespace(key="ns/c1", stopped=threading.Event())
-    return ResourceThread(managed=managed, make_pass=make_pass)
+    return ResourceThread(managed=managed, run_pass=make_pass)
 
 
 @pytest.mark.parametrize(
@@ -49,7 +49,7 @@ def test_a_changed_object_starts_a_pass_and_the_end_of_the_cluster_ends_the_thre
     thread.wake()
     eventually(lambda: len(passes) == 2)
     thread.managed.stopped.set()
-    assert thread.ended(5)
+    assert thread.join(5)
 
 
 def test_a_wake_names_its_claims_and_the_clock_still_starts_a_pass_over_all():
@@ -70,7 +70,7 @@ def test_a_wake_names_its_claims_and_the_clock_still_starts_a_pass_over_all():
     thread.wake(frozenset({"c"}))
     eventually(lambda: passes == [None, {"a", "b"}, {"c"}, None])
     thread.managed.stopped.set()
-    assert thread.ended(5)
+    assert thread.join(5)
 
 
 def test_a_wake_for_all_claims_is_not_narrowed_by_a_later_one():
@@ -83,4 +83,4 @@ def test_a_wake_for_all_claims_is_not_narrowed_by_a_later_one():
     may_finish.set()
     eventually(lambda: passes == [None, None])
     thread.managed.stopped.set()
-    assert thread.ended(5)
+    assert thread.join(5)

@@ -67,8 +67,8 @@ STAYS = (
 )
 def test_each_new_state_has_its_event(state, expected):
     events, put_answers = [], [True, False]
-    store = SimpleNamespace(put=lambda _found, _state: put_answers.pop(0))
-    writer = ObjectWriter(objects=store, tell=lambda _raw, *event: events.append(event))
+    store = SimpleNamespace(write_status=lambda _found, _state: put_answers.pop(0))
+    writer = ObjectWriter(objects=store, write_event=lambda _raw, *event: events.append(event))
     pool = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("images"))
     writer.write_status(pool, state)
     writer.write_status(pool, state)  # the status is the same as before
@@ -96,7 +96,7 @@ def test_a_claim_that_an_external_cluster_keeps_is_not_released_in_silence():
     objects_by_kind, events = bound_by_rook(), []
     objects_by_kind["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
     writer = ObjectWriter(
-        objects=store_of(objects_by_kind), tell=lambda _raw, *event: events.append(event)
+        objects=store_of(objects_by_kind), write_event=lambda _raw, *event: events.append(event)
     )
     external_objects.reconcile_without_ceph(writer, cluster(), writer.objects.found(cluster()))
     assert [event[:2] for event in events] == [("Warning", "LeftInCeph")]

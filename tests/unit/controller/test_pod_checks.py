@@ -21,7 +21,7 @@ def checks_of(pods, active="a"):
     managed.world.now = lambda: datetime(2026, 1, 1, tzinfo=UTC)
     managed.health.return_value = {"mgr": {"active": active}}
     connection = Mock(list=Mock(return_value=pods))
-    return PodChecks(managed=managed, connection=connection, tell=Mock()), status
+    return PodChecks(managed=managed, connection=connection, write_event=Mock()), status
 
 
 def waiting(reason):
@@ -45,7 +45,7 @@ def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, exp
     checks.report_pending_pods()
     checks.report_pending_pods()
     assert [entry["message"] for entry in status["conditions"][:-1]] == expected
-    assert checks.tell.call_count == len(expected)
+    assert checks.write_event.call_count == len(expected)
     pods.clear()
     checks.report_pending_pods()
     assert status["conditions"] == [READY]

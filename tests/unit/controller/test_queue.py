@@ -1,9 +1,9 @@
 """The work queue holds each cluster once, loses none, and waits after a failure.
 
-`add` requests a pass at once. `nudge` and `wake` request one after a delay, but only `wake`
-shortens the pause after a failure. `get(0)` returns a due key without waiting, and that key is at
-work until `done`. There `again` is the seconds until the next pass, and `hold` marks them as the
-pause after a failure.
+`add` requests a pass at once. `add_respecting_backoff` and `add_after` request one after a delay,
+but only `add_after` shortens the pause after a failure. `get(0)` returns a due key without waiting,
+and that key is at work until `done`. There `requeue_after` is the seconds until the next pass, and
+`is_backoff` marks them as the pause after a failure.
 """
 
 import threading
@@ -47,7 +47,7 @@ def test_a_key_that_was_added_twice_comes_once(queue):
 
 
 def test_keys_come_in_the_order_in_which_they_are_due(queue, clock):
-    queue.nudge(B, 2)
+    queue.add_respecting_backoff(B, 2)
     queue.add(A)
     assert queue.get(0) == A
     assert queue.get(0) is None
@@ -62,7 +62,7 @@ def test_a_key_at_work_does_not_come_again_before_it_is_done(queue):
     queue.add(A)
     assert queue.get(0) is None
 
-    queue.done(A, again=300)
+    queue.done(A, requeue_after=300)
 
     assert queue.get(0) == A
 
@@ -71,7 +71,7 @@ def test_add_during_a_pass_skips_the_pause_after_it(queue):
     queue.add(A)
     queue.get(0)
     queue.add(A)
-    queue.done(A, again=300)
+    queue.done(A, requeue_after=300)
 
     assert queue.get(0) == A
     queue.done(A)
@@ -81,8 +81,8 @@ def test_add_during_a_pass_skips_the_pause_after_it(queue):
 def test_a_nudge_during_work_does_not_shorten_the_pause_after_a_failure(queue, clock):
     queue.add(A)
     queue.get(0)
-    queue.nudge(A)
-    queue.done(A, again=60, hold=True)
+    queue.add_respecting_backoff(A)
+    queue.done(A, requeue_after=60, is_backoff=True)
 
     clock.now += 59
     assert queue.get(0) is None
@@ -93,8 +93,8 @@ def test_a_nudge_during_work_does_not_shorten_the_pause_after_a_failure(queue, c
 def test_a_nudge_during_work_makes_one_more_pass_when_none_was_asked_for(queue, clock):
     queue.add(A)
     queue.get(0)
-    queue.nudge(A)
-    queue.nudge(A)
+    queue.add_respecting_backoff(A)
+    queue.add_respecting_backoff(A)
     queue.done(A)
 
     assert queue.get(0) is None
@@ -108,8 +108,8 @@ def test_a_nudge_during_work_makes_one_more_pass_when_none_was_asked_for(queue, 
 def test_wake_ends_the_pause_after_a_failure(queue, clock):
     queue.add(A)
     queue.get(0)
-    queue.done(A, again=300, hold=True)
-    queue.wake(A, 2)
+    queue.done(A, requeue_after=300, is_backoff=True)
+    queue.add_after(A, 2)
 
     assert queue.get(0) is None
     clock.now += 2
@@ -119,9 +119,9 @@ def test_wake_ends_the_pause_after_a_failure(queue, clock):
 def test_wake_during_a_pass_skips_the_pause_after_its_failure(queue):
     queue.add(A)
     queue.get(0)
-    queue.wake(A, 2)
+    queue.add_after(A, 2)
     assert queue.get(0) is None
-    queue.done(A, again=300, hold=True)
+    queue.done(A, requeue_after=300, is_backoff=True)
 
     assert queue.get(0) == A
 
@@ -129,7 +129,7 @@ def test_wake_during_a_pass_skips_the_pause_after_its_failure(queue):
 def test_add_ends_a_pause(queue, clock):
     queue.add(A)
     queue.get(0)
-    queue.done(A, again=300)
+    queue.done(A, requeue_after=300)
     queue.add(A)
 
     assert queue.get(0) == A
@@ -141,15 +141,15 @@ def test_add_ends_a_pause(queue, clock):
 def test_a_nudge_does_not_end_the_pause_after_a_failure(queue, clock):
     queue.add(A)
     queue.get(0)
-    queue.done(A, again=300, hold=True)
-    queue.nudge(A)
+    queue.done(A, requeue_after=300, is_backoff=True)
+    queue.add_respecting_backoff(A)
 
     clock.now += 299
     assert queue.get(0) is None
     clock.now += 1
     assert queue.get(0) == A
     queue.done(A)
-    queue.nudge(A)
+    queue.add_respecting_backoff(A)
     clock.now += NUDGE_SECONDS
     assert queue.get(0) == A
 
@@ -159,10 +159,10 @@ def test_a_nudge_comes_before_the_next_regular_pass(queue, clock, during):
     queue.add(A)
     queue.get(0)
     if during:
-        queue.nudge(A)
-    queue.done(A, again=600)
+        queue.add_respecting_backoff(A)
+    queue.done(A, requeue_after=600)
     if not during:
-        queue.nudge(A)
+        queue.add_respecting_backoff(A)
 
     clock.now += NUDGE_SECONDS
     assert queue.get(0) == A
@@ -183,7 +183,7 @@ def test_a_key_that_is_forgotten_does_not_come(queue):
 def test_only_due_clusters_count_for_the_depth(queue, clock):
     queue.add(A)
     queue.add(B)
-    queue.nudge(C, 10)
+    queue.add_respecting_backoff(C, 10)
     assert queue.depth() == 2
 
     queue.get(0)
@@ -263,7 +263,7 @@ class Life(RuleBasedStateMachine):
 
     @rule(key=st.sampled_from([A, B, C]), seconds=st.floats(0, 50))
     def nudge(self, key, seconds):
-        self.queue.nudge(key, seconds)
+        self.queue.add_respecting_backoff(key, seconds)
 
     @rule(seconds=st.floats(0, 100))
     def wait(self, seconds):
@@ -282,7 +282,7 @@ class Life(RuleBasedStateMachine):
     def done(self, data, again, hold):
         key = data.draw(st.sampled_from(sorted(self.at_work)))
         self.at_work.discard(key)
-        self.queue.done(key, again, hold=hold and again is not None)
+        self.queue.done(key, again, is_backoff=hold and again is not None)
 
     @invariant()
     def what_was_asked_for_is_due_or_follows_the_pass_at_work(self):
@@ -306,17 +306,17 @@ TestLife = Life.TestCase
 def test_pauses_double_up_to_a_ceiling_and_start_again_after_a_success():
     backoff = Backoff(first=2.0, ceiling=20.0)
 
-    assert [backoff.failed(A) for _ in range(6)] == [2.0, 4.0, 8.0, 16.0, 20.0, 20.0]
-    assert backoff.failed(B) == 2.0
+    assert [backoff.next_delay(A) for _ in range(6)] == [2.0, 4.0, 8.0, 16.0, 20.0, 20.0]
+    assert backoff.next_delay(B) == 2.0
 
-    backoff.succeeded(A)
-    assert backoff.failed(A) == 2.0
+    backoff.reset(A)
+    assert backoff.next_delay(A) == 2.0
 
 
 @given(st.integers(1, 3000))
 def test_no_number_of_failures_breaks_the_ceiling(count):
     backoff = Backoff()
-    pauses = [backoff.failed(A) for _ in range(count)]
+    pauses = [backoff.next_delay(A) for _ in range(count)]
 
     assert pauses == sorted(pauses)
     assert pauses[-1] <= 300.0

@@ -1,7 +1,7 @@
 """A list of the tenants' resources goes on between passes, and is never used when it is old.
 
-`take(call, seconds)` waits that long for the list (None: without a limit). `is_behind` says that
-the last `take` failed, or used a request that an earlier pass had started.
+`fetch(call, seconds)` waits that long for the list (None: without a limit). `is_stale` says that
+the last `fetch` failed, or used a request that an earlier pass had started.
 """
 
 import threading
@@ -28,7 +28,7 @@ def late_reads():
 
     for _ in range(2):
         with pytest.raises(ListTimeoutError):
-            reads.take(listing, 0)
+            reads.fetch(listing, 0)
     answered.set()
     return reads, listing
 
@@ -36,8 +36,8 @@ def late_reads():
 def test_a_late_list_serves_one_later_pass():
     reads, listing = late_reads()
 
-    assert (reads.take(listing, None), reads.is_behind) == (1, True)
-    assert (reads.take(listing, None), reads.is_behind) == (2, False)
+    assert (reads.fetch(listing, None), reads.is_stale) == (1, True)
+    assert (reads.fetch(listing, None), reads.is_stale) == (2, False)
 
 
 def test_a_list_that_has_waited_too_long_is_made_again(monkeypatch):
@@ -45,7 +45,7 @@ def test_a_list_that_has_waited_too_long_is_made_again(monkeypatch):
     reads, listing = late_reads()
     eventually(lambda: reads._read.is_stale)
 
-    assert reads.take(listing, None) == 2
+    assert reads.fetch(listing, None) == 2
 
 
 def test_a_failed_list_is_not_kept():
@@ -54,6 +54,6 @@ def test_a_failed_list_is_not_kept():
 
     reads = TenantReads()
     with pytest.raises(StoreError, match="500"):
-        reads.take(failing, None)
+        reads.fetch(failing, None)
 
-    assert (reads.is_behind, reads.take(dict, None)) == (True, {})
+    assert (reads.is_stale, reads.fetch(dict, None)) == (True, {})

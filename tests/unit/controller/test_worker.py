@@ -27,7 +27,7 @@ def a_worker(make_pass, **more):
     }
     return Worker(
         queue=WorkQueue(),
-        make_pass=make_pass,
+        run_pass=make_pass,
         metrics=Metrics(),
         **{
             "managed_cluster_of": managed_clusters.get,

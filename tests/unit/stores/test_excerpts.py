@@ -2,8 +2,8 @@
 
 An excerpt is what the operator keeps of an object; its `errors` name the fields that were too
 large. A claim is an ObjectBucketClaim. `bound_by_rook()` returns a bound claim and its related
-objects, by kind. `store_of(objects).found(cluster)` reads the cluster's resources from a fake API
-server with these objects.
+objects, by kind. `store_of(objects).found(cluster)` reads the cluster's resources from a
+fake API server with these objects.
 """
 
 import json
@@ -23,13 +23,13 @@ MANY = {f"example.com/{number}": "a" for number in range(2000)}
 
 def test_an_ordinary_claim_stays_as_it_is():
     claim = bound_by_rook()["ObjectBucketClaim"]
-    excerpt = excerpts.of_resource(CLAIM, claim)
+    excerpt = excerpts.trim_resource(CLAIM, claim)
     assert (excerpt, excerpt.errors) == (claim, ())
 
 
 def test_fields_that_are_too_large_only_together_are_refused():
     claim = new_claim(additionalConfig={str(number): "a" * 16_000 for number in range(40)})
-    excerpt = excerpts.of_resource(CLAIM, claim)
+    excerpt = excerpts.trim_resource(CLAIM, claim)
     assert [(error.path, error.message) for error in excerpt.errors] == [
         (("spec", "additionalConfig"), "makes the object larger than 512 KiB")
     ]
@@ -40,14 +40,14 @@ def test_our_own_marks_outlive_the_cut():
     """Of too many annotations and finalizers, those of the orchestrator are kept."""
     claim, ours = new_claim(), {CLUSTER_NAMESPACE: "rook-ceph"}
     claim["metadata"] |= {"annotations": MANY | ours, "finalizers": [*MANY, CLAIM.finalizer]}
-    meta = excerpts.of_resource(CLAIM, claim)["metadata"]
+    meta = excerpts.trim_resource(CLAIM, claim)["metadata"]
     assert (meta["annotations"], meta["finalizers"]) == (ours, [CLAIM.finalizer])
 
 
 def test_a_watch_sees_a_change_of_what_it_does_not_keep():
     old, new = ({"metadata": {"labels": {**MANY, "a": text}}} for text in "xy")
-    assert excerpts.of_watched(old) != excerpts.of_watched(new)
-    assert len(json.dumps(excerpts.of_watched(new))) < 200
+    assert excerpts.trim_watched_object(old) != excerpts.trim_watched_object(new)
+    assert len(json.dumps(excerpts.trim_watched_object(new))) < 200
 
 
 @pytest.mark.parametrize("kind", CHILDREN, ids=lambda kind: kind.name)
@@ -55,7 +55,7 @@ def test_a_watch_sees_a_change_of_what_it_does_not_keep():
     "status", [7, {"conditions": 7, "info": [], "cephx": "", "phase": {}}], ids=["whole", "fields"]
 )
 def test_a_status_of_the_wrong_shape_counts_as_none(kind, status):
-    assert excerpts.of_resource(kind, {"metadata": {}, "status": status})["status"] == {}
+    assert excerpts.trim_resource(kind, {"metadata": {}, "status": status})["status"] == {}
 
 
 def test_a_full_config_map_does_not_stay_in_the_context_of_its_claim():

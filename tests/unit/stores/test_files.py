@@ -28,7 +28,7 @@ ME_IS_ROOT = os.geteuid() == 0
 
 @pytest.fixture
 def home(tmp_path):
-    """Return the workstation's state folder. `home.of(key)` is the folder of one cluster."""
+    """Return the workstation's state folder."""
     return files.Home(tmp_path / "state" / "orchestrator")
 
 
@@ -80,7 +80,7 @@ def test_get_returns_what_put_has_stored(home):
     statuses.put(KEY, {"phase": "Ready"})
 
     assert statuses.get(KEY) == {"phase": "Ready"}
-    assert [path.name for path in home.of(KEY).iterdir()] == ["status.json"]
+    assert [path.name for path in home.cluster_folder(KEY).iterdir()] == ["status.json"]
 
 
 def test_a_write_that_fails_leaves_the_old_file_and_nothing_else(home, monkeypatch):
@@ -95,7 +95,7 @@ def test_a_write_that_fails_leaves_the_old_file_and_nothing_else(home, monkeypat
         statuses.put(KEY, {"phase": "Progressing"})
 
     assert statuses.get(KEY) == {"phase": "Ready"}
-    assert [path.name for path in home.of(KEY).iterdir()] == ["status.json"]
+    assert [path.name for path in home.cluster_folder(KEY).iterdir()] == ["status.json"]
 
 
 @pytest.mark.parametrize(
@@ -107,7 +107,7 @@ def test_a_write_that_fails_leaves_the_old_file_and_nothing_else(home, monkeypat
     ],
 )
 def test_a_damaged_file_is_named_with_the_way_out(home, text, message):
-    path = home.of(KEY) / "status.json"
+    path = home.cluster_folder(KEY) / "status.json"
     path.parent.mkdir(parents=True)
     path.write_text(text)
 
@@ -121,7 +121,7 @@ def test_a_damaged_file_is_named_with_the_way_out(home, text, message):
 @pytest.mark.skipif(ME_IS_ROOT, reason="root may read everything")
 def test_a_file_that_may_not_be_read_is_named(home):
     files.StatusFile(home).put(KEY, {})
-    (home.of(KEY) / "status.json").chmod(0)
+    (home.cluster_folder(KEY) / "status.json").chmod(0)
 
     with pytest.raises(StoreError, match="Permission denied"):
         files.StatusFile(home).get(KEY)
@@ -191,11 +191,11 @@ def test_an_identity_is_established_once(home):
     fsid = identities.begin(KEY, None)
 
     identities.establish(KEY, fsid)
-    first = (home.of(KEY) / "identity.json").stat().st_ino
+    first = (home.cluster_folder(KEY) / "identity.json").stat().st_ino
     identities.establish(KEY, fsid)
 
     assert identities.remembered(KEY) == StoredIdentity(fsid=fsid, established=True)
-    assert (home.of(KEY) / "identity.json").stat().st_ino == first
+    assert (home.cluster_folder(KEY) / "identity.json").stat().st_ino == first
 
 
 def test_an_empty_workstation_learns_a_clusters_identity(home):
@@ -207,7 +207,7 @@ def test_an_empty_workstation_learns_a_clusters_identity(home):
 
 
 def test_an_identity_without_its_fields_is_named(home):
-    path = home.of(KEY) / "identity.json"
+    path = home.cluster_folder(KEY) / "identity.json"
     path.parent.mkdir(parents=True)
     path.write_text('{"established": true}')
 
@@ -218,7 +218,7 @@ def test_an_identity_without_its_fields_is_named(home):
 def test_no_key_is_kept(home):
     files.IdentityFile(home).begin(KEY, None)
 
-    stored = json.loads((home.of(KEY) / "identity.json").read_text())
+    stored = json.loads((home.cluster_folder(KEY) / "identity.json").read_text())
     assert set(stored) == {"fsid", "established"}
 
 
@@ -239,10 +239,10 @@ def test_the_generation_grows_with_the_spec_and_with_nothing_else(home):
 def test_a_generation_is_written_only_by_accept(home):
     """`with_generation` computes the next generation; only `store_generation` writes it."""
     accepted(home, cluster(mon={"count": 1}))
-    before = (home.of(KEY) / "generation.json").read_text()
+    before = (home.cluster_folder(KEY) / "generation.json").read_text()
 
     assert files.with_generation(home, cluster(mon={"count": 3})).generation == 2
-    assert (home.of(KEY) / "generation.json").read_text() == before
+    assert (home.cluster_folder(KEY) / "generation.json").read_text() == before
 
 
 def test_writing_out_a_default_gives_no_new_generation(home):
@@ -276,7 +276,7 @@ def test_a_lock_held_by_another_process_is_named_and_free_when_it_ends(home):
         other.wait()
 
     with lock.hold(KEY):
-        assert (home.of(KEY) / "lock").read_text() == f"{os.getpid()}\n"
+        assert (home.cluster_folder(KEY) / "lock").read_text() == f"{os.getpid()}\n"
 
 
 def test_clusters_do_not_lock_each_other(home):
@@ -287,7 +287,7 @@ def test_clusters_do_not_lock_each_other(home):
 
 
 def test_a_lock_that_cannot_be_opened_is_named(home):
-    (home.of(KEY) / "lock").mkdir(parents=True)
+    (home.cluster_folder(KEY) / "lock").mkdir(parents=True)
 
     with pytest.raises(StoreError, match="cannot open"), files.FileLock(home).hold(KEY):
         pass
@@ -318,13 +318,13 @@ def test_a_copied_home_is_another_owner(home, tmp_path):
 
 
 def test_whether_a_run_is_at_work_is_asked_without_a_trace(home):
-    """`held` tells whether the lock is taken, and neither creates nor changes a file."""
+    """`is_held` tells whether the lock is taken, and neither creates nor changes a file."""
     lock = files.FileLock(home)
 
-    assert not lock.held(KEY)
+    assert not lock.is_held(KEY)
     assert not home.root.exists()
     with lock.hold(KEY):
-        before = (home.of(KEY) / "lock").read_text()
-        assert lock.held(KEY)
-        assert (home.of(KEY) / "lock").read_text() == before
-    assert not lock.held(KEY)
+        before = (home.cluster_folder(KEY) / "lock").read_text()
+        assert lock.is_held(KEY)
+        assert (home.cluster_folder(KEY) / "lock").read_text() == before
+    assert not lock.is_held(KEY)

@@ -1,9 +1,9 @@
 """Test how a cluster finds, holds and releases its objects in other namespaces.
 
 A claim is an ObjectBucketClaim, and its "parts" are its ObjectBucket, Secret and ConfigMap.
-`bound_by_rook()` returns these and the StorageClass, by kind. `store.found` reads the cluster's
-resources, and `store.hold` sets a finalizer. `list_with_changed_claims` reads only the claims that
-are named or not ready; it returns None if all claims must be read.
+`bound_by_rook()` returns these and the StorageClass, by kind. `store.found` reads the
+cluster's resources, and `store.add_finalizer` sets a finalizer. `list_with_changed_claims` reads
+only the claims that are named or not ready; it returns None if all claims must be read.
 """
 
 from dataclasses import replace
@@ -66,9 +66,9 @@ def store_of(given, forbidden=(), warn=print):
 def test_a_claim_stays_with_the_cluster_that_holds_it():
     objects = {"StorageClass": storage_class(), "ObjectBucketClaim": new_claim()}
     store = store_of(objects)
-    assert store.hold(*store.found(cluster()))
+    assert store.add_finalizer(*store.found(cluster()))
     del objects["StorageClass"]
-    assert [claim.held for claim in store.found(cluster())] == [True]
+    assert [claim.has_finalizer for claim in store.found(cluster())] == [True]
     assert store_of({"ObjectBucketClaim": new_claim()}).found(cluster()) == ()
 
 
@@ -93,7 +93,7 @@ def test_a_store_waits_for_the_claims_of_all_namespaces():
 
 def test_a_bound_claim_stays_bound_after_a_failure_but_is_not_ready():
     store = store_of(bound_by_rook())
-    store.put(*store.found(cluster()), State(phase=Phase.FAILURE, message="no RGW"))
+    store.write_status(*store.found(cluster()), State(phase=Phase.FAILURE, message="no RGW"))
     (claim,) = store.found(cluster())
     assert (claim.phase, claim.ready, claim.message) == ("Bound", False, "no RGW")
 

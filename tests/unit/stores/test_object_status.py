@@ -42,7 +42,7 @@ def found(store):
 
 def put(store, phase=Phase.READY):
     """Write this phase to the object's status, and return whether the status has changed."""
-    return store.put(found(store), State(phase=phase, fields={"info": {}}))
+    return store.write_status(found(store), State(phase=phase, fields={"info": {}}))
 
 
 @pytest.mark.parametrize(

@@ -45,7 +45,7 @@ class Cluster:
         self.searching = threading.Event()
         self.secret = None
         self.runner._disks = SimpleNamespace(
-            scan_pods=self.scan_pods, mons=lambda _pods: self.mons, why_stuck={}
+            scan_pods=self.scan_pods, read_mon_folders=lambda _pods: self.mons, why_stuck={}
         )
         api = SimpleNamespace(secret=lambda _name: self.secret)
         monkeypatch.setattr(ClusterRunner, "_api", api)
@@ -116,9 +116,9 @@ def observe_with_image(cluster, monkeypatch, *, plausible, error="", check=lambd
     """Run `observe`. The image check calls `check`, and then reports `error`."""
     runner, host = cluster.runner, {"mon_services": True, "binaries": facts.PROGRAMS}
     answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
-    vars(runner._disks).update(sweep=lambda: None, notes=dict)
+    vars(runner._disks).update(delete_jobs_and_pods=lambda: None, notes=dict)
     runner._images = SimpleNamespace(
-        is_unchecked_but_plausible=lambda: plausible, trouble=lambda: check() or error
+        is_unchecked_but_plausible=lambda: plausible, image_error=lambda: check() or error
     )
     monkeypatch.setattr(runner, "_nodes", lambda: nodes.read(map(node, NAMES)))
     monkeypatch.setattr(runner, "_query_cluster", lambda *_given: answer)

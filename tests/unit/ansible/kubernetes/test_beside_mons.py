@@ -40,7 +40,7 @@ class Machine:
         self.mon_pods = ["a pod"]
         api = SimpleNamespace(pods=lambda _selector: self.mon_pods)
         monkeypatch.setattr(runner.ClusterRunner, "_api", api)
-        self.runner._disks = SimpleNamespace(reached=self.reached, scan_pods=self.scan_pods)
+        self.runner._disks = SimpleNamespace(access_pods=self.access_pods, scan_pods=self.scan_pods)
         for name, value in {
             "_run_playbook": self.ran,
             "_node_states": lambda _found: {},
@@ -51,7 +51,7 @@ class Machine:
             monkeypatch.setattr(self.runner, name, value)
 
     @contextmanager
-    def reached(self, _names, _purpose):
+    def access_pods(self, _names, _purpose):
         yield {}
 
     @contextmanager

@@ -1,8 +1,9 @@
 """A new or empty disk in the report of a discovery daemon causes a new disk scan.
 
-A look is a disk scan, and a note is its result, cached in a ConfigMap. Its `basis` is the node's
-state before the scan: a hash (`signature`) and the discovered devices. `news` and `stale` return
-whether a new scan is needed. `Disks` takes functions for the API, the CephCluster and a cancel.
+A look is a disk scan, and a note is its result, cached in a ConfigMap. Its `node_state` is the
+node's state before the scan: a hash (`signature`) and the discovered devices. `has_new_devices` and
+`requires_rescan` return whether a new scan is needed. `Disks` takes functions for the API, the
+CephCluster and a cancel.
 """
 
 import json
@@ -41,7 +42,7 @@ def rook(**devices):
     ],
 )
 def test_a_new_or_emptied_disk_needs_a_look(before, now, news):
-    assert rook(**now).news(rook(**before)) is news
+    assert rook(**now).has_new_devices(rook(**before)) is news
 
 
 def test_another_disk_of_the_same_name_needs_a_look():
@@ -49,7 +50,7 @@ def test_another_disk_of_the_same_name_needs_a_look():
         discovery.parse_rook_devices(json.dumps([{"name": "sda", "size": size, "empty": False}]))
         for size in (4096, 8192)
     )
-    assert large.news(small)
+    assert large.has_new_devices(small)
 
 
 @pytest.mark.parametrize("text", ["", "no JSON", "{}", "null", "7", '["sda"]'])
@@ -73,7 +74,7 @@ def test_a_stored_text_is_read_back():
     ],
 )
 def test_a_look_is_valid_until_its_basis_changes(now, stale):
-    assert NodeState(signature="s", discovered=rook(sda=True)).stale(now) is stale
+    assert NodeState(signature="s", discovered=rook(sda=True)).requires_rescan(now) is stale
 
 
 class Server:
@@ -94,16 +95,16 @@ def test_a_note_is_read_back_with_its_basis():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
     basis = NodeState(signature="s", discovered=rook(sda=True))
-    disks.note(HostName("node-1"), basis, {"devices": ["d"], "daemons": ["not of disks"]})
+    disks.cache_scan(HostName("node-1"), basis, {"devices": ["d"], "daemons": ["not of disks"]})
     (cached_scan,) = disks.notes().values()
-    assert cached_scan.basis == basis
+    assert cached_scan.node_state == basis
     assert cached_scan.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
 
 
 def test_a_list_of_disks_cannot_pose_as_a_note():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    disks.note(HostName("node-1"), NodeState(), {"devices": ["forged"]})
+    disks.cache_scan(HostName("node-1"), NodeState(), {"devices": ["forged"]})
     server.maps[0]["metadata"]["name"] = "local-device-node-2"
     assert disks.notes() == {}
 
@@ -116,12 +117,12 @@ def test_a_list_of_disks_that_is_too_deep_counts_as_an_empty_one():
 def test_a_disk_that_is_empty_again_as_at_the_last_scan_is_news(between):
     server, node, empty = Server(), HostName("node-1"), NodeState(discovered=rook(sda=True))
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    disks.note(node, empty, {"devices": ["d"]})
+    disks.cache_scan(node, empty, {"devices": ["d"]})
 
     for basis in (NodeState(discovered=between), NodeState(discovered=between), empty):
         disks.update_cached_states({node: basis})
 
-    assert disks.notes()[node].basis.stale(empty)
+    assert disks.notes()[node].node_state.requires_rescan(empty)
     assert disks.notes()[node].report["devices"] == ["d"]
     assert len(server.maps) == 2
 
@@ -145,7 +146,7 @@ def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, op
     monkeypatch.setattr(runner_module, "Api", Api)
     cluster = {"metadata": {"name": "c", "namespace": "storage", "uid": "u"}, "spec": {}}
     runner = cluster_runner(tmp_path, lambda: cluster, operator_namespace=operators)
-    runner._disks.discovered()
+    runner._disks.discovery_reports()
     runner._disks.notes()
 
     assert queries[0] == (asked, "app=rook-discover")
@@ -162,4 +163,4 @@ def test_rooks_maps_are_known_by_their_label_or_their_name():
         labels = {"app": "rook-discover", **node_label}
         server.put_config_map({"metadata": {"name": name, "labels": labels}, "data": data})
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    assert set(disks.discovered()) == {"node-1", "n2"}
+    assert set(disks.discovery_reports()) == {"node-1", "n2"}

@@ -1,7 +1,7 @@
 """Test which nodes get a disk scan, and when a scan must be repeated.
 
-`asked` means that Ceph has answered, so the mons have a quorum. A cached scan's `basis` is the
-node's state at that time. `facts.silent` is an unreachable host.
+`ceph_has_answered` means that Ceph has answered, so the mons have a quorum. A cached scan's
+`node_state` is the node's state at that time. `facts.silent` is an unreachable host.
 """
 
 import pytest
@@ -30,7 +30,10 @@ def cluster(*, deleted=False, **spec):
 
 def searched(raw, *, asked):
     """Return the names of the nodes whose disks are scanned for the CephCluster `raw`."""
-    return [host.name for host in disk_notes.possible_osd_nodes(raw, NODES, NOTHING, asked=asked)]
+    return [
+        host.name
+        for host in disk_notes.possible_osd_nodes(raw, NODES, NOTHING, ceph_has_answered=asked)
+    ]
 
 
 DESTROY = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
@@ -55,8 +58,8 @@ def test_only_outdated_nodes_are_looked_at_again():
     hosts = [facts.host("a"), facts.host("b"), facts.host("c"), facts.silent("d")]
     now = {host.name: NodeState(signature="now") for host in hosts}
     notes = {
-        hosts[0].name: CachedScan(basis=NodeState(signature="now"), report={}),
-        hosts[1].name: CachedScan(basis=NodeState(signature="before"), report={}),
+        hosts[0].name: CachedScan(node_state=NodeState(signature="now"), report={}),
+        hosts[1].name: CachedScan(node_state=NodeState(signature="before"), report={}),
     }
 
     assert disk_notes.hosts_to_rescan(hosts, now, notes) == ["b", "c"]
@@ -116,7 +119,7 @@ def test_a_deletion_leaves_out_a_tainted_node_that_was_never_used(
     raw = cluster(deleted=True, placement=placement, **DESTROY)
 
     hosts = disk_notes.possible_osd_nodes(
-        raw, tainted, reported(*daemons), asked=True, scanned=lambda: list(scanned)
+        raw, tainted, reported(*daemons), ceph_has_answered=True, scanned=lambda: list(scanned)
     )
 
     assert [host.name for host in hosts] == names

@@ -1,7 +1,7 @@
 """If the disks of a node can't be reached, only this node fails. Its disks never count as empty.
 
-`Disks.reached` provides pods for a step, and `Disks.scan_pods` for a look: a scan of disks, or a
-search for mon data. Both yield the pods' names by node. Inside `keeping_pods`, the pods of a look
+`Disks.access_pods` provides pods for a step, and `Disks.scan_pods` for a look: a scan of disks, or
+a search for mon data. Both yield the pods' names by node. Inside `keeping_pods`, the pods of a look
 stay for reuse. A note is the cached result of a scan.
 """
 
@@ -87,7 +87,7 @@ class Server:
 def reached(server):
     """Return the pods that a step on both nodes gets, by node."""
     disk_access = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    with disk_access.reached([ONE, TWO]) as pods:
+    with disk_access.access_pods([ONE, TWO]) as pods:
         return dict(pods)
 
 
@@ -116,7 +116,7 @@ def made(tmp_path, pods, *, canceled=False):
     def reaching(_names, _purpose=None):
         yield pods
 
-    runner._disks = SimpleNamespace(reached=reaching, why_stuck={})
+    runner._disks = SimpleNamespace(access_pods=reaching, why_stuck={})
     return runner
 
 
@@ -161,7 +161,7 @@ def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server
     with found.keeping_pods():
         scan_pods(found, ONE, TWO)
         begun = dict(server.jobs_)
-        with found.reached([ONE]) as pods:
+        with found.access_pods([ONE]) as pods:
             assert (pods, server.jobs_) == ({ONE: "pod-node-1"}, begun)
             assert server.made == 2
         assert server.jobs_ == {}
@@ -185,7 +185,7 @@ def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, found, purpos
         scan_pods(found, ONE)
         if purpose is disks.jobs.PREPARE:
             server.going = True
-        with found.reached([ONE], purpose):
+        with found.access_pods([ONE], purpose):
             assert server.made == 2
 
 
@@ -243,9 +243,9 @@ def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, found):
     state = {"terminated": {"message": "done"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": state}]
     with found.scan_pods([ONE, TWO], disks.jobs.MON_SEARCH) as pods:
-        assert found.mons(pods) == {ONE: (), TWO: ()}
+        assert found.read_mon_folders(pods) == {ONE: (), TWO: ()}
         server.steps = []
-        assert found.mons(pods) == {}
+        assert found.read_mon_folders(pods) == {}
 
 
 @pytest.mark.parametrize(("starts_after", "jobs_made"), [(2, 1), (60, 2)])
@@ -265,7 +265,7 @@ def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_tha
     server.steps = [{"name": disks.mon_folders.STEP, "state": {"terminated": {"message": "done"}}}]
     with found.keeping_pods():
         with found.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
-            assert (found.mons(pods), clock[0]) == ({ONE: ()}, 0)
+            assert (found.read_mon_folders(pods), clock[0]) == ({ONE: ()}, 0)
         server.steps = []
         assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
         assert (clock[0], server.made) == (starts_after, jobs_made)

@@ -77,8 +77,8 @@ def trouble(api, *, is_upgrade=True, **fields):
     """Check the image, and return why it is refused, or "". `fields` are added to the spec."""
     spec = {"cephVersion": {"image": IMAGE}, "placement": {"mon": {"nodeAffinity": {"x": 1}}}}
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}, "spec": spec | fields}
-    detector = versions.Detector(lambda: api, lambda: cluster, lambda: False)
-    return detector.trouble(is_upgrade=is_upgrade)
+    detector = versions.ImageDetector(lambda: api, lambda: cluster, lambda: False)
+    return detector.image_error(is_upgrade=is_upgrade)
 
 
 def test_each_ready_node_with_daemons_tries_the_image_once():

@@ -1,9 +1,9 @@
 """Test which images may be used, based on their output of `ceph --version`.
 
-A `Detector` runs that command in a Job, and caches the output in a ConfigMap. It takes functions
-for the API, the CephCluster and a cancel, and optionally one (`begun`) that announces a detection.
-`trouble()` returns why the image is refused, or "". `detected()` returns the cached result, and
-`presumed()` falls back on the image's tag.
+A `ImageDetector` runs that command in a Job, and caches the output in a ConfigMap. It takes
+functions for the API, the CephCluster and a cancel, and optionally one (`begun`) that announces a
+detection. `image_error()` returns why the image is refused, or "". `detected()` returns the cached
+result, and `detected_or_from_tag()` falls back on the image's tag.
 """
 
 from unittest import mock
@@ -67,7 +67,7 @@ class Told:
 def image(**data):
     """Return what is known about the image if the ConfigMap has this data."""
     cluster = {"spec": {"cephVersion": {"image": IMAGE}}}
-    return versions.Detector(lambda: Told(**data), lambda: cluster, lambda: False).detected()
+    return versions.ImageDetector(lambda: Told(**data), lambda: cluster, lambda: False).detected()
 
 
 @pytest.mark.parametrize(
@@ -76,8 +76,8 @@ def image(**data):
 )
 def test_only_a_preview_trusts_the_tag(name, expected):
     cluster = {"spec": {"cephVersion": {"image": name}}}
-    detector = versions.Detector(Told, lambda: cluster, lambda: False)
-    assert (detector.presumed().version, detector.detected().version) == (expected, "")
+    detector = versions.ImageDetector(Told, lambda: cluster, lambda: False)
+    assert (detector.detected_or_from_tag().version, detector.detected().version) == (expected, "")
 
 
 def test_what_an_image_holds_is_remembered():
@@ -131,7 +131,10 @@ def asked(**data):
     calls = []
     api = Asking(calls, **data)
     begun = lambda: calls.append("told")  # noqa: E731
-    assert versions.Detector(lambda: api, lambda: cluster, lambda: False, begun).trouble() == ""
+    assert (
+        versions.ImageDetector(lambda: api, lambda: cluster, lambda: False, begun).image_error()
+        == ""
+    )
     return calls
 
 
@@ -156,7 +159,7 @@ def test_an_unchecked_image_is_plausible_if_its_tag_is_a_supported_version(tag, 
     name = f"quay.io/ceph/ceph:{tag}"
     api = Told(image=name, stdout="ceph version 20.2.4") if checked else Told()
     cluster = {"spec": {"cephVersion": {"image": name}}}
-    detector = versions.Detector(lambda: api, lambda: cluster, lambda: False)
+    detector = versions.ImageDetector(lambda: api, lambda: cluster, lambda: False)
     assert detector.is_unchecked_but_plausible() is expected
 
 
@@ -172,8 +175,8 @@ def test_an_image_that_cannot_be_pulled_is_named_without_waiting():
     api.pods.side_effect, api.create_job.return_value = pods, JOB
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
     cluster["spec"] = {"cephVersion": {"image": IMAGE}}
-    detector = versions.Detector(lambda: api, lambda: cluster, lambda: api.pods.call_count > 6)
-    assert detector.trouble().endswith(f"{IMAGE}: ImagePullBackOff no such tag")
+    detector = versions.ImageDetector(lambda: api, lambda: cluster, lambda: api.pods.call_count > 6)
+    assert detector.image_error().endswith(f"{IMAGE}: ImagePullBackOff no such tag")
     assert api.pods.call_count == 5
 
 
@@ -186,12 +189,12 @@ def test_a_retry_is_not_announced_but_another_image_is():
     version, announced = {}, []
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
     cluster["spec"] = {"cephVersion": version}
-    detector = versions.Detector(
+    detector = versions.ImageDetector(
         lambda: api, lambda: cluster, lambda: False, lambda: announced.append(version["image"])
     )
     for image in ("one", "one", "two"):
         version["image"] = image
-        assert "ImagePullBackOff" in detector.trouble()
+        assert "ImagePullBackOff" in detector.image_error()
     assert (announced, api.create_job.call_count) == (["one", "two"], 3)
 
 
@@ -201,7 +204,7 @@ def detector_with(pods, refusal=""):
     api.create_job.return_value, api.pod_refusal.return_value = JOB, refusal
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
     cluster["spec"] = {"cephVersion": {"image": IMAGE}}
-    return versions.Detector(lambda: api, lambda: cluster, lambda: False)
+    return versions.ImageDetector(lambda: api, lambda: cluster, lambda: False)
 
 
 def test_the_pod_of_an_earlier_job_does_not_answer_for_the_image():
@@ -211,7 +214,7 @@ def test_the_pod_of_an_earlier_job_does_not_answer_for_the_image():
 
     earlier = {"name": "old", "ownerReferences": [{"uid": "earlier job"}]}
     pods = [ended(earlier, "could not be located"), ended(OWNED, "ceph version 20.2.4 (0) t")]
-    assert detector_with(pods).trouble() == ""
+    assert detector_with(pods).image_error() == ""
 
 
 UNSCHEDULABLE = {"type": "PodScheduled", "status": "False", "message": "0/3 nodes are available"}
@@ -227,4 +230,4 @@ UNSCHEDULABLE = {"type": "PodScheduled", "status": "False", "message": "0/3 node
 def test_a_job_that_cannot_start_ends_the_wait_with_the_reason(monkeypatch, pods, refusal, reason):
     monkeypatch.setattr(job_pods.pending_pods, "GRACE_SECONDS", 0.0)
     with pytest.raises(StoreError, match=f"detect-version does not start: {reason}"):
-        detector_with(pods, refusal).trouble(is_upgrade=True)
+        detector_with(pods, refusal).image_error(is_upgrade=True)

@@ -56,7 +56,7 @@ def test_a_table_of_routes_is_parsed_once_for_each_content(tmp_path):
         parsed.append(text)
         return {"text": text.decode()}
 
-    read = launcher.remembering(parse, tmp_path / "cache/a")
+    read = launcher.with_json_cache(parse, tmp_path / "cache/a")
     assert [read(text, "")["text"] for text in (b"old", b"old", b"new")] == ["old", "old", "new"]
     (tmp_path / "cache").chmod(0o777)
     read(b"old", "")

@@ -69,7 +69,7 @@ class Scene:
         self.starts.append(self.time)
         result = self.script.pop(0)(self, workstation)
         if not self.script:
-            self.watch.signals.ended = signal.SIGTERM
+            self.watch.signals.stop_signal = signal.SIGTERM
         return result
 
     def pause(self, seconds):
@@ -78,28 +78,28 @@ class Scene:
         if self.resting:
             self.resting.pop(0)(self)
 
-    def until_ended(self):
+    def run_until_signal(self):
         """Run the loop, and return the number of the signal that ended it."""
         self.watch = Watch(
             manifest=str(self.manifest),
             inventories=(self.inventory,),
             pace=Pace(interval=INTERVAL),
             notifier=Notifier(address=""),
-            ways=Callbacks(
-                files=lambda: (self.manifest,),
-                read=self.read,
-                workstation=Station,
+            callbacks=Callbacks(
+                list_manifest_files=lambda: (self.manifest,),
+                read_manifest=self.read,
+                build_workstation=Station,
                 run=self.run,
                 conclude=lambda _station, result: Conclusion(
                     text="converged" if result is DONE else "blocked", converged=result is DONE
                 ),
-                tell=self.told.append,
+                print_line=self.told.append,
                 pause=self.pause,
                 clock=lambda: self.time,
-                chance=lambda: 0.5,
+                random_fraction=lambda: 0.5,
             ),
         )
-        return self.watch.until_ended()
+        return self.watch.run_until_signal()
 
 
 def done(_scene, _station):
@@ -154,14 +154,14 @@ def scene(tmp_path, monkeypatch):
 def test_it_runs_at_once_and_again_after_the_interval(scene):
     watcher = scene(done, done)
 
-    assert watcher.until_ended() == signal.SIGTERM
+    assert watcher.run_until_signal() == signal.SIGTERM
     assert watcher.starts == [0.0, pytest.approx(INTERVAL, abs=0.1)]
     assert watcher.told == ["converged", "converged"]
 
 
 def test_a_run_that_did_not_converge_is_repeated_sooner(scene):
     watcher = scene(blocked, refused, done, done)
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     waits = [
         after - before for before, after in zip(watcher.starts, watcher.starts[1:], strict=False)
@@ -174,14 +174,14 @@ def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(scene):
     # The timeout is 600 s, so 2.5 s of it are left.
     cluster_facts = replace(facts.healthy(), outages={"c": Outage(since=None, seconds=597.5)})
     watcher = scene(lambda *_: Result(plan=Plan(), facts=cluster_facts), done)
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.starts == [0.0, pytest.approx(3, abs=0.1)]
 
 
 def test_it_runs_again_when_the_plan_asks_for_that(scene):
     watcher = scene(lambda *_: Result(plan=Plan(again=4)), done)
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.starts == [0.0, pytest.approx(4, abs=0.1)]
 
@@ -191,7 +191,7 @@ UNUSABLE = "Error: hosts.yml: all.hosts: none"
 
 def test_the_same_reason_for_no_run_is_printed_once(scene):
     watcher = scene(unusable, unusable, unusable, refused, refused, unusable, done, unusable, done)
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.told == [
         UNUSABLE,
@@ -209,7 +209,7 @@ def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(scene)
 
     waits = [lambda _scene: None] * 3
     watcher = scene(unusable, unusable, done, resting=[write("1"), *waits, write("2")])
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
     assert watcher.starts[-1] < 10  # sooner than the first retry
@@ -217,17 +217,17 @@ def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(scene)
 
 def test_sighup_repeats_the_reason_for_no_run(scene):
     def ask(scene):
-        scene.watch.signals.again = True
+        scene.watch.signals.rerun_requested = True
 
     watcher = scene(unusable, unusable, done, resting=[ask])
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
 
 
 def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(scene):
     watcher = scene(writes("3"), done)
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.started == [1, 3]
     assert watcher.told == [
@@ -239,7 +239,7 @@ def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(scene):
 
 def test_a_changed_inventory_cuts_the_run_off_too(scene):
     watcher = scene(writes("all: {}", inventory=True), done)
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.started == [1, 1]
     assert "the inventory changed" in watcher.told[0]
@@ -251,7 +251,7 @@ def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(scene):
         return DONE
 
     watcher = scene(same, done)
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.told == ["converged", "converged"]
     assert watcher.starts[1] < INTERVAL
@@ -269,7 +269,7 @@ def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(scene):
         scene.manifest.write_text("3")
 
     watcher = scene(spoil, done, resting=[lambda _scene: None, much_later, much_later, mend])
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.started == [1, 3]
     assert watcher.told == ["converged", "Error: bad; waiting for a change", "converged"]
@@ -281,7 +281,7 @@ def test_a_manifest_of_another_cluster_is_not_run(scene):
         return DONE
 
     watcher = scene(rename, done, resting=[*[lambda _scene: None] * 3, end])
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.started == [1]
     assert "is about rook-ceph/other now, and this watches rook-ceph/test" in watcher.told[1]
@@ -289,38 +289,38 @@ def test_a_manifest_of_another_cluster_is_not_run(scene):
 
 def end(scene):
     """End the loop as SIGINT does."""
-    scene.watch.signals.ended = signal.SIGINT
+    scene.watch.signals.stop_signal = signal.SIGINT
 
 
 def test_sighup_runs_again_now(scene):
     def ask(scene):
-        scene.watch.signals.again = True
+        scene.watch.signals.rerun_requested = True
 
     watcher = scene(done, done, resting=[ask])
-    watcher.until_ended()
+    watcher.run_until_signal()
 
     assert watcher.starts[1] < 1
 
 
 def test_an_end_cuts_the_run_off(scene):
     def run(scene, workstation):
-        scene.watch.signals.ended = signal.SIGTERM
+        scene.watch.signals.stop_signal = signal.SIGTERM
         return until_cut_off(workstation)
 
     watcher = scene(run)
 
-    assert watcher.until_ended() == signal.SIGTERM
+    assert watcher.run_until_signal() == signal.SIGTERM
     assert watcher.told == ["blocked"]
 
 
 def test_a_signal_that_the_run_took_ends_the_watch(scene):
     def run(_scene, workstation):
-        workstation.interruption.number = signal.SIGINT
+        workstation.interruption.signal_number = signal.SIGINT
         return CANCELED
 
     watcher = scene(run, done)
 
-    assert watcher.until_ended() == signal.SIGINT
+    assert watcher.run_until_signal() == signal.SIGINT
     assert watcher.started == [1]
 
 
@@ -329,4 +329,4 @@ def test_a_manifest_that_is_bad_from_the_beginning_is_refused(scene):
     watcher.manifest.write_text("bad")
 
     with pytest.raises(UnusableError, match="Error: bad"):
-        watcher.until_ended()
+        watcher.run_until_signal()

@@ -13,14 +13,14 @@ def test_an_end_is_noted_with_its_number(number):
     signals = Signals()
     with signals.catch_signals():
         os.kill(os.getpid(), number)
-    assert (signals.ended, signals.again) == (number, False)
+    assert (signals.stop_signal, signals.rerun_requested) == (number, False)
 
 
 def test_sighup_asks_for_another_look():
     signals = Signals()
     with signals.catch_signals():
         os.kill(os.getpid(), signal.SIGHUP)
-    assert (signals.ended, signals.again) == (0, True)
+    assert (signals.stop_signal, signals.rerun_requested) == (0, True)
 
 
 def test_handlers_are_put_back():

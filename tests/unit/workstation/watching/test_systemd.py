@@ -12,7 +12,7 @@ def test_systemd_hears_all_of_it(tmp_path, abstract):
     address = f"@{tmp_path}/notify" if abstract else str(tmp_path / "notify")
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
         systemd.bind(address.replace("@", "\0", 1))
-        notifier = Notifier.of({"NOTIFY_SOCKET": address})
+        notifier = Notifier.from_environment({"NOTIFY_SOCKET": address})
         notifier.ready()
         notifier.status("blocked:\n  no quorum")
         notifier.alive()
@@ -23,4 +23,4 @@ def test_systemd_hears_all_of_it(tmp_path, abstract):
 
 @pytest.mark.parametrize("environment", [{}, {"NOTIFY_SOCKET": "/nowhere/socket"}])
 def test_without_a_listener_there_is_no_error(environment):
-    Notifier.of(environment).ready()
+    Notifier.from_environment(environment).ready()
