@@ -16,16 +16,16 @@ NAMES = sorted(role.name for role in ROLES.iterdir() if role.name != "cluster") 
 GIVEN = {"ceph_orchestrator", "ceph_targets"}
 
 
-def read(path: Path) -> Any:
+def read_yaml(path: Path) -> Any:
     return yaml.safe_load(path.read_text()) if path.exists() else {}
 
 
-def options(role: str) -> Mapping[str, Mapping[str, Any]]:
+def role_options(role: str) -> Mapping[str, Mapping[str, Any]]:
     """Return the options of all entry points of a role.
 
     An option that several entry points share must have the same texts in each.
     """
-    specs = read(ROLES / role / "meta" / "argument_specs.yml")["argument_specs"]
+    specs = read_yaml(ROLES / role / "meta" / "argument_specs.yml")["argument_specs"]
     by_name: dict[str, Mapping[str, Any]] = {}
     for entry in specs.values():
         for name, option in entry.get("options", {}).items():
@@ -40,14 +40,16 @@ def options(role: str) -> Mapping[str, Mapping[str, Any]]:
 @pytest.mark.parametrize("role", NAMES)
 def test_defaults_are_the_documented_ones(role: str) -> None:
     documented = {
-        name: option["default"] for name, option in options(role).items() if "default" in option
+        name: option["default"]
+        for name, option in role_options(role).items()
+        if "default" in option
     }
-    assert (read(ROLES / role / "defaults" / "main.yml") or {}) == documented
+    assert (read_yaml(ROLES / role / "defaults" / "main.yml") or {}) == documented
 
 
 @pytest.mark.parametrize("role", NAMES)
 def test_every_option_has_a_type_and_a_description(role: str) -> None:
-    for name, option in options(role).items():
+    for name, option in role_options(role).items():
         assert option.get("type"), name
         assert option.get("description"), name
 
@@ -66,7 +68,7 @@ def test_every_variable_that_a_role_reads_is_an_option(role: str) -> None:
     variables = set(re.findall(r"(?<![\w.'\"-])((?:ceph|%s)_\w+)\b(?!:)" % role, code))  # noqa: UP031
     tags = {f"{role}_{intent}" for intent in ("preflight", "prepare", "run")}
     results = set(re.findall(r"register: (\w+)", code))
-    assert variables - GIVEN - tags - results <= set(options(role))
+    assert variables - GIVEN - tags - results <= set(role_options(role))
 
 
 def test_each_role_has_the_shape_of_all_roles() -> None:

@@ -13,12 +13,14 @@ THEIRS = Path(__file__).with_name("ceph_ansible_variables.txt").read_text().part
 CONDITIONS = {"when", "that", "until", "failed_when", "changed_when"}
 
 
-def names(value: object, key: str = "") -> Iterator[str]:
+def variable_names(value: object, key: str = "") -> Iterator[str]:
     """Yield the names of the variables in all templates and conditions of a YAML document."""
     if isinstance(value, dict):
-        yield from (name for child_key, child in value.items() for name in names(child, child_key))
+        yield from (
+            name for child_key, child in value.items() for name in variable_names(child, child_key)
+        )
     elif isinstance(value, list):
-        yield from (name for element in value for name in names(element, key))
+        yield from (name for element in value for name in variable_names(element, key))
     elif isinstance(value, str):
         text = f"{{{{ {value} }}}}" if key in CONDITIONS else value
         name_nodes = (
@@ -32,5 +34,5 @@ def names(value: object, key: str = "") -> Iterator[str]:
 def test_the_only_shared_name_is_one_that_each_step_for_osds_sets_itself() -> None:
     # `[tvd]*` matches tasks, templates, vars and defaults.
     files = [*ROOT.glob("roles/*/[tvd]*/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
-    read = {name for path in files for name in names(yaml.safe_load(path.read_text()))}
+    read = {name for path in files for name in variable_names(yaml.safe_load(path.read_text()))}
     assert read & {*THEIRS.split()} == {"osd_crush_location"}

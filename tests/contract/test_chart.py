@@ -18,7 +18,7 @@ OPERATOR = ("Deployment", "rook-ceph-operator")
 Objects = dict[tuple[str, str], dict[str, Any]]
 
 
-def objects(texts: Iterable[str]) -> Objects:
+def parse_objects(texts: Iterable[str]) -> Objects:
     """Parse YAML texts, and return their objects by kind and name."""
     bodies = (
         body for text in texts for body in yaml.load_all(text, Loader=yaml.CSafeLoader) if body
@@ -29,20 +29,20 @@ def objects(texts: Iterable[str]) -> Objects:
 def plain_deploy_objects() -> Objects:
     """Return the objects of deploy/ except the Namespace, which Helm creates with an option."""
     listed = yaml.safe_load((ROOT / "deploy" / "kustomization.yaml").read_text())["resources"]
-    by_key = objects((ROOT / "deploy" / name).read_text() for name in listed)
+    by_key = parse_objects((ROOT / "deploy" / name).read_text() for name in listed)
     del by_key["Namespace", "rook-ceph"]
     return by_key
 
 
-def rendered(values: Mapping[str, Any] | None = None, namespace: str = "rook-ceph") -> Objects:
+def render_chart(values: Mapping[str, Any] | None = None, namespace: str = "rook-ceph") -> Objects:
     """Return the objects that the chart renders with these values."""
     chart = helm.Chart.load(str(CHART))
-    return objects(chart.render(dict(values or {}), name="any", namespace=namespace).values())
+    return parse_objects(chart.render(dict(values or {}), name="any", namespace=namespace).values())
 
 
 def operator_pod_spec(values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the spec of the operator's pod, as rendered with these values."""
-    return rendered(values)[OPERATOR]["spec"]["template"]["spec"]
+    return render_chart(values)[OPERATOR]["spec"]["template"]["spec"]
 
 
 def is_kept(body: Mapping[str, Any]) -> bool:
@@ -54,18 +54,18 @@ def test_an_uninstall_leaves_the_accounts_of_the_daemons_and_the_policies():
     texts = (
         (ROOT / "deploy" / name).read_text() for name in ("rbac/daemons.yaml", "admission.yaml")
     )
-    kept = {key for key, body in rendered({"admissionPolicy": True}).items() if is_kept(body)}
-    assert kept == {key for key in objects(texts) if key[1] != "rook-discover"}
+    kept = {key for key, body in render_chart({"admissionPolicy": True}).items() if is_kept(body)}
+    assert kept == {key for key in parse_objects(texts) if key[1] != "rook-discover"}
 
 
 def test_it_renders_the_same_objects():
     expected = plain_deploy_objects()
     crds = {name: expected.pop(name) for name in tuple(expected) if name[0] == CRD}
-    from_chart = rendered({"serveCOSI": True, "admissionPolicy": True})
+    from_chart = render_chart({"serveCOSI": True, "admissionPolicy": True})
     for body in filter(is_kept, from_chart.values()):
         del body["metadata"]["annotations"]
     assert from_chart == expected
-    assert objects(crd_file["data"] for crd_file in helm.Chart.load(str(CHART)).crds) == crds
+    assert parse_objects(crd_file["data"] for crd_file in helm.Chart.load(str(CHART)).crds) == crds
     assert {name for _, name in crds} == {kind.crd for kind in DEFINED}
 
 
@@ -88,9 +88,9 @@ def test_its_version_is_the_packages():
 
 def test_everything_goes_into_the_release_s_namespace():
     assert "rook-ceph" not in {
-        body["metadata"].get("namespace") for body in rendered(namespace="storage").values()
+        body["metadata"].get("namespace") for body in render_chart(namespace="storage").values()
     }
-    bindings = [body for body in rendered(namespace="storage").values() if "subjects" in body]
+    bindings = [body for body in render_chart(namespace="storage").values() if "subjects" in body]
     namespaces = {subject["namespace"] for binding in bindings for subject in binding["subjects"]}
     assert namespaces == {"storage"}
 
@@ -113,7 +113,7 @@ def test_values_reach_the_operator_s_pod():
     assert spec["priorityClassName"] == "system-cluster-critical"
     assert spec["tolerations"] == tolerations
     assert spec["affinity"] == {"nodeAffinity": {}}
-    template = rendered(values)[OPERATOR]["spec"]["template"]
+    template = render_chart(values)[OPERATOR]["spec"]["template"]
     assert template["metadata"]["annotations"]["note"] == "mine"
 
 
@@ -125,19 +125,19 @@ def test_a_value_that_is_misspelt_or_of_the_wrong_kind_is_refused(values):
 
 
 def test_the_rights_in_the_namespaces_of_tenants_can_be_left_out():
-    left_out = set(rendered()) - set(rendered({"serveTenants": False}))
+    left_out = set(render_chart()) - set(render_chart({"serveTenants": False}))
     assert left_out == {
         (kind, "rook-ceph-tenants") for kind in ("ClusterRole", "ClusterRoleBinding")
     }
 
 
 def test_the_discovery_of_disks_can_be_left_out():
-    assert ("DaemonSet", "rook-discover") in rendered()
-    assert ("DaemonSet", "rook-discover") not in rendered({"enableDiscoveryDaemon": False})
+    assert ("DaemonSet", "rook-discover") in render_chart()
+    assert ("DaemonSet", "rook-discover") not in render_chart({"enableDiscoveryDaemon": False})
 
 
 def test_the_discovery_of_disks_is_not_privileged():
-    pod = rendered()["DaemonSet", "rook-discover"]["spec"]["template"]["spec"]
+    pod = render_chart()["DaemonSet", "rook-discover"]["spec"]["template"]["spec"]
     (container,) = pod["containers"]
     assert pod["securityContext"]["runAsNonRoot"] is True
     assert container["securityContext"]["allowPrivilegeEscalation"] is False
@@ -147,7 +147,7 @@ def test_the_discovery_of_disks_is_not_privileged():
 
 
 def test_without_tenants_and_cosi_no_account_has_the_secrets_of_other_namespaces():
-    from_chart = rendered({"serveTenants": False})
+    from_chart = render_chart({"serveTenants": False})
     rules = [
         rule
         for key, role in from_chart.items()
@@ -159,7 +159,7 @@ def test_without_tenants_and_cosi_no_account_has_the_secrets_of_other_namespaces
 
 
 def test_the_admission_policy_is_for_the_release_s_namespace():
-    from_chart = rendered({"admissionPolicy": True}, "storage")
+    from_chart = render_chart({"admissionPolicy": True}, "storage")
     matched = from_chart["ValidatingAdmissionPolicy", "rook-ceph-daemons"]["spec"][
         "matchConstraints"
     ]
@@ -169,19 +169,19 @@ def test_the_admission_policy_is_for_the_release_s_namespace():
 
 
 def test_with_all_namespaces_the_crds_are_guarded_wherever_the_clusters_are():
-    from_chart = rendered({"admissionPolicy": True, "allNamespaces": True})
+    from_chart = render_chart({"admissionPolicy": True, "allNamespaces": True})
     specs = [body["spec"] for key, body in from_chart.items() if key[1] == "rook-ceph-installation"]
     assert [{"paramKind", "paramRef"} & set(spec) for spec in specs] == [set(), set()]
 
 
 def test_one_value_gives_the_setting_and_the_rights_for_all_namespaces():
     settings = ("ConfigMap", "rook-ceph-operator-config")
-    expected = rendered() | objects(
+    expected = render_chart() | parse_objects(
         [(ROOT / "deploy" / "all-namespaces" / "rbac.yaml").read_text()]
     )
     expected[settings]["data"]["ROOK_CURRENT_NAMESPACE_ONLY"] = "false"
 
-    assert rendered({"allNamespaces": True}) == expected
+    assert render_chart({"allNamespaces": True}) == expected
 
 
 def test_a_volume_for_backups_is_mounted():
@@ -193,7 +193,10 @@ def test_a_volume_for_backups_is_mounted():
 
 def test_a_second_release_shares_no_cluster_wide_name_with_the_first():
     values = {"serveCOSI": True, "admissionPolicy": True}
-    first, second = rendered(values), rendered(values | {"besideAnotherOperator": True}, "second")
+    first, second = (
+        render_chart(values),
+        render_chart(values | {"besideAnotherOperator": True}, "second"),
+    )
     cluster_wide = {
         key: body for key, body in second.items() if "namespace" not in body["metadata"]
     }

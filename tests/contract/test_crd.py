@@ -31,18 +31,18 @@ TYPE = ("type", "x-kubernetes-int-or-string")
 KNOWN_DIFFERENCES = yaml.safe_load(rook_fields.TABLE.with_stem("rook_differences").read_text())
 
 
-def whole(raw: Mapping[str, Any]) -> Mapping[str, Any]:
+def openapi_schema(raw: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the OpenAPI schema of a CRD."""
     return raw["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
 
 
-def part(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
+def field_schemas(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
     """Return the schema of each field of a CRD's `spec` or `status`, by path."""
-    return dict(structural.walk(whole(raw)["properties"].get(name, {"type": "object"})))
+    return dict(structural.walk(openapi_schema(raw)["properties"].get(name, {"type": "object"})))
 
 
 @pytest.fixture
-def rooks(kind: Kind) -> Mapping[str, Any]:
+def rook_crd_summary(kind: Kind) -> Mapping[str, Any]:
     """The summary of Rook's CRD for the kind."""
     return rook_fields.recorded_kinds()[kind.name]
 
@@ -59,18 +59,18 @@ def test_no_definition_is_left_of_a_kind_that_is_not_read():
 
 
 @each_kind
-def test_names_columns_and_subresources_are_rooks(kind, rooks):
+def test_names_columns_and_subresources_are_rooks(kind, rook_crd_summary):
     ours = crd(kind)
     if kind.name in {"CephCOSIDriver", "ObjectBucketClaim"}:  # Rook gives these no columns
         ours["spec"]["versions"][0]["additionalPrinterColumns"] = []
     if kind.name == "CephFilesystem":  # Rook prints the number of active MDS as a text
         ours["spec"]["versions"][0]["additionalPrinterColumns"][0]["type"] = "string"
 
-    assert rook_fields.outline(ours) == rooks["outline"]
+    assert rook_fields.outline(ours) == rook_crd_summary["outline"]
     assert ours["spec"]["versions"][0]["subresources"]["status"] == {}
 
 
-def narrower(ours: Mapping[str, Any], theirs: Mapping[str, Any]) -> Iterator[str]:
+def narrowing_constraints(ours: Mapping[str, Any], theirs: Mapping[str, Any]) -> Iterator[str]:
     """Name the constraints of a field that refuse or drop something that Rook takes."""
     holds = {
         "required": set(ours.get("required", ())) <= set(theirs.get("required", ())),
@@ -84,13 +84,15 @@ def narrower(ours: Mapping[str, Any], theirs: Mapping[str, Any]) -> Iterator[str
     return (name for name, is_met in holds.items() if not is_met)
 
 
-def differences(kind: Kind, rooks: Mapping[str, Any], section: str) -> Iterator[str]:
+def differences_from_rook(
+    kind: Kind, rook_crd_summary: Mapping[str, Any], section: str
+) -> Iterator[str]:
     """Yield `PATH: WHAT` for each field of Rook that ours lacks, types otherwise or narrows."""
-    ours = part(crd(kind), section)
+    ours = field_schemas(crd(kind), section)
     free_form = tuple(
         f"{path}." for path, field in ours.items() if OPEN in field and "properties" not in field
     )
-    for path, theirs in structural.walk({"type": "object", **rooks[section]}):
+    for path, theirs in structural.walk({"type": "object", **rook_crd_summary[section]}):
         name = f"{section}.{path}".rstrip(".")
         if path not in ours:
             if not path.startswith(free_form):
@@ -98,22 +100,27 @@ def differences(kind: Kind, rooks: Mapping[str, Any], section: str) -> Iterator[
         elif any(ours[path].get(key) != theirs.get(key) for key in TYPE):
             yield f"{name}: type"
         elif section == "spec":
-            yield from (f"{name}: {what}" for what in narrower(ours[path], theirs))
+            yield from (f"{name}: {what}" for what in narrowing_constraints(ours[path], theirs))
 
 
 @each_kind
-def test_each_field_of_rook_is_there_with_its_type_and_no_narrower(kind, rooks):
-    listed = [*differences(kind, rooks, "spec"), *differences(kind, rooks, "status")]
+def test_each_field_of_rook_is_there_with_its_type_and_no_narrower(kind, rook_crd_summary):
+    listed = [
+        *differences_from_rook(kind, rook_crd_summary, "spec"),
+        *differences_from_rook(kind, rook_crd_summary, "status"),
+    ]
 
     assert listed == KNOWN_DIFFERENCES.get(kind.name, [])
 
 
 @pytest.mark.parametrize("kind", [CEPH_CLUSTER], ids=["CephCluster"])
-def test_cel_rules_stand_at_the_same_fields_as_rooks(kind, rooks):
-    fields = part(crd(kind), "spec").items()
+def test_cel_rules_stand_at_the_same_fields_as_rooks(kind, rook_crd_summary):
+    fields = field_schemas(crd(kind), "spec").items()
     ours = {path: len(field.get("x-kubernetes-validations", ())) for path, field in fields}
 
-    assert ours == {path: field.get("rules", 0) for path, field in structural.walk(rooks["spec"])}
+    assert ours == {
+        path: field.get("rules", 0) for path, field in structural.walk(rook_crd_summary["spec"])
+    }
     assert sum(ours.values()) == 13
 
 
@@ -126,7 +133,10 @@ def test_it_fits_into_the_annotation_that_kubectl_apply_writes(kind):
 
 @each_kind
 def test_the_schema_is_structural_and_sets_no_defaults(kind):
-    for path, schema in (*part(crd(kind), "spec").items(), *part(crd(kind), "status").items()):
+    for path, schema in (
+        *field_schemas(crd(kind), "spec").items(),
+        *field_schemas(crd(kind), "status").items(),
+    ):
         assert "default" not in schema, "a default would be a change of the spec by the server"
         assert "$ref" not in schema, path
         assert schema.get("type") or schema.get("x-kubernetes-int-or-string"), path

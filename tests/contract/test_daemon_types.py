@@ -14,7 +14,7 @@ from orchestrator.shared import daemon_types
 from tests.contract.paths import ROOT
 
 
-def role(name: str, file: str) -> Any:
+def read_role_file(name: str, file: str) -> Any:
     """Return the parsed content of a YAML file of a role."""
     return yaml.safe_load((ROOT / "roles" / name / file).read_text())
 
@@ -27,13 +27,15 @@ def test_both_tables_have_the_same_types_in_the_same_order() -> None:
 
 
 def test_the_role_cleanup_takes_daemons_of_all_types() -> None:
-    options = role("cleanup", "meta/argument_specs.yml")["argument_specs"]["main"]["options"]
+    options = read_role_file("cleanup", "meta/argument_specs.yml")["argument_specs"]["main"][
+        "options"
+    ]
     assert options["cleanup_daemons"]["options"]["type"]["choices"] == list(DaemonType)
 
 
 @pytest.mark.parametrize("kind", [kind for kind in DaemonType if kind.about.caps])
 def test_the_role_of_a_type_makes_users_with_its_caps(kind: DaemonType) -> None:
-    mirrors = role("mirror_daemons", "vars/main.yml")["_mirror_daemons_users"]
-    users = mirrors.get(kind) or role(str(kind), "vars/main.yml")[f"_{kind}_user"]
+    mirrors = read_role_file("mirror_daemons", "vars/main.yml")["_mirror_daemons_users"]
+    users = mirrors.get(kind) or read_role_file(str(kind), "vars/main.yml")[f"_{kind}_user"]
     assert users["caps"] == kind.about.caps
     assert users["entity"] == kind.about.entity("{id}")

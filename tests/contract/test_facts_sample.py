@@ -13,7 +13,7 @@ from tests.contract.paths import ROOT
 MODULE = ROOT / "plugins" / "modules" / "ceph_host_info.py"
 
 
-def documented(result: str) -> dict[str, Any]:
+def documented_result(result: str) -> dict[str, Any]:
     """Return one documented result of the module, built from the samples of its fields."""
     for node in ast.parse(MODULE.read_text()).body:
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == "RETURN":
@@ -24,7 +24,7 @@ def documented(result: str) -> dict[str, Any]:
 
 
 def test_the_sample_of_a_host_parses_whole() -> None:
-    sample = documented("host")
+    sample = documented_result("host")
     host = parse_host(HostName("store-a"), sample)
     assert host.reachable, host.error
     assert (host.hostname, host.ceph_version) == (sample["hostname"], sample["ceph_version"])
@@ -38,7 +38,7 @@ def test_the_sample_of_a_host_parses_whole() -> None:
 
 
 def test_the_sample_of_a_cluster_parses_whole() -> None:
-    sample = documented("cluster")
+    sample = documented_result("cluster")
     cluster = parse_cluster(sample)
     assert cluster.errors == tuple(sample["errors"])
     assert cluster.fsid == sample["fsid"]

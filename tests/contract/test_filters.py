@@ -16,7 +16,7 @@ FOLDER = ROOT / "plugins" / "filter"
 FILTERS = FilterModule().filters()
 
 
-def documented(name: str) -> dict[str, Any]:
+def filter_documentation(name: str) -> dict[str, Any]:
     """Return the YAML file of a filter, with DOCUMENTATION, EXAMPLES and RETURN."""
     document: dict[str, Any] = yaml.safe_load((FOLDER / f"{name}.yml").read_text())
     return document
@@ -28,7 +28,7 @@ def test_filters_and_their_documents_are_the_same() -> None:
 
 @pytest.mark.parametrize("name", sorted(FILTERS))
 def test_a_document_is_complete(name: str) -> None:
-    document = documented(name)
+    document = filter_documentation(name)
     about = document["DOCUMENTATION"]
     assert about["name"] == name
     assert about["short_description"]
@@ -38,7 +38,7 @@ def test_a_document_is_complete(name: str) -> None:
 
 @pytest.mark.parametrize("name", sorted(FILTERS))
 def test_the_example_gives_the_sample(name: str) -> None:
-    document = documented(name)
+    document = filter_documentation(name)
     (task,) = yaml.safe_load(document["EXAMPLES"])
     example = task["ansible.builtin.debug"]["msg"]
     assert f"ceph_orchestrator.ceph.{name}" in example

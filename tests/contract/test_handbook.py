@@ -31,7 +31,7 @@ def test_generated_pages_are_up_to_date(name: str) -> None:
     assert (DOCS / name).read_text() == MADE[name], "run `make reference`"
 
 
-def on(platform: Platform, path: str) -> fields.Effect:
+def effect_on_platform(platform: Platform, path: str) -> fields.Effect:
     """Return the effect that the reference shows for a field on a platform."""
     return FIELDS[path].effects[platform]
 
@@ -43,13 +43,26 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
     assert mode.type == "`crush-compat` or `upmap` or `read` or `upmap-read`"
     assert FIELDS["network.addressRanges.public"].type == "list of string"
     assert FIELDS["storage.storageClassDeviceSets[].count"].default == "required"
-    assert on(hosts, "mon.count") == on(pods, "mon.count") == fields.Effect(acted_on=True)
-    assert on(hosts, "mgr.hostNetwork") == fields.Effect(acted_on=False, given="true")
-    assert on(hosts, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=False)
-    assert on(pods, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=True)
-    assert on(hosts, "placement").keys == ("all", "arbiter", "mgr", "mon", "osd", "prepareosd")
-    assert on(hosts, "labels").keys == ("all", "mgr", "mon", "osd")
-    assert on(hosts, "annotations") == fields.Effect(acted_on=False)
+    assert (
+        effect_on_platform(hosts, "mon.count")
+        == effect_on_platform(pods, "mon.count")
+        == fields.Effect(acted_on=True)
+    )
+    assert effect_on_platform(hosts, "mgr.hostNetwork") == fields.Effect(
+        acted_on=False, given="true"
+    )
+    assert effect_on_platform(hosts, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=False)
+    assert effect_on_platform(pods, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=True)
+    assert effect_on_platform(hosts, "placement").keys == (
+        "all",
+        "arbiter",
+        "mgr",
+        "mon",
+        "osd",
+        "prepareosd",
+    )
+    assert effect_on_platform(hosts, "labels").keys == ("all", "mgr", "mon", "osd")
+    assert effect_on_platform(hosts, "annotations") == fields.Effect(acted_on=False)
     kinds = (
         "all",
         "cleanup",
@@ -62,8 +75,8 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
         "osd",
         "prepareosd",
     )
-    assert on(pods, "labels").keys == kinds
-    assert on(hosts, "cephConfig").acted_on
+    assert effect_on_platform(pods, "labels").keys == kinds
+    assert effect_on_platform(hosts, "cephConfig").acted_on
 
 
 @pytest.mark.parametrize("platform", Platform)

@@ -23,7 +23,7 @@ class CapturedError(Exception):
         self.arguments = arguments
 
 
-def constant(path: str, name: str) -> Any:
+def parse_yaml_constant(path: str, name: str) -> Any:
     """Return a YAML constant of a plugin, such as DOCUMENTATION, parsed."""
     for node in ast.walk(ast.parse((ROOT / "plugins" / path).read_text())):
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == name:
@@ -31,9 +31,9 @@ def constant(path: str, name: str) -> Any:
     raise AssertionError(f"{path} has no {name}")
 
 
-def documented(name: str, part: str) -> dict[str, Any]:
+def module_documentation(name: str, part: str) -> dict[str, Any]:
     """Return the documentation of a module, merged with its fragments as Ansible does."""
-    text = constant(f"modules/{name}.py", "DOCUMENTATION")
+    text = parse_yaml_constant(f"modules/{name}.py", "DOCUMENTATION")
     entries = dict(text.get(part, {}))
     for fragment in text.get("extends_documentation_fragment", []):
         for key, entry in fragment_text(fragment).get(part, {}).items():
@@ -61,12 +61,12 @@ def ansible_module_arguments(name: str, monkeypatch: pytest.MonkeyPatch) -> Mapp
     return caught.value.arguments
 
 
-def plain(options: Mapping[str, Any], inner: str) -> dict[str, Any]:
+def comparable_options(options: Mapping[str, Any], inner: str) -> dict[str, Any]:
     """Reduce options to the `COMPARED` keys. `inner` is the key that holds nested options."""
     return {
         name: {
             **{key: option[key] for key in COMPARED if option.get(key) not in (None, False)},
-            **({"inside": plain(option[inner], inner)} if option.get(inner) else {}),
+            **({"inside": comparable_options(option[inner], inner)} if option.get(inner) else {}),
         }
         for name, option in options.items()
     }
@@ -75,8 +75,10 @@ def plain(options: Mapping[str, Any], inner: str) -> dict[str, Any]:
 @pytest.mark.parametrize("name", NAMES)
 def test_options_are_the_documented_ones(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     arguments = ansible_module_arguments(name, monkeypatch)
-    options = documented(name, "options")
-    assert plain(arguments["argument_spec"], "options") == plain(options, "suboptions")
+    options = module_documentation(name, "options")
+    assert comparable_options(arguments["argument_spec"], "options") == comparable_options(
+        options, "suboptions"
+    )
 
 
 @pytest.mark.parametrize("name", NAMES)
@@ -84,19 +86,19 @@ def test_every_module_has_check_mode_and_says_so(
     name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert ansible_module_arguments(name, monkeypatch)["supports_check_mode"] is True
-    attributes = documented(name, "attributes")
+    attributes = module_documentation(name, "attributes")
     assert attributes["check_mode"]["support"] == "full"
     assert attributes["diff_mode"]["support"] in ("full", "none")
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_every_result_has_a_sample(name: str) -> None:
-    for key, result in constant(f"modules/{name}.py", "RETURN").items():
+    for key, result in parse_yaml_constant(f"modules/{name}.py", "RETURN").items():
         if "contains" not in result:
             assert "sample" in result, key
 
 
 @pytest.mark.parametrize("name", NAMES)
 def test_a_colon_has_not_turned_a_paragraph_into_a_mapping(name: str) -> None:
-    paragraphs = constant(f"modules/{name}.py", "DOCUMENTATION")["description"]
+    paragraphs = parse_yaml_constant(f"modules/{name}.py", "DOCUMENTATION")["description"]
     assert all(isinstance(paragraph, str) for paragraph in paragraphs)

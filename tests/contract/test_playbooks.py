@@ -30,26 +30,26 @@ WITHOUT_A_STEP = {
 STEPS = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - WITHOUT_A_STEP)
 
 
-def plays(name: str) -> list[dict[str, Any]]:
+def read_plays(name: str) -> list[dict[str, Any]]:
     return list(yaml.safe_load(Path(ROOT / "playbooks" / f"{name}.yml").read_text()))
 
 
 @pytest.mark.parametrize("name", STEPS)
 def test_a_step_holds_the_lock_from_its_first_play_on_and_ends_with_a_look(name: str) -> None:
     """A "look" is the gathering of facts."""
-    imported = [play.get("ansible.builtin.import_playbook", "") for play in plays(name)]
+    imported = [play.get("ansible.builtin.import_playbook", "") for play in read_plays(name)]
     assert imported[0] == "lock.yml"
     assert imported[-2:] == ["unlock.yml", "facts.yml"]
 
 
 def test_a_lock_that_is_held_elsewhere_stops_all_hosts() -> None:
-    *_, play = plays("lock")
+    *_, play = read_plays("lock")
     assert play["any_errors_fatal"] is True
 
 
 @pytest.mark.parametrize("name", ["facts", "lock"])
 def test_every_playbook_first_refuses_an_old_ansible(name: str) -> None:
-    assert plays(name)[0]["ansible.builtin.import_playbook"] == "version.yml"
+    assert read_plays(name)[0]["ansible.builtin.import_playbook"] == "version.yml"
 
 
 def roles_of(play: dict[str, Any]) -> list[str]:
@@ -60,8 +60,8 @@ def roles_of(play: dict[str, Any]) -> list[str]:
 @pytest.mark.parametrize("name", ["mon", "mgr", "osd"])
 def test_site_yml_has_the_plays_of_all_daemons(name: str) -> None:
     """site.yml repeats the play of the daemon's own playbook, only with other `hosts`."""
-    (own,) = [play for play in plays(name) if roles_of(play)]
-    (shared,) = [play for play in plays("site") if roles_of(play) == roles_of(own)]
+    (own,) = [play for play in read_plays(name) if roles_of(play)]
+    (shared,) = [play for play in read_plays("site") if roles_of(play) == roles_of(own)]
     assert shared == {**own, "hosts": f"{{{{ {name}_targets | default('{name}s') }}}}"}
 
 
@@ -84,6 +84,6 @@ def test_without_a_quorum_a_run_ends_for_all_hosts() -> None:
 
 
 def test_the_plays_of_a_whole_cluster_have_the_order_of_its_plan() -> None:
-    roles = [role for play in plays("site") for role in roles_of(play)]
+    roles = [role for play in read_plays("site") for role in roles_of(play)]
     names = [role.rpartition(".")[2] for role in roles]
     assert [f"{name}_targets" for name in names] == [TARGETS_OF[kind] for kind in ORDER]

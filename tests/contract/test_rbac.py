@@ -20,7 +20,7 @@ CHILD_KINDS = tuple(Kind(kind.api_version, kind.name) for kind in CHILDREN)
 WATCHED = (CEPH_CLUSTER, NODE, VOLUME_CLAIM, *OWNED, *OPTIONAL_KINDS, *CHILD_KINDS)
 
 
-def rights() -> Iterator[tuple[str, str, frozenset[str]]]:
+def operator_rights() -> Iterator[tuple[str, str, frozenset[str]]]:
     """Yield the API group, the resource and the verbs of each RBAC rule of the operator."""
     for document in yaml.safe_load_all(RBAC.read_text()):
         for rule in document.get("rules") or ():
@@ -37,7 +37,7 @@ def resource_of(kind: Kind) -> tuple[str, str]:
 
 
 def test_the_operator_may_watch_only_what_it_needs() -> None:
-    watched = {(group, name) for group, name, verbs in rights() if "watch" in verbs}
+    watched = {(group, name) for group, name, verbs in operator_rights() if "watch" in verbs}
     assert watched == {resource_of(kind) for kind in WATCHED}
 
 
@@ -56,13 +56,13 @@ def test_an_operator_of_all_namespaces_watches_everywhere_and_writes_only_where_
 
 
 def test_kinds_that_may_be_watched_may_be_listed() -> None:
-    assert all("list" in verbs for _, _, verbs in rights() if "watch" in verbs)
+    assert all("list" in verbs for _, _, verbs in operator_rights() if "watch" in verbs)
 
 
 def test_only_objects_that_have_an_effect_are_changed() -> None:
     granted = {
         name: verbs
-        for group, name, verbs in rights()
+        for group, name, verbs in operator_rights()
         if group in {kind.group for kind in KINDS} and not name.startswith("cephclusters")
     }
     list_only = {kind.resource: frozenset({"list"}) for kind in KINDS if kind.blocks_deletion}

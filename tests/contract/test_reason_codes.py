@@ -19,10 +19,10 @@ FIELDS = frozenset({"code", "CODE", "refusal"})
 
 def codes_in_sources() -> set[str]:
     """Return all reason codes in the package's sources."""
-    return {code for path in SOURCES.rglob("*.py") for code in of_file(path)}
+    return {code for path in SOURCES.rglob("*.py") for code in codes_in_file(path)}
 
 
-def of_file(path: Path) -> Iterator[str]:
+def codes_in_file(path: Path) -> Iterator[str]:
     """Yield the reason codes in a source file.
 
     A code can be an argument, a default, an assigned value or the first item of a pair.
@@ -31,37 +31,39 @@ def of_file(path: Path) -> Iterator[str]:
     for node in ast.walk(ast.parse(path.read_text())):
         match node:
             case ast.keyword(arg=name, value=value) if name in FIELDS:
-                yield from constants(value)
+                yield from code_like_literals(value)
             case ast.AnnAssign(target=ast.Name(id=name), value=value) if name in FIELDS and value:
-                yield from constants(value)
+                yield from code_like_literals(value)
             case ast.Assign(targets=[ast.Name(id=name)], value=value) if name in FIELDS:
-                yield from constants(value)
+                yield from code_like_literals(value)
             case ast.Tuple(elts=[first, _]) if is_planner:
-                yield from constants(first)
+                yield from code_like_literals(first)
 
 
-def constants(node: ast.expr) -> Iterator[str]:
+def code_like_literals(node: ast.expr) -> Iterator[str]:
     """Yield the string literals of an expression that look like a reason code."""
     match node:
         case ast.IfExp(body=body, orelse=orelse):
-            yield from (*constants(body), *constants(orelse))
+            yield from (*code_like_literals(body), *code_like_literals(orelse))
         case ast.Tuple(elts=[first, _]):
-            yield from constants(first)
+            yield from code_like_literals(first)
         case ast.Constant(value=str(text)) if CODE.fullmatch(text):
             yield text
 
 
-def of_page() -> list[str]:
+def codes_on_page() -> list[str]:
     """Return the codes that have a heading on the page."""
     return re.findall(r"^### (.+)$", PAGE.read_text(), re.MULTILINE)
 
 
 def test_the_page_explains_every_code_of_the_source_and_no_other() -> None:
-    assert set(of_page()) == codes_in_sources(), "handbook/reason_codes.py says how to add a code"
+    assert set(codes_on_page()) == codes_in_sources(), (
+        "handbook/reason_codes.py says how to add a code"
+    )
 
 
 def test_no_code_is_explained_twice() -> None:
-    codes = of_page()
+    codes = codes_on_page()
     assert len(codes) == len(set(codes))
 
 
@@ -69,7 +71,7 @@ def test_every_code_is_explained_in_words() -> None:
     parts = re.split(r"^#{2,3} .+$", PAGE.read_text(), flags=re.MULTILINE)
     titles = re.findall(r"^(#{2,3}) .+$", PAGE.read_text(), re.MULTILINE)
     explained = [text for title, text in zip(titles, parts[1:], strict=True) if title == "###"]
-    assert len(explained) == len(of_page())
+    assert len(explained) == len(codes_on_page())
     assert all(len(text.split()) >= 3 for text in explained)
 
 

@@ -9,7 +9,7 @@ from orchestrator.model import addon_requests
 from tests.contract.paths import ROOT
 
 
-def listed(page: str) -> set[str]:
+def names_in_reference(page: str) -> set[str]:
     """Return the names in the first column of a reference page's tables."""
     text = (ROOT / "docs" / "reference" / page).read_text()
     cells = re.findall(r"^\| ([^|]+)\|", text, re.MULTILINE)
@@ -25,8 +25,12 @@ def in_sources(pattern: str, *globs: str) -> set[str]:
 def test_the_page_lists_every_annotation_and_no_other() -> None:
     sources = ("orchestrator/**/*.py", "plugins/**/*.py", "deploy/helm/*/templates/*.yaml")
     used = in_sources(r'"(ceph-orchestrator/[a-z-]+)"', *sources) | set(addon_requests.KINDS)
-    config_keys = {f"ceph-orchestrator/{key}" for key in listed("state.md")}
-    ours = {name for name in listed("annotations.md") if name.startswith("ceph-orchestrator/")}
+    config_keys = {f"ceph-orchestrator/{key}" for key in names_in_reference("state.md")}
+    ours = {
+        name
+        for name in names_in_reference("annotations.md")
+        if name.startswith("ceph-orchestrator/")
+    }
 
     assert ours == used - config_keys
 
@@ -38,7 +42,7 @@ def test_the_page_lists_every_inventory_variable_and_no_other() -> None:
             used.update(entry.get("options") or ())
     settable = re.compile(r"ceph_\w+|\w+_timeout").fullmatch
 
-    assert set(filter(settable, listed("inventory.md"))) == set(filter(settable, used))
+    assert set(filter(settable, names_in_reference("inventory.md"))) == set(filter(settable, used))
 
 
 def test_the_page_lists_every_immutable_field_and_no_other() -> None:

@@ -24,16 +24,16 @@ GROUPS = ("mons", "mgrs", "osds", "rgws", "nfss")
 HOST = {"localhost": {"ansible_connection": "local"}}
 
 
-def example(role: str) -> list[dict[str, Any]]:
+def readme_plays(role: str) -> list[dict[str, Any]]:
     """Return the plays in a role's README. A single task is wrapped in a play for all hosts."""
     (text,) = FENCE.findall((ROLES / role / "README.md").read_text())
     entries: list[dict[str, Any]] = yaml.safe_load(text)
     return [entry if "hosts" in entry else {"hosts": "all", "tasks": [entry]} for entry in entries]
 
 
-def given(role: str) -> Iterator[Mapping[str, Any]]:
+def example_variables(role: str) -> Iterator[Mapping[str, Any]]:
     """Yield the variables that the README example passes to its role."""
-    for play in example(role):
+    for play in readme_plays(role):
         for role_entry in play.get("roles", ()):
             if role_entry["role"] == PREFIX + role:
                 yield {**play.get("vars", {}), **role_entry.get("vars", {})}
@@ -42,7 +42,7 @@ def given(role: str) -> Iterator[Mapping[str, Any]]:
                 yield {**play.get("vars", {}), **task.get("vars", {})}
 
 
-def options(role: str) -> dict[str, Any]:
+def role_options(role: str) -> dict[str, Any]:
     """Return the options of the role's main entry point."""
     specs = yaml.safe_load((ROLES / role / "meta" / "argument_specs.yml").read_text())
     role_options: dict[str, Any] = specs["argument_specs"]["main"].get("options", {})
@@ -51,23 +51,23 @@ def options(role: str) -> dict[str, Any]:
 
 @pytest.mark.parametrize("role", NAMES)
 def test_it_uses_the_role_as_its_options_say(role: str) -> None:
-    uses = list(given(role))
+    uses = list(example_variables(role))
     assert uses, "the example does not use the role"
     for variables in uses:
-        unknown = set(variables) - set(options(role))
-        unknown_to_daemon_role = unknown - set(options("daemon"))
+        unknown = set(variables) - set(role_options(role))
+        unknown_to_daemon_role = unknown - set(role_options("daemon"))
         assert not {name for name in unknown_to_daemon_role if not name.startswith(CLUSTER)}
         known = {name: value for name, value in variables.items() if name not in unknown}
-        validation = ArgumentSpecValidator(options(role)).validate(known)
+        validation = ArgumentSpecValidator(role_options(role)).validate(known)
         assert not validation.error_messages
 
 
 def test_a_wrong_example_would_be_seen() -> None:
     wrong = {"osd_devices": [{"device_class": "hdd"}]}
-    assert ArgumentSpecValidator(options("osd")).validate(wrong).error_messages
+    assert ArgumentSpecValidator(role_options("osd")).validate(wrong).error_messages
 
 
-def played(folder: Path, plays: list[dict[str, Any]]) -> subprocess.CompletedProcess[str]:
+def validate_plays(folder: Path, plays: list[dict[str, Any]]) -> subprocess.CompletedProcess[str]:
     """Run the plays so that Ansible only validates the arguments of each role."""
     (folder / "examples.yml").write_text(yaml.safe_dump(plays))
     (folder / "hosts.yml").write_text(yaml.safe_dump({name: {"hosts": HOST} for name in GROUPS}))
@@ -88,8 +88,8 @@ def test_ansible_takes_all_of_them(tmp_path: Path) -> None:
     An example may set options of nested roles in `vars`. Ansible refuses these options if
     they stand directly next to the role's name.
     """
-    plays = [play for role in NAMES for play in example(role)]
-    done = played(tmp_path, plays)
+    plays = [play for role in NAMES for play in readme_plays(role)]
+    done = validate_plays(tmp_path, plays)
     assert done.returncode == 0, done.stdout + done.stderr
     uses = sum(len(play.get("roles", ())) for play in plays)
     assert done.stdout.count("Validating arguments") == uses
@@ -97,6 +97,6 @@ def test_ansible_takes_all_of_them(tmp_path: Path) -> None:
 
 def test_ansible_refuses_a_wrong_one(tmp_path: Path) -> None:
     wrong = {"role": f"{PREFIX}csi", "daemon_supervisor": "kubernetes"}
-    done = played(tmp_path, [{"hosts": "all", "gather_facts": False, "roles": [wrong]}])
+    done = validate_plays(tmp_path, [{"hosts": "all", "gather_facts": False, "roles": [wrong]}])
     assert "daemon_supervisor" in done.stdout
     assert done.returncode != 0

@@ -19,13 +19,13 @@ MOST_STEPS, MOST_CHOICES = 3, 12
 each_role = pytest.mark.parametrize("role", ROLES, ids=lambda role: role.name)
 
 
-def templates(paths):
+def all_scalars(paths):
     """Return every scalar of these YAML files, as each may be a Jinja template."""
     tokens = (token for path in paths for token in yaml.scan(path.read_text()))
     return [token.value for token in tokens if isinstance(token, yaml.ScalarToken)]
 
 
-def steps(template):
+def costly_filters(template):
     """Return the filters of a template, except the `FREE` ones. An inline `if` is "ternary"."""
     tree = jinja2.Environment(autoescape=True).parse(template)
     used = tree.find_all((nodes.Filter, nodes.CondExpr))
@@ -34,7 +34,7 @@ def steps(template):
 
 def is_program(template):
     """Return whether a template has so much logic that it should be a filter."""
-    return "{%" in template or len(steps(template)) > MOST_STEPS
+    return "{%" in template or len(costly_filters(template)) > MOST_STEPS
 
 
 @pytest.mark.parametrize(
@@ -46,12 +46,16 @@ def test_a_program_would_be_seen(template):
 
 @each_role
 def test_no_template_is_a_program(role):
-    assert list(filter(is_program, templates(role.glob("[tvd]*/*.yml")))) == []
+    assert list(filter(is_program, all_scalars(role.glob("[tvd]*/*.yml")))) == []
 
 
 @each_role
 def test_no_program_is_spread_over_many_variables(role):
-    used = [step for template in templates(role.glob("vars/*.yml")) for step in steps(template)]
+    used = [
+        step
+        for template in all_scalars(role.glob("vars/*.yml"))
+        for step in costly_filters(template)
+    ]
     assert sum(step.startswith(CHOICES) for step in used) <= MOST_CHOICES
 
 

@@ -34,7 +34,7 @@ class Leaf:
         return ".".join(self.path)
 
 
-def children(schema: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:
+def child_schemas(schema: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:
     yield from schema.get("properties", {}).items()
     if isinstance(schema.get("additionalProperties"), Mapping):
         yield "*", schema["additionalProperties"]
@@ -42,35 +42,35 @@ def children(schema: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]
         yield "[]", schema["items"]
 
 
-def leaves(schema: Mapping[str, Any], path: tuple[str, ...] = ()) -> Iterator[Leaf]:
-    below = list(children(schema))
+def leaf_fields(schema: Mapping[str, Any], path: tuple[str, ...] = ()) -> Iterator[Leaf]:
+    below = list(child_schemas(schema))
     if not below and path:
         yield Leaf(path, schema)
     for name, child in below:
-        yield from leaves(child, (*path, name))
+        yield from leaf_fields(child, (*path, name))
 
 
 def schema_at(path: tuple[str, ...]) -> Mapping[str, Any]:
     schema = SCHEMA
     for part in path:
-        schema = dict(children(schema))[part]
+        schema = dict(child_schemas(schema))[part]
     return schema
 
 
 SCHEMA = rook_fields.recorded_kinds()["CephCluster"]["spec"]
-LEAVES = list(leaves(SCHEMA))
+LEAVES = list(leaf_fields(SCHEMA))
 each_leaf = pytest.mark.parametrize("leaf", LEAVES, ids=str)
 
 
-def sample(schema: Mapping[str, Any], name: str = "") -> object:
+def sample_value(schema: Mapping[str, Any], name: str = "") -> object:
     """Make a value that the schema accepts."""
     if "enum" in schema:
         return next(value for value in schema["enum"] if value)
     if schema.get("type") == "object":
         required = schema.get("required", ())
-        return {key: sample(schema["properties"][key]) for key in required}
+        return {key: sample_value(schema["properties"][key]) for key in required}
     if schema.get("type") == "array":
-        return (sample(schema["items"]),)
+        return (sample_value(schema["items"]),)
     simple = {"boolean": True, "integer": schema.get("minimum", 1), "number": 0.5}
     return simple.get(schema.get("type", ""), text_sample(schema, name))
 
@@ -82,7 +82,7 @@ def text_sample(schema: Mapping[str, Any], name: str) -> str:
     return schema.get("takes", "a")
 
 
-def around(path: tuple[str, ...], value: object) -> object:
+def object_around(path: tuple[str, ...], value: object) -> object:
     """Make an object with a value at this path, and with all required fields."""
     for depth in range(len(path) - 1, -1, -1):
         part, parent = path[depth], path[:depth]
@@ -93,13 +93,13 @@ def around(path: tuple[str, ...], value: object) -> object:
         else:
             schema = schema_at(parent)
             others = (key for key in schema.get("required", ()) if key != part)
-            value = {key: sample(schema["properties"][key]) for key in others} | {part: value}
+            value = {key: sample_value(schema["properties"][key]) for key in others} | {part: value}
     return value
 
 
-def check(leaf: Leaf, value: object) -> validation.Checked[CephClusterSpec]:
+def validate_field(leaf: Leaf, value: object) -> validation.Checked[CephClusterSpec]:
     """Validate a spec with this value in the field. `refused` has the errors of the result."""
-    return validation.check(CephClusterSpec, around(leaf.path, value), ("spec",))
+    return validation.check(CephClusterSpec, object_around(leaf.path, value), ("spec",))
 
 
 def model_paths(annotation: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
@@ -136,7 +136,7 @@ def test_the_warning_of_fields_without_an_effect_names_no_default():
 
 @each_leaf
 def test_every_field_of_the_crd_is_known_and_takes_what_the_crd_takes(leaf):
-    checked = check(leaf, sample(leaf.schema, leaf.path[-1]))
+    checked = validate_field(leaf, sample_value(leaf.schema, leaf.path[-1]))
 
     assert (checked.unknown, checked.refused) == ((), ())
 
@@ -148,7 +148,7 @@ def test_the_models_have_the_fields_of_the_crd_and_no_others():
 @each_leaf
 def test_every_field_refuses_another_type(leaf):
     wrong = "text" if leaf.schema.get("type") in {"object", "boolean", "integer"} else {"a": ()}
-    (finding,) = check(leaf, wrong).refused
+    (finding,) = validate_field(leaf, wrong).refused
 
     assert finding.value == wrong
     assert finding.remedy
@@ -156,7 +156,7 @@ def test_every_field_refuses_another_type(leaf):
 
 @each_leaf
 def test_null_is_absent_everywhere(leaf):
-    raw = nodes.without_nulls(around(leaf.path, None))
+    raw = nodes.without_nulls(object_around(leaf.path, None))
     refused = validation.check(CephClusterSpec, raw, ("spec",)).refused
 
     if leaf.path[-1] == "[]":
@@ -167,45 +167,45 @@ def test_null_is_absent_everywhere(leaf):
         assert not refused
 
 
-def bounded(key: str) -> list[Leaf]:
+def constrained_fields(key: str) -> list[Leaf]:
     """Return the fields whose schema has this constraint, such as `minimum`."""
     return [leaf for leaf in LEAVES if key in leaf.schema]
 
 
-@pytest.mark.parametrize("leaf", bounded("minimum"), ids=str)
+@pytest.mark.parametrize("leaf", constrained_fields("minimum"), ids=str)
 def test_every_minimum_of_the_crd_holds(leaf):
-    (finding,) = check(leaf, leaf.schema["minimum"] - 1).refused
+    (finding,) = validate_field(leaf, leaf.schema["minimum"] - 1).refused
 
     assert finding.message == f"must be at least {leaf.schema['minimum']}"
 
 
-@pytest.mark.parametrize("leaf", bounded("maximum"), ids=str)
+@pytest.mark.parametrize("leaf", constrained_fields("maximum"), ids=str)
 def test_every_maximum_of_the_crd_holds(leaf):
-    (finding,) = check(leaf, leaf.schema["maximum"] + 1).refused
+    (finding,) = validate_field(leaf, leaf.schema["maximum"] + 1).refused
 
     assert finding.message == f"must be at most {leaf.schema['maximum']}"
 
 
-@pytest.mark.parametrize("leaf", bounded("format"), ids=str)
+@pytest.mark.parametrize("leaf", constrained_fields("format"), ids=str)
 def test_every_number_keeps_its_width(leaf):
     width = INT32 if leaf.schema["format"] == "int32" else 2**63
 
-    assert check(leaf, width).refused
+    assert validate_field(leaf, width).refused
 
 
-@pytest.mark.parametrize("leaf", bounded("enum"), ids=str)
+@pytest.mark.parametrize("leaf", constrained_fields("enum"), ids=str)
 def test_every_enum_of_the_crd_holds(leaf):
-    (finding,) = check(leaf, "no such choice").refused
+    (finding,) = validate_field(leaf, "no such choice").refused
 
     assert finding.message.startswith("must be one of")
 
 
-@pytest.mark.parametrize("leaf", bounded("takes"), ids=str)
+@pytest.mark.parametrize("leaf", constrained_fields("takes"), ids=str)
 def test_every_pattern_of_the_crd_holds(leaf):
-    assert check(leaf, "!").refused
+    assert validate_field(leaf, "!").refused
 
 
-@pytest.mark.parametrize("leaf", bounded("maxLength"), ids=str)
+@pytest.mark.parametrize("leaf", constrained_fields("maxLength"), ids=str)
 def test_every_length_of_the_crd_holds(leaf):
-    assert check(leaf, "a" * (leaf.schema["maxLength"] + 1)).refused
-    assert check(leaf, "").refused
+    assert validate_field(leaf, "a" * (leaf.schema["maxLength"] + 1)).refused
+    assert validate_field(leaf, "").refused

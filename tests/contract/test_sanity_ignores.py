@@ -14,7 +14,7 @@ LICENCE = "the collection is licensed under Apache-2.0"
 PROGRAM = "a program that the role puts on the hosts"
 
 
-def wanted() -> set[str]:
+def expected_lines() -> set[str]:
     """Return the expected lines of the ignore file for `ansible-test sanity`.
 
     Ansible expects modules to be under the GPL, and allows a shebang line only in modules.
@@ -39,8 +39,8 @@ def wanted() -> set[str]:
 @pytest.mark.parametrize("minor", range(OLDEST, NEWEST + 1))
 def test_the_list_is_the_same_for_every_ansible(minor: int) -> None:
     lines = (SANITY / f"ignore-2.{minor}.txt").read_text().splitlines()
-    assert set(lines) == wanted()
-    assert len(lines) == len(wanted())
+    assert set(lines) == expected_lines()
+    assert len(lines) == len(expected_lines())
 
 
 def test_there_is_no_other_list() -> None:

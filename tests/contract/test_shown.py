@@ -29,13 +29,13 @@ BLOCKS = [block for page in PAGES for block in blocks(page)]
 COMMANDS = [one for block in BLOCKS for one in block.commands]
 
 
-def name(block: Block) -> str:
+def block_id(block: Block) -> str:
     return f"{block.page}:{block.line}"
 
 
 def test_every_block_says_where_it_is_run() -> None:
     assert len(BLOCKS) > 8
-    assert not [name(block) for block in BLOCKS if not block.run]
+    assert not [block_id(block) for block in BLOCKS if not block.run]
 
 
 def test_blocks_for_the_lab_are_on_the_page_that_the_lab_test_runs() -> None:
@@ -52,7 +52,7 @@ def test_blocks_for_the_lab_are_on_the_page_that_the_lab_test_runs() -> None:
 HERE = [block for block in BLOCKS if block.run == "here"]
 
 
-@pytest.mark.parametrize("block", HERE, ids=name)
+@pytest.mark.parametrize("block", HERE, ids=block_id)
 def test_commands_that_need_no_hosts_work(block: Block, tmp_path: Path) -> None:
     shown.run_documented_commands([block], ROOT, XDG_STATE_HOME=str(tmp_path))
 

@@ -29,7 +29,7 @@ def test_each_code_says_whether_it_needs_facts():
     assert codes.NEEDS.keys() >= codes.DOUBTFUL | codes.GRAVE
 
 
-def mistakes(documents, platform):
+def validation_errors(documents, platform):
     """Return the errors that `validate` finds in the documents, beside a sample CephCluster."""
     objects = new_clusters.parse_objects(
         new_clusters.cluster_manifest(), *documents, platform=platform
@@ -44,7 +44,9 @@ def test_the_resources_of_a_page_are_valid_on_some_platform(page):
     )
     by_name = {(doc["kind"], doc.get("metadata", {}).get("name")): doc for doc in whole}
     documents = [doc for (kind, _), doc in by_name.items() if kind != "CephCluster"]
-    assert mistakes(documents, Platform.HOSTS) == [] or not mistakes(documents, Platform.KUBERNETES)
+    assert validation_errors(documents, Platform.HOSTS) == [] or not validation_errors(
+        documents, Platform.KUBERNETES
+    )
 
 
 @pytest.mark.parametrize(

@@ -21,7 +21,7 @@ def is_text(node, names=TEXTS):
     return getattr(node, "attr", "") in names or getattr(node, "id", "") in names & {"subject"}
 
 
-def reads(node):
+def interprets_text(node):
     """Return whether the node parses, searches or compares a text. Subjects may be compared."""
     match node:
         case ast.Call(args=[ast.Constant(value="\n"), *_]):  # layout, such as the first line
@@ -35,9 +35,9 @@ def reads(node):
     return False
 
 
-def readings(source):
-    """Return the source of each expression that `reads` a text."""
-    return [ast.unparse(node) for node in ast.walk(ast.parse(source)) if reads(node)]
+def text_interpreting_expressions(source):
+    """Return the source of each expression that `interprets_text` a text."""
+    return [ast.unparse(node) for node in ast.walk(ast.parse(source)) if interprets_text(node)]
 
 
 def test_no_code_reads_a_message_or_parses_a_subject():
@@ -46,7 +46,7 @@ def test_no_code_reads_a_message_or_parses_a_subject():
         f"{path.relative_to(ROOT)}: {line}"
         for path, source in sources.items()
         if any(name in source for name in TEXTS)
-        for line in readings(source)
+        for line in text_interpreting_expressions(source)
     ] == []
 
 
@@ -62,4 +62,4 @@ def test_no_code_reads_a_message_or_parses_a_subject():
     ],
 )
 def test_each_way_to_read_is_found(line):
-    assert readings(line) == [line]
+    assert text_interpreting_expressions(line) == [line]

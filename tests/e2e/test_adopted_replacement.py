@@ -23,7 +23,7 @@ DATABASE = "/dev/db-vg/osd-db-1"
 
 
 @pytest.fixture(scope="module")
-def host() -> Iterator[Site]:
+def adopted_site() -> Iterator[Site]:
     """Yield an adopted cluster with a raw osd.0, and osd.1 on the admin's volumes."""
     # ceph-volume 20 cannot make an OSD with a partition, so such OSDs come from older releases.
     with volumes.temporary_vm("adopted-replacement", "--disks", "3", ceph="18") as lab:
@@ -42,29 +42,29 @@ def replace_osd(site, manifest):
     return site.cli("osd", "replace", "1", "--zap", "--yes", "--wait", *files)
 
 
-def test_nothing_begins_if_the_manifest_names_the_device_below_the_volume(host):
-    below = host.ssh("ceph-1", "vgs --noheadings --options pv_name db-vg").strip()
-    manifest = host.folder / "below.yaml"
-    manifest.write_text(host.manifest.read_text().replace(DATABASE, below))
-    done = replace_osd(host, manifest)
+def test_nothing_begins_if_the_manifest_names_the_device_below_the_volume(adopted_site):
+    below = adopted_site.ssh("ceph-1", "vgs --noheadings --options pv_name db-vg").strip()
+    manifest = adopted_site.folder / "below.yaml"
+    manifest.write_text(adopted_site.manifest.read_text().replace(DATABASE, below))
+    done = replace_osd(adopted_site, manifest)
     assert done.code == 3, done.text
     assert f"Name {DATABASE} as metadataDevice" in done.text
-    assert osd_dump_by_id(host)[1]["in"]
+    assert osd_dump_by_id(adopted_site)[1]["in"]
 
 
-def test_the_new_osd_gets_the_same_devices_and_the_old_one_no_longer_starts_at_boot(host):
-    old = osd_dump_by_id(host)[1]["uuid"]
+def test_the_new_osd_gets_the_same_devices_and_the_old_one_no_longer_starts_at_boot(adopted_site):
+    old = osd_dump_by_id(adopted_site)[1]["uuid"]
     boot_units = "ls /etc/systemd/system/multi-user.target.wants"
-    assert old in host.ssh("ceph-1", boot_units)
-    host.ssh("ceph-1", f"echo kept | rados --pool {clusters.POOL} put proof -")
+    assert old in adopted_site.ssh("ceph-1", boot_units)
+    adopted_site.ssh("ceph-1", f"echo kept | rados --pool {clusters.POOL} put proof -")
 
-    assert_succeeded(replace_osd(host, host.manifest))
+    assert_succeeded(replace_osd(adopted_site, adopted_site.manifest))
 
-    new = osd_dump_by_id(host)[1]
+    new = osd_dump_by_id(adopted_site)[1]
     assert (new["up"], new["uuid"] != old) == (1, True)
-    assert old not in host.ssh("ceph-1", boot_units)
+    assert old not in adopted_site.ssh("ceph-1", boot_units)
     for volume in ("/dev/data-vg/data-lv1", DATABASE):
-        assert volumes.device_types(host, volume) == ["lvm", "crypt"]
-    wal = host.ssh("ceph-1", "lsblk --inverse -no TYPE /var/lib/ceph/osd/ceph-1/block.wal")
+        assert volumes.device_types(adopted_site, volume) == ["lvm", "crypt"]
+    wal = adopted_site.ssh("ceph-1", "lsblk --inverse -no TYPE /var/lib/ceph/osd/ceph-1/block.wal")
     assert set(wal.split()) == {"crypt", "lvm", "part", "disk"}
-    assert host.ssh("ceph-1", f"rados --pool {clusters.POOL} get proof -").strip() == "kept"
+    assert adopted_site.ssh("ceph-1", f"rados --pool {clusters.POOL} get proof -").strip() == "kept"

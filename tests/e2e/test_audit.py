@@ -44,14 +44,14 @@ def site():
         yield found
 
 
-def findings(done):
+def findings_by_code(done):
     assert done.code in {0, 3, 4}, done.text
     return {one["code"]: one for one in json.loads(done.out)["findings"]}
 
 
 def risks(site):
     """The first host keeps its mon, and so the admin's key."""
-    found = findings(site.cli_through_host("ceph-1", "audit", "-o", "json"))
+    found = findings_by_code(site.cli_through_host("ceph-1", "audit", "-o", "json"))
     return {code: one for code, one in found.items() if one["severity"] != "hint"}
 
 
@@ -72,7 +72,7 @@ def test_the_demo_has_only_hints_from_each_source(site, tmp_path):
         site.cli("audit", "-i", str(site.inventory), "-o", "json"),
         run_orchestrator(site, "audit -o json"),
     ):
-        assert (done.code, list(findings(done))) == (0, ["NoSpareFailureDomain"]), done.text
+        assert (done.code, list(findings_by_code(done))) == (0, ["NoSpareFailureDomain"]), done.text
 
 
 def test_the_status_and_what_if_agree_on_the_demo(site):

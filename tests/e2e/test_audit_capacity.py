@@ -28,23 +28,23 @@ def cluster():
         yield found
 
 
-def findings(cluster):
+def findings_by_code(cluster):
     done = cluster.site.cli_through_host(wide_cluster.HOST, "audit", "-o", "json")
     assert done.code in {0, 3, 4}, done.text
     return {one["code"]: one for one in json.loads(done.out)["findings"]}
 
 
-def found(cluster, code):
-    return eventually(lambda: findings(cluster), good=lambda every: code in every)[code]
+def wait_for_finding(cluster, code):
+    return eventually(lambda: findings_by_code(cluster), good=lambda every: code in every)[code]
 
 
-def ends(cluster, code):
-    eventually(lambda: findings(cluster), 400, good=lambda every: code not in every)
+def wait_until_finding_gone(cluster, code):
+    eventually(lambda: findings_by_code(cluster), 400, good=lambda every: code not in every)
 
 
-def remedy(cluster, code):
-    cluster.run(*found(cluster, code)["commands"])
-    ends(cluster, code)
+def apply_remedy(cluster, code):
+    cluster.run(*wait_for_finding(cluster, code)["commands"])
+    wait_until_finding_gone(cluster, code)
 
 
 def write(cluster, name, mebibytes):
@@ -59,22 +59,22 @@ def add_host(cluster, number):
 
 
 def test_an_upgrade_that_was_not_finished(cluster):
-    remedy(cluster, "UpgradeUnfinished")
+    apply_remedy(cluster, "UpgradeUnfinished")
 
     assert cluster.site.ceph("osd dump")["require_osd_release"] == "tentacle"
 
 
 def test_a_fourth_host_gives_a_place_to_spare(cluster):
-    found(cluster, "NoSpareFailureDomain")
+    wait_for_finding(cluster, "NoSpareFailureDomain")
     add_host(cluster, 3)
-    ends(cluster, "NoSpareFailureDomain")
+    wait_until_finding_gone(cluster, "NoSpareFailureDomain")
 
 
 def test_too_many_pgs(cluster):
     sizes = {"a": 256, "b": 64, "c": 16}
     cluster.run(*(f"ceph osd pool create {name} {pgs}" for name, pgs in sizes.items()))
     cluster.wait_until_clean()
-    remedy(cluster, "TooManyPGs")
+    apply_remedy(cluster, "TooManyPGs")
     cluster.run(
         *(f"ceph osd pool rm {name} {name} --yes-i-really-really-mean-it" for name in sizes)
     )
@@ -82,9 +82,9 @@ def test_too_many_pgs(cluster):
 
 def test_too_few_pgs(cluster):
     cluster.run("ceph osd pool create data 1")
-    assert "TooFewPGs" not in findings(cluster)
+    assert "TooFewPGs" not in findings_by_code(cluster)
     write(cluster, "first", 96)
-    remedy(cluster, "TooFewPGs")
+    apply_remedy(cluster, "TooFewPGs")
 
 
 def test_capacity_that_is_lost_to_imbalance(cluster):
@@ -101,7 +101,7 @@ def test_capacity_that_is_lost_to_imbalance(cluster):
     )
     cluster.wait_until_clean()
     cluster.run("ceph config set mgr mgr/balancer/sleep_interval 2")
-    remedy(cluster, "CapacityLostToImbalance")
+    apply_remedy(cluster, "CapacityLostToImbalance")
 
 
 def test_no_room_to_recover(cluster):
@@ -131,10 +131,12 @@ def test_an_osd_with_a_bad_version(cluster):
     version = cluster.run("ceph-osd --version").split()[2]
     cluster.run(f"LC_ALL=C sed s/{version}/19.2.1/g /usr/bin/ceph-osd > {copy}", f"chmod +x {copy}")
     cluster.add(9, place)
-    faulty = found(cluster, "VersionWithFault")
+    faulty = wait_for_finding(cluster, "VersionWithFault")
     assert ("fixed in 19.2.2" in faulty["evidence"][0], faulty["commands"]) == (True, [])
-    assert found(cluster, "MixedVersions")["evidence"] == [f"daemons run 19.2.1, {version}"]
+    assert wait_for_finding(cluster, "MixedVersions")["evidence"] == [
+        f"daemons run 19.2.1, {version}"
+    ]
     cluster.run(f"rm {copy}", "systemctl stop wide-osd-9", "ceph osd down 9")
     cluster.run("ceph osd purge 9 --yes-i-really-mean-it")
     cluster.add(9, place)
-    assert not {"VersionWithFault", "MixedVersions"} & findings(cluster).keys()
+    assert not {"VersionWithFault", "MixedVersions"} & findings_by_code(cluster).keys()

@@ -36,7 +36,7 @@ def pool(cluster):
     cluster.run("ceph osd pool rm data data --yes-i-really-really-mean-it")
 
 
-def audit(cluster):
+def findings_by_code(cluster):
     done = cluster.site.cli_through_host(wide_cluster.HOST, "audit", "-o", "json")
     assert done.code in {0, 3, 4}, done.text
     return {finding["code"]: finding for finding in json.loads(done.out)["findings"][::-1]}
@@ -45,7 +45,8 @@ def audit(cluster):
 def wait_for(cluster, code, condition=bool):
     """Return the finding with this code, once it meets the condition."""
     return eventually(
-        lambda: audit(cluster).get(code), good=lambda finding: finding and condition(finding)
+        lambda: findings_by_code(cluster).get(code),
+        good=lambda finding: finding and condition(finding),
     )
 
 
@@ -86,7 +87,9 @@ def test_min_size_is_raised_only_when_the_osds_are_back(cluster, pool):
     with cluster.stopped([0, 1]):
         finding = wait_for(cluster, "MinSizeTooLow", lambda finding: finding["first"])
         assert (finding["commands"], "osd.0, osd.1" in finding["first"][0]) == ([], True)
-        assert "2 of 4 OSDs are down" in audit(cluster)["RedundancyReduced"]["evidence"][0]
+        assert (
+            "2 of 4 OSDs are down" in findings_by_code(cluster)["RedundancyReduced"]["evidence"][0]
+        )
         cluster.write()
         cluster.run(f"{pool} min_size 2")  # what was left out does stop the pool
         wait_for(cluster, "PoolStopped", lambda finding: "data" in finding["affected"])
@@ -94,7 +97,7 @@ def test_min_size_is_raised_only_when_the_osds_are_back(cluster, pool):
     cluster.wait_until_clean()
     cluster.run(*wait_for(cluster, "MinSizeTooLow", lambda found: found["commands"])["commands"])
     cluster.write()
-    assert not {"MinSizeTooLow", "PoolStopped"} & audit(cluster).keys()
+    assert not {"MinSizeTooLow", "PoolStopped"} & findings_by_code(cluster).keys()
 
 
 def test_what_ceph_refuses_is_not_printed(cluster, pool):
@@ -110,7 +113,7 @@ def test_what_ceph_refuses_is_not_printed(cluster, pool):
     assert (finding["commands"], "as old as jewel" in finding["first"][0]) == ([], True)
     cluster.run("ceph osd set-require-min-compat-client luminous")
     cluster.run(*wait_for(cluster, "ReweightsLeftOver")["commands"])
-    assert "ReweightsLeftOver" not in audit(cluster)
+    assert "ReweightsLeftOver" not in findings_by_code(cluster)
 
 
 def test_settings_are_found_through_a_host_and_through_the_inventory(cluster, pool):
@@ -131,7 +134,7 @@ def test_settings_are_found_through_a_host_and_through_the_inventory(cluster, po
         "ceph osd tier remove data cache",
         "ceph osd pool rm cache cache --yes-i-really-really-mean-it",
     )
-    assert not {*codes} & audit(cluster).keys()
+    assert not {*codes} & findings_by_code(cluster).keys()
 
 
 def test_a_third_replica_waits_for_capacity_and_then_fills_as_predicted(cluster, pool):
@@ -153,4 +156,4 @@ def test_a_third_replica_waits_for_capacity_and_then_fills_as_predicted(cluster,
     cluster.wait_until_clean()
     assert float(moved) == pytest.approx(160, rel=0.05)
     assert fullest_percent(cluster) == pytest.approx(int(predicted), abs=2)
-    assert "TooFewCopies" not in audit(cluster)
+    assert "TooFewCopies" not in findings_by_code(cluster)

@@ -90,7 +90,7 @@ class Store:
 
 
 @pytest.fixture(params=SUITES, ids=lambda major: f"release{major}")
-def store(request: pytest.FixtureRequest) -> Iterator[Store]:
+def loop_device(request: pytest.FixtureRequest) -> Iterator[Store]:
     """Yield a loop device without an OSD yet, and a container with the tools of one release."""
     image = images.ensure(SUITES[request.param])
     with ExitStack() as stack:
@@ -108,33 +108,37 @@ def store(request: pytest.FixtureRequest) -> Iterator[Store]:
 
 
 @pytest.mark.parametrize("crashed", [False, True], ids=["stopped", "crashed"])
-def test_an_osd_gets_the_new_room_once(store: Store, *, crashed: bool) -> None:
+def test_an_osd_gets_the_new_room_once(loop_device: Store, *, crashed: bool) -> None:
     """The second call has nothing to expand, so it succeeds without ceph-bluestore-tool."""
-    store.create()
+    loop_device.create()
     if crashed:
-        store.crash()
-    store.resize(NEW)
-    assert store.grow() == ""
-    store.check_free_room()
-    store.crash()  # it still starts
-    store.shell("rm /usr/bin/ceph-bluestore-tool")
-    assert store.grow() == ""
+        loop_device.crash()
+    loop_device.resize(NEW)
+    assert loop_device.grow() == ""
+    loop_device.check_free_room()
+    loop_device.crash()  # it still starts
+    loop_device.shell("rm /usr/bin/ceph-bluestore-tool")
+    assert loop_device.grow() == ""
 
 
-@pytest.mark.parametrize("store", [20, 18], indirect=True, ids=lambda major: f"release{major}")
-def test_a_map_of_free_room_stays_in_the_database(store: Store) -> None:
-    store.create(IN_DATABASE)
-    store.resize(NEW)
-    assert store.grow() == ""
-    store.check_free_room(IN_DATABASE)
+@pytest.mark.parametrize(
+    "loop_device", [20, 18], indirect=True, ids=lambda major: f"release{major}"
+)
+def test_a_map_of_free_room_stays_in_the_database(loop_device: Store) -> None:
+    loop_device.create(IN_DATABASE)
+    loop_device.resize(NEW)
+    assert loop_device.grow() == ""
+    loop_device.check_free_room(IN_DATABASE)
 
 
-@pytest.mark.parametrize("store", [20, 18], indirect=True, ids=lambda major: f"release{major}")
-def test_an_osd_that_took_the_room_after_a_crash_is_not_touched(store: Store) -> None:
-    store.create()
-    store.crash()
-    store.resize(NEW)
-    store.fill(OLD + 32 * MIB)
-    before = store.shell(f"cksum {store.device}")
-    assert "it has data in the new room already" in store.grow()
-    assert store.shell(f"cksum {store.device}") == before
+@pytest.mark.parametrize(
+    "loop_device", [20, 18], indirect=True, ids=lambda major: f"release{major}"
+)
+def test_an_osd_that_took_the_room_after_a_crash_is_not_touched(loop_device: Store) -> None:
+    loop_device.create()
+    loop_device.crash()
+    loop_device.resize(NEW)
+    loop_device.fill(OLD + 32 * MIB)
+    before = loop_device.shell(f"cksum {loop_device.device}")
+    assert "it has data in the new room already" in loop_device.grow()
+    assert loop_device.shell(f"cksum {loop_device.device}") == before

@@ -62,11 +62,11 @@ def cluster():
     ) as site:
         cluster = CephadmCluster(replace(site, longest_command=1800))
         if not site.ssh("ceph-1", "podman ps --quiet"):
-            build(cluster.cephadm)
+            build_with_cephadm(cluster.cephadm)
         yield cluster
 
 
-def build(builder):
+def build_with_cephadm(builder):
     """Let cephadm create a cluster with five OSDs, applications and Prometheus."""
     builder.pull()
     builder.build()
@@ -98,7 +98,7 @@ def scraped_osds(builder):
     )
 
 
-def promises(cluster):
+def invariants(cluster):
     """Return what no take-over may change."""
     ask = cluster.cephadm.ask
     return {
@@ -136,9 +136,9 @@ def test_the_take_over_changes_nothing_that_runs(cluster):
     with cluster.client() as shell:
         witness.create_pool(shell)
         with witness.verified_writes(shell):
-            before = cluster.processes(), promises(cluster)
+            before = cluster.processes(), invariants(cluster)
             cluster.follow(TAKE_OVER_BLOCK)
-            assert (cluster.processes(), promises(cluster)) == before
+            assert (cluster.processes(), invariants(cluster)) == before
     assert "ServicesNotManaged: prometheus" in assert_succeeded(cluster("plan"))
     assert "not managed" in assert_succeeded(cluster("daemons"))
 
@@ -170,7 +170,7 @@ def test_it_gets_a_disk_a_moved_mon_and_a_pool(cluster):
 
 @pytest.mark.long
 def test_all_comes_back_after_a_power_cut(cluster):
-    before, names = promises(cluster), cluster.processes().keys()
+    before, names = invariants(cluster), cluster.processes().keys()
     epoch = cluster.site.ceph("osd", "stat")["epoch"]
     for host in cluster.cephadm.addresses:
         cluster.site.lab("kill", host)
@@ -187,7 +187,7 @@ def test_all_comes_back_after_a_power_cut(cluster):
         good=lambda done: done.code == 0,
         describe=lambda done: done.text,
     )
-    assert (promises(cluster), cluster.processes().keys()) == (before, names)
+    assert (invariants(cluster), cluster.processes().keys()) == (before, names)
     eventually(lambda: scraped_osds(cluster.cephadm) == 6, 180, pause=5)
 
 

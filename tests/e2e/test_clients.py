@@ -52,7 +52,7 @@ def shell(site):
 
 
 @contextmanager
-def killed(site, kind, name):
+def daemon_killed(site, kind, name):
     """Kill a daemon. After the block, systemd must have started it again."""
     host, unit = site.ceph(kind, "metadata", name)["hostname"], f"ceph-{kind}@{name}"
     ask = partial(site.ssh, host, f"systemctl show --property MainPID --value {unit}")
@@ -87,7 +87,11 @@ def test_nothing_is_lost_when_a_daemon_of_each_type_is_killed(site, shell, s3):
         hosts.kill_daemon(site, site.ceph("mds", "metadata", name)["hostname"], f"ceph-mds@{name}")
 
     with s3.writing(), witness.verified_writes(shell, "images"):
-        with killed(site, "osd", "0"), killed(site, "mgr", mgr), killed(site, "mon", leader):
+        with (
+            daemon_killed(site, "osd", "0"),
+            daemon_killed(site, "mgr", mgr),
+            daemon_killed(site, "mon", leader),
+        ):
             hosts.kill_daemon(site, "ceph-1", "ceph-radosgw@rgw.objects.a")
         count = use.write_files_while_the_mds_dies(shell, kill_the_mds)
     use.run_files_client(partial(site.ssh, "ceph-1"), "read", count)

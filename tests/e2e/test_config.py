@@ -41,12 +41,12 @@ RATIOS = {"nearFullRatio": 0.7, "fullRatio": 0.96}
 CODE, KEPT = "OSDMAP_FLAGS", "RECENT_MGR_MODULE_CRASH"
 
 
-def stored(site: Site) -> dict[str, Any]:
+def storage_section(site: Site) -> dict[str, Any]:
     """Return the storage section of the site's own manifest."""
     return dict(yaml.safe_load(site.manifest.read_text())["spec"]["storage"])
 
 
-def spec(site: Site) -> dict[str, Any]:
+def extra_spec_fields(site: Site) -> dict[str, Any]:
     """Return the spec fields that the tests add to the site's manifest."""
     dashboard = {"enabled": site.ceph_major == "20", "ssl": True, "urlPrefix": "/ceph"}
     return {
@@ -67,7 +67,7 @@ def spec(site: Site) -> dict[str, Any]:
         "dashboard": dashboard,
         "healthCheck": {"muteHealthWarning": {code: {"policy": "mute"} for code in (CODE, KEPT)}},
         "monitoring": {"port": 9998, "interval": "20s"},
-        "storage": {**stored(site), **RATIOS},
+        "storage": {**storage_section(site), **RATIOS},
     }
 
 
@@ -85,14 +85,14 @@ def vault(site: Site) -> Path:
 
 
 @pytest.fixture
-def words(site: Site, vault: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[str, ...]:
+def vault_options(site: Site, vault: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[str, ...]:
     """Return the options that add the encrypted inventory, and let Ansible find its password."""
     monkeypatch.setenv("ANSIBLE_VAULT_PASSWORD_FILE", str(site.folder / "vault-password"))
     return ("-i", str(vault))
 
 
 @contextmanager
-def watched(texts: tuple[str, ...]) -> Iterator[list[str]]:
+def watching_command_lines(texts: tuple[str, ...]) -> Iterator[list[str]]:
     """Collect each of `texts` that appears in a command line, locally or on the lab hosts."""
     leaked: list[str] = []
     over = threading.Event()
@@ -115,51 +115,53 @@ def watched(texts: tuple[str, ...]) -> Iterator[list[str]]:
         thread.join()
 
 
-def option(site: Site, who: str, name: str) -> str:
+def option_value(site: Site, who: str, name: str) -> str:
     """Return the value of a Ceph option for the daemon or section `who`."""
     return site.ssh("ceph-1", "ceph", "config", "get", who, name).strip()
 
 
-def muted(site: Site) -> set[str]:
+def muted_codes(site: Site) -> set[str]:
     """Return the codes of the muted health checks."""
     return {mute["code"] for mute in site.ceph("status")["health"]["mutes"]}
 
 
-def ratios(site: Site) -> tuple[float, ...]:
+def full_ratios(site: Site) -> tuple[float, ...]:
     """Return the nearfull, backfillfull and full ratios of the OSD map."""
     osd_map = site.ceph("osd", "dump")
     kinds = ("nearfull", "backfillfull", "full")
     return tuple(round(osd_map[f"{kind}_ratio"], 6) for kind in kinds)
 
 
-def processes(site: Site) -> list[str]:
+def daemon_pids(site: Site) -> list[str]:
     """Return the pids of all mons and OSDs. Changing an option must not restart them."""
     query = "systemctl show 'ceph-mon@*' 'ceph-osd@*' --property=Id,MainPID"
     return [site.ssh(host, query) for host in ("ceph-1", "ceph-2", "ceph-3")]
 
 
-def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str, ...]) -> None:
+def test_wishes_of_the_manifest_are_planned_and_set(
+    site: Site, vault_options: tuple[str, ...]
+) -> None:
     site.ssh("ceph-1", "ceph", "config", "set", "osd", "osd_scrub_sleep", "0.5")
-    manifest = site.write_manifest_with("config", **spec(site))
-    planned = site.orchestrator("plan", *words, manifest=manifest)
+    manifest = site.write_manifest_with("config", **extra_spec_fields(site))
+    planned = site.orchestrator("plan", *vault_options, manifest=manifest)
     assert planned.code == 10, planned.text
     assert "config osd/osd_max_scrubs" in planned.out
     assert "mgr module prometheus" in planned.out
     assert re.search(r"nearfull ratio of OSDs .*0\.7 instead of 0\.85", planned.out)
     assert re.search(r"config client/rgw_dns_name .*\(secret\) instead", planned.out)
-    started = processes(site)
-    with watched(HIDDEN) as leaked:
-        done = site.orchestrator("run", "--timeout", "300", *words, manifest=manifest)
+    started = daemon_pids(site)
+    with watching_command_lines(HIDDEN) as leaked:
+        done = site.orchestrator("run", "--timeout", "300", *vault_options, manifest=manifest)
     assert_succeeded(done)
     assert leaked == []
-    assert processes(site) == started
-    again = site.plan_when_unblocked(*words, manifest=manifest)
+    assert daemon_pids(site) == started
+    again = site.plan_when_unblocked(*vault_options, manifest=manifest)
     assert (again.code, again.out.strip()) == (0, "rook-ceph/demo: nothing to do")
-    assert option(site, "osd", "osd_max_scrubs") == "2"
-    assert option(site, "client.rgw.x", "rgw_dns_name") == MARKER
-    assert option(site, "client.rgw.x", "rgw_dns_s3website_name") == IN_A_FILE
-    assert muted(site) == {CODE, KEPT}
-    assert ratios(site) == (0.7, 0.9, 0.96)
+    assert option_value(site, "osd", "osd_max_scrubs") == "2"
+    assert option_value(site, "client.rgw.x", "rgw_dns_name") == MARKER
+    assert option_value(site, "client.rgw.x", "rgw_dns_s3website_name") == IN_A_FILE
+    assert muted_codes(site) == {CODE, KEPT}
+    assert full_ratios(site) == (0.7, 0.9, 0.96)
     for text in (planned.text, done.text, again.text):
         assert not [secret for secret in HIDDEN if secret in text]
 
@@ -167,7 +169,7 @@ def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str
 def test_metrics_are_served_at_the_wanted_port(site: Site) -> None:
     url = wait_for_mgr_service_url(site, "prometheus", r"http://.*:9998/")
     assert "ceph_health_status" in wait_for_response(f"{url}metrics")
-    assert float(option(site, "mgr", "mgr/prometheus/scrape_interval")) == 20
+    assert float(option_value(site, "mgr", "mgr/prometheus/scrape_interval")) == 20
 
 
 def test_the_dashboard_lets_its_admin_in(site: Site) -> None:
@@ -198,10 +200,10 @@ def test_no_secret_is_left_in_state_or_logs(site: Site) -> None:
 
 
 def test_an_empty_workstation_removes_only_our_own_settings(
-    site: Site, tmp_path: Path, words: tuple[str, ...]
+    site: Site, tmp_path: Path, vault_options: tuple[str, ...]
 ) -> None:
     empty = {**site.environment(), "XDG_STATE_HOME": str(tmp_path)}
-    files = ["-f", str(site.manifest), "-i", str(site.inventory), *words]
+    files = ["-f", str(site.manifest), "-i", str(site.inventory), *vault_options]
     planned = run_command([str(VENV_BIN / "orchestrator"), "plan", *files], env=empty)
     assert planned.code == 10, planned.text
     unset = set(re.findall(r"unset +config (\S+)", planned.out))
@@ -217,10 +219,10 @@ def test_an_empty_workstation_removes_only_our_own_settings(
     again = assert_succeeded(site.orchestrator("run", "--timeout", "120", "--output", "json"))
     assert json.loads(again.splitlines()[-1])["steps"] == []
     assert site.plan_when_unblocked().code == 0
-    assert option(site, "osd", "osd_max_scrubs") != "2"
-    assert float(option(site, "osd", "osd_scrub_sleep")) == 0.5
-    assert muted(site) == {KEPT}
-    assert ratios(site) == (0.85, 0.9, 0.95)
+    assert option_value(site, "osd", "osd_max_scrubs") != "2"
+    assert float(option_value(site, "osd", "osd_scrub_sleep")) == 0.5
+    assert muted_codes(site) == {KEPT}
+    assert full_ratios(site) == (0.85, 0.9, 0.95)
     wait_for_mgr_service_url(site, "prometheus", r"http://.*:9283/")
     assert "dashboard" not in site.ceph("mgr", "services")
     site.ssh("ceph-1", "ceph", "config", "rm", "osd", "osd_scrub_sleep")

@@ -39,39 +39,39 @@ LEFT = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name r
 
 
 @pytest.fixture(scope="module")
-def store() -> Iterator[Site]:
+def one_host_lab() -> Iterator[Site]:
     """Yield a lab with one host, on which only the last disk is empty."""
     disks = ("--disks", str(len(HELD) + 1), "--disk-size", SIZE)
     with temporary_lab("disks", "--hosts", "1", *disks) as site:
         for letter, write in zip(FULL, HELD.values(), strict=True):
-            write(image(site, letter))
+            write(disk_image_file(site, letter))
         site.ssh("ceph-1", f"mount -o ro /dev/disk/by-id/lab-disk-{IN_USE} /mnt")
         for letter in FULL:
-            copied(image(site, letter))
+            save_disk_copy(disk_image_file(site, letter))
         site.ssh("ceph-1", "udevadm trigger --settle --subsystem-match=block")
         yield site
 
 
-def image(site: Site, letter: str) -> Path:
+def disk_image_file(site: Site, letter: str) -> Path:
     """Return the file that backs a disk of the host."""
     return site.folder / "disks" / f"ceph-1-{letter}.img"
 
 
-def copied(path: Path) -> None:
-    """Save a copy of a disk's file, with which `untouched` compares it later."""
+def save_disk_copy(path: Path) -> None:
+    """Save a copy of a disk's file, with which `is_disk_unchanged` compares it later."""
     subprocess.run(["cp", "--sparse=always", path, path.with_suffix(".before")], check=True)
 
 
-def untouched(path: Path) -> bool:
+def is_disk_unchanged(path: Path) -> bool:
     """Return whether every byte of the disk is unchanged."""
     subprocess.run(["sync", path], check=True)
     return have_same_bytes(path, path.with_suffix(".before"))
 
 
-def touched(site: Site) -> list[str]:
+def changed_content_types(site: Site) -> list[str]:
     """Return the names of the content types whose disk has changed."""
     kinds = zip(FULL, HELD, strict=True)
-    return [kind for letter, kind in kinds if not untouched(image(site, letter))]
+    return [kind for letter, kind in kinds if not is_disk_unchanged(disk_image_file(site, letter))]
 
 
 def manifest(site: Site, name: str, letters: str) -> Path:
@@ -90,15 +90,15 @@ def beside_another(path: Path) -> Path:
     return path
 
 
-def osds(site: Site) -> dict[int, str]:
+def osd_uuids(site: Site) -> dict[int, str]:
     """Return the uuid of each OSD by its id."""
     return {osd["osd"]: osd["uuid"] for osd in site.ceph("osd", "dump")["osds"]}
 
 
-def test_every_kind_of_content_is_recognised(store: Site) -> None:
-    manifest_path = manifest(store, "everything", f"{FULL}{BLANK}")
+def test_every_kind_of_content_is_recognised(one_host_lab: Site) -> None:
+    manifest_path = manifest(one_host_lab, "everything", f"{FULL}{BLANK}")
     listed = json.loads(
-        assert_succeeded(store.orchestrator("devices", "-o", "json", manifest=manifest_path))
+        assert_succeeded(one_host_lab.orchestrator("devices", "-o", "json", manifest=manifest_path))
     )
     devices = {Path(device["device"]).name: device for device in listed["devices"]}
     assert devices[f"lab-disk-{BLANK}"]["state"] == "selected"
@@ -122,80 +122,82 @@ def test_every_kind_of_content_is_recognised(store: Site) -> None:
     }
 
 
-def test_only_the_blank_disk_becomes_an_osd_though_all_are_named(store: Site) -> None:
-    manifest_path = manifest(store, "everything", f"{FULL}{BLANK}")
-    planned = json.loads(store.orchestrator("plan", "-o", "json", manifest=manifest_path).out)
+def test_only_the_blank_disk_becomes_an_osd_though_all_are_named(one_host_lab: Site) -> None:
+    manifest_path = manifest(one_host_lab, "everything", f"{FULL}{BLANK}")
+    planned = json.loads(
+        one_host_lab.orchestrator("plan", "-o", "json", manifest=manifest_path).out
+    )
     changes = [change for step in planned["steps"] for change in step["changes"]]
     prepared = [change["subject"] for change in changes if change["action"] == "prepare"]
     assert prepared == [f"osd on /dev/disk/by-id/lab-disk-{BLANK}"]
-    assert_succeeded(store.orchestrator("run", manifest=manifest_path))
-    assert len(osds(store)) == 1
-    assert touched(store) == []
+    assert_succeeded(one_host_lab.orchestrator("run", manifest=manifest_path))
+    assert len(osd_uuids(one_host_lab)) == 1
+    assert changed_content_types(one_host_lab) == []
 
 
-def test_the_module_refuses_what_the_plan_would_never_send(store: Site) -> None:
-    before = osds(store)
+def test_the_module_refuses_what_the_plan_would_never_send(one_host_lab: Site) -> None:
+    before = osd_uuids(one_host_lab)
     named = [{"path": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in FULL]
-    done = store.playbook("osd.yml", "-e", json.dumps({"osd_devices": named}))
+    done = one_host_lab.playbook("osd.yml", "-e", json.dumps({"osd_devices": named}))
     assert done.code == 2, done.text
     output = " ".join(done.text.split())
     assert [device for device in named if f"{device['path']}: " not in output] == [], done.text
-    assert osds(store) == before
-    assert touched(store) == []
+    assert osd_uuids(one_host_lab) == before
+    assert changed_content_types(one_host_lab) == []
 
 
-def test_the_disk_of_a_running_osd_is_not_prepared_again(store: Site) -> None:
+def test_the_disk_of_a_running_osd_is_not_prepared_again(one_host_lab: Site) -> None:
     """The label of the disk must not change, and the OSD must keep running.
 
     The rest of the disk cannot be compared, because the OSD writes to it all the time.
     """
-    before, label = osds(store), head(store)
+    before, label = osd_uuids(one_host_lab), label_of_blank_disk(one_host_lab)
     named = [{"path": f"/dev/disk/by-id/lab-disk-{BLANK}"}]
     started = "systemctl show 'ceph-osd@*' --property=Id,ExecMainStartTimestampMonotonic"
-    since = store.ssh("ceph-1", started)
-    assert_succeeded(store.playbook("osd.yml", "-e", json.dumps({"osd_devices": named})))
-    assert osds(store) == before
-    assert store.ssh("ceph-1", started) == since
-    assert head(store) == label
+    since = one_host_lab.ssh("ceph-1", started)
+    assert_succeeded(one_host_lab.playbook("osd.yml", "-e", json.dumps({"osd_devices": named})))
+    assert osd_uuids(one_host_lab) == before
+    assert one_host_lab.ssh("ceph-1", started) == since
+    assert label_of_blank_disk(one_host_lab) == label
 
 
-def head(site: Site) -> bytes:
+def label_of_blank_disk(site: Site) -> bytes:
     """Return the label of the disk BLANK, which has an OSD by now."""
-    path = image(site, BLANK)
+    path = disk_image_file(site, BLANK)
     subprocess.run(["sync", path], check=True)
     with path.open("rb") as file:
         return file.read(LABEL)
 
 
-def test_a_new_disk_becomes_one_osd_more_and_nothing_else_changes(store: Site) -> None:
-    before = osds(store)
-    link = store.lab("add-disk", "ceph-1", "--size", SIZE).strip()
+def test_a_new_disk_becomes_one_osd_more_and_nothing_else_changes(one_host_lab: Site) -> None:
+    before = osd_uuids(one_host_lab)
+    link = one_host_lab.lab("add-disk", "ceph-1", "--size", SIZE).strip()
     letter = link.rpartition("-")[2]
     assert letter == GROWN
-    manifest_path = manifest(store, "grown", f"{FULL}{BLANK}{letter}")
-    planned = store.orchestrator("plan", "-o", "json", manifest=manifest_path)
+    manifest_path = manifest(one_host_lab, "grown", f"{FULL}{BLANK}{letter}")
+    planned = one_host_lab.orchestrator("plan", "-o", "json", manifest=manifest_path)
     changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
     assert [(change["action"], change["subject"]) for change in changes] == [
         ("prepare", f"osd on {link}")
     ]
-    assert_succeeded(store.orchestrator("run", manifest=manifest_path))
-    after = osds(store)
+    assert_succeeded(one_host_lab.orchestrator("run", manifest=manifest_path))
+    after = osd_uuids(one_host_lab)
     assert len(after) == len(before) + 1
     assert before.items() <= after.items()
-    assert touched(store) == []
+    assert changed_content_types(one_host_lab) == []
 
 
-def test_a_disk_that_leaves_the_manifest_keeps_its_osd_and_is_named(store: Site) -> None:
-    before = osds(store)
-    manifest_path = manifest(store, "fewer", GROWN)
-    planned = store.orchestrator("plan", manifest=manifest_path)
+def test_a_disk_that_leaves_the_manifest_keeps_its_osd_and_is_named(one_host_lab: Site) -> None:
+    before = osd_uuids(one_host_lab)
+    manifest_path = manifest(one_host_lab, "fewer", GROWN)
+    planned = one_host_lab.orchestrator("plan", manifest=manifest_path)
     assert planned.code == 0, planned.text
     assert "OsdNotInManifest" in planned.out
-    assert_succeeded(store.orchestrator("run", manifest=manifest_path))
-    assert osds(store) == before
+    assert_succeeded(one_host_lab.orchestrator("run", manifest=manifest_path))
+    assert osd_uuids(one_host_lab) == before
 
 
-def deleted(site: Site, **policy: object) -> Path:
+def write_cleanup_manifest(site: Site, **policy: object) -> Path:
     """Write a manifest with all disks and a cleanup policy, and return its path."""
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in f"{FULL}{BLANK}{GROWN}"]
     storage = {"useAllNodes": True, "devices": devices}
@@ -210,55 +212,67 @@ def fsid(site: Site) -> str:
     return str(site.ceph("fsid")["fsid"])
 
 
-def test_a_deleted_cluster_comes_back_with_its_data(store: Site) -> None:
-    before = fsid(store), osds(store)
-    store.ssh("ceph-1", "ceph osd pool create kept 8")
-    store.ssh("ceph-1", "ceph osd pool set kept size 1 --yes-i-really-mean-it")
-    store.ssh("ceph-1", "echo precious | rados -p kept put object -")
-    done = store.orchestrator("delete", "--yes", "-o", "plain", manifest=deleted(store))
+def test_a_deleted_cluster_comes_back_with_its_data(one_host_lab: Site) -> None:
+    before = fsid(one_host_lab), osd_uuids(one_host_lab)
+    one_host_lab.ssh("ceph-1", "ceph osd pool create kept 8")
+    one_host_lab.ssh("ceph-1", "ceph osd pool set kept size 1 --yes-i-really-mean-it")
+    one_host_lab.ssh("ceph-1", "echo precious | rados -p kept put object -")
+    done = one_host_lab.orchestrator(
+        "delete", "--yes", "-o", "plain", manifest=write_cleanup_manifest(one_host_lab)
+    )
     assert done.code == 0, done.text
     assert "deleted" in done.err
-    assert store.ssh("ceph-1", "pgrep -a 'ceph-(mon|mgr|osd)$' || true") == ""
+    assert one_host_lab.ssh("ceph-1", "pgrep -a 'ceph-(mon|mgr|osd)$' || true") == ""
     enabled = "systemctl list-unit-files 'ceph-*@*' --state=enabled --quiet || true"
-    assert store.ssh("ceph-1", enabled) == ""
+    assert one_host_lab.ssh("ceph-1", enabled) == ""
     gone = "/etc/ceph/ceph.conf /var/lib/ceph-orchestrator /etc/systemd/system/ceph-*@*.service.d"
-    left = store.ssh("ceph-1", f"ls -A {gone} 2>/dev/null || true")
+    left = one_host_lab.ssh("ceph-1", f"ls -A {gone} 2>/dev/null || true")
     # Kept data can be read only with its image.
     assert left == "/var/lib/ceph-orchestrator:\ncontainers.json\n" * runtime.PODMAN
-    assert not (store.home / "identity.json").exists()
-    assert not (store.home / "status.json").exists()
+    assert not (one_host_lab.home / "identity.json").exists()
+    assert not (one_host_lab.home / "status.json").exists()
     # The package had enabled the crash collector, so it keeps running. The orchestrator had written
     # its keyring, so the keyring is removed.
     if not runtime.PODMAN:  # a container has replaced it
-        assert store.ssh("ceph-1", "systemctl is-active ceph-crash") == "active\n"
-    assert store.ssh("ceph-1", f"ls {CRASH} 2>/dev/null || true") == ""
-    store.ssh("ceph-1", f"echo '# theirs' > {CRASH}")
-    assert_succeeded(store.orchestrator("run", manifest=deleted(store)))
-    assert (fsid(store), osds(store)) == before
-    assert store.ssh("ceph-1", "rados -p kept get object -") == "precious\n"
-    assert touched(store) == []
+        assert one_host_lab.ssh("ceph-1", "systemctl is-active ceph-crash") == "active\n"
+    assert one_host_lab.ssh("ceph-1", f"ls {CRASH} 2>/dev/null || true") == ""
+    one_host_lab.ssh("ceph-1", f"echo '# theirs' > {CRASH}")
+    assert_succeeded(
+        one_host_lab.orchestrator("run", manifest=write_cleanup_manifest(one_host_lab))
+    )
+    assert (fsid(one_host_lab), osd_uuids(one_host_lab)) == before
+    assert one_host_lab.ssh("ceph-1", "rados -p kept get object -") == "precious\n"
+    assert changed_content_types(one_host_lab) == []
 
 
-def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(store: Site) -> None:
-    before = fsid(store)
-    store.ssh("ceph-1", f"mkdir {THEIRS}; echo {OTHER_FSID} | tee {THEIRS}/ceph_fsid {THEIRS}/fsid")
-    asked = store.orchestrator("delete", manifest=deleted(store, allowUninstallWithVolumes=True))
+def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(one_host_lab: Site) -> None:
+    before = fsid(one_host_lab)
+    one_host_lab.ssh(
+        "ceph-1", f"mkdir {THEIRS}; echo {OTHER_FSID} | tee {THEIRS}/ceph_fsid {THEIRS}/fsid"
+    )
+    asked = one_host_lab.orchestrator(
+        "delete", manifest=write_cleanup_manifest(one_host_lab, allowUninstallWithVolumes=True)
+    )
     assert (asked.code, "--yes" in asked.err) == (2, True)
-    blocked = store.orchestrator("delete", "--yes", manifest=deleted(store, **WORDS))
+    blocked = one_host_lab.orchestrator(
+        "delete", "--yes", manifest=write_cleanup_manifest(one_host_lab, **WORDS)
+    )
     assert (blocked.code, "VolumesExist" in blocked.err) == (3, True)
-    assert fsid(store) == before
+    assert fsid(one_host_lab) == before
     policy = {**WORDS, "allowUninstallWithVolumes": True}
-    done = store.orchestrator("delete", "--yes", "-o", "plain", manifest=deleted(store, **policy))
+    done = one_host_lab.orchestrator(
+        "delete", "--yes", "-o", "plain", manifest=write_cleanup_manifest(one_host_lab, **policy)
+    )
     assert done.code == 0, done.text
-    assert touched(store) == []
+    assert changed_content_types(one_host_lab) == []
     left = [CRASH, f"{THEIRS}/ceph_fsid", f"{THEIRS}/fsid"]
-    assert sorted(store.ssh("ceph-1", LEFT).split()) == left
-    assert store.ssh("ceph-1", f"cat {CRASH}") == "# theirs\n"
+    assert sorted(one_host_lab.ssh("ceph-1", LEFT).split()) == left
+    assert one_host_lab.ssh("ceph-1", f"cat {CRASH}") == "# theirs\n"
     verb = "was" if runtime.PODMAN else "were"  # with packages, their unit stays too
     assert f"{CRASH} {verb} there before and stay" in done.text
-    store.ssh("ceph-1", f"rm -r {THEIRS}")
-    again = deleted(store)
-    assert_succeeded(store.orchestrator("run", manifest=again))
-    assert fsid(store) != before
-    assert len(osds(store)) == 2
-    assert touched(store) == []
+    one_host_lab.ssh("ceph-1", f"rm -r {THEIRS}")
+    again = write_cleanup_manifest(one_host_lab)
+    assert_succeeded(one_host_lab.orchestrator("run", manifest=again))
+    assert fsid(one_host_lab) != before
+    assert len(osd_uuids(one_host_lab)) == 2
+    assert changed_content_types(one_host_lab) == []

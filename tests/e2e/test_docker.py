@@ -29,11 +29,11 @@ def cluster():
     with temporary_lab("docker", "--docker", "--disks", "3") as site:
         cluster = CephadmCluster(replace(site, longest_command=1800))
         if not site.ssh("ceph-1", "docker ps --quiet"):
-            build(cluster.cephadm)
+            build_with_cephadm(cluster.cephadm)
         yield cluster
 
 
-def build(builder):
+def build_with_cephadm(builder):
     """Let cephadm create a cluster with four OSDs, of which STOPPED is out and stopped."""
     builder.pull()
     builder.build()

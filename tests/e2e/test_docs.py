@@ -37,7 +37,7 @@ def environment(folder: Path) -> dict[str, str]:
     return {"PATH": shown.venv_path(), "HOME": "/root", "XDG_STATE_HOME": str(folder / "state")}
 
 
-def commands(page: str) -> list[Block]:
+def runnable_blocks(page: str) -> list[Block]:
     """Return the blocks of a page that are marked to run with a lab."""
     return [block for block in blocks(ROOT / "docs" / page) if block.run == "lab"]
 
@@ -48,8 +48,8 @@ def commands(page: str) -> list[Block]:
 def test_a_first_cluster_is_made_broken_changed_used_and_removed_as_the_pages_say(
     checkout: Path, page: str | None
 ) -> None:
-    *cluster_blocks, removal = commands("first-cluster.md")
-    object_blocks = commands(page) if page else []
+    *cluster_blocks, removal = runnable_blocks("first-cluster.md")
+    object_blocks = runnable_blocks(page) if page else []
     assert (len(cluster_blocks) >= 4, len(object_blocks) >= 6) == (True, bool(page))
     shown.run_documented_commands(
         [*cluster_blocks, *object_blocks, removal], checkout, XDG_STATE_HOME=str(checkout / "state")

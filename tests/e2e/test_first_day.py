@@ -67,7 +67,7 @@ def admin() -> Iterator[Admin]:
 
 
 @pytest.fixture(scope="module")
-def said(admin: Admin) -> str:
+def init_output(admin: Admin) -> str:
     """Build the cluster, and return what `init` has said."""
     hosts = map(admin.address, CORE_HOSTS)
     text = assert_succeeded(admin.init(*hosts, "--firewall=managed", f"--output={admin.folder}"))
@@ -102,9 +102,9 @@ def test_init_fails_behind_closed_firewalls_and_for_nothing_else(admin: Admin, t
     assert all("set ceph_firewall: managed" in line for line in failed)
 
 
-def test_if_init_says_ok_the_run_succeeds(admin: Admin, said: str):
-    assert "the run opens the firewall of ceph-1, ceph-2" in said, said
-    assert "the hosts also share" in said, said
+def test_if_init_says_ok_the_run_succeeds(admin: Admin, init_output: str):
+    assert "the run opens the firewall of ceph-1, ceph-2" in init_output, init_output
+    assert "the hosts also share" in init_output, init_output
 
     status = admin.site.wait_until_healthy(240)
 
@@ -112,7 +112,7 @@ def test_if_init_says_ok_the_run_succeeds(admin: Admin, said: str):
     assert "PortsClosed" not in admin("plan")
 
 
-@pytest.mark.usefixtures("said")
+@pytest.mark.usefixtures("init_output")
 def test_the_ports_stay_open_after_a_reboot_and_others_stay_closed(admin: Admin):
     needed = {"3300/tcp", "6789/tcp", "6800-7568/tcp"}
     permanent = admin.site.ssh("ceph-1", "firewall-cmd --permanent --list-ports")
@@ -123,7 +123,7 @@ def test_the_ports_stay_open_after_a_reboot_and_others_stay_closed(admin: Admin)
         assert ports - {"22/tcp", "9283/tcp"} == needed, rules
 
 
-@pytest.mark.usefixtures("said")
+@pytest.mark.usefixtures("init_output")
 def test_debian_12_stores_data_with_the_first_key(admin: Admin, tmp_path: Path):
     """The key of `app`, the client that `init` writes, has the old type that Ceph 16 can use."""
     script = (
@@ -137,7 +137,7 @@ def test_debian_12_stores_data_with_the_first_key(admin: Admin, tmp_path: Path):
     assert "# key_type: aes\n" in (tmp_path / "ceph.conf").read_text()
 
 
-@pytest.mark.usefixtures("said")
+@pytest.mark.usefixtures("init_output")
 def test_the_kernel_of_debian_12_maps_an_image_with_the_first_key(admin: Admin, tmp_path: Path):
     in_kernel = (
         "uname -r; rbd --id app map --options noudev images/disk; "
@@ -152,7 +152,7 @@ def test_the_kernel_of_debian_12_maps_an_image_with_the_first_key(admin: Admin, 
     assert on_debian_12(admin, "app", tmp_path, compare).returncode == 0
 
 
-@pytest.mark.usefixtures("said")
+@pytest.mark.usefixtures("init_output")
 def test_credentials_say_why_debian_12_cannot_use_a_key_of_the_new_type(
     admin: Admin, tmp_path: Path
 ):
@@ -162,7 +162,7 @@ def test_credentials_say_why_debian_12_cannot_use_a_key_of_the_new_type(
     assert "# key_needs: Ceph 19.2.6, 20.2.4 or newer" in (tmp_path / "ceph.conf").read_text()
 
 
-@pytest.mark.usefixtures("said")
+@pytest.mark.usefixtures("init_output")
 def test_needrestart_only_lists_a_daemon_whose_program_was_replaced(admin: Admin):
     process = "pgrep -x ceph-mon"
     before = admin.site.ssh("ceph-3", process)

@@ -79,7 +79,7 @@ def site():
         yield site
 
 
-def places(site):
+def up_sets(site):
     """Return the up set of each PG, as the PGs report it."""
     return {pg["pgid"]: set(pg["up"]) for pg in site.ceph("pg ls")["pg_stats"]}
 
@@ -96,7 +96,7 @@ def places_in_the_map(site):
 
 def test_a_host_is_added_gently_although_runs_are_killed(site):
     wait_until_clean(site)
-    before, later = places(site), datetime.now(UTC) + timedelta(hours=3)
+    before, later = up_sets(site), datetime.now(UTC) + timedelta(hours=3)
     set_move_annotations(site, share=f"{SHARE:.0%}", hours=f"{later:%H}:00-{later:%H}:30")
     forecast = json.loads(site.orchestrator("plan", "-o", "json").out)["data"]
     with witness.verified_writes(partial(site.ssh, "ceph-1")):
@@ -104,7 +104,7 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
         assert (len(osd_dump_by_id(site)), places_in_the_map(site)) == (4, before)
         assert "norebalance" not in site.ceph("osd dump")["flags"]
         heals_although_nobody_runs(site)
-        assert places(site) == before
+        assert up_sets(site) == before
     with (
         witness.verified_writes(partial(site.ssh, "ceph-1")),
         sampling(lambda: site.ceph("status")["pgmap"].get("misplaced_ratio", 0), 2) as misplaced,
@@ -121,7 +121,7 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
         assert_succeeded(site.orchestrator("run"))
         wait_until_clean(site)
     assert 0 < max(misplaced) <= SHARE + 1 / PGS
-    assert sum(now != before[pg] for pg, now in places(site).items()) == forecast["moved_pgs"]
+    assert sum(now != before[pg] for pg, now in up_sets(site).items()) == forecast["moved_pgs"]
     assert site.ceph("osd dump")["pg_upmap"] == []
     left = site.ssh("ceph-1", "ceph config-key ls | grep -v history; ceph config dump")
     assert not re.search("intents/move|initial_weight|balancer/active", left)
@@ -136,11 +136,11 @@ def heals_although_nobody_runs(site):
     site.ssh("ceph-1", "ceph config set mon mon_osd_down_out_interval 5")
     site.ssh("ceph-3", f"systemctl stop ceph-osd@{lost}")
     eventually(lambda: not osd_dump_by_id(site)[lost]["in"], 120)
-    eventually(lambda: all(3 in up and len(up) == 3 for up in places(site).values()), 120)
+    eventually(lambda: all(3 in up and len(up) == 3 for up in up_sets(site).values()), 120)
     wait_until_clean(site)
     site.ssh("ceph-1", "ceph config rm mon mon_osd_down_out_interval")
     site.ssh("ceph-3", f"systemctl start ceph-osd@{lost}")
-    eventually(lambda: all(lost in up for up in places(site).values()), 120)
+    eventually(lambda: all(lost in up for up in up_sets(site).values()), 120)
     wait_until_clean(site)
 
 
@@ -191,7 +191,7 @@ def host_of(site, kind):
     return [row["host"] for row in rows if row["type"] == kind]
 
 
-def served(client, gateway):
+def answering_services(client, gateway):
     """Return which of "pools", "filesystems" and "gateways" answer a client in 20 seconds."""
     asks = {
         "pools": "rados -p witness ls",
@@ -228,7 +228,7 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
         assert (f"{gateway} is unreachable" in done.err) == (len(lost) == 2)
         site.lab("kill", host)
         staying = {kind for kind, stopped in forecast["stopped"].items() if not stopped}
-        eventually(lambda: served(client, gateway), 300, good=staying.__eq__)
+        eventually(lambda: answering_services(client, gateway), 300, good=staying.__eq__)
         if len(lost) == 1:
             eventually(lambda: "can end the mons' quorum" in status_text(site), 120)
             eventually(
@@ -236,7 +236,7 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
             )
     for host in lost:
         site.lab("start", host)
-    eventually(lambda: len(served(client, gateway)) == 3, 300)
+    eventually(lambda: len(answering_services(client, gateway)) == 3, 300)
 
 
 def test_hosts_reboot_in_turn_and_one_that_stays_off_stops_the_rest(site, client, tmp_path):

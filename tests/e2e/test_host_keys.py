@@ -134,7 +134,7 @@ def log_in(config: Path, rows: Mapping[str, Row]) -> dict[str, str]:
     }
 
 
-def verdicts(messages: Mapping[str, str]) -> dict[str, str]:
+def host_key_states(messages: Mapping[str, str]) -> dict[str, str]:
     """Reduce each host's message to CHANGED or UNKNOWN. Any other message stays whole."""
     return {
         name: next((words for words in (CHANGED, UNKNOWN) if words in message), message)
@@ -147,7 +147,7 @@ def test_a_changed_key_is_refused_until_the_remedy_is_run(site: Site, tmp_path: 
 
     messages = log_in(config, ROWS)
 
-    assert verdicts(messages) == {name: row.expected for name, row in ROWS.items()}
+    assert host_key_states(messages) == {name: row.expected for name, row in ROWS.items()}
     for alias in ("unknown", "unknown-password", "unknown-jump", "jump-of-unknown-jump"):
         assert (tmp_path / f"{alias}.known").read_text().startswith(f"{alias} ssh-ed25519 ")
     changed = {name: row for name, row in ROWS.items() if row.expected == CHANGED}
@@ -175,7 +175,7 @@ def test_the_users_ansible_cfg_wins(
 
     messages = log_in(write_ssh_config(site, tmp_path, rows), rows)
 
-    assert verdicts(messages) == {"unknown": unknown, "changed": changed}
+    assert host_key_states(messages) == {"unknown": unknown, "changed": changed}
 
 
 @pytest.mark.long

@@ -33,7 +33,7 @@ udevadm trigger --settle --subsystem-match=block
 
 
 @pytest.fixture(scope="module")
-def small() -> Iterator[Site]:
+def one_host_site() -> Iterator[Site]:
     """Yield a cluster with a mon and a mgr on one host. Its manifest names no disks yet."""
     with temporary_lab("cut", "--hosts", "1") as site:
         assert_succeeded(site.orchestrator("run", manifest=manifest(site, "without", ())))
@@ -101,47 +101,49 @@ SHORT = (0,)
     ids=name_of,
 )
 def test_the_next_runs_complete_an_interrupted_one(
-    small: Site, chain: tuple[tuple[Cut, float], ...]
+    one_host_site: Site, chain: tuple[tuple[Cut, float], ...]
 ) -> None:
-    manifest_path = manifest(small, "with", DISKS)
+    manifest_path = manifest(one_host_site, "with", DISKS)
     command = [
         str(VENV_BIN / "orchestrator"),
         "run",
         "-f",
         str(manifest_path),
         "-i",
-        str(small.inventory),
+        str(one_host_site.inventory),
     ]
     nowhere = subprocess.DEVNULL
-    environment = small.environment()
+    environment = one_host_site.environment()
     for cut, moment in chain:
         with subprocess.Popen(command, env=environment, stdout=nowhere, stderr=nowhere) as process:
             time.sleep(moment)
-            cut(small, process)
-    runs = [small.orchestrator("run", manifest=manifest_path)]
+            cut(one_host_site, process)
+    runs = [one_host_site.orchestrator("run", manifest=manifest_path)]
     while runs[-1].code != 0 and len(runs) < 3:
-        runs.append(small.orchestrator("run", manifest=manifest_path))
+        runs.append(one_host_site.orchestrator("run", manifest=manifest_path))
     assert runs[-1].code == 0, "\n---\n".join(run.text for run in runs)
-    assert_exactly_the_wanted_osds(small)
-    assert small.orchestrator("plan", manifest=manifest_path).code == 0
-    small.ssh("ceph-1", CLEAN)
+    assert_exactly_the_wanted_osds(one_host_site)
+    assert one_host_site.orchestrator("plan", manifest=manifest_path).code == 0
+    one_host_site.ssh("ceph-1", CLEAN)
 
 
 @pytest.mark.long
-def test_the_record_of_a_cut_after_the_last_disk_is_cleared(small: Site) -> None:
+def test_the_record_of_a_cut_after_the_last_disk_is_cleared(one_host_site: Site) -> None:
     """The host still has the record of an unfinished OSD, although that OSD is complete."""
-    manifest_path = manifest(small, "with", DISKS)
-    assert_succeeded(small.orchestrator("run", manifest=manifest_path))
-    dump, left = small.ceph("osd dump"), "/var/lib/ceph-orchestrator/prepare/left"
+    manifest_path = manifest(one_host_site, "with", DISKS)
+    assert_succeeded(one_host_site.orchestrator("run", manifest=manifest_path))
+    dump, left = one_host_site.ceph("osd dump"), "/var/lib/ceph-orchestrator/prepare/left"
     record = {"by_id": DISKS[1], "device": DISKS[1], "size": 6 << 30, "mode": "raw"}
-    small.ssh("ceph-1", f"echo '{json.dumps({**record, 'fsid': dump['fsid']})}' > {left}.json")
-    small.ssh("ceph-1", f"echo osd new {dump['osds'][1]['uuid']} > {left}.out")
+    one_host_site.ssh(
+        "ceph-1", f"echo '{json.dumps({**record, 'fsid': dump['fsid']})}' > {left}.json"
+    )
+    one_host_site.ssh("ceph-1", f"echo osd new {dump['osds'][1]['uuid']} > {left}.out")
 
     assert "repair unfinished osd" in assert_succeeded(
-        small.orchestrator("run", manifest=manifest_path)
+        one_host_site.orchestrator("run", manifest=manifest_path)
     )
-    assert_exactly_the_wanted_osds(small)
-    small.ssh("ceph-1", CLEAN)
+    assert_exactly_the_wanted_osds(one_host_site)
+    one_host_site.ssh("ceph-1", CLEAN)
 
 
 LOOK = "ceph osd dump -f json; echo; ceph osd tree -f json; echo; ceph auth ls -f json"

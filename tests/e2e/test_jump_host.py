@@ -61,7 +61,7 @@ async def delay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
 
 
 @contextmanager
-def running(relay: Relay) -> Iterator[Relay]:
+def listening(relay: Relay) -> Iterator[Relay]:
     """Let the relay listen on a free local port during the block."""
     started, ended = threading.Event(), threading.Event()
 
@@ -83,7 +83,7 @@ def running(relay: Relay) -> Iterator[Relay]:
 
 
 @pytest.fixture(scope="module")
-def fleet() -> Iterator[Site]:
+def jump_host_lab() -> Iterator[Site]:
     """Yield a lab with HOSTS and JUMP, whose sshd has the default limits."""
     with temporary_lab("jump-host", "--hosts", "61", "--disks", "0") as site:
         limits = site.ssh(JUMP, "sshd -T").lower().splitlines()
@@ -92,14 +92,14 @@ def fleet() -> Iterator[Site]:
 
 
 @pytest.fixture
-def relay(fleet: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Relay]:
+def relay(jump_host_lab: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Relay]:
     """Yield a running relay to the jump host. The test shares no ssh connection with others."""
     monkeypatch.setenv("ANSIBLE_SSH_CONTROL_PATH_DIR", str(tmp_path))
-    with running(Relay(logins.host_address(fleet, JUMP))) as relay:
+    with listening(Relay(logins.host_address(jump_host_lab, JUMP))) as relay:
         yield relay
 
 
-def arguments(site: Site, relay: Relay, folder: Path, way: str, of_jump: str = "") -> str:
+def ssh_arguments(site: Site, relay: Relay, folder: Path, way: str, of_jump: str = "") -> str:
     """Return the arguments for ssh, with a configuration that leads through the jump host."""
     lines = [
         *("Host jump", "HostName 127.0.0.1", f"Port {relay.port}", f"HostKeyAlias {JUMP}", of_jump),
@@ -112,7 +112,7 @@ def arguments(site: Site, relay: Relay, folder: Path, way: str, of_jump: str = "
     return f"-F {folder}/config"
 
 
-def plan(site: Site, folder: Path, ssh_arguments: str, hosts: list[str]) -> CommandResult:
+def run_plan(site: Site, folder: Path, ssh_arguments: str, hosts: list[str]) -> CommandResult:
     """Run `orchestrator plan` with an inventory of these hosts and these arguments for ssh."""
     inventory = logins.write_inventory(
         folder,
@@ -132,20 +132,22 @@ def plan(site: Site, folder: Path, ssh_arguments: str, hosts: list[str]) -> Comm
     ids=["jump", "command", "unshared"],
 )
 def test_a_plan_reaches_all_hosts(
-    fleet: Site, relay: Relay, tmp_path: Path, way: str, of_jump: str, *, is_shared: bool
+    jump_host_lab: Site, relay: Relay, tmp_path: Path, way: str, of_jump: str, *, is_shared: bool
 ) -> None:
-    done = plan(fleet, tmp_path, arguments(fleet, relay, tmp_path, way, of_jump), HOSTS)
+    done = run_plan(
+        jump_host_lab, tmp_path, ssh_arguments(jump_host_lab, relay, tmp_path, way, of_jump), HOSTS
+    )
 
     assert "HostUnreachable" not in done.text
     assert done.code == CHANGES_PENDING, done.text
     assert relay.connections == 1 if is_shared else relay.connections >= len(HOSTS)
 
 
-def test_init_reaches_all_hosts(fleet: Site, relay: Relay, tmp_path: Path) -> None:
-    option = f"--ssh-common-args={arguments(fleet, relay, tmp_path, 'ProxyJump jump')}"
-    addresses = [logins.host_address(fleet, host) for host in HOSTS]
+def test_init_reaches_all_hosts(jump_host_lab: Site, relay: Relay, tmp_path: Path) -> None:
+    option = f"--ssh-common-args={ssh_arguments(jump_host_lab, relay, tmp_path, 'ProxyJump jump')}"
+    addresses = [logins.host_address(jump_host_lab, host) for host in HOSTS]
 
-    done = fleet.cli("init", *addresses, option, "-o", str(tmp_path / "new"))
+    done = jump_host_lab.cli("init", *addresses, option, "-o", str(tmp_path / "new"))
 
     assert "all hosts reach" in done.text, done.text
     written = yaml.safe_load((tmp_path / "new" / "inventory.yml").read_text())
@@ -153,15 +155,15 @@ def test_init_reaches_all_hosts(fleet: Site, relay: Relay, tmp_path: Path) -> No
 
 
 def test_a_dropped_login_is_repeated_and_a_command_is_not(
-    fleet: Site, relay: Relay, tmp_path: Path
+    jump_host_lab: Site, relay: Relay, tmp_path: Path
 ) -> None:
     relay.drops = 2
-    options = arguments(fleet, relay, tmp_path, "ProxyJump jump").split()
+    options = ssh_arguments(jump_host_lab, relay, tmp_path, "ProxyJump jump").split()
     ssh = wrapper.install(tmp_path, Config(), os.environ["PATH"])
     cut_off = "cat >> /tmp/runs; kill -KILL $PPID"
 
     done = subprocess.run(
-        [ssh.command, *options, logins.host_address(fleet, HOSTS[0]), cut_off],
+        [ssh.command, *options, logins.host_address(jump_host_lab, HOSTS[0]), cut_off],
         input=b"once",
         env={**os.environ, **ssh.environment},
         check=False,
@@ -169,17 +171,24 @@ def test_a_dropped_login_is_repeated_and_a_command_is_not(
 
     # ssh returns 255 for a lost connection. Two logins were dropped, and the third got in.
     assert (done.returncode, relay.connections) == (255, 3)
-    assert fleet.ssh(HOSTS[0], "cat /tmp/runs") == "once"
+    assert jump_host_lab.ssh(HOSTS[0], "cat /tmp/runs") == "once"
 
 
-def test_a_jump_host_that_stays_full_is_named(fleet: Site, relay: Relay, tmp_path: Path) -> None:
+def test_a_jump_host_that_stays_full_is_named(
+    jump_host_lab: Site, relay: Relay, tmp_path: Path
+) -> None:
     limit = "/etc/ssh/sshd_config.d/full.conf"
-    fleet.ssh(JUMP, f"echo 'MaxStartups 1' > {limit} && systemctl restart ssh")
+    jump_host_lab.ssh(JUMP, f"echo 'MaxStartups 1' > {limit} && systemctl restart ssh")
     with socket.create_connection((relay.address, 22)) as unfinished:
         assert unfinished.recv(4) == b"SSH-"
-        done = plan(fleet, tmp_path, arguments(fleet, relay, tmp_path, "ProxyJump jump"), HOSTS[:3])
+        done = run_plan(
+            jump_host_lab,
+            tmp_path,
+            ssh_arguments(jump_host_lab, relay, tmp_path, "ProxyJump jump"),
+            HOSTS[:3],
+        )
     eventually(lambda: keys.answers(relay.address))
-    fleet.ssh(JUMP, f"rm {limit} && systemctl restart ssh")
+    jump_host_lab.ssh(JUMP, f"rm {limit} && systemctl restart ssh")
 
     reasons = json.loads(done.out)["blocked"]
     assert len(reasons) == 3

@@ -31,7 +31,7 @@ MADE, STORED = "Write the new keys into the keyrings", "End the old keys"
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[Site]:
     with temporary_lab("keys", "--hosts", "3", "--disks", "1") as site:
-        run(site, manifest(site, 1))
+        apply_manifest(site, manifest(site, 1))
         witness.create_pool(partial(site.ssh, "ceph-1"))
         yield site
 
@@ -62,30 +62,30 @@ def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) 
     return path
 
 
-def run(site: Site, wanted: Path) -> str:
+def apply_manifest(site: Site, wanted: Path) -> str:
     """Apply a manifest, which must succeed, and return the output."""
     return assert_succeeded(site.orchestrator("run", "--output", "plain", manifest=wanted))
 
 
-def keys(site: Site) -> dict[str, str]:
+def keys_by_user(site: Site) -> dict[str, str]:
     """Return the key of each Ceph user, and that of the mons as `mon.`."""
     listed = [*site.ceph("auth", "ls")["auth_dump"], *site.ceph("auth", "get", "mon.")]
     return {user["entity"]: user["key"] for user in listed}
 
 
-def unchanged(site: Site, before: dict[str, str]) -> set[str]:
+def users_with_same_key(site: Site, before: dict[str, str]) -> set[str]:
     """Return the users that still have the key that they had in `before`."""
-    return {user for user, key in keys(site).items() if before.get(user) == key}
+    return {user for user, key in keys_by_user(site).items() if before.get(user) == key}
 
 
-def generations(site: Site) -> dict[str, int]:
+def key_generations(site: Site) -> dict[str, int]:
     """Return the key generation of each group of keys, from the last stored status."""
     status = json.loads((site.home / "status.json").read_text())
     return {name: entry["keyGeneration"] for name, entry in status["cephx"].items()}
 
 
 def next_generation(site: Site) -> int:
-    return max(generations(site).values()) + 1
+    return max(key_generations(site).values()) + 1
 
 
 def osd_starts(site: Site) -> list[int]:
@@ -97,7 +97,7 @@ def assert_hosts_have_only_valid_keys(site: Site, hosts: tuple[str, ...] = HOSTS
     """Check that Ceph knows every key in the hosts' keyrings and OSD labels."""
     script = r"""set -e; sed -n 's/^\s*key = //p' /etc/ceph/*keyring /var/lib/ceph/*/ceph-*/keyring*
         head -c 4096 /dev/disk/by-id/lab-disk-a | grep -aoE 'A[Qg][A-Za-z0-9+/]{36,}=+'"""
-    valid = set(keys(site).values())
+    valid = set(keys_by_user(site).values())
     for host in hosts:
         assert set(site.ssh(host, script).split()) <= valid
 
@@ -135,19 +135,19 @@ def test_all_keys_are_rotated_while_a_client_writes(cluster: Site) -> None:
     generation = next_generation(cluster)
     manifest_path, starts = manifest(cluster, generation), osd_starts(cluster)
     with witness.verified_writes(partial(cluster.ssh, "ceph-1")) as client:
-        before = keys(cluster)
-        output = run(cluster, manifest_path)
+        before = keys_by_user(cluster)
+        output = apply_manifest(cluster, manifest_path)
     print(f"{client.acknowledged} writes, longest pause {client.longest_pause:.1f} s")  # noqa: T201
 
-    assert unchanged(cluster, before) == {"client.witness"}
+    assert users_with_same_key(cluster, before) == {"client.witness"}
     assert "pending" not in cluster.ssh("ceph-1", "ceph auth export")
-    assert set(generations(cluster).values()) == {generation}
+    assert set(key_generations(cluster).values()) == {generation}
     assert osd_starts(cluster) == starts
     assert_hosts_have_only_valid_keys(cluster)
     files = (path.read_bytes() for path in cluster.state.rglob("*") if path.is_file())
     traces = b"".join([output.encode(), *files])
-    assert [user for user, key in keys(cluster).items() if key.encode() in traces] == []
-    assert "keys:" not in run(cluster, manifest_path)
+    assert [user for user, key in keys_by_user(cluster).items() if key.encode() in traces] == []
+    assert "keys:" not in apply_manifest(cluster, manifest_path)
     assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2", "mgr.a")
 
 
@@ -156,7 +156,7 @@ def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
     osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
     units = {"mon.": "ceph-mon@a", "mgr.a": "ceph-mgr@a", f"osd.{osd}": f"ceph-osd@{osd}"}
     with witness.verified_writes(partial(cluster.ssh, "ceph-1")):
-        before = keys(cluster)
+        before = keys_by_user(cluster)
         for user in ("client.admin", *units):
             cut_off(cluster, manifest_path, user, MADE)
             cut_off(cluster, manifest_path, user, STORED)
@@ -165,9 +165,9 @@ def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
             for host in HOSTS:
                 cluster.ssh(host, "ceph fsid")
             cluster.wait_until_healthy(300)
-        run(cluster, manifest_path)
+        apply_manifest(cluster, manifest_path)
 
-    assert unchanged(cluster, before) == {"client.witness"}
+    assert users_with_same_key(cluster, before) == {"client.witness"}
     assert_hosts_have_only_valid_keys(cluster)
 
 
@@ -180,7 +180,7 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
     manifest_path = manifest(cluster, next_generation(cluster))
     osds_of_the_lost_host = cluster.ceph("osd", "ls-tree", "ceph-1")
     with witness.verified_writes(partial(cluster.ssh, "ceph-2")):
-        before = keys(cluster)
+        before = keys_by_user(cluster)
         for user in ("client.admin", "mon."):
             cut_off(cluster, manifest_path, user, "Store the new keys")
             cluster.lab("kill", "ceph-1")
@@ -196,9 +196,9 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
                 assert old == {f"osd.{osd}" for osd in osds_of_the_lost_host}
             cluster.lab("start", "ceph-1")
             eventually(lambda: "a,b,c" in cluster.ssh("ceph-2", "ceph mon stat"), 300, pause=2)
-        run(cluster, manifest_path)
+        apply_manifest(cluster, manifest_path)
 
-    assert unchanged(cluster, before) == {"client.witness"}
+    assert users_with_same_key(cluster, before) == {"client.witness"}
     assert_hosts_have_only_valid_keys(cluster)
 
 
@@ -208,7 +208,7 @@ def test_an_osd_whose_key_was_changed_in_ceph_comes_back(cluster: Site) -> None:
     cluster.ssh("ceph-1", f"ceph auth rotate osd.{(osd + 1) % 3}")  # this one keeps running
     eventually(lambda: len(osd_starts(cluster)) == 2, pause=1)
 
-    run(cluster, manifest(cluster, next_generation(cluster) - 1))
+    apply_manifest(cluster, manifest(cluster, next_generation(cluster) - 1))
 
     assert len(osd_starts(cluster)) == 3
     assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2")
@@ -233,12 +233,12 @@ def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -
             gateway=gateway,
         ),
     )
-    assert "keys:" not in run(cluster, manifest(cluster, generation - 1, *more))
+    assert "keys:" not in apply_manifest(cluster, manifest(cluster, generation - 1, *more))
     with witness.verified_writes(shell):
-        before, active = keys(cluster), use.active_mds(shell)["gid"]
-        run(cluster, manifest(cluster, generation, *more))
+        before, active = keys_by_user(cluster), use.active_mds(shell)["gid"]
+        apply_manifest(cluster, manifest(cluster, generation, *more))
 
-    assert unchanged(cluster, before) == {"client.witness"}
+    assert users_with_same_key(cluster, before) == {"client.witness"}
     assert use.active_mds(shell)["gid"] == active
     assert_hosts_have_only_valid_keys(cluster)
     daemons = [user for user in before if user.startswith(("mds.", "client.rgw."))]
@@ -255,15 +255,15 @@ def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:
     for generation, key_type, start in ((100, "aes", "AQ"), (101, "aes256k", "Ag")):
         asked = {**given, "keys_generation": generation, "keys_type": key_type}
         assert_succeeded(cluster.playbook("keys.yml", "--extra-vars", json.dumps(asked)))
-        assert keys(cluster)[osd].startswith(start)
+        assert keys_by_user(cluster)[osd].startswith(start)
         assert_daemons_can_log_in_again(cluster, osd)
 
 
 @pytest.mark.parametrize("release", ["18"] if runtime.PODMAN else ["18", "16"])
 def test_older_releases_rotate_what_they_can_and_name_the_rest(release: str) -> None:
     with temporary_lab(f"keys-{release}", "--hosts", "1", "--disks", "1", ceph=release) as site:
-        run(site, manifest(site, 1, mons=1))
-        before = keys(site)
+        apply_manifest(site, manifest(site, 1, mons=1))
+        before = keys_by_user(site)
 
         done = site.orchestrator("run", manifest=manifest(site, 2, mons=1))
 
@@ -274,5 +274,5 @@ def test_older_releases_rotate_what_they_can_and_name_the_rest(release: str) -> 
         text, kept = expected[release]
         assert text in " ".join(done.text.split())
         assert (done.code == 0) == (release == "18"), done.text
-        assert unchanged(site, before) == kept
+        assert users_with_same_key(site, before) == kept
         assert_hosts_have_only_valid_keys(site, HOSTS[:1])

@@ -54,7 +54,7 @@ def kinds_of(requests):
     return sorted(kind for key in requests if (kind := key.partition("/")[0]) in OPERATIONS)
 
 
-def simulated(life):
+def simulated_state(life):
     """Return the state of the model."""
     ceph = life.ceph
     assert len(ceph.data.active()) == len(ceph.data.copies)
@@ -153,7 +153,7 @@ class Played:
 
 
 @pytest.fixture(scope="module")
-def both():
+def model_and_real_cluster():
     """Yield the model and a real cluster, each with three hosts, three mons and six OSDs."""
     with temporary_lab("lives", "--hosts", "3") as site, mock.patch.object(maps, "CrushMap", Crush):
         assert_succeeded(site.orchestrator("run"))
@@ -163,14 +163,14 @@ def both():
 
 
 @pytest.mark.parametrize("name", LIVES)
-def test_each_run_ends_as_in_the_model(both, name):
-    life, played = both
+def test_each_run_ends_as_in_the_model(model_and_real_cluster, name):
+    life, played = model_and_real_cluster
     for event, number in lives.parse_events(LIVES[name]):
         life.play([(event, number)])
         getattr(played, event)(number)
         if event == "run":
             life.ceph.wait(60)
-            expected = simulated(life)
+            expected = simulated_state(life)
             print(event, expected)  # noqa: T201 - shown if the test fails
             eventually(played.state, 90, good=expected.__eq__, pause=5)
     assert expected.is_converged

@@ -2,8 +2,8 @@
 
 `write_manifest(site, count)` writes a cluster with that many mons. `run_until_converged` applies a
 manifest and checks that nothing is left to do. `mon_addresses` returns each mon's address for each
-messenger, `host_by_mon` each mon's host, and `five.runs()` the names of the playbook runs so far.
-`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+messenger, `host_by_mon` each mon's host, and `five_host_site.runs()` the names of the playbook runs
+so far. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -30,58 +30,64 @@ OPTIONS = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode", "rbd_default_
 
 
 @pytest.fixture(scope="module")
-def five() -> Iterator[Site]:
+def five_host_site() -> Iterator[Site]:
     """Yield a lab of five hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
     with temporary_lab("messengers", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
         assert_succeeded(site.orchestrator("run", manifest=write_manifest(site, 1)))
         yield site
 
 
-def test_mons_grow_one_at_a_time_with_a_quorum_after_each(five: Site) -> None:
-    path, before = write_manifest(five, HOSTS), five.runs()
-    done = five.orchestrator("run", "--output", "json", manifest=path)
+def test_mons_grow_one_at_a_time_with_a_quorum_after_each(five_host_site: Site) -> None:
+    path, before = write_manifest(five_host_site, HOSTS), five_host_site.runs()
+    done = five_host_site.orchestrator("run", "--output", "json", manifest=path)
     assert_succeeded(done)
     events = [json.loads(line) for line in done.out.splitlines()]
     created = [event["subject"] for event in events if event.get("action") == "create"]
     assert [name for name in created if "mon." in name] == ["mon.b", "mon.c", "mon.d", "mon.e"]
-    assert sum(name.endswith("-mon") for name in set(five.runs()) - set(before)) >= HOSTS - 1
-    assert host_by_mon(five) == dict(zip("abcde", [f"ceph-{n}" for n in range(1, 6)], strict=True))
-    assert five.orchestrator("plan", manifest=path).code == 0
+    assert (
+        sum(name.endswith("-mon") for name in set(five_host_site.runs()) - set(before)) >= HOSTS - 1
+    )
+    assert host_by_mon(five_host_site) == dict(
+        zip("abcde", [f"ceph-{n}" for n in range(1, 6)], strict=True)
+    )
+    assert five_host_site.orchestrator("plan", manifest=path).code == 0
 
 
-def test_surplus_mons_leave_the_map_and_their_stores_are_put_aside(five: Site) -> None:
-    path = write_manifest(five, 3)
-    run_until_converged(five, path)
-    assert sorted(mon_addresses(five)) == ["a", "b", "c"]
+def test_surplus_mons_leave_the_map_and_their_stores_are_put_aside(five_host_site: Site) -> None:
+    path = write_manifest(five_host_site, 3)
+    run_until_converged(five_host_site, path)
+    assert sorted(mon_addresses(five_host_site)) == ["a", "b", "c"]
     for host, name in (("ceph-4", "d"), ("ceph-5", "e")):
-        left = five.ssh(
+        left = five_host_site.ssh(
             host, "ls -d /var/lib/ceph/mon/removed-*; systemctl is-active ceph-mon@* || true"
         )
         assert f"removed-ceph-{name}-" in left
         assert "\nactive" not in left
 
 
-def test_encryption_removes_the_old_messenger(five: Site) -> None:
-    run_until_converged(five, write_manifest(five, 3, connections=SECURE))
-    assert {kind for addrs in mon_addresses(five).values() for kind in addrs} == {"v2"}
-    assert five.ssh("ceph-1", "ss -Hltn sport = :6789").strip() == ""
-    assert [option(five, name) for name in OPTIONS] == ["secure"] * 3 + ["ms_mode=secure"]
+def test_encryption_removes_the_old_messenger(five_host_site: Site) -> None:
+    run_until_converged(five_host_site, write_manifest(five_host_site, 3, connections=SECURE))
+    assert {kind for addrs in mon_addresses(five_host_site).values() for kind in addrs} == {"v2"}
+    assert five_host_site.ssh("ceph-1", "ss -Hltn sport = :6789").strip() == ""
+    assert [global_option(five_host_site, name) for name in OPTIONS] == ["secure"] * 3 + [
+        "ms_mode=secure"
+    ]
 
 
 def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_mon_out(
-    five: Site,
+    five_host_site: Site,
 ) -> None:
     """The mons must get msgr1 back, even if a peer keeps one mon out of the quorum.
 
     Routing rules simulate such a peer. The rules are removed when the peer restarts.
     """
-    address = cut_off_from_its_peers(five)
-    wait_for_quorum(five, ["a", "c"])
-    five.ssh("ceph-1", f"ceph mon set-addrs b [v2:[{address}]:3300,v1:[{address}]:6789]")
-    started = since(five, "ceph-3", "c")
-    path = write_manifest(five, 3)
+    address = cut_off_from_its_peers(five_host_site)
+    wait_for_quorum(five_host_site, ["a", "c"])
+    five_host_site.ssh("ceph-1", f"ceph mon set-addrs b [v2:[{address}]:3300,v1:[{address}]:6789]")
+    started = mon_start_time(five_host_site, "ceph-3", "c")
+    path = write_manifest(five_host_site, 3)
 
-    done = five.orchestrator("run", "--output", "json", manifest=path)
+    done = five_host_site.orchestrator("run", "--output", "json", manifest=path)
 
     assert_succeeded(done)
     events = [json.loads(line) for line in done.out.splitlines()]
@@ -89,10 +95,10 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
     # Other mons may also be kept out of the quorum when they get their old addresses back.
     for_b = {event["subject"] for event in restarts if "mon.b is kept out" in event["reason"]}
     assert for_b == {"mon.c"}, f"the leader comes last, and was not needed: {restarts}"
-    assert since(five, "ceph-3", "c") > started
-    assert all(set(addrs) == BOTH for addrs in mon_addresses(five).values())
-    assert [option(five, name) for name in OPTIONS] == [""] * 4
-    assert five.orchestrator("plan", manifest=path).code == 0
+    assert mon_start_time(five_host_site, "ceph-3", "c") > started
+    assert all(set(addrs) == BOTH for addrs in mon_addresses(five_host_site).values())
+    assert [global_option(five_host_site, name) for name in OPTIONS] == [""] * 4
+    assert five_host_site.orchestrator("plan", manifest=path).code == 0
 
 
 def cut_off_from_its_peers(site: Site) -> str:
@@ -136,28 +142,30 @@ systemctl daemon-reload
 """
 
 
-def since(site: Site, host: str, name: str) -> int:
+def mon_start_time(site: Site, host: str, name: str) -> int:
     """Return the start time of a mon's process, by the kernel's clock."""
     query = f"systemctl show -P ExecMainStartTimestampMonotonic ceph-mon@{name}"
     return int(site.ssh(host, query))
 
 
-def option(site: Site, name: str) -> str:
+def global_option(site: Site, name: str) -> str:
     """Return the value of a global option in the mons' store. Empty if it isn't set."""
     options = {entry["name"]: entry["value"] for entry in site.ceph("config", "dump")}
     return str(options.get(name, ""))
 
 
-def test_a_mon_moves_off_a_host_that_leaves_the_group_and_gets_a_new_id(five: Site) -> None:
-    inventory = yaml.safe_load(five.inventory.read_text())
+def test_a_mon_moves_off_a_host_that_leaves_the_group_and_gets_a_new_id(
+    five_host_site: Site,
+) -> None:
+    inventory = yaml.safe_load(five_host_site.inventory.read_text())
     del inventory["all"]["children"]["mons"]["hosts"]["ceph-2"]
-    five.inventory.write_text(yaml.safe_dump(inventory))
-    path = write_manifest(five, 3)
-    planned = five.orchestrator("plan", "-o", "json", manifest=path)
+    five_host_site.inventory.write_text(yaml.safe_dump(inventory))
+    path = write_manifest(five_host_site, 3)
+    planned = five_host_site.orchestrator("plan", "-o", "json", manifest=path)
     changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
     moves = [
         (change["action"], change["subject"]) for change in changes if "mon." in change["subject"]
     ]
     assert moves[:2] == [("create", "mon.f"), ("remove", "mon.b")]
-    run_until_converged(five, path)
-    assert host_by_mon(five) == {"a": "ceph-1", "c": "ceph-3", "f": "ceph-4"}
+    run_until_converged(five_host_site, path)
+    assert host_by_mon(five_host_site) == {"a": "ceph-1", "c": "ceph-3", "f": "ceph-4"}

@@ -68,7 +68,7 @@ def test_osds_are_made_on_a_host_after_an_aborted_run() -> None:
 
 
 @pytest.fixture(scope="module")
-def project() -> Iterator[Path]:
+def project_dir() -> Iterator[Path]:
     """Yield a temporary folder outside this repository.
 
     Its path is short, because socket paths have a length limit.
@@ -83,7 +83,7 @@ BASE = ("--base-config", str(SHARED / "base.yml"))
 
 
 @pytest.mark.long
-def test_another_projects_scenario_can_use_the_shared_parts(project: Path) -> None:
+def test_another_projects_scenario_can_use_the_shared_parts(project_dir: Path) -> None:
     page = (ROOT / "docs" / "molecule.md").read_text()
     files = re.findall(r"`(molecule/mine/\w+\.yml)`:\n\n```yaml\n(.*?)```", page, re.DOTALL)
     assert [name for name, _ in files] == [
@@ -91,21 +91,21 @@ def test_another_projects_scenario_can_use_the_shared_parts(project: Path) -> No
         "molecule/mine/converge.yml",
     ]
     for name, text in files:
-        (project / name).parent.mkdir(parents=True, exist_ok=True)
-        (project / name).write_text(text)
+        (project_dir / name).parent.mkdir(parents=True, exist_ok=True)
+        (project_dir / name).write_text(text)
     assert "molecule --base-config $CEPH_MOLECULE_SHARED/base.yml test -s mine" in page
     assert_steps_succeeded(
-        "mine", run_molecule(*BASE, "test", "-s", "mine", "--destroy", "never", cwd=project)
+        "mine", run_molecule(*BASE, "test", "-s", "mine", "--destroy", "never", cwd=project_dir)
     )
 
 
 @pytest.mark.long
-def test_verify_fails_where_a_daemon_is_missing(project: Path) -> None:
+def test_verify_fails_where_a_daemon_is_missing(project_dir: Path) -> None:
     """`molecule verify` must fail if an OSD is stopped. This uses the previous test's hosts."""
-    lab(project / ".lab-molecule-mine", "ssh", "ceph-1", "systemctl", "stop", "ceph-osd@0")
-    with (project / "molecule/mine/molecule.yml").open("a") as file:
+    lab(project_dir / ".lab-molecule-mine", "ssh", "ceph-1", "systemctl", "stop", "ceph-osd@0")
+    with (project_dir / "molecule/mine/molecule.yml").open("a") as file:
         file.write("      all: {verify_retries: 0}\n")
-    text = run_molecule(*BASE, "verify", "-s", "mine", cwd=project, fails=True)
+    text = run_molecule(*BASE, "verify", "-s", "mine", cwd=project_dir, fails=True)
     assert "failed=1" in text
 
 
@@ -120,7 +120,7 @@ spec:
 
 
 @pytest.fixture
-def storage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
+def storage_project(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     """Yield a user's project with the docs' scenario. Its change adds a pool."""
     page = (ROOT / "docs" / "molecule.md").read_text()
     scenario = page.split("`molecule/site/molecule.yml`:\n\n```yaml\n")[1].partition("```")[0]
@@ -145,27 +145,27 @@ def storage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
         lab(path / ".lab-molecule-site", "down")
 
 
-def test_a_users_change_of_manifests_is_tried_after_an_aborted_run(storage: Path) -> None:
-    lab(storage / ".lab-molecule-site", "up", "--hosts", "1", "--disks", "1")
-    lab(storage / ".lab-molecule-site", "kill", "ceph-1")
-    text = run_molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage)
+def test_a_users_change_of_manifests_is_tried_after_an_aborted_run(storage_project: Path) -> None:
+    lab(storage_project / ".lab-molecule-site", "up", "--hosts", "1", "--disks", "1")
+    lab(storage_project / ".lab-molecule-site", "kill", "ceph-1")
+    text = run_molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage_project)
     assert_steps_succeeded("site", text, ("prepare", "converge", "idempotence", "verify"))
     assert "changed=1" in text.split("site ➜ converge: Executing")[1].split("➜ idempotence")[0]
     assert "(item=images)" in text
-    assert not (storage / "real-state" / "orchestrator").exists()
+    assert not (storage_project / "real-state" / "orchestrator").exists()
 
-    (storage / "manifests/more.yaml").write_text(POOL.replace("images", "backups"))
-    assert "backups" in run_molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+    (storage_project / "manifests/more.yaml").write_text(POOL.replace("images", "backups"))
+    assert "backups" in run_molecule(*SITE, "verify", "-s", "site", cwd=storage_project, fails=True)
 
-    (storage / "manifests/more.yaml").unlink()
-    cluster = storage / "manifests/cluster.yaml"
+    (storage_project / "manifests/more.yaml").unlink()
+    cluster = storage_project / "manifests/cluster.yaml"
     cluster.write_text(cluster.read_text().replace("/dev/sdb", "/dev/sdbb"))
     assert "add DeviceNotFound" in run_molecule(
-        *SITE, "verify", "-s", "site", cwd=storage, fails=True
+        *SITE, "verify", "-s", "site", cwd=storage_project, fails=True
     )
 
-    run_molecule(*SITE, "destroy", "-s", "site", cwd=storage)
-    assert not (storage / ".lab-molecule-site").exists()
+    run_molecule(*SITE, "destroy", "-s", "site", cwd=storage_project)
+    assert not (storage_project / ".lab-molecule-site").exists()
 
 
 @pytest.mark.long
@@ -175,23 +175,25 @@ def test_the_demos_manifests_are_the_default() -> None:
 
 
 @pytest.mark.long
-def test_no_host_is_made_for_missing_manifests(storage: Path) -> None:
-    (storage / "manifests").rename(storage / "elsewhere")
-    text = run_molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
+def test_no_host_is_made_for_missing_manifests(storage_project: Path) -> None:
+    (storage_project / "manifests").rename(storage_project / "elsewhere")
+    text = run_molecule(*SITE, "create", "-s", "site", cwd=storage_project, fails=True)
     assert "CEPH_MANIFESTS is 'manifests'" in text
-    assert not (storage / ".lab-molecule-site").exists()
+    assert not (storage_project / ".lab-molecule-site").exists()
 
 
 @pytest.mark.long
-def test_no_host_is_made_for_invalid_manifests(storage: Path) -> None:
-    (storage / "manifests/broken.yaml").write_text("kind: [")
-    assert "broken.yaml" in run_molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
-    assert not (storage / ".lab-molecule-site").exists()
+def test_no_host_is_made_for_invalid_manifests(storage_project: Path) -> None:
+    (storage_project / "manifests/broken.yaml").write_text("kind: [")
+    assert "broken.yaml" in run_molecule(
+        *SITE, "create", "-s", "site", cwd=storage_project, fails=True
+    )
+    assert not (storage_project / ".lab-molecule-site").exists()
 
 
-def test_a_host_that_the_scenario_has_not_made_is_refused(storage: Path) -> None:
-    with (storage / "molecule/site/molecule.yml").open("a") as file:
+def test_a_host_that_the_scenario_has_not_made_is_refused(storage_project: Path) -> None:
+    with (storage_project / "molecule/site/molecule.yml").open("a") as file:
         file.write("        ansible_ssh_executable: /bin/false\n")  # in case the guard fails
-    text = run_molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+    text = run_molecule(*SITE, "verify", "-s", "site", cwd=storage_project, fails=True)
     assert "store-1 is no throw-away host" in text
     assert "See that the plan is empty" not in text

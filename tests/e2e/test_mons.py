@@ -2,8 +2,8 @@
 
 `write_manifest(site, count)` writes a cluster with that many mons. `run_until_converged` applies a
 manifest and checks that nothing is left to do. `mon_addresses` returns each mon's address for each
-messenger, `host_by_mon` each mon's host, and `four.runs()` the names of the playbook runs so far.
-`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+messenger, `host_by_mon` each mon's host, and `four_host_site.runs()` the names of the playbook runs
+so far. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json
@@ -28,57 +28,64 @@ HOSTS = 4
 
 
 @pytest.fixture(scope="module")
-def four() -> Iterator[Site]:
+def four_host_site() -> Iterator[Site]:
     """Yield a lab of four hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
     with temporary_lab("mons", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as site:
         assert_succeeded(site.orchestrator("run", manifest=write_manifest(site, 1)))
         yield site
 
 
-def test_a_cluster_on_ipv6_binds_to_nothing_else(four: Site) -> None:
-    assert all(addr.startswith("[fd") for addr in mon_addresses(four)["a"].values())
-    (osd,) = four.ceph("osd", "dump")["osds"]
+def test_a_cluster_on_ipv6_binds_to_nothing_else(four_host_site: Site) -> None:
+    assert all(addr.startswith("[fd") for addr in mon_addresses(four_host_site)["a"].values())
+    (osd,) = four_host_site.ceph("osd", "dump")["osds"]
     vectors = (osd["public_addrs"], osd["cluster_addrs"])
     addrs = [address["addr"] for vector in vectors for address in vector["addrvec"]]
     assert addrs
     assert all(addr.startswith("[fd") for addr in addrs)
-    assert "mon_host = [v2:[fd" in four.ssh("ceph-1", "cat", "/etc/ceph/ceph.conf")
+    assert "mon_host = [v2:[fd" in four_host_site.ssh("ceph-1", "cat", "/etc/ceph/ceph.conf")
 
 
 @pytest.mark.skipif(runtime.PODMAN, reason="containers log to the journal")
-def test_a_mon_can_write_its_log(four: Site) -> None:
-    assert four.ssh("ceph-1", "stat --format %U /var/log/ceph/ceph-mon.a.log").strip() == "ceph"
+def test_a_mon_can_write_its_log(four_host_site: Site) -> None:
+    assert (
+        four_host_site.ssh("ceph-1", "stat --format %U /var/log/ceph/ceph-mon.a.log").strip()
+        == "ceph"
+    )
 
 
-def test_mons_grow_one_at_a_time_with_a_quorum_after_each(four: Site) -> None:
-    path, before = write_manifest(four, 3), four.runs()
-    done = four.orchestrator("run", "--output", "json", manifest=path)
+def test_mons_grow_one_at_a_time_with_a_quorum_after_each(four_host_site: Site) -> None:
+    path, before = write_manifest(four_host_site, 3), four_host_site.runs()
+    done = four_host_site.orchestrator("run", "--output", "json", manifest=path)
     assert_succeeded(done)
     events = [json.loads(line) for line in done.out.splitlines()]
     created = [event["subject"] for event in events if event.get("action") == "create"]
     assert [name for name in created if "mon." in name] == ["mon.b", "mon.c"]
-    assert sum(name.endswith("-mon") for name in set(four.runs()) - set(before)) >= 2
-    assert host_by_mon(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
-    assert four.orchestrator("plan", manifest=path).code == 0
+    assert sum(name.endswith("-mon") for name in set(four_host_site.runs()) - set(before)) >= 2
+    assert host_by_mon(four_host_site) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
+    assert four_host_site.orchestrator("plan", manifest=path).code == 0
 
 
 def test_a_dead_mon_is_replaced_after_the_timeout_and_its_store_never_comes_back(
-    four: Site,
+    four_host_site: Site,
 ) -> None:
     health = {"daemonHealth": {"mon": {"timeout": "20s"}}}
-    four.lab("kill", "ceph-3")
-    early = four.orchestrator("plan", "-o", "json", manifest=write_manifest(four, 3))
+    four_host_site.lab("kill", "ceph-3")
+    early = four_host_site.orchestrator(
+        "plan", "-o", "json", manifest=write_manifest(four_host_site, 3)
+    )
     changes = [change for step in json.loads(early.out)["steps"] for change in step["changes"]]
     assert not [change for change in changes if "mon." in change["subject"]]
-    until_older(four, 25)
-    four.orchestrator("run", manifest=write_manifest(four, 3, healthCheck=health))
-    assert host_by_mon(four) == {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
-    assert sorted(mon_addresses(four)) == ["a", "b", "d"]
+    until_older(four_host_site, 25)
+    four_host_site.orchestrator(
+        "run", manifest=write_manifest(four_host_site, 3, healthCheck=health)
+    )
+    assert host_by_mon(four_host_site) == {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
+    assert sorted(mon_addresses(four_host_site)) == ["a", "b", "d"]
 
-    four.lab("start", "ceph-3")
-    run_until_converged(four, write_manifest(four, 3))
-    assert sorted(mon_addresses(four)) == ["a", "b", "d"]
-    assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)
+    four_host_site.lab("start", "ceph-3")
+    run_until_converged(four_host_site, write_manifest(four_host_site, 3))
+    assert sorted(mon_addresses(four_host_site)) == ["a", "b", "d"]
+    assert "removed-ceph-c-" in four_host_site.ssh("ceph-3", LEFT)
 
 
 def until_older(site: Site, seconds: int) -> None:
@@ -94,17 +101,19 @@ DATA = "*/mon.* */removed/mon/* */crash/2*" if runtime.PODMAN else "mon/*ceph-* 
 LEFT = f"cd /var/lib/ceph; ls -d {DATA} /etc/ceph/*.keyring 2>/dev/null; true"
 
 
-def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(four: Site) -> None:
+def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(
+    four_host_site: Site,
+) -> None:
     """Deletion must also clean ceph-3, which has no daemon but a replaced mon's store."""
-    assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)
-    four.ssh("ceph-3", "mkdir /var/lib/ceph/crash/2030-01-02T03:04:05.000000Z_0")
-    manifest_path = write_manifest(four, 3, cleanupPolicy=WORDS)
-    planned = four.orchestrator("delete", manifest=manifest_path)
+    assert "removed-ceph-c-" in four_host_site.ssh("ceph-3", LEFT)
+    four_host_site.ssh("ceph-3", "mkdir /var/lib/ceph/crash/2030-01-02T03:04:05.000000Z_0")
+    manifest_path = write_manifest(four_host_site, 3, cleanupPolicy=WORDS)
+    planned = four_host_site.orchestrator("delete", manifest=manifest_path)
     # Without --yes, `delete` shows its plan and ends with exit code 2.
     assert planned.code == 2, planned.text
     assert "data of mon.c that was put aside" in planned.out
     assert "1 dump(s) of crashes" in planned.out
 
-    assert_succeeded(four.orchestrator("delete", "--yes", manifest=manifest_path))
+    assert_succeeded(four_host_site.orchestrator("delete", "--yes", manifest=manifest_path))
 
-    assert {four.ssh(f"ceph-{number}", LEFT) for number in range(1, HOSTS + 1)} == {""}
+    assert {four_host_site.ssh(f"ceph-{number}", LEFT) for number in range(1, HOSTS + 1)} == {""}

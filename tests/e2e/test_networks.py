@@ -33,14 +33,14 @@ ELSEWHERE = "198.51.100.0/24"  # no host has such an address
 
 
 @pytest.fixture
-def two() -> Iterator[Site]:
+def two_host_lab() -> Iterator[Site]:
     """Yield a lab of two empty hosts with one disk each, on two dual-stack networks."""
     options = ("--hosts", str(len(HOSTS)), "--disks", "1", "--ipv6", "--cluster-network")
     with temporary_lab("networks", *options) as site:
         yield site
 
 
-def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
+def make_manifest(kind: str, name: str, **spec: Any) -> dict[str, Any]:
     metadata = {"name": name, "namespace": "rook-ceph"}
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
@@ -52,12 +52,12 @@ def manifest(site: Site, *others: dict[str, Any], **spec: Any) -> Path:
     storage = {"useAllNodes": True, "devices": [DISK]}
     cluster["spec"] |= {"mon": {"count": 1}, "mgr": {"count": 1}, "storage": storage, **spec}
     path = site.folder / "networks.yaml"
-    pool = resource("CephBlockPool", "images", **TWO_COPIES)
+    pool = make_manifest("CephBlockPool", "images", **TWO_COPIES)
     path.write_text(yaml.safe_dump_all([cluster, pool, *others]))
     return path
 
 
-def ranges(site: Site, *versions: int) -> dict[str, list[str]]:
+def network_ranges(site: Site, *versions: int) -> dict[str, list[str]]:
     """Return the lab's two networks in these IP versions."""
     lab = Lab.at(site.folder)
     return {
@@ -71,7 +71,9 @@ def ranges(site: Site, *versions: int) -> dict[str, list[str]]:
 
 def networks_of_osds(site: Site, role: str) -> list[list[str]]:
     """Return the networks of the `public` or `cluster` addresses of each OSD that is up."""
-    known = [ip_network(subnet) for listed in ranges(site, 4, 6).values() for subnet in listed]
+    known = [
+        ip_network(subnet) for listed in network_ranges(site, 4, 6).values() for subnet in listed
+    ]
     networks = []
     for osd in site.ceph("osd", "dump")["osds"]:
         texts = (entry["addr"].rpartition(":")[0] for entry in osd[f"{role}_addrs"]["addrvec"])
@@ -102,45 +104,48 @@ def until_clean(site: Site) -> None:
     )
 
 
-def blocked(site: Site, path: Path) -> list[tuple[str, str]]:
+def plan_blockers(site: Site, path: Path) -> list[tuple[str, str]]:
     """Return the code and the host of each reason that blocks the plan for a manifest."""
     planned = json.loads(site.orchestrator("plan", "-o", "json", manifest=path).out)
     return [(reason["code"], reason["host"]) for reason in planned["blocked"]]
 
 
-def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two: Site) -> None:
-    run_until_converged(two, manifest(two))
-    until_clean(two)
-    assert copied_bytes(two) < WRITTEN / 100
+def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two_host_lab: Site) -> None:
+    run_until_converged(two_host_lab, manifest(two_host_lab))
+    until_clean(two_host_lab)
+    assert copied_bytes(two_host_lab) < WRITTEN / 100
 
-    wrong = manifest(two, network={"addressRanges": {"cluster": [ELSEWHERE]}})
-    assert blocked(two, wrong) == [("NoOsdAddress", host) for host in HOSTS]
-    assert two.orchestrator("run", manifest=wrong).code == 3
-    assert "cluster_network" not in {option["name"] for option in two.ceph("config", "dump")}
+    wrong = manifest(two_host_lab, network={"addressRanges": {"cluster": [ELSEWHERE]}})
+    assert plan_blockers(two_host_lab, wrong) == [("NoOsdAddress", host) for host in HOSTS]
+    assert two_host_lab.orchestrator("run", manifest=wrong).code == 3
+    assert "cluster_network" not in {
+        option["name"] for option in two_host_lab.ceph("config", "dump")
+    }
 
-    subnets = ranges(two, 4)
+    subnets = network_ranges(two_host_lab, 4)
     run_until_converged(
-        two, manifest(two, network={"addressRanges": {"cluster": subnets["cluster"]}})
+        two_host_lab,
+        manifest(two_host_lab, network={"addressRanges": {"cluster": subnets["cluster"]}}),
     )
-    until_clean(two)
-    assert networks_of_osds(two, "public") == [subnets["public"]] * 2
-    assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
-    assert copied_bytes(two) >= WRITTEN
+    until_clean(two_host_lab)
+    assert networks_of_osds(two_host_lab, "public") == [subnets["public"]] * 2
+    assert networks_of_osds(two_host_lab, "cluster") == [subnets["cluster"]] * 2
+    assert copied_bytes(two_host_lab) >= WRITTEN
 
 
-def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two: Site) -> None:
-    subnets = ranges(two, 4, 6)
-    path = manifest(two, network={"dualStack": True, "addressRanges": subnets})
-    address = network.address6(network.second(Lab.at(two.folder)), "ceph-2")
-    two.ssh("ceph-2", f"ip address delete {address}/64 dev eth1")
-    assert ("NoOsdAddress", "ceph-2") in blocked(two, path)
+def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two_host_lab: Site) -> None:
+    subnets = network_ranges(two_host_lab, 4, 6)
+    path = manifest(two_host_lab, network={"dualStack": True, "addressRanges": subnets})
+    address = network.address6(network.second(Lab.at(two_host_lab.folder)), "ceph-2")
+    two_host_lab.ssh("ceph-2", f"ip address delete {address}/64 dev eth1")
+    assert ("NoOsdAddress", "ceph-2") in plan_blockers(two_host_lab, path)
 
-    two.ssh("ceph-2", f"ip address add {address}/64 dev eth1 nodad")
-    run_until_converged(two, path)
-    until_clean(two)
-    assert networks_of_osds(two, "public") == [subnets["public"]] * 2
-    assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
-    assert copied_bytes(two) >= WRITTEN
+    two_host_lab.ssh("ceph-2", f"ip address add {address}/64 dev eth1 nodad")
+    run_until_converged(two_host_lab, path)
+    until_clean(two_host_lab)
+    assert networks_of_osds(two_host_lab, "public") == [subnets["public"]] * 2
+    assert networks_of_osds(two_host_lab, "cluster") == [subnets["cluster"]] * 2
+    assert copied_bytes(two_host_lab) >= WRITTEN
 
 
 def remove_ipv4(site: Site) -> None:
@@ -156,15 +161,15 @@ def remove_ipv4(site: Site) -> None:
         assert left == ""
 
 
-def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two: Site) -> None:
-    remove_ipv4(two)
-    subnets = ranges(two, 6)
+def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two_host_lab: Site) -> None:
+    remove_ipv4(two_host_lab)
+    subnets = network_ranges(two_host_lab, 6)
     pools = {"metadataPool": TWO_COPIES, "dataPool": TWO_COPIES}
     path = manifest(
-        two,
-        resource("CephObjectStore", "objects", **pools, gateway={"port": 80, "instances": 1}),
-        resource("CephObjectStoreUser", "alice", store="objects"),
-        resource(
+        two_host_lab,
+        make_manifest("CephObjectStore", "objects", **pools, gateway={"port": 80, "instances": 1}),
+        make_manifest("CephObjectStoreUser", "alice", store="objects"),
+        make_manifest(
             "CephFilesystem",
             "files",
             metadataPool=TWO_COPIES,
@@ -175,29 +180,29 @@ def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two: Site) -
         monitoring={"enabled": True},
         dashboard={"enabled": True, "ssl": False},
     )
-    assert_succeeded(two.orchestrator("run", "--timeout", "300", manifest=path))
-    assert two.orchestrator("plan", manifest=path).code == 0
-    until_clean(two)
-    assert networks_of_osds(two, "public") == [subnets["public"]] * 2
-    assert networks_of_osds(two, "cluster") == [subnets["cluster"]] * 2
-    assert copied_bytes(two) >= WRITTEN
+    assert_succeeded(two_host_lab.orchestrator("run", "--timeout", "300", manifest=path))
+    assert two_host_lab.orchestrator("plan", manifest=path).code == 0
+    until_clean(two_host_lab)
+    assert networks_of_osds(two_host_lab, "public") == [subnets["public"]] * 2
+    assert networks_of_osds(two_host_lab, "cluster") == [subnets["cluster"]] * 2
+    assert copied_bytes(two_host_lab) >= WRITTEN
 
-    (filesystem,) = two.ceph("fs", "dump")["filesystems"]
+    (filesystem,) = two_host_lab.ceph("fs", "dump")["filesystems"]
     assert [mds["state"] for mds in filesystem["mdsmap"]["info"].values()] == ["up:active"]
-    credentials = two.orchestrator(
+    credentials = two_host_lab.orchestrator(
         "credentials", "CephObjectStoreUser/alice", "-o", "json", manifest=path
     )
-    assert "ListAllMyBucketsResult" in page(
-        two, json.loads(assert_succeeded(credentials))["endpoint"]
+    assert "ListAllMyBucketsResult" in wait_for_page(
+        two_host_lab, json.loads(assert_succeeded(credentials))["endpoint"]
     )
     services = eventually(
-        lambda: two.ceph("mgr", "services"), good=lambda urls: len(urls) == 2, pause=2
+        lambda: two_host_lab.ceph("mgr", "services"), good=lambda urls: len(urls) == 2, pause=2
     )
-    assert "ceph_health_status" in page(two, f"{services['prometheus']}metrics")
-    assert "<html" in page(two, services["dashboard"])
+    assert "ceph_health_status" in wait_for_page(two_host_lab, f"{services['prometheus']}metrics")
+    assert "<html" in wait_for_page(two_host_lab, services["dashboard"])
 
 
-def page(site: Site, url: str) -> str:
+def wait_for_page(site: Site, url: str) -> str:
     """Wait until the second host gets an answer from an IPv6 address, and return it."""
     assert url.startswith("http://[fd"), url
     read = "import sys, urllib.request as web; print(web.urlopen(sys.argv[1], timeout=20).read())"

@@ -21,7 +21,7 @@ SMALL = 0.001
 
 
 @pytest.fixture(autouse=True, scope="module")
-def settled(site: Site, initial_run: CommandResult) -> None:
+def converged_cluster(site: Site, initial_run: CommandResult) -> None:
     """Run the orchestrator to undo the changes of earlier tests."""
     assert_succeeded(site.orchestrator("run"))
 
@@ -32,39 +32,39 @@ def manifest(site: Site, **storage: Any) -> Path:
     return site.write_manifest_with("updates", storage={**own, **storage})
 
 
-def osds(site: Site) -> list[dict[str, Any]]:
+def osds_in_tree(site: Site) -> list[dict[str, Any]]:
     """Return the OSDs in `ceph osd tree`."""
     return [node for node in site.ceph("osd", "tree")["nodes"] if node["type"] == "osd"]
 
 
-def classes(site: Site) -> set[str]:
-    return {osd["device_class"] for osd in osds(site)}
+def device_classes(site: Site) -> set[str]:
+    return {osd["device_class"] for osd in osds_in_tree(site)}
 
 
-def weight(site: Site, osd: int) -> float:
-    return float(next(node["crush_weight"] for node in osds(site) if node["id"] == osd))
+def crush_weight(site: Site, osd: int) -> float:
+    return float(next(node["crush_weight"] for node in osds_in_tree(site) if node["id"] == osd))
 
 
 def test_class_and_weight_change_only_where_the_manifest_allows_it(site: Site) -> None:
-    (class_before,), weight_before = classes(site), weight(site, 0)
+    (class_before,), weight_before = device_classes(site), crush_weight(site, 0)
     assert weight_before > SMALL
     site.ssh("ceph-1", f"ceph osd crush reweight osd.0 {SMALL}")
     other = {"config": {"deviceClass": "special"}}
     done = site.orchestrator("run", manifest=manifest(site, **other))
     assert "DeviceClassDiffers" in assert_succeeded(done) + done.err
-    assert classes(site) == {class_before}
-    assert weight(site, 0) == pytest.approx(SMALL, rel=0.1)
+    assert device_classes(site) == {class_before}
+    assert crush_weight(site, 0) == pytest.approx(SMALL, rel=0.1)
 
     allow = {"allowDeviceClassUpdate": True, "allowOsdCrushWeightUpdate": True}
     allowed = manifest(site, **other, **allow)
     assert_succeeded(site.orchestrator("run", manifest=allowed))
-    assert classes(site) == {"special"}
-    assert weight(site, 0) == pytest.approx(weight_before, rel=0.05)
+    assert device_classes(site) == {"special"}
+    assert crush_weight(site, 0) == pytest.approx(weight_before, rel=0.05)
     assert site.orchestrator("plan", manifest=allowed).code == 0
 
     back = {"config": {"deviceClass": class_before}, "allowDeviceClassUpdate": True}
     assert_succeeded(site.orchestrator("run", manifest=manifest(site, **back)))
-    assert classes(site) == {class_before}
+    assert device_classes(site) == {class_before}
 
 
 # Gives osd.0 a new key in the mons, but not on its host.

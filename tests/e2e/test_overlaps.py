@@ -63,7 +63,7 @@ def client(site):
         yield
 
 
-def command(site, line):
+def command_arguments(site, line):
     """Return the arguments of an orchestrator command, with the site's manifest and inventory."""
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
     return [str(VENV_BIN / "orchestrator"), *line.split(), *files]
@@ -72,15 +72,15 @@ def command(site, line):
 def from_elsewhere(site, line):
     """Run a command as a colleague would, who has a state folder of their own."""
     state = {"XDG_STATE_HOME": str(site.folder / "colleague")}
-    return run_command(command(site, line), env=site.environment() | state)
+    return run_command(command_arguments(site, line), env=site.environment() | state)
 
 
-def noout(site):
-    """Return the CRUSH nodes that have a flag. Here these are the hosts with `noout`."""
+def nodes_with_noout(site):
+    """Return the CRUSH nodes that have a flag. Here these are the hosts with `nodes_with_noout`."""
     return sorted(site.ceph("osd dump")["crush_node_flags"])
 
 
-def stored(site):
+def stored_keys_and_options(site):
     """Return the names in the mons' config-key store, and all options."""
     return site.ssh("ceph-1", "ceph config-key ls | grep -v history; ceph config dump")
 
@@ -89,7 +89,7 @@ def test_a_colleague_sees_a_rotation_that_was_killed(site):
     keys = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
     site.write_manifest_with("cluster", security={"cephx": {"daemon": keys}})
     with cuts.start_run(site, site.manifest, "--output", "plain") as process:
-        eventually(lambda: "intents/keys/mon/mon.a" in stored(site), 300)
+        eventually(lambda: "intents/keys/mon/mon.a" in stored_keys_and_options(site), 300)
         process.kill()
         cuts.kill_all(cuts.run_processes(site))
     assert re.search(r"key rotation.* \d+ of \d+", from_elsewhere(site, "status").out)
@@ -99,7 +99,7 @@ def test_a_colleague_sees_a_rotation_that_was_killed(site):
 
 def test_an_interrupted_reboot_leaves_a_colleagues_maintenance_alone(site):
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-    words = command(site, "host reboot ceph-2 ceph-3 --yes")
+    words = command_arguments(site, "host reboot ceph-2 ceph-3 --yes")
     with subprocess.Popen(words, env=site.environment(), text=True, **pipes) as process:
         first = next(line for line in process.stdout if "rebooting" in line).partition(":")[0]
         next(line for line in process.stdout if f"{first} is unreachable" in line)
@@ -114,9 +114,9 @@ def test_an_interrupted_reboot_leaves_a_colleagues_maintenance_alone(site):
     refused = run_orchestrator(site, "host reboot --all --check")
     assert (refused.code, f"{second}: " in refused.err) == (EXIT_BLOCKED, True), refused.text
     assert_succeeded(run_orchestrator(site, "host reboot --cancel"))
-    assert noout(site) == [second]
+    assert nodes_with_noout(site) == [second]
     assert_succeeded(from_elsewhere(site, f"host return {second} --yes"))
-    assert noout(site) == []
+    assert nodes_with_noout(site) == []
 
 
 def test_a_cancelled_replacement_is_done_when_nothing_of_it_is_left(site):
@@ -124,10 +124,10 @@ def test_a_cancelled_replacement_is_done_when_nothing_of_it_is_left(site):
     set_move_annotations(site, share="5%")
     site.ssh("ceph-1", "ceph osd set nobackfill; ceph osd set norecover")
     assert_succeeded(run_orchestrator(site, f"osd replace {osd} --yes"))
-    assert "intents/move" in stored(site)
+    assert "intents/move" in stored_keys_and_options(site)
     site.ssh("ceph-1", "ceph osd unset nobackfill; ceph osd unset norecover")
     assert_succeeded(run_orchestrator(site, f"osd cancel {osd} --yes --wait"))
-    assert not re.search(BORROWED, stored(site))
+    assert not re.search(BORROWED, stored_keys_and_options(site))
     assert (osd_dump_by_id(site)[osd]["weight"], site.ceph("osd dump")["pg_upmap"]) == (1, [])
 
 

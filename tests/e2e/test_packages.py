@@ -26,7 +26,7 @@ PROCESSES = "systemctl show --value --property MainPID ceph-mon@a other"
 
 
 @pytest.fixture(scope="module")
-def host() -> Iterator[Site]:
+def host_without_ceph() -> Iterator[Site]:
     """Yield a lab of one host without Ceph, which has the tiny packages in /srv/debs."""
     with temporary_lab("packages", "--empty", "--hosts", "1", "--disks", "0", ceph="16") as site:
         shell(site, "mv /etc/apt/sources.list /root; start_services; make_debs")
@@ -51,7 +51,7 @@ def install(
     return site.playbook("packages.yml", "--extra-vars", json.dumps(variables), *words)
 
 
-def offers(site: Site, repository: object) -> Any:
+def repository_facts(site: Site, repository: object) -> Any:
     """Return the host's facts about a repository. `conflicts` says why a version would fail."""
     query = {"names": ["ceph-mon"], "release": "", "resolve": ""}
     arguments = json.dumps({"package_query": query, "package_repository": repository})
@@ -66,29 +66,31 @@ def offers(site: Site, repository: object) -> Any:
     ("repository", "code", "cause"),
     [("/srv/debs", "PackageConflict", "libssl99"), ("/srv/gone", "RepositoryFailed", "/srv/gone")],
 )
-def test_the_plan_knows_what_would_fail(host: Site, repository: str, code: str, cause: str) -> None:
-    variables = host.folder / "group_vars" / "all.yml"
+def test_the_plan_knows_what_would_fail(
+    host_without_ceph: Site, repository: str, code: str, cause: str
+) -> None:
+    variables = host_without_ceph.folder / "group_vars" / "all.yml"
     variables.parent.mkdir(exist_ok=True)
     variables.write_text(
         json.dumps({"ceph_packages": "managed", "ceph_package_repository": repository})
     )
-    manifest = host.write_manifest_with(
+    manifest = host_without_ceph.write_manifest_with(
         "squid", cephVersion={"image": "ceph:v19"}, mon={"count": 1}, dashboard={"enabled": False}
     )
 
-    plan = json.loads(host.orchestrator("plan", "-o", "json", manifest=manifest).out)
+    plan = json.loads(host_without_ceph.orchestrator("plan", "-o", "json", manifest=manifest).out)
 
     assert plan["steps"] == []
     reasons = {reason["code"]: reason["message"] for reason in plan["blocked"]}
     assert cause in reasons.get(code, ""), json.dumps(reasons)
 
 
-def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:
-    assert_succeeded(install(host, "18.2.1"))
+def test_the_named_version_is_installed_and_not_the_newest(host_without_ceph: Site) -> None:
+    assert_succeeded(install(host_without_ceph, "18.2.1"))
 
-    assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
-    assert shell(host, "grep -r /srv/debs /etc/apt || true") == ""
-    assert "changed=0" in assert_succeeded(install(host, "18.2.1"))
+    assert shell(host_without_ceph, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
+    assert shell(host_without_ceph, "grep -r /srv/debs /etc/apt || true") == ""
+    assert "changed=0" in assert_succeeded(install(host_without_ceph, "18.2.1"))
 
 
 @pytest.mark.parametrize(
@@ -101,83 +103,101 @@ def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:
         ("20.2.1", [], "apt would remove iproute2"),
     ],
 )
-def test_nothing_is_installed(host: Site, version: str, words: list[str], told: str) -> None:
-    assert told in install(host, version, *words).text
-    assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
+def test_nothing_is_installed(
+    host_without_ceph: Site, version: str, words: list[str], told: str
+) -> None:
+    assert told in install(host_without_ceph, version, *words).text
+    assert shell(host_without_ceph, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
 
 
-def test_a_dry_run_finds_holds_and_removals(host: Site) -> None:
-    assert set(offers(host, "/srv/debs")["conflicts"]) == {"16.2.1", "19.2.3", "20.2.1"}
-    shell(host, "apt-mark hold ceph-common")
-    conflicts = offers(host, "/srv/debs")["conflicts"]
-    shell(host, "apt-mark unhold ceph-common")
+def test_a_dry_run_finds_holds_and_removals(host_without_ceph: Site) -> None:
+    assert set(repository_facts(host_without_ceph, "/srv/debs")["conflicts"]) == {
+        "16.2.1",
+        "19.2.3",
+        "20.2.1",
+    }
+    shell(host_without_ceph, "apt-mark hold ceph-common")
+    conflicts = repository_facts(host_without_ceph, "/srv/debs")["conflicts"]
+    shell(host_without_ceph, "apt-mark unhold ceph-common")
 
     assert "Held packages" in conflicts["18.2.2"]
     assert "apt would remove iproute2" in conflicts["20.2.1"]
 
 
-def test_the_hosts_repository_does_not_stand_in_for_the_named_one(host: Site) -> None:
-    shell(host, f"echo 'deb [trusted=yes] file:///srv/debs ./' > {OWN_SOURCE}")
-    refused = install(host, "18.2.2", repository="/srv/gone")
-    shell(host, f"rm {OWN_SOURCE}")
+def test_the_hosts_repository_does_not_stand_in_for_the_named_one(host_without_ceph: Site) -> None:
+    shell(host_without_ceph, f"echo 'deb [trusted=yes] file:///srv/debs ./' > {OWN_SOURCE}")
+    refused = install(host_without_ceph, "18.2.2", repository="/srv/gone")
+    shell(host_without_ceph, f"rm {OWN_SOURCE}")
 
     assert "/srv/gone" in refused.text
-    assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
+    assert shell(host_without_ceph, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
 
 
-def test_a_killed_upgrade_is_completed_and_restarts_only_other_services(host: Site) -> None:
-    mon, other = shell(host, f"touch /run/kill-dpkg; {PROCESSES}").split()
-    assert install(host, "18.2.2").code != 0
-    assert "iF 18.2.2-1" in shell(host, DEBS)
+def test_a_killed_upgrade_is_completed_and_restarts_only_other_services(
+    host_without_ceph: Site,
+) -> None:
+    mon, other = shell(host_without_ceph, f"touch /run/kill-dpkg; {PROCESSES}").split()
+    assert install(host_without_ceph, "18.2.2").code != 0
+    assert "iF 18.2.2-1" in shell(host_without_ceph, DEBS)
 
-    assert_succeeded(install(host, "18.2.2"))
+    assert_succeeded(install(host_without_ceph, "18.2.2"))
 
-    assert shell(host, DEBS) == "ii 18.2.2-1,ii 18.2.2-1,"
-    mon_now, other_now = shell(host, PROCESSES).split()
+    assert shell(host_without_ceph, DEBS) == "ii 18.2.2-1,ii 18.2.2-1,"
+    mon_now, other_now = shell(host_without_ceph, PROCESSES).split()
     assert mon_now == mon
     assert other_now != other
 
 
-def test_a_mirror_needs_the_right_key(host: Site) -> None:
-    shell(host, "from_debian gpg gpg-agent; serve_signed_debs")
+def test_a_mirror_needs_the_right_key(host_without_ceph: Site) -> None:
+    shell(host_without_ceph, "from_debian gpg gpg-agent; serve_signed_debs")
     mirror = {"url": "http://127.0.0.1:8000", "suite": "./"}
 
-    refused = install(host, "18.2.3", repository={**mirror, "key": "/srv/wrong.asc"})
+    refused = install(host_without_ceph, "18.2.3", repository={**mirror, "key": "/srv/wrong.asc"})
     assert "NO_PUBKEY" in refused.text
-    assert_succeeded(install(host, "18.2.3", repository={**mirror, "key": "/srv/right.asc"}))
-
-    assert shell(host, DEBS) == "ii 18.2.3-1,ii 18.2.3-1,"
-
-
-def test_the_host_may_list_the_named_repository_with_its_own_key(host: Site) -> None:
-    url = "http://127.0.0.1:8000"
-    shell(host, f"echo 'deb [signed-by=/srv/right.asc] {url}/ ./' > {OWN_SOURCE}")
-
     assert_succeeded(
-        install(host, "18.2.2", repository={"url": url, "suite": "./", "key": "/srv/right.asc"})
+        install(host_without_ceph, "18.2.3", repository={**mirror, "key": "/srv/right.asc"})
     )
 
-    assert shell(host, DEBS) == "ii 18.2.2-1,ii 18.2.2-1,"
-    shell(host, f"rm {OWN_SOURCE}")
+    assert shell(host_without_ceph, DEBS) == "ii 18.2.3-1,ii 18.2.3-1,"
 
 
-def test_dnf_installs_and_upgrades_without_a_restart(host: Site) -> None:
-    shell(host, "from_debian dnf rpm createrepo-c; make_rpms; mv /usr/bin/apt-get /root")
-    before = shell(host, PROCESSES)
+def test_the_host_may_list_the_named_repository_with_its_own_key(host_without_ceph: Site) -> None:
+    url = "http://127.0.0.1:8000"
+    shell(host_without_ceph, f"echo 'deb [signed-by=/srv/right.asc] {url}/ ./' > {OWN_SOURCE}")
+
+    assert_succeeded(
+        install(
+            host_without_ceph,
+            "18.2.2",
+            repository={"url": url, "suite": "./", "key": "/srv/right.asc"},
+        )
+    )
+
+    assert shell(host_without_ceph, DEBS) == "ii 18.2.2-1,ii 18.2.2-1,"
+    shell(host_without_ceph, f"rm {OWN_SOURCE}")
+
+
+def test_dnf_installs_and_upgrades_without_a_restart(host_without_ceph: Site) -> None:
+    shell(
+        host_without_ceph, "from_debian dnf rpm createrepo-c; make_rpms; mv /usr/bin/apt-get /root"
+    )
+    before = shell(host_without_ceph, PROCESSES)
 
     for version in ("18.2.1", "18.2.2"):
-        assert_succeeded(install(host, version, repository="/srv/rpms"))
-        assert shell(host, "rpm -qa --queryformat '%{EVR},'") == f"2:{version}-1," * 2
-        assert shell(host, "cat /run/script-ran") == f"{version}\n"
+        assert_succeeded(install(host_without_ceph, version, repository="/srv/rpms"))
+        assert shell(host_without_ceph, "rpm -qa --queryformat '%{EVR},'") == f"2:{version}-1," * 2
+        assert shell(host_without_ceph, "cat /run/script-ran") == f"{version}\n"
 
-    assert shell(host, PROCESSES) == before
-    assert "changed=0" in assert_succeeded(install(host, "18.2.2", repository="/srv/rpms"))
+    assert shell(host_without_ceph, PROCESSES) == before
+    assert "changed=0" in assert_succeeded(
+        install(host_without_ceph, "18.2.2", repository="/srv/rpms")
+    )
 
 
-def test_dnf_finds_a_missing_dependency_and_a_failed_repository(host: Site) -> None:
-    conflicts = offers(host, "/srv/rpms")["conflicts"]
+def test_dnf_finds_a_missing_dependency_and_a_failed_repository(host_without_ceph: Site) -> None:
+    conflicts = repository_facts(host_without_ceph, "/srv/rpms")["conflicts"]
 
     assert list(conflicts) == ["19.2.3"]
     assert "libssl99" in conflicts["19.2.3"]
-    assert shell(host, "rpm -qa --queryformat '%{EVR},'") == "2:18.2.2-1," * 2
-    assert offers(host, "/srv/gone")["named_failed"]
+    assert shell(host_without_ceph, "rpm -qa --queryformat '%{EVR},'") == "2:18.2.2-1," * 2
+    assert repository_facts(host_without_ceph, "/srv/gone")["named_failed"]

@@ -55,7 +55,7 @@ def cluster(request):
 
 
 @pytest.fixture(scope="module")
-def compare(cluster):
+def verify_stored_data(cluster):
     """Store data in RADOS, RBD, CephFS and S3, and return a function that checks it.
 
     The function also checks the mons and the plan. It returns the global id of its client.
@@ -86,7 +86,7 @@ def compare(cluster):
     return compare_all
 
 
-def everywhere(cluster, command):
+def run_on_all_hosts(cluster, command):
     """Run a command on each host, and return the outputs."""
     return [cluster.ssh(host, command) for host in HOSTS]
 
@@ -95,14 +95,14 @@ def until_plan_says(cluster, words):
     eventually(lambda: cluster.orchestrator("plan").text, 120, good=lambda text: words in text)
 
 
-def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
+def test_without_a_backup_the_keys_come_from_the_hosts(cluster, verify_stored_data):
     """This test must come first, while the OSDs' logs still have the writes of the first MDS."""
-    global_id, filesystem = compare(), cluster.ceph("fs", "get", "files")
-    everywhere(cluster, REMOVE_MON_DATA)
+    global_id, filesystem = verify_stored_data(), cluster.ceph("fs", "get", "files")
+    run_on_all_hosts(cluster, REMOVE_MON_DATA)
     until_plan_says(cluster, "`orchestrator recover`")
     output = recover_until_done(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
     assert "keys are found for client.admin, client.app" in output
-    assert compare() > global_id + 10**9
+    assert verify_stored_data() > global_id + 10**9
     recovered = cluster.ceph("fs", "get", "files")
     assert recovered["id"] == filesystem["id"]
     (active,) = (mds for mds in recovered["mdsmap"]["info"].values() if mds["state"] == "up:active")
@@ -110,16 +110,16 @@ def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
     assert cluster.ceph("config", "get", "mon", "auth_allow_insecure_global_id_reclaim") is False
 
 
-def test_a_killed_recovery_of_the_quorum_goes_on(cluster, compare):
+def test_a_killed_recovery_of_the_quorum_goes_on(cluster, verify_stored_data):
     cluster.ssh("ceph-1", EMPTY_MON_STORE)
     cluster.ssh("ceph-2", REMOVE_MON_DATA)
     until_plan_says(cluster, "QuorumLost")
     recover_until_done(cluster, killed_at=(("stop mon", 1), ("copy the", 3), ("mons: create", 5)))
-    compare()
+    verify_stored_data()
     assert cluster.orchestrator("recover", "--yes").code == EXIT_BLOCKED
 
 
-def test_mons_that_were_called_lost_make_no_second_quorum(cluster, compare):
+def test_mons_that_were_called_lost_make_no_second_quorum(cluster, verify_stored_data):
     for host in HOSTS[1:]:
         cluster.lab("kill", host)
     until_plan_says(cluster, "gone for good, run `orchestrator recover`")
@@ -134,10 +134,10 @@ def test_mons_that_were_called_lost_make_no_second_quorum(cluster, compare):
         eventually(log, 120, good=lambda text: "removed from monmap, suicide" in text, pause=2)
     assert mons.mon_addresses(cluster) == first
     assert_succeeded(cluster.orchestrator("run"))
-    compare()
+    verify_stored_data()
 
 
-def test_a_mon_that_has_missed_maps_gives_only_its_keys(cluster, compare):
+def test_a_mon_that_has_missed_maps_gives_only_its_keys(cluster, verify_stored_data):
     cluster.ssh("ceph-1", "ceph config-key set test/early yes")
     cluster.ssh("ceph-3", STOP_MONS)
     cluster.ssh("ceph-1", "ceph osd pool create late 1 && rbd pool init late")
@@ -147,10 +147,10 @@ def test_a_mon_that_has_missed_maps_gives_only_its_keys(cluster, compare):
     assert "the OSDs have newer maps" in output
     assert cluster.ssh("ceph-1", "ceph config-key get test/early") == "yes"
     assert "late" in cluster.ceph("osd", "pool", "ls")
-    compare()
+    verify_stored_data()
 
 
-def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp_path):
+def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, verify_stored_data, tmp_path):
     """The backup restores users, options and modules. A pool that is newer than it stays."""
 
     def known():
@@ -168,7 +168,7 @@ def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp
     cluster.ssh("ceph-1", "ceph osd pool create newer 1 && rbd pool init newer")
     # The first mon's host lacks the newest map, so the maps must travel.
     cluster.ssh("ceph-1", "systemctl stop 'ceph-osd@*'; rbd pool init newer")
-    everywhere(cluster, EMPTY_MON_STORE)
+    run_on_all_hosts(cluster, EMPTY_MON_STORE)
     until_plan_says(cluster, "QuorumLost")
     output = recover_until_done(
         cluster, *backup_options, killed_at=(("stop all", 3), ("make a new store", 8))
@@ -177,14 +177,16 @@ def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp
     assert "pool newer is newer than the backup" in output
     assert known() == before
     assert "ff 00 61" in cluster.ssh("ceph-1", "ceph config-key get test/binary | od -tx1")
-    compare()
+    verify_stored_data()
     kept = [path.read_text("latin-1") for path in cluster.state.rglob("*") if path.is_file()]
-    logs = "".join((output, *kept, *everywhere(cluster, "journalctl --grep ansible- || true")))
+    logs = "".join(
+        (output, *kept, *run_on_all_hosts(cluster, "journalctl --grep ansible- || true"))
+    )
     assert [user["entity"] for user in before[0]["auth_dump"] if user["key"] in logs] == []
     assert "H4sI" not in logs  # how an archive begins in base64
 
 
-def test_all_mons_get_new_addresses(cluster, compare):
+def test_all_mons_get_new_addresses(cluster, verify_stored_data):
     network = re.search(r"ansible_host: (\S+)\.11", cluster.inventory.read_text())[1]
     cluster.ssh("ceph-1", f"ceph config set global public_network {network}.0/25")
     for number, host in enumerate(HOSTS, 11):
@@ -198,4 +200,4 @@ def test_all_mons_get_new_addresses(cluster, compare):
         cluster, killed_at=(("stop all", 3), ("copy the", 3), ("start the other", 1))
     )
     assert all(f"{network}.21" in mon["v2"] for mon in mons.mon_addresses(cluster).values())
-    compare()
+    verify_stored_data()

@@ -63,14 +63,17 @@ def has_label(site: Site, host: str, letter: str) -> bool:
     return site.ssh(host, f"head -c 9 {LAB_DISK_PREFIX}{letter}") == "bluestore"
 
 
-def noout(site: Site) -> list[str]:
-    """Return the CRUSH buckets that have flags. Assert that `noout` is not set cluster-wide."""
+def flagged_buckets(site: Site) -> list[str]:
+    """Return the CRUSH buckets that have flags.
+
+    Assert that `flagged_buckets` is not set cluster-wide.
+    """
     dump = site.ceph("osd", "dump")
     assert "noout" not in dump["flags"]
     return list(dump["crush_node_flags"])
 
 
-def buckets(site: Site) -> set[str]:
+def crush_host_names(site: Site) -> set[str]:
     """Return the names of the hosts in the CRUSH map."""
     return {node["name"] for node in site.ceph("osd", "tree")["nodes"] if node["type"] == "host"}
 
@@ -131,7 +134,7 @@ def test_a_host_whose_loss_is_survived_reboots(site: Site) -> None:
     with restarting_when_down(site, "ceph-3") as down:
         assert_succeeded(run_orchestrator(site, "host reboot ceph-3 --yes"))
     assert [names for names in down if names] == [["ceph-3"]]
-    assert (noout(site), osd_dump_by_id(site)[osd_on(site, "ceph-3")]["up"]) == ([], 1)
+    assert (flagged_buckets(site), osd_dump_by_id(site)[osd_on(site, "ceph-3")]["up"]) == ([], 1)
 
 
 @pytest.mark.long
@@ -142,7 +145,7 @@ def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> Non
     assert_succeeded(run_orchestrator(site, "host maintenance ceph-3"))
     second = run_orchestrator(site, "host maintenance ceph-2")
     assert (second.code, "mon.b, mon.c may not stop" in second.err) == (3, True), second.text
-    assert noout(site) == ["ceph-3"]
+    assert flagged_buckets(site) == ["ceph-3"]
 
     site.ssh("ceph-3", "systemctl stop ceph-osd.target ceph-mon.target")
     eventually(lambda: "c" not in site.ceph("status")["quorum_names"], 300, pause=2)
@@ -152,7 +155,7 @@ def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> Non
     eventually(lambda: osd_dump_by_id(site)[osd]["up_from"] > started, 300, pause=2)
     eventually(lambda: "c" in site.ceph("status")["quorum_names"], 300, pause=2)
     assert_succeeded(site.orchestrator("run"))
-    assert noout(site) == []
+    assert flagged_buckets(site) == []
 
 
 @pytest.mark.long
@@ -203,7 +206,7 @@ def test_a_host_that_never_comes_back_is_taken_out(site: Site) -> None:
     eventually(lambda: not osd_dump_by_id(site)[osd]["up"], 300, pause=2)
     assert_succeeded(run_orchestrator(site, "host drain ceph-2 --yes --wait"))
     assert osd not in osd_dump_by_id(site)
-    assert "ceph-2" not in buckets(site)
+    assert "ceph-2" not in crush_host_names(site)
     assert [mon["name"] for mon in site.ceph("mon", "dump")["mons"]] == ["a", "c", "d"]
     users = {user["entity"] for user in site.ceph("auth", "ls")["auth_dump"]}
     assert not users & {"mgr.b", f"osd.{osd}"}
@@ -293,7 +296,7 @@ def test_a_host_returns_and_takes_the_daemons_of_a_drained_one(site: Site) -> No
     use.run_files_client(shell, "read", use.write_files_while_the_mds_dies(shell, drain))
     assert daemon_types(site, "ceph-3") == []
     assert daemon_types(site, "ceph-2") == ["mds", "mds", "mgr", "mon", "radosgw"]
-    assert "ceph-3" not in buckets(site)
+    assert "ceph-3" not in crush_host_names(site)
     status = site.ceph("status")
     assert (status["quorum_names"], status["mgrmap"]["available"]) == (["a", "d", "e"], True)
     request = "import urllib.request as web; print(web.urlopen('http://localhost:8000').read())"

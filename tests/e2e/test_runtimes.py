@@ -35,7 +35,7 @@ def site():
         yield replace(lab, manifest=lab.folder / "cluster.yaml", longest_command=1800)
 
 
-def use(site, image):
+def write_manifest_with_image(site, image):
     """Write the demo's manifest with this image."""
     main, *others = yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())
     main["spec"]["cephVersion"] = {"image": image}
@@ -64,7 +64,7 @@ def private_image(site):
     )
 
 
-def writing(site):
+def writing_client(site):
     return witness.verified_writes(partial(site.ssh, "ceph-1"))
 
 
@@ -78,7 +78,7 @@ def on_all(site, script):
 
 
 def test_the_image_decides_the_release(site):
-    use(site, image_name(site, "18"))
+    write_manifest_with_image(site, image_name(site, "18"))
     assert_succeeded(site.orchestrator("run"))
     assert [version.split()[2][:2] for version in site.ceph("versions")["overall"]] == ["18"]
     witness.create_pool(partial(site.ssh, "ceph-1"))
@@ -96,7 +96,7 @@ def test_a_bad_image_is_named_and_stops_nothing(site):
         ("quay.io/other/ceph:v20", "is for s390x processors"),
         (private_image(site), "ceph_secrets.registry"),
     ):
-        use(site, name)
+        write_manifest_with_image(site, name)
         done = site.orchestrator("run")
         assert done.code != 0
         assert words in done.text
@@ -104,11 +104,11 @@ def test_a_bad_image_is_named_and_stops_nothing(site):
 
 
 def test_an_upgrade_by_image_loses_no_write_and_leaves_one_image(site):
-    use(site, private_image(site))
+    write_manifest_with_image(site, private_image(site))
     set_inventory_variables(
         site, ceph_secrets={"registry": {"username": registry.USER, "password": registry.PASSWORD}}
     )
-    with writing(site):
+    with writing_client(site):
         output = assert_succeeded(site.orchestrator("run"))
     assert [version.split()[2][:2] for version in site.ceph("versions")["overall"]] == ["20"]
     (used,) = on_all(site, "podman ps --format '{{.Image}}'")
@@ -131,7 +131,7 @@ def test_a_forgotten_variable_moves_nothing(site):
 def test_daemons_move_to_packages(site):
     set_inventory_variables(site, ceph_runtime="packages")
     assert "it restarts from the packages" in site.orchestrator("plan").out
-    with writing(site):
+    with writing_client(site):
         assert_succeeded(site.orchestrator("run"))
     assert not on_all(site, "podman ps --quiet; podman images --quiet")
     assert (
@@ -144,7 +144,7 @@ def test_the_way_into_containers_stops_halfway_and_goes_on(site):
     """A run is killed while it moves the 15 daemons into containers. The next run finishes."""
     set_inventory_variables(site, ceph_runtime="podman")
     command = [VENV_BIN / "orchestrator", "run", "-f", site.manifest, "-i", site.inventory]
-    with writing(site):
+    with writing_client(site):
         with subprocess.Popen(command, env=site.environment()) as run:
             eventually(
                 lambda: on_all(site, "ls -d /var/lib/ceph/*/osd.* || true") or run.poll(),

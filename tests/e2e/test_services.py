@@ -63,18 +63,18 @@ def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
     site.wait_until_healthy()
 
 
-def started(site: Site) -> str:
+def mgr_pid(site: Site) -> str:
     """Return the pid of mgr.a, which changes if its unit restarts."""
     return site.ssh("ceph-1", "systemctl", "show", "-p", "MainPID", "ceph-mgr@a")
 
 
 def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -> None:
-    before = started(site)
+    before = mgr_pid(site)
     services = {"logCollector": LOGS, "resources": LIMITS, "crashCollector": {"daysToRetain": 2}}
     manifest = site.write_manifest_with("services", **services)
     assert_succeeded(site.orchestrator("run", manifest=manifest))
     assert site.orchestrator("plan", manifest=manifest).code == 0
-    assert started(site) == before
+    assert mgr_pid(site) == before
     assert site.ssh("ceph-3", "systemctl", "is-active", TIMER).strip() == "active"
     output = site.ssh("ceph-3", "sh", "-c", "'logrotate --debug /etc/logrotate.conf 2>&1'")
     assert "ignore duplicate log entry" in output
@@ -113,10 +113,10 @@ def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
 
 def test_services_that_are_not_wanted_any_more_are_removed(site: Site) -> None:
     """The original manifest removes the log rotation and the limits of the earlier test."""
-    before = started(site)
+    before = mgr_pid(site)
     assert_succeeded(site.orchestrator("run", "--timeout", "120"))
     assert site.orchestrator("plan").code == 0
-    assert started(site) == before
+    assert mgr_pid(site) == before
     leftovers = site.ssh(
         "ceph-3", "sh", "-c", f"'ls {RULES} /etc/systemd/system/{TIMER} 2>/dev/null; true'"
     )

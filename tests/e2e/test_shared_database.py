@@ -27,7 +27,7 @@ def site() -> Iterator[Site]:
         yield guest
 
 
-def using(site: Site, letters: str, **config: str) -> Site:
+def site_using_disks(site: Site, letters: str, **config: str) -> Site:
     """Return the site with a manifest that has data on these disks, and databases on disk d."""
     devices = {
         LAB_DISK_PREFIX + letter: {"metadataDevice": f"{LAB_DISK_PREFIX}d", **config}
@@ -36,7 +36,7 @@ def using(site: Site, letters: str, **config: str) -> Site:
     return replace(site, manifest=volumes.write_manifest(site, devices))
 
 
-def sizes(site: Site, letter: str) -> dict[str, str]:
+def volume_sizes(site: Site, letter: str) -> dict[str, str]:
     """Return the size in bytes of each OSD volume on a disk, by the volume's name."""
     listed = site.ssh(
         "ceph-1", f"lsblk --noheadings --raw --bytes -o NAME,SIZE {LAB_DISK_PREFIX}{letter}"
@@ -46,11 +46,11 @@ def sizes(site: Site, letter: str) -> dict[str, str]:
 
 def replace_and_remove_the_second_osd(site: Site, **config: str) -> None:
     """Replace osd.1 on disk b by the spare disk c, and then remove it. osd.0 stays untouched."""
-    assert_succeeded(using(site, "ab", **config).orchestrator("run"))
-    site = using(site, "abc", **config)
+    assert_succeeded(site_using_disks(site, "ab", **config).orchestrator("run"))
+    site = site_using_disks(site, "abc", **config)
     shell = partial(site.ssh, "ceph-1")
     witness.create_pool(shell)
-    before, databases, data = osd_dump_by_id(site), sizes(site, "d"), sizes(site, "b")
+    before, databases, data = osd_dump_by_id(site), volume_sizes(site, "d"), volume_sizes(site, "b")
     with witness.verified_writes(shell):
         assert "DELETE its database" in assert_succeeded(
             run_orchestrator(site, "osd replace 1 -y --wait")
@@ -59,16 +59,20 @@ def replace_and_remove_the_second_osd(site: Site, **config: str) -> None:
     assert [(osd["up"], osd["in"]) for osd in after.values()] == [(1, 1), (1, 1)]
     assert after[0]["up_from"] == before[0]["up_from"]
     assert after[1]["uuid"] != before[1]["uuid"]
-    assert len(sizes(site, "d").keys() & databases.keys()) == 1
-    assert sorted(sizes(site, "d").values()) == sorted(databases.values())
-    assert sizes(site, "b") == data
+    assert len(volume_sizes(site, "d").keys() & databases.keys()) == 1
+    assert sorted(volume_sizes(site, "d").values()) == sorted(databases.values())
+    assert volume_sizes(site, "b") == data
     assert ("crypt" in volumes.device_types(site, f"{LAB_DISK_PREFIX}c")) == (
         "encryptedDevice" in config
     )
 
     assert_succeeded(run_orchestrator(site, "osd remove 1 --zap -y --wait"))
     assert list(osd_dump_by_id(site)) == [0]
-    assert (sizes(site, "b"), sizes(site, "c"), len(sizes(site, "d"))) == (data, {}, 1)
+    assert (volume_sizes(site, "b"), volume_sizes(site, "c"), len(volume_sizes(site, "d"))) == (
+        data,
+        {},
+        1,
+    )
 
 
 def test_the_id_is_kept_and_the_other_database_stays(site: Site) -> None:
@@ -79,6 +83,8 @@ def test_an_encrypted_osd_is_replaced_and_a_new_one_joins_the_metadata_device(si
     replace_and_remove_the_second_osd(site, encryptedDevice="true")
     assert volumes.osds_with_stored_keys(site) == {osd_dump_by_id(site)[0]["uuid"]}
 
-    assert_succeeded(run_orchestrator(using(site, "ac", encryptedDevice="true"), "osd forget 1 -y"))
+    assert_succeeded(
+        run_orchestrator(site_using_disks(site, "ac", encryptedDevice="true"), "osd forget 1 -y")
+    )
     assert [osd["up"] for osd in osd_dump_by_id(site).values()] == [1, 1]
-    assert len(sizes(site, "d")) == 2
+    assert len(volume_sizes(site, "d")) == 2

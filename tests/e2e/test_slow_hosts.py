@@ -36,7 +36,7 @@ SECONDS = 40
 
 
 @pytest.fixture
-def five() -> Iterator[Site]:
+def five_host_lab() -> Iterator[Site]:
     """Yield a lab with one host for each of the FAULTS, and a healthy one."""
     with temporary_lab("slow-hosts", "--hosts", "5", "--disks", "0") as site:
         inventory = yaml.safe_load(site.inventory.read_text())
@@ -44,11 +44,13 @@ def five() -> Iterator[Site]:
             inventory["all"]["hosts"][host]["facts_timeout"] = SECONDS
         site.inventory.write_text(yaml.safe_dump(inventory))
         for host, fault in FAULTS.items():
-            inside(site, host, fault.format(workstation=labs.subnet(Lab.at(site.folder))[1]))
+            run_in_container(
+                site, host, fault.format(workstation=labs.subnet(Lab.at(site.folder))[1])
+            )
         yield site
 
 
-def inside(site: Site, host: str, script: str) -> str:
+def run_in_container(site: Site, host: str, script: str) -> str:
     """Run a script in a host's container, without ssh."""
     return podman.run("exec", Lab.at(site.folder).container(host), "sh", "-c", script)
 
@@ -65,13 +67,13 @@ def programs_that_name(folder: Path) -> list[str]:
 
 
 def test_a_healthy_host_is_looked_at_while_the_others_hang(
-    five: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    five_host_lab: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(launch, "FACTS_FORKS", 1)  # as if a whole rack had these faults
     monkeypatch.setattr(launch, "SLOW_SECONDS", 1.0)
     events: list[Progress] = []
     runner = run.Runner(
-        inventories=(five.inventory,),
+        inventories=(five_host_lab.inventory,),
         artifacts=tmp_path / "runs",
         on_progress=events.append,
         canceled=lambda: False,
@@ -87,11 +89,15 @@ def test_a_healthy_host_is_looked_at_while_the_others_hang(
     assert {failure.host for failure in outcome.unreachable} == set(FAULTS)
     assert [name for name, host in hosts.items() if host.reachable] == [HEALTHY]
 
-    assert programs_that_name(five.folder) == []
+    assert programs_that_name(five_host_lab.folder) == []
     pythons = "cat /proc/[0-9]*/comm | grep python3 || true"
-    eventually(lambda: inside(five, LOOK_HANGS, pythons), good=lambda left: not left, pause=1)
+    eventually(
+        lambda: run_in_container(five_host_lab, LOOK_HANGS, pythons),
+        good=lambda left: not left,
+        pause=1,
+    )
 
-    inside(five, LOOK_HANGS, "rm /etc/ceph/ceph.conf")
+    run_in_container(five_host_lab, LOOK_HANGS, "rm /etc/ceph/ceph.conf")
     hosts = build_facts(members, runner.observe()).hosts
     # A host that timed out in the previous look gets the shorter `facts_late_timeout`.
     assert "gave no facts within 15 seconds" in hosts[LOGIN_HANGS].error

@@ -16,7 +16,7 @@ from tests.waiting import eventually
 pytestmark = [pytest.mark.usefixtures("initial_run"), pytest.mark.long]
 
 
-def spare(site: Site) -> list[int] | None:
+def spare_osds(site: Site) -> list[int] | None:
     """Return the OSDs that Ceph doesn't need any more. None if Ceph can't say yet."""
     module = ["-m", "ceph_orchestrator.ceph.ceph_host_info", "--become"]
     environment = {
@@ -45,22 +45,22 @@ def spare(site: Site) -> list[int] | None:
     return osd_ids
 
 
-def until(site: Site, expected: list[int], seconds: float = 240.0) -> None:
+def wait_until_spare(site: Site, expected: list[int], seconds: float = 240.0) -> None:
     """Wait until Ceph has noticed that the data is on other OSDs."""
-    eventually(lambda: spare(site), seconds, good=lambda osd_ids: osd_ids == expected, pause=2)
+    eventually(lambda: spare_osds(site), seconds, good=lambda osd_ids: osd_ids == expected, pause=2)
 
 
 def test_an_osd_is_spare_once_its_data_is_on_others(site: Site) -> None:
-    assert spare(site) == []
+    assert spare_osds(site) == []
     site.ssh("ceph-1", "ceph osd pool create spare 8 8 && ceph osd pool set spare size 2")
     host = site.ceph("osd", "find", "0")["crush_location"]["host"]
     site.ssh(host, "systemctl stop ceph-osd@0")
     site.ssh("ceph-1", "ceph osd down 0")
-    assert spare(site) == []  # it is in: its data may still be needed
+    assert spare_osds(site) == []  # it is in: its data may still be needed
     site.ssh("ceph-1", "ceph osd out 0")
-    until(site, [0])
+    wait_until_spare(site, [0])
     site.ssh(host, "systemctl start ceph-osd@0")
     site.ssh("ceph-1", "ceph osd in 0")
-    until(site, [])
+    wait_until_spare(site, [])
     site.ssh("ceph-1", "ceph osd pool delete spare spare --yes-i-really-really-mean-it")
     site.wait_until_healthy()

@@ -55,7 +55,7 @@ with cephfs.LibCephFS(conffile="") as files:
 
 
 @pytest.fixture(scope="module")
-def hosts() -> Iterator[Site]:
+def empty_lab() -> Iterator[Site]:
     with temporary_lab("upgrades", "--empty", "--disks", "1", ceph="16") as site:
         yield replace(site, manifest=site.folder / "cluster.yaml")
 
@@ -85,25 +85,25 @@ def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
     return site.manifest
 
 
-def run(site: Site) -> CommandResult:
+def run_without_timeout(site: Site) -> CommandResult:
     """Run `orchestrator run` without the time limit that other commands have."""
     return Killer(site, most=0).until_it_ends(site.manifest, "run")
 
 
-def upgrade(site: Site, *words: str) -> str:
+def run_upgrade_command(site: Site, *words: str) -> str:
     """Run a subcommand of `orchestrator upgrade`, and return its output."""
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
     command = [str(VENV_BIN / "orchestrator"), "upgrade", *words, *files]
     return assert_succeeded(run_command(command, env=site.environment()))
 
 
-def releases(site: Site) -> dict[str, set[int]]:
+def running_releases(site: Site) -> dict[str, set[int]]:
     """Return the major releases that run, by daemon type and under "overall"."""
     listed = site.ceph("versions").items()
     return {kind: {int(text.split()[2][:2]) for text in texts} for kind, texts in listed}
 
 
-def starts(site: Site) -> dict[str, float]:
+def daemon_start_times(site: Site) -> dict[str, float]:
     """Return the time at which each daemon created its admin socket.
 
     The hosts of a lab share one clock. The times from systemd are not enough, because a mgr
@@ -114,7 +114,7 @@ def starts(site: Site) -> dict[str, float]:
     return {name: float(time) for time, name in sorted(sockets) if type_of(name) in ORDER}
 
 
-def warnings(site: Site) -> list[str]:
+def health_warnings(site: Site) -> list[str]:
     """Return the active health checks, except the warnings about the old key type.
 
     Every upgrade leaves those warnings behind.
@@ -144,39 +144,39 @@ def append_to_file(site: Site, text: str) -> str:
 def assert_upgraded(site: Site, release: int, name: str) -> None:
     """Assert that all daemons run `release`, restarted in ORDER, and that settings are restored."""
     wanted = {kind: {release} for kind in (*ORDER, "overall")}
-    eventually(partial(releases, site), good=lambda running: running == wanted, pause=5)
+    eventually(partial(running_releases, site), good=lambda running: running == wanted, pause=5)
     assert site.ceph("osd", "dump")["require_osd_release"] == name
     osds = site.ceph("osd", "dump")["osds"]
     assert all(holds_autoscaler(site, str(osd["up_from"])) for osd in osds)
     assert not holds_autoscaler(site)
     default = site.ssh("ceph-1", "ceph config get mon osd_pool_default_pg_autoscale_mode")
     assert default.strip() == "off"
-    started = starts(site)
+    started = daemon_start_times(site)
     types = groupby(sorted(started, key=started.__getitem__), type_of)
     assert tuple(kind for kind, _ in types) == ORDER, started
     assert site.ceph("fs", "get", "files")["mdsmap"]["flags_state"]["allow_standby_replay"]
     assert "nothing to do" in assert_succeeded(site.orchestrator("plan"))
 
 
-def test_the_plan_for_empty_hosts_lists_packages_and_daemons(hosts: Site) -> None:
-    plan = hosts.orchestrator("plan", manifest=ask_for(hosts, 16))
+def test_the_plan_for_empty_hosts_lists_packages_and_daemons(empty_lab: Site) -> None:
+    plan = empty_lab.orchestrator("plan", manifest=ask_for(empty_lab, 16))
 
     assert plan.code == CHANGES, plan.text
     for package in ("ceph-mon", "ceph-mgr", "ceph-osd", "ceph-mds", "radosgw"):
         assert re.search(rf"install +{package} +ceph-1 +16\.2\.\d+", plan.out), plan.out
     assert re.search(r"create +mon\.c +ceph-3", plan.out)
     assert "MissingPackage" not in plan.out
-    assert hosts.ssh("ceph-1", "command -v ceph || true") == ""
+    assert empty_lab.ssh("ceph-1", "command -v ceph || true") == ""
 
 
-def test_empty_hosts_become_a_cluster(hosts: Site) -> None:
-    ask_for(hosts, 16)
-    assert_succeeded(run(hosts))
+def test_empty_hosts_become_a_cluster(empty_lab: Site) -> None:
+    ask_for(empty_lab, 16)
+    assert_succeeded(run_without_timeout(empty_lab))
 
-    witness.create_pool(partial(hosts.ssh, "ceph-1"))
-    hosts.wait_until_healthy()
-    assert releases(hosts)["overall"] == {16}
-    assert append_to_file(hosts, "16") == "16"
+    witness.create_pool(partial(empty_lab.ssh, "ceph-1"))
+    empty_lab.wait_until_healthy()
+    assert running_releases(empty_lab)["overall"] == {16}
+    assert append_to_file(empty_lab, "16") == "16"
 
 
 @pytest.mark.parametrize(
@@ -186,80 +186,85 @@ def test_empty_hosts_become_a_cluster(hosts: Site) -> None:
         (18, "ceph-1, ceph-2, ceph-3: no repository has Ceph 18 (found: 16.2."),
     ],
 )
-def test_an_impossible_upgrade_is_refused(hosts: Site, release: int, told: str) -> None:
-    plan = hosts.orchestrator("plan", manifest=ask_for(hosts, release))
+def test_an_impossible_upgrade_is_refused(empty_lab: Site, release: int, told: str) -> None:
+    plan = empty_lab.orchestrator("plan", manifest=ask_for(empty_lab, release))
 
     assert plan.code == BLOCKED, plan.text
     assert told in plan.out
 
 
-def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
+def test_16_becomes_18_with_a_pause_before_the_osds(empty_lab: Site) -> None:
     login = json.loads(
         assert_succeeded(
-            hosts.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json")
+            empty_lab.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json")
         )
     )
-    ask_for(hosts, 18, repository=18)
-    before = starts(hosts)
+    ask_for(empty_lab, 18, repository=18)
+    before = daemon_start_times(empty_lab)
     with results.recording("upgrade") as result:
-        with witness.verified_writes(partial(hosts.ssh, "ceph-1")) as client:
-            upgrade(hosts, "pause", "--before", "osd")
-            paused = run(hosts)
+        with witness.verified_writes(partial(empty_lab.ssh, "ceph-1")) as client:
+            run_upgrade_command(empty_lab, "pause", "--before", "osd")
+            paused = run_without_timeout(empty_lab)
             assert paused.code == BLOCKED, paused.text[-3000:]
             assert "UpgradePaused" in paused.text
-            restarted = {type_of(name) for name, _ in starts(hosts).items() - before.items()}
+            restarted = {
+                type_of(name) for name, _ in daemon_start_times(empty_lab).items() - before.items()
+            }
             assert restarted == {"mon", "mgr"}
-            assert (releases(hosts)["mgr"], releases(hosts)["osd"]) == ({18}, {16})
+            assert (running_releases(empty_lab)["mgr"], running_releases(empty_lab)["osd"]) == (
+                {18},
+                {16},
+            )
 
-            upgrade(hosts, "resume")
+            run_upgrade_command(empty_lab, "resume")
             with s3_writer.background_writes(login) as (_, failed_requests):
-                assert_succeeded(run(hosts))
+                assert_succeeded(run_without_timeout(empty_lab))
         # The endpoint is the virtual address, which ends in .100, with port 80.
         assert (failed_requests, login["endpoint"].rpartition(".")[2]) == ([], "100:80")
-        result.measure(hosts, client)
-        assert_upgraded(hosts, 18, "reef")
-        assert append_to_file(hosts, "18") == "1618"
+        result.measure(empty_lab, client)
+        assert_upgraded(empty_lab, 18, "reef")
+        assert append_to_file(empty_lab, "18") == "1618"
 
 
-def test_the_plan_shows_the_next_upgrade_with_the_last_times(hosts: Site) -> None:
+def test_the_plan_shows_the_next_upgrade_with_the_last_times(empty_lab: Site) -> None:
     """The plan tells how long the steps of the previous upgrade took."""
-    plan = hosts.orchestrator("plan", manifest=ask_for(hosts, 20, repository=20))
+    plan = empty_lab.orchestrator("plan", manifest=ask_for(empty_lab, 20, repository=20))
 
     assert re.search(r"upgrade +ceph-osd +ceph-3 +18\.\S+ -> 20\.", plan.out), plan.text
     assert plan.out.count("last time (to 18.") >= len(ORDER) - 1, plan.out
     assert "KeysInsecure: Ceph will report HEALTH_ERR" in plan.out
 
 
-def test_18_becomes_20_although_the_orchestrator_is_killed(hosts: Site) -> None:
-    killer = Killer(hosts, most=12, every=2)
+def test_18_becomes_20_although_the_orchestrator_is_killed(empty_lab: Site) -> None:
+    killer = Killer(empty_lab, most=12, every=2)
     with results.recording("killed-upgrade") as result:
-        with witness.verified_writes(partial(hosts.ssh, "ceph-1")) as client:
-            assert_succeeded(killer.until_it_ends(ask_for(hosts, 20, repository=20), "run"))
+        with witness.verified_writes(partial(empty_lab.ssh, "ceph-1")) as client:
+            assert_succeeded(killer.until_it_ends(ask_for(empty_lab, 20, repository=20), "run"))
         result.kills = killer.points
-        result.measure(hosts, client)
-        assert_upgraded(hosts, 20, "tentacle")
-        assert append_to_file(hosts, "20") == "161820"
-        eventually(partial(warnings, hosts), good=lambda codes: not codes, pause=5)
-        result.measure(hosts, client)
+        result.measure(empty_lab, client)
+        assert_upgraded(empty_lab, 20, "tentacle")
+        assert append_to_file(empty_lab, "20") == "161820"
+        eventually(partial(health_warnings, empty_lab), good=lambda codes: not codes, pause=5)
+        result.measure(empty_lab, client)
     assert len(killer.points) == killer.most
 
 
 @pytest.mark.parametrize("case", ["upgrade", "killed-upgrade"])
-def test_no_write_waited_longer_than_for_an_osd_that_hangs(hosts: Site, case: str) -> None:
+def test_no_write_waited_longer_than_for_an_osd_that_hangs(empty_lab: Site, case: str) -> None:
     """No write paused for longer than Ceph needs to notice a hanging OSD."""
     options = ("osd_heartbeat_interval", "osd_heartbeat_grace")
     failover = sum(
-        float(hosts.ssh("ceph-1", f"ceph config get osd {option}")) for option in options
+        float(empty_lab.ssh("ceph-1", f"ceph config get osd {option}")) for option in options
     )
 
     assert 0 < results.load_results()[case].longest_pause <= failover
 
 
-def test_packages_that_are_newer_than_their_daemons_are_named(hosts: Site) -> None:
+def test_packages_that_are_newer_than_their_daemons_are_named(empty_lab: Site) -> None:
     pretend = '/^CEPH_GIT_NICE_VER/s/".*"/"20.3.1"/'
-    hosts.ssh("ceph-3", f"sed --in-place=.real '{pretend}' /usr/bin/ceph")
-    plan = hosts.orchestrator("plan")
-    hosts.ssh("ceph-3", "mv /usr/bin/ceph.real /usr/bin/ceph")
+    empty_lab.ssh("ceph-3", f"sed --in-place=.real '{pretend}' /usr/bin/ceph")
+    plan = empty_lab.orchestrator("plan")
+    empty_lab.ssh("ceph-3", "mv /usr/bin/ceph.real /usr/bin/ceph")
 
     assert (
         "VersionsDiffer: ceph-3: Ceph 20.3.1 is installed, but mon.c runs 20.2."
@@ -267,20 +272,20 @@ def test_packages_that_are_newer_than_their_daemons_are_named(hosts: Site) -> No
     )
 
 
-def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
+def test_the_advice_about_old_keys_ends_their_errors(empty_lab: Site) -> None:
     command = "ceph mon set auth_service_cipher aes256k"
-    assert command in " ".join(hosts.orchestrator("run").err.split())
-    cluster, *others = yaml.safe_load_all(hosts.manifest.read_text())
+    assert command in " ".join(empty_lab.orchestrator("run").err.split())
+    cluster, *others = yaml.safe_load_all(empty_lab.manifest.read_text())
     daemon = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
     cluster["spec"]["security"] = {"cephx": {"daemon": daemon}}
-    hosts.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
+    empty_lab.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
 
-    rotated = run(hosts)
+    rotated = run_without_timeout(empty_lab)
     assert_succeeded(rotated)
     assert f"keep working; run `{command}`" in " ".join(rotated.text.split())
-    hosts.ssh("ceph-1", command)
+    empty_lab.ssh("ceph-1", command)
 
-    health = partial(hosts.ceph, "health", "detail")
+    health = partial(empty_lab.ceph, "health", "detail")
     eventually(health, good=lambda report: report["status"] != "HEALTH_ERR", pause=5)
-    assert "KeysInsecure" not in assert_succeeded(hosts.orchestrator("plan"))
-    assert append_to_file(hosts, ".") == "161820."
+    assert "KeysInsecure" not in assert_succeeded(empty_lab.orchestrator("plan"))
+    assert append_to_file(empty_lab, ".") == "161820."

@@ -63,7 +63,7 @@ COPIES_ON_ONE_HOST = """set -e
 
 
 @pytest.fixture(scope="module", params=["20", "18", "16"], ids=lambda major: f"release{major}")
-def guest(request: pytest.FixtureRequest) -> Iterator[Site]:
+def vm_site(request: pytest.FixtureRequest) -> Iterator[Site]:
     """Yield a VM that has the OSDs `own` and `raw`. Its manifest also asks for the pair."""
     disks = ("--disks", "4", "--disk-size", "12G")
     with volumes.temporary_vm(f"shapes-{request.param}", *disks, ceph=request.param) as site:
@@ -84,101 +84,112 @@ class Ids(NamedTuple):
 
 
 @pytest.fixture(scope="module")
-def ids(guest: Site) -> Ids:
+def osd_ids(vm_site: Site) -> Ids:
     """Create the pair, and find the id of each OSD by its data device."""
-    assert_succeeded(guest.orchestrator("run"))
+    assert_succeeded(vm_site.orchestrator("run"))
     links = {
-        osd: guest.ssh("ceph-1", f"realpath /var/lib/ceph/osd/ceph-{osd}/block")
-        for osd in volumes.up_osd_ids(guest)
+        osd: vm_site.ssh("ceph-1", f"realpath /var/lib/ceph/osd/ceph-{osd}/block")
+        for osd in volumes.up_osd_ids(vm_site)
     }
     osd_by_device = {link: osd for osd, link in links.items()}
     own, raw = (
-        osd_by_device.pop(guest.ssh("ceph-1", "realpath", path)) for path in list(DEVICES)[1:]
+        osd_by_device.pop(vm_site.ssh("ceph-1", "realpath", path)) for path in list(DEVICES)[1:]
     )
     first, second = osd_by_device.values()
     return Ids(first, second, own, raw)
 
 
-def sizes(guest: Site, ids: Ids) -> list[list[int]]:
+def sizes_gib(vm_site: Site, osd_ids: Ids) -> list[list[int]]:
     """Return the GiB of data, database and WAL of each OSD, in the order of `Ids`."""
-    return [volumes.osd_sizes_gib(guest, osd) for osd in ids]
+    return [volumes.osd_sizes_gib(vm_site, osd) for osd in osd_ids]
 
 
-def check_data(guest: Site) -> None:
+def check_data(vm_site: Site) -> None:
     """Assert that the object `kept` still equals the file from which it was written."""
-    guest.ssh("ceph-1", "rados -p witness get kept - | cmp - /root/kept")
+    vm_site.ssh("ceph-1", "rados -p witness get kept - | cmp - /root/kept")
 
 
-def test_each_osd_gets_the_devices_that_the_manifest_names(guest: Site, ids: Ids) -> None:
-    assert sizes(guest, ids) == [[6, 2, 1], [6, 2, 1], [5, 2, 1], [6]]
-    metadata = {entry["id"]: entry for entry in guest.ceph("osd", "metadata")}
-    assert [metadata[osd]["bluefs_dedicated_db"] for osd in ids] == ["1", "1", "1", "0"]
-    assert [metadata[osd]["bluefs_dedicated_wal"] for osd in ids] == ["1", "1", "1", "0"]
+def test_each_osd_gets_the_devices_that_the_manifest_names(vm_site: Site, osd_ids: Ids) -> None:
+    assert sizes_gib(vm_site, osd_ids) == [[6, 2, 1], [6, 2, 1], [5, 2, 1], [6]]
+    metadata = {entry["id"]: entry for entry in vm_site.ceph("osd", "metadata")}
+    assert [metadata[osd]["bluefs_dedicated_db"] for osd in osd_ids] == ["1", "1", "1", "0"]
+    assert [metadata[osd]["bluefs_dedicated_wal"] for osd in osd_ids] == ["1", "1", "1", "0"]
     for device in ("/dev/mapper/pair", f"{LAB_DISK_PREFIX}a", f"{LAB_DISK_PREFIX}b"):
-        assert volumes.device_types(guest, device).count("crypt") == 2
-    assert volumes.osds_with_stored_keys(guest) == {
-        osd_dump_by_id(guest)[osd]["uuid"] for osd in ids[:2]
+        assert volumes.device_types(vm_site, device).count("crypt") == 2
+    assert volumes.osds_with_stored_keys(vm_site) == {
+        osd_dump_by_id(vm_site)[osd]["uuid"] for osd in osd_ids[:2]
     }
-    listed = json.loads(assert_succeeded(guest.orchestrator("devices", "-o", "json")))["devices"]
+    listed = json.loads(assert_succeeded(vm_site.orchestrator("devices", "-o", "json")))["devices"]
     assert sum(entry["code"] == "MultipathMember" for entry in listed) == 4
-    assert_succeeded(guest.orchestrator("plan"))
+    assert_succeeded(vm_site.orchestrator("plan"))
 
 
 def test_after_a_power_cut_they_come_back_and_fill_disks_that_have_grown(
-    guest: Site, ids: Ids
+    vm_site: Site, osd_ids: Ids
 ) -> None:
-    shell = partial(guest.ssh, "ceph-1")
+    shell = partial(vm_site.ssh, "ceph-1")
     witness.create_pool(shell)
     shell(COPIES_ON_ONE_HOST)
     shell("head -c 1M /dev/urandom > /root/kept; rados -p witness put kept /root/kept")
     # The disks get these sizes at the next boot.
     shell("cd /var/lib/lab-multipath; truncate -s 16G pair; truncate -s 8G raw; sync")
-    volumes.cut_power(guest)
-    assert sizes(guest, ids) == [[8, 2, 1], [8, 2, 1], [5, 2, 1], [8]]
-    check_data(guest)
+    volumes.cut_power(vm_site)
+    assert sizes_gib(vm_site, osd_ids) == [[8, 2, 1], [8, 2, 1], [5, 2, 1], [8]]
+    check_data(vm_site)
 
 
 def test_a_run_restarts_the_osd_whose_volumes_have_grown_and_raises_weights(
-    guest: Site, ids: Ids
+    vm_site: Site, osd_ids: Ids
 ) -> None:
-    wait_until_clean(guest)
-    before = osd_dump_by_id(guest)
+    wait_until_clean(vm_site)
+    before = osd_dump_by_id(vm_site)
     # At 10 GiB, Ceph 19 and later need one more copy of the label.
-    guest.ssh("ceph-1", "lvextend --size 10.25G own/data && lvextend --size 1.6G own/log")
-    assert "its device has grown" in guest.orchestrator("plan").out
-    with witness.verified_writes(partial(guest.ssh, "ceph-1")):
-        assert_succeeded(guest.orchestrator("run"))
-    assert volumes.osd_sizes_gib(guest, ids.own) == [10, 2, 2]
-    after = osd_dump_by_id(guest)
-    assert [osd for osd in after if after[osd]["up_from"] != before[osd]["up_from"]] == [ids.own]
-    weights = {node["id"]: node["crush_weight"] for node in guest.ceph("osd", "df")["nodes"]}
+    vm_site.ssh("ceph-1", "lvextend --size 10.25G own/data && lvextend --size 1.6G own/log")
+    assert "its device has grown" in vm_site.orchestrator("plan").out
+    with witness.verified_writes(partial(vm_site.ssh, "ceph-1")):
+        assert_succeeded(vm_site.orchestrator("run"))
+    assert volumes.osd_sizes_gib(vm_site, osd_ids.own) == [10, 2, 2]
+    after = osd_dump_by_id(vm_site)
+    assert [osd for osd in after if after[osd]["up_from"] != before[osd]["up_from"]] == [
+        osd_ids.own
+    ]
+    weights = {node["id"]: node["crush_weight"] for node in vm_site.ceph("osd", "df")["nodes"]}
     # The CRUSH weight includes the size of the database.
-    assert [round(weights[osd] * 1024) for osd in (ids.first, ids.raw)] == [10, 8]
+    assert [round(weights[osd] * 1024) for osd in (osd_ids.first, osd_ids.raw)] == [10, 8]
 
 
-def test_replaced_osds_keep_their_ids_and_use_their_devices_again(guest: Site, ids: Ids) -> None:
-    for pool in guest.ceph("osd", "pool", "ls"):  # so that three of four OSDs can leave together
-        guest.ssh("ceph-1", f"ceph osd pool set {pool} size 1 --yes-i-really-mean-it")
-    wait_until_clean(guest)
-    before = osd_dump_by_id(guest)
+def test_replaced_osds_keep_their_ids_and_use_their_devices_again(
+    vm_site: Site, osd_ids: Ids
+) -> None:
+    for pool in vm_site.ceph("osd", "pool", "ls"):  # so that three of four OSDs can leave together
+        vm_site.ssh("ceph-1", f"ceph osd pool set {pool} size 1 --yes-i-really-mean-it")
+    wait_until_clean(vm_site)
+    before = osd_dump_by_id(vm_site)
     assert_succeeded(
-        run_orchestrator(guest, f"osd replace {ids.second} {ids.own} {ids.raw} --zap -y --wait")
+        run_orchestrator(
+            vm_site, f"osd replace {osd_ids.second} {osd_ids.own} {osd_ids.raw} --zap -y --wait"
+        )
     )
-    after = osd_dump_by_id(guest)
-    assert {osd for osd in after if after[osd]["uuid"] != before[osd]["uuid"]} == set(ids[1:])
+    after = osd_dump_by_id(vm_site)
+    assert {osd for osd in after if after[osd]["uuid"] != before[osd]["uuid"]} == set(osd_ids[1:])
     assert [osd["up"] for osd in after.values()] == [1, 1, 1, 1]
-    assert sizes(guest, ids) == [[8, 2, 1], [8, 2, 1], [10, 2, 2], [8]]
-    assert volumes.osds_with_stored_keys(guest) == {after[osd]["uuid"] for osd in ids[:2]}
-    check_data(guest)
+    assert sizes_gib(vm_site, osd_ids) == [[8, 2, 1], [8, 2, 1], [10, 2, 2], [8]]
+    assert volumes.osds_with_stored_keys(vm_site) == {after[osd]["uuid"] for osd in osd_ids[:2]}
+    check_data(vm_site)
 
 
-def test_removed_osds_leave_no_key_and_blank_devices(guest: Site, ids: Ids) -> None:
-    wait_until_clean(guest)
+def test_removed_osds_leave_no_key_and_blank_devices(vm_site: Site, osd_ids: Ids) -> None:
+    wait_until_clean(vm_site)
     assert_succeeded(
-        run_orchestrator(guest, f"osd remove {ids.first} {ids.second} {ids.own} --zap -y --wait")
+        run_orchestrator(
+            vm_site, f"osd remove {osd_ids.first} {osd_ids.second} {osd_ids.own} --zap -y --wait"
+        )
     )
-    assert (list(osd_dump_by_id(guest)), volumes.osds_with_stored_keys(guest)) == ([ids.raw], set())
+    assert (list(osd_dump_by_id(vm_site)), volumes.osds_with_stored_keys(vm_site)) == (
+        [osd_ids.raw],
+        set(),
+    )
     shared = ("/dev/mapper/pair", f"{LAB_DISK_PREFIX}a", f"{LAB_DISK_PREFIX}b")
     for device in (*shared, "/dev/own/data", PARTITION, "/dev/own/log"):
-        guest.ssh("ceph-1", f"cmp --bytes 4M {device} /dev/zero")
-    check_data(guest)
+        vm_site.ssh("ceph-1", f"cmp --bytes 4M {device} /dev/zero")
+    check_data(vm_site)

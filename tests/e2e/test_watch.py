@@ -29,7 +29,7 @@ PROGRAM = "/opt/ceph-orchestrator/bin/orchestrator"
 
 
 @pytest.fixture(scope="module")
-def lone() -> Iterator[Site]:
+def one_host_lab() -> Iterator[Site]:
     """Yield a lab with one host and two disks."""
     with temporary_lab("watch", "--hosts", "1") as site:
         yield site
@@ -82,82 +82,86 @@ class Watched:
 
 
 @pytest.fixture(scope="module")
-def watched(lone: Site) -> Iterator[Watched]:
-    watch = Watched(lone)
+def running_watch(one_host_lab: Site) -> Iterator[Watched]:
+    watch = Watched(one_host_lab)
     yield watch
     watch.process.kill()
     watch.process.wait()
 
 
-def converged(watched: Watched) -> list[str]:
+def converged_messages(running_watch: Watched) -> list[str]:
     """Return one message for each pass that has converged so far."""
-    return [text for text in watched.said() if re.search(r": converged, ", text)]
+    return [text for text in running_watch.said() if re.search(r": converged, ", text)]
 
 
-def test_a_manifest_that_changes_during_a_run_is_the_one_that_is_built(watched: Watched) -> None:
-    watched.until(lambda: any(event.get("run") for event in watched.events()))
-    watched.write(osd_max_scrubs="3")
-    watched.until(lambda: converged(watched))
+def test_a_manifest_that_changes_during_a_run_is_the_one_that_is_built(
+    running_watch: Watched,
+) -> None:
+    running_watch.until(lambda: any(event.get("run") for event in running_watch.events()))
+    running_watch.write(osd_max_scrubs="3")
+    running_watch.until(lambda: converged_messages(running_watch))
 
-    messages = watched.said()
+    messages = running_watch.said()
     assert messages[0] == "the manifest changed; the run for what it said before is cut off"
     assert len(messages) == 2, messages
-    assert watched.option("osd_max_scrubs") == "3"
-    assert watched.site.ceph("status")["osdmap"]["num_up_osds"] == 2
+    assert running_watch.option("osd_max_scrubs") == "3"
+    assert running_watch.site.ceph("status")["osdmap"]["num_up_osds"] == 2
 
 
-def test_an_idle_watch_follows_its_manifest(watched: Watched) -> None:
-    before = len(converged(watched))
-    watched.write(osd_max_scrubs="5")
-    watched.until(lambda: len(converged(watched)) > before)
+def test_an_idle_watch_follows_its_manifest(running_watch: Watched) -> None:
+    before = len(converged_messages(running_watch))
+    running_watch.write(osd_max_scrubs="5")
+    running_watch.until(lambda: len(converged_messages(running_watch)) > before)
 
-    assert watched.option("osd_max_scrubs") == "5"
+    assert running_watch.option("osd_max_scrubs") == "5"
     report = json.loads(
-        watched.site.orchestrator("status", "-o", "json", manifest=watched.manifest).out
+        running_watch.site.orchestrator("status", "-o", "json", manifest=running_watch.manifest).out
     )
     assert report["status"]["phase"] == "Ready"
 
 
-def test_a_broken_manifest_stops_nothing_and_sighup_looks_again(watched: Watched) -> None:
+def test_a_broken_manifest_stops_nothing_and_sighup_looks_again(running_watch: Watched) -> None:
     """The watch survives invalid YAML, and SIGHUP makes it start another pass."""
-    watched.manifest.write_text("spec: [")
-    watched.until(lambda: watched.said()[-1].endswith("waiting for a change"))
-    watched.write(osd_max_scrubs="5")
-    before = len(converged(watched))
-    watched.until(lambda: len(converged(watched)) > before)
+    running_watch.manifest.write_text("spec: [")
+    running_watch.until(lambda: running_watch.said()[-1].endswith("waiting for a change"))
+    running_watch.write(osd_max_scrubs="5")
+    before = len(converged_messages(running_watch))
+    running_watch.until(lambda: len(converged_messages(running_watch)) > before)
 
-    watched.process.send_signal(signal.SIGHUP)
-    watched.until(lambda: len(converged(watched)) > before + 1)
-
-
-def test_sigterm_ends_it_in_order(watched: Watched) -> None:
-    watched.process.send_signal(signal.SIGTERM)
-
-    assert watched.process.wait(60) == 128 + signal.SIGTERM
-    assert "Traceback" not in watched.log.read_text()
+    running_watch.process.send_signal(signal.SIGHUP)
+    running_watch.until(lambda: len(converged_messages(running_watch)) > before + 1)
 
 
-def test_systemd_understands_the_unit(lone: Site) -> None:
+def test_sigterm_ends_it_in_order(running_watch: Watched) -> None:
+    running_watch.process.send_signal(signal.SIGTERM)
+
+    assert running_watch.process.wait(60) == 128 + signal.SIGTERM
+    assert "Traceback" not in running_watch.log.read_text()
+
+
+def test_systemd_understands_the_unit(one_host_lab: Site) -> None:
     unit = Path("/etc/systemd/system") / UNIT.name
     text = shlex.quote(UNIT.read_text())
-    lone.ssh("ceph-1", f"install -D -m 755 /bin/true {PROGRAM} && printf %s {text} > {unit}")
+    one_host_lab.ssh(
+        "ceph-1", f"install -D -m 755 /bin/true {PROGRAM} && printf %s {text} > {unit}"
+    )
 
     verified = f"systemd-analyze verify --man=no {unit.parent}/orchestrator@demo.service 2>&1"
-    complaints = lone.ssh("ceph-1", verified).splitlines()
+    complaints = one_host_lab.ssh("ceph-1", verified).splitlines()
     assert not [line for line in complaints if "orchestrator" in line]  # others' units are not ours
-    rated = lone.ssh("ceph-1", f"systemd-analyze security --no-pager --offline=true {unit}")
+    rated = one_host_lab.ssh("ceph-1", f"systemd-analyze security --no-pager --offline=true {unit}")
     exposure = re.search(r"Overall exposure level for \S+ ([\d.]+)", rated)
     assert exposure, rated
     assert float(exposure[1]) < 3.0, rated
 
 
 @pytest.fixture(scope="module")
-def installed(lone: Site, watched: Watched) -> Site:
+def installed_service(one_host_lab: Site, running_watch: Watched) -> Site:
     """Install the service on the host that has the cluster of the earlier tests."""
-    watched.write(osd_max_scrubs="5")
-    service.install(lone, "ceph-1")
-    service.configure(lone, "ceph-1", watched.manifest)
-    return lone
+    running_watch.write(osd_max_scrubs="5")
+    service.install(one_host_lab, "ceph-1")
+    service.configure(one_host_lab, "ceph-1", running_watch.manifest)
+    return one_host_lab
 
 
 def until_said(site: Site, count: int, seconds: float = 180) -> str:
@@ -171,42 +175,47 @@ def until_said(site: Site, count: int, seconds: float = 180) -> str:
     )
 
 
-def test_the_service_starts_and_keeps_the_cluster(installed: Site) -> None:
+def test_the_service_starts_and_keeps_the_cluster(installed_service: Site) -> None:
     """The service must work as its own user and with all restrictions of its systemd unit."""
-    installed.ssh("ceph-1", f"systemctl start {service.UNIT}")
-    until_said(installed, 1)
+    installed_service.ssh("ceph-1", f"systemctl start {service.UNIT}")
+    until_said(installed_service, 1)
 
-    assert service.unit_property(installed, "ceph-1", "ActiveState") == "active"
-    assert service.unit_property(installed, "ceph-1", "StatusText")
-    process = service.unit_property(installed, "ceph-1", "MainPID")
-    assert installed.ssh("ceph-1", f"ps -o user:32= -p {process}").strip() == "ceph-orchestrator"
+    assert service.unit_property(installed_service, "ceph-1", "ActiveState") == "active"
+    assert service.unit_property(installed_service, "ceph-1", "StatusText")
+    process = service.unit_property(installed_service, "ceph-1", "MainPID")
+    assert (
+        installed_service.ssh("ceph-1", f"ps -o user:32= -p {process}").strip()
+        == "ceph-orchestrator"
+    )
 
 
 def test_the_service_follows_its_manifest_and_looks_again_when_told(
-    installed: Site, watched: Watched
+    installed_service: Site, running_watch: Watched
 ) -> None:
-    watched.write(osd_max_scrubs="4")
+    running_watch.write(osd_max_scrubs="4")
     path = "/etc/orchestrator/demo/cluster.yaml"
-    service.replace_file(installed, "ceph-1", path, watched.manifest.read_text())
-    until_said(installed, 2)
-    assert watched.option("osd_max_scrubs") == "4"
+    service.replace_file(installed_service, "ceph-1", path, running_watch.manifest.read_text())
+    until_said(installed_service, 2)
+    assert running_watch.option("osd_max_scrubs") == "4"
 
-    installed.ssh("ceph-1", f"systemctl reload {service.UNIT}")
-    until_said(installed, 3)
-
-
-def test_the_service_ends_in_order_and_is_no_failure(installed: Site) -> None:
-    installed.ssh("ceph-1", f"systemctl stop {service.UNIT}")
-
-    assert service.unit_property(installed, "ceph-1", "ActiveState") == "inactive"
-    assert service.unit_property(installed, "ceph-1", "Result") == "success"
-    assert "Traceback" not in service.read_journal(installed, "ceph-1")
+    installed_service.ssh("ceph-1", f"systemctl reload {service.UNIT}")
+    until_said(installed_service, 3)
 
 
-def test_systemd_does_not_restart_the_service_for_a_wrong_manifest(installed: Site) -> None:
-    service.replace_file(installed, "ceph-1", "/etc/orchestrator/demo/cluster.yaml", "spec: [")
-    installed.ssh("ceph-1", f"systemctl start {service.UNIT} || true")
+def test_the_service_ends_in_order_and_is_no_failure(installed_service: Site) -> None:
+    installed_service.ssh("ceph-1", f"systemctl stop {service.UNIT}")
 
-    assert service.unit_property(installed, "ceph-1", "ActiveState") == "failed"
-    assert service.unit_property(installed, "ceph-1", "ExecMainStatus") == "2"
-    assert service.unit_property(installed, "ceph-1", "NRestarts") == "0"
+    assert service.unit_property(installed_service, "ceph-1", "ActiveState") == "inactive"
+    assert service.unit_property(installed_service, "ceph-1", "Result") == "success"
+    assert "Traceback" not in service.read_journal(installed_service, "ceph-1")
+
+
+def test_systemd_does_not_restart_the_service_for_a_wrong_manifest(installed_service: Site) -> None:
+    service.replace_file(
+        installed_service, "ceph-1", "/etc/orchestrator/demo/cluster.yaml", "spec: ["
+    )
+    installed_service.ssh("ceph-1", f"systemctl start {service.UNIT} || true")
+
+    assert service.unit_property(installed_service, "ceph-1", "ActiveState") == "failed"
+    assert service.unit_property(installed_service, "ceph-1", "ExecMainStatus") == "2"
+    assert service.unit_property(installed_service, "ceph-1", "NRestarts") == "0"

@@ -23,7 +23,7 @@ DOWN = 0
 
 
 @pytest.fixture(scope="module")
-def wide() -> Iterator[WideCluster]:
+def twenty_host_cluster() -> Iterator[WideCluster]:
     with wide_cluster.temporary_cluster("wide", hosts=20, osds_per_host=2) as cluster:
         cluster.run(
             "ceph osd pool create copies 64",
@@ -35,79 +35,98 @@ def wide() -> Iterator[WideCluster]:
         yield cluster
 
 
-def look(wide: WideCluster, waiting: set[int]) -> Any:
+def ask_ok_to_stop(twenty_host_cluster: WideCluster, waiting: set[int]) -> Any:
     """Ask which of the waiting OSDs may stop, and return the answers.
 
     Each has `osd`, `ok`, and the `reason` of a refusal. If the last one is `ok`, its `osds` are the
     batch.
     """
-    facts = wide.module("ceph_host_info", restarting_osds=sorted(waiting), restarting_at_once=20)
+    facts = twenty_host_cluster.module(
+        "ceph_host_info", restarting_osds=sorted(waiting), restarting_at_once=20
+    )
     return facts["cluster"]["ok_to_stop"]
 
 
-def stop_each_batch(wide: WideCluster, waiting: set[int], held: set[int]) -> list[list[int]]:
+def stop_each_batch(
+    twenty_host_cluster: WideCluster, waiting: set[int], held: set[int]
+) -> list[list[int]]:
     """Go on until only `held` wait. Like a run, do not wait for recovery between the batches."""
     batches, waiting = [], set(waiting)
     while waiting != held:
-        answers = eventually(lambda: look(wide, waiting), good=lambda answers: answers[-1]["ok"])
+        answers = eventually(
+            lambda: ask_ok_to_stop(twenty_host_cluster, waiting),
+            good=lambda answers: answers[-1]["ok"],
+        )
         batch = answers[-1]["osds"]
-        with wide.stopped(batch) as inactive:
+        with twenty_host_cluster.stopped(batch) as inactive:
             assert inactive == set(), batch
-            wide.write()
-        assert len({wide.host_of(osd) for osd in batch}) == 1
+            twenty_host_cluster.write()
+        assert len({twenty_host_cluster.host_of(osd) for osd in batch}) == 1
         waiting.difference_update(batch)
         batches.append(batch)
     return batches
 
 
-def partners(wide: WideCluster, osd: int) -> set[int]:
+def osds_sharing_pgs(twenty_host_cluster: WideCluster, osd: int) -> set[int]:
     """Return the OSDs that share a PG with this one."""
-    return {other for pg in wide.pgs() if osd in pg["acting"] for other in pg["acting"]} - {osd}
+    return {
+        other for pg in twenty_host_cluster.pgs() if osd in pg["acting"] for other in pg["acting"]
+    } - {osd}
 
 
-def test_no_batch_makes_a_pg_inactive_while_an_osd_is_down(wide: WideCluster) -> None:
-    must_stay_up = partners(wide, DOWN)
-    with wide.stopped([DOWN]):
-        batches = stop_each_batch(wide, set(wide.osds) - {DOWN}, must_stay_up)
-        refusals = look(wide, must_stay_up)
+def test_no_batch_makes_a_pg_inactive_while_an_osd_is_down(
+    twenty_host_cluster: WideCluster,
+) -> None:
+    must_stay_up = osds_sharing_pgs(twenty_host_cluster, DOWN)
+    with twenty_host_cluster.stopped([DOWN]):
+        batches = stop_each_batch(
+            twenty_host_cluster, set(twenty_host_cluster.osds) - {DOWN}, must_stay_up
+        )
+        refusals = ask_ok_to_stop(twenty_host_cluster, must_stay_up)
         assert {answer["osd"] for answer in refusals if not answer["ok"]} == must_stay_up
-        with wide.stopped([refusals[0]["osd"]]) as inactive:
+        with twenty_host_cluster.stopped([refusals[0]["osd"]]) as inactive:
             assert any(pg in refusals[0]["reason"] for pg in inactive), "the refusal was right"
-    batches += stop_each_batch(wide, must_stay_up, set())
-    assert max(map(len, batches)) == wide.osds_per_host
+    batches += stop_each_batch(twenty_host_cluster, must_stay_up, set())
+    assert max(map(len, batches)) == twenty_host_cluster.osds_per_host
 
 
-def test_a_pg_counts_also_if_its_last_osd_stays(wide: WideCluster) -> None:
+def test_a_pg_counts_also_if_its_last_osd_stays(twenty_host_cluster: WideCluster) -> None:
     """`ok-to-stop` of Ceph 20.2.4 allows such a pair."""
-    wide.wait_until_clean()
-    acting_sets = [pg["acting"] for pg in wide.pgs()]
+    twenty_host_cluster.wait_until_clean()
+    acting_sets = [pg["acting"] for pg in twenty_host_cluster.pgs()]
     pairs = (set(pair) for acting in acting_sets for pair in combinations(acting, 2))
     # Two OSDs that share a PG, but neither is the last in the acting set of a PG that they share.
     pair = next(p for p in pairs if not any(p <= {*osds} and osds[-1] in p for osds in acting_sets))
-    answer = wide.module("ceph_osd_ok_to_stop_info", osds=sorted(pair))
-    with wide.stopped(pair) as inactive:
+    answer = twenty_host_cluster.module("ceph_osd_ok_to_stop_info", osds=sorted(pair))
+    with twenty_host_cluster.stopped(pair) as inactive:
         assert not answer["ok"]
         assert any(pg in answer["reason"] for pg in inactive)
 
 
 @pytest.fixture(scope="module")
-def stretched(wide: WideCluster) -> WideCluster:
+def stretch_cluster(twenty_host_cluster: WideCluster) -> WideCluster:
     """Return the same cluster in stretch mode, without its erasure-coded pool."""
-    wide.run("ceph osd pool rm shards shards --yes-i-really-really-mean-it")
+    twenty_host_cluster.run("ceph osd pool rm shards shards --yes-i-really-really-mean-it")
     locations = {"a": "zone=site-0", "b": "zone=site-1", "c": "zone=arbiter"}
-    result = wide.module("ceph_stretch_mode", locations=locations, tiebreaker="c")
-    assert wide.site.ceph("mon", "dump")["stretch_mode"], result
-    eventually(lambda: {len(pg["acting"]) for pg in wide.pgs()} == {4}, 600, pause=2)
-    wide.wait_until_clean()
-    return wide
+    result = twenty_host_cluster.module("ceph_stretch_mode", locations=locations, tiebreaker="c")
+    assert twenty_host_cluster.site.ceph("mon", "dump")["stretch_mode"], result
+    eventually(lambda: {len(pg["acting"]) for pg in twenty_host_cluster.pgs()} == {4}, 600, pause=2)
+    twenty_host_cluster.wait_until_clean()
+    return twenty_host_cluster
 
 
-def test_no_batch_takes_both_copies_of_a_site(stretched: WideCluster) -> None:
-    must_stay_up = {osd for osd in partners(stretched, DOWN) if stretched.host_of(osd) % 2 == 0}
-    with stretched.stopped([DOWN]):
-        stop_each_batch(stretched, set(stretched.osds) - {DOWN}, must_stay_up)
+def test_no_batch_takes_both_copies_of_a_site(stretch_cluster: WideCluster) -> None:
+    must_stay_up = {
+        osd
+        for osd in osds_sharing_pgs(stretch_cluster, DOWN)
+        if stretch_cluster.host_of(osd) % 2 == 0
+    }
+    with stretch_cluster.stopped([DOWN]):
+        stop_each_batch(stretch_cluster, set(stretch_cluster.osds) - {DOWN}, must_stay_up)
         assert {
-            answer["osd"] for answer in look(stretched, must_stay_up) if not answer["ok"]
+            answer["osd"]
+            for answer in ask_ok_to_stop(stretch_cluster, must_stay_up)
+            if not answer["ok"]
         } == must_stay_up
 
 
@@ -120,16 +139,18 @@ def begin_maintenance(wide: WideCluster, host: int) -> str:
 
 
 def test_a_second_host_may_go_into_maintenance_only_in_the_other_site(
-    stretched: WideCluster,
+    stretch_cluster: WideCluster,
 ) -> None:
-    stretched.wait_until_clean()
-    hosts = sorted(map(stretched.host_of, stretched.pgs()[0]["acting"]), key=lambda host: host % 2)
+    stretch_cluster.wait_until_clean()
+    hosts = sorted(
+        map(stretch_cluster.host_of, stretch_cluster.pgs()[0]["acting"]), key=lambda host: host % 2
+    )
     first, same_site, other_site, _ = hosts
-    assert begin_maintenance(stretched, first) == ""
-    assert "without a replica in each site" in begin_maintenance(stretched, same_site)
-    assert begin_maintenance(stretched, other_site) == ""
-    with stretched.stopped(stretched.osds_on(first)):
-        with stretched.stopped(stretched.osds_on(other_site)) as inactive:
+    assert begin_maintenance(stretch_cluster, first) == ""
+    assert "without a replica in each site" in begin_maintenance(stretch_cluster, same_site)
+    assert begin_maintenance(stretch_cluster, other_site) == ""
+    with stretch_cluster.stopped(stretch_cluster.osds_on(first)):
+        with stretch_cluster.stopped(stretch_cluster.osds_on(other_site)) as inactive:
             assert inactive == set()
-        with stretched.stopped(stretched.osds_on(same_site)) as inactive:
+        with stretch_cluster.stopped(stretch_cluster.osds_on(same_site)) as inactive:
             assert inactive, "the refusal was right"

@@ -34,7 +34,7 @@ NEW_FSID = Fsid("77777777-0000-4000-8000-000000000000")
 """The fsid that the store would choose for a new cluster."""
 
 
-def observed(raw):
+def facts_outcome(raw):
     """Return the outcome of a run that only collected facts from these hosts."""
     failures = tuple(
         Failure(host=name, task="", message=text, unreachable=True)
@@ -48,12 +48,12 @@ def observed(raw):
     )
 
 
-def known(raw):
+def parse_facts(raw):
     """Return the facts for `raw`, the content of a case's facts.yaml."""
     members = [_member(member) for member in raw["members"]]
     stored = raw.get("identity")
     identity = StoredIdentity(**stored) if stored else None
-    return replace(answers.build_facts(members, observed(raw)), identity=identity)
+    return replace(answers.build_facts(members, facts_outcome(raw)), identity=identity)
 
 
 def _member(raw):
@@ -61,7 +61,7 @@ def _member(raw):
     return Member(**{**raw, "taints": taints({"ceph_taints": raw.get("taints")})})
 
 
-def runs(plan, facts):
+def step_variables(plan, facts):
     """Return the Ansible variables of every step.
 
     All steps use the same facts, as if the earlier steps had changed nothing.
@@ -85,11 +85,11 @@ def _plan_text(cluster, plan, facts):
     return f"{text}\n{placements_text(planning.explain(cluster.spec, facts, plan))}"
 
 
-def outputs(folder):
+def render_outputs(folder):
     """Return the texts that the code produces for a case, by the name of their file."""
     cluster = parse_manifest((folder / "cluster.yaml").read_text(), source="cluster.yaml").cluster
     raw = yaml.safe_load((folder / "facts.yaml").read_text())
-    facts = known(raw)
+    facts = parse_facts(raw)
     plan = plan_for(cluster.spec, facts, deleting=cluster.deleting, annotations=cluster.annotations)
     condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
     cluster_status = status.build_status(cluster, facts, condition, raw.get("previous") or {}, NOW)
@@ -97,7 +97,7 @@ def outputs(folder):
     del cluster_status[status.WRITER_VERSION]  # it changes with each release
     return {
         "plan.txt": _plan_text(cluster, plan, facts) + "\n",
-        "variables.yaml": dumps(runs(plan, facts), "yaml") + "\n",
+        "variables.yaml": dumps(step_variables(plan, facts), "yaml") + "\n",
         "status.yaml": dumps(cluster_status, "yaml") + "\n",
     }
 
@@ -105,7 +105,7 @@ def outputs(folder):
 @pytest.mark.parametrize("case", CASES)
 def test_the_outcome_is_as_reviewed(case):
     folder = HERE / case
-    texts_by_file = outputs(folder)
+    texts_by_file = render_outputs(folder)
 
     if os.environ.get("UPDATE_GOLDEN"):
         for name, text in texts_by_file.items():

@@ -33,7 +33,7 @@ class Case:
     firing: str = ""
 
 
-def daemons(daemon_type, *values):
+def daemon_series(daemon_type, *values):
     """Return one series for each daemon of a service. 1 means that it serves, and 0 not."""
     labels = f'type="{daemon_type}",service="{daemon_type}.x"'
     return {
@@ -41,16 +41,16 @@ def daemons(daemon_type, *values):
     }
 
 
-def unit(name, value):
+def unit_series(name, value):
     """Return the series that says whether a unit is active (1) or not (0)."""
     return {f'node_systemd_unit_state{{instance="a",state="active",name="{name}"}}': value}
 
 
-def up(job, value):
+def up_series(job, value):
     return {f'up{{job="{job}",instance="a"}}': value}
 
 
-def address(*values):
+def address_probe_series(*values):
     """Return one series for each exporter that probes a virtual address. 1 means reached."""
     return {
         f'address_serves{{service="nfs.x",address="a",instance="{number}"}}': value
@@ -64,24 +64,33 @@ RELOAD = 'prometheus_config_last_reload_successful{job="ceph-prometheus"}'
 EVALUATIONS = 'prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}'
 NOTIFICATIONS = 'alertmanager_notifications_failed_total{job="ceph-alertmanager"}'
 CASES = {
-    "all RGWs are down": Case(daemons("rgw", 0, 0), 6, "CephObjectStoreDown"),
-    "all NFS servers are down": Case(daemons("nfs", 0, 0), 1, "CephNfsDown"),
-    "all MDSs are down": Case(daemons("mds", 0, 0), 1, "CephMetadataServersDown"),
-    "all serve": Case(daemons("rgw", 1) | daemons("nfs", 1) | daemons("mds", 1), 10),
-    "the only RGW restarts": Case(daemons("rgw", "1 0 1"), 2),
-    "one RGW is down": Case(daemons("rgw", 0, 1), 5, "CephDaemonNotServing"),
-    "one MDS is down": Case(daemons("mds", 1, 0), 5, "CephDaemonNotServing"),
-    "one NFS server is down for a reboot": Case(daemons("nfs", 0, 1), 4),
-    "nobody reaches the address": Case(address(0, 0), 1, "CephVirtualAddressDown"),
-    "one exporter reaches the address": Case(address(0, 1), 10),
-    "an NFS standby has stopped": Case(unit("ceph-nfs@x.b.service", 0), 5, "CephUnitInactive"),
-    "haproxy has stopped": Case(unit(HAPROXY, 0), 5, "CephUnitInactive"),
-    "rbd-mirror has stopped": Case(unit("ceph-rbd-mirror@a.service", 0), 5, "CephUnitInactive"),
+    "all RGWs are down": Case(daemon_series("rgw", 0, 0), 6, "CephObjectStoreDown"),
+    "all NFS servers are down": Case(daemon_series("nfs", 0, 0), 1, "CephNfsDown"),
+    "all MDSs are down": Case(daemon_series("mds", 0, 0), 1, "CephMetadataServersDown"),
+    "all serve": Case(
+        daemon_series("rgw", 1) | daemon_series("nfs", 1) | daemon_series("mds", 1), 10
+    ),
+    "the only RGW restarts": Case(daemon_series("rgw", "1 0 1"), 2),
+    "one RGW is down": Case(daemon_series("rgw", 0, 1), 5, "CephDaemonNotServing"),
+    "one MDS is down": Case(daemon_series("mds", 1, 0), 5, "CephDaemonNotServing"),
+    "one NFS server is down for a reboot": Case(daemon_series("nfs", 0, 1), 4),
+    "nobody reaches the address": Case(address_probe_series(0, 0), 1, "CephVirtualAddressDown"),
+    "one exporter reaches the address": Case(address_probe_series(0, 1), 10),
+    "an NFS standby has stopped": Case(
+        unit_series("ceph-nfs@x.b.service", 0), 5, "CephUnitInactive"
+    ),
+    "haproxy has stopped": Case(unit_series(HAPROXY, 0), 5, "CephUnitInactive"),
+    "rbd-mirror has stopped": Case(
+        unit_series("ceph-rbd-mirror@a.service", 0), 5, "CephUnitInactive"
+    ),
     "a container has stopped": Case(
-        unit("ceph-1@cephfs-mirror.a.service", 0), 5, "CephUnitInactive"
+        unit_series("ceph-1@cephfs-mirror.a.service", 0), 5, "CephUnitInactive"
     ),
     "other units have stopped": Case(
-        unit(HAPROXY, 1) | unit("haproxy.service", 0) | unit("ceph-rbd-mirror.target", 0), 10
+        unit_series(HAPROXY, 1)
+        | unit_series("haproxy.service", 0)
+        | unit_series("ceph-rbd-mirror.target", 0),
+        10,
     ),
     "a certificate has 13 days": Case({EXPIRY: 13 * 86400}, 1, "CephCertificateExpires"),
     "a certificate has 15 days": Case({EXPIRY: 15 * 86400}, 1),
@@ -109,16 +118,18 @@ CASES = {
     "a drain stands still and blocks passes": Case(
         {**NO_PASS, DRAIN: 1}, 2 * HOUR, "CephOrchestratorNoGoodPass"
     ),
-    "the operator is gone": Case(up("rook-ceph-probe", 1), 5, "CephOperatorAbsent"),
+    "the operator is gone": Case(up_series("rook-ceph-probe", 1), 5, "CephOperatorAbsent"),
     "the exporter has no pod": Case({OPERATOR: 600}, 1, "CephMonitoringDown"),
-    "operator and exporter run": Case({OPERATOR: 600, **up("rook-ceph-probe", 1)}, 10),
-    "hosts have no service": Case(up("ceph-probe", 1) | up("ceph-prometheus", 1), 2 * HOUR),
+    "operator and exporter run": Case({OPERATOR: 600, **up_series("rook-ceph-probe", 1)}, 10),
+    "hosts have no service": Case(
+        up_series("ceph-probe", 1) | up_series("ceph-prometheus", 1), 2 * HOUR
+    ),
     **{
-        f"{job} is down": Case(up(job, 0), 1, "CephMonitoringDown")
+        f"{job} is down": Case(up_series(job, 0), 1, "CephMonitoringDown")
         for job in ("ceph-prometheus", "ceph-alertmanager", "ceph-probe", "rook-ceph-probe")
     },
-    "node-exporter is down": Case(up("node", 0), 5, "CephHostNotWatched"),
-    "a standby mgr is down": Case(up("ceph-mgr", 0) | up("node", 1), 10),
+    "node-exporter is down": Case(up_series("node", 0), 5, "CephHostNotWatched"),
+    "a standby mgr is down": Case(up_series("ceph-mgr", 0) | up_series("node", 1), 10),
     "a reload has failed": Case({RELOAD: 0}, 15, "CephAlertingFails"),
     "a rule fails": Case({EVALUATIONS: "0+1x20"}, 20, "CephAlertingFails"),
     "a receiver is down": Case({NOTIFICATIONS: "0+1x20"}, 20, "CephAlertingFails"),

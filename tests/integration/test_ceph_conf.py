@@ -35,7 +35,9 @@ print(json.dumps([ask(*question) for question in json.load(open("/questions.json
 """
 
 
-def confs(kind: str, slot: Slot, value: str) -> list[tuple[str, dict[str, dict[str, str]]]]:
+def resulting_confs(
+    kind: str, slot: Slot, value: str
+) -> list[tuple[str, dict[str, dict[str, str]]]]:
     """Put the value into a manifest, and return each resulting ceph.conf.
 
     Each is a pair of the file's text and the intended options by section.
@@ -49,7 +51,7 @@ def read_back(cases: Iterable[tuple[str, Slot, str]], folder: Path) -> int:
     wanted = {
         (text, f"--section={section}", f"--lookup={name}"): given.strip()
         for case in cases
-        for text, sections in confs(*case)
+        for text, sections in resulting_confs(*case)
         for section, options in sections.items()
         for name, given in options.items()
         if START_MARK in name + given
@@ -81,7 +83,9 @@ def test_the_value_of_a_gateways_option(tmp_path):
 def test_each_field_that_reaches_the_file(kind, tmp_path):
     texts = {slot.field: slot for slot in scenes.schema_of_kind(kind).slots() if not slot.is_list}
     reaching = [
-        slot for slot in texts.values() if START_MARK in str(confs(kind, slot, HARMLESS_TEXT))
+        slot
+        for slot in texts.values()
+        if START_MARK in str(resulting_confs(kind, slot, HARMLESS_TEXT))
     ]
 
     assert read_back(

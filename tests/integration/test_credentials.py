@@ -40,7 +40,7 @@ TALKATIVE = {
 
 
 @pytest.fixture
-def place(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def writable_root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return a folder that contains every path that the run may write to."""
     for name in ("private", "python"):
         (tmp_path / name).mkdir()
@@ -55,20 +55,20 @@ def place(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 @pytest.mark.parametrize("settings", [{}, TALKATIVE], ids=["usual", "talkative"])
 def test_a_key_is_read_and_is_in_no_file_afterwards(
-    place: Path, settings: dict[str, str], monkeypatch: pytest.MonkeyPatch
+    writable_root: Path, settings: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name, value in settings.items():
         monkeypatch.setenv(name, value)
     progress_events: list[object] = []
     runner = Runner(
-        inventories=(place / "hosts",),
-        artifacts=place / "runs",
+        inventories=(writable_root / "hosts",),
+        artifacts=writable_root / "runs",
         on_progress=progress_events.append,
         canceled=lambda: False,
         environment={
-            "CEPH_CONF": str(place / "ceph.conf"),
-            "PYTHONPATH": str(place / "python"),
-            "ANSIBLE_LOG_PATH": str(place / "ansible.log"),
+            "CEPH_CONF": str(writable_root / "ceph.conf"),
+            "PYTHONPATH": str(writable_root / "python"),
+            "ANSIBLE_LOG_PATH": str(writable_root / "ansible.log"),
         },
     )
     outcome, credentials = runner.credentials(
@@ -77,8 +77,8 @@ def test_a_key_is_read_and_is_in_no_file_afterwards(
 
     assert outcome.ok, outcome.failures
     assert credentials == {"client.app": {"key": START + END}}
-    written = [path for path in place.rglob("*") if path.is_file()]
+    written = [path for path in writable_root.rglob("*") if path.is_file()]
     assert {"ansible.log", "stdout", "command"} <= {path.name for path in written}
     assert not [path for path in written if END.encode() in path.read_bytes()]
     assert END not in str(progress_events)
-    assert list((place / "private").iterdir()) == []
+    assert list((writable_root / "private").iterdir()) == []

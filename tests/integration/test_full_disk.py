@@ -31,7 +31,7 @@ all:
 
 
 @pytest.fixture
-def disk(tmp_path: Path) -> Iterator[Path]:
+def small_disk(tmp_path: Path) -> Iterator[Path]:
     """Mount a small file system for the test, and yield its path."""
     place = tmp_path / "disk"
     place.mkdir()
@@ -40,38 +40,38 @@ def disk(tmp_path: Path) -> Iterator[Path]:
     subprocess.run(["umount", place], check=True)
 
 
-def fill(disk: Path) -> None:
+def fill_disk(small_disk: Path) -> None:
     """Write to the file `ballast` until the disk is full."""
-    with suppress(OSError), (disk / "ballast").open("ab", buffering=0) as file:
+    with suppress(OSError), (small_disk / "ballast").open("ab", buffering=0) as file:
         while True:
             file.write(b"x" * 4096)
 
 
-def test_a_look_works_on_a_full_disk(disk: Path, tmp_path: Path) -> None:
+def test_a_look_works_on_a_full_disk(small_disk: Path, tmp_path: Path) -> None:
     inventory = tmp_path / "hosts.yml"
     inventory.write_text(HERE.format(python=sys.executable))
     troubles: list[str] = []
     runner = Runner(
         inventories=(inventory,),
-        artifacts=disk / "runs",
+        artifacts=small_disk / "runs",
         on_progress=lambda _: None,
         canceled=lambda: False,
         on_trouble=troubles.append,
     )
-    fill(disk)
+    fill_disk(small_disk)
     outcome = runner.observe()
 
     assert outcome.ok, outcome.failures
     assert set(outcome.reports) == {"127.0.0.1", "127.0.0.2"}
     (text,) = troubles
-    assert text.startswith(f"cannot write {disk}/runs")
+    assert text.startswith(f"cannot write {small_disk}/runs")
     assert text.endswith(": No space left on device")
 
 
 def test_without_space_for_its_files_a_run_fails_with_one_message(
-    disk: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    small_disk: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(private, "TMPFS", disk)
+    monkeypatch.setattr(private, "TMPFS", small_disk)
     inventory = tmp_path / "hosts.yml"
     inventory.write_text(HERE.format(python=sys.executable))
     runner = Runner(
@@ -80,16 +80,16 @@ def test_without_space_for_its_files_a_run_fails_with_one_message(
         on_progress=lambda _: None,
         canceled=lambda: False,
     )
-    fill(disk)
+    fill_disk(small_disk)
     outcome = runner.observe()
 
     (failure,) = outcome.failures
-    assert str(failure).startswith(f"localhost: cannot write {disk}")
+    assert str(failure).startswith(f"localhost: cannot write {small_disk}")
     assert str(failure).endswith(": No space left on device")
 
 
 @pytest.fixture
-def fake(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
+def fake_runner(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
     """Replace Ansible with three simulated hosts of one disk each, and return the class.
 
     Its `machines.runs` lists the playbooks that ran, and hosts in `machines.broken` fail.
@@ -99,73 +99,79 @@ def fake(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
     return runner_class
 
 
-def orchestrator(disk: Path, command: str, *words: str) -> Result:
-    """Run a command whose state folder is on `disk`."""
-    manifest, inventory = disk.parent / "cluster.yaml", disk.parent / "hosts.yml"
+def orchestrator(small_disk: Path, command: str, *words: str) -> Result:
+    """Run a command whose state folder is on `small_disk`."""
+    manifest, inventory = small_disk.parent / "cluster.yaml", small_disk.parent / "hosts.yml"
     manifest.write_text(CLUSTER_MANIFEST)
     inventory.write_text("")
     hosts = [] if command == "report" else ["-i", str(inventory)]
-    environment = {"XDG_STATE_HOME": str(disk)}
+    environment = {"XDG_STATE_HOME": str(small_disk)}
     given = [command, "-f", str(manifest), *hosts, *words]
     return CliRunner().invoke(cli.cli, given, env=environment)
 
 
-@pytest.mark.usefixtures("fake")
-def test_a_run_does_not_start_on_a_full_disk(disk: Path, fake: type[FakeRunner]) -> None:
-    fill(disk)
-    result = orchestrator(disk, "run")
+@pytest.mark.usefixtures("fake_runner")
+def test_a_run_does_not_start_on_a_full_disk(
+    small_disk: Path, fake_runner: type[FakeRunner]
+) -> None:
+    fill_disk(small_disk)
+    result = orchestrator(small_disk, "run")
 
     assert result.exit_code == 3
     assert result.stderr.startswith("Error: cannot ")
-    assert f" {disk}/orchestrator/rook-ceph/test" in result.stderr
+    assert f" {small_disk}/orchestrator/rook-ceph/test" in result.stderr
     assert result.stderr.endswith(": No space left on device\n")
-    assert fake.machines.runs == []
+    assert fake_runner.machines.runs == []
 
 
 @pytest.fixture
-def filling(disk: Path, fake: type[FakeRunner], monkeypatch: pytest.MonkeyPatch) -> None:
+def disk_fills_at_first_step(
+    small_disk: Path, fake_runner: type[FakeRunner], monkeypatch: pytest.MonkeyPatch
+) -> None:
     """Fill the disk when the first step begins."""
-    apply = fake.apply
+    apply = fake_runner.apply
 
     def filled(self, variables, *, check=False):  # type: ignore[no-untyped-def]
-        fill(disk)
+        fill_disk(small_disk)
         return apply(self, variables, check=check)
 
-    monkeypatch.setattr(fake, "apply", filled)
+    monkeypatch.setattr(fake_runner, "apply", filled)
 
 
-@pytest.mark.usefixtures("filling")
-def test_a_run_whose_disk_fills_up_goes_on_and_says_what_it_did(disk: Path) -> None:
-    result = orchestrator(disk, "run")
+@pytest.mark.usefixtures("disk_fills_at_first_step")
+def test_a_run_whose_disk_fills_up_goes_on_and_says_what_it_did(small_disk: Path) -> None:
+    result = orchestrator(small_disk, "run")
 
     assert result.exit_code == 0, result.output
-    home = disk / "orchestrator" / "rook-ceph" / "test"
+    home = small_disk / "orchestrator" / "rook-ceph" / "test"
     assert f"note: StateNotWritten: cannot write {home}" in result.stderr
     assert "rook-ceph/test: converged, HEALTH_OK" in result.stderr
 
 
-@pytest.mark.usefixtures("filling")
-def test_failures_are_reported_on_a_full_disk(disk: Path, fake: type[FakeRunner]) -> None:
-    fake.machines.broken = {"store-3"}
-    result = orchestrator(disk, "run")
+@pytest.mark.usefixtures("disk_fills_at_first_step")
+def test_failures_are_reported_on_a_full_disk(
+    small_disk: Path, fake_runner: type[FakeRunner]
+) -> None:
+    fake_runner.machines.broken = {"store-3"}
+    result = orchestrator(small_disk, "run")
 
     assert result.exit_code == 1
     assert "failed: store-3: exit code 1: no space left" in result.stderr
     assert "note: StateNotWritten: cannot write" in result.stderr
 
 
-@pytest.mark.usefixtures("fake")
-def test_a_report_on_a_full_disk_keeps_the_one_that_was_there(disk: Path) -> None:
-    assert orchestrator(disk, "run").exit_code == 0
-    page = disk / "report.html"
+@pytest.mark.usefixtures("fake_runner")
+def test_a_report_on_a_full_disk_keeps_the_one_that_was_there(small_disk: Path) -> None:
+    assert orchestrator(small_disk, "run").exit_code == 0
+    page = small_disk / "report.html"
     page.write_text("before")
-    fill(disk)
-    result = orchestrator(disk, "report", "-o", str(page))
+    fill_disk(small_disk)
+    result = orchestrator(small_disk, "report", "-o", str(page))
 
     assert result.exit_code == 2
     assert f"Could not open file '{page}': No space left on device" in result.stderr
     assert page.read_text() == "before"
-    assert sorted(path.name for path in disk.iterdir()) == [
+    assert sorted(path.name for path in small_disk.iterdir()) == [
         "ballast",
         "orchestrator",
         "report.html",

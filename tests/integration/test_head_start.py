@@ -39,7 +39,7 @@ def inventory(tmp_path, monkeypatch):
     return path
 
 
-def runner(inventory, early=None):
+def make_runner(inventory, early=None):
     return Runner(
         inventories=(inventory,),
         artifacts=inventory.with_name("runs"),
@@ -75,7 +75,7 @@ def test_the_look_that_has_started_is_used_and_lists_the_inventory(
     monkeypatch.setenv("ANSIBLE_INVENTORY_EXPORT", "True")
     monkeypatch.delattr(launch, "list_inventory")
     with head_start.start_gathering_facts([inventory], thorough=False) as early:
-        ansible = runner(inventory, early)
+        ansible = make_runner(inventory, early)
         outcome = ansible.observe()
         assert list((tmp_path / "private").iterdir()) == []
     assert (outcome.ok, outcome.run, list(outcome.reports)) == (True, early.name, ["one"])
@@ -93,7 +93,7 @@ def test_a_look_that_nobody_asks_for_touches_no_host_and_leaves_nothing(inventor
 
 def test_a_look_with_other_questions_starts_anew(inventory, tmp_path):
     with head_start.start_gathering_facts([inventory], thorough=False) as early:
-        outcome = runner(inventory, early).observe(FactsQuery(osd_sizes=True))
+        outcome = make_runner(inventory, early).observe(FactsQuery(osd_sizes=True))
     assert (outcome.ok, outcome.run != early.name) == (True, True)
     assert (tmp_path / "touched").read_text() == "\n"
 
@@ -101,10 +101,10 @@ def test_a_look_with_other_questions_starts_anew(inventory, tmp_path):
 def test_a_broken_inventory_is_named_by_the_look(inventory, monkeypatch):
     inventory.write_text("all:\n  hosts: [\n")
     with pytest.raises(InventoryError) as alone:
-        runner(inventory).members()
+        make_runner(inventory).members()
     monkeypatch.delattr(launch, "list_inventory")
     with head_start.start_gathering_facts([inventory], thorough=False) as early:
-        (ansible := runner(inventory, early)).observe()
+        (ansible := make_runner(inventory, early)).observe()
     with pytest.raises(InventoryError) as within:
         ansible.members()
     assert str(within.value) == str(alone.value)

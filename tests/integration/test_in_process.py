@@ -31,7 +31,7 @@ TASKS = [
 ]
 
 
-def played(
+def run_playbook(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, python: str, environment: dict[str, str]
 ) -> list:
     """Run a playbook on this machine, which has no Ceph, and return the result of each task."""
@@ -52,10 +52,10 @@ def played(
     )
     outcome = runner.run(PlaybookRequest(playbook="play.yml", extra={}, forks=5))
     assert outcome.ok
-    return results(tmp_path / "runs" / outcome.run)
+    return failed_task_results(tmp_path / "runs" / outcome.run)
 
 
-def results(run: Path) -> list:
+def failed_task_results(run: Path) -> list:
     """Return the comparable fields of each failed task's result, from a run's artifacts."""
     events = [json.loads(path.read_text()) for path in (run / "job_events").glob("*.json")]
     failed = [
@@ -71,8 +71,8 @@ def results(run: Path) -> list:
 def test_results_are_the_same_and_secrets_stay_hidden(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    apart = played(tmp_path, monkeypatch, sys.executable, {})
-    together = played(tmp_path, monkeypatch, "/no/python/is/started", {IN_PROCESS: "1"})
+    apart = run_playbook(tmp_path, monkeypatch, sys.executable, {})
+    together = run_playbook(tmp_path, monkeypatch, "/no/python/is/started", {IN_PROCESS: "1"})
     assert together == apart
     assert "argument 'wait' is of type" in apart[1]["msg"]
     assert "hidden" in apart[2]["censored"]
@@ -85,5 +85,7 @@ def test_a_client_is_imported_once_for_all_workers(
 ) -> None:
     imports = tmp_path / "imports"
     (tmp_path / "rados.py").write_text(f"with open('{imports}', 'a') as file: file.write('once')")
-    played(tmp_path, monkeypatch, "/no/python", {IN_PROCESS: "1", "PYTHONPATH": str(tmp_path)})
+    run_playbook(
+        tmp_path, monkeypatch, "/no/python", {IN_PROCESS: "1", "PYTHONPATH": str(tmp_path)}
+    )
     assert imports.read_text() == "once"

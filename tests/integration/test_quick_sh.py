@@ -50,7 +50,7 @@ def test_a_module_is_compiled_once(tmp_path, monkeypatch):
     assert json.loads(result_file.read_text())["saved"] > 10
 
 
-def imported(root, source):
+def import_zipped(root, source):
     """Import a zipped source as a host does. Return its output, and "compiled" if it was."""
     with zipfile.ZipFile(root / "payload.zip", "w") as payload:
         payload.writestr("zipped.py", source)
@@ -66,33 +66,36 @@ def imported(root, source):
 
 
 @pytest.fixture
-def ours(tmp_path):
+def managed_host_root(tmp_path):
     """Return the root folder of a fake host that the orchestrator manages."""
     (tmp_path / "var/lib/ceph-orchestrator").mkdir(parents=True)
     return tmp_path
 
 
 def test_a_host_that_is_not_ours_keeps_nothing(tmp_path):
-    assert imported(tmp_path, "print(1)") == ["compiled", "1"]
+    assert import_zipped(tmp_path, "print(1)") == ["compiled", "1"]
     assert not (tmp_path / "run").exists()
 
 
-def test_our_host_compiles_only_a_source_that_is_new(ours):
-    outputs = [imported(ours, f"print({number})") for number in (1, 1, 2)]
+def test_our_host_compiles_only_a_source_that_is_new(managed_host_root):
+    outputs = [import_zipped(managed_host_root, f"print({number})") for number in (1, 1, 2)]
 
     assert outputs == [["compiled", "1"], ["1"], ["compiled", "2"]]
-    assert (ours / "run/ceph-orchestrator-code").stat().st_mode & 0o777 == 0o700
+    assert (managed_host_root / "run/ceph-orchestrator-code").stat().st_mode & 0o777 == 0o700
 
 
-def test_damaged_code_is_replaced(ours):
-    imported(ours, "print(1)")
-    (kept,) = ours.glob("run/*/*")
+def test_damaged_code_is_replaced(managed_host_root):
+    import_zipped(managed_host_root, "print(1)")
+    (kept,) = managed_host_root.glob("run/*/*")
     kept.write_bytes(kept.read_bytes()[:20])
 
-    assert [imported(ours, "print(1)") for _ in range(2)] == [["compiled", "1"], ["1"]]
+    assert [import_zipped(managed_host_root, "print(1)") for _ in range(2)] == [
+        ["compiled", "1"],
+        ["1"],
+    ]
 
 
-def test_modules_run_where_nothing_can_be_kept(ours):
-    (ours / "run").touch()
+def test_modules_run_where_nothing_can_be_kept(managed_host_root):
+    (managed_host_root / "run").touch()
 
-    assert imported(ours, "print(1)") == ["compiled", "1"]
+    assert import_zipped(managed_host_root, "print(1)") == ["compiled", "1"]

@@ -8,7 +8,7 @@ lists the elements beyond its right edge, and `squeezed` the texts that are too 
 `smallest` is the smallest font size, and `ground` the background color. `stacked` is the CSS
 `display` of a table cell, `label` the text before it, and `split` lists the cells with several
 children. `barred` counts the bars of the timeline, and `bars` those that are too thin to see.
-`fills` has the fill level that each OSD's gauge shows.
+`osds_with_varied_fill` has the fill level that each OSD's gauge shows.
 """
 
 import html
@@ -94,7 +94,7 @@ MEASURES = """\
 
 
 @pytest.fixture(scope="module")
-def browser(tmp_path_factory: pytest.TempPathFactory) -> Any:
+def run_chromium(tmp_path_factory: pytest.TempPathFactory) -> Any:
     """Return a function that runs Chromium on a file and returns its output."""
     program = shutil.which("chromium")
     assert program, "chromium is missing; `make test-more` installs it"
@@ -115,13 +115,13 @@ def browser(tmp_path_factory: pytest.TempPathFactory) -> Any:
 
 
 @pytest.fixture(scope="module")
-def measured(browser: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
+def measurements(run_chromium: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
     """Return measurements of the report in light and dark mode, each at several widths."""
     home = tmp_path_factory.mktemp("report")
-    written(home, "plain", NAMES, "plain")
+    write_report(home, "plain", NAMES, "plain")
     hostile = [f"{NAMES[0]}{reports.HOSTILE_TEXT}", NAMES[1]]
-    written(home, "hostile", hostile, reports.HOSTILE_TEXT)
-    written(home, "large", NAMES, "store")
+    write_report(home, "hostile", hostile, reports.HOSTILE_TEXT)
+    write_report(home, "large", NAMES, "store")
     frames = {
         "1000 OSDs": ["large.html", 1280],
         "desk": ["plain.html", 1280],
@@ -130,12 +130,16 @@ def measured(browser: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str
     }
     probe = PROBE.replace("{MEASURES}", MEASURES).replace("{FRAMES}", json.dumps(frames))
     (home / "probe.html").write_text(probe)
-    light = look(browser, home / "probe.html", "--blink-settings=preferredColorScheme=1")
-    dark = look(browser, home / "probe.html", "--blink-settings=preferredColorScheme=0")
+    light = measure_in_browser(
+        run_chromium, home / "probe.html", "--blink-settings=preferredColorScheme=1"
+    )
+    dark = measure_in_browser(
+        run_chromium, home / "probe.html", "--blink-settings=preferredColorScheme=0"
+    )
     return {**light, "dark": dark["desk"]}
 
 
-def fills(count, word):
+def osds_with_varied_fill(count, word):
     """Return `count` OSDs with varied fill levels. `word` begins the names of their hosts."""
     each = 10 if count > 10 else 2
     return tuple(
@@ -151,10 +155,11 @@ def fills(count, word):
     )
 
 
-def written(home: Path, file: str, names: list[str], word: str) -> None:
+def write_report(home: Path, file: str, names: list[str], word: str) -> None:
     """Write the report FILE.html for hosts with these names, with `word` in its texts."""
     record = replace(
-        reports.full_run_record(names, word), fills=fills(1000 if file == "large" else 6, word)
+        reports.full_run_record(names, word),
+        fills=osds_with_varied_fill(1000 if file == "large" else 6, word),
     )
     artifacts = home / f"{file}-runs"
     for run in record.runs:
@@ -165,53 +170,53 @@ def written(home: Path, file: str, names: list[str], word: str) -> None:
     (home / f"{file}.html").write_text(text, encoding="utf-8")
 
 
-def look(browser: Any, path: Path, *options: str) -> dict[str, Any]:
+def measure_in_browser(run_chromium: Any, path: Path, *options: str) -> dict[str, Any]:
     """Open the helper page in the browser, and return the measurements of each frame."""
-    printed = browser(path, "--dump-dom", "--virtual-time-budget=10000", *options)
+    printed = run_chromium(path, "--dump-dom", "--virtual-time-budget=10000", *options)
     (escaped_json,) = re.findall(r'<pre id="measured">(.*?)</pre>', printed, re.DOTALL)
     measures: dict[str, Any] = json.loads(html.unescape(escaped_json))
     return measures
 
 
 @pytest.mark.parametrize("place", ["desk", "1000 OSDs", "phone", "small phone, hostile"])
-def test_everything_fits_and_can_be_read(measured: dict[str, Any], place: str) -> None:
-    measures = measured[place]
+def test_everything_fits_and_can_be_read(measurements: dict[str, Any], place: str) -> None:
+    measures = measurements[place]
     assert (measures["overflow"], measures["outside"], measures["squeezed"]) == (0, [], [])
     assert measures["smallest"] >= 11
     assert measures["barred"] > 20
     assert measures["bars"] == 0
 
 
-def test_tables_become_blocks_on_a_phone(measured: dict[str, Any]) -> None:
-    assert measured["desk"]["stacked"] == "table-cell"
-    assert measured["desk"]["label"] in {"none", "normal"}
-    assert measured["phone"]["stacked"] == "grid"
-    assert measured["phone"]["label"] == '"Host"'
+def test_tables_become_blocks_on_a_phone(measurements: dict[str, Any]) -> None:
+    assert measurements["desk"]["stacked"] == "table-cell"
+    assert measurements["desk"]["label"] in {"none", "normal"}
+    assert measurements["phone"]["stacked"] == "grid"
+    assert measurements["phone"]["label"] == '"Host"'
     # On a phone, each table cell is a CSS grid with room for one item next to the label. So a table
     # cell must have only one child.
-    assert measured["phone"]["split"] == []
+    assert measurements["phone"]["split"] == []
 
 
-def test_the_page_is_dark_where_the_reader_wants_it_dark(measured: dict[str, Any]) -> None:
-    assert measured["desk"]["ground"] == "rgb(255, 255, 255)"
-    assert measured["dark"]["ground"] == "rgb(13, 17, 23)"
-    assert measured["dark"]["text"] == "rgb(230, 237, 243)"
+def test_the_page_is_dark_where_the_reader_wants_it_dark(measurements: dict[str, Any]) -> None:
+    assert measurements["desk"]["ground"] == "rgb(255, 255, 255)"
+    assert measurements["dark"]["ground"] == "rgb(13, 17, 23)"
+    assert measurements["dark"]["text"] == "rgb(230, 237, 243)"
 
 
-def test_hostile_names_do_nothing(measured: dict[str, Any]) -> None:
-    measures = measured["small phone, hostile"]
+def test_hostile_names_do_nothing(measurements: dict[str, Any]) -> None:
+    measures = measurements["small phone, hostile"]
     assert (measures["scripts"], measures["images"]) == (0, 0)
     assert measures["title"].startswith("rook-ceph/test: failed")
     assert "<script>document.title='owned'</script>" in measures["words"]
 
 
-def test_it_prints(browser: Any, tmp_path: Path) -> None:
-    written(tmp_path, "plain", NAMES, "plain")
-    browser(tmp_path / "plain.html", f"--print-to-pdf={tmp_path / 'report.pdf'}")
+def test_it_prints(run_chromium: Any, tmp_path: Path) -> None:
+    write_report(tmp_path, "plain", NAMES, "plain")
+    run_chromium(tmp_path / "plain.html", f"--print-to-pdf={tmp_path / 'report.pdf'}")
     assert (tmp_path / "report.pdf").read_bytes().startswith(b"%PDF-")
 
 
 @pytest.mark.parametrize(("place", "count"), [("desk", 6), ("1000 OSDs", 1000)])
-def test_each_osd_has_a_bar_as_long_as_its_fill(measured, place, count):
-    wanted = [osd.after or 0 for osd in fills(count, "")]
-    assert measured[place]["fills"] == pytest.approx(wanted, abs=0.03)
+def test_each_osd_has_a_bar_as_long_as_its_fill(measurements, place, count):
+    wanted = [osd.after or 0 for osd in osds_with_varied_fill(count, "")]
+    assert measurements[place]["fills"] == pytest.approx(wanted, abs=0.03)

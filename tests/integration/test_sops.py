@@ -29,26 +29,26 @@ all:
 """
 
 
-def call(*words: object) -> str:
+def run_command(*words: object) -> str:
     command = list(map(str, words))
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 
 @pytest.fixture(scope="module")
-def programs() -> Path:
+def sops_bin_dir() -> Path:
     prefix = cache.folder("sops") / "programs"
     if not (prefix / "bin" / "sops").exists():
         if not shutil.which("micromamba"):
             pytest.skip("it needs micromamba to download sops")
-        call(*conda.install_command("micromamba", prefix, "go-sops"))
+        run_command(*conda.install_command("micromamba", prefix, "go-sops"))
     return prefix / "bin"
 
 
 @pytest.fixture(scope="module")
-def collections(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def sops_collections_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Take community.sops from the package `ansible`, so that Ansible Galaxy is not needed."""
     folder = tmp_path_factory.mktemp("collections")
-    call(sys.executable, "-m", "pip", "download", "--no-deps", "--dest", folder, "ansible")
+    run_command(sys.executable, "-m", "pip", "download", "--no-deps", "--dest", folder, "ansible")
     with zipfile.ZipFile(next(folder.glob("*.whl"))) as wheel:
         own = "ansible_collections/community/sops/"
         wheel.extractall(folder, [name for name in wheel.namelist() if name.startswith(own)])
@@ -56,13 +56,13 @@ def collections(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def folder(tmp_path: Path, programs: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def folder(tmp_path: Path, sops_bin_dir: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     place = tmp_path / "my cluster"
     (place / "group_vars" / "all").mkdir(parents=True)
     (place / "inventory.yml").write_text(HOST)
-    call("age-keygen", "-o", tmp_path / "key")
+    run_command("age-keygen", "-o", tmp_path / "key")
     monkeypatch.setenv("SOPS_AGE_KEY_FILE", str(tmp_path / "key"))
-    monkeypatch.setenv("PATH", str(programs), prepend=":")
+    monkeypatch.setenv("PATH", str(sops_bin_dir), prepend=":")
     monkeypatch.delenv("ANSIBLE_CONFIG", raising=False)
     monkeypatch.chdir(place)
     return place
@@ -70,11 +70,11 @@ def folder(tmp_path: Path, programs: Path, monkeypatch: pytest.MonkeyPatch) -> P
 
 def encrypt(path: Path, text: str, folder: Path) -> None:
     path.write_text(text)
-    recipient = call("age-keygen", "-y", folder.parent / "key").strip()
-    call("sops", "encrypt", "--age", recipient, "--in-place", path)
+    recipient = run_command("age-keygen", "-y", folder.parent / "key").strip()
+    run_command("sops", "encrypt", "--age", recipient, "--in-place", path)
 
 
-def look(folder: Path) -> Host:
+def gather_host_facts(folder: Path) -> Host:
     runner = Runner(
         inventories=(folder / "inventory.yml",),
         artifacts=folder.parent / "runs",
@@ -92,24 +92,27 @@ def look(folder: Path) -> Host:
 def test_with_a_lookup_only_secrets_need_the_key(folder: Path) -> None:
     encrypt(folder / "secrets.sops.yml", SECRETS, folder)
     (folder / "group_vars" / "all" / "secrets.yml").write_text(VARIABLES)
-    assert look(folder).secrets == PLAIN
+    assert gather_host_facts(folder).secrets == PLAIN
 
     (folder.parent / "key").unlink()
-    assert look(folder).unreadable_secrets[""].problem == "ceph_secrets has a lookup that fails"
+    assert (
+        gather_host_facts(folder).unreadable_secrets[""].problem
+        == "ceph_secrets has a lookup that fails"
+    )
 
 
 def test_in_group_vars_it_needs_the_plugin(
-    folder: Path, collections: Path, monkeypatch: pytest.MonkeyPatch
+    folder: Path, sops_collections_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path = folder / "group_vars" / "all" / "secrets.sops.yml"
     secrets = "ceph_secrets: {rgw-keystone: {password: hunter2}}\n"
     encrypt(path, secrets, folder)
-    assert look(folder).unreadable_secrets["rgw-keystone"].encrypted
+    assert gather_host_facts(folder).unreadable_secrets["rgw-keystone"].encrypted
 
     encrypt(path, f"{secrets}ansible_become_password: hunter2\n", folder)
     with pytest.raises(InventoryError, match="ansible_become_password is still encrypted"):
-        look(folder)
+        gather_host_facts(folder)
 
     (folder / "ansible.cfg").write_text(SETTINGS)
-    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(collections))
-    assert look(folder).secrets == PLAIN
+    monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(sops_collections_path))
+    assert gather_host_facts(folder).secrets == PLAIN

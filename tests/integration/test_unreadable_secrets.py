@@ -18,7 +18,8 @@ from tests.contract.paths import ROOT
 
 LOOKUP, UNDEFINED = "has a lookup that fails", "uses a variable that is not defined"
 # Each Secret's name maps to its YAML and the start of the expected problem. "hunter2" stands for a
-# secret value, which no message may show. `read` puts an encrypted text in place of VAULT.
+# secret value, which no message may show. `run_secrets_lookup` puts an encrypted text in place of
+# VAULT.
 BROKEN = {
     "file": ("""{k: "{{ lookup('file', '/hunter2') }}"}""", f"its key k {LOOKUP}"),
     "pipe": ("""{k: "{{ lookup('pipe', 'false hunter2') }}"}""", f"its key k {LOOKUP}"),
@@ -53,7 +54,7 @@ PLAY = """
 """
 
 
-def read(folder: Path, secrets: str) -> dict:
+def run_secrets_lookup(folder: Path, secrets: str) -> dict:
     """Run the lookup `secrets` with `ceph_secrets` set to the YAML text `secrets`.
 
     In the result, `facts` has the digests of the readable Secrets and the problems of the others.
@@ -84,7 +85,7 @@ def read(folder: Path, secrets: str) -> dict:
 
 
 def test_each_entry_fails_alone_and_shows_no_secret(tmp_path: Path) -> None:
-    answer = read(tmp_path, '"{{ entries }}"')
+    answer = run_secrets_lookup(tmp_path, '"{{ entries }}"')
     unreadable = answer["facts"]["unreadable_secrets"]
 
     assert answer["named"] == {"sound": VALUES}
@@ -97,18 +98,18 @@ def test_each_entry_fails_alone_and_shows_no_secret(tmp_path: Path) -> None:
 
 
 def test_if_the_whole_variable_fails_all_secrets_are_unknown(tmp_path: Path) -> None:
-    answer = read(tmp_path, """ "{{ lookup('pipe', 'false') | from_yaml }}" """)
+    answer = run_secrets_lookup(tmp_path, """ "{{ lookup('pipe', 'false') | from_yaml }}" """)
     unknown = {"problem": f"ceph_secrets {LOOKUP}", "encrypted": False}
     assert (answer["facts"]["unreadable_secrets"], answer["named"]) == ({"": unknown}, {})
 
 
-def mappings(document: object):
+def nested_dicts(document: object):
     """Yield each dict in a YAML document, at any depth."""
     if isinstance(document, dict):
         yield document
     if isinstance(document, dict | list):
         for inner in document.values() if isinstance(document, dict) else document:
-            yield from mappings(inner)
+            yield from nested_dicts(inner)
 
 
 def test_no_playbook_or_role_evaluates_the_whole_variable() -> None:
@@ -122,7 +123,7 @@ def test_no_playbook_or_role_evaluates_the_whole_variable() -> None:
     for path in (path for pattern in patterns for path in content.root().glob(pattern)):
         document = yaml.safe_load(path.read_text())
         assert "ceph_secrets" not in json.dumps(document), path
-        for call in mappings(document):
+        for call in nested_dicts(document):
             if (
                 call.get("role") or call.get("name")
             ) in roles_with_secrets and "tasks_from" not in call:

@@ -44,7 +44,7 @@ class FilterModule:
 
 
 @pytest.fixture
-def play(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+def run_task(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     """Return a function that runs one task on three hosts with one fork. Host `a` has a fault."""
     (tmp_path / "filter_plugins").mkdir()
     (tmp_path / "filter_plugins" / "noting.py").write_text(FILTER)
@@ -70,28 +70,28 @@ def play(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     return run
 
 
-def test_the_switch_leaves_ansible_as_it_is(play, tmp_path, monkeypatch):
+def test_the_switch_leaves_ansible_as_it_is(run_task, tmp_path, monkeypatch):
     """CEPH_ORCHESTRATOR_PLAIN_ANSIBLE turns our patches of Ansible off, so nothing is cached."""
     monkeypatch.setenv("CEPH_ORCHESTRATOR_PLAIN_ANSIBLE", "1")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
-    assert play(FACTS).ok
+    assert run_task(FACTS).ok
     assert not (tmp_path / "cache").exists()
 
 
-def test_a_slow_host_gives_its_place_to_the_others(play, tmp_path):
+def test_a_slow_host_gives_its_place_to_the_others(run_task, tmp_path):
     """After `slow_after` seconds, `a` no longer occupies the only fork, so it finishes last."""
-    assert play(FACTS, "waits", slow_after=0.5).ok
+    assert run_task(FACTS, "waits", slow_after=0.5).ok
     assert (tmp_path / "filter_plugins" / "log").read_text().split()[-1] == "a"
 
 
 @pytest.mark.parametrize("action", [FACTS, DEBUG])
-def test_a_killed_worker_fails_the_run(play, action):
-    (failure,) = play(action, "dies").failures
+def test_a_killed_worker_fails_the_run(run_task, action):
+    (failure,) = run_task(action, "dies").failures
     assert "worker of Ansible" in failure.message
     assert "has died" in failure.message
 
 
-def test_a_target_that_no_play_reaches_fails_the_run(play):
-    (failure,) = play(DEBUG, limit=["a", "b"], targets=["a", "b", "c"]).failures
+def test_a_target_that_no_play_reaches_fails_the_run(run_task):
+    (failure,) = run_task(DEBUG, limit=["a", "b"], targets=["a", "b", "c"]).failures
     assert failure.host == "c"
     assert "without a result" in failure.message

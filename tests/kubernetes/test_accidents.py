@@ -50,7 +50,7 @@ def until_all_ready(site: Site) -> None:
     test_buckets.wait_bound(site, "photos")
 
 
-def belongings(site: Site) -> dict[str, Any]:
+def identity_and_contents(site: Site) -> dict[str, Any]:
     """Return the ids, keys and contents that would differ if the cluster were created again."""
     secrets = ("rook-ceph-object-user-objects-alice", "far-keys", "rook-ceph-client-app")
     return {
@@ -72,20 +72,20 @@ def find_all(ceph_site: Site, lab: Cluster, verify_stored_data: Check) -> Iterat
     until_all_ready(ceph_site)
     test_buckets.run_s3_client(ceph_site, lab, "photos", "cat.jpg", "a cat")
     ceph_site.toolbox("sh", "-c", "echo kept | rados --pool=.nfs --namespace=shares put note -")
-    before = belongings(ceph_site)
+    before = identity_and_contents(ceph_site)
 
     def find() -> None:
         verify_stored_data()
         until_all_ready(ceph_site)
         assert test_buckets.run_s3_client(ceph_site, lab, "photos", "cat.jpg") == "a cat"
-        assert belongings(ceph_site) == before
+        assert identity_and_contents(ceph_site) == before
 
     yield find
     ceph_site.kubectl("delete", "obc/photos", *test_buckets.IN_TENANT_NAMESPACE, timeout=600)
     ceph_site.kubectl("delete", "--filename", str(MORE), timeout=900)
 
 
-def refusal(site: Site, *words: str) -> str:
+def try_delete(site: Site, *words: str) -> str:
     """Try `kubectl delete WORDS`. Return the error, or "" if the deletion was accepted."""
     try:
         site.kubectl("delete", "--wait=false", *words)
@@ -103,11 +103,11 @@ def install(site: Site) -> None:
 def test_the_demo_refuses_them_and_outlives_its_operator(ceph_site: Site, find_all: Check) -> None:
     """The policies refuse dangerous deletions, and the daemons keep running without an operator."""
     before = pod_uids(ceph_site, DAEMONS)
-    assert "rook-ceph-deletions" in refusal(ceph_site, demo.NAME, "--cascade=foreground")
-    assert "rook-ceph-namespaces" in refusal(ceph_site, "namespace", ceph_site.namespace)
-    assert "rook-ceph-installation" in refusal(ceph_site, *CRDS)
+    assert "rook-ceph-deletions" in try_delete(ceph_site, demo.NAME, "--cascade=foreground")
+    assert "rook-ceph-namespaces" in try_delete(ceph_site, "namespace", ceph_site.namespace)
+    assert "rook-ceph-installation" in try_delete(ceph_site, *CRDS)
 
-    assert "denied request" in refusal(ceph_site, "--kustomize", str(demo.ON_NODES))
+    assert "denied request" in try_delete(ceph_site, "--kustomize", str(demo.ON_NODES))
 
     wait_until(lambda: not ceph_site.names("pods", OPERATOR_SELECTOR), 90, "the operator has ended")
     assert pod_uids(ceph_site, DAEMONS) == before

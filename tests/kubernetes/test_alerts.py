@@ -30,7 +30,7 @@ FETCH = "import sys, urllib.request as r; print(r.urlopen(sys.argv[1]).read().de
 
 
 @pytest.fixture
-def watched(ceph_site: Site) -> Iterator[Site]:
+def monitored_site(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster with monitoring, a filesystem, an object store and an NFS server."""
     definitions = "\n".join(map(json.dumps, (SERVICE_MONITOR_CRD, PROMETHEUS_RULE_CRD)))
     ceph_site.kubectl("apply", "--filename", "-", stdin=definitions)
@@ -68,22 +68,28 @@ def scrape(site: Site, service: str) -> str:
     return site.toolbox(*fetch, *urls) if len(urls) == 1 else ""
 
 
-def serving(site: Site) -> dict[str, str]:
+def probe_results(site: Site) -> dict[str, str]:
     """Return the probe's result for each daemon: "1" if it serves, otherwise "0"."""
     samples = (line for line in scrape(site, "rook-ceph-probe").splitlines() if line)
     return dict(line.partition('daemon="')[2].split('"} ') for line in samples)
 
 
-def test_probes_need_no_operator(watched: Site) -> None:
-    wait_for_probes = partial(eventually, partial(serving, watched), 300, pause=3)
+def test_probes_need_no_operator(monitored_site: Site) -> None:
+    wait_for_probes = partial(eventually, partial(probe_results, monitored_site), 300, pause=3)
     wait_for_probes(good=lambda probes: probes == dict.fromkeys(DAEMONS, "1"))
-    assert f'{alerts.LAST_GOOD_PASS}{{name="rook-ceph"' in scrape(watched, "rook-ceph-operator")
-    assert "ceph-orchestrator-alerts" in watched.names("prometheusrules.monitoring.coreos.com")
-
-    watched.kubectl("scale", "deployment/rook-ceph-operator", "--replicas=0")
-    wait_until(
-        lambda: not watched.names("pods", "app=rook-ceph-operator"), 120, "the operator is gone"
+    assert f'{alerts.LAST_GOOD_PASS}{{name="rook-ceph"' in scrape(
+        monitored_site, "rook-ceph-operator"
     )
-    watched.kubectl("scale", "deployments", "--selector", SERVERS, "--replicas=0")
+    assert "ceph-orchestrator-alerts" in monitored_site.names(
+        "prometheusrules.monitoring.coreos.com"
+    )
+
+    monitored_site.kubectl("scale", "deployment/rook-ceph-operator", "--replicas=0")
+    wait_until(
+        lambda: not monitored_site.names("pods", "app=rook-ceph-operator"),
+        120,
+        "the operator is gone",
+    )
+    monitored_site.kubectl("scale", "deployments", "--selector", SERVERS, "--replicas=0")
 
     wait_for_probes(good=lambda probes: probes == dict.fromkeys(DAEMONS, "0"))

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.kubernetes
 
 
 @pytest.fixture(scope="module")
-def file(ceph_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def backup_file(ceph_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return an encrypted backup of the cluster. Its private key is beside it, in `key`."""
     file = tmp_path_factory.mktemp("backup") / "saved.age"
     private, public = age.new_key()
@@ -28,9 +28,9 @@ def file(ceph_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return file
 
 
-def test_it_has_the_identity_and_the_status_tells_of_it(ceph_site: Site, file: Path):
+def test_it_has_the_identity_and_the_status_tells_of_it(ceph_site: Site, backup_file: Path):
     """The backup has the mons' objects and the admin key, and the status has the backup's time."""
-    backup = contents.read(age.decrypt(file, file.with_name("key")))
+    backup = contents.read(age.decrypt(backup_file, backup_file.with_name("key")))
     items = json.loads(backup.files["kubernetes.json"])["items"]
     objects = {body["metadata"]["name"]: body for body in items}
     for kind, name, part in (
@@ -49,8 +49,8 @@ def test_it_has_the_identity_and_the_status_tells_of_it(ceph_site: Site, file: P
 
 
 @pytest.mark.long
-def test_verify_names_a_new_object(ceph_site: Site, file: Path):
-    verify = f"backup verify {file} --identity {file.with_name('key')}"
+def test_verify_names_a_new_object(ceph_site: Site, backup_file: Path):
+    verify = f"backup verify {backup_file} --identity {backup_file.with_name('key')}"
     assert "it is up to date" in run_on_workstation(ceph_site, verify)
     ceph_site.kubectl("create", "secret", "generic", "later", "--type=kubernetes.io/rook")
     try:

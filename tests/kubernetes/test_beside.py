@@ -27,7 +27,7 @@ DRAINED_NODE = "node-2"
 USUAL_BUDGET = {"rook-ceph-osd": 1}
 
 
-def available(site: Site, name: str) -> bool:
+def is_available(site: Site, name: str) -> bool:
     status = site.get(f"deployment/{name}")["status"]
     return int(status.get("availableReplicas") or 0) == 1
 
@@ -36,7 +36,9 @@ def test_each_node_collects_crashes_and_none_runs_what_the_image_lacks(ceph_site
     """Each node has a crash collector. None has an exporter, as the image lacks that program."""
     names = [f"rook-ceph-crashcollector-{node}" for node in NODES]
     assert ceph_site.names("deployments", "app=rook-ceph-crashcollector") == names
-    wait_until(lambda: all(available(ceph_site, name) for name in names), 60, "all collectors run")
+    wait_until(
+        lambda: all(is_available(ceph_site, name) for name in names), 60, "all collectors run"
+    )
     assert ceph_site.names("deployments", "app=rook-ceph-exporter") == []
     stored = ceph_site.get("configmap/rook-ceph-detect-version")["data"]
     assert stored["programs"].split() == ["ceph-crash"]
@@ -52,7 +54,7 @@ def test_a_daemon_that_crashes_is_handed_in(ceph_site: Site):
     wait_until(lambda: came_up(ceph_site, 0) > before, 60, "it has been down")
     selector = f"app=rook-ceph-crashcollector,node_name={node['kubernetes.io/hostname']}"
     ceph_site.kubectl("delete", "pod", "--selector", selector)
-    wait_until(lambda: "osd.0" in crashed(ceph_site), 120, "its crash is known")
+    wait_until(lambda: "osd.0" in crashed_daemons(ceph_site), 120, "its crash is known")
     ceph_site.toolbox("ceph", "crash", "archive-all")
     ceph_site.wait_until_healthy()
 
@@ -72,7 +74,7 @@ def down_osd_ids(site: Site) -> set[int]:
     return {int(osd["osd"]) for osd in site.ceph("osd", "dump")["osds"] if not osd["up"]}
 
 
-def crashed(site: Site) -> set[str]:
+def crashed_daemons(site: Site) -> set[str]:
     """Return the daemons that have a new crash report."""
     return {str(crash["entity_name"]) for crash in site.ceph("crash", "ls-new")}
 
@@ -84,16 +86,18 @@ def test_the_drivers_operator_gets_the_mons_and_the_secrets(ceph_site: Site):
     crds = [f"crd/{kind.name.lower()}s.csi.ceph.io" for kind in drivers.SPECS]
     ceph_site.kubectl("wait", "--for=condition=Established", *crds)
     wait_until(
-        lambda: held(ceph_site, "cephconnections") != {}, 30, "the drivers' operator knows the mons"
+        lambda: cluster_wide_spec(ceph_site, "cephconnections") != {},
+        30,
+        "the drivers' operator knows the mons",
     )
     services = ceph_site.get("services", "--selector", "app=rook-ceph-mon")["items"]
     mons = sorted(f"{service['spec']['clusterIP']}:6789" for service in services)
-    assert sorted(held(ceph_site, "cephconnections")["monitors"]) == mons
-    secrets = held(ceph_site, "clientprofiles")["rbd"]["cephCsiSecrets"]
+    assert sorted(cluster_wide_spec(ceph_site, "cephconnections")["monitors"]) == mons
+    secrets = cluster_wide_spec(ceph_site, "clientprofiles")["rbd"]["cephCsiSecrets"]
     assert secrets["controllerPublishSecret"]["name"] == "rook-csi-rbd-provisioner"
 
 
-def held(site: Site, kind: str) -> dict[str, Any]:
+def cluster_wide_spec(site: Site, kind: str) -> dict[str, Any]:
     """Return the spec of the object of this kind that describes the whole cluster."""
     specs = {resource["metadata"]["name"]: resource["spec"] for resource in site.get(kind)["items"]}
     return specs.get(demo.NAMESPACE, {})

@@ -31,9 +31,9 @@ HEAD = 4096  # bytes of BlueStore's label: a line that says what it is, then the
 
 
 @pytest.fixture(scope="module")
-def begun(site: Site) -> Iterator[Site]:
+def site_with_first_mon(site: Site) -> Iterator[Site]:
     """Yield a small cluster whose first mon was just created, with a toolbox."""
-    vacate(site)
+    remove_leftovers(site)
     spec = {
         **EXAMPLE["spec"],
         **SMALL,
@@ -46,7 +46,7 @@ def begun(site: Site) -> Iterator[Site]:
     site.restart_toolbox()
 
 
-def vacate(site: Site) -> None:
+def remove_leftovers(site: Site) -> None:
     """Remove what an earlier test run has left in the lab."""
     if site.names("cephclusters"):
         site.patch({"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}})
@@ -58,7 +58,7 @@ def exists(site: Site, name: str) -> bool:
     return bool(site.kubectl("get", name, "--ignore-not-found"))
 
 
-def osds(site: Site) -> int:
+def osd_id_count(site: Site) -> int:
     """Return the number of OSD ids that Ceph has assigned, or 0 if Ceph does not answer."""
     try:
         return int(site.ceph("osd", "stat")["num_osds"])
@@ -70,23 +70,29 @@ def fsid(site: Site) -> str:
     return str(site.get("secret/rook-ceph-mon")["data"]["fsid"])
 
 
-def test_an_operator_that_is_killed_twice_in_a_creation_leaves_nothing_half_made(begun: Site):
-    identity = fsid(begun)
-    (pod,) = begun.operator_pods()
-    begun.kill_process(pod)
-    wait_until(lambda: exists(begun, "deployment/rook-ceph-mgr-a"), 400, "the OSDs come next")
-    wait_until(lambda: osds(begun) > 0, 400, "Ceph has given a number to an OSD", 0.2)
-    assert begun.names("deployments", "app=rook-ceph-osd") == []
-    (pod,) = begun.operator_pods()
-    begun.kill(pod)
-    begun.wait_until_healthy()
-    assert fsid(begun) == identity
-    assert begun.operator_pods() != [pod]
-    assert whole(begun) == {f"osd.{number}": "up in" for number in range(NODES)}
-    assert labelled(begun) == uuids(begun)
+def test_an_operator_that_is_killed_twice_in_a_creation_leaves_nothing_half_made(
+    site_with_first_mon: Site,
+):
+    identity = fsid(site_with_first_mon)
+    (pod,) = site_with_first_mon.operator_pods()
+    site_with_first_mon.kill_process(pod)
+    wait_until(
+        lambda: exists(site_with_first_mon, "deployment/rook-ceph-mgr-a"), 400, "the OSDs come next"
+    )
+    wait_until(
+        lambda: osd_id_count(site_with_first_mon) > 0, 400, "Ceph has given a number to an OSD", 0.2
+    )
+    assert site_with_first_mon.names("deployments", "app=rook-ceph-osd") == []
+    (pod,) = site_with_first_mon.operator_pods()
+    site_with_first_mon.kill(pod)
+    site_with_first_mon.wait_until_healthy()
+    assert fsid(site_with_first_mon) == identity
+    assert site_with_first_mon.operator_pods() != [pod]
+    assert osd_states(site_with_first_mon) == {f"osd.{number}": "up in" for number in range(NODES)}
+    assert uuids_on_disks(site_with_first_mon) == osd_uuids(site_with_first_mon)
 
 
-def whole(site: Site) -> dict[str, str]:
+def osd_states(site: Site) -> dict[str, str]:
     """Return the state (up or down, in or out) of each OSD id that Ceph has assigned."""
     return {
         f"osd.{osd['osd']}": f"{'up' if osd['up'] else 'down'} {'in' if osd['in'] else 'out'}"
@@ -94,43 +100,47 @@ def whole(site: Site) -> dict[str, str]:
     }
 
 
-def labelled(site: Site) -> list[str]:
+def uuids_on_disks(site: Site) -> list[str]:
     """Return the OSD uuid from each lab disk that is not empty."""
     if site.cluster is None:
-        return sorted(uuids(site))
+        return sorted(osd_uuids(site))
     os.sync()
-    heads = [head(path) for _, path in footprint.disk_image_files(site.cluster)]
+    heads = [first_bytes_of_disk(path) for _, path in footprint.disk_image_files(site.cluster)]
     return sorted(label.split(b"\n")[1].decode() for label in heads if label != bytes(HEAD))
 
 
-def head(disk: Path) -> bytes:
+def first_bytes_of_disk(disk: Path) -> bytes:
     """Return the first bytes of a disk, where BlueStore has its label."""
     with disk.open("rb") as file:
         return file.read(HEAD)
 
 
-def uuids(site: Site) -> list[str]:
+def osd_uuids(site: Site) -> list[str]:
     """Return the uuids of the OSDs that Ceph knows."""
     return sorted(osd["uuid"] for osd in site.ceph("osd", "dump")["osds"])
 
 
-def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(begun: Site):
-    begun.wait_until_healthy()
-    identity, before = fsid(begun), uuids(begun)
-    canceled = begun.count_passes(result="canceled")
-    with watching_quorum(begun) as mon_counts:
-        first = begun.patch({"mon": {"count": 3}})
+def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(
+    site_with_first_mon: Site,
+):
+    site_with_first_mon.wait_until_healthy()
+    identity, before = fsid(site_with_first_mon), osd_uuids(site_with_first_mon)
+    canceled = site_with_first_mon.count_passes(result="canceled")
+    with watching_quorum(site_with_first_mon) as mon_counts:
+        first = site_with_first_mon.patch({"mon": {"count": 3}})
         wait_until(
-            lambda: exists(begun, "deployment/rook-ceph-mon-b"), 120, "the second mon is made"
+            lambda: exists(site_with_first_mon, "deployment/rook-ceph-mon-b"),
+            120,
+            "the second mon is made",
         )
-        last = begun.patch({"mgr": {"count": 2}, "storage": {"devices": DISKS}})
+        last = site_with_first_mon.patch({"mgr": {"count": 2}, "storage": {"devices": DISKS}})
         wait_until(
-            lambda: begun.count_passes(result="canceled") > canceled,
+            lambda: site_with_first_mon.count_passes(result="canceled") > canceled,
             AT_ONCE_SECONDS,
             "the run for the older generation was cancelled",
         )
-        status = begun.wait_until_healthy()["status"]
-    ended = [line for line in begun.operator_log() if line["event"] == "pass ended"]
+        status = site_with_first_mon.wait_until_healthy()["status"]
+    ended = [line for line in site_with_first_mon.operator_log() if line["event"] == "pass ended"]
     results = {
         (line.get("generation", 0), line["result"])
         for line in ended
@@ -139,27 +149,32 @@ def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(beg
     assert results >= {(first, "canceled"), (last, "converged")}
     assert (first, "converged") not in results
     assert status["observedGeneration"] == last
-    assert fsid(begun) == identity
+    assert fsid(site_with_first_mon) == identity
     assert [counts for counts in mon_counts if counts[0] == counts[1]] == [(1, 1), (2, 2), (3, 3)]
     assert all(2 * present > members for members, present in mon_counts)
-    assert begun.names("deployments", "app=rook-ceph-mgr") == ["rook-ceph-mgr-a", "rook-ceph-mgr-b"]
-    assert whole(begun) == {f"osd.{number}": "up in" for number in range(2 * NODES)}
-    assert labelled(begun) == uuids(begun)
-    assert set(before) < set(uuids(begun))
+    assert site_with_first_mon.names("deployments", "app=rook-ceph-mgr") == [
+        "rook-ceph-mgr-a",
+        "rook-ceph-mgr-b",
+    ]
+    assert osd_states(site_with_first_mon) == {
+        f"osd.{number}": "up in" for number in range(2 * NODES)
+    }
+    assert uuids_on_disks(site_with_first_mon) == osd_uuids(site_with_first_mon)
+    assert set(before) < set(osd_uuids(site_with_first_mon))
 
 
-def test_an_interrupted_creation_ends_in_the_whole_example(begun: Site):
-    before = made(begun)
-    begun.kubectl("apply", "--filename", str(demo.EXAMPLE))
-    begun.wait_until_healthy()
-    assert made(begun) == before
+def test_an_interrupted_creation_ends_in_the_whole_example(site_with_first_mon: Site):
+    before = deployment_versions(site_with_first_mon)
+    site_with_first_mon.kubectl("apply", "--filename", str(demo.EXAMPLE))
+    site_with_first_mon.wait_until_healthy()
+    assert deployment_versions(site_with_first_mon) == before
     assert {name.removeprefix("rook-ceph-") for name in before} >= {
         *("mon-a", "mon-b", "mon-c", "mgr-a", "mgr-b"),
         *(f"osd-{number}" for number in range(2 * NODES)),
     }
 
 
-def made(site: Site) -> dict[str, tuple[str, int]]:
+def deployment_versions(site: Site) -> dict[str, tuple[str, int]]:
     """Return the uid and the generation of every Deployment."""
     return {
         deployment["metadata"]["name"]: (

@@ -59,12 +59,12 @@ def apply_in_namespace(site: Site, *documents: dict[str, Any], namespace: str = 
     site.kubectl("apply", "-n", namespace, "--filename=-", stdin=yaml.safe_dump_all(documents))
 
 
-def status(site: Site, name: str) -> dict[str, Any]:
+def claim_status(site: Site, name: str) -> dict[str, Any]:
     """Return the status of a claim."""
     return site.get("obc", name, *IN_TENANT_NAMESPACE).get("status") or {}
 
 
-def told(site: Site, *words: str) -> str:
+def condition_messages(site: Site, *words: str) -> str:
     """Return the messages of all conditions of the object that `words` name."""
     conditions = (site.get(*words).get("status") or {}).get("conditions") or ()
     return " ".join(condition["message"] for condition in conditions)
@@ -72,7 +72,7 @@ def told(site: Site, *words: str) -> str:
 
 def wait_bound(site: Site, name: str) -> None:
     eventually(
-        lambda: status(site, name), 300, good=lambda one: one.get("phase") == "Bound", pause=1
+        lambda: claim_status(site, name), 300, good=lambda one: one.get("phase") == "Bound", pause=1
     )
 
 
@@ -109,7 +109,7 @@ def run_s3_client(site: Site, lab: Cluster, name: str, *words: str) -> str:
 
 
 @pytest.fixture(scope="module")
-def served(ceph_site: Site) -> Iterator[Site]:
+def site_with_claims(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster with the store and all claims applied, once `photos` is bound."""
     try:
         apply_in_namespace(ceph_site, STORE, namespace="rook-ceph")
@@ -132,78 +132,88 @@ def served(ceph_site: Site) -> Iterator[Site]:
     ceph_site.wait_until_healthy()
 
 
-def test_an_application_needs_only_the_secret_and_the_config_map(served, lab):
-    environment = claim_variables(served, "photos")
+def test_an_application_needs_only_the_secret_and_the_config_map(site_with_claims, lab):
+    environment = claim_variables(site_with_claims, "photos")
     assert set(environment) == CLAIM_VARIABLE_NAMES
     assert environment["BUCKET_HOST"] == "rook-ceph-rgw-buckets.rook-ceph.svc"
-    assert run_s3_client(served, lab, "photos", "cat.jpg", "a cat") == "a cat"
+    assert run_s3_client(site_with_claims, lab, "photos", "cat.jpg", "a cat") == "a cat"
     spec, bucket = (
-        served.get("obc", "photos", *IN_TENANT_NAMESPACE)["spec"],
-        served.get("ob", "obc-default-photos"),
+        site_with_claims.get("obc", "photos", *IN_TENANT_NAMESPACE)["spec"],
+        site_with_claims.get("ob", "obc-default-photos"),
     )
     assert (spec["bucketName"], spec["objectBucketName"]) == (
         environment["BUCKET_NAME"],
         "obc-default-photos",
     )
     assert (bucket["status"]["phase"], bucket["spec"]["reclaimPolicy"]) == ("Bound", "Delete")
-    assert environment["AWS_SECRET_ACCESS_KEY"] not in json.dumps(served.operator_log())
+    assert environment["AWS_SECRET_ACCESS_KEY"] not in json.dumps(site_with_claims.operator_log())
 
 
-def test_a_guest_reads_the_bucket_of_its_class(served, lab):
-    wait_bound(served, "guest")
-    run_s3_client(served, lab, "archive", "old", "from the owner")
-    assert run_s3_client(served, lab, "guest", "old") == "from the owner"
+def test_a_guest_reads_the_bucket_of_its_class(site_with_claims, lab):
+    wait_bound(site_with_claims, "guest")
+    run_s3_client(site_with_claims, lab, "archive", "old", "from the owner")
+    assert run_s3_client(site_with_claims, lab, "guest", "old") == "from the owner"
 
 
-def test_claims_that_cannot_be_served_say_why_and_change_nothing(served):
-    assert "Secret taken does not belong to this OBC" in told(
-        served, "obc", "taken", *IN_TENANT_NAMESPACE
+def test_claims_that_cannot_be_served_say_why_and_change_nothing(site_with_claims):
+    assert "Secret taken does not belong to this OBC" in condition_messages(
+        site_with_claims, "obc", "taken", *IN_TENANT_NAMESPACE
     )
-    assert "bucketOwner: is not allowed" in told(served, "obc", "greedy", *IN_TENANT_NAMESPACE)
-    assert status(served, "taken")["phase"] == "Pending"
-    assert list(served.get("secret", "taken", *IN_TENANT_NAMESPACE)["data"]) == ["password"]
-    assert status(served, "foreign") == {}
-    assert len(admin(served, "bucket", "list")) == 2
+    assert "bucketOwner: is not allowed" in condition_messages(
+        site_with_claims, "obc", "greedy", *IN_TENANT_NAMESPACE
+    )
+    assert claim_status(site_with_claims, "taken")["phase"] == "Pending"
+    assert list(site_with_claims.get("secret", "taken", *IN_TENANT_NAMESPACE)["data"]) == [
+        "password"
+    ]
+    assert claim_status(site_with_claims, "foreign") == {}
+    assert len(admin(site_with_claims, "bucket", "list")) == 2
 
 
-def test_a_claim_for_the_bucket_of_another_learns_only_its_own_failure(served):
+def test_a_claim_for_the_bucket_of_another_learns_only_its_own_failure(site_with_claims):
     apply_in_namespace(
-        served,
+        site_with_claims,
         *(claim_manifest(name, "bucket", bucketName="archive") for name in ("thief", "robber")),
     )
-    read_messages = partial(told, served, "obc", "thief", *IN_TENANT_NAMESPACE)
+    read_messages = partial(
+        condition_messages, site_with_claims, "obc", "thief", *IN_TENANT_NAMESPACE
+    )
     text = eventually(read_messages, good=lambda one: "exists already" in one, pause=1)
     assert text.startswith("bucket claim default/thief: bucket archive exists already")
     assert "robber" not in text
-    served.kubectl("delete", "obc", "thief", "robber", *IN_TENANT_NAMESPACE)
-    assert "archive" in admin(served, "bucket", "list")
+    site_with_claims.kubectl("delete", "obc", "thief", "robber", *IN_TENANT_NAMESPACE)
+    assert "archive" in admin(site_with_claims, "bucket", "list")
 
 
-def test_the_secret_and_the_config_map_are_repaired(served):
-    before = claim_variables(served, "photos")
+def test_the_secret_and_the_config_map_are_repaired(site_with_claims):
+    before = claim_variables(site_with_claims, "photos")
     edit = json.dumps({"data": {"BUCKET_NAME": "archive"}})
-    served.kubectl("patch", "configmap", "photos", *IN_TENANT_NAMESPACE, "--patch", edit)
-    served.kubectl("delete", "secret", "photos", *IN_TENANT_NAMESPACE)
+    site_with_claims.kubectl("patch", "configmap", "photos", *IN_TENANT_NAMESPACE, "--patch", edit)
+    site_with_claims.kubectl("delete", "secret", "photos", *IN_TENANT_NAMESPACE)
     eventually(
-        lambda: served.kubectl("get", "secret/photos", *IN_TENANT_NAMESPACE, "--ignore-not-found"),
+        lambda: site_with_claims.kubectl(
+            "get", "secret/photos", *IN_TENANT_NAMESPACE, "--ignore-not-found"
+        ),
         pause=1,
     )
-    eventually(lambda: claim_variables(served, "photos") == before, pause=1)
+    eventually(lambda: claim_variables(site_with_claims, "photos") == before, pause=1)
 
 
-def test_a_claim_without_a_record_is_left_alone_as_one_that_rook_has_bound(served):
+def test_a_claim_without_a_record_is_left_alone_as_one_that_rook_has_bound(site_with_claims):
     """A bound claim without our config-key and marks looks like Rook's, and is not changed."""
     record = "ceph-orchestrator/made/ObjectBucketClaim/default/photos"
-    served.toolbox("ceph", "config-key", "rm", record)
-    served.kubectl(
+    site_with_claims.toolbox("ceph", "config-key", "rm", record)
+    site_with_claims.kubectl(
         "annotate", "secret", "photos", *IN_TENANT_NAMESPACE, "ceph-orchestrator/digest-"
     )
     edit = [{"op": "remove", "path": "/spec/additionalState/granted"}]
-    served.kubectl("patch", "ob", "obc-default-photos", "--type=json", "--patch", json.dumps(edit))
+    site_with_claims.kubectl(
+        "patch", "ob", "obc-default-photos", "--type=json", "--patch", json.dumps(edit)
+    )
     parts = ("secret/photos", "configmap/photos", "ob/obc-default-photos", *IN_TENANT_NAMESPACE)
-    before = served.get(*parts)
+    before = site_with_claims.get(*parts)
     edit = json.dumps({"status": {"conditions": None}})
-    served.kubectl(
+    site_with_claims.kubectl(
         "patch",
         "obc/photos",
         *IN_TENANT_NAMESPACE,
@@ -212,23 +222,30 @@ def test_a_claim_without_a_record_is_left_alone_as_one_that_rook_has_bound(serve
         "-p",
         edit,
     )
-    served.kubectl("label", "obc", "photos", *IN_TENANT_NAMESPACE, "look=again")
-    conditions = eventually(lambda: status(served, "photos").get("conditions"), pause=1)
+    site_with_claims.kubectl("label", "obc", "photos", *IN_TENANT_NAMESPACE, "look=again")
+    conditions = eventually(
+        lambda: claim_status(site_with_claims, "photos").get("conditions"), pause=1
+    )
     assert [condition["status"] for condition in conditions] == ["True"]
-    assert served.get(*parts) == before
-    assert served.ceph("config-key", "dump", record) == {}
+    assert site_with_claims.get(*parts) == before
+    assert site_with_claims.ceph("config-key", "dump", record) == {}
 
 
-def test_claims_hold_their_store_and_need_no_class_to_go(served):
+def test_claims_hold_their_store_and_need_no_class_to_go(site_with_claims):
     """Claims block the deletion of their store, and can be deleted without their StorageClass."""
-    served.kubectl("delete", "cephobjectstore", "buckets", "--wait=false")
-    eventually(lambda: "default/photos" in told(served, "cephobjectstore", "buckets"), pause=1)
-    served.kubectl("delete", "storageclass", "bucket", "archive", "retaining")
-    served.kubectl("delete", "obc", "--all", *IN_TENANT_NAMESPACE, timeout=300)
-    assert admin(served, "bucket", "list") == ["archive"]
-    assert [user.rsplit("-", 5)[0] for user in admin(served, "user", "list") if "obc-" in user] == [
-        "obc-default-archive"
-    ]
+    site_with_claims.kubectl("delete", "cephobjectstore", "buckets", "--wait=false")
+    eventually(
+        lambda: (
+            "default/photos" in condition_messages(site_with_claims, "cephobjectstore", "buckets")
+        ),
+        pause=1,
+    )
+    site_with_claims.kubectl("delete", "storageclass", "bucket", "archive", "retaining")
+    site_with_claims.kubectl("delete", "obc", "--all", *IN_TENANT_NAMESPACE, timeout=300)
+    assert admin(site_with_claims, "bucket", "list") == ["archive"]
+    assert [
+        user.rsplit("-", 5)[0] for user in admin(site_with_claims, "user", "list") if "obc-" in user
+    ] == ["obc-default-archive"]
     left = (
         "get",
         "secret,configmap,ob",
@@ -236,4 +253,4 @@ def test_claims_hold_their_store_and_need_no_class_to_go(served):
         *IN_TENANT_NAMESPACE,
         "--output=name",
     )
-    eventually(lambda: not served.kubectl(*left), pause=1)
+    eventually(lambda: not site_with_claims.kubectl(*left), pause=1)

@@ -22,7 +22,7 @@ ZONE = "topology.kubernetes.io/zone"
 
 
 @pytest.fixture(scope="module")
-def nodes(site: Site) -> Iterator[Cluster]:
+def zoned_nodes(site: Site) -> Iterator[Cluster]:
     """Put each node into its own zone, because the Jobs of portable OSDs spread over zones."""
     with without_cluster(site) as made:
         for node in made.nodes:
@@ -46,12 +46,14 @@ def dashboard_page(site: Site) -> str:
 
 
 @pytest.mark.parametrize("name", ["local-claims", "portable-claims"])
-def test_it_gets_healthy_and_serves_its_dashboard(site: Site, nodes: Cluster, name: str) -> None:
+def test_it_gets_healthy_and_serves_its_dashboard(
+    site: Site, zoned_nodes: Cluster, name: str
+) -> None:
     example = rook_examples.clusters_by_shape()[name]
     storage_class = example["spec"]["mon"]["volumeClaimTemplate"]["spec"]["storageClassName"]
     manifest = rook_examples.completed_for_lab(example, demo.EXAMPLE)
 
-    with cluster_on_volumes(site, nodes, manifest, storage_class):
+    with cluster_on_volumes(site, zoned_nodes, manifest, storage_class):
         site.wait_until_healthy()
 
         assert [claim["status"]["phase"] for claim in site.get("pvc")["items"]] == ["Bound"] * 6

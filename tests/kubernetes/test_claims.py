@@ -35,7 +35,7 @@ OSDS = "app=rook-ceph-osd"
 
 
 @pytest.fixture(scope="module")
-def nodes(site: Site) -> Iterator[Cluster]:
+def guide_cluster(site: Site) -> Iterator[Cluster]:
     """The guide's cluster, with a mistake that the first test corrects."""
     manifest = rook_examples.completed_for_lab(GUIDE, demo.EXAMPLE)
     manifest["spec"]["mon"] = {**manifest["spec"]["mon"], **mon_class("nosuch")}
@@ -58,7 +58,7 @@ def until_warned(site: Site, code: str, text: str) -> None:
     wait_until(lambda: text in str(site.get("events", chosen)), 90, f"an Event {code} says: {text}")
 
 
-def template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any]:
+def claim_template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any]:
     """Return an entry of `volumeClaimTemplates`."""
     spec = {"volumeMode": "Block", "resources": {"requests": {"storage": size}}}
     metadata = {"name": name, "annotations": {"crushDeviceClass": "nvme"}}
@@ -67,14 +67,14 @@ def template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any
 
 def fast_set(size: str = "10Gi") -> dict[str, Any]:
     """Return a set of one portable OSD with separate claims for its database and its WAL."""
-    beside = [template(name, "fast") for name in ("metadata", "wal")]
+    beside = [claim_template(name, "fast") for name in ("metadata", "wal")]
     return {
         "name": "fast",
         "count": 1,
         "portable": True,
         "tuneFastDeviceClass": True,
         "resources": {"requests": {"cpu": "10m"}},
-        "volumeClaimTemplates": [template("data", "fast", size), *beside],
+        "volumeClaimTemplates": [claim_template("data", "fast", size), *beside],
     }
 
 
@@ -83,12 +83,12 @@ def set_sets(site: Site, *sets: dict[str, Any]) -> None:
     site.patch({"storage": {"storageClassDeviceSets": list(sets)}})
 
 
-def claims(site: Site, selector: str) -> list[dict[str, Any]]:
+def list_claims(site: Site, selector: str) -> list[dict[str, Any]]:
     items: list[dict[str, Any]] = site.get("pvc", "--selector", selector)["items"]
     return items
 
 
-def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> None:
+def test_three_mons_and_three_osds_run_on_claims(site: Site, guide_cluster: Cluster) -> None:
     until_status(site, "from the storage class nosuch")
     site.patch({"mon": mon_class(volumes.CLASS)})
 
@@ -104,18 +104,21 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
     ]
     used = sorted(osd_labels["ceph.rook.io/pvc"] for osd_labels in labels)
     assert used == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
-    assert sorted(osd_labels["topology-location-host"] for osd_labels in labels) == nodes.nodes[:3]
+    assert (
+        sorted(osd_labels["topology-location-host"] for osd_labels in labels)
+        == guide_cluster.nodes[:3]
+    )
     pod = site.get("deployment/rook-ceph-osd-0")["spec"]["template"]["spec"]
     assert "--osd-delete-sleep=2" in pod["containers"][0]["args"]
     assert site.names("jobs") == []
     wait_for_finalizers(site, "pvc")
 
 
-@pytest.mark.usefixtures("nodes")
+@pytest.mark.usefixtures("guide_cluster")
 def test_a_set_without_volumes_can_be_corrected_and_taken_back(site: Site) -> None:
     def ask(count: int, storage_class: str) -> None:
         """Request the set `big` with 50 GiB claims, which no volume of the lab can satisfy."""
-        templates = [template("data", storage_class, "50Gi")]
+        templates = [claim_template("data", storage_class, "50Gi")]
         set_sets(site, SET, {"name": "big", "count": count, "volumeClaimTemplates": templates})
 
     ask(2, "nosuch")
@@ -132,10 +135,12 @@ def test_a_set_without_volumes_can_be_corrected_and_taken_back(site: Site) -> No
     site.kubectl("delete", "pvc", "--selector", "ceph.rook.io/DeviceSet=big")
 
 
-def test_a_mon_whose_claim_is_deleted_comes_back_on_a_new_one(site: Site, nodes: Cluster) -> None:
+def test_a_mon_whose_claim_is_deleted_comes_back_on_a_new_one(
+    site: Site, guide_cluster: Cluster
+) -> None:
     name = "rook-ceph-mon-c"
     (pod,) = site.get("pods", "--selector", "mon=c")["items"]
-    volumes.add_folder(nodes.lab, site.kubeconfig, pod["spec"]["nodeName"], "spare")
+    volumes.add_folder(guide_cluster.lab, site.kubeconfig, pod["spec"]["nodeName"], "spare")
 
     site.kubectl("delete", "pvc", name, "--wait=false")
     until_warned(site, "ClaimDeleted", name)
@@ -149,7 +154,7 @@ def test_a_mon_whose_claim_is_deleted_comes_back_on_a_new_one(site: Site, nodes:
     assert sorted(site.ceph("quorum_status")["quorum_names"]) == ["a", "b", "c"]
 
 
-@pytest.mark.usefixtures("nodes")
+@pytest.mark.usefixtures("guide_cluster")
 def test_an_osd_whose_claim_is_gone_is_saved_as_the_guide_says(site: Site) -> None:
     before = site.names("pvc")
     name = site.get("deploy", "rook-ceph-osd-0")["metadata"]["labels"]["ceph.rook.io/pvc"]
@@ -174,16 +179,16 @@ def test_an_osd_whose_claim_is_gone_is_saved_as_the_guide_says(site: Site) -> No
 
 
 def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
-    site: Site, nodes: Cluster
+    site: Site, guide_cluster: Cluster
 ) -> None:
-    before, node = pod_uids(site), nodes.nodes[1]
+    before, node = pod_uids(site), guide_cluster.nodes[1]
     for name in ("one", "two", "three"):
-        volumes.add_block(nodes.lab, site.kubeconfig, node, name, "fast")
-    file = volumes.add_block(nodes.lab, site.kubeconfig, node, "used", "used")
+        volumes.add_block(guide_cluster.lab, site.kubeconfig, node, name, "fast")
+    file = volumes.add_block(guide_cluster.lab, site.kubeconfig, node, "used", "used")
     proc.run(["mkswap", str(file)])
     with file.open("rb") as content:
         head = content.read(1 << 20)
-    used = {"name": "used", "count": 1, "volumeClaimTemplates": [template("data", "used")]}
+    used = {"name": "used", "count": 1, "volumeClaimTemplates": [claim_template("data", "used")]}
 
     mkfs_options = {f"bluestore_min_alloc_size_{kind}": "8192" for kind in ("hdd", "ssd")}
     site.patch({"cephConfig": {"osd": mkfs_options}})
@@ -206,18 +211,20 @@ def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
     assert before.items() <= pod_uids(site).items()
 
 
-def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: Cluster) -> None:
+def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(
+    site: Site, guide_cluster: Cluster
+) -> None:
     before, others = site.names("pvc"), pod_uids(site, "ceph.rook.io/DeviceSet=set1")
     selector, size = "ceph.rook.io/DeviceSetPVCId=fast-data-0", {"storage": "20Gi"}
 
     set_sets(site, {**SET, "count": 1}, fast_set("20Gi"))
 
     def is_requested() -> bool:
-        return bool(claims(site, selector)[0]["spec"]["resources"]["requests"] == size)
+        return bool(list_claims(site, selector)[0]["spec"]["resources"]["requests"] == size)
 
     wait_until(is_requested, 120, "the claim asks for more")
-    (claim,) = claims(site, selector)
-    volumes.grow(nodes.lab, claim["spec"]["volumeName"], size["storage"])
+    (claim,) = list_claims(site, selector)
+    volumes.grow(guide_cluster.lab, claim["spec"]["volumeName"], size["storage"])
     grown = ("--subresource=status", "--patch", json.dumps({"status": {"capacity": size}}))
     site.kubectl("patch", "pvc", claim["metadata"]["name"], *grown)
     site.kubectl("annotate", "cephcluster", "rook-ceph", "a-look=please")
@@ -229,13 +236,13 @@ def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: C
 
     wait_until(lambda: gibibytes() > 25, 300, "the weight counts 20 GiB of data and 10 of database")
     site.wait_until_healthy()
-    with volumes.image(nodes.lab, claim["spec"]["volumeName"]).open("rb") as volume:
+    with volumes.image(guide_cluster.lab, claim["spec"]["volumeName"]).open("rb") as volume:
         assert size_in_label(volume.read(4096)) > 19 << 30
     assert site.names("pvc") == before
     assert pod_uids(site, "ceph.rook.io/DeviceSet=set1") == others
 
 
-@pytest.mark.usefixtures("nodes")
+@pytest.mark.usefixtures("guide_cluster")
 def test_a_lost_deployment_is_made_again_from_its_claim(site: Site) -> None:
     def boot() -> int:
         """Return the epoch in which osd.0 came up, or 0 if it is down."""
@@ -250,7 +257,7 @@ def test_a_lost_deployment_is_made_again_from_its_claim(site: Site) -> None:
     assert site.ceph("osd", "find", "0")["crush_location"] == place
 
 
-@pytest.mark.usefixtures("nodes")
+@pytest.mark.usefixtures("guide_cluster")
 def test_an_osd_is_removed_from_the_operators_pod(site: Site) -> None:
     site.orchestrator("osd", "remove", "3", "--yes", "--wait")
 
@@ -259,7 +266,7 @@ def test_an_osd_is_removed_from_the_operators_pod(site: Site) -> None:
     until_warned(site, "ClaimUnused", "Ceph no longer has osd.3")
 
 
-@pytest.mark.usefixtures("nodes")
+@pytest.mark.usefixtures("guide_cluster")
 def test_a_confirmed_deletion_takes_only_claims_with_data_of_the_cluster(site: Site) -> None:
     refused = site.names("pvc", "ceph.rook.io/DeviceSet=used")
 

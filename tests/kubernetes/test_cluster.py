@@ -16,7 +16,7 @@ pytestmark = pytest.mark.kubernetes
 MONS, MGRS, OSDS = 3, 2, 6
 
 
-def running(site: Site) -> dict[str, tuple[str, int]]:
+def deployment_versions(site: Site) -> dict[str, tuple[str, int]]:
     """Return the uid and the generation of every Deployment."""
     return {
         deployment["metadata"]["name"]: (
@@ -27,7 +27,7 @@ def running(site: Site) -> dict[str, tuple[str, int]]:
     }
 
 
-def pods(site: Site) -> dict[str, str]:
+def ceph_pod_uids(site: Site) -> dict[str, str]:
     """Return the uid of every Ceph pod that does not belong to a Job."""
     items = site.get("pods", "--selector", "rook_cluster=rook-ceph,!job-name")["items"]
     return {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in items}
@@ -96,23 +96,25 @@ def test_a_client_needs_only_rooks_secrets_to_write_and_read(ceph_site: Site):
     ceph_site.toolbox("ceph", "osd", "pool", "application", "enable", "bench", "rados")
     small = ("-b", "4096", "--max-objects", "100", "--no-cleanup")
     output = ceph_site.toolbox("rados", "bench", "--pool", "bench", "5", "write", *small)
-    assert figure(output, "Total writes made") > 0
+    assert number_on_line(output, "Total writes made") > 0
     assert (
-        figure(ceph_site.toolbox("rados", "bench", "--pool", "bench", "5", "seq"), "Total reads")
+        number_on_line(
+            ceph_site.toolbox("rados", "bench", "--pool", "bench", "5", "seq"), "Total reads"
+        )
         > 0
     )
     destroy = ("ceph", "osd", "pool", "rm", "bench", "bench", "--yes-i-really-really-mean-it")
     ceph_site.toolbox(*destroy)
 
 
-def figure(said: str, name: str) -> float:
+def number_on_line(said: str, name: str) -> float:
     """Return the number on the line of the output `said` that starts with `name`."""
     line = next(line for line in said.splitlines() if line.startswith(name))
     return float(line.rpartition(":")[2])
 
 
 def test_a_restarted_operator_finds_the_cluster_and_changes_nothing(ceph_site: Site):
-    before, daemons = running(ceph_site), pods(ceph_site)
+    before, daemons = deployment_versions(ceph_site), ceph_pod_uids(ceph_site)
     secret = ceph_site.get("secret/rook-ceph-mon")["data"]
     (old,) = ceph_site.names("pods", "app=rook-ceph-operator")
     ceph_site.kubectl("delete", "pod", old)
@@ -120,8 +122,8 @@ def test_a_restarted_operator_finds_the_cluster_and_changes_nothing(ceph_site: S
         "rollout", "status", "deployment/rook-ceph-operator", "--timeout=360s", timeout=400
     )
     wait_until(lambda: ceph_site.count_passes() > 0, 120, "the operator ended a pass")
-    assert running(ceph_site) == before
-    assert pods(ceph_site) == daemons
+    assert deployment_versions(ceph_site) == before
+    assert ceph_pod_uids(ceph_site) == daemons
     assert ceph_site.get("jobs")["items"] == []
     assert ceph_site.get("secret/rook-ceph-mon")["data"] == secret
     ceph_site.wait_until_healthy()
@@ -131,13 +133,13 @@ def test_a_mon_deployment_that_was_deleted_comes_back(ceph_site: Site):
     uid = ceph_site.get("deployment/rook-ceph-mon-b")["metadata"]["uid"]
     address = ceph_site.get("service/rook-ceph-mon-b")["spec"]["clusterIP"]
     ceph_site.kubectl("delete", "deployment", "rook-ceph-mon-b")
-    wait_until(lambda: back(ceph_site, uid), 180, "the Deployment is there again")
+    wait_until(lambda: is_mon_b_recreated(ceph_site, uid), 180, "the Deployment is there again")
     wait_until(lambda: in_quorum(ceph_site) == ["a", "b", "c"], 180, "all mons are in quorum")
     assert ceph_site.get("service/rook-ceph-mon-b")["spec"]["clusterIP"] == address
     ceph_site.wait_until_healthy()
 
 
-def back(site: Site, gone: str) -> bool:
+def is_mon_b_recreated(site: Site, gone: str) -> bool:
     """Return whether mon b has a Deployment other than the deleted one with the uid `gone`."""
     deployments: list[dict[str, Any]] = site.get("deployments", "--selector", "mon=b")["items"]
     return any(deployment["metadata"]["uid"] != gone for deployment in deployments)
@@ -148,17 +150,17 @@ def test_a_disk_that_is_added_becomes_an_osd(ceph_site: Site, lab: Cluster):
     link = cluster.add_disk(lab, "node-1", None)
     spec = ceph_site.get("cephcluster/rook-ceph")["spec"]
     names = [*spec["storage"]["devices"], {"name": link}]
-    patch = f'{{"spec": {{"storage": {{"devices": {devices(names)}}}}}}}'
-    before = pods(ceph_site)
+    patch = f'{{"spec": {{"storage": {{"devices": {devices_json(names)}}}}}}}'
+    before = ceph_pod_uids(ceph_site)
     ceph_site.kubectl("patch", "cephcluster", "rook-ceph", "--type", "merge", "--patch", patch)
     wait_until(
         lambda: ceph_site.ceph("osd", "stat")["num_up_osds"] == OSDS + 1, 600, "the OSD is up"
     )
     assert ceph_site.names("deployments", "app=rook-ceph-osd")[-1] == f"rook-ceph-osd-{OSDS}"
-    assert {name: uid for name, uid in pods(ceph_site).items() if name in before} == before
+    assert {name: uid for name, uid in ceph_pod_uids(ceph_site).items() if name in before} == before
     ceph_site.wait_until_healthy()
 
 
-def devices(names: list[dict[str, Any]]) -> str:
+def devices_json(names: list[dict[str, Any]]) -> str:
     """Return the devices as a JSON list, with only their names."""
     return "[" + ", ".join(f'{{"name": "{device["name"]}"}}' for device in names) + "]"

@@ -44,7 +44,7 @@ ON_GUEST = {
 
 
 @pytest.fixture(scope="module")
-def own():
+def own_site():
     """Yield a Kubernetes of this file's own, with a small Ceph cluster and the guest node."""
     present = podman.run("images", "--format={{.Repository}}:{{.Tag}}").split()
     for image in (image for image in IMAGES if image not in present):
@@ -75,7 +75,7 @@ def small_spec():
     return spec | {"mon": {"count": 1}, "mgr": {"count": 1}, "crashCollector": {"disable": True}}
 
 
-def run(site, *words, documents=()):
+def plain_kubectl(site, *words, documents=()):
     """Run kubectl without selecting a namespace. `documents` are passed as its manifests."""
     given = ["--filename=-"] if documents else []
     return kubectl.run(
@@ -83,77 +83,85 @@ def run(site, *words, documents=()):
     )
 
 
-def start(site, example, pod):
+def start_example(site, example, pod):
     """Apply an example of examples/storage, and wait until its pod is ready on the guest node."""
     storage, pod_manifests = (
         list(yaml.safe_load_all((ROOT / "examples/storage" / f"{name}.yaml").read_text()))
         for name in (example, f"{example}-pod")
     )
-    run(site, "apply", documents=guides.with_single_copies(storage))
+    plain_kubectl(site, "apply", documents=guides.with_single_copies(storage))
     if storage[0]["kind"].startswith("Ceph"):
-        run(site, "wait", "--for=condition=Ready", "--timeout=600s", documents=storage[:1])
+        plain_kubectl(
+            site, "wait", "--for=condition=Ready", "--timeout=600s", documents=storage[:1]
+        )
     pod_manifests[-1]["spec"] |= ON_GUEST
-    run(site, "apply", documents=pod_manifests)
-    run(site, "wait", "--for=condition=Ready", f"pod/{pod}", "--timeout=600s")
+    plain_kubectl(site, "apply", documents=pod_manifests)
+    plain_kubectl(site, "wait", "--for=condition=Ready", f"pod/{pod}", "--timeout=600s")
 
 
 def shell(site, pod, script):
-    return run(site, "exec", pod, "--", "sh", "-ec", script).strip()
+    return plain_kubectl(site, "exec", pod, "--", "sh", "-ec", script).strip()
 
 
-def test_the_drivers_come_with_one_command_and_the_condition_follows(own):
+def test_the_drivers_come_with_one_command_and_the_condition_follows(own_site):
     def reason():
-        return find_condition(own.status(), VOLUMES_SERVED).get("reason")
+        return find_condition(own_site.status(), VOLUMES_SERVED).get("reason")
 
     wait_until(lambda: reason() == "NoDrivers", 10, "the condition says that there are no drivers")
-    install = run(own, "kustomize", str(ROOT / "examples/install"))
+    install = plain_kubectl(own_site, "kustomize", str(ROOT / "examples/install"))
     install = install.replace('LOOP_DEVICES: "false"', 'LOOP_DEVICES: "true"')
-    run(
-        own,
+    plain_kubectl(
+        own_site,
         "apply",
         "--server-side",
         "--force-conflicts",
         documents=list(yaml.safe_load_all(install)),
     )
     wait_until(lambda: reason() == "DriversNotReady", 60, "the operator has asked for drivers")
-    for driver in own.names("drivers"):  # the kernel of the other node has neither RBD nor CephFS
+    for driver in own_site.names(
+        "drivers"
+    ):  # the kernel of the other node has neither RBD nor CephFS
         patch = json.dumps({"spec": {"nodePlugin": ON_GUEST}})
-        own.kubectl("patch", "driver", driver, "--type=merge", "--patch", patch)
+        own_site.kubectl("patch", "driver", driver, "--type=merge", "--patch", patch)
     wait_until(lambda: reason() == "DriversReady", 120, "the drivers run")
 
 
 @pytest.mark.parametrize(("name", "filesystem"), [("block", "ext4"), ("files", "ceph")])
-def test_a_volume_is_mounted_written_and_grown(own, name, filesystem):
-    start(own, name, name)
-    assert shell(own, name, "echo kept > /data/file; sync /data/file; cat /data/file") == "kept"
-    assert shell(own, name, "df --output=fstype /data").split()[-1] == filesystem
+def test_a_volume_is_mounted_written_and_grown(own_site, name, filesystem):
+    start_example(own_site, name, name)
+    assert (
+        shell(own_site, name, "echo kept > /data/file; sync /data/file; cat /data/file") == "kept"
+    )
+    assert shell(own_site, name, "df --output=fstype /data").split()[-1] == filesystem
     larger = {"spec": {"resources": {"requests": {"storage": "2Gi"}}}}
-    run(own, "patch", "pvc", name, "--patch", json.dumps(larger))
+    plain_kubectl(own_site, "patch", "pvc", name, "--patch", json.dumps(larger))
     size = "df --block-size=1M --output=size /data"
     wait_until(
-        lambda: int(shell(own, name, size).split()[-1]) > 1900, 100, "the pod sees the new size"
+        lambda: int(shell(own_site, name, size).split()[-1]) > 1900,
+        100,
+        "the pod sees the new size",
     )
 
 
-def test_a_snapshot_gives_a_volume_with_the_file(own):
+def test_a_snapshot_gives_a_volume_with_the_file(own_site):
     for part in ("client/config/crd", "deploy/kubernetes/snapshot-controller"):
-        run(own, "apply", "--kustomize", SNAPSHOTTER.format(part))
-    start(own, "snapshots", "restored")
-    assert shell(own, "restored", "cat /data/file") == "kept"
+        plain_kubectl(own_site, "apply", "--kustomize", SNAPSHOTTER.format(part))
+    start_example(own_site, "snapshots", "restored")
+    assert shell(own_site, "restored", "cat /data/file") == "kept"
 
 
-def test_a_pod_gets_a_bucket(own):
-    start(own, "buckets", "bucket")
-    name = shell(own, "bucket", 'test -n "$AWS_SECRET_ACCESS_KEY"; echo "$BUCKET_NAME"')
-    assert name in own.toolbox("rados", "--pool=s3.rgw.meta", "--namespace=root", "ls").split()
+def test_a_pod_gets_a_bucket(own_site):
+    start_example(own_site, "buckets", "bucket")
+    name = shell(own_site, "bucket", 'test -n "$AWS_SECRET_ACCESS_KEY"; echo "$BUCKET_NAME"')
+    assert name in own_site.toolbox("rados", "--pool=s3.rgw.meta", "--namespace=root", "ls").split()
 
 
-def test_deleted_claims_leave_nothing_in_ceph(own):
+def test_deleted_claims_leave_nothing_in_ceph(own_site):
     def left():
         """Return the RBD images and the CephFS subvolumes of the CSI drivers."""
-        subvolumes = own.ceph("fs", "subvolume", "ls", "shared", "csi")
-        return own.toolbox("rbd", "ls", "volumes").split() + subvolumes
+        subvolumes = own_site.ceph("fs", "subvolume", "ls", "shared", "csi")
+        return own_site.toolbox("rbd", "ls", "volumes").split() + subvolumes
 
     assert len(left()) == 4
-    run(own, "delete", "pods,volumesnapshots,pvc", "--all")
+    plain_kubectl(own_site, "delete", "pods,volumesnapshots,pvc", "--all")
     wait_until(lambda: not left(), 60, "the images and the subvolume are gone")

@@ -18,7 +18,7 @@ from tests.kubernetes.workstation import run_on_workstation
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 
-def ask(site: Site, line: str, code: int = 0) -> str:
+def run_orchestrator(site: Site, line: str, code: int = 0) -> str:
     """Run `orchestrator LINE`, check its exit code, and return its output without notes."""
     output = run_on_workstation(site, line, (code,), kubectl=True)
     return "\n".join(line for line in output.splitlines() if not line.startswith("note:"))
@@ -36,7 +36,7 @@ def apply_tls_secret(site: Site, values: dict[str, str]) -> None:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def store(ceph_site: Site):
+def filesystem_and_store(ceph_site: Site):
     """Create a filesystem, and an object store with two gateways that serve HTTPS."""
     apply_tls_secret(ceph_site, pem.make_tls_secret(5))
     served.apply_filesystem_and_store(ceph_site)
@@ -51,26 +51,28 @@ def store(ceph_site: Site):
 
 
 def test_daemons_logs_and_ceph(ceph_site: Site):
-    rows = json.loads(ask(ceph_site, "daemons --type rgw -o json"))["daemons"]
+    rows = json.loads(run_orchestrator(ceph_site, "daemons --type rgw -o json"))["daemons"]
     assert [row["serves"] for row in rows] == [True, True]
     assert rows[0]["ports"] == [8080, 8443]
     assert any(row["memory_bytes"] for row in rows)
-    assert "starting handler: beast" in ask(ceph_site, "logs rgw.objects --since 1h")
-    assert "HEALTH_" in ask(ceph_site, "ceph -- health")
-    ask(ceph_site, "ceph -- osd nonsense", 22)
-    assert "(objects)" in ask(ceph_site, "radosgw-admin -- sync status")
-    assert "knows no slot" in ask(ceph_site, "devices --locate osd.0", 3)
+    assert "starting handler: beast" in run_orchestrator(ceph_site, "logs rgw.objects --since 1h")
+    assert "HEALTH_" in run_orchestrator(ceph_site, "ceph -- health")
+    run_orchestrator(ceph_site, "ceph -- osd nonsense", 22)
+    assert "(objects)" in run_orchestrator(ceph_site, "radosgw-admin -- sync status")
+    assert "knows no slot" in run_orchestrator(ceph_site, "devices --locate osd.0", 3)
 
 
 def test_the_operator_restarts_what_is_asked(ceph_site: Site):
     before = set(ceph_site.names("pods", "ceph_daemon_id"))
-    ask(ceph_site, "restart osd.1 rgw.objects mds.files-b --timeout 300")
+    run_orchestrator(ceph_site, "restart osd.1 rgw.objects mds.files-b --timeout 300")
     gone = before - set(ceph_site.names("pods", "ceph_daemon_id"))
     assert sorted(name.split("-")[2] for name in gone) == ["mds", "osd", "rgw", "rgw"]
 
 
 def test_a_bundle_has_no_key(ceph_site: Site, tmp_path):
-    assert json.loads(ask(ceph_site, f"bundle {tmp_path}/b.tgz -o json"))["missing"] == {}
+    assert (
+        json.loads(run_orchestrator(ceph_site, f"bundle {tmp_path}/b.tgz -o json"))["missing"] == {}
+    )
     with tarfile.open(tmp_path / "b.tgz") as archive:
         text = "".join(archive.extractfile(member).read().decode() for member in archive)
     assert "starting handler: beast" in text
@@ -93,5 +95,9 @@ def test_only_a_good_certificate_is_taken_up(ceph_site: Site):
     address = ceph_site.get("service/rook-ceph-rgw-objects")["spec"]["clusterIP"]
     fetch = f"import ssl; print(ssl.get_server_certificate(('{address}', 8443)))"
     assert renewed["tls.crt"].strip() in ceph_site.toolbox("python3", "-c", fetch)
-    wait_until(lambda: "s3: 60 days left" in ask(ceph_site, "status"), 180, "all pods serve it")
+    wait_until(
+        lambda: "s3: 60 days left" in run_orchestrator(ceph_site, "status"),
+        180,
+        "all pods serve it",
+    )
     wait_until(lambda: "certificate_expiry" in str(ceph_site.metrics()), 120, "the metric is there")

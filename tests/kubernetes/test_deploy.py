@@ -27,7 +27,7 @@ EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
 COLUMNS = "NAME DATADIRHOSTPATH MONCOUNT AGE PHASE MESSAGE HEALTH EXTERNAL FSID"
 
 
-def cephclusters(path: Path) -> list[dict[str, Any]]:
+def read_cephclusters(path: Path) -> list[dict[str, Any]]:
     """Return the CephClusters in a YAML file."""
     documents = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
     return [document for document in documents if document and document["kind"] == "CephCluster"]
@@ -36,7 +36,7 @@ def cephclusters(path: Path) -> list[dict[str, Any]]:
 MANIFESTS = [
     pytest.param(cluster, id=f"{path.parent.name}-{path.stem}")
     for path in EXAMPLES
-    for cluster in cephclusters(path)
+    for cluster in read_cephclusters(path)
 ] + [
     pytest.param(cluster, id=shape) for shape, cluster in rook_examples.clusters_by_shape().items()
 ]
@@ -59,17 +59,17 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
         plane.down()
 
 
-def lacking(given: Any, kept: Any, path: str = "") -> Iterator[str]:
+def dropped_fields(given: Any, kept: Any, path: str = "") -> Iterator[str]:
     """Yield the path of each field that was sent to the API server but not stored."""
     if isinstance(given, dict) and isinstance(kept, dict):
         for name, value in given.items():
             if name not in kept:
                 yield f"{path}.{name}"
             else:
-                yield from lacking(value, kept[name], f"{path}.{name}")
+                yield from dropped_fields(value, kept[name], f"{path}.{name}")
     elif isinstance(given, list) and isinstance(kept, list):
         for index, value in enumerate(given):
-            yield from lacking(value, kept[index], f"{path}[{index}]")
+            yield from dropped_fields(value, kept[index], f"{path}[{index}]")
 
 
 def without_empty(value: Any) -> Any:
@@ -83,7 +83,7 @@ def without_empty(value: Any) -> Any:
     return [without_empty(inner) for inner in value] if isinstance(value, list) else value
 
 
-def applied(server: Path, manifest: dict[str, Any]) -> dict[str, Any]:
+def dry_run_apply(server: Path, manifest: dict[str, Any]) -> dict[str, Any]:
     """Return the manifest as the API server would store it, using a dry run."""
     words = ("apply", "--dry-run=server", "--output", "json", "--filename", "-")
     stored: dict[str, Any] = json.loads(kubectl.run(server, *words, stdin=json.dumps(manifest)))
@@ -93,8 +93,8 @@ def applied(server: Path, manifest: dict[str, Any]) -> dict[str, Any]:
 @pytest.mark.parametrize("manifest", MANIFESTS)
 def test_nothing_of_a_manifest_is_refused_or_dropped(server: Path, manifest: dict[str, Any]):
     sent = without_empty(manifest)
-    stored = applied(server, manifest)
-    assert list(lacking(sent["spec"], stored["spec"])) == []
+    stored = dry_run_apply(server, manifest)
+    assert list(dropped_fields(sent["spec"], stored["spec"])) == []
 
 
 def test_deploy_is_accepted_whole(server: Path):
@@ -110,7 +110,7 @@ def test_deploy_is_accepted_whole(server: Path):
 
 
 def test_the_short_name_and_the_columns_are_rooks(server: Path):
-    manifest = {**cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]}
+    manifest = {**read_cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]}
     manifest["metadata"] = {"name": "columns", "namespace": "default"}
     kubectl.run(server, "apply", "--filename", "-", stdin=json.dumps(manifest))
     head, row = kubectl.run(server, "get", "ceph").splitlines()
@@ -119,7 +119,7 @@ def test_the_short_name_and_the_columns_are_rooks(server: Path):
 
 
 def test_status_is_a_subresource(server: Path):
-    manifest = {**cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]}
+    manifest = {**read_cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]}
     manifest["metadata"] = {"name": "status", "namespace": "default"}
     manifest["status"] = {"phase": "Ready"}
     kubectl.run(server, "create", "--filename", "-", stdin=json.dumps(manifest))
@@ -138,10 +138,10 @@ PATH_OF_STATUS = "/apis/ceph.rook.io/v1/namespaces/default/cephclusters/status/s
 
 
 def test_a_wrong_type_is_refused_by_the_server(server: Path):
-    manifest = {**cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]}
+    manifest = {**read_cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]}
     manifest["spec"] = {**manifest["spec"], "mon": {"count": "three"}}
     with pytest.raises(LabError, match=r"spec\.mon\.count"):
-        applied(server, manifest)
+        dry_run_apply(server, manifest)
 
 
 @pytest.mark.long
@@ -151,7 +151,7 @@ def test_after_helm_uninstall_a_cluster_keeps_its_accounts_and_its_guards(new_co
     releases = helm.Config(kubeconfig_path=config, namespace="storage")
     call("create", "namespace", "storage")
     releases.install(CHART, "ceph", namespace="storage")
-    cluster = cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]
+    cluster = read_cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]
     call("create", "--filename=-", stdin=json.dumps(cluster | {"metadata": {"name": "ceph"}}))
 
     releases.uninstall("ceph")

@@ -37,7 +37,7 @@ MADE = Cluster(ROOT / ".lab-encryption")
 
 
 @pytest.fixture(scope="module")
-def own() -> Iterator[Site]:
+def own_site() -> Iterator[Site]:
     """Yield a Kubernetes of this file's own, with the operator and the guest node."""
     try:
         MADE.lab.remember(Options(disks=0))
@@ -51,17 +51,17 @@ def own() -> Iterator[Site]:
 
 
 @pytest.fixture(scope="module")
-def vault(own: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Vault]:
+def vault(own_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Vault]:
     with key_stores.vault(tmp_path_factory.mktemp("vault"), str(MADE.subnet()[1])) as server:
-        add_secret(own, "vault-authority", {"cert": server.authority})
-        add_secret(own, "rook-vault-token", {"token": server.add_engine("rook", version=2)})
+        add_secret(own_site, "vault-authority", {"cert": server.authority})
+        add_secret(own_site, "rook-vault-token", {"token": server.add_engine("rook", version=2)})
         yield server
 
 
 @pytest.fixture(scope="module")
-def kmip(own: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Kmip]:
+def kmip(own_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Kmip]:
     with key_stores.kmip(tmp_path_factory.mktemp("kmip"), str(MADE.subnet()[1])) as server:
-        add_secret(own, "kmip-credentials", server.secret)
+        add_secret(own_site, "kmip-credentials", server.secret)
         yield server
 
 
@@ -111,20 +111,22 @@ def in_vault(server: key_stores.Vault, **more: str) -> dict[str, Any]:
     return {**kms, "connectionDetails": {**kms["connectionDetails"], **here}}
 
 
-def claims(site: Site, name: str) -> list[dict[str, Any]]:
+def claims_of_set(site: Site, name: str) -> list[dict[str, Any]]:
     """Return the claims of a set. The data claim is the first."""
     items = site.get("pvc", "--selector", f"ceph.rook.io/DeviceSet={name}")["items"]
     return sorted(items, key=lambda one: one["metadata"]["name"])
 
 
-def files(site: Site, name: str) -> list[Path]:
+def volume_files(site: Site, name: str) -> list[Path]:
     """Return the files behind the volumes of a set. The data volume is the first."""
-    return [volumes.image(MADE.lab, claim["spec"]["volumeName"]) for claim in claims(site, name)]
+    return [
+        volumes.image(MADE.lab, claim["spec"]["volumeName"]) for claim in claims_of_set(site, name)
+    ]
 
 
 def key_name(site: Site, name: str) -> str:
     """Return the name that a set's key has as a Secret or in Vault."""
-    return KEY.format(claims(site, name)[0]["metadata"]["name"])
+    return KEY.format(claims_of_set(site, name)[0]["metadata"]["name"])
 
 
 def in_secret(site: Site, name: str) -> str:
@@ -139,7 +141,7 @@ def key_in_vault(site: Site, server: key_stores.Vault) -> str:
     return str(server.ask(f"rook/data/{name}")["data"]["data"][name])
 
 
-def opens(file: Path, key: str) -> bool:
+def key_unlocks(file: Path, key: str) -> bool:
     """Return whether the key unlocks the LUKS volume in the file."""
     command = ["cryptsetup", "open", "--test-passphrase", "--disable-locks", "--key-file=-"]
     done = proc.attempt([*command, str(file)], stdin=key)
@@ -147,13 +149,18 @@ def opens(file: Path, key: str) -> bool:
     return done.returncode == 0
 
 
-def boots(site: Site) -> list[int]:
+def osd_boot_epochs(site: Site) -> list[int]:
     """Return the epoch in which each OSD has started, or 0 if it is down."""
     return [osd["up_from"] if osd["up"] else 0 for osd in site.ceph("osd", "dump")["osds"]]
 
 
 def until_up(site: Site, count: int) -> None:
-    wait_until(lambda: sum(map(bool, boots(site))) == count, 300, f"{count} OSDs are up", pause=10)
+    wait_until(
+        lambda: sum(map(bool, osd_boot_epochs(site))) == count,
+        300,
+        f"{count} OSDs are up",
+        pause=10,
+    )
 
 
 def stored_text(site: Site) -> str:
@@ -161,137 +168,163 @@ def stored_text(site: Site) -> str:
     return site.toolbox("rados", "--pool=data", "get", "text", "-", timeout=600)
 
 
-def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own: Site) -> None:
-    apply_cluster(own, SETS[:1], {})
+def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own_site: Site) -> None:
+    apply_cluster(own_site, SETS[:1], {})
     wait_until(
-        lambda: bool(own.names("deployments", OSDS)), 300, "the OSD has a Deployment", pause=5
+        lambda: bool(own_site.names("deployments", OSDS)), 300, "the OSD has a Deployment", pause=5
     )
-    own.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
-    own.restart_toolbox()
-    until_up(own, 1)
-    own.toolbox("ceph", "osd", "pool", "create", "data", "1", "--autoscale-mode=off")
-    own.toolbox("sh", "-ec", f"printf '{TEXT}' | rados -p data put text -", timeout=600)
+    own_site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
+    own_site.restart_toolbox()
+    until_up(own_site, 1)
+    own_site.toolbox("ceph", "osd", "pool", "create", "data", "1", "--autoscale-mode=off")
+    own_site.toolbox("sh", "-ec", f"printf '{TEXT}' | rados -p data put text -", timeout=600)
 
-    assert stored_text(own) == TEXT
-    osd_metadata, key = own.ceph("osd", "metadata", "0"), in_secret(own, "in-secret")
+    assert stored_text(own_site) == TEXT
+    osd_metadata, key = own_site.ceph("osd", "metadata", "0"), in_secret(own_site, "in-secret")
     assert (osd_metadata["bluefs_dedicated_db"], osd_metadata["bluefs_dedicated_wal"]) == ("1", "1")
-    assert [opens(file, key) for file in files(own, "in-secret")] == [True, True, True]
-    assert [shows(file, TEXT) for file in files(own, "in-secret")] == [False, False, False]
-    assert "ownerReferences" not in own.get("secret", key_name(own, "in-secret"))["metadata"]
-    wait_for_finalizers(own, "pvc")
-    wait_for_finalizers(own, "secrets", "--selector=pvc_name")
+    assert [key_unlocks(file, key) for file in volume_files(own_site, "in-secret")] == [
+        True,
+        True,
+        True,
+    ]
+    assert [file_contains(file, TEXT) for file in volume_files(own_site, "in-secret")] == [
+        False,
+        False,
+        False,
+    ]
+    assert (
+        "ownerReferences" not in own_site.get("secret", key_name(own_site, "in-secret"))["metadata"]
+    )
+    wait_for_finalizers(own_site, "pvc")
+    wait_for_finalizers(own_site, "secrets", "--selector=pvc_name")
 
 
-def shows(file: Path, text: str) -> bool:
+def file_contains(file: Path, text: str) -> bool:
     """Return whether the file contains the text. tar is used to skip the file's holes."""
     search = 'tar --create --sparse --file - "$1" 2>/dev/null | grep -caF "$2"'
     return int(proc.attempt(["sh", "-c", search, "sh", str(file), text]).stdout) > 0
 
 
-def test_a_new_osd_has_its_key_on_a_kmip_server(own: Site, kmip: key_stores.Kmip) -> None:
-    before = pod_uids(own, OSDS)
+def test_a_new_osd_has_its_key_on_a_kmip_server(own_site: Site, kmip: key_stores.Kmip) -> None:
+    before = pod_uids(own_site, OSDS)
     details = {"KMS_PROVIDER": "kmip", "KMIP_ENDPOINT": kmip.endpoint}
 
     apply_cluster(
-        own, SETS[:2], {"connectionDetails": details, "tokenSecretName": "kmip-credentials"}
+        own_site, SETS[:2], {"connectionDetails": details, "tokenSecretName": "kmip-credentials"}
     )
 
-    until_up(own, 2)
-    assert in_secret(own, "in-kmip").isdecimal()  # PyKMIP counts its keys
-    assert not opens(files(own, "in-kmip")[0], in_secret(own, "in-kmip"))
-    assert before.items() <= pod_uids(own, OSDS).items()
+    until_up(own_site, 2)
+    assert in_secret(own_site, "in-kmip").isdecimal()  # PyKMIP counts its keys
+    assert not key_unlocks(volume_files(own_site, "in-kmip")[0], in_secret(own_site, "in-kmip"))
+    assert before.items() <= pod_uids(own_site, OSDS).items()
 
 
-def test_nothing_is_written_until_vault_has_the_key(own: Site, vault: key_stores.Vault) -> None:
-    before = pod_uids(own, OSDS)
+def test_nothing_is_written_until_vault_has_the_key(
+    own_site: Site, vault: key_stores.Vault
+) -> None:
+    before = pod_uids(own_site, OSDS)
 
-    apply_cluster(own, SETS, in_vault(vault, VAULT_BACKEND_PATH="not-allowed"))
+    apply_cluster(own_site, SETS, in_vault(vault, VAULT_BACKEND_PATH="not-allowed"))
 
-    wait_until(lambda: "403 Forbidden" in str(own.status()), 300, "the status says why", pause=5)
-    (file,) = files(own, "in-vault")
+    wait_until(
+        lambda: "403 Forbidden" in str(own_site.status()), 300, "the status says why", pause=5
+    )
+    (file,) = volume_files(own_site, "in-vault")
     assert file.stat().st_blocks == 0
 
-    apply_cluster(own, SETS, in_vault(vault))
+    apply_cluster(own_site, SETS, in_vault(vault))
 
-    until_up(own, 3)
-    assert opens(file, key_in_vault(own, vault))
-    assert key_name(own, "in-vault") not in own.names("secrets")
-    assert before.items() <= pod_uids(own, OSDS).items()
+    until_up(own_site, 3)
+    assert key_unlocks(file, key_in_vault(own_site, vault))
+    assert key_name(own_site, "in-vault") not in own_site.names("secrets")
+    assert before.items() <= pod_uids(own_site, OSDS).items()
 
 
-def test_an_osd_logs_in_to_vault_with_its_account(own: Site, vault: key_stores.Vault) -> None:
-    own.kubectl("create", "serviceaccount", "vault")
+def test_an_osd_logs_in_to_vault_with_its_account(own_site: Site, vault: key_stores.Vault) -> None:
+    own_site.kubectl("create", "serviceaccount", "vault")
     reviewer = ("--clusterrole=system:auth-delegator", f"--serviceaccount={demo.NAMESPACE}:vault")
-    own.kubectl("create", "clusterrolebinding", "vault", *reviewer)
+    own_site.kubectl("create", "clusterrolebinding", "vault", *reviewer)
     api = MADE.plane(MADE.subnet()).where
     vault.ask("sys/auth/kubernetes", {"type": "kubernetes"})
     server = {"kubernetes_host": api.url, "kubernetes_ca_cert": (api.pki / "ca.crt").read_text()}
-    token = own.kubectl("create", "token", "vault", "--duration=5h").strip()
+    token = own_site.kubectl("create", "token", "vault", "--duration=5h").strip()
     vault.ask("auth/kubernetes/config", {**server, "token_reviewer_jwt": token})
     bound = {"names": "rook-ceph-osd", "namespaces": demo.NAMESPACE}
     role = {f"bound_service_account_{name}": value for name, value in bound.items()}
     vault.ask("auth/kubernetes/role/ceph", {**role, "policies": "rook"})
-    before = boots(own)
-    own.kubectl("delete", "secret", "rook-vault-token")
+    before = osd_boot_epochs(own_site)
+    own_site.kubectl("delete", "secret", "rook-vault-token")
 
     login = {"VAULT_AUTH_METHOD": "kubernetes", "VAULT_AUTH_KUBERNETES_ROLE": "ceph"}
-    own.patch({"security": {"kms": {"connectionDetails": login, "tokenSecretName": None}}})
+    own_site.patch({"security": {"kms": {"connectionDetails": login, "tokenSecretName": None}}})
 
-    wait_until(lambda: boots(own)[2] > before[2], 300, "osd.2 has restarted", pause=10)
-    assert boots(own)[:2] == before[:2]
+    wait_until(
+        lambda: osd_boot_epochs(own_site)[2] > before[2], 300, "osd.2 has restarted", pause=10
+    )
+    assert osd_boot_epochs(own_site)[:2] == before[:2]
 
 
 @pytest.mark.usefixtures("kmip")
-def test_all_keys_are_rotated_while_the_osds_run(own: Site, vault: key_stores.Vault) -> None:
+def test_all_keys_are_rotated_while_the_osds_run(own_site: Site, vault: key_stores.Vault) -> None:
     def keys() -> list[str]:
-        return [in_secret(own, "in-secret"), in_secret(own, "in-kmip"), key_in_vault(own, vault)]
+        return [
+            in_secret(own_site, "in-secret"),
+            in_secret(own_site, "in-kmip"),
+            key_in_vault(own_site, vault),
+        ]
 
-    old, before = keys(), pod_uids(own, OSDS)
-    own.patch({"security": {"keyRotation": {"enabled": True, "schedule": "0 0 29 2 *"}}})
+    old, before = keys(), pod_uids(own_site, OSDS)
+    own_site.patch({"security": {"keyRotation": {"enabled": True, "schedule": "0 0 29 2 *"}}})
     names = [f"rook-ceph-osd-key-rotation-{osd}" for osd in range(3)]
-    wait_until(lambda: own.names("cronjobs") == names, 120, "each OSD has its CronJob")
+    wait_until(lambda: own_site.names("cronjobs") == names, 120, "each OSD has its CronJob")
 
     for name in names:
-        own.kubectl("create", "job", name, f"--from=cronjob/{name}")
+        own_site.kubectl("create", "job", name, f"--from=cronjob/{name}")
     wait = ("wait", "--for=condition=Complete", "--timeout=600s", "job", *names)
-    own.kubectl(*wait, timeout=2000)
+    own_site.kubectl(*wait, timeout=2000)
 
     new = keys()
     assert not set(old) & set(new)
     for name, place in (("in-secret", 0), ("in-vault", 2)):
         assert all(
-            opens(file, new[place]) and not opens(file, old[place]) for file in files(own, name)
+            key_unlocks(file, new[place]) and not key_unlocks(file, old[place])
+            for file in volume_files(own_site, name)
         )
-    assert pod_uids(own, OSDS) == before
-    started = own.names("pods", "app!=rook-discover")  # the guest lacks the image of that one
-    logs = [own.kubectl("logs", pod, "--all-containers") for pod in started]
-    visible_text = json.dumps([logs, own.get("pods,jobs,deployments,events,cephclusters,pvc")])
+    assert pod_uids(own_site, OSDS) == before
+    started = own_site.names("pods", "app!=rook-discover")  # the guest lacks the image of that one
+    logs = [own_site.kubectl("logs", pod, "--all-containers") for pod in started]
+    visible_text = json.dumps([logs, own_site.get("pods,jobs,deployments,events,cephclusters,pvc")])
     assert not any(key in visible_text for key in (old[0], old[2], new[0], new[2]))
 
 
 @pytest.mark.usefixtures("kmip", "vault")
-def test_all_osds_come_back_after_a_power_cut_and_one_on_a_larger_volume(own: Site) -> None:
-    before = boots(own)
+def test_all_osds_come_back_after_a_power_cut_and_one_on_a_larger_volume(own_site: Site) -> None:
+    before = osd_boot_epochs(own_site)
 
     hosts.kill(MADE.lab, guest_node.NAME)
-    os.truncate(files(own, "in-secret")[0], 12 << 30)
+    os.truncate(volume_files(own_site, "in-secret")[0], 12 << 30)
     guest_node.start(MADE)
 
-    wait_until(lambda: min(boots(own)) > max(before), 300, "all OSDs have started again", pause=10)
-    assert int(own.ceph("osd", "metadata", "0")["bluestore_bdev_size"]) > 11 << 30
-    assert stored_text(own) == TEXT
+    wait_until(
+        lambda: min(osd_boot_epochs(own_site)) > max(before),
+        300,
+        "all OSDs have started again",
+        pause=10,
+    )
+    assert int(own_site.ceph("osd", "metadata", "0")["bluestore_bdev_size"]) > 11 << 30
+    assert stored_text(own_site) == TEXT
 
 
 @pytest.mark.usefixtures("kmip", "vault")
-def test_a_confirmed_deletion_closes_the_volumes_and_deletes_the_secrets(own: Site) -> None:
-    assert len(open_mappings(own)) == 5
-    own.patch({"cleanupPolicy": {"allowUninstallWithVolumes": True}})
+def test_a_confirmed_deletion_closes_the_volumes_and_deletes_the_secrets(own_site: Site) -> None:
+    assert len(open_mappings(own_site)) == 5
+    own_site.patch({"cleanupPolicy": {"allowUninstallWithVolumes": True}})
 
-    destroy_cluster(own)
+    destroy_cluster(own_site)
 
-    wait_until(lambda: own.names("pvc,cronjobs") == [], 90, "claims and CronJobs are gone")
-    assert own.names("secrets", "pvc_name") == []
-    assert open_mappings(own) == []
+    wait_until(lambda: own_site.names("pvc,cronjobs") == [], 90, "claims and CronJobs are gone")
+    assert own_site.names("secrets", "pvc_name") == []
+    assert open_mappings(own_site) == []
 
 
 def open_mappings(site: Site) -> list[str]:

@@ -24,7 +24,7 @@ TIMEOUT = {"daemonHealth": {"mon": {"timeout": "45s"}}}
 
 
 @pytest.fixture(scope="module")
-def lost(ceph_site: Site, lab: Cluster) -> str:
+def lost_node(ceph_site: Site, lab: Cluster) -> str:
     """Allow several mons on a node, switch off a node, and return its name."""
     ceph_site.wait_until_healthy()
     # Make room for the mon of a lost node. This change restarts all mons, one at a time.
@@ -35,48 +35,52 @@ def lost(ceph_site: Site, lab: Cluster) -> str:
 
 
 @pytest.fixture(scope="module")
-def before(ceph_site: Site, lost: str) -> dict[str, Any]:
+def mons_before_loss(ceph_site: Site, lost_node: str) -> dict[str, Any]:
     """Return the mon of the lost node, and the node of each mon at the time of the loss."""
     placed = node_by_mon(ceph_site)
-    (mon,) = (name for name, node in placed.items() if node == lost)
+    (mon,) = (name for name, node in placed.items() if node == lost_node)
     return {"mon": mon, "mons": placed}
 
 
 def test_after_the_timeout_the_mon_fails_over_to_another_place(
-    ceph_site: Site, lost: str, before: dict[str, Any]
+    ceph_site: Site, lost_node: str, mons_before_loss: dict[str, Any]
 ):
     with watching_quorum(ceph_site) as mon_counts:
         ceph_site.patch({"healthCheck": TIMEOUT})
         wait_until(
             lambda: (
-                before["mon"] not in node_by_mon(ceph_site)
+                mons_before_loss["mon"] not in node_by_mon(ceph_site)
                 and len(mons_in_quorum(ceph_site)) == MONS
             ),
             240,
             "another mon stands in for the lost one",
         )
     placed = node_by_mon(ceph_site)
-    (new,) = placed.keys() - before["mons"].keys()
-    assert placed[new] != lost
+    (new,) = placed.keys() - mons_before_loss["mons"].keys()
+    assert placed[new] != lost_node
     assert mons_in_quorum(ceph_site) == set(placed)
-    assert {name for name in placed if name != new} == before["mons"].keys() - {before["mon"]}
+    assert {name for name in placed if name != new} == mons_before_loss["mons"].keys() - {
+        mons_before_loss["mon"]
+    }
     assert all(2 * present > members for members, present in mon_counts)
     assert max(members for members, _ in mon_counts) == MONS + 1
 
 
 def test_the_cluster_is_healthy_when_the_node_is_back(
-    ceph_site: Site, lost: str, before: dict[str, Any]
+    ceph_site: Site, lost_node: str, mons_before_loss: dict[str, Any]
 ):
     assert ceph_site.cluster is not None
     placed = node_by_mon(ceph_site)
-    cluster.start(ceph_site.cluster, lost)
+    cluster.start(ceph_site.cluster, lost_node)
     ceph_site.wait_until_healthy()
     assert node_by_mon(ceph_site) == placed
     stat = ceph_site.ceph("osd", "stat")
     assert stat["num_up_osds"] == stat["num_in_osds"] == stat["num_osds"]
 
 
-def test_three_mons_become_two_and_never_one(ceph_site: Site, lost: str, before: dict[str, Any]):
+def test_three_mons_become_two_and_never_one(
+    ceph_site: Site, lost_node: str, mons_before_loss: dict[str, Any]
+):
     with watching_quorum(ceph_site) as mon_counts:
         ceph_site.patch({"mon": {"count": 1}})
         wait_until(lambda: len(node_by_mon(ceph_site)) == MONS - 1, 120, "a mon is gone")
@@ -88,7 +92,7 @@ def test_three_mons_become_two_and_never_one(ceph_site: Site, lost: str, before:
 
 
 def test_two_mons_become_three_again_each_on_a_node_of_its_own(
-    ceph_site: Site, lost: str, before: dict[str, Any]
+    ceph_site: Site, lost_node: str, mons_before_loss: dict[str, Any]
 ):
     ceph_site.patch({"mon": {"count": MONS}, "healthCheck": {"daemonHealth": None}})
     ceph_site.wait_until_healthy()
@@ -99,5 +103,5 @@ def test_two_mons_become_three_again_each_on_a_node_of_its_own(
         ceph_site.wait_until_healthy()
     assert min(present for _, present in mon_counts) >= MONS - 1
     assert len(set(node_by_mon(ceph_site).values())) == len(node_by_mon(ceph_site)) == MONS
-    assert lost in node_by_mon(ceph_site).values()
+    assert lost_node in node_by_mon(ceph_site).values()
     assert mons_in_quorum(ceph_site) == set(node_by_mon(ceph_site))

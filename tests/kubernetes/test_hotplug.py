@@ -26,7 +26,7 @@ NOTED = "configmap/ceph-orchestrator-devices-{}"
 
 
 @pytest.fixture(scope="module")
-def awaited(ceph_site: Site, lab: Cluster) -> int:
+def generation_with_future_disks(ceph_site: Site, lab: Cluster) -> int:
     """Add two disks that do not exist yet to the CephCluster, and return its generation."""
     spec = ceph_site.get(demo.NAME)["spec"]
     more = [{"name": BY_ID.format(letter)} for letter in next_letters(lab)]
@@ -41,20 +41,20 @@ def next_letters(made: Cluster) -> str:
     return "".join(letter for letter in "abcdefgh" if letter not in taken)[:2]
 
 
-def told(site: Site, node: str) -> list[dict[str, Any]]:
+def reported_devices(site: Site, node: str) -> list[dict[str, Any]]:
     """Return the devices that the discovery pod of a node has reported."""
     devices: list[dict[str, Any]] = json.loads(site.get(TOLD.format(node))["data"]["devices"])
     return devices
 
 
-def up(site: Site) -> int:
+def up_osd_count(site: Site) -> int:
     """Return the number of OSDs that are up."""
     return int(site.ceph("osd", "stat")["num_up_osds"])
 
 
 def test_a_pod_without_privileges_reports_the_disks_of_each_node(ceph_site: Site, lab: Cluster):
     for node in lab.nodes:
-        listed = told(ceph_site, node)
+        listed = reported_devices(ceph_site, node)
         links = {link for device in listed for link in device["devLinks"].split()}
         assert {BY_ID.format(letter) for letter in disks.letters(lab.lab, node)} <= links
         assert {device["type"] for device in listed} == {"loop"}
@@ -64,80 +64,90 @@ def test_a_pod_without_privileges_reports_the_disks_of_each_node(ceph_site: Site
     assert {context.get("privileged", False) for context in contexts} == {False}
 
 
-def test_a_disk_that_is_plugged_in_becomes_an_osd(ceph_site: Site, lab: Cluster, awaited: int):
-    before, reports = up(ceph_site), noted(ceph_site, lab)
-    pods = daemons(ceph_site)
+def test_a_disk_that_is_plugged_in_becomes_an_osd(
+    ceph_site: Site, lab: Cluster, generation_with_future_disks: int
+):
+    before, reports = up_osd_count(ceph_site), scan_results(ceph_site, lab)
+    pods = daemon_pod_uids(ceph_site)
     link = cluster.add_disk(lab, NODE, None)
-    wait_until(lambda: up(ceph_site) == before + 1, 240, f"the OSD on {link} is up")
+    wait_until(lambda: up_osd_count(ceph_site) == before + 1, 240, f"the OSD on {link} is up")
     ceph_site.wait_until_healthy()
     now = ceph_site.get(demo.NAME)
     assert (now["metadata"]["generation"], now["status"]["observedGeneration"]) == (
-        awaited,
-        awaited,
+        generation_with_future_disks,
+        generation_with_future_disks,
     )
-    assert pods.items() <= daemons(ceph_site).items()
+    assert pods.items() <= daemon_pod_uids(ceph_site).items()
     wait_until(
         lambda: ceph_site.jobs_and_their_pods() == [], 60, "the Jobs and their pods are gone"
     )
-    changed = {node for node, report in noted(ceph_site, lab).items() if reports[node] != report}
+    changed = {
+        node for node, report in scan_results(ceph_site, lab).items() if reports[node] != report
+    }
     assert changed == {NODE}
 
 
-def noted(site: Site, made: Cluster) -> dict[str, str]:
+def scan_results(site: Site, made: Cluster) -> dict[str, str]:
     """Return the result of each node's last disk scan."""
     return {node: site.get(NOTED.format(node))["data"]["report"] for node in made.nodes}
 
 
-def daemons(site: Site) -> dict[str, str]:
+def daemon_pod_uids(site: Site) -> dict[str, str]:
     """Return the uid of each pod of a mon or an OSD, by name."""
     items = site.get("pods", "--selector", "app in (rook-ceph-mon,rook-ceph-osd)")["items"]
     return {pod["metadata"]["name"]: pod["metadata"]["uid"] for pod in items}
 
 
-def test_a_disk_that_is_now_in_use_causes_no_new_look(ceph_site: Site, lab: Cluster, awaited: int):
-    del awaited
+def test_a_disk_that_is_now_in_use_causes_no_new_look(
+    ceph_site: Site, lab: Cluster, generation_with_future_disks: int
+):
+    del generation_with_future_disks
     letter = disks.letters(lab.lab, NODE)[-1]
     wait_until(
-        lambda: not empty(ceph_site, letter), 60, "the discovery tells that the disk is in use"
+        lambda: not is_reported_empty(ceph_site, letter),
+        60,
+        "the discovery tells that the disk is in use",
     )
-    before, passes = scans(ceph_site), ceph_site.count_passes()
+    before, passes = scan_job_uids(ceph_site), ceph_site.count_passes()
     ceph_site.kubectl("label", "node", NODE, "orchestrator-test=look", "--overwrite")
     wait_until(lambda: ceph_site.count_passes() > passes, 60, "another pass was made")
     assert before
-    assert scans(ceph_site) <= before
+    assert scan_job_uids(ceph_site) <= before
     ceph_site.kubectl("label", "node", NODE, "orchestrator-test-")
 
 
-def scans(site: Site) -> set[str]:
+def scan_job_uids(site: Site) -> set[str]:
     """Return the uids of recent Jobs. Their Events outlive them."""
     events = site.get("events", "--field-selector", "involvedObject.kind=Job")["items"]
     return {event["involvedObject"]["uid"] for event in events}
 
 
-def empty(site: Site, letter: str) -> bool:
+def is_reported_empty(site: Site, letter: str) -> bool:
     """Return whether the discovery reports this disk of NODE as empty."""
     (device,) = (
         candidate
-        for candidate in told(site, NODE)
+        for candidate in reported_devices(site, NODE)
         if BY_ID.format(letter) in candidate["devLinks"].split()
     )
     return bool(device["empty"])
 
 
 def test_a_disk_that_holds_something_is_looked_at_and_left_as_it_is(
-    ceph_site: Site, lab: Cluster, awaited: int
+    ceph_site: Site, lab: Cluster, generation_with_future_disks: int
 ):
-    del awaited
-    before, reports = up(ceph_site), noted(ceph_site, lab)
+    del generation_with_future_disks
+    before, reports = up_osd_count(ceph_site), scan_results(ceph_site, lab)
     letter = disks.add(lab.lab, NODE, "6G")
     image = disks.image(lab.lab, NODE, letter)
     write_ext2_superblock(image)
     digest = footprint.disk_digests(lab)[f"{NODE}-{letter}"]
     hosts.rescan_disks(lab.lab, NODE)
-    wait_until(lambda: noted(ceph_site, lab)[NODE] != reports[NODE], 120, "the node was looked at")
+    wait_until(
+        lambda: scan_results(ceph_site, lab)[NODE] != reports[NODE], 120, "the node was looked at"
+    )
     wait_until(
         lambda: ceph_site.jobs_and_their_pods() == [], 60, "the Jobs and their pods are gone"
     )
-    assert up(ceph_site) == before
+    assert up_osd_count(ceph_site) == before
     assert footprint.disk_digests(lab)[f"{NODE}-{letter}"] == digest
     ceph_site.wait_until_healthy()

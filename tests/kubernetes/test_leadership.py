@@ -22,7 +22,7 @@ OBJECTS = "deployments,services,secrets,configmaps,jobs,cronjobs,poddisruptionbu
 PODS = "rook_cluster=rook-ceph"
 
 
-def written(site: Site) -> dict[str, str]:
+def object_versions(site: Site) -> dict[str, str]:
     """Return the version of each object of the cluster. Each write changes it."""
     resources = [
         *site.get(OBJECTS)["items"],
@@ -32,26 +32,27 @@ def written(site: Site) -> dict[str, str]:
         resource for resource in resources if resource["metadata"]["name"] != "rook-ceph-operator"
     )
     return {
-        f"{resource['kind']} {resource['metadata']['name']}": version(resource) for resource in ours
+        f"{resource['kind']} {resource['metadata']['name']}": uid_and_version(resource)
+        for resource in ours
     }
 
 
-def changed(before: dict[str, str], after: dict[str, str]) -> list[str]:
-    """Return the objects that differ between two results of `written`."""
+def changed_objects(before: dict[str, str], after: dict[str, str]) -> list[str]:
+    """Return the objects that differ between two results of `object_versions`."""
     names = before.keys() | after.keys()
     return sorted(name for name in names if before.get(name) != after.get(name))
 
 
-def version(raw: dict[str, Any]) -> str:
+def uid_and_version(raw: dict[str, Any]) -> str:
     return f"{raw['metadata']['uid']} {raw['metadata']['resourceVersion']}"
 
 
-def holder(site: Site) -> str:
+def lease_holder(site: Site) -> str:
     """Return the name of the operator pod that holds the Lease."""
     return str(site.get(LEASE)["spec"].get("holderIdentity") or "")
 
 
-def checked(site: Site) -> datetime:
+def last_check_time(site: Site) -> datetime:
     """Return the time at which the operator last checked Ceph's status."""
     return datetime.fromisoformat(site.status()["ceph"]["lastChecked"])
 
@@ -67,11 +68,11 @@ def test_a_pass_that_finds_nothing_to_do_starts_and_writes_nothing(ceph_site: Si
     ceph_site.wait_until_healthy()
     one_more_pass(ceph_site, 0)
     wait_until(lambda: is_still(ceph_site), 120, "Kubernetes has ended what came before")
-    before, jobs = written(ceph_site), started(ceph_site)
+    before, jobs = object_versions(ceph_site), job_events(ceph_site)
     for number in range(1, 1 + PASSES):
         one_more_pass(ceph_site, number)
-    assert started(ceph_site) == jobs
-    assert changed(before, written(ceph_site)) == []
+    assert job_events(ceph_site) == jobs
+    assert changed_objects(before, object_versions(ceph_site)) == []
 
 
 def is_still(site: Site) -> bool:
@@ -82,9 +83,9 @@ def is_still(site: Site) -> bool:
     """
     if not all(map(is_ready, site.get("pods", "--selector", PODS)["items"])):
         return False
-    before = written(site)
+    before = object_versions(site)
     time.sleep(STILL_SECONDS)
-    return site.jobs_and_their_pods() == [] and changed(before, written(site)) == []
+    return site.jobs_and_their_pods() == [] and changed_objects(before, object_versions(site)) == []
 
 
 def is_ready(pod: dict[str, Any]) -> bool:
@@ -94,7 +95,7 @@ def is_ready(pod: dict[str, Any]) -> bool:
     return conditions.get("Ready") == "True" and "deletionTimestamp" not in pod["metadata"]
 
 
-def started(site: Site) -> set[str]:
+def job_events(site: Site) -> set[str]:
     """Return the names of the Kubernetes events that are about Jobs, such as pod starts."""
     events = site.get("events")["items"]
     return {
@@ -110,25 +111,29 @@ def test_when_the_leader_is_killed_the_other_replica_takes_over_and_changes_noth
 ):
     ceph_site.kubectl("scale", demo.OPERATOR, "--replicas=2")
     ceph_site.kubectl("rollout", "status", demo.OPERATOR, "--timeout=360s", timeout=400)
-    leader = holder(ceph_site)
+    leader = lease_holder(ceph_site)
     assert leader in ceph_site.operator_pods()
     (other,) = (name for name in ceph_site.operator_pods() if name != leader)
     assert ceph_site.count_passes(other) == 0
     wait_until(lambda: is_still(ceph_site), 120, "Kubernetes has ended what came before")
-    before, fsid = written(ceph_site), ceph_site.status()["ceph"]["fsid"]
+    before, fsid = object_versions(ceph_site), ceph_site.status()["ceph"]["fsid"]
     ceph_site.kill(leader)
     killed = datetime.now(UTC)
     wait_until(
-        lambda: holder(ceph_site) == other, 2 * LEASE_SECONDS, "the other replica has the Lease"
+        lambda: lease_holder(ceph_site) == other,
+        2 * LEASE_SECONDS,
+        "the other replica has the Lease",
     )
-    wait_until(lambda: checked(ceph_site) > killed, 20, "the new leader looks at Ceph at once")
+    wait_until(
+        lambda: last_check_time(ceph_site) > killed, 20, "the new leader looks at Ceph at once"
+    )
     wait_until(lambda: ceph_site.count_passes(other) > 0, 60, "the new leader has made a pass")
     wait_until(
         lambda: ceph_site.count_passes(other) == ceph_site.count_passes(other, "converged"),
         20,
         "all have converged",
     )
-    assert changed(before, written(ceph_site)) == []
+    assert changed_objects(before, object_versions(ceph_site)) == []
     assert ceph_site.wait_until_healthy()["status"]["ceph"]["fsid"] == fsid
     ceph_site.kubectl("scale", demo.OPERATOR, "--replicas=1")
     wait_until(

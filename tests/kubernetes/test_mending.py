@@ -24,7 +24,7 @@ SECONDS = 240.0
 CLUSTER = "cephcluster/rook-ceph"
 
 
-def pods(site: Site, selector: str = DAEMONS) -> dict[str, str]:
+def live_pod_uids(site: Site, selector: str = DAEMONS) -> dict[str, str]:
     """Return the uid of each matching pod that is not being deleted."""
     all_metadata = (pod["metadata"] for pod in site.get("pods", "--selector", selector)["items"])
     return {
@@ -39,13 +39,13 @@ def patch(site: Site, name: str, **body: Any) -> None:
     site.kubectl(*words)
 
 
-def there(site: Site, name: str) -> bool:
+def exists(site: Site, name: str) -> bool:
     """Return whether the object `kind/name` exists."""
     kind, _slash, object_name = name.partition("/")
     return object_name in site.names(kind)
 
 
-def quiet(site: Site) -> None:
+def wait_until_idle(site: Site) -> None:
     """Wait until no reconcile pass is running or due, so that the test causes the next pass."""
     pass_counts = [-1.0, 0.0]
 
@@ -58,21 +58,21 @@ def quiet(site: Site) -> None:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def budgeted(ceph_site: Site) -> Iterator[None]:
+def site_with_budgets(ceph_site: Site) -> Iterator[None]:
     """Enable the disruption budgets of the cluster, and wait until they exist."""
     patch(ceph_site, CLUSTER, spec={"disruptionManagement": {"managePodBudgets": True}})
     wait_until(
         lambda: set(BUDGETS) <= set(ceph_site.names("poddisruptionbudgets")), SECONDS, "budgets"
     )
     ceph_site.wait_until_healthy()
-    quiet(ceph_site)
+    wait_until_idle(ceph_site)
     yield
     patch(ceph_site, CLUSTER, spec={"disruptionManagement": {"managePodBudgets": None}})
     ceph_site.wait_until_healthy()
 
 
 def test_deleted_objects_come_back_and_no_daemon_restarts(ceph_site: Site) -> None:
-    before = pods(ceph_site)
+    before = live_pod_uids(ceph_site)
     mon = ceph_site.names("services", "app=rook-ceph-mon")[-1]
     names = [
         f"services/{mon}",
@@ -88,16 +88,16 @@ def test_deleted_objects_come_back_and_no_daemon_restarts(ceph_site: Site) -> No
     for name in names:
         ceph_site.kubectl("delete", name)
     for name in names:
-        wait_until(lambda name=name: there(ceph_site, name), SECONDS, f"{name} is back")  # type: ignore[misc]
+        wait_until(lambda name=name: exists(ceph_site, name), SECONDS, f"{name} is back")  # type: ignore[misc]
     assert ceph_site.get(f"service/{mon}")["spec"]["clusterIP"] == address
     assert ceph_site.get(CONFIG)["data"] == config
     assert ceph_site.get(OVERRIDE)["data"] == {"config": ""}
-    assert pods(ceph_site) == before
+    assert live_pod_uids(ceph_site) == before
     ceph_site.wait_until_healthy()
 
 
 def test_edited_objects_are_restored(ceph_site: Site) -> None:
-    before = pods(ceph_site)
+    before = live_pod_uids(ceph_site)
     mon = ceph_site.names("services", "app=rook-ceph-mon")[0]
     original_specs = {
         name: ceph_site.get(name)["spec"]
@@ -112,31 +112,31 @@ def test_edited_objects_are_restored(ceph_site: Site) -> None:
     for name, spec in original_specs.items():
         wait_until(lambda n=name, s=spec: ceph_site.get(n)["spec"] == s, SECONDS, name)  # type: ignore[misc]
     wait_until(lambda: ceph_site.get(CONFIG)["data"]["mon_host"] == hosts, SECONDS, CONFIG)
-    assert pods(ceph_site) == before
+    assert live_pod_uids(ceph_site) == before
     ceph_site.wait_until_healthy()
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("kept", [1, 0], ids=["one mon", "no mon"])
 def test_a_stale_map_of_mons_is_mended(ceph_site: Site, kept: int) -> None:
-    before, data = pods(ceph_site), ceph_site.get(ENDPOINTS)["data"]
+    before, data = live_pod_uids(ceph_site), ceph_site.get(ENDPOINTS)["data"]
     stale = {"data": ",".join(data["data"].split(",")[:kept]), "outOfQuorum": "b"}
     patch(ceph_site, ENDPOINTS, data=stale)
     wait_until(lambda: ceph_site.get(ENDPOINTS)["data"] == data, SECONDS, "the map is as it was")
-    assert pods(ceph_site) == before
+    assert live_pod_uids(ceph_site) == before
     ceph_site.wait_until_healthy()
 
 
 @pytest.mark.long
 def test_a_lost_map_of_mons_is_made_again(ceph_site: Site) -> None:
-    before, data = pods(ceph_site), ceph_site.get(ENDPOINTS)["data"]
+    before, data = live_pod_uids(ceph_site), ceph_site.get(ENDPOINTS)["data"]
     patch(ceph_site, ENDPOINTS, metadata={"finalizers": None})
     ceph_site.kubectl("delete", *ENDPOINTS.split("/"))
     wait_until(
-        lambda: there(ceph_site, "configmaps/rook-ceph-mon-endpoints"), SECONDS, "the map is back"
+        lambda: exists(ceph_site, "configmaps/rook-ceph-mon-endpoints"), SECONDS, "the map is back"
     )
     wait_until(lambda: ceph_site.get(ENDPOINTS)["data"] == data, SECONDS, "the map is as it was")
-    assert pods(ceph_site) == before
+    assert live_pod_uids(ceph_site) == before
     ceph_site.wait_until_healthy()
 
 
@@ -145,16 +145,18 @@ def test_a_lost_map_of_mons_is_made_again(ceph_site: Site) -> None:
 def test_a_deployment_that_was_deleted_or_edited_runs_again(ceph_site: Site, kind: str) -> None:
     name = ceph_site.names("deployments", f"app=rook-ceph-{kind}")[-1]
     original = ceph_site.get(f"deployment/{name}")
-    others = {pod: uid for pod, uid in pods(ceph_site).items() if not pod.startswith(name)}
+    others = {pod: uid for pod, uid in live_pod_uids(ceph_site).items() if not pod.startswith(name)}
     ceph_site.kubectl("delete", "deployment", name)
-    wait_until(lambda: there(ceph_site, f"deployments/{name}"), SECONDS, f"{name} is back")
+    wait_until(lambda: exists(ceph_site, f"deployments/{name}"), SECONDS, f"{name} is back")
     ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
     assert ceph_site.get(f"deployment/{name}")["spec"] == original["spec"]
     patch(ceph_site, f"deployment/{name}", spec={"replicas": 0})
     wait_until(lambda: ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
     ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
     ceph_site.wait_until_healthy()
-    assert {pod: uid for pod, uid in pods(ceph_site).items() if not pod.startswith(name)} == others
+    assert {
+        pod: uid for pod, uid in live_pod_uids(ceph_site).items() if not pod.startswith(name)
+    } == others
 
 
 NEW_KEY = """
@@ -166,14 +168,14 @@ ceph auth import -i "$file"; rm "$file"
 
 @pytest.mark.long  # tests/e2e/test_osd_updates.py shows it on hosts
 def test_an_osd_whose_key_was_changed_in_ceph_starts_anew_with_it(ceph_site: Site) -> None:
-    before = pods(ceph_site)
+    before = live_pod_uids(ceph_site)
     booted = up_from(ceph_site)
     ceph_site.toolbox("sh", "-c", NEW_KEY)
     patch(ceph_site, CLUSTER, metadata={"annotations": {"a-look": "please"}})
     wait_until(lambda: up_from(ceph_site) > booted, SECONDS, "osd.0 has started again and is up")
     ceph_site.wait_until_healthy()
-    quiet(ceph_site)
-    after = pods(ceph_site)
+    wait_until_idle(ceph_site)
+    after = live_pod_uids(ceph_site)
     assert {pod for pod in before if after.get(pod) != before[pod]} == {
         pod for pod in before if pod.startswith("rook-ceph-osd-0-")
     }
@@ -190,7 +192,7 @@ def test_a_deployment_with_the_label_is_left_as_it_is(ceph_site: Site) -> None:
     name = ceph_site.names("deployments", "app=rook-ceph-mgr")[-1]
     patch(ceph_site, f"deployment/{name}", metadata={"labels": {SKIP: ""}})
     patch(ceph_site, f"deployment/{name}", spec={"replicas": 0})
-    quiet(ceph_site)
+    wait_until_idle(ceph_site)
     assert ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 0
     patch(ceph_site, f"deployment/{name}", metadata={"labels": {SKIP: None}})
     wait_until(lambda: ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
@@ -200,23 +202,23 @@ def test_a_deployment_with_the_label_is_left_as_it_is(ceph_site: Site) -> None:
 @pytest.mark.long
 def test_a_cluster_with_the_label_is_left_as_it_is(ceph_site: Site) -> None:
     patch(ceph_site, CLUSTER, metadata={"labels": {SKIP: ""}})
-    wait_until(lambda: told(ceph_site, "ReconcileSkipped"), SECONDS, "the event says so")
+    wait_until(lambda: has_event(ceph_site, "ReconcileSkipped"), SECONDS, "the event says so")
     ceph_site.kubectl("delete", "service", "rook-ceph-mgr")
-    quiet(ceph_site)
-    assert not there(ceph_site, "services/rook-ceph-mgr")
+    wait_until_idle(ceph_site)
+    assert not exists(ceph_site, "services/rook-ceph-mgr")
     patch(ceph_site, CLUSTER, metadata={"labels": {SKIP: None}})
-    wait_until(lambda: there(ceph_site, "services/rook-ceph-mgr"), SECONDS, "the Service is back")
+    wait_until(lambda: exists(ceph_site, "services/rook-ceph-mgr"), SECONDS, "the Service is back")
     ceph_site.wait_until_healthy()
 
 
-def told(site: Site, reason: str) -> bool:
+def has_event(site: Site, reason: str) -> bool:
     """Return whether there is an Event with this reason."""
     return any(event["reason"] == reason for event in site.get("events")["items"])
 
 
 @pytest.mark.long
 def test_two_clusters_in_a_namespace_harm_neither(ceph_site: Site) -> None:
-    before = pods(ceph_site)
+    before = live_pod_uids(ceph_site)
     spec = ceph_site.get(CLUSTER)["spec"]
     identity = ceph_site.get("secret/rook-ceph-mon")["data"]
     second = {
@@ -227,18 +229,20 @@ def test_two_clusters_in_a_namespace_harm_neither(ceph_site: Site) -> None:
     }
     ceph_site.kubectl("apply", "--filename", "-", stdin=json.dumps(second))
     for name, other in (("rook-ceph", "another"), ("another", "rook-ceph")):
-        wait_until(lambda n=name, o=other: complains(ceph_site, n, o), SECONDS, name)  # type: ignore[misc]
+        wait_until(lambda n=name, o=other: reports_other_cluster(ceph_site, n, o), SECONDS, name)  # type: ignore[misc]
     ceph_site.kubectl("delete", "cephcluster", "another", "--timeout=180s", timeout=200)
     wait_until(
-        lambda: not complains(ceph_site, "rook-ceph", "another"), SECONDS, "the first one goes on"
+        lambda: not reports_other_cluster(ceph_site, "rook-ceph", "another"),
+        SECONDS,
+        "the first one goes on",
     )
     ceph_site.wait_until_healthy()
-    assert pods(ceph_site) == before
+    assert live_pod_uids(ceph_site) == before
     assert ceph_site.get("secret/rook-ceph-mon")["data"] == identity
     assert ceph_site.get("jobs")["items"] == []
 
 
-def complains(site: Site, name: str, other: str) -> bool:
+def reports_other_cluster(site: Site, name: str, other: str) -> bool:
     """Return whether the status of the CephCluster `name` reports the CephCluster `other`."""
     message = (site.get(f"cephcluster/{name}").get("status") or {}).get("message", "")
     return f"the namespace has other CephClusters too: {other}" in message

@@ -20,7 +20,7 @@ from tests.kubernetes.site import Site, wait_until
 from tests.kubernetes.test_resources import assert_key_not_logged, secret_data
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("mirrored"), pytest.mark.long]
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("mirrored_site"), pytest.mark.long]
 
 CLUSTER = "cephcluster/rook-ceph"
 VMS, TENANT = "cephblockpool/vms", "cephblockpoolradosnamespace/tenant"
@@ -28,7 +28,7 @@ PROJECTS, ARCHIVE = "cephfilesystem/projects", "cephfilesystem/archive"
 
 
 @pytest.fixture(scope="module")
-def mirrored(ceph_site: Site) -> Iterator[None]:
+def mirrored_site(ceph_site: Site) -> Iterator[None]:
     """Create a pool, a RADOS namespace and a filesystem that have mirroring enabled."""
     kubectl_apply(ceph_site, POOL, NAMESPACE, FILESYSTEM)
     try:
@@ -43,7 +43,7 @@ def mirrored(ceph_site: Site) -> Iterator[None]:
     ceph_site.wait_until_healthy()
 
 
-def status(site: Site, name: str) -> dict[str, Any]:
+def status_of(site: Site, name: str) -> dict[str, Any]:
     return dict(site.get(name).get("status") or {})
 
 
@@ -67,10 +67,10 @@ def until_ready(site: Site, *names: str) -> None:
 
 def test_rooks_secrets_have_tokens_that_open_the_cluster(ceph_site: Site) -> None:
     pool_secret = secret_data(
-        ceph_site, status(ceph_site, VMS)["info"]["rbdMirrorBootstrapPeerSecretName"]
+        ceph_site, status_of(ceph_site, VMS)["info"]["rbdMirrorBootstrapPeerSecretName"]
     )
     filesystem_secret = secret_data(
-        ceph_site, status(ceph_site, PROJECTS)["info"]["fsMirrorBootstrapPeerSecretName"]
+        ceph_site, status_of(ceph_site, PROJECTS)["info"]["fsMirrorBootstrapPeerSecretName"]
     )
     token = json.loads(base64.b64decode(pool_secret["token"]))
     words = ("--id", token["client_id"], "--key", token["key"], "--mon-host", token["mon_host"])
@@ -96,7 +96,7 @@ def test_the_status_has_rooks_fields(ceph_site: Site) -> None:
         return bool(found.get("snapshotScheduleStatus", {}).get("snapshotSchedules"))
 
     pool, tenant = eventually(
-        lambda: (status(ceph_site, VMS), status(ceph_site, TENANT)),
+        lambda: (status_of(ceph_site, VMS), status_of(ceph_site, TENANT)),
         300,
         good=lambda both: all(map(has_schedules, both)) and "mode" in both[0]["mirroringInfo"],
         pause=2,
@@ -107,7 +107,7 @@ def test_the_status_has_rooks_fields(ceph_site: Site) -> None:
     assert pool["snapshotScheduleStatus"]["snapshotSchedules"][0]["items"] == [{"interval": "1h"}]
     assert tenant["snapshotScheduleStatus"]["snapshotSchedules"][0]["namespace"] == "tenant"
     assert pool["cephx"]["peerToken"]["keyGeneration"] == 1
-    assert status(ceph_site, PROJECTS)["mirroringStatus"]["lastChecked"]
+    assert status_of(ceph_site, PROJECTS)["mirroringStatus"]["lastChecked"]
 
 
 def test_a_peer_waits_for_its_secret_and_is_then_imported(ceph_site: Site) -> None:
@@ -115,7 +115,7 @@ def test_a_peer_waits_for_its_secret_and_is_then_imported(ceph_site: Site) -> No
     sending = deepcopy(SENDING_FILESYSTEM)
     sending["spec"]["mirroring"]["peers"]["secretNames"] = ["fs-peer-token-archive"]
     kubectl_apply(ceph_site, sending)
-    wait_until(lambda: "has no Secret" in str(status(ceph_site, PROJECTS)), 60, "the peer waits")
+    wait_until(lambda: "has no Secret" in str(status_of(ceph_site, PROJECTS)), 60, "the peer waits")
 
     kubectl_apply(
         ceph_site, {**FILESYSTEM, "metadata": {**FILESYSTEM["metadata"], "name": "archive"}}
@@ -123,7 +123,7 @@ def test_a_peer_waits_for_its_secret_and_is_then_imported(ceph_site: Site) -> No
     until_ready(ceph_site, ARCHIVE, PROJECTS)
 
     peers = ceph_site.ceph("fs", "snapshot", "mirror", "peer_list", "projects")
-    (schedule,) = status(ceph_site, PROJECTS)["snapshotScheduleStatus"]["snapshotSchedules"]
+    (schedule,) = status_of(ceph_site, PROJECTS)["snapshotScheduleStatus"]["snapshotSchedules"]
     assert [peer["fs_name"] for peer in peers.values()] == ["archive"]
     assert (schedule["path"], schedule["retention"]) == ("/work", {"h": 24})
     assert_key_not_logged(ceph_site, secret_data(ceph_site, "fs-peer-token-archive")["token"])
@@ -132,14 +132,14 @@ def test_a_peer_waits_for_its_secret_and_is_then_imported(ceph_site: Site) -> No
 def test_a_directory_without_a_daemon_is_stuck(ceph_site: Site) -> None:
     def is_told(name: str) -> bool:
         """Return whether the object's condition Replicating reports the missing daemon."""
-        condition = find_condition(status(ceph_site, name), "Replicating")
+        condition = find_condition(status_of(ceph_site, name), "Replicating")
         return condition.get("status") == "False" and "no cephfs-mirror" in condition["message"]
 
     wait_until(lambda: is_told(PROJECTS) and is_told(CLUSTER), 120, "both say that it is stuck")
 
-    (entry,) = status(ceph_site, CLUSTER)["replication"]
+    (entry,) = status_of(ceph_site, CLUSTER)["replication"]
     assert entry["subject"] == "directory /work of filesystem projects"
-    assert status(ceph_site, PROJECTS)["phase"] == "Ready"
+    assert status_of(ceph_site, PROJECTS)["phase"] == "Ready"
 
 
 def test_mirroring_ends_with_its_secret_and_its_status(ceph_site: Site) -> None:
@@ -151,4 +151,4 @@ def test_mirroring_ends_with_its_secret_and_its_status(ceph_site: Site) -> None:
 
     assert "disabled" in ceph_site.toolbox("rbd", "mirror", "pool", "info", "vms")
     assert "pool-peer-token-vms" not in ceph_site.names("secrets")
-    assert "mirroringInfo" not in status(ceph_site, VMS)
+    assert "mirroringInfo" not in status_of(ceph_site, VMS)

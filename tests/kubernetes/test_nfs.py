@@ -25,12 +25,12 @@ def until_ready(site: Site, name: str) -> None:
     eventually(lambda: site.get("cephnfs", name), 300, good=is_ready, pause=2)
 
 
-def objects(site: Site, server: str) -> list[str]:
+def existing_kinds(site: Site, server: str) -> list[str]:
     """Return those of KINDS of which the NFS server has an object."""
     return [kind for kind in KINDS if any(f"nfs-{server}" in name for name in site.names(kind))]
 
 
-def url(site: Site, server: str, path: str) -> str:
+def nfs_url(site: Site, server: str, path: str) -> str:
     """Return the libnfs URL of a path, at the server's Service."""
     address = site.get("service", f"rook-ceph-nfs-{server}")["spec"]["clusterIP"]
     return f"nfs://{address}{path}?version=4&uid=0&gid=0"  # the toolbox does not run as root
@@ -42,12 +42,12 @@ def scale(site: Site, active: int) -> None:
     until_ready(site, "shares")
 
 
-def members(site: Site) -> list[str]:
+def grace_members(site: Site) -> list[str]:
     """Return the servers in Ganesha's grace database."""
     return site.toolbox("rados", "-p", ".nfs", "-N", "shares", "listomapkeys", "grace").split()
 
 
-def sessions(site: Site) -> set[int]:
+def nfs_session_ids(site: Site) -> set[int]:
     """Return the ids of the MDS sessions that belong to NFS servers."""
     listed = site.ceph("tell", "mds.files:0", "session", "ls")
     return {
@@ -64,7 +64,7 @@ def is_in_grace(site: Site) -> bool:
 
 
 @pytest.fixture(scope="module")
-def served(ceph_site: Site) -> Iterator[Site]:
+def nfs_site(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster with a filesystem and the CephNFS `shares`."""
     kubectl_apply(ceph_site, FILESYSTEM, SMALLEST)
     try:
@@ -79,64 +79,66 @@ def served(ceph_site: Site) -> Iterator[Site]:
     ceph_site.wait_until_healthy()
 
 
-def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> None:
-    file = url(served, "shares-a", "/files/greeting")
+def test_a_client_writes_and_reads_a_file_through_the_service(nfs_site: Site) -> None:
+    file = nfs_url(nfs_site, "shares-a", "/files/greeting")
     writing = f"printf hello >/tmp/greeting; until nfs-cp /tmp/greeting '{file}'; do sleep 1; done"
 
-    served.toolbox("timeout", "110", "sh", "-c", writing)  # a new server has a short grace period
+    nfs_site.toolbox("timeout", "110", "sh", "-c", writing)  # a new server has a short grace period
 
-    assert served.toolbox("nfs-cat", file) == "hello"
-    assert objects(served, "shares-a") == list(KINDS)
-    (pod,) = served.get("pods", "--selector", "ceph_nfs=shares")["items"]
-    log = served.kubectl("logs", pod["metadata"]["name"], "--container=nfs-ganesha")
+    assert nfs_site.toolbox("nfs-cat", file) == "hello"
+    assert existing_kinds(nfs_site, "shares-a") == list(KINDS)
+    (pod,) = nfs_site.get("pods", "--selector", "ceph_nfs=shares")["items"]
+    log = nfs_site.kubectl("logs", pod["metadata"]["name"], "--container=nfs-ganesha")
     assert "Reread exports complete" in log
-    served.toolbox("ceph", "nfs", "export", "create", "cephfs", "shares", "/by-hand", "files")
-    assert sorted(served.ceph("nfs", "export", "ls", "shares")) == ["/by-hand", "/files"]
+    nfs_site.toolbox("ceph", "nfs", "export", "create", "cephfs", "shares", "/by-hand", "files")
+    assert sorted(nfs_site.ceph("nfs", "export", "ls", "shares")) == ["/by-hand", "/files"]
 
 
-def test_a_second_server_comes_and_goes(served: Site) -> None:
-    first_sessions = sessions(served)
-    scale(served, 2)
+def test_a_second_server_comes_and_goes(nfs_site: Site) -> None:
+    first_sessions = nfs_session_ids(nfs_site)
+    scale(nfs_site, 2)
 
-    wait_until(lambda: not is_in_grace(served), 120, "the grace period has ended")
-    assert served.toolbox("nfs-cat", url(served, "shares-b", "/by-hand/greeting")) == "hello"
-    assert set() < first_sessions < sessions(served)
+    wait_until(lambda: not is_in_grace(nfs_site), 120, "the grace period has ended")
+    assert (
+        nfs_site.toolbox("nfs-cat", nfs_url(nfs_site, "shares-b", "/by-hand/greeting")) == "hello"
+    )
+    assert set() < first_sessions < nfs_session_ids(nfs_site)
 
-    scale(served, 1)
+    scale(nfs_site, 1)
 
-    assert objects(served, "shares-b") == []
-    assert members(served) == ["shares.a"]
-    assert not is_in_grace(served)
-    assert sessions(served) == first_sessions
+    assert existing_kinds(nfs_site, "shares-b") == []
+    assert grace_members(nfs_site) == ["shares.a"]
+    assert not is_in_grace(nfs_site)
+    assert nfs_session_ids(nfs_site) == first_sessions
 
 
-def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
+def test_a_server_gets_the_files_for_kerberos(nfs_site: Site) -> None:
     def named(kind: str, name: str, **content: dict[str, str]) -> dict:
         metadata = {"name": name, "namespace": "rook-ceph"}
         return {"apiVersion": "v1", "kind": kind, "metadata": metadata, **content}
 
     realm = named("ConfigMap", "krb5-conf", data={"realm": "[libdefaults]\n"})
     kubectl_apply(
-        served, realm, named("Secret", "keytab", stringData={"krb5.keytab": "empty"}), KERBEROS
+        nfs_site, realm, named("Secret", "keytab", stringData={"krb5.keytab": "empty"}), KERBEROS
     )
     try:
-        until_ready(served, "secure")
+        until_ready(nfs_site, "secure")
         files = ("krb5.conf", "krb5.conf.rook/realm", "idmapd.conf", "krb5.keytab", "hostname")
         inside = ("exec", "deployment/rook-ceph-nfs-secure-a", "--container=nfs-ganesha", "--")
-        text = served.kubectl(*inside, "cat", *(f"/etc/{file}" for file in files))
+        text = nfs_site.kubectl(*inside, "cat", *(f"/etc/{file}" for file in files))
     finally:
-        served.kubectl("delete", "configmap/krb5-conf", "secret/keytab")
+        nfs_site.kubectl("delete", "configmap/krb5-conf", "secret/keytab")
 
     assert text.endswith("[libdefaults]\n[General]\nDomain = example.com\nemptyrook-ceph-secure\n")
-    assert "kerberos" in served.toolbox("rados", "-p", ".nfs", "-N", "secure", "ls")
+    assert "kerberos" in nfs_site.toolbox("rados", "-p", ".nfs", "-N", "secure", "ls")
 
 
-def test_a_deletion_leaves_the_exports_of_ceph_nfs(served: Site) -> None:
-    (pod,) = served.get("pods", "--selector", "ceph_nfs=shares")["items"]
+def test_a_deletion_leaves_the_exports_of_ceph_nfs(nfs_site: Site) -> None:
+    (pod,) = nfs_site.get("pods", "--selector", "ceph_nfs=shares")["items"]
     assert [container["restartCount"] for container in pod["status"]["containerStatuses"]] == [0, 0]
 
-    served.kubectl("delete", "cephnfs", "shares", timeout=300)
+    nfs_site.kubectl("delete", "cephnfs", "shares", timeout=300)
 
-    assert objects(served, "shares-a") == []
-    assert served.ceph("nfs", "export", "ls", "shares") == ["/by-hand"]
-    served.toolbox("ceph", "nfs", "export", "rm", "shares", "/by-hand")
+    assert existing_kinds(nfs_site, "shares-a") == []
+    assert nfs_site.ceph("nfs", "export", "ls", "shares") == ["/by-hand"]
+    nfs_site.toolbox("ceph", "nfs", "export", "rm", "shares", "/by-hand")

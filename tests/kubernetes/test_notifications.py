@@ -26,7 +26,11 @@ from tests.applications import events, put_object
 from tests.kubernetes.site import TOOLBOX, Site
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.long, pytest.mark.usefixtures("lab", "applied")]
+pytestmark = [
+    pytest.mark.kubernetes,
+    pytest.mark.long,
+    pytest.mark.usefixtures("lab", "site_with_notifications"),
+]
 
 RECEIVER, CERTIFICATE = "pod/event-receiver", "certificate-of-buckets"
 TENANT = ("--namespace", "default")
@@ -62,7 +66,9 @@ def create_secrets(site: Site, folder: Path) -> None:
 
 
 @pytest.fixture(scope="module")
-def applied(ceph_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+def site_with_notifications(
+    ceph_site: Site, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[None]:
     """Start the receiver, and apply the store and the tenant's claim, topics and notifications."""
     manifests = events.guide_manifests(start_receiver(ceph_site))
     create_secrets(ceph_site, tmp_path_factory.mktemp("certificate"))
@@ -87,8 +93,8 @@ def put(ceph_site: Site, lab: Cluster) -> Put:
     """
 
     def put_and_look(key: str) -> list[str]:
-        as_application(ceph_site, lab, [put_object.__file__], bucket(ceph_site), key)
-        notifications = eventually(lambda: received(ceph_site, key), 30, pause=0.5)
+        as_application(ceph_site, lab, [put_object.__file__], bucket_name(ceph_site), key)
+        notifications = eventually(lambda: received_notifications(ceph_site, key), 30, pause=0.5)
         return sorted(notifications)
 
     return put_and_look
@@ -104,13 +110,13 @@ def as_application(site: Site, lab: Cluster, program: list[str], *arguments: str
     subprocess.run([*inside, url, *arguments], check=True, env=os.environ | keys)
 
 
-def received(site: Site, key: str) -> list[str]:
+def received_notifications(site: Site, key: str) -> list[str]:
     """Return the notifications from which the receiver has an event about the object `key`."""
     keys_by_name = events.keys_by_notification(site.kubectl("logs", RECEIVER))
     return [name for name, keys in keys_by_name.items() if key in keys]
 
 
-def bucket(site: Site) -> str:
+def bucket_name(site: Site) -> str:
     return str(site.get("configmap/uploads", *TENANT)["data"]["BUCKET_NAME"])
 
 
@@ -119,9 +125,11 @@ def admin(site: Site, *words: str) -> Any:
     return json.loads(site.toolbox("radosgw-admin", *words, *ZONE))
 
 
-def configured(site: Site) -> list[str]:
+def notifications_in_ceph(site: Site) -> list[str]:
     """Return the notifications that Ceph has for the bucket."""
-    notifications = admin(site, "notification", "list", f"--bucket={bucket(site)}")["notifications"]
+    notifications = admin(site, "notification", "list", f"--bucket={bucket_name(site)}")[
+        "notifications"
+    ]
     return sorted(notification["Id"] for notification in notifications)
 
 
@@ -160,13 +168,13 @@ def test_passwords_reach_ceph_and_nothing_else(ceph_site: Site) -> None:
 
 def test_a_removed_label_stops_its_events(ceph_site: Site, put: Put) -> None:
     ceph_site.kubectl("label", "obc/uploads", "bucket-notification-pictures-", *TENANT)
-    eventually(lambda: configured(ceph_site) == ["changes"], pause=2)
+    eventually(lambda: notifications_in_ceph(ceph_site) == ["changes"], pause=2)
     assert put("second.jpg") == ["changes"]
 
 
 def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(ceph_site: Site) -> None:
     ceph_site.kubectl("delete", "cephbn/changes", "cephbt/stream", *TENANT)
-    assert configured(ceph_site) == []
+    assert notifications_in_ceph(ceph_site) == []
     assert [topic["name"] for topic in admin(ceph_site, "topic", "list")] == ["hook"]
 
 

@@ -34,7 +34,7 @@ KINDS = "cephcluster,cephblockpool,cephfilesystem,cephfilesystemsubvolumegroup,c
 CHART = os.environ.get("ROOK_CLUSTER_CHART", "")
 
 
-def destroy(site: Site) -> None:
+def destroy_with_resources(site: Site) -> None:
     """Delete the cluster with its resources and its data, and wait until it is gone."""
     policy = {**CLEANUP_CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
     site.patch({"cleanupPolicy": policy})
@@ -48,13 +48,13 @@ def watch_only_own_namespace(site: Site, value: str) -> None:
 
 
 @pytest.fixture(scope="module")
-def everywhere(site: Site):
+def all_namespaces_site(site: Site):
     """Yield the site with an operator that watches all namespaces, and without a Ceph cluster."""
     if site.cluster is None:
         pytest.skip("it needs the disks of the example's cluster")
     had_example = not is_cluster_gone(site)
     if had_example:
-        destroy(site)
+        destroy_with_resources(site)
     site.kubectl("apply", "--filename", RIGHTS)
     watch_only_own_namespace(site, "false")
     yield site
@@ -98,8 +98,8 @@ def assert_the_status_keeps_naming_the_image(site: Site, operator: Site) -> None
     wait_until(was_tried_again, 240, "the image is tried again")
 
 
-def test_the_commands_of_the_guide_prepare_a_namespace(everywhere: Site):
-    other = replace(everywhere, namespace="second")
+def test_the_commands_of_the_guide_prepare_a_namespace(all_namespaces_site: Site):
+    other = replace(all_namespaces_site, namespace="second")
     commands = [block for block in blocks(ROOT / "docs" / "kubernetes.md") if block.run == "nodes"]
     shown.run_documented_commands(commands, ROOT, KUBECONFIG=str(other.kubeconfig))
     example = yaml.safe_load(demo.EXAMPLE.read_text())
@@ -107,18 +107,20 @@ def test_the_commands_of_the_guide_prepare_a_namespace(everywhere: Site):
     spec = small_spec()
     mistyped = {"cephVersion": {"image": spec["cephVersion"]["image"] + "9"}}
     kubectl_apply(other, example | {"metadata": {"name": "rook-ceph"}, "spec": spec | mistyped})
-    assert_the_status_keeps_naming_the_image(other, operator=everywhere)
+    assert_the_status_keeps_naming_the_image(other, operator=all_namespaces_site)
     other.patch(spec)
     until_served(other)
 
     conf = "--conf=/var/lib/rook/second/second.config"
-    assert "3 up" in everywhere.kubectl("exec", demo.OPERATOR, "--", "ceph", "osd", "stat", conf)
-    destroy(other)
+    assert "3 up" in all_namespaces_site.kubectl(
+        "exec", demo.OPERATOR, "--", "ceph", "osd", "stat", conf
+    )
+    destroy_with_resources(other)
 
 
 @pytest.mark.skipif(not CHART, reason="ROOK_CLUSTER_CHART does not name Rook's chart")
-def test_rooks_chart_works_unchanged(everywhere: Site):
-    other, chart = replace(everywhere, namespace="third"), helm.Chart.load(CHART)
+def test_rooks_chart_works_unchanged(all_namespaces_site: Site):
+    other, chart = replace(all_namespaces_site, namespace="third"), helm.Chart.load(CHART)
     values = chart.merge_values({"clusterName": "rook-ceph", "toolbox": {"enabled": True}})
     values["cephClusterSpec"] |= small_spec() | {"resources": None}  # the lab's nodes are small
     image = values["cephClusterSpec"].pop("cephVersion")["image"]  # the nodes have no other one
@@ -136,5 +138,5 @@ def test_rooks_chart_works_unchanged(everywhere: Site):
     image = "ceph-blockpool/greeting"
     script = f"echo hello | rbd import - {image}; rbd export {image} -; rbd rm {image}"
     assert other.toolbox("sh", "-ec", script).strip() == "hello"
-    destroy(other)
+    destroy_with_resources(other)
     other.kubectl("delete", "--namespace=", "--ignore-not-found", "--filename=-", stdin=text)

@@ -43,15 +43,15 @@ def client(ceph_site):
     witness.remove_pool_and_user(shell)
 
 
-def pods(site, kind):
+def pod_names(site, kind):
     return set(site.names("pods", f"app=rook-ceph-{kind}"))
 
 
-def health(site):
+def health_detail(site):
     return site.toolbox("ceph", "health", "detail")
 
 
-def settled(site, generation):
+def wait_until_cluster_ready(site, generation):
     """Wait until the CephCluster is Ready in this generation."""
 
     def is_ready():
@@ -62,7 +62,7 @@ def settled(site, generation):
 
 
 def test_no_mon_restarts_while_a_node_is_cordoned(ceph_site):
-    before = pods(ceph_site, "mon")
+    before = pod_names(ceph_site, "mon")
     ceph_site.kubectl("cordon", DRAINED_NODE)
     generation = ceph_site.patch({"labels": {"mon": {"team": "storage"}}})
     wait_until(
@@ -72,10 +72,10 @@ def test_no_mon_restarts_while_a_node_is_cordoned(ceph_site):
     )
     osd = min(osds_on_node(ceph_site, DRAINED_NODE))
     assert "is cordoned" in ceph_site.orchestrator("restart", f"osd.{osd}", "--check", code=3)
-    assert pods(ceph_site, "mon") == before
+    assert pod_names(ceph_site, "mon") == before
     ceph_site.kubectl("uncordon", DRAINED_NODE)
-    settled(ceph_site, generation)
-    assert before.isdisjoint(pods(ceph_site, "mon"))
+    wait_until_cluster_ready(ceph_site, generation)
+    assert before.isdisjoint(pod_names(ceph_site, "mon"))
 
 
 def pods_on(site, node):
@@ -86,7 +86,7 @@ def pods_on(site, node):
     )
 
 
-def pending(site):
+def pods_pending_message(site):
     """Return the message of the condition PodsPending, or ""."""
     conditions = site.status()["conditions"]
     return "".join(entry["message"] for entry in conditions if entry["type"] == "PodsPending")
@@ -115,25 +115,30 @@ def test_no_daemon_stops_on_a_tainted_node_and_repairs_go_on(ceph_site):
 
     ceph_site.kubectl("delete", "pod", f"--selector=ceph-osd-id={osd}")
     began = time.monotonic()
-    wait_until(lambda: "untolerated taint" in pending(ceph_site), 5, "the scheduler's reason", 0.5)
+    wait_until(
+        lambda: "untolerated taint" in pods_pending_message(ceph_site),
+        5,
+        "the scheduler's reason",
+        0.5,
+    )
     print(f"the reason was in the status after {time.monotonic() - began:.0f} s")  # noqa: T201
     assert_service_is_repaired(ceph_site)
 
     ceph_site.kubectl("taint", "node", DRAINED_NODE, f"{taint}-")
-    settled(ceph_site, generation)
+    wait_until_cluster_ready(ceph_site, generation)
     assert before.isdisjoint(pods_on(ceph_site, DRAINED_NODE))
-    assert not pending(ceph_site)
+    assert not pods_pending_message(ceph_site)
 
 
 def test_an_edit_that_no_node_has_room_for_stops_no_mon(ceph_site):
-    before = pods(ceph_site, "mon")
+    before = pod_names(ceph_site, "mon")
     earlier = ceph_site.get(demo.NAME)["spec"].get("resources", {}).get("mon")
     ceph_site.patch({"resources": {"mon": {"requests": {"cpu": "500"}}}})
     wait_until(
         lambda: "insufficient cpu" in ceph_site.status()["message"], 120, "the status says why"
     )
-    settled(ceph_site, ceph_site.patch({"resources": {"mon": earlier}}))
-    assert pods(ceph_site, "mon") == before
+    wait_until_cluster_ready(ceph_site, ceph_site.patch({"resources": {"mon": earlier}}))
+    assert pod_names(ceph_site, "mon") == before
 
 
 def test_a_wrong_mgr_role_is_corrected(ceph_site):
@@ -150,9 +155,9 @@ def test_a_wrong_mgr_role_is_corrected(ceph_site):
 
 def test_a_drain_meets_a_roll_of_osds(site_with_budgets):
     """A node is drained during a rolling restart of the OSDs, which still completes."""
-    before = pods(site_with_budgets, "osd")
+    before = pod_names(site_with_budgets, "osd")
     generation = site_with_budgets.patch({"labels": {"osd": {"team": "storage"}}})
-    wait_until(lambda: pods(site_with_budgets, "osd") - before, 120, "the roll has begun")
+    wait_until(lambda: pod_names(site_with_budgets, "osd") - before, 120, "the roll has begun")
     drain(site_with_budgets)
     wait_until(
         lambda: f"{DRAINED_NODE} is drained" in site_with_budgets.status()["message"],
@@ -163,13 +168,13 @@ def test_a_drain_meets_a_roll_of_osds(site_with_budgets):
     assert down_osd_ids(site_with_budgets) == osds_on_node(site_with_budgets, DRAINED_NODE)
     site_with_budgets.toolbox("ceph", "osd", "unset-group", "noout", DRAINED_NODE)
     wait_until(
-        lambda: f"host {DRAINED_NODE} has flags noout" in health(site_with_budgets),
+        lambda: f"host {DRAINED_NODE} has flags noout" in health_detail(site_with_budgets),
         60,
         "noout is back",
     )
     uncordon(site_with_budgets)
-    settled(site_with_budgets, generation)
-    assert before.isdisjoint(pods(site_with_budgets, "osd"))
+    wait_until_cluster_ready(site_with_budgets, generation)
+    assert before.isdisjoint(pod_names(site_with_budgets, "osd"))
 
 
 def test_a_drain_takes_the_mon_that_restarts(site_with_budgets):
@@ -190,7 +195,7 @@ def test_a_drain_takes_the_mon_that_restarts(site_with_budgets):
         "it is named",
     )
     uncordon(site_with_budgets)
-    settled(site_with_budgets, generation)
+    wait_until_cluster_ready(site_with_budgets, generation)
 
 
 def test_no_node_is_drained_while_an_osd_of_another_is_down(site_with_budgets):

@@ -49,7 +49,7 @@ def until_operator_is_back(site: Site) -> None:
     )
 
 
-def uuids(site: Site) -> set[str]:
+def osd_uuids(site: Site) -> set[str]:
     return {osd["uuid"] for osd in site.ceph("osd", "dump")["osds"]}
 
 
@@ -112,7 +112,7 @@ def test_a_deleted_object_is_restored_without_a_restart(ceph_site: Site, kind: s
 
 
 def test_only_a_dead_osd_is_purged(ceph_site: Site):
-    before, dead = uuids(ceph_site), ceph_site.ceph("osd", "info", "1")["uuid"]
+    before, dead = osd_uuids(ceph_site), ceph_site.ceph("osd", "info", "1")["uuid"]
     with pytest.raises(LabError, match=r"osd\.1 is up"):
         plugin.run_plugin(ceph_site, "rook purge-osd 1")
     ruin = "blkdiscard --force /var/lib/ceph/osd/ceph-1/block"
@@ -122,7 +122,9 @@ def test_only_a_dead_osd_is_purged(ceph_site: Site):
 
     plugin.run_plugin(ceph_site, "rook purge-osd 1")
 
-    assert before - uuids(ceph_site) == {dead}  # its disk is blank, and may be a new OSD already
+    assert before - osd_uuids(ceph_site) == {
+        dead
+    }  # its disk is blank, and may be a new OSD already
     assert dead not in str(ceph_site.get("deployments"))
     ceph_site.toolbox("ceph", "crash", "archive-all")
 

@@ -35,13 +35,13 @@ def manifest(days: int) -> dict[str, Any]:
     }
 
 
-def played(days: int, folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
+def run_pruner_play(days: int, folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
     """Run the play for the pruner with `daysToRetain: days`. `own` has the node's variables."""
     hosts = {NODE: {"host_services": ["pruner"], **own}}
     return plays.run_services_play(manifest(days), folder, plane, hosts)
 
 
-def looked(days: int) -> dict[str, Any]:
+def reported_cron_job(days: int) -> dict[str, Any]:
     """Return the state of the CronJob, as it is reported when facts are collected.
 
     `enabled` says whether it exists, `record` is the `pruner_record` that the play has stored on
@@ -57,20 +57,20 @@ def test_it_follows_the_manifest_and_goes_with_it(
 ) -> None:
     plane = new_control_plane()
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(plane.kubeconfig))
-    assert looked(30)["enabled"] is False
+    assert reported_cron_job(30)["enabled"] is False
 
-    assert played(30, tmp_path, plane, pruner_record="r1").failures == ()
-    facts = looked(30)
+    assert run_pruner_play(30, tmp_path, plane, pruner_record="r1").failures == ()
+    facts = reported_cron_job(30)
     assert (facts["record"], facts["drifted"]) == ("r1", [])
 
-    assert looked(7)["drifted"] != []
-    assert played(7, tmp_path, plane, pruner_record="r1").failures == ()
-    again = played(7, tmp_path, plane, pruner_record="r1")
+    assert reported_cron_job(7)["drifted"] != []
+    assert run_pruner_play(7, tmp_path, plane, pruner_record="r1").failures == ()
+    again = run_pruner_play(7, tmp_path, plane, pruner_record="r1")
     assert (again.failures, again.changed) == ((), 0)
-    assert looked(7)["drifted"] == []
+    assert reported_cron_job(7)["drifted"] == []
     live = kubernetes_api.Api("default").get("CronJob", kubernetes_pruner.OBJECT) or {}
     pod = live["spec"]["jobTemplate"]["spec"]["template"]["spec"]
     assert pod["containers"][0]["args"] == ["7"]
 
-    assert played(0, tmp_path, plane, pruner_state="absent").failures == ()
-    assert looked(0)["enabled"] is False
+    assert run_pruner_play(0, tmp_path, plane, pruner_state="absent").failures == ()
+    assert reported_cron_job(0)["enabled"] is False

@@ -52,7 +52,7 @@ def _store(ceph_site: Site) -> Iterator[None]:
     ceph_site.kubectl("delete", "--ignore-not-found", "secret/s3")
 
 
-def edit(site: Site, **gateway: Any) -> None:
+def patch_gateway(site: Site, **gateway: Any) -> None:
     """Change fields of the store's `spec.gateway`."""
     patch = json.dumps({"spec": {"gateway": gateway}})
     site.kubectl("patch", STORE, "--type=merge", "--patch", patch)
@@ -64,7 +64,7 @@ def until_not_ready(site: Site, words: str) -> None:
     assert site.get(STORE)["status"]["phase"] != "Ready"
 
 
-def published(site: Site) -> tuple[list[str], str]:
+def published_urls(site: Site) -> tuple[list[str], str]:
     """Return the URLs in the store's status, and the one in the user's Secret."""
     endpoints = site.get(STORE)["status"]["endpoints"]
     secret = site.get("secret/rook-ceph-object-user-objects-reader")["data"]
@@ -94,23 +94,25 @@ def test_the_status_names_the_operators_version(ceph_site: Site):
 
 
 def test_https_is_published_only_when_it_answers(ceph_site: Site):
-    assert published(ceph_site) == ([HTTP], HTTP)
+    assert published_urls(ceph_site) == ([HTTP], HTTP)
     assert ceph_site.get(STORE)["status"]["replicas"] == 2
     ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
 
-    edit(ceph_site, securePort=443, sslCertificateRef="s3")
+    patch_gateway(ceph_site, securePort=443, sslCertificateRef="s3")
     until_not_ready(ceph_site, "needs the Secret s3")
     apply_tls_secret(ceph_site, FIRST_CERTIFICATE)
     wait_until(
         lambda: "needs the Secret" not in str(ceph_site.get(STORE)["status"]), 120, "it is seen"
     )
     until_not_ready(ceph_site, "waits, because it has the label")
-    assert published(ceph_site) == ([HTTP], HTTP)
+    assert published_urls(ceph_site) == ([HTTP], HTTP)
     assert "certificates" not in ceph_site.status()["overview"]
 
     ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}-")
     served.wait_until_ready(ceph_site, STORE)
-    wait_until(lambda: published(ceph_site) == ([HTTP, HTTPS], HTTPS), 120, "HTTPS is published")
+    wait_until(
+        lambda: published_urls(ceph_site) == ([HTTP, HTTPS], HTTPS), 120, "HTTPS is published"
+    )
     assert_date_is_served(ceph_site, FIRST_CERTIFICATE)
 
 

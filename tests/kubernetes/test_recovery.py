@@ -37,11 +37,11 @@ FOLDER = "/var/ceph-backups"
 OVERRIDE = {"config": "# written by the admin\n"}
 
 
-def secret(site: Site, name: str, key: str) -> str:
+def secret_value(site: Site, name: str, key: str) -> str:
     return base64.b64decode(site.get("secret", name)["data"][key]).decode()
 
 
-def merge(site: Site, name: str, patch: object) -> None:
+def merge_patch(site: Site, name: str, patch: object) -> None:
     site.kubectl("patch", name, "--type=merge", "--patch", json.dumps(patch))
 
 
@@ -59,9 +59,9 @@ def verify_stored_data(ceph_site: Site, lab: Cluster) -> Iterator[Check]:
     ceph_site.kubectl("apply", *RESOURCES)
     until_served(ceph_site)
     shell = partial(ceph_site.toolbox, "bash", "-ec", timeout=600)
-    app = f"--id app --key {secret(ceph_site, 'rook-ceph-client-app', 'userKey')}"
+    app = f"--id app --key {secret_value(ceph_site, 'rook-ceph-client-app', 'userKey')}"
     rados, image = f"rados {app} --pool images --namespace blue", "images/blue/disk"
-    alice = partial(secret, ceph_site, "rook-ceph-object-user-objects-alice")
+    alice = partial(secret_value, ceph_site, "rook-ceph-object-user-objects-alice")
     keys = {"AWS_ACCESS_KEY_ID": alice("AccessKey"), "AWS_SECRET_ACCESS_KEY": alice("SecretKey")}
 
     def s3() -> use.S3Client:
@@ -77,7 +77,7 @@ def verify_stored_data(ceph_site: Site, lab: Cluster) -> Iterator[Check]:
             assert shell(f"{command} | sha256sum") == shell("seq 200000 | sha256sum")
         use.run_files_client(shell, "read", count)
         s3().read_again()
-        assert secret(ceph_site, "rook-ceph-client-app", "userKey") in app
+        assert secret_value(ceph_site, "rook-ceph-client-app", "userKey") in app
 
     shell(f"seq 200000 | {rados} put letter -; seq 200000 | rbd {app} import - {image}")
     # The writer of files runs until its marker file is removed, so remove it once it appears.
@@ -91,7 +91,7 @@ def verify_stored_data(ceph_site: Site, lab: Cluster) -> Iterator[Check]:
 
 
 @pytest.fixture(scope="module")
-def laptop(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def backup_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a folder that keeps the backup and its key for later tests."""
     return tmp_path_factory.mktemp("laptop")
 
@@ -108,7 +108,7 @@ def kill_when(site: Site, line: str, moment: Callable[[], object]) -> None:
     site.kubectl("delete", "jobs", "--selector=app=ceph-orchestrator-look")
 
 
-def copies(lab: Cluster, node: str) -> list[str]:
+def mon_data_copies(lab: Cluster, node: str) -> list[str]:
     """Return the copies of mon data that recoveries have left on a node."""
     return footprint.run_on_node(
         lab, node, f"find {footprint.DATA_DIR}/mon-* -name 'before-recovery-*'"
@@ -127,23 +127,23 @@ def lose_namespace(site: Site) -> None:
     kinds = site.kubectl("api-resources", "--api-group=ceph.rook.io", "--output=name").split()
     resources = site.kubectl("get", ",".join(kinds), "--output=name").split()
     for name in ("secret/rook-ceph-mon", "configmap/rook-ceph-mon-endpoints", *resources):
-        merge(site, name, {"metadata": {"finalizers": None}})
+        merge_patch(site, name, {"metadata": {"finalizers": None}})
     wait_until(lambda: site.namespace not in site.names("namespaces"), 300, "the namespace is gone")
     site.kubectl("apply", "--kustomize", str(demo.ON_NODES))
 
 
 @pytest.mark.usefixtures("verify_stored_data")
 def test_the_operator_keeps_backups_and_tells_of_a_failure(
-    ceph_site: Site, lab: Cluster, laptop: Path
+    ceph_site: Site, lab: Cluster, backup_dir: Path
 ):
     def until_event(reason: str, text: str) -> None:
         chosen = f"--field-selector=reason={reason}"
         wait_until(lambda: text in str(ceph_site.get("events", chosen)), 120, f"an Event {reason}")
 
     (private, public), node = age.new_key(), node_by_mon(ceph_site)[min(node_by_mon(ceph_site))]
-    merge(ceph_site, "configmap/rook-config-override", {"data": OVERRIDE})
+    merge_patch(ceph_site, "configmap/rook-config-override", {"data": OVERRIDE})
     settings = {destination.FOLDER: "/backups", destination.RECIPIENTS: public}
-    merge(ceph_site, "configmap/rook-ceph-operator-config", {"data": settings})
+    merge_patch(ceph_site, "configmap/rook-ceph-operator-config", {"data": settings})
     footprint.run_on_node(lab, node, f"rm -rf {FOLDER}; mkdir {FOLDER}")
     mounts = [{"name": "backups", "mountPath": "/backups"}]
     pod = {
@@ -159,9 +159,9 @@ def test_the_operator_keeps_backups_and_tells_of_a_failure(
 
     footprint.run_on_node(lab, node, f"chown 2016 {FOLDER}")
     until_event("BackupSaved", "saved in /backups/ceph-")
-    (laptop / "key").write_bytes(private)
-    (laptop / "saved").write_text(footprint.run_on_node(lab, node, f"cat {FOLDER}/*.age"))
-    run_on_workstation(ceph_site, f"backup verify {laptop}/saved --identity {laptop}/key")
+    (backup_dir / "key").write_bytes(private)
+    (backup_dir / "saved").write_text(footprint.run_on_node(lab, node, f"cat {FOLDER}/*.age"))
+    run_on_workstation(ceph_site, f"backup verify {backup_dir}/saved --identity {backup_dir}/key")
 
 
 def test_a_cluster_with_a_quorum_is_refused(ceph_site: Site):
@@ -187,12 +187,12 @@ def test_one_mon_gives_a_quorum_again(ceph_site: Site, lab: Cluster, verify_stor
     assert f"if it is gone for good: --lost mon.{away}\n" in output
 
     line = f"recover --yes --lost mon.{damaged} --lost mon.{away}"
-    before = copies(lab, placed[good])
+    before = mon_data_copies(lab, placed[good])
     kill_when(ceph_site, line, lambda: len(node_by_mon(ceph_site)) < len(placed))
-    kill_when(ceph_site, line, lambda: copies(lab, placed[good]) != before)
+    kill_when(ceph_site, line, lambda: mon_data_copies(lab, placed[good]) != before)
     output = run_on_workstation(ceph_site, f"{line} --timeout 30", (3,))
     assert "if the operator runs, it goes on" in output
-    assert max(copies(lab, placed[good])) in output
+    assert max(mon_data_copies(lab, placed[good])) in output
 
     cluster.start(lab, placed[away])
     wait_until(
@@ -203,16 +203,16 @@ def test_one_mon_gives_a_quorum_again(ceph_site: Site, lab: Cluster, verify_stor
 
 
 def test_the_namespace_comes_back_with_the_mons_and_keys_that_the_backup_lacks(
-    ceph_site: Site, lab: Cluster, laptop: Path, verify_stored_data: Check
+    ceph_site: Site, lab: Cluster, backup_dir: Path, verify_stored_data: Check
 ):
     placed = node_by_mon(ceph_site)
     stop_operator(ceph_site)
     new_key = ceph_site.ceph("auth", "rotate", "client.admin")[0]["key"]
     lose_namespace(ceph_site)
-    line = f"recover --from {laptop}/saved --identity {laptop}/key"
-    (laptop / "typo.yaml").write_text(demo.EXAMPLE.read_text().replace("lib/rook", "lib/rok"))
+    line = f"recover --from {backup_dir}/saved --identity {backup_dir}/key"
+    (backup_dir / "typo.yaml").write_text(demo.EXAMPLE.read_text().replace("lib/rook", "lib/rok"))
     assert "dataDirHostPath?" in run_on_workstation(
-        ceph_site, f"{line} -f {laptop}/typo.yaml --check", (3,)
+        ceph_site, f"{line} -f {backup_dir}/typo.yaml --check", (3,)
     )
     ceph_site.kubectl("apply", "--filename", str(demo.EXAMPLE), *RESOURCES)
     wait_until(
@@ -226,16 +226,16 @@ def test_the_namespace_comes_back_with_the_mons_and_keys_that_the_backup_lacks(
     assert footprint.data_dir_digests(lab, "mon-*") == before
     assert ceph_site.names("services,secrets", of_cluster) == []
 
-    old_copies = copies(lab, lab.nodes[1])
+    old_copies = mon_data_copies(lab, lab.nodes[1])
     kill_when(ceph_site, f"{line} --yes", lambda: ceph_site.names("services", of_cluster))
-    kill_when(ceph_site, f"{line} --yes", lambda: copies(lab, lab.nodes[1]) != old_copies)
+    kill_when(ceph_site, f"{line} --yes", lambda: mon_data_copies(lab, lab.nodes[1]) != old_copies)
     output = run_on_workstation(ceph_site, f"{line} --yes")
     assert new_key not in output
     assert "user client.admin is newer than the backup" in output
 
     verify_stored_data()
     assert node_by_mon(ceph_site) == placed
-    assert secret(ceph_site, "rook-ceph-mon", "ceph-secret") == new_key
+    assert secret_value(ceph_site, "rook-ceph-mon", "ceph-secret") == new_key
     assert ceph_site.get("configmap/rook-config-override")["data"] == OVERRIDE
 
 

@@ -22,7 +22,7 @@ from tests.kubernetes.deletion import kubectl_apply
 from tests.kubernetes.site import Site, wait_until
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("created")]
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("site_with_resources")]
 
 FILE = ("--filename", str(use.RESOURCES_FILE))
 POOL = "cephblockpool/images"
@@ -38,7 +38,7 @@ IMPOSSIBLE = {
 
 
 @pytest.fixture(scope="module")
-def created(ceph_site: Site) -> None:
+def site_with_resources(ceph_site: Site) -> None:
     """Apply a pool that cannot be placed, then the other resources, and wait for those."""
     kubectl_apply(ceph_site, IMPOSSIBLE)
     ceph_site.kubectl("apply", *FILE)
@@ -207,7 +207,7 @@ def test_what_was_deleted_or_edited_by_hand_comes_back(ceph_site: Site, shell: u
     wait_until_all_ready(ceph_site)
 
 
-def patch(site: Site, name: str, **spec: Any) -> None:
+def patch_spec(site: Site, name: str, **spec: Any) -> None:
     site.kubectl("patch", name, "--type", "merge", "--patch", json.dumps({"spec": spec}))
 
 
@@ -236,21 +236,21 @@ def test_a_bad_edit_stops_at_most_one_daemon_of_a_set_until_it_is_undone(
         assert ceph_site.get(name)["status"]["phase"] != "Ready"
 
     store, filesystem = "cephobjectstore/objects", "cephfilesystem/files"
-    patch(ceph_site, store, gateway={"instances": 2})
+    patch_spec(ceph_site, store, gateway={"instances": 2})
     until_applied(ceph_site, store)
     active, mds_pods = use.active_mds(shell), ceph_site.names("pods", "app=rook-ceph-mds")
 
     frontends = "beast port=8080 ssl_port=8443 ssl_certificate=/nowhere.pem"
-    patch(ceph_site, store, gateway={"rgwCommandFlags": {"rgw_frontends": frontends}})
-    patch(ceph_site, filesystem, metadataServer={"resources": {"requests": {"cpu": "999"}}})
+    patch_spec(ceph_site, store, gateway={"rgwCommandFlags": {"rgw_frontends": frontends}})
+    patch_spec(ceph_site, filesystem, metadataServer={"resources": {"requests": {"cpu": "999"}}})
     until_told(store, "rgw.objects.a does not serve: 1 of 2 pods are ready")
     until_told(filesystem, "insufficient cpu")
     assert ceph_site.names("pods", "app=rook-ceph-mds") == mds_pods
     with s3.writing():
         assert use.active_mds(shell) == active
 
-    patch(ceph_site, store, gateway={"rgwCommandFlags": None})
-    patch(ceph_site, filesystem, metadataServer={"resources": None})
+    patch_spec(ceph_site, store, gateway={"rgwCommandFlags": None})
+    patch_spec(ceph_site, filesystem, metadataServer={"resources": None})
     until_applied(ceph_site, store, filesystem)
     assert use.active_mds(shell) == active
 

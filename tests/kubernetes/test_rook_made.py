@@ -38,32 +38,32 @@ NOTES = ("ceph-orchestrator-devices", "rook-ceph-detect-version")
 
 
 @pytest.fixture(scope="module")
-def before() -> dict[str, Any]:
+def state_under_rook() -> dict[str, Any]:
     """Return a shared dict for the cluster's state at the time Rook's operator was removed."""
     return {}
 
 
 @pytest.fixture(scope="module", autouse=True)
-def rooks(ceph_site: Site, before: dict[str, Any]) -> None:
-    """Make the cluster look like Rook's, save its state in `before`, and take it over."""
+def site_from_rook(ceph_site: Site, state_under_rook: dict[str, Any]) -> None:
+    """Make the cluster look like Rook's, save its state in `state_under_rook`, and take it over."""
     served.apply_filesystem_and_store(ceph_site)
     served.wait_until_ready(ceph_site, *served.FILESYSTEM_AND_STORE)
-    before["fsid"] = ceph_site.ceph("status")["fsid"]
+    state_under_rook["fsid"] = ceph_site.ceph("status")["fsid"]
     add_driver_of_old_rook(ceph_site)
     ceph_site.kubectl("set", "env", demo.OPERATOR, f"{INTERVAL}=44s", "ROOK_LOG_LEVEL=ERROR")
     follow_guide(ceph_site, KEEP_SETTINGS)
     follow_guide(ceph_site, STOP_ROOK)
-    rewrite(ceph_site, before["fsid"])
+    rewrite_as_rook(ceph_site, state_under_rook["fsid"])
     for name in ceph_site.names("deployments", KINDS):
         ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=600s", timeout=660)
     wait_until(lambda: all_up(ceph_site), 180, "all of Rook's OSDs are up")
-    wait_until(lambda: healthy(ceph_site), 240, "Rook's cluster is healthy")
-    before |= look(ceph_site)
-    before["mons"] = ceph_site.get("configmap/rook-ceph-mon-endpoints")["data"]
-    before["read"] = read_from_a_workstation(ceph_site)
+    wait_until(lambda: is_healthy(ceph_site), 240, "Rook's cluster is healthy")
+    state_under_rook |= invariants(ceph_site)
+    state_under_rook["mons"] = ceph_site.get("configmap/rook-ceph-mon-endpoints")["data"]
+    state_under_rook["read"] = read_from_a_workstation(ceph_site)
     follow_guide(ceph_site, DEPLOY)
-    wait_until(lambda: all(records(ceph_site)), 600, "every Deployment is noted as kept")
-    wait_until(lambda: converged(ceph_site), 300, "the operator found nothing left to do")
+    wait_until(lambda: all(config_hashes(ceph_site)), 600, "every Deployment is noted as kept")
+    wait_until(lambda: is_converged(ceph_site), 300, "the operator found nothing left to do")
     follow_guide(ceph_site, AWAIT_TAKE_OVER)
 
 
@@ -114,7 +114,7 @@ def key_versions(site: Site) -> dict[str, str]:
     }
 
 
-def rewrite(site: Site, fsid: str) -> None:
+def rewrite_as_rook(site: Site, fsid: str) -> None:
     """Rewrite every object as Rook writes it, and remove the objects that Rook lacks."""
     deployments = site.get("deployments", "--selector", KINDS)["items"]
     secrets = [site.get(f"secret/{name}") for name in sorted({*SECRETS, *key_versions(site)})]
@@ -148,11 +148,11 @@ def all_up(site: Site) -> bool:
     return bool(osds["num_up_osds"] == osds["num_osds"])
 
 
-def healthy(site: Site) -> bool:
+def is_healthy(site: Site) -> bool:
     return all_up(site) and bool(site.ceph("status")["health"]["status"] == "HEALTH_OK")
 
 
-def look(site: Site) -> dict[str, Any]:
+def invariants(site: Site) -> dict[str, Any]:
     """Return all that must not change: pods, restart counts, specs, and daemons in Ceph."""
     osds = site.ceph("osd", "dump")["osds"]
     return {
@@ -178,27 +178,31 @@ def look(site: Site) -> dict[str, Any]:
     }
 
 
-def assert_unchanged(site: Site, before: dict[str, Any]) -> None:
-    for name, now in look(site).items():
-        assert now == before[name], name
+def assert_unchanged(site: Site, state_under_rook: dict[str, Any]) -> None:
+    for name, now in invariants(site).items():
+        assert now == state_under_rook[name], name
 
 
-def test_it_is_recognised_and_no_pod_starts_again(ceph_site: Site, before: dict[str, Any]) -> None:
+def test_it_is_recognised_and_no_pod_starts_again(
+    ceph_site: Site, state_under_rook: dict[str, Any]
+) -> None:
     ceph_site.wait_until_healthy()
-    assert_unchanged(ceph_site, before)
+    assert_unchanged(ceph_site, state_under_rook)
     status = ceph_site.get("cephcluster/rook-ceph")["status"]
-    assert (status["ceph"]["fsid"], status["phase"]) == (before["fsid"], "Ready")
-    assert ceph_site.ceph("status")["fsid"] == before["fsid"]
+    assert (status["ceph"]["fsid"], status["phase"]) == (state_under_rook["fsid"], "Ready")
+    assert ceph_site.ceph("status")["fsid"] == state_under_rook["fsid"]
 
 
 @pytest.mark.parametrize("line", READING)
-def test_a_command_that_reads_changes_no_object(before: dict[str, Any], line: str) -> None:
-    _, changed = before["read"][line]
+def test_a_command_that_reads_changes_no_object(
+    state_under_rook: dict[str, Any], line: str
+) -> None:
+    _, changed = state_under_rook["read"][line]
     assert changed == []
 
 
-def test_the_plan_before_the_move_tells_the_truth(before: dict[str, Any]) -> None:
-    plan, devices = (before["read"][line][0] for line in ("plan", "devices"))
+def test_the_plan_before_the_move_tells_the_truth(state_under_rook: dict[str, Any]) -> None:
+    plan, devices = (state_under_rook["read"][line][0] for line in ("plan", "devices"))
     assert "lab-disk-a" in devices
     assert "it is taken over; no restart" in plan, plan
     assert not re.search(r"  (create +(crash|csi)|prepare|restart) |: missing", plan), plan
@@ -217,13 +221,13 @@ def test_the_drivers_of_an_old_rook_stay(ceph_site: Site) -> None:
     ceph_site.kubectl("delete", "deployment", DRIVER)
 
 
-def records(site: Site) -> list[str]:
+def config_hashes(site: Site) -> list[str]:
     """Return the annotation RECORD of each daemon's Deployment, or "" where it is missing."""
     deployments = site.get("deployments", "--selector", KINDS)["items"]
     return [deployment["metadata"]["annotations"].get(RECORD, "") for deployment in deployments]
 
 
-def converged(site: Site) -> bool:
+def is_converged(site: Site) -> bool:
     """Return whether the operator has finished a pass and the cluster is UpToDate."""
     conditions = site.get("cephcluster/rook-ceph")["status"].get("conditions") or []
     status_by_type = {condition["type"]: condition["status"] for condition in conditions}
@@ -231,49 +235,52 @@ def converged(site: Site) -> bool:
 
 
 def test_disks_were_looked_at_and_nothing_was_prepared(
-    ceph_site: Site, before: dict[str, Any]
+    ceph_site: Site, state_under_rook: dict[str, Any]
 ) -> None:
     assert ceph_site.get("jobs")["items"] == []
-    assert ceph_site.ceph("osd", "stat")["num_osds"] == len(before["osds"])
+    assert ceph_site.ceph("osd", "stat")["num_osds"] == len(state_under_rook["osds"])
     scan_reports = ceph_site.names("configmaps", "app=ceph-orchestrator-devices")
     assert len(scan_reports) == len(ceph_site.get("nodes")["items"])
 
 
 def test_its_mons_keep_their_places_whatever_the_order_of_rooks_lists(
-    ceph_site: Site, before: dict[str, Any]
+    ceph_site: Site, state_under_rook: dict[str, Any]
 ) -> None:
     now = ceph_site.get("configmap/rook-ceph-mon-endpoints")["data"]
-    old = before["mons"]
+    old = state_under_rook["mons"]
     assert sorted(now["data"].split(",")) == sorted(old["data"].split(","))
     assert json.loads(now["mapping"]) == json.loads(old["mapping"])
     assert now["maxMonId"] == old["maxMonId"]
 
 
-def test_a_repair_restarts_no_daemon(ceph_site: Site, before: dict[str, Any]) -> None:
+def test_a_repair_restarts_no_daemon(ceph_site: Site, state_under_rook: dict[str, Any]) -> None:
     ceph_site.kubectl(
         "annotate", "deployments", "--selector", KINDS, "--overwrite", f"{RECORD}=edited"
     )
     wait_until(
-        lambda: "edited" not in records(ceph_site), 300, "all Deployments are repaired", pause=5
+        lambda: "edited" not in config_hashes(ceph_site),
+        300,
+        "all Deployments are repaired",
+        pause=5,
     )
-    assert_unchanged(ceph_site, before)
+    assert_unchanged(ceph_site, state_under_rook)
 
 
 def test_the_way_back_leaves_rook_no_reason_for_a_restart(
-    ceph_site: Site, before: dict[str, Any]
+    ceph_site: Site, state_under_rook: dict[str, Any]
 ) -> None:
     """Rook restarts a daemon if its template or the version of its keyring Secret has changed."""
     follow_guide(ceph_site, GIVE_BACK)
     try:
         assert ceph_site.names("pods", "app in (rook-ceph-operator,rook-discover)") == []
         assert "automountServiceAccountToken" not in ceph_site.get("serviceaccount/rook-ceph-osd")
-        assert_unchanged(ceph_site, before)
+        assert_unchanged(ceph_site, state_under_rook)
     finally:
         deploy_operator(ceph_site)
 
 
 def test_an_edit_by_hand_is_undone_with_rooks_template(
-    ceph_site: Site, before: dict[str, Any]
+    ceph_site: Site, state_under_rook: dict[str, Any]
 ) -> None:
     name = ceph_site.names("deployments", "app=rook-ceph-mgr")[-1]
     ceph_site.kubectl("scale", f"deployment/{name}", "--replicas=0")
@@ -281,7 +288,7 @@ def test_an_edit_by_hand_is_undone_with_rooks_template(
         lambda: ceph_site.get(f"deployment/{name}")["spec"]["replicas"] == 1, 180, "the mgr is back"
     )
     ceph_site.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
-    assert look(ceph_site)["deployments"] == before["deployments"]
+    assert invariants(ceph_site)["deployments"] == state_under_rook["deployments"]
 
 
 def test_subvolumes_hold_a_filesystem_that_was_not_taken_over(ceph_site: Site) -> None:

@@ -31,7 +31,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 
 @pytest.fixture(scope="module")
-def old(ceph_site: Site, lab: Cluster) -> dict[str, Any]:
+def deleted_cluster(ceph_site: Site, lab: Cluster) -> dict[str, Any]:
     """Delete the existing cluster with its data, and return its spec, fsid and OSD count."""
     ceph_site.wait_until_healthy()
     old_cluster = {
@@ -46,13 +46,13 @@ def old(ceph_site: Site, lab: Cluster) -> dict[str, Any]:
 
 
 def test_a_new_cluster_is_built_on_the_hosts_network(
-    ceph_site: Site, lab: Cluster, old: dict[str, Any]
+    ceph_site: Site, lab: Cluster, deleted_cluster: dict[str, Any]
 ) -> None:
-    spec = {**old["spec"], "network": {"provider": "host"}}
+    spec = {**deleted_cluster["spec"], "network": {"provider": "host"}}
     kubectl_apply(ceph_site, cluster_manifest(spec))
     ceph_site.wait_until_healthy()
     ceph_site.restart_toolbox()
-    assert ceph_site.ceph("status")["fsid"] != old["fsid"]
+    assert ceph_site.ceph("status")["fsid"] != deleted_cluster["fsid"]
     addresses = {
         address["address"]
         for node in ceph_site.get("nodes")["items"]
@@ -66,7 +66,7 @@ def test_a_new_cluster_is_built_on_the_hosts_network(
     assert {pod["spec"].get("hostNetwork") for pod in daemons} == {True}
     assert {pod["status"]["podIP"] for pod in daemons} <= addresses
     osds = ceph_site.ceph("osd", "stat")
-    assert osds["num_up_osds"] == osds["num_osds"] == old["osds"]
+    assert osds["num_up_osds"] == osds["num_osds"] == deleted_cluster["osds"]
     before = pod_uids(ceph_site)
     passes = ceph_site.count_passes()
     ceph_site.kubectl("annotate", "cephcluster", "rook-ceph", "a-look=please")
@@ -75,7 +75,9 @@ def test_a_new_cluster_is_built_on_the_hosts_network(
     assert ceph_site.get("jobs")["items"] == []
 
 
-def test_a_new_node_wakes_the_operator(ceph_site: Site, lab: Cluster, old: dict[str, Any]) -> None:
+def test_a_new_node_wakes_the_operator(
+    ceph_site: Site, lab: Cluster, deleted_cluster: dict[str, Any]
+) -> None:
     """A new node must get OSDs without an edit, because the manifest already names its disks."""
     before = ceph_site.ceph("osd", "stat")["num_up_osds"]
     generation = ceph_site.get(demo.NAME)["metadata"]["generation"]

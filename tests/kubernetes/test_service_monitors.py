@@ -30,13 +30,15 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]  # test_monitoring.py is
 NODE = HostName("node-a")
 
 
-def played(raw: dict[str, Any], folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
+def run_monitors_play(
+    raw: dict[str, Any], folder: Path, plane: ControlPlane, **own: Any
+) -> Outcome:
     """Run the play for the ServiceMonitors of the CephCluster `raw`, with the variables `own`."""
     hosts = {NODE: {"host_services": ["monitors"], **own}}
     return plays.run_services_play(raw, folder, plane, hosts)
 
 
-def looked(raw: dict[str, Any]) -> dict[str, Any]:
+def reported_monitors(raw: dict[str, Any]) -> dict[str, Any]:
     """Return the state of the ServiceMonitors, as it is reported when facts are collected.
 
     `installed` says whether their CRD exists, and `enabled` whether the mgr's monitor does.
@@ -62,14 +64,14 @@ def test_they_are_made_repaired_and_taken_away_where_the_kind_is_served(
             "labels": {"monitoring": {"rook.io/managedBy": "ours"}},
         },
     }
-    assert looked(raw)["installed"] is False
+    assert reported_monitors(raw)["installed"] is False
 
     # Install the CRD of ServiceMonitors.
     install_service_monitor_crd(plane.kubeconfig)
-    assert looked(raw)["installed"] is True
-    outcome = played(raw, tmp_path, plane, monitors_record="r1")
+    assert reported_monitors(raw)["installed"] is True
+    outcome = run_monitors_play(raw, tmp_path, plane, monitors_record="r1")
     assert outcome.failures == ()
-    facts = looked(raw)
+    facts = reported_monitors(raw)
     assert (facts["record"], facts["drifted"]) == ("r1", [])
     api = kubernetes_api.Api("default")
     live = api.get("ServiceMonitor", "rook-ceph-mgr") or {}
@@ -87,9 +89,9 @@ def test_they_are_made_repaired_and_taken_away_where_the_kind_is_served(
     ]
 
     api.delete("ServiceMonitor", "rook-ceph-exporter")
-    assert looked(raw)["drifted"] == ["ServiceMonitor rook-ceph-exporter: missing"]
-    assert played(raw, tmp_path, plane, monitors_record="r1").failures == ()
-    assert looked(raw)["drifted"] == []
+    assert reported_monitors(raw)["drifted"] == ["ServiceMonitor rook-ceph-exporter: missing"]
+    assert run_monitors_play(raw, tmp_path, plane, monitors_record="r1").failures == ()
+    assert reported_monitors(raw)["drifted"] == []
 
-    assert played(raw, tmp_path, plane, monitors_state="absent").failures == ()
-    assert looked(raw)["enabled"] is False
+    assert run_monitors_play(raw, tmp_path, plane, monitors_state="absent").failures == ()
+    assert reported_monitors(raw)["enabled"] is False

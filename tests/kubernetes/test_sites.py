@@ -19,7 +19,11 @@ from tests.applications import sites, use
 from tests.kubernetes.site import Site, wait_until
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("created"), pytest.mark.long]
+pytestmark = [
+    pytest.mark.kubernetes,
+    pytest.mark.usefixtures("site_with_resources"),
+    pytest.mark.long,
+]
 
 SERVICE = "rook-ceph-rgw-paris-s3"
 ADMIN = ("radosgw-admin", "--rgw-realm=world", "--rgw-zonegroup=europe", "--rgw-zone=paris")
@@ -34,7 +38,7 @@ if ! ceph osd pool ls | grep -q '[^.]\\.rgw\\.'; then
 fi"""
 
 
-def manifests() -> str:
+def manifests_yaml() -> str:
     """Return the YAML of the first site and an account. Deleting the zone deletes its pools."""
     documents = [*sites.first_site_manifests(), *sites.account_manifests("paris-s3")]
     documents[2]["spec"]["preservePoolsOnDelete"] = False
@@ -44,7 +48,7 @@ def manifests() -> str:
 def statuses(site: Site) -> dict[str, Any]:
     """Return the status of each resource that exists, by name."""
     listed = site.kubectl(
-        "get", "--filename=-", "--ignore-not-found", "--output=json", stdin=manifests()
+        "get", "--filename=-", "--ignore-not-found", "--output=json", stdin=manifests_yaml()
     )
     parsed = json.loads(listed or '{"items": []}')
     return {
@@ -53,15 +57,15 @@ def statuses(site: Site) -> dict[str, Any]:
     }
 
 
-def secret(site: Site, name: str) -> dict[str, str]:
+def secret_data(site: Site, name: str) -> dict[str, str]:
     data = site.get(f"secret/{name}")["data"]
     return {key: base64.b64decode(value).decode() for key, value in data.items()}
 
 
 @pytest.fixture(scope="module")
-def created(ceph_site: Site) -> Iterator[None]:
+def site_with_resources(ceph_site: Site) -> Iterator[None]:
     """Apply the resources, wait until they are Ready, and delete them after the last test."""
-    ceph_site.kubectl("apply", "--filename=-", stdin=manifests())
+    ceph_site.kubectl("apply", "--filename=-", stdin=manifests_yaml())
     try:
         eventually(
             lambda: statuses(ceph_site),
@@ -72,7 +76,7 @@ def created(ceph_site: Site) -> Iterator[None]:
         yield
     finally:
         ceph_site.kubectl(
-            "delete", "--filename=-", "--ignore-not-found", stdin=manifests(), timeout=300
+            "delete", "--filename=-", "--ignore-not-found", stdin=manifests_yaml(), timeout=300
         )
         ceph_site.toolbox("bash", "-c", CLEANUP)
     ceph_site.wait_until_healthy()
@@ -83,15 +87,15 @@ def test_the_zone_has_its_service_as_endpoint_and_the_keys_of_the_secret(ceph_si
     assert group["zones"][0]["endpoints"] == [f"http://{SERVICE}.rook-ceph.svc:8000"]
     system_key = json.loads(ceph_site.toolbox(*ADMIN, "zone", "get"))["system_key"]
     keys = {"access-key": system_key["access_key"], "secret-key": system_key["secret_key"]}
-    assert secret(ceph_site, "world-keys") == keys
+    assert secret_data(ceph_site, "world-keys") == keys
 
     ceph_site.kubectl("delete", "secret/world-keys")
     wait_until(lambda: "world-keys" in ceph_site.names("secrets"), 60, "the Secret is back")
-    assert secret(ceph_site, "world-keys") == keys
+    assert secret_data(ceph_site, "world-keys") == keys
 
 
 def test_the_store_serves_its_user(ceph_site: Site, lab: Cluster) -> None:
-    user_secret = secret(ceph_site, "rook-ceph-object-user-paris-s3-marie")
+    user_secret = secret_data(ceph_site, "rook-ceph-object-user-paris-s3-marie")
     keys = {
         "AWS_ACCESS_KEY_ID": user_secret["AccessKey"],
         "AWS_SECRET_ACCESS_KEY": user_secret["SecretKey"],
@@ -111,7 +115,7 @@ def test_an_account_has_the_id_and_the_secret_that_rook_gives_it(ceph_site: Site
     assert root["account_id"] == status["accountID"] == f"RGW{int(uid[-12:] + uid[:2], 16):017d}"
     assert status["rootAccountSecretName"] == "rook-ceph-object-root-user-sales"
     assert (
-        secret(ceph_site, status["rootAccountSecretName"])["SecretKey"]
+        secret_data(ceph_site, status["rootAccountSecretName"])["SecretKey"]
         == root["keys"][0]["secret_key"]
     )
 
@@ -121,7 +125,7 @@ def test_a_zone_waits_for_its_store_and_then_goes_with_its_pools(ceph_site: Site
     wait_until(
         lambda: "CephObjectStores: [paris-s3]" in str(statuses(ceph_site)["paris"]), 60, "it waits"
     )
-    ceph_site.kubectl("delete", "--filename=-", "--wait=false", stdin=manifests())
+    ceph_site.kubectl("delete", "--filename=-", "--wait=false", stdin=manifests_yaml())
     eventually(lambda: statuses(ceph_site), 300, good=lambda found: not found, pause=2)
     assert [name for name in ceph_site.ceph("osd", "pool", "ls") if name.startswith("paris")] == []
     assert "world" in ceph_site.toolbox("radosgw-admin", "realm", "list")

@@ -40,7 +40,9 @@ HOUR = 3600.0
 
 
 @pytest.fixture
-def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
+def ceph_cluster(
+    control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[dict[str, Any]]:
     """Yield the manifest of a CephCluster, in a new namespace."""
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
     namespace = f"spare-{uuid.uuid4().hex[:8]}"
@@ -51,7 +53,7 @@ def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterato
     client.delete("Namespace", namespace)
 
 
-def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
+def run_daemon_module(ceph_cluster: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
     """Run the daemon module for osd.0 on `node`. `more` adds to the OSD's description."""
     osd_description = {
         "type": "osd",
@@ -61,7 +63,7 @@ def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
         **more,
     }
     parameters = {
-        "cluster": raw,
+        "cluster": ceph_cluster,
         "node": node,
         "fsid": str(facts.OUR_FSID),
         "conf": {},
@@ -72,9 +74,9 @@ def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
     return ceph_kubernetes_daemon._reconcile(parameters, check=False)
 
 
-def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, Any]:
+def node_reports(ceph_cluster: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, Any]:
     """Return the fact reports of all ready nodes, as if collected `later` seconds from now."""
-    cluster = kubernetes_cluster.parse(raw)
+    cluster = kubernetes_cluster.parse(ceph_cluster)
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(cluster.namespace))
     snapshot = kubernetes_daemons.Snapshot(
         cluster=cluster,
@@ -95,12 +97,16 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
     }
 
 
-def removed(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> list[tuple[str, str]]:
+def planned_removals(
+    ceph_cluster: dict[str, Any], *nodes: str, later: float = 0.0
+) -> list[tuple[str, str]]:
     """Return the id and host of each OSD that the plan removes, `later` seconds from now.
 
     Ceph reports osd.0 as down, out and safe to destroy.
     """
-    outcome = Outcome(ok=True, run="", playbook="", reports=reports(raw, *nodes, later=later))
+    outcome = Outcome(
+        ok=True, run="", playbook="", reports=node_reports(ceph_cluster, *nodes, later=later)
+    )
     hosts = build_facts([Member(name=HostName(name), pods=True) for name in nodes], outcome).hosts
     osd = Osd(id=OsdId(0), uuid=facts.osd_uuid(0), up=False)
     cluster_facts = Facts(
@@ -113,17 +119,17 @@ def removed(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> list[tuple[
 
 @pytest.mark.parametrize("node", ["node-a", "node-gone"])
 def test_only_its_deployment_is_removed_and_only_after_an_hour(
-    raw: dict[str, Any], node: str
+    ceph_cluster: dict[str, Any], node: str
 ) -> None:
-    api = kubernetes_api.Api(raw["metadata"]["namespace"])
-    daemon(raw, node)
+    api = kubernetes_api.Api(ceph_cluster["metadata"]["namespace"])
+    run_daemon_module(ceph_cluster, node)
     assert [body["metadata"]["name"] for body in api.list("Deployment")] == ["rook-ceph-osd-0"]
     before = {body["metadata"]["name"] for body in (*api.list("Secret"), *api.list("ConfigMap"))}
 
-    assert removed(raw, "node-a", "node-b") == []
-    assert removed(raw, "node-a", "node-b", later=HOUR) == [("0", "node-a")]
+    assert planned_removals(ceph_cluster, "node-a", "node-b") == []
+    assert planned_removals(ceph_cluster, "node-a", "node-b", later=HOUR) == [("0", "node-a")]
 
-    assert daemon(raw, "node-a", state="absent", data="keep")["changed"]
+    assert run_daemon_module(ceph_cluster, "node-a", state="absent", data="keep")["changed"]
     assert api.list("Deployment") == []
     after = {body["metadata"]["name"] for body in (*api.list("Secret"), *api.list("ConfigMap"))}
     assert after == before

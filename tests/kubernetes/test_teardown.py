@@ -51,12 +51,12 @@ LETTER = "a note that has to outlive the cluster"
 
 
 @pytest.fixture(scope="module")
-def kept() -> dict[str, Any]:
+def shared_values() -> dict[str, Any]:
     """Return a dict in which the tests pass values to later tests."""
     return {}
 
 
-def condition(site: Site, kind: str) -> dict[str, Any]:
+def condition_of_type(site: Site, kind: str) -> dict[str, Any]:
     """Return the CephCluster's condition of this type, or {} if it has none."""
     listed = site.status().get("conditions") or []
     return next((entry for entry in listed if entry["type"] == kind), {})
@@ -69,11 +69,11 @@ def scale(site: Site, count: int, *words: str) -> None:
 
 @pytest.mark.long
 def test_dependents_block_a_deletion_and_nothing_is_touched(
-    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, shared_values: dict[str, Any]
 ) -> None:
     ceph_site.wait_until_healthy()
-    kept["spec"] = ceph_site.get("cephcluster/rook-ceph")["spec"]
-    kept["fsid"] = ceph_site.ceph("status")["fsid"]
+    shared_values["spec"] = ceph_site.get("cephcluster/rook-ceph")["spec"]
+    shared_values["fsid"] = ceph_site.ceph("status")["fsid"]
     kubectl_apply(ceph_site, POOL)
     # Wait until the pool is ready. The next test stops the operator and deletes this object, so the
     # pool could not be completed later.
@@ -83,9 +83,11 @@ def test_dependents_block_a_deletion_and_nothing_is_touched(
     before = pod_uids(ceph_site)
     delete_cluster(ceph_site)
     wait_until(
-        lambda: condition(ceph_site, "DeletionIsBlocked") != {}, 60, "the deletion is blocked"
+        lambda: condition_of_type(ceph_site, "DeletionIsBlocked") != {},
+        60,
+        "the deletion is blocked",
     )
-    blocked = condition(ceph_site, "DeletionIsBlocked")
+    blocked = condition_of_type(ceph_site, "DeletionIsBlocked")
     assert (blocked["status"], blocked["reason"]) == ("True", "ObjectHasDependents")
     assert blocked["message"] == (
         'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: '
@@ -98,9 +100,9 @@ def test_dependents_block_a_deletion_and_nothing_is_touched(
 
 @pytest.mark.long
 def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
-    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, shared_values: dict[str, Any]
 ) -> None:
-    kept["identity"] = [ceph_site.get(name) for name in IDENTITY]
+    shared_values["identity"] = [ceph_site.get(name) for name in IDENTITY]
     scale(ceph_site, 0, "rook-ceph-operator")
     wait_until(
         lambda: pod_uids(ceph_site, "app=rook-ceph-operator") == {}, 90, "the operator has ended"
@@ -111,7 +113,10 @@ def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
         180,
         "no daemon runs: nobody writes to the disks",
     )
-    kept["disks"], kept["folders"] = footprint.disk_digests(lab), footprint.data_dir_digests(lab)
+    shared_values["disks"], shared_values["folders"] = (
+        footprint.disk_digests(lab),
+        footprint.data_dir_digests(lab),
+    )
     without_finalizers = ("--type", "merge", "--patch", '{"metadata": {"finalizers": null}}')
     ceph_site.kubectl(
         "patch", "cephblockpool", "replicapool", *without_finalizers
@@ -121,20 +126,20 @@ def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
     wait_until(lambda: is_cluster_gone(ceph_site), 600, "the CephCluster is gone")
     wait_until(lambda: owned_objects(ceph_site) == [], 90, "all that it owned went with it")
     assert ceph_site.names("secrets", "rook_cluster=rook-ceph") == []
-    assert footprint.disk_digests(lab) == kept["disks"]
-    assert footprint.data_dir_digests(lab) == kept["folders"]
+    assert footprint.disk_digests(lab) == shared_values["disks"]
+    assert footprint.data_dir_digests(lab) == shared_values["folders"]
 
 
 @pytest.mark.long
 def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
-    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, shared_values: dict[str, Any]
 ) -> None:
-    kubectl_apply(ceph_site, cluster_manifest(kept["spec"]))
+    kubectl_apply(ceph_site, cluster_manifest(shared_values["spec"]))
     wait_until(
         lambda: STALE in ceph_site.status().get("message", ""), 180, "the refusal is in the status"
     )
     message = ceph_site.status()["message"]
-    assert f"{kept['fsid']} (" in message
+    assert f"{shared_values['fsid']} (" in message
     stores = footprint.data_dir_digests(lab, "mon-*")
     for place in {name.partition("/")[0] for name in stores}:
         node, _, folder = place.partition(":")
@@ -145,20 +150,22 @@ def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
     # The "look" is the gathering of facts, which starts Jobs on the nodes.
     wait_until(lambda: ceph_site.jobs_and_their_pods() == [], 60, "no pod of the look is left")
     assert ceph_site.status()["state"] == "Error"
-    old_cluster_files = footprint.data_dir_digests(lab, "mon-*", f"rook-ceph/{kept['fsid']}_*")
+    old_cluster_files = footprint.data_dir_digests(
+        lab, "mon-*", f"rook-ceph/{shared_values['fsid']}_*"
+    )
     assert old_cluster_files == {
-        name: text for name, text in kept["folders"].items() if name in old_cluster_files
+        name: text for name, text in shared_values["folders"].items() if name in old_cluster_files
     }
     assert {name.partition("/")[0].partition(":")[2] for name in old_cluster_files} >= {
         "mon-a",
         "rook-ceph",
     }
-    assert footprint.disk_digests(lab) == kept["disks"]
+    assert footprint.disk_digests(lab) == shared_values["disks"]
 
 
 @pytest.mark.long
 def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
-    ceph_site: Site, lab: Cluster, kept: dict[str, Any]
+    ceph_site: Site, lab: Cluster, shared_values: dict[str, Any]
 ) -> None:
     ceph_site.patch(CLEANUP_CONFIRMED)
     delete_cluster(ceph_site)
@@ -167,21 +174,21 @@ def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
     )
     ceph_site.patch({"cleanupPolicy": {"confirmation": None}})
     wait_until_cluster_gone(ceph_site)
-    assert footprint.disk_digests(lab) == kept["disks"]
+    assert footprint.disk_digests(lab) == shared_values["disks"]
     after = footprint.data_dir_digests(lab)
-    assert {name: after.get(name) for name in kept["folders"]} == kept["folders"]
+    assert {name: after.get(name) for name in shared_values["folders"]} == shared_values["folders"]
 
 
 @pytest.mark.long
 def test_with_its_secret_and_its_map_the_old_cluster_comes_back(
-    ceph_site: Site, kept: dict[str, Any]
+    ceph_site: Site, shared_values: dict[str, Any]
 ) -> None:
     """The mons' Secret and ConfigMap from a backup revive the cluster whose data was kept."""
-    kubectl_apply(ceph_site, *map(restored, kept["identity"]))
-    kubectl_apply(ceph_site, cluster_manifest(kept["spec"]))
+    kubectl_apply(ceph_site, *map(as_in_backup, shared_values["identity"]))
+    kubectl_apply(ceph_site, cluster_manifest(shared_values["spec"]))
     ceph_site.wait_until_healthy()
     ceph_site.restart_toolbox()
-    assert ceph_site.ceph("status")["fsid"] == kept["fsid"]
+    assert ceph_site.ceph("status")["fsid"] == shared_values["fsid"]
     assert ceph_site.toolbox("rados", "--pool", "replicapool", "get", "letter", "-") == LETTER
     uid = ceph_site.get("cephcluster/rook-ceph")["metadata"]["uid"]
     for name in IDENTITY:
@@ -189,7 +196,7 @@ def test_with_its_secret_and_its_map_the_old_cluster_comes_back(
         assert owner["uid"] == uid
 
 
-def restored(raw: dict[str, Any]) -> dict[str, Any]:
+def as_in_backup(raw: dict[str, Any]) -> dict[str, Any]:
     """Return the object as a backup has it, without the fields that the API server added."""
     metadata = {name: raw["metadata"][name] for name in ("name", "namespace")}
     rest = {name: value for name, value in raw.items() if name in ("type", "data")}
@@ -219,7 +226,7 @@ def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
     delete_cluster(ceph_site)
     wait_until_cluster_gone(ceph_site)
     assert ceph_site.get("jobs")["items"] == []
-    wait_until(lambda: privileged(ceph_site) == [], 60, "no pod with privileges is left")
+    wait_until(lambda: privileged_pods(ceph_site) == [], 60, "no pod with privileges is left")
     after = footprint.disk_digests(lab)
     assert {name: after[name] for name in before.keys() - ours} == {
         name: before[name] for name in before.keys() - ours
@@ -245,7 +252,7 @@ def foreign_disk(lab: Cluster, node: str) -> None:
     hosts.rescan_disks(lab.lab, node)
 
 
-def privileged(site: Site) -> list[str]:
+def privileged_pods(site: Site) -> list[str]:
     """Return the names of the pods that have a privileged container."""
     return [
         pod["metadata"]["name"]

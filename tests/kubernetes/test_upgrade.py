@@ -73,7 +73,7 @@ def destroy_cluster(site: Site) -> None:
 
 
 @pytest.fixture(scope="module")
-def old(site: Site) -> Site:
+def reef_site(site: Site) -> Site:
     """Return the site with a cluster of Ceph 18, which has a filesystem and an object store."""
     if site.cluster is None:
         pytest.skip("it destroys the cluster, and needs the lab's image of Ceph 18")
@@ -104,13 +104,13 @@ def until_status_says(site: Site, words: str) -> None:
     wait_for(site.status, lambda status: words in status.get("message", ""))
 
 
-def upgraded(site: Site) -> list[str]:
+def upgraded_types(site: Site) -> list[str]:
     """Return the daemon types of which at least one daemon runs the new Ceph version."""
     versions = site.ceph("versions")
     return [kind for kind in ORDER if any(NEW in text for text in versions.get(kind, ()))]
 
 
-def started(site: Site, kind: str) -> list[str]:
+def pod_creation_times(site: Site, kind: str) -> list[str]:
     """Return the creation times of the pods of one daemon type, oldest first."""
     daemon_pods = site.get("pods", "--selector", f"app=rook-ceph-{kind}")["items"]
     return sorted(pod["metadata"]["creationTimestamp"] for pod in daemon_pods)
@@ -133,91 +133,99 @@ def writing_files(shell: use.Shell) -> Iterator[None]:
     use.run_files_client(shell, "read", writer.result())
 
 
-def upgrade(site: Site, *words: str) -> None:
+def run_upgrade_command(site: Site, *words: str) -> None:
     """Run `orchestrator upgrade` with these arguments in this process."""
     result = CliRunner().invoke(cli, ["upgrade", *words, "--kubeconfig", str(site.kubeconfig)])
     assert result.exit_code == 0, result.output
 
 
-def test_the_plan_shows_the_path_before_the_manifest_is_applied(old: Site) -> None:
+def test_the_plan_shows_the_path_before_the_manifest_is_applied(reef_site: Site) -> None:
     newer = json.dumps(small_cluster(operator_image.CEPH))
     # Exit code 10 means that the plan has changes.
-    text = old.orchestrator("plan", "-f", "-", stdin=newer, code=10)
+    text = reef_site.orchestrator("plan", "-f", "-", stdin=newer, code=10)
     tag = operator_image.CEPH.rpartition(":v")[2]  # a preview does not look into the image
     assert f"upgrade from Ceph {OLD} to {tag}" in text
     assert re.findall(r"(?:now|later) +(\w+) +0 of", text) == list(ORDER)
-    assert upgraded(old) == []
-    detected = old.get("configmap/rook-ceph-detect-version")["data"]
+    assert upgraded_types(reef_site) == []
+    detected = reef_site.get("configmap/rook-ceph-detect-version")["data"]
     assert detected["image"] == operator_image.OLDER_CEPH  # it did not act as the operator
 
 
-def test_clients_lose_nothing_in_an_upgrade(old: Site, record_property: Any) -> None:
-    shell = shell_of(old)
+def test_clients_lose_nothing_in_an_upgrade(reef_site: Site, record_property: Any) -> None:
+    shell = shell_of(reef_site)
     with witness.verified_writes(shell) as client:
-        upgrade(old, "pause", "--before", "mds")
-        old.patch({"cephVersion": {"image": operator_image.CEPH}})
-        until_status_says(old, "Processing OSD")
-        assert old.names("jobs", "app=rook-ceph-try-image") == []
-        upgraded_pods = pod_uids(old, "app in (rook-ceph-mon,rook-ceph-mgr)")
-        old.kill(*old.operator_pods())
+        run_upgrade_command(reef_site, "pause", "--before", "mds")
+        reef_site.patch({"cephVersion": {"image": operator_image.CEPH}})
+        until_status_says(reef_site, "Processing OSD")
+        assert reef_site.names("jobs", "app=rook-ceph-try-image") == []
+        upgraded_pods = pod_uids(reef_site, "app in (rook-ceph-mon,rook-ceph-mgr)")
+        reef_site.kill(*reef_site.operator_pods())
 
-        until_status_says(old, "paused before the next mds")
-        assert upgraded(old) == ["mon", "mgr", "osd"]
-        assert old.ceph("osd", "dump")["require_osd_release"] == "reef"
-        assert "noautoscale" in old.ceph("osd", "dump")["flags_set"]
+        until_status_says(reef_site, "paused before the next mds")
+        assert upgraded_types(reef_site) == ["mon", "mgr", "osd"]
+        assert reef_site.ceph("osd", "dump")["require_osd_release"] == "reef"
+        assert "noautoscale" in reef_site.ceph("osd", "dump")["flags_set"]
 
         with writing_files(shell):
-            upgrade(old, "resume")
-            wait_until_ready(old, demo.NAME, *FILESYSTEM_AND_STORE)
+            run_upgrade_command(reef_site, "resume")
+            wait_until_ready(reef_site, demo.NAME, *FILESYSTEM_AND_STORE)
     record_property("acknowledged", client.acknowledged)
     record_property("longest_pause", client.longest_pause)
     # The operator that took over did not restart the mons and mgrs again.
-    assert upgraded_pods.items() <= pod_uids(old).items()
+    assert upgraded_pods.items() <= pod_uids(reef_site).items()
 
 
-def test_all_daemons_were_upgraded_in_cephs_order(old: Site) -> None:
+def test_all_daemons_were_upgraded_in_cephs_order(reef_site: Site) -> None:
     wait_until(
-        lambda: OLD not in str(old.ceph("versions")), 120, "Ceph has forgotten the old gateway"
+        lambda: OLD not in str(reef_site.ceph("versions")),
+        120,
+        "Ceph has forgotten the old gateway",
     )
-    assert upgraded(old) == list(ORDER)
-    moments = [moment for kind in (*ORDER, "crashcollector") for moment in started(old, kind)]
+    assert upgraded_types(reef_site) == list(ORDER)
+    moments = [
+        moment
+        for kind in (*ORDER, "crashcollector")
+        for moment in pod_creation_times(reef_site, kind)
+    ]
     assert moments == sorted(moments)
-    assert operator_image.OLDER_CEPH not in old.kubectl("get", "deployments", "--output", "wide")
-    assert old.ceph("osd", "dump")["require_osd_release"] == "tentacle"
-    assert "noautoscale" not in old.ceph("osd", "dump")["flags_set"]
+    assert operator_image.OLDER_CEPH not in reef_site.kubectl(
+        "get", "deployments", "--output", "wide"
+    )
+    assert reef_site.ceph("osd", "dump")["require_osd_release"] == "tentacle"
+    assert "noautoscale" not in reef_site.ceph("osd", "dump")["flags_set"]
 
 
-def test_osds_stopped_one_by_one_and_the_mons_knew_at_once(old: Site) -> None:
+def test_osds_stopped_one_by_one_and_the_mons_knew_at_once(reef_site: Site) -> None:
     """OSDs must stop one at a time, and each OSD must tell the mons that it is dead.
 
     Without that message, clients wait for timeouts.
     """
-    log = old.toolbox("ceph", "log", "last", "10000", "info", "cluster")
+    log = reef_site.toolbox("ceph", "log", "last", "10000", "info", "cluster")
     events = re.findall(r"osd\.(\d+) (?:\S+ )?(marked itself down and dead|failed|boot)", log)
     restarts = list(dropwhile(lambda event: event[1] == "boot", events))
     assert [what for _, what in restarts] == ["marked itself down and dead", "boot"] * 3
     assert sorted(osd for osd, _ in restarts[::2]) == ["0", "1", "2"]
 
 
-def test_standby_replay_was_off_while_the_mds_were_upgraded(old: Site) -> None:
-    now = old.ceph("fs", "get", "files")["mdsmap"]
+def test_standby_replay_was_off_while_the_mds_were_upgraded(reef_site: Site) -> None:
+    now = reef_site.ceph("fs", "get", "files")["mdsmap"]
     (active,) = (mds for mds in now["info"].values() if mds["state"] == "up:active")
     # `incarnation` is the epoch of the FSMap in which this MDS took its rank.
-    (at_failover,) = old.ceph("fs", "dump", str(active["incarnation"]))["filesystems"]
+    (at_failover,) = reef_site.ceph("fs", "dump", str(active["incarnation"]))["filesystems"]
     assert not at_failover["mdsmap"]["flags_state"]["allow_standby_replay"]
     assert now["flags_state"]["allow_standby_replay"]
 
 
-def test_the_time_of_each_part_is_recorded(old: Site) -> None:
-    stored = old.ceph("config-key", "dump", f"ceph-orchestrator/intents/upgrade/times/{NEW}/")
+def test_the_time_of_each_part_is_recorded(reef_site: Site) -> None:
+    stored = reef_site.ceph("config-key", "dump", f"ceph-orchestrator/intents/upgrade/times/{NEW}/")
     times = {key.rpartition("/")[2]: json.loads(text) for key, text in stored.items()}
     assert times.keys() == set(ORDER)
     assert all(float(timing["seconds"]) > 0 for timing in times.values())
 
 
-def test_the_upgraded_cluster_makes_room_for_the_example(old: Site) -> None:
+def test_the_upgraded_cluster_makes_room_for_the_example(reef_site: Site) -> None:
     """Destroy the upgraded cluster and build the example's again, for the files that follow."""
-    destroy_cluster(old)
-    demo.build(old.kubeconfig)
-    old.restart_toolbox()
-    assert upgraded(old) == ["mon", "mgr", "osd"]
+    destroy_cluster(reef_site)
+    demo.build(reef_site.kubeconfig)
+    reef_site.restart_toolbox()
+    assert upgraded_types(reef_site) == ["mon", "mgr", "osd"]

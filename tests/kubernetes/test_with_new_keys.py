@@ -36,7 +36,7 @@ def keys(site: Site) -> dict[str, str]:
     return {user["entity"]: digest(user["key"].encode()) for user in users}
 
 
-def secret(site: Site, name: str, field: str) -> bytes:
+def secret_value(site: Site, name: str, field: str) -> bytes:
     """Return one decoded value of a Secret."""
     return b64decode(site.get(f"secret/{name}")["data"][field])
 
@@ -50,7 +50,7 @@ def is_rotated(status: dict) -> bool:
 def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) -> None:
     shell = partial(ceph_site.toolbox, "bash", "-c")
     before, old_pods = keys(ceph_site), pod_uids(ceph_site)
-    mon_key = digest(secret(ceph_site, "rook-ceph-mon", "mon-secret"))
+    mon_key = digest(secret_value(ceph_site, "rook-ceph-mon", "mon-secret"))
     witness.create_pool(shell)
     with witness.verified_writes(shell) as client:
         daemon = {**SECOND, "keyType": "aes256k"}
@@ -64,7 +64,7 @@ def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) 
     assert [
         name for name in before if name.startswith(ROTATED) and after[name] == before[name]
     ] == []
-    assert digest(secret(ceph_site, "rook-ceph-mon", "mon-secret")) != mon_key
+    assert digest(secret_value(ceph_site, "rook-ceph-mon", "mon-secret")) != mon_key
     assert "AUTH_INSECURE_SERVICE_KEY_TYPE" not in ceph_site.ceph("health")["checks"]
     assert not old_pods.keys() & pod_uids(ceph_site).keys()
     assert all(osd["up"] for osd in ceph_site.ceph("osd", "dump")["osds"])
@@ -72,9 +72,9 @@ def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) 
 
 def test_the_old_csi_users_stay_until_the_manifest_gives_them_up(ceph_site: Site) -> None:
     key_digests = keys(ceph_site)
-    assert secret(ceph_site, "rook-csi-rbd-node", "userID") == b"csi-rbd-node.2"
+    assert secret_value(ceph_site, "rook-csi-rbd-node", "userID") == b"csi-rbd-node.2"
     assert (
-        digest(secret(ceph_site, "rook-csi-rbd-node", "userKey"))
+        digest(secret_value(ceph_site, "rook-csi-rbd-node", "userKey"))
         == key_digests["client.csi-rbd-node.2"]
     )
     assert "client.csi-rbd-node" in key_digests

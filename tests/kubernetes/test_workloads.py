@@ -19,7 +19,11 @@ from tests import guides
 from tests.kubernetes.site import Site
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.long, pytest.mark.usefixtures("lab", "applied")]
+pytestmark = [
+    pytest.mark.kubernetes,
+    pytest.mark.long,
+    pytest.mark.usefixtures("lab", "site_with_workloads"),
+]
 
 DRIVER, GATEWAYS = "cephcosidriver/ceph-cosi-driver", "cephnvmeofgateway/blocks"
 A, B = "rook-ceph-nvmeof-blocks-a", "rook-ceph-nvmeof-blocks-b"
@@ -35,7 +39,7 @@ NOWHERE = {
 
 
 @pytest.fixture(scope="module")
-def applied(ceph_site: Site) -> Iterator[None]:
+def site_with_workloads(ceph_site: Site) -> Iterator[None]:
     """Apply the guide's manifests with a placement that fits no node. Remove them at the end."""
     documents = guides.manifests_in_page("cosi-and-nvmeof.md")
     for document in documents:
@@ -45,19 +49,19 @@ def applied(ceph_site: Site) -> Iterator[None]:
     ceph_site.kubectl("apply", "--filename", "-", stdin=text)
     yield
     ceph_site.kubectl("delete", DRIVER, GATEWAYS, "--ignore-not-found")
-    for name in registered(ceph_site):
+    for name in registered_gateways(ceph_site):
         ceph_site.toolbox("ceph", "nvme-gw", "delete", name, *GROUP)
     ceph_site.kubectl("delete", "--ignore-not-found", "--filename", "-", stdin=text)
     ceph_site.wait_until_healthy()
 
 
-def registered(site: Site) -> list[str]:
+def registered_gateways(site: Site) -> list[str]:
     """Return the ids of the gateways that Ceph knows in the group."""
     shown = site.ceph("nvme-gw", "show", *GROUP)
     return sorted(gateway["gw-id"] for gateway in shown.get("Created Gateways:", ()))
 
 
-def patch(site: Site, name: str, **spec: Any) -> None:
+def patch_spec(site: Site, name: str, **spec: Any) -> None:
     site.kubectl("patch", name, "--type", "merge", "--patch", json.dumps({"spec": spec}))
 
 
@@ -83,7 +87,7 @@ def pod_of(site: Site, deployment: str) -> dict[str, Any]:
     return dict(site.get(f"deployment/{deployment}")["spec"]["template"]["spec"])
 
 
-def objects(site: Site) -> list[str]:
+def workload_objects(site: Site) -> list[str]:
     """Return `KIND NAME` for each Deployment, Service and ConfigMap of driver and gateways."""
     selector = "app in (rook-ceph-nvmeof,ceph-cosi-driver)"
     items = site.get("deployments,services,configmaps", "--selector", selector)["items"]
@@ -95,7 +99,7 @@ def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(ceph_site:
     until_status(ceph_site, GATEWAYS, "Progressing", "Unschedulable")
     driver, gateway = pod_of(ceph_site, "ceph-cosi-driver"), pod_of(ceph_site, A)
 
-    assert objects(ceph_site) == [
+    assert workload_objects(ceph_site) == [
         *(f"ConfigMap {name}-config" for name in (A, B)),
         *(f"Deployment {name}" for name in ("ceph-cosi-driver", A, B)),
         *(f"Service {name}" for name in (A, B)),
@@ -115,29 +119,29 @@ def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(ceph_site:
 
 def test_pods_get_ready_and_a_gateway_registers_with_ceph(ceph_site: Site) -> None:
     limits = {"limits": {"memory": "512Mi"}}
-    patch(ceph_site, DRIVER, image=PAUSE, objectProvisionerImage=PAUSE, placement=None)
+    patch_spec(ceph_site, DRIVER, image=PAUSE, objectProvisionerImage=PAUSE, placement=None)
     options = {"spdk": {"mem_size": "256"}}
     changed = {"ports": {"gatewayPort": 5600}, "nvmeofConfig": options, "resources": limits}
-    patch(ceph_site, GATEWAYS, image=PAUSE, placement=None, instances=1, **changed)
+    patch_spec(ceph_site, GATEWAYS, image=PAUSE, placement=None, instances=1, **changed)
     until_status(ceph_site, DRIVER, "Ready")
     until_status(ceph_site, GATEWAYS, "Ready")
     config = configparser.ConfigParser()
     config.read_string(ceph_site.get(f"configmap/{A}-config")["data"]["config"])
 
-    assert registered(ceph_site) == [A]
-    assert [name for name in objects(ceph_site) if B in name] == []
+    assert registered_gateways(ceph_site) == [A]
+    assert [name for name in workload_objects(ceph_site) if B in name] == []
     assert (config["gateway"]["port"], config["spdk"]["mem_size"]) == ("5600", "256")
     assert pod_of(ceph_site, A)["containers"][0]["resources"]["limits"] == limits["limits"]
 
 
 def test_the_network_of_the_node_makes_the_service_headless(ceph_site: Site) -> None:
-    patch(ceph_site, GATEWAYS, hostNetwork=True)
+    patch_spec(ceph_site, GATEWAYS, hostNetwork=True)
     until_status(ceph_site, GATEWAYS, "Ready")
     assert ceph_site.get(f"service/{A}")["spec"]["clusterIP"] == "None"
 
 
 def test_the_strategy_never_and_a_deletion_remove_the_objects(ceph_site: Site) -> None:
-    patch(ceph_site, DRIVER, deploymentStrategy="Never")
+    patch_spec(ceph_site, DRIVER, deploymentStrategy="Never")
     ceph_site.kubectl("delete", GATEWAYS)
     until_status(ceph_site, DRIVER, "Ready", "does not run")
-    assert objects(ceph_site) == []
+    assert workload_objects(ceph_site) == []

@@ -33,7 +33,7 @@ CARRIED = {
 }
 
 
-def members(collection_tarball: Path) -> list[str]:
+def tarball_paths(collection_tarball: Path) -> list[str]:
     """Return the paths of the files in the tarball."""
     with tarfile.open(collection_tarball) as archive:
         return [member.name for member in archive.getmembers() if member.isfile()]
@@ -55,7 +55,7 @@ def documents(collections_path: Path, kind: str) -> dict[str, Any]:
 
 
 def test_it_carries_the_content_and_nothing_made_by_tools(collection_tarball: Path) -> None:
-    file_names = members(collection_tarball)
+    file_names = tarball_paths(collection_tarball)
     folders = {name.partition("/")[0] for name in file_names if "/" in name}
     assert {"plugins", "roles", "playbooks", "meta"} <= folders <= CARRIED
     assert {name.rpartition("/")[0] for name in file_names if name.startswith("tests/")} == {

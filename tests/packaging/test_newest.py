@@ -51,15 +51,15 @@ class Newest:
 
 
 @pytest.fixture(scope="module")
-def newest(
+def newest_ansible(
     collections_path: Path, localhost_inventory: Path, tmp_path_factory: pytest.TempPathFactory
 ) -> Newest:
-    return installed(
+    return install_ansible(
         "ansible-core", (collections_path, localhost_inventory.parent), tmp_path_factory
     )
 
 
-def installed(
+def install_ansible(
     requirement: str, mounts: tuple[Path, ...], tmp_path_factory: pytest.TempPathFactory
 ) -> Newest:
     """Install an ansible-core for the lab host's Python, and return a runner for it."""
@@ -75,7 +75,7 @@ def installed(
     return Newest(image, core, (*mounts, content.root()))
 
 
-def settings(collections_path: Path) -> dict[str, str]:
+def ansible_environment(collections_path: Path) -> dict[str, str]:
     """Return the environment variables with which Ansible finds the collection."""
     return {
         "ANSIBLE_COLLECTIONS_PATH": str(collections_path),
@@ -85,33 +85,35 @@ def settings(collections_path: Path) -> dict[str, str]:
 
 
 def test_the_newest_ansible_runs_it(
-    newest: Newest, collections_path: Path, localhost_inventory: Path
+    newest_ansible: Newest, collections_path: Path, localhost_inventory: Path
 ) -> None:
-    env = settings(collections_path)
-    version_output = newest("python3", "-m", "ansible", "playbook", "--version", **env)
+    env = ansible_environment(collections_path)
+    version_output = newest_ansible("python3", "-m", "ansible", "playbook", "--version", **env)
     core_version = re.search(r"core (\d+)\.(\d+)\.", version_output)
     assert core_version
     assert (int(core_version[1]), int(core_version[2])) >= (2, 20), version_output
     playbook = ("python3", "-m", "ansible", "playbook", "-i", localhost_inventory)
-    newest(
+    newest_ansible(
         *playbook,
         "--syntax-check",
         *(f"ceph_orchestrator.ceph.{book}" for book in PLAYBOOK_NAMES),
         **env,
     )
-    out = newest(*playbook, "ceph_orchestrator.ceph.facts", **env)
+    out = newest_ansible(*playbook, "ceph_orchestrator.ceph.facts", **env)
     assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*changed=0 .*failed=0", out), out
     assert "DEPRECATION" not in out
 
 
-def test_the_newest_ansible_reads_every_document(newest: Newest, collections_path: Path) -> None:
-    env = settings(collections_path)
+def test_the_newest_ansible_reads_every_document(
+    newest_ansible: Newest, collections_path: Path
+) -> None:
+    env = ansible_environment(collections_path)
     doc = ("python3", "-m", "ansible", "doc", "-j")
     for kind in ("module", "filter"):
-        listing = newest(*doc, "-t", kind, "-l", "ceph_orchestrator.ceph", **env)
+        listing = newest_ansible(*doc, "-t", kind, "-l", "ceph_orchestrator.ceph", **env)
         names = sorted(json.loads(listing))
         assert names, kind
-        plugin_docs: dict[str, Any] = json.loads(newest(*doc, "-t", kind, *names, **env))
+        plugin_docs: dict[str, Any] = json.loads(newest_ansible(*doc, "-t", kind, *names, **env))
         assert set(plugin_docs) == set(names)
         assert all(
             entry["doc"] and entry["examples"] and entry["return"] for entry in plugin_docs.values()
@@ -124,19 +126,19 @@ def test_the_newest_ansible_reads_every_document(newest: Newest, collections_pat
 )
 def test_the_launcher_runs_the_newest_and_each_patched_release(
     release: str,
-    newest: Newest,
+    newest_ansible: Newest,
     collections_path: Path,
     localhost_inventory: Path,
     tmp_path_factory: pytest.TempPathFactory,
 ) -> None:
-    ansible = newest
-    if release != "newest" and not any(newest.core.glob(f"ansible_core-{release}.*")):
+    ansible = newest_ansible
+    if release != "newest" and not any(newest_ansible.core.glob(f"ansible_core-{release}.*")):
         mounts = (collections_path, localhost_inventory.parent)
-        ansible = installed(f"ansible-core=={release}.*", mounts, tmp_path_factory)
+        ansible = install_ansible(f"ansible-core=={release}.*", mounts, tmp_path_factory)
     (play := localhost_inventory.with_name("grouping.yml")).write_text(GROUPING)
     launch = ("python3", "-P", launcher.__file__, "/root/cache", collections_path)
     playbook = (*launch, ansible.core / "bin" / "ansible-playbook")
-    env = settings(collections_path)
+    env = ansible_environment(collections_path)
     out = ansible(*playbook, "-i", "a,b,c,d,e,f,", "-c", "local", "--forks", "2", play, **env)
     assert len(re.findall(r"ok=1 .*failed=0", out)) == 6, out
     out = ansible(*playbook, "-i", localhost_inventory, "ceph_orchestrator.ceph.facts", **env)

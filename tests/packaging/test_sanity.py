@@ -32,7 +32,7 @@ WITHOUT_SUBJECT = ("pslint", "shellcheck")
 
 
 @pytest.fixture
-def tree(collections_path: Path, tmp_path: Path) -> Path:
+def collection_copy(collections_path: Path, tmp_path: Path) -> Path:
     """Return a copy of the installed collection, which the tests may write to."""
     copied = tmp_path / "tree"
     shutil.copytree(collections_path, copied)
@@ -54,11 +54,13 @@ def home(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_it_finds_nothing(tree: Path, home: Path) -> None:
+def test_it_finds_nothing(collection_copy: Path, home: Path) -> None:
     version = f"{sys.version_info.major}.{sys.version_info.minor}"
     words = ("sanity", "--python", version, "--color", "no")
     skipped = (word for name in WITHOUT_SUBJECT for word in ("--skip-test", name))
     env = {"HOME": str(home), "LC_ALL": "C.UTF-8", "PATH": f"{VENV_BIN}:{os.environ['PATH']}"}
-    done = run_command(VENV_BIN / "ansible-test", *words, *skipped, cwd=tree, env=env, timeout=1400)
+    done = run_command(
+        VENV_BIN / "ansible-test", *words, *skipped, cwd=collection_copy, env=env, timeout=1400
+    )
     for name in ("validate-modules", "import", "pylint", "ansible-doc", "pep8"):
         assert f'Running sanity test "{name}"' in done.stdout + done.stderr

@@ -28,7 +28,7 @@ spec:
 
 
 @pytest.fixture(scope="module")
-def installed(wheel_file: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
+def venv_with_wheel(wheel_file: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
     """Install the wheel and its dependencies into an empty environment, and return it."""
     venv = create_environment(tmp_path_factory.mktemp("wheel"))
     venv.install(wheel_file)
@@ -36,7 +36,7 @@ def installed(wheel_file: Path, tmp_path_factory: pytest.TempPathFactory) -> Env
     return venv
 
 
-def names(wheel_file: Path) -> set[str]:
+def wheel_paths(wheel_file: Path) -> set[str]:
     """Return the paths of the files in the wheel."""
     return set(zipfile.ZipFile(wheel_file).namelist())
 
@@ -51,25 +51,27 @@ def test_the_wheel_carries_the_whole_collection_and_nothing_made_by_tools(wheel_
     ).stdout.split()
     carried = {
         name.removeprefix("orchestrator/content/")
-        for name in names(wheel_file)
+        for name in wheel_paths(wheel_file)
         if name.startswith("orchestrator/content/")
     }
     assert carried == {*listed, "galaxy.yml", "docs/troubleshooting.md"}
-    assert not [name for name in names(wheel_file) if name.endswith(".pyc") or "cache" in name]
+    assert not [
+        name for name in wheel_paths(wheel_file) if name.endswith(".pyc") or "cache" in name
+    ]
 
 
 def test_the_wheel_says_that_it_is_typed_and_has_what_the_report_needs(wheel_file: Path) -> None:
     wanted = {"py.typed", "report/page.html.j2", "report/page.css"}
-    assert {f"orchestrator/{name}" for name in wanted} <= names(wheel_file)
+    assert {f"orchestrator/{name}" for name in wanted} <= wheel_paths(wheel_file)
 
 
-def test_it_knows_its_version(installed: Environment) -> None:
-    out = installed.run("orchestrator", "--version").stdout
+def test_it_knows_its_version(venv_with_wheel: Environment) -> None:
+    out = venv_with_wheel.run("orchestrator", "--version").stdout
     assert out == f"orchestrator, version {__version__}\n"
 
 
 def test_it_looks_at_hosts_with_its_own_playbooks(
-    installed: Environment, localhost_inventory: Path
+    venv_with_wheel: Environment, localhost_inventory: Path
 ) -> None:
     """The installed wheel must collect facts with its own playbooks.
 
@@ -77,7 +79,7 @@ def test_it_looks_at_hosts_with_its_own_playbooks(
     lab. Both results are possible only if facts were collected.
     """
     words = ("-f", "cluster.yaml", "-i", localhost_inventory, "-o", "json")
-    done = installed.run("orchestrator", "plan", *words, code=None)
+    done = venv_with_wheel.run("orchestrator", "plan", *words, code=None)
     # 3 means that the plan is blocked, and 10 that it has changes.
     assert done.returncode in {3, 10}, done.stderr
     plan = json.loads(done.stdout)
@@ -85,25 +87,27 @@ def test_it_looks_at_hosts_with_its_own_playbooks(
 
 
 def test_its_playbooks_roles_and_argument_specs_load(
-    installed: Environment, localhost_inventory: Path
+    venv_with_wheel: Environment, localhost_inventory: Path
 ) -> None:
     code = (
         "from pathlib import Path; from orchestrator.ansible import content;"
         "print(content.link_collection(Path('collections').resolve()), content.root())"
     )
-    path, root = installed.run("python", "-c", code).stdout.split()
+    path, root = venv_with_wheel.run("python", "-c", code).stdout.split()
     env = {"ANSIBLE_COLLECTIONS_PATH": path}
     books = sorted(str(book) for book in (Path(root) / "playbooks").glob("*.yml"))
     assert len(books) >= 6
-    installed.run("ansible-playbook", "--syntax-check", "-i", localhost_inventory, *books, **env)
-    listing = installed.run("ansible-doc", "-t", "role", "-l", "-j", **env).stdout
+    venv_with_wheel.run(
+        "ansible-playbook", "--syntax-check", "-i", localhost_inventory, *books, **env
+    )
+    listing = venv_with_wheel.run("ansible-doc", "-t", "role", "-l", "-j", **env).stdout
     roles = {name.rpartition(".")[2] for name in json.loads(listing)}
     assert roles == {role.name for role in (ROOT / "roles").iterdir()}
 
 
-def test_bash_completes_commands_and_options(installed: Environment) -> None:
-    script = installed.run("orchestrator", _ORCHESTRATOR_COMPLETE="bash_source").stdout
-    (installed.home / "complete.sh").write_text(script)
+def test_bash_completes_commands_and_options(venv_with_wheel: Environment) -> None:
+    script = venv_with_wheel.run("orchestrator", _ORCHESTRATOR_COMPLETE="bash_source").stdout
+    (venv_with_wheel.home / "complete.sh").write_text(script)
     typed = (
         "source complete.sh; COMP_WORDS=(orchestrator sta); COMP_CWORD=1;"
         "_orchestrator_completion orchestrator sta orchestrator; echo ${COMPREPLY[@]};"
@@ -111,11 +115,11 @@ def test_bash_completes_commands_and_options(installed: Environment) -> None:
         "COMP_WORDS=(orchestrator run --time); COMP_CWORD=2;"
         "_orchestrator_completion orchestrator --time run; echo ${COMPREPLY[@]}"
     )
-    path = f"{installed.directory / 'bin'}:/usr/bin:/bin"
+    path = f"{venv_with_wheel.directory / 'bin'}:/usr/bin:/bin"
     done = subprocess.run(
         ["/bin/bash", "-c", typed],
-        cwd=installed.home,
-        env={"PATH": path, "HOME": str(installed.home)},
+        cwd=venv_with_wheel.home,
+        env={"PATH": path, "HOME": str(venv_with_wheel.home)},
         capture_output=True,
         text=True,
         check=True,
@@ -124,6 +128,6 @@ def test_bash_completes_commands_and_options(installed: Environment) -> None:
 
 
 @pytest.mark.parametrize("shell", ["zsh", "fish"])
-def test_other_shells_get_their_script(installed: Environment, shell: str) -> None:
-    script = installed.run("orchestrator", _ORCHESTRATOR_COMPLETE=f"{shell}_source").stdout
+def test_other_shells_get_their_script(venv_with_wheel: Environment, shell: str) -> None:
+    script = venv_with_wheel.run("orchestrator", _ORCHESTRATOR_COMPLETE=f"{shell}_source").stdout
     assert f"_ORCHESTRATOR_COMPLETE={shell}_complete" in script

@@ -74,7 +74,7 @@ def test_any_damage_is_repaired_and_the_majority_kept(
     units = [unit for machine in machines.machines.values() for unit in machine.units.values()]
     for kind in damage:
         unit = data.draw(st.sampled_from(units))
-        harm(unit, kind)
+        damage_daemon(unit, kind)
     the_world.cache.facts.clear()
     machines.lowest_quorum.clear()
     had_quorum = bool(machines.quorum())
@@ -117,7 +117,7 @@ def test_a_mon_with_an_unusable_store_delays_nothing(
     assert codes == ([] if store == "broken" else ["MonStoreUnusable"])
 
 
-def harm(unit: object, kind: str) -> None:
+def damage_daemon(unit: object, kind: str) -> None:
     """Damage a simulated daemon in one of five ways."""
     changes = {
         "stop": ("active", "inactive"),

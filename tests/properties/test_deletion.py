@@ -24,7 +24,7 @@ WORDS = {"confirmation": "yes-really-destroy-data"}
 SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
 
 
-def made() -> tuple[Machines, World]:
+def build_cluster() -> tuple[Machines, World]:
     """Build a simulated cluster with some leftovers.
 
     One host also has a disk and a stopped OSD of another cluster. A mon was removed from
@@ -44,7 +44,7 @@ def made() -> tuple[Machines, World]:
     return machines, the_world
 
 
-def turned(the_world: World, *, deleting: bool, **spec: object) -> None:
+def replace_manifest(the_world: World, *, deleting: bool, **spec: object) -> None:
     """Replace the manifest, mark it as being deleted or not, and drop the cached facts."""
     wanted = replace(make_ceph_cluster(**{**SPEC, **spec}), deleting=deleting)
     assert isinstance(the_world.specs, FakeSpecs)
@@ -52,7 +52,7 @@ def turned(the_world: World, *, deleting: bool, **spec: object) -> None:
     the_world.cache.facts.clear()
 
 
-def deleted(machines: Machines, the_world: World, cuts: list[int]) -> None:
+def delete_with_interruptions(machines: Machines, the_world: World, cuts: list[int]) -> None:
     """Run the deletion, interrupted once for each cut, and check that it ends."""
     for cut in cuts:
         machines.cut_after = cut
@@ -63,7 +63,7 @@ def deleted(machines: Machines, the_world: World, cuts: list[int]) -> None:
     assert the_world.identities.remembered(the_world.specs.cluster.key) is None  # type: ignore[attr-defined]
 
 
-def theirs(machines: Machines) -> tuple[Disk, Unit]:
+def foreign_disk_and_osd(machines: Machines) -> tuple[Disk, Unit]:
     """Return a copy of the other cluster's disk and OSD."""
     machine = machines.machines["store-2"]
     return copy.deepcopy((machine.disks[-1], machine.units["osd.7"]))
@@ -72,26 +72,30 @@ def theirs(machines: Machines) -> tuple[Disk, Unit]:
 @settings(max_examples=40)
 @given(cuts=st.lists(st.integers(0, 25), max_size=3))
 def test_a_cluster_deleted_without_confirmation_comes_back_unchanged(cuts: list[int]) -> None:
-    machines, the_world = made()
-    before, other = copy.deepcopy(machines.osds), theirs(machines)
-    turned(the_world, deleting=True)
-    deleted(machines, the_world, cuts)
+    machines, the_world = build_cluster()
+    before, other = copy.deepcopy(machines.osds), foreign_disk_and_osd(machines)
+    replace_manifest(the_world, deleting=True)
+    delete_with_interruptions(machines, the_world, cuts)
     units = [unit for machine in machines.machines.values() for unit in machine.units.values()]
     assert not any(unit.active == "active" or unit.enabled or unit.record for unit in units)
     assert not any(machine.conf for machine in machines.machines.values())
-    turned(the_world, deleting=False)
+    replace_manifest(the_world, deleting=False)
     assert run_until_converged(the_world).plan.converged
-    assert (len(machines.fsids), machines.osds, theirs(machines)) == (1, before, other)
+    assert (len(machines.fsids), machines.osds, foreign_disk_and_osd(machines)) == (
+        1,
+        before,
+        other,
+    )
     assert len(machines.quorum()) == 3
 
 
 @settings(max_examples=40)
 @given(cuts=st.lists(st.integers(0, 25), max_size=3))
 def test_a_confirmed_deletion_leaves_nothing_and_the_next_cluster_is_new(cuts: list[int]) -> None:
-    machines, the_world = made()
-    other = theirs(machines)
-    turned(the_world, deleting=True, cleanupPolicy=WORDS)
-    deleted(machines, the_world, cuts)
+    machines, the_world = build_cluster()
+    other = foreign_disk_and_osd(machines)
+    replace_manifest(the_world, deleting=True, cleanupPolicy=WORDS)
+    delete_with_interruptions(machines, the_world, cuts)
     assert [unit for machine in machines.machines.values() for unit in machine.units] == ["osd.7"]
     osd_disks = [
         disk.name for machine in machines.machines.values() for disk in machine.disks if disk.osd
@@ -99,16 +103,16 @@ def test_a_confirmed_deletion_leaves_nothing_and_the_next_cluster_is_new(cuts: l
     assert osd_disks == ["sdx"]
     assert [mon["fsid"] for mon in machines.machines["store-4"].put_aside] == [OTHER]
     assert machines.machines["store-1"].crash_dumps == 0
-    assert theirs(machines) == other
+    assert foreign_disk_and_osd(machines) == other
 
 
 @settings(max_examples=20)
 @given(silent=st.integers(1, 3))
 def test_the_identity_is_kept_while_a_host_is_silent(silent: int) -> None:
     """The deletion waits for an unreachable host, and remembers the cluster's fsid meanwhile."""
-    machines, the_world = made()
+    machines, the_world = build_cluster()
     machines.machines[f"store-{silent}"].reachable = False
-    turned(the_world, deleting=True, cleanupPolicy=WORDS)
+    replace_manifest(the_world, deleting=True, cleanupPolicy=WORDS)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     result = converge(key, the_world, WAIT_LIMIT)
     assert [reason.host for reason in result.plan.blocked] == [f"store-{silent}"]
@@ -117,15 +121,15 @@ def test_the_identity_is_kept_while_a_host_is_silent(silent: int) -> None:
     assert (status["phase"], f"store-{silent}" in status["message"]) == ("Deleting", True)
     machines.machines[f"store-{silent}"].reachable = True
     the_world.cache.facts.clear()
-    deleted(machines, the_world, [])
+    delete_with_interruptions(machines, the_world, [])
 
 
 def test_a_wipe_without_a_stored_identity_ends_beside_the_disk_of_another_cluster() -> None:
-    machines, the_world = made()
-    turned(the_world, deleting=True)
-    deleted(machines, the_world, [])
-    turned(the_world, deleting=True, cleanupPolicy=WORDS)
-    deleted(machines, the_world, [])
+    machines, the_world = build_cluster()
+    replace_manifest(the_world, deleting=True)
+    delete_with_interruptions(machines, the_world, [])
+    replace_manifest(the_world, deleting=True, cleanupPolicy=WORDS)
+    delete_with_interruptions(machines, the_world, [])
     osd_disks = [
         disk.name for machine in machines.machines.values() for disk in machine.disks if disk.osd
     ]

@@ -58,7 +58,7 @@ class Room:
         return len(self.machines.quorum()) == len(self.machines.members_in_map) > 2
 
 
-def begun() -> Room:
+def running_simulation() -> Room:
     """Return a simulation in which a cluster with three mons runs."""
     machines = simulated_hosts(hosts=HOSTS, disks=0)
     the_world = make_world(make_ceph_cluster(mon={"count": 3}, mgr={"count": 1}), machines)
@@ -75,7 +75,7 @@ HOURS = st.tuples(st.just("hours"), st.integers(1, 3))
 EVENTS = st.lists(st.one_of(COUNTS, TROUBLES, CUTS, HOURS), max_size=8)
 
 
-def happen(found: Room, kind: str, value: object) -> None:
+def apply_event(found: Room, kind: str, value: object) -> None:
     """Apply one of the `EVENTS`. A host goes away only if the quorum can afford it."""
     machine = found.machines.machines.get(str(value))
     match kind, value:
@@ -98,9 +98,9 @@ def happen(found: Room, kind: str, value: object) -> None:
 def test_no_sequence_of_counts_failures_and_interruptions_loses_the_majority(
     events: list[tuple[str, object]],
 ) -> None:
-    simulation = begun()
+    simulation = running_simulation()
     for kind, value in events:
-        happen(simulation, kind, value)
+        apply_event(simulation, kind, value)
         simulation.run()
         assert "lost" not in simulation.machines.lowest_quorum
         assert simulation.machines.quorum()
@@ -128,7 +128,7 @@ def assert_all_is_well_in_the_end(found: Room) -> None:
 def test_counts_are_reached_one_mon_at_a_time_and_no_id_is_used_twice(
     first: int, second: int, third: int
 ) -> None:
-    simulation = begun()
+    simulation = running_simulation()
     used_ids: set[str] = set()
     for count in (first, second, third):
         simulation.ask(count)
@@ -146,7 +146,7 @@ def test_counts_are_reached_one_mon_at_a_time_and_no_id_is_used_twice(
 
 def test_after_hours_without_a_look_only_one_mon_is_replaced() -> None:
     """After two hours without a pass, only the mon of the unreachable host is replaced."""
-    simulation = begun()
+    simulation = running_simulation()
     simulation.machines.machines["store-3"].reachable = False
     simulation.run()
     assert set(simulation.machines.members_in_map) == {"a", "b", "c"}
@@ -175,7 +175,7 @@ def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_qu
     The test turns `requireMsgr2` on, or off if it was on in the `old` manifest. `restarted_mons`
     pairs each restart with the time of the last monmap change, so no pair may occur twice.
     """
-    simulation = begun()
+    simulation = running_simulation()
     simulation.ask(count, **(MSGR2 if old else {}))
     assert simulation.settled().plan.converged
     machines = simulation.machines
@@ -215,7 +215,7 @@ def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_qu
 def test_a_run_does_what_the_plan_lists(
     first: tuple[int, dict[str, Any]], second: tuple[int, dict[str, Any]]
 ) -> None:
-    simulation = begun()
+    simulation = running_simulation()
     simulation.ask(first[0], **first[1])
     assert simulation.settled().plan.converged
     simulation.ask(second[0], **second[1])

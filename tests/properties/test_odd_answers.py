@@ -37,7 +37,7 @@ JSON = st.recursive(
 )
 
 
-def places(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
+def all_paths(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
     """Return the path of every value in a document, from the root to the leaves."""
     paths = [path]
     if isinstance(document, dict):
@@ -45,7 +45,7 @@ def places(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
     else:
         items = enumerate(document) if isinstance(document, list) else ()
     for key, value in items:
-        paths += places(value, (*path, key))
+        paths += all_paths(value, (*path, key))
     return paths
 
 
@@ -61,7 +61,7 @@ def put(document: Any, path: tuple[Any, ...], value: Any) -> Any:
     return changed
 
 
-PLACES = [(command, path) for command in ANSWERS for path in places(ANSWERS[command])]
+PLACES = [(command, path) for command in ANSWERS for path in all_paths(ANSWERS[command])]
 
 
 @settings(max_examples=250)
@@ -110,7 +110,7 @@ CEPH_ANSWERS = {
 }
 WORDS = {"confirmation": "yes-really-destroy-data"}
 # The paths that get an odd value. The `ESSENTIALS` stay valid.
-KEPT = [path for path in places(CEPH_ANSWERS) if path and path[0] not in ESSENTIALS]
+KEPT = [path for path in all_paths(CEPH_ANSWERS) if path and path[0] not in ESSENTIALS]
 
 
 @settings(max_examples=300)
@@ -166,7 +166,7 @@ HOST_REPORT = {
 
 
 @settings(max_examples=300)
-@given(path=st.sampled_from([path for path in places(HOST_REPORT) if path]), odd=JSON)
+@given(path=st.sampled_from([path for path in all_paths(HOST_REPORT) if path]), odd=JSON)
 def test_a_host_with_an_unreadable_answer_is_unknown_and_not_empty(
     path: tuple[Any, ...], odd: Any
 ) -> None:

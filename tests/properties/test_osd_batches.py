@@ -37,7 +37,7 @@ class Truth:
         return bool(self.members & set(stopped)) and not serves
 
 
-def placed(random, maps, kind, size):
+def random_acting_set(random, maps, kind, size):
     """Return random OSDs for one placement group of this kind of pool."""
     if random.random() < 0.03:  # while data moves, copies can be anywhere
         return random.sample(range(len(maps.osds)), size)
@@ -48,7 +48,7 @@ def placed(random, maps, kind, size):
     return [random.choice(host) for host in hosts]
 
 
-def report(maps, kind, osds, down, whole):
+def add_pg(maps, kind, osds, down, whole):
     """Add a placement group as Ceph reports it. `whole` are its OSDs with all objects."""
     state = "active+clean" if len(whole) == len(osds) else "active+degraded"
     state += "+undersized" if down & set(osds) else ""
@@ -60,7 +60,7 @@ def report(maps, kind, osds, down, whole):
 
 
 @st.composite
-def clusters(draw):
+def random_clusters(draw):
     """Generate a fake Ceph, and the `Truth` of each of its placement groups."""
     random, per_host = draw(st.randoms(use_true_random=True)), draw(st.integers(1, 4))
     maps, truths = FakeMaps(draw(st.integers(7, 24)), per_host), []
@@ -72,9 +72,9 @@ def clusters(draw):
     for kind, size, min_size in draw(st.lists(st.sampled_from(POOLS), min_size=1, max_size=3)):
         maps.add_pool(min_size, stretched=kind == "sites")
         for _ in range(draw(st.integers(1, 40))):
-            osds = placed(random, maps, kind, size)
+            osds = random_acting_set(random, maps, kind, size)
             whole = [osd for osd in osds if osd not in down | behind]
-            report(maps, kind, osds, down, whole)
+            add_pg(maps, kind, osds, down, whole)
             sites = {osd: osd // per_host % 2 for osd in whole if osd not in just_down}
             members = set(osds) - down - just_down
             truths.append(Truth(members, sites, min_size, 2 if kind == "sites" else 1))
@@ -82,7 +82,7 @@ def clusters(draw):
 
 
 @settings(max_examples=200)
-@given(clusters(), st.integers(1, 5), st.data())
+@given(random_clusters(), st.integers(1, 5), st.data())
 def test_each_batch_is_safe_and_only_needed_osds_are_left(cluster, most, data):
     maps, truths = cluster
     waiting = data.draw(st.permutations(range(len(maps.osds))))
@@ -97,7 +97,7 @@ def test_each_batch_is_safe_and_only_needed_osds_are_left(cluster, most, data):
 
 
 @settings(max_examples=200)
-@given(clusters(), st.data())
+@given(random_clusters(), st.data())
 def test_any_osds_may_stop_exactly_if_no_placement_group_suffers(cluster, data):
     maps, truths = cluster
     osds = sorted(data.draw(st.sets(st.integers(0, len(maps.osds) - 1), min_size=1, max_size=4)))

@@ -31,18 +31,18 @@ requirements = st.builds(
 )
 
 
-def number(text):
+def parse_int(text):
     try:
         return int(text)
     except ValueError:
         return None
 
 
-def met(one, found):
+def meets_requirement(one, found):
     """Return whether the labels `found` meet the requirement `one`, by the API reference."""
     value = found.get(one.key)
-    limit = number(one.values[0]) if len(one.values) == 1 else None
-    ours = number(value) if value is not None else None
+    limit = parse_int(one.values[0]) if len(one.values) == 1 else None
+    ours = parse_int(value) if value is not None else None
     compared = ours is not None and limit is not None
     return {
         "In": value is not None and value in one.values,
@@ -56,14 +56,14 @@ def met(one, found):
 
 @given(requirements, labels)
 def test_a_requirement_means_what_the_reference_says(one, found):
-    assert label_selectors.matches(one, found) == met(one, found)
+    assert label_selectors.matches(one, found) == meets_requirement(one, found)
 
 
 @given(st.lists(requirements, max_size=3), labels)
 def test_a_term_is_met_if_all_requirements_are_and_an_empty_term_never_is(asked, found):
     term = NodeSelectorTerm(match_expressions=tuple(asked))
 
-    expected = bool(asked) and all(met(requirement, found) for requirement in asked)
+    expected = bool(asked) and all(meets_requirement(requirement, found) for requirement in asked)
     assert label_selectors.matches_term(term, found, "store-a") == expected
 
 
@@ -100,7 +100,7 @@ def test_a_host_is_refused_if_it_has_a_hard_taint_that_nothing_tolerates(given_t
 zones = st.lists(st.one_of(st.none(), st.sampled_from("xyz")), min_size=1, max_size=7)
 
 
-def room(zones):
+def hosts_in_zones(zones):
     """Return one host for each entry, with that zone as a label, or without one for None."""
     return [
         facts.host(f"store-{chr(97 + at)}", labels={ZONE: zone} if zone else {})
@@ -108,7 +108,7 @@ def room(zones):
     ]
 
 
-def chosen(asked, hosts, count):
+def chosen_mon_hosts(asked, hosts, count):
     """Return the indexes of the hosts that get `count` mons with the placement `asked`."""
     spec = facts.make_spec(placement={"mon": asked})
     rules = Rules(spec=spec, facts=Facts(hosts=facts.hosts_by_name(*hosts)), kind=DaemonType.MON)
@@ -133,7 +133,7 @@ def test_anti_affinity_by_zone_allows_one_daemon_in_each_zone_and_any_outside_zo
         at for at, zone in enumerate(given_zones) if zone is None or zone not in given_zones[:at]
     ]
 
-    assert chosen(APART, room(given_zones), count) == expected[:count]
+    assert chosen_mon_hosts(APART, hosts_in_zones(given_zones), count) == expected[:count]
 
 
 @settings(max_examples=60)
@@ -151,7 +151,9 @@ def test_a_spread_is_as_even_as_required_and_as_many_as_possible_are_placed(
         "whenUnsatisfiable": "DoNotSchedule",
         "labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}},
     }
-    host_indexes = chosen({"topologySpreadConstraints": (constraint,)}, room(given_zones), count)
+    host_indexes = chosen_mon_hosts(
+        {"topologySpreadConstraints": (constraint,)}, hosts_in_zones(given_zones), count
+    )
 
     def counts(places):
         return {zone: sum(given_zones[at] == zone for at in places) for zone in given_zones}

@@ -114,7 +114,7 @@ def test_after_preparing_the_same_manifest_selects_nothing_more(
     storage = {**USE_ALL_DEVICES, "config": config}
     first = decide_disks(storage, *disks)
 
-    second = decide_disks(storage, *prepared(first))
+    second = decide_disks(storage, *after_prepare(first))
 
     assert [decision for decision in second if decision.state is State.SELECTED] == []
     osd_ids = {osd for decision in second for osd in decision.osds}
@@ -123,13 +123,13 @@ def test_after_preparing_the_same_manifest_selects_nothing_more(
     )
 
 
-def prepared(found: tuple[Decision, ...]) -> list[Device]:
+def after_prepare(found: tuple[Decision, ...]) -> list[Device]:
     """Return the devices as they are after ceph-volume has prepared them."""
     after: list[Device] = []
     number = 0
     for decision in found:
         count = decision.wanted.osds_per_device if decision.wanted else 0
-        labels = [label(number + index) for index in range(count)]
+        labels = [osd_label(number + index) for index in range(count)]
         number += count
         if decision.wanted and decision.wanted.mode is Mode.LVM:
             after += in_volumes(decision.disk, labels)
@@ -140,7 +140,7 @@ def prepared(found: tuple[Decision, ...]) -> list[Device]:
     return after
 
 
-def label(number: int) -> OsdLabel:
+def osd_label(number: int) -> OsdLabel:
     """Return the label of an OSD of this cluster."""
     return OsdLabel(id=OsdId(number), uuid=facts.osd_uuid(number), fsid=facts.OUR_FSID)
 

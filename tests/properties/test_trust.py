@@ -41,7 +41,7 @@ DEVICES = st.one_of(
 
 
 @st.composite
-def manifests(draw: st.DrawFn) -> dict[str, Any]:
+def random_specs(draw: st.DrawFn) -> dict[str, Any]:
     """Generate a complete random spec. Two such specs can differ in any number of parts."""
     modules = draw(MODULES)
     return {
@@ -55,7 +55,7 @@ def manifests(draw: st.DrawFn) -> dict[str, Any]:
     }
 
 
-def lines(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None]]:
+def change_rows(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None]]:
     """Return the step type, action, subject and host of each change, in order."""
     return [
         (type(step).__name__, str(change.action), change.subject, change.host)
@@ -64,7 +64,7 @@ def lines(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None]]:
     ]
 
 
-def planned(the_world: World) -> Plan:
+def current_plan(the_world: World) -> Plan:
     """Gather new facts, and return the plan for the current manifest."""
     the_world.cache.facts.clear()
     ceph_cluster = the_world.specs.cluster  # type: ignore[attr-defined]
@@ -73,16 +73,16 @@ def planned(the_world: World) -> Plan:
 
 
 @settings(max_examples=30)
-@given(specs=st.lists(manifests(), min_size=2, max_size=3))
+@given(specs=st.lists(random_specs(), min_size=2, max_size=3))
 def test_a_run_does_what_the_plan_lists_and_nothing_else(specs: list[dict[str, Any]]) -> None:
     the_world = make_world(make_ceph_cluster(**specs[0]), simulated_hosts(hosts=HOSTS, disks=DISKS))
     for spec in specs:
         the_world.specs.cluster = make_ceph_cluster(**spec)  # type: ignore[attr-defined]
-        announced = planned(the_world)
+        announced = current_plan(the_world)
         done: list[Step] = []
         the_world.on_step = lambda _plan, step, done=done: done.append(step)  # type: ignore[misc]
         the_world.cache.facts.clear()
         result = converge(KEY, the_world, PATIENCE)
         assert not result.failed
-        assert lines(tuple(done)) == lines(announced.steps)
-        assert planned(the_world).steps == ()
+        assert change_rows(tuple(done)) == change_rows(announced.steps)
+        assert current_plan(the_world).steps == ()

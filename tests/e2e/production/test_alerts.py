@@ -77,7 +77,7 @@ def wait_until_all_serve(admin):
 
 
 @pytest.fixture(scope="module", autouse=True)
-def watched(admin, store, shares):
+def prometheus_pair(admin, store, shares):
     """Set up two Prometheus hosts, with Alertmanager's own delays and a webhook on a third host."""
     start = f"systemd-run --unit=webhook python3 -c {shlex.quote(WEBHOOK)}"
     admin.site.ssh("ceph-3", f"> /run/notifications; {start}")

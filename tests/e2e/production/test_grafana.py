@@ -54,7 +54,7 @@ def request_json(url, body=None, token=""):
 
 
 @pytest.fixture
-def grafana(admin):
+def grafana_url(admin):
     """Start the stand-in with the folder of the recipe, and yield its URL."""
     folder = recipe_document("providers")["providers"][0]["options"]["path"]
     admin.site.ssh("ceph-3", "apt-get update && apt-get install --yes ceph-grafana-dashboards")
@@ -63,17 +63,17 @@ def grafana(admin):
     admin.site.ssh("ceph-3", "systemctl stop grafana")
 
 
-def test_the_dashboard_finds_its_graphs_and_the_data_source_has_metrics(admin, grafana):
+def test_the_dashboard_finds_its_graphs_and_the_data_source_has_metrics(admin, grafana_url):
     spec = recipe_document("spec")["spec"]
     (option,) = spec["cephConfig"]["mgr"]
-    admin.change("cluster", dashboard=spec["dashboard"], cephConfig={"mgr": {option: grafana}})
+    admin.change("cluster", dashboard=spec["dashboard"], cephConfig={"mgr": {option: grafana_url}})
     admin.ask("cluster", prometheus_hosts="ceph-1")
     admin.give("rook-ceph-dashboard-password", {"password": LOGIN["password"]})
     admin("run")
 
     dashboard = eventually(lambda: admin.site.ceph("mgr services").get("dashboard"), pause=3)
     token = request_json(f"{dashboard}api/auth", LOGIN)["token"]
-    assert request_json(f"{dashboard}api/grafana/url", token=token) == {"instance": grafana}
+    assert request_json(f"{dashboard}api/grafana/url", token=token) == {"instance": grafana_url}
     # The page of all hosts shows its graphs only if Grafana has the dashboard with this uid.
     statuses = [
         request_json(f"{dashboard}api/grafana/validation/{uid}", token=token)

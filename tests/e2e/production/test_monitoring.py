@@ -42,7 +42,7 @@ def query_prometheus(admin, text):
 
 
 @pytest.fixture(scope="module", autouse=True)
-def monitored(admin):
+def monitoring_stack(admin):
     """Start a webhook, Prometheus and Alertmanager on ceph-1."""
     admin.site.ssh("ceph-1", f"> /run/alerts; systemd-run python3 -c {shlex.quote(WEBHOOK)}")
     give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")

@@ -19,7 +19,7 @@ CERTIFICATE = "rook-ceph-dashboard-certificate"
 
 
 @pytest.fixture(scope="module", autouse=True)
-def backend(admin):
+def orch_backend(admin):
     """Turn on the mgr module that answers `ceph orch`."""
     admin.ask("cluster", orch_backend="true")
     admin("run")

@@ -21,17 +21,17 @@ from tests.e2e.site import EXIT_BLOCKED
 
 
 @pytest.fixture(scope="module")
-def login(admin, store):
+def s3_login(admin, store):
     """Give the store its virtual address. Return the endpoint and keys of the user alice."""
     admin.ask("store", virtual_address=admin.free_address(100))
     admin("run")
     return json.loads(admin("credentials CephObjectStoreUser/alice -o json"))
 
 
-def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login):
-    assert login["endpoint"] == f"http://{admin.free_address(100)}:80"
+def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, s3_login):
+    assert s3_login["endpoint"] == f"http://{admin.free_address(100)}:80"
     admin.give("s3", renewed := pem.make_tls_secret(60))
-    with background_writes(login) as (_, errors):
+    with background_writes(s3_login) as (_, errors):
         admin("run")
     assert errors == []
     for place in (
@@ -46,7 +46,7 @@ def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login
 
 
 @pytest.mark.long
-def test_a_bad_certificate_restarts_nothing(admin, login):
+def test_a_bad_certificate_restarts_nothing(admin, s3_login):
     good = {key: (admin.folder / f"s3.{key}").read_text() for key in ("tls.crt", "tls.key")}
     unfit = {**good, "tls.crt": pem.make_tls_secret(9)["tls.crt"]}
     for secret, words in ((pem.make_tls_secret(-1), "expired at"), (unfit, "does not fit")):
@@ -62,16 +62,16 @@ def test_a_bad_certificate_restarts_nothing(admin, login):
 
 
 @pytest.mark.long
-def test_no_request_fails_in_a_restart(admin, login):
-    with background_writes(login) as (_, errors):
+def test_no_request_fails_in_a_restart(admin, s3_login):
+    with background_writes(s3_login) as (_, errors):
         admin("restart rgw.objects")
     assert errors == []
 
 
 @pytest.mark.long
-def test_the_address_of_another_machine_is_refused(admin, login):
+def test_the_address_of_another_machine_is_refused(admin, s3_login):
     admin.ask("store", virtual_address=admin.free_address(1))  # the lab's bridge
-    with background_writes(login) as (_, errors):
+    with background_writes(s3_login) as (_, errors):
         assert "another machine has" in admin.tries("run").text
     admin.ask("store", virtual_address=admin.free_address(100))
     admin("run")
@@ -105,7 +105,7 @@ def gives_way(admin, holder, sender, target):
 
 
 @pytest.mark.long
-def test_only_a_peer_can_take_the_address_away(admin, login):
+def test_only_a_peer_can_take_the_address_away(admin, s3_login):
     holder = admin.holder(admin.free_address(100))
     (peer,) = set(EDGE_HOSTS) - {holder}
     assert not gives_way(admin, holder, "ceph-1", admin.address(holder))
@@ -113,7 +113,7 @@ def test_only_a_peer_can_take_the_address_away(admin, login):
 
     admin.ask("store", virtual_hosts=holder)
     admin("run")
-    with background_writes(login) as (_, errors):
+    with background_writes(s3_login) as (_, errors):
         for target in (admin.address(holder), "224.0.0.18"):
             assert not gives_way(admin, holder, "ceph-1", target)
     admin.ask("store", virtual_hosts="")
@@ -122,9 +122,9 @@ def test_only_a_peer_can_take_the_address_away(admin, login):
 
 
 @pytest.mark.long
-def test_s3_goes_on_after_a_power_cut(admin, login):
+def test_s3_goes_on_after_a_power_cut(admin, s3_login):
     lost = admin.holder(admin.free_address(100))
-    with background_writes(login, patience=1.5) as (times, _):
+    with background_writes(s3_login, patience=1.5) as (times, _):
         admin.site.lab("kill", lost)
     print(f"longest pause: {max(b - a for a, b in pairwise(times)):.1f} s")  # noqa: T201
     assert admin.tries("run --timeout 0").code == EXIT_BLOCKED
@@ -134,22 +134,22 @@ def test_s3_goes_on_after_a_power_cut(admin, login):
 
 
 @pytest.mark.long
-def test_the_address_follows_gateways_that_go_and_come(admin, login):
+def test_the_address_follows_gateways_that_go_and_come(admin, s3_login):
     for count in (1, 2):
         admin.change("store", gateway={"instances": count})
         admin("run")
         proxies = [admin.site.ssh(host, "pgrep haproxy || true") for host in EDGE_HOSTS]
-        with background_writes(login) as (_, errors):
+        with background_writes(s3_login) as (_, errors):
             assert sum(map(bool, proxies)) == count
         assert errors == []
 
 
 @pytest.mark.long
-def test_a_host_without_a_gateway_has_the_address(admin, login):
+def test_a_host_without_a_gateway_has_the_address(admin, s3_login):
     admin.ask("store", virtual_hosts="ceph-1")
     admin("run")
     assert f"{admin.free_address(100)}/" in admin.site.ssh("ceph-1", "ip -brief address")
-    with background_writes(login) as (_, errors):
+    with background_writes(s3_login) as (_, errors):
         admin("restart rgw.objects")
     admin.ask("store", virtual_hosts="")
     admin("run")
@@ -157,7 +157,7 @@ def test_a_host_without_a_gateway_has_the_address(admin, login):
 
 
 @pytest.mark.long
-def test_the_programs_of_the_address_are_listed_with_their_logs(admin, login):
+def test_the_programs_of_the_address_are_listed_with_their_logs(admin, s3_login):
     admin.ask("cluster", orch_backend="true")
     admin("run")
     name = f"keepalived.rgw.objects.{admin.holder(admin.free_address(100))}"
@@ -171,7 +171,7 @@ def test_the_programs_of_the_address_are_listed_with_their_logs(admin, login):
 
 
 @pytest.mark.long
-def test_adopt_keeps_https_and_the_address(admin, login, tmp_path):
+def test_adopt_keeps_https_and_the_address(admin, s3_login, tmp_path):
     admin(f"adopt -i inventory.yml -o {tmp_path}")
     assert admin.free_address(100) in (tmp_path / "cluster.yaml").read_text()
     plan = json.loads(admin.tries(f"plan -i inventory.yml -f {tmp_path}/cluster.yaml -o json").out)

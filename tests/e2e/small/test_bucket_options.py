@@ -80,7 +80,7 @@ def admin(cluster: SmallCluster, *words: str) -> Any:
     return json.loads(cluster.ssh("radosgw-admin", *words, *ZONE) or "null")
 
 
-def versions(app: BucketClient) -> list[str]:
+def object_version_ids(app: BucketClient) -> list[str]:
     return [
         version["VersionId"]
         for version in app.s3.list_object_versions(Bucket=app.bucket)["Versions"]
@@ -93,7 +93,7 @@ def lock_of(app: BucketClient) -> Any:
 
 def assert_locked(app: BucketClient) -> None:
     """Check that the object `ledger` cannot be deleted, even when bypassing governance."""
-    (version,) = versions(app)
+    (version,) = object_version_ids(app)
     named = {"Bucket": app.bucket, "Key": "ledger", "VersionId": version}
     refused = buckets.s3_error_code(app.s3.delete_object, **named, BypassGovernanceRetention=True)
     assert (refused, app.get("ledger")) == ("AccessDenied", b"for the auditor")
@@ -141,7 +141,7 @@ def test_an_overwritten_object_keeps_its_first_version(cluster):
         app.put("letter", body)
     read = (
         app.s3.get_object(Bucket=app.bucket, Key="letter", VersionId=version)
-        for version in versions(app)
+        for version in object_version_ids(app)
     )
     assert [answer["Body"].read() for answer in read] == [b"second", b"first"]
 

@@ -42,7 +42,7 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture(scope="module")
-def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
+def token_secrets(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
     """Set up mirroring from `east` to `west`. Yield the Secrets with the tokens of `west`."""
     with mirroring_set_up(east, west) as secrets:
         yield secrets
@@ -63,7 +63,7 @@ def _directory_schedules(cluster: SmallCluster) -> list[tuple[str, Any]]:
     return [(entry["schedule"], entry["retention"]) for entry in listed]
 
 
-@pytest.mark.usefixtures("tokens")
+@pytest.mark.usefixtures("token_secrets")
 def test_an_image_and_a_directory_arrive(east: SmallCluster, west: SmallCluster) -> None:
     east.ssh(f"rbd create --size 8M {IMAGE}")
     MirroredData(east).write_disk(0, "first")
@@ -79,19 +79,19 @@ def test_an_image_and_a_directory_arrive(east: SmallCluster, west: SmallCluster)
 
 
 def test_nothing_is_left_to_do_and_no_token_is_stored(
-    east: SmallCluster, tokens: dict[str, dict[str, str]]
+    east: SmallCluster, token_secrets: dict[str, dict[str, str]]
 ) -> None:
     planned = east.orchestrator("plan", "--output", "json", documents=SENDER_MANIFESTS)
 
     assert (planned.code, json.loads(planned.out)["steps"]) == (0, [])
     stored = [path.read_bytes() for path in Path(east.state).rglob("*") if path.is_file()]
     stored.append(east.ssh("cat /var/log/ceph/*.log").encode())
-    secrets = [secret["token"] for secret in tokens.values()]
+    secrets = [secret["token"] for secret in token_secrets.values()]
     secrets += [json.loads(base64.b64decode(token))["key"] for token in secrets]
     assert not any(secret.encode() in text for secret in secrets for text in stored)
 
 
-@pytest.mark.usefixtures("tokens")
+@pytest.mark.usefixtures("token_secrets")
 def test_the_direction_is_turned_round_and_nothing_is_lost(
     east: SmallCluster, west: SmallCluster
 ) -> None:
@@ -134,7 +134,7 @@ def _info(cluster: SmallCluster, place: str) -> dict[str, Any]:
     return dict(json.loads(cluster.ssh(f"rbd mirror pool info {place} --format json")))
 
 
-@pytest.mark.usefixtures("tokens")
+@pytest.mark.usefixtures("token_secrets")
 def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster) -> None:
     """Schedules added by hand stay. A schedule and a peer that were removed by hand return."""
     east.ssh("rbd mirror snapshot schedule add -p vms 5h")
@@ -158,7 +158,7 @@ def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster
     assert [peer["direction"] for peer in _info(east, "vms")["peers"]] == ["rx-tx"]
 
 
-@pytest.mark.usefixtures("tokens")
+@pytest.mark.usefixtures("token_secrets")
 def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -> None:
     done = west.orchestrator("run", documents=[*MIRROR_DAEMONS, _with(POOL)])
 
@@ -166,7 +166,7 @@ def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -
     assert _info(west, "vms")["mode"] == "image"
 
 
-@pytest.mark.usefixtures("tokens")
+@pytest.mark.usefixtures("token_secrets")
 def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> None:
     """A mode that was set by hand is not overwritten, and only `enabled: false` turns it off."""
     pool = {**POOL, "metadata": {**POOL["metadata"], "name": "by-hand"}}
@@ -187,7 +187,7 @@ def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> N
 
 
 def test_a_token_with_a_new_key_is_imported_but_not_that_of_another_cluster(
-    east: SmallCluster, west: SmallCluster, tokens: dict[str, dict[str, str]]
+    east: SmallCluster, west: SmallCluster, token_secrets: dict[str, dict[str, str]]
 ) -> None:
     manifest = west.write_manifest([POOL])
     cluster, *others = yaml.safe_load_all(manifest.read_text())
@@ -206,5 +206,5 @@ def test_a_token_with_a_new_key_is_imported_but_not_that_of_another_cluster(
 
     (peer,) = _info(east, "vms --all")["peers"]
     assert "would delete copies such as vms/disk" in " ".join(refused.text.split())
-    assert token != tokens["west-vms"]["token"]
+    assert token != token_secrets["west-vms"]["token"]
     assert peer["key"] == west.ssh("ceph auth get-key client.rbd-mirror-peer")

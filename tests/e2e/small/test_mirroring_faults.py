@@ -42,13 +42,13 @@ from tests.e2e.mirrored_clusters import (
 from tests.e2e.site import assert_succeeded
 from tests.e2e.small_clusters import SmallCluster
 
-pytestmark = pytest.mark.usefixtures("tokens")
+pytestmark = pytest.mark.usefixtures("token_secrets")
 
 RBD_MIRROR, FS_MIRROR = "ceph-rbd-mirror@rbd-mirror.a", "cephfs-mirror@fs-mirror"
 
 
 @pytest.fixture(scope="module")
-def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
+def token_secrets(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
     """Set up mirroring from `east` to `west`. Yield the Secrets with the tokens of `west`."""
     with mirroring_set_up(east, west) as secrets:
         yield secrets
@@ -124,17 +124,17 @@ def test_what_stops_the_copying_at_the_peer_is_a_note(
 
 @pytest.mark.long
 def test_refused_tokens_leave_the_peers_as_they_were(
-    east: SmallCluster, tokens: dict[str, dict[str, str]]
+    east: SmallCluster, token_secrets: dict[str, dict[str, str]]
 ) -> None:
     listing = "rbd mirror pool info vms --all; ceph fs snapshot mirror peer_list projects"
     before, key = east.ssh(listing), east.ssh("ceph auth get-key client.rbd-mirror-peer")
     wrong = {
-        "west-vms": {"token": _changed(tokens["west-vms"]["token"], key=key, fsid="north")},
+        "west-vms": {"token": _changed(token_secrets["west-vms"]["token"], key=key, fsid="north")},
         "west-projects": {"token": peer_token(east, "CephFilesystem/projects", SENDER_MANIFESTS)},
     }
     east.write_inventory(ceph_secrets=wrong)
     output = " ".join(east.orchestrator("run", documents=SENDER_MANIFESTS).text.split())
-    east.write_inventory(ceph_secrets=tokens)
+    east.write_inventory(ceph_secrets=token_secrets)
 
     assert "no peer was changed: the peer refuses the token" in output
     assert "no peer was changed: the token is this filesystem's own" in output

@@ -30,7 +30,7 @@ CAUSES = {
 }
 
 
-def pid(cluster: SmallCluster) -> str:
+def mon_pid(cluster: SmallCluster) -> str:
     """Return the process id of the mon. A restart changes it."""
     return cluster.ssh(f"systemctl show --value --property=MainPID {UNIT}")
 
@@ -39,17 +39,17 @@ def pid(cluster: SmallCluster) -> str:
 def test_the_restart_is_refused_with_the_cause(east, damage, repair, expected):
     if not east.ssh(f"ls -d {FOLDER} || true").strip():
         pytest.skip("these causes are those of packages")
-    before = pid(east)
+    before = mon_pid(east)
     east.ssh(damage)
     try:
         refused = east.orchestrator("restart", "mon.a")
     finally:
         east.ssh(repair)
     assert expected in " ".join(refused.text.split())
-    assert pid(east) == before
+    assert mon_pid(east) == before
 
 
 def test_without_a_cause_the_mon_restarts(east):
-    before = pid(east)
+    before = mon_pid(east)
     assert_succeeded(east.orchestrator("restart", "mon.a"))
-    assert pid(east) != before
+    assert mon_pid(east) != before

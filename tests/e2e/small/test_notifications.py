@@ -40,7 +40,10 @@ ONLY_IN_KUBERNETES = [
 
 @pytest.fixture(scope="module")
 def manifests(east: SmallCluster) -> dict[str, Any]:
-    """Return the guide's manifests by name. `buckets` is the store, `uploads` the bucket claim."""
+    """Return the guide's manifests by name.
+
+    `buckets` is the store, `uploads_client` the bucket claim.
+    """
     by_name = events.guide_manifests(east.address)
     by_name["buckets"]["spec"]["gateway"]["rgwConfig"] = CLEARTEXT
     by_name["hook"]["spec"]["opaqueData"] = 'a&b=<"c +d">'
@@ -59,13 +62,13 @@ def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
         east.ssh("systemctl", "stop", UNIT)
         east.write_inventory()
     topics = (f"cephbt/{name}" for name in topic_names(east))
-    delete(east, *topics, "obc/uploads")
-    delete(east, "CephObjectStore/buckets")
+    delete_resources(east, *topics, "obc/uploads")
+    delete_resources(east, "CephObjectStore/buckets")
 
 
 @pytest.fixture(scope="module")
-def uploads(east: SmallCluster, first_run: str) -> Iterator[BucketClient]:
-    """Yield an S3 client with the bucket and the keys of the claim `uploads`."""
+def uploads_client(east: SmallCluster, first_run: str) -> Iterator[BucketClient]:
+    """Yield an S3 client with the bucket and the keys of the claim `uploads_client`."""
     application = BucketClient(
         buckets.parse_env_file(east.ssh("cat", "/etc/ceph/buckets/default/uploads.env"))
     )
@@ -84,11 +87,11 @@ def topic_names(cluster: SmallCluster) -> list[str]:
     return sorted(topic["name"] for topic in admin(cluster, "topic", "list"))
 
 
-def delete(cluster: SmallCluster, *names: str) -> None:
+def delete_resources(cluster: SmallCluster, *names: str) -> None:
     assert_succeeded(cluster.orchestrator("delete", "--yes", *names))
 
 
-def configured(application: BucketClient) -> list[str]:
+def notification_ids(application: BucketClient) -> list[str]:
     """Return the ids of the notifications that the application's bucket has."""
     configuration = application.s3.get_bucket_notification_configuration(Bucket=application.bucket)
     return sorted(
@@ -96,7 +99,7 @@ def configured(application: BucketClient) -> list[str]:
     )
 
 
-def configure(application: BucketClient, name: str) -> None:
+def add_notification_by_s3(application: BucketClient, name: str) -> None:
     """Add a notification to the bucket through S3, without the orchestrator."""
     own = {"Id": name, "TopicArn": HOOK, "Events": ["s3:ObjectRemoved:*"]}
     application.s3.put_bucket_notification_configuration(
@@ -104,7 +107,7 @@ def configure(application: BucketClient, name: str) -> None:
     )
 
 
-def test_the_server_receives_the_events_that_pass_the_filters(east, uploads):
+def test_the_server_receives_the_events_that_pass_the_filters(east, uploads_client):
     for key, color, project in (
         ("all.jpg", "blue", "sky"),
         ("key.png", "blue", "sky"),
@@ -112,7 +115,7 @@ def test_the_server_receives_the_events_that_pass_the_filters(east, uploads):
         ("tag.jpg", "blue", "sea"),
     ):
         marks = {"Metadata": {"color": color}, "Tagging": f"project={project}"}
-        uploads.s3.put_object(Bucket=uploads.bucket, Key=key, Body=b"x", **marks)
+        uploads_client.s3.put_object(Bucket=uploads_client.bucket, Key=key, Body=b"x", **marks)
 
     output = east.ssh("cat", OUTPUT)
 
@@ -147,16 +150,16 @@ def test_nothing_is_left_to_do_and_two_kinds_have_no_equivalent(east, manifests,
         assert "CephNVMeOFGateway blocks has no equivalent on hosts" in text
 
 
-def test_a_removed_label_removes_only_its_own_configuration(east, manifests, uploads):
-    configure(uploads, "of-the-application")
+def test_a_removed_label_removes_only_its_own_configuration(east, manifests, uploads_client):
+    add_notification_by_s3(uploads_client, "of-the-application")
     manifests["uploads"] = events.with_notifications(manifests["uploads"], "changes")
     east.run(list(manifests.values()))
-    assert configured(uploads) == ["changes", "of-the-application"]
+    assert notification_ids(uploads_client) == ["changes", "of-the-application"]
 
 
-def test_changes_arrive_and_what_others_made_is_not_taken(east, manifests, uploads):
+def test_changes_arrive_and_what_others_made_is_not_taken(east, manifests, uploads_client):
     """Edits of topics are applied. An application's notification is changed only with consent."""
-    configure(uploads, "pictures")
+    add_notification_by_s3(uploads_client, "pictures")
     east.write_inventory(ceph_secrets={"kafka-login": events.LOGIN | {"password": "changed"}})
     manifests["hook"]["spec"] |= {"opaqueData": "queued", "persistent": True}
     rival = copy.deepcopy(manifests["hook"])
@@ -177,30 +180,30 @@ def test_changes_arrive_and_what_others_made_is_not_taken(east, manifests, uploa
         "producer:changed@"
         in admin(east, "topic", "get", "--topic=stream")["dest"]["push_endpoint"]
     )
-    uploads.put("later", b"x")
+    uploads_client.put("later", b"x")
     eventually(lambda: '"queued"' in east.ssh("cat", OUTPUT), pause=1)
     both["pictures"]["metadata"]["annotations"] = {
         "ceph-orchestrator/take-over": "yes-change-its-settings"
     }
     east.run(list(both.values()))
-    delete(east, "cephbn/pictures")
+    delete_resources(east, "cephbn/pictures")
 
 
-def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(east, uploads):
-    delete(east, "cephbn/changes", "cephbt/stream")
-    assert configured(uploads) == ["of-the-application"]
+def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(east, uploads_client):
+    delete_resources(east, "cephbn/changes", "cephbt/stream")
+    assert notification_ids(uploads_client) == ["of-the-application"]
     assert topic_names(east) == ["hook"]
 
 
-def test_the_topic_of_another_user_is_never_changed_or_deleted(east, manifests, uploads):
+def test_the_topic_of_another_user_is_never_changed_or_deleted(east, manifests, uploads_client):
     """Our record still names the topic, but an application has made its own under that name."""
     east.ssh("radosgw-admin", "topic", "rm", "--topic=hook", *ZONE)
     sns = boto3.client(
         "sns",
         "buckets",
-        endpoint_url=uploads.s3.meta.endpoint_url,
-        aws_access_key_id=uploads.variables["AWS_ACCESS_KEY_ID"],
-        aws_secret_access_key=uploads.variables["AWS_SECRET_ACCESS_KEY"],
+        endpoint_url=uploads_client.s3.meta.endpoint_url,
+        aws_access_key_id=uploads_client.variables["AWS_ACCESS_KEY_ID"],
+        aws_secret_access_key=uploads_client.variables["AWS_SECRET_ACCESS_KEY"],
         config=Config(proxies={}),
     )
     sns.create_topic(
@@ -214,7 +217,7 @@ def test_the_topic_of_another_user_is_never_changed_or_deleted(east, manifests, 
         assert refused.code != 0
         assert "it exists already and was not created here" in " ".join(refused.text.split())
         east.ssh("ceph", "config-key", "set", key, shlex.quote(record))  # the run has dropped it
-        delete(east, "cephbt/hook")
+        delete_resources(east, "cephbt/hook")
         assert admin(east, "topic", "get", "--topic=hook") == theirs
     finally:
         sns.delete_topic(TopicArn=HOOK)

@@ -50,7 +50,7 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     east.write_inventory()
 
 
-def endpoint(cluster: SmallCluster, documents: list[dict[str, Any]]) -> str:
+def published_endpoint(cluster: SmallCluster, documents: list[dict[str, Any]]) -> str:
     """Return the address of the store that `orchestrator credentials` publishes."""
     words = ("CephObjectStoreUser/reader", "--output", "json")
     printed = assert_succeeded(cluster.orchestrator("credentials", *words, documents=documents))
@@ -69,14 +69,14 @@ def assert_date_is_served(cluster: SmallCluster, values: dict[str, str]) -> None
 def test_a_refused_port_is_not_published(cluster):
     refused = cluster.orchestrator("run", "--timeout", "0", documents=manifests(port=22))
     assert (refused.code, "port 22" in refused.text) == (3, True), refused.text
-    assert endpoint(cluster, manifests(port=22)) == f"http://{cluster.address}:{PORT}"
+    assert published_endpoint(cluster, manifests(port=22)) == f"http://{cluster.address}:{PORT}"
 
 
 def test_a_new_port_is_published_after_the_run(cluster):
     edited = manifests(port=PORT + 1)
-    assert urlsplit(endpoint(cluster, edited)).port == PORT
+    assert urlsplit(published_endpoint(cluster, edited)).port == PORT
     cluster.run(edited)
-    assert urlsplit(endpoint(cluster, edited)).port == PORT + 1
+    assert urlsplit(published_endpoint(cluster, edited)).port == PORT + 1
     cluster.run(manifests())
 
 

@@ -51,7 +51,7 @@ FILES = {
 }
 
 
-def commands(filesystem, data_pool):
+def commands_to_repeat(filesystem, data_pool):
     """Return the commands to repeat, each as its prefix and its arguments."""
     group = {"target": "mgr", "vol_name": filesystem, "group_name": "twice"}
     mirrored = {"target": "mgr", "fs_name": filesystem}
@@ -86,7 +86,9 @@ def sending_twice(sent):
 def test_the_second_time_is_no_failure(east: SmallCluster) -> None:
     east.run([FILES])
     try:
-        assert east.ssh(sending_twice(commands("twice", "twice-data"))) == ""
-        assert "does not exist" in east.ssh(sending_twice(commands("twice", "missing")[:1]))
+        assert east.ssh(sending_twice(commands_to_repeat("twice", "twice-data"))) == ""
+        assert "does not exist" in east.ssh(
+            sending_twice(commands_to_repeat("twice", "missing")[:1])
+        )
     finally:
         east.orchestrator("delete", "CephFilesystem/twice", "--yes")

@@ -50,7 +50,7 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     assert_succeeded(east.orchestrator("delete", "--yes", "CephBlockPool/https"))
 
 
-def served(cluster: SmallCluster) -> str:
+def served_certificate(cluster: SmallCluster) -> str:
     """Return the certificate that the gateway presents to a client."""
     return ssl.get_server_certificate((cluster.address, PORT))
 
@@ -66,14 +66,16 @@ def test_without_the_key_file_all_else_works_and_the_gateway_stays(cluster):
     assert done.code == EXIT_BLOCKED, done.text
     assert "its key tls.key has a lookup that fails" in " ".join(done.text.split())
     assert "alice" in cluster.ssh("radosgw-admin user list --rgw-realm=https")
-    assert (cluster.ssh("pidof radosgw"), served(cluster)) == (gateway, S3["tls.crt"])
+    assert (cluster.ssh("pidof radosgw"), served_certificate(cluster)) == (gateway, S3["tls.crt"])
     assert "HEALTH_" in assert_succeeded(cluster.orchestrator("status", documents=documents))
 
 
 def test_a_certificate_for_another_name_waits_for_its_confirmation(cluster):
     cluster.write_inventory(ceph_secrets={"s3": WIKI})
     waiting = cluster.orchestrator("run", documents=[*manifests(), ALICE])
-    assert (waiting.code, served(cluster)) == (EXIT_BLOCKED, S3["tls.crt"]), waiting.text
+    assert (waiting.code, served_certificate(cluster)) == (EXIT_BLOCKED, S3["tls.crt"]), (
+        waiting.text
+    )
     assert "clients of s3.example.test would refuse" in " ".join(waiting.text.split())
 
     confirmed = [*manifests(**{"ceph-orchestrator/lose-names": "s3.example.test"}), ALICE]
@@ -81,7 +83,7 @@ def test_a_certificate_for_another_name_waits_for_its_confirmation(cluster):
     assert "certificate for wiki.example.test (subject CN=ceph" in " ".join(planned.split())
 
     cluster.run(confirmed)
-    assert served(cluster) == WIKI["tls.crt"]
+    assert served_certificate(cluster) == WIKI["tls.crt"]
 
 
 def test_a_user_that_no_program_takes_holds_up_no_other_and_no_deletion(cluster):

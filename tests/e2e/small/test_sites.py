@@ -94,7 +94,7 @@ class Zone:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def prepared(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
+def prepared_clusters(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
     """Install SPY and set the options of QUICK in both clusters."""
     script = r'#!/bin/sh\necho "$@" >> /root/arguments\nexec /usr/bin/radosgw-admin "$@"\n'
     quick = "; ".join(
@@ -135,7 +135,7 @@ def berlin(west: SmallCluster, paris: Zone, realm_keys: dict[str, str]) -> Zone:
 
 
 @pytest.fixture(scope="module")
-def marie(paris: Zone) -> dict[str, str]:
+def keys_of_marie(paris: Zone) -> dict[str, str]:
     """Return the S3 keys of the user marie."""
     return dict(paris.admin("user info --uid=marie")["keys"][0])
 
@@ -159,9 +159,9 @@ def test_an_upgrade_would_find_the_gateways_with_peers(paris: Zone, berlin: Zone
 
 
 def test_users_and_objects_arrive_on_the_other_side(
-    paris: Zone, berlin: Zone, marie: dict[str, str]
+    paris: Zone, berlin: Zone, keys_of_marie: dict[str, str]
 ) -> None:
-    here, there = paris.s3(marie), berlin.s3(marie)
+    here, there = paris.s3(keys_of_marie), berlin.s3(keys_of_marie)
     sites.retry_until_synced(lambda: here.create_bucket(Bucket="photos"))
     here.put_object(Bucket="photos", Key="tower", Body=b"from paris")
     assert read_when_synced(there, "tower") == b"from paris"
@@ -263,7 +263,7 @@ def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berli
 
 
 def test_sync_that_rook_had_switched_off_is_on_again(
-    paris: Zone, berlin: Zone, marie: dict[str, str]
+    paris: Zone, berlin: Zone, keys_of_marie: dict[str, str]
 ) -> None:
     """Rook stores the option in the mons, where it outlives the field of the manifest."""
     west, option = berlin.cluster, "client.rgw.berlin-s3.a rgw_run_sync_thread"
@@ -271,12 +271,12 @@ def test_sync_that_rook_had_switched_off_is_on_again(
     documents[3]["spec"]["gateway"]["disableMultisiteSyncTraffic"] = True
     west.ssh(f"ceph config set {option} false")
     west.run(documents)
-    paris.s3(marie).put_object(Bucket="photos", Key="bridge", Body=b"late")
+    paris.s3(keys_of_marie).put_object(Bucket="photos", Key="bridge", Body=b"late")
     assert berlin.until("Syncing")["lastCopy"]
     assert "bridge" not in str(berlin.admin("bucket list --bucket=photos"))
 
     west.run(berlin.documents)
-    assert read_when_synced(berlin.s3(marie), "bridge") == b"late"
+    assert read_when_synced(berlin.s3(keys_of_marie), "bridge") == b"late"
     west.ssh(f"ceph config rm {option}")
     west.run(berlin.documents)
 
@@ -291,7 +291,7 @@ def follow_guide(step: int, at: Zone, *, new: Zone, old: Zone) -> None:
     at.cluster.ssh("timeout 280 bash -ec", shlex.quote(script))
 
 
-def promote(new: Zone, old: Zone, keys: dict[str, str]) -> None:
+def promote_to_master(new: Zone, old: Zone, keys: dict[str, str]) -> None:
     """Make `new` the master by steps 1 and 2 of the guide, and write an object there."""
     for step in (1, 2):
         follow_guide(step, new, new=new, old=old)
@@ -316,7 +316,7 @@ def bring_back(new: Zone, old: Zone, keys: dict[str, str]) -> None:
 
 
 def test_a_lost_master_is_replaced_as_the_guide_says_and_gets_all_it_has_missed(
-    paris: Zone, berlin: Zone, marie: dict[str, str]
+    paris: Zone, berlin: Zone, keys_of_marie: dict[str, str]
 ) -> None:
     berlin.until("OK")
     east = paris.cluster
@@ -325,16 +325,18 @@ def test_a_lost_master_is_replaced_as_the_guide_says_and_gets_all_it_has_missed(
         assert berlin.until("Stuck")["lastCopy"]
         plan = " ".join(assert_succeeded(berlin.ask("plan")).split())
         assert f"zone paris does not answer at {paris.url}" in plan
-        promote(berlin, paris, marie)
+        promote_to_master(berlin, paris, keys_of_marie)
     finally:
         east.site.lab("start", east.host)
-    bring_back(berlin, paris, marie)
+    bring_back(berlin, paris, keys_of_marie)
 
 
-def test_the_old_master_is_promoted_again(paris: Zone, berlin: Zone, marie: dict[str, str]) -> None:
+def test_the_old_master_is_promoted_again(
+    paris: Zone, berlin: Zone, keys_of_marie: dict[str, str]
+) -> None:
     paris.until("OK")
-    promote(paris, berlin, marie)
-    bring_back(paris, berlin, marie)
+    promote_to_master(paris, berlin, keys_of_marie)
+    bring_back(paris, berlin, keys_of_marie)
 
 
 def test_an_account_of_the_second_site_stays_while_it_has_buckets(
@@ -355,12 +357,12 @@ def test_an_account_of_the_second_site_stays_while_it_has_buckets(
 
 
 def test_a_zone_with_the_only_copy_of_an_object_keeps_its_pools(
-    paris: Zone, berlin: Zone, marie: dict[str, str]
+    paris: Zone, berlin: Zone, keys_of_marie: dict[str, str]
 ) -> None:
-    client = berlin.s3(marie)
+    client = berlin.s3(keys_of_marie)
     for name in ("_under", "a b+c/ä%20"):
         client.put_object(Bucket="photos", Key=name, Body=b"odd")
-        read_when_synced(paris.s3(marie), name)
+        read_when_synced(paris.s3(keys_of_marie), name)
     paris.admin_text("bucket sync disable --bucket=drafts")
     status = "bucket sync status --bucket=drafts"
     eventually(lambda: "disabled" in berlin.admin_text(status), 180, pause=2)
@@ -380,14 +382,14 @@ def remove_pools(cluster: SmallCluster, *names: str) -> None:
 
 
 def test_a_secondary_zone_is_deleted_and_then_the_master(
-    paris: Zone, berlin: Zone, marie: dict[str, str]
+    paris: Zone, berlin: Zone, keys_of_marie: dict[str, str]
 ) -> None:
     berlin.documents[2]["metadata"]["annotations"] = {"ceph-orchestrator/lose-buckets": "drafts"}
     assert_succeeded(berlin.ask("delete", OTTO, *BERLIN, "--yes"))
     assert (paris.endpoints(), berlin.pools()) == ({"paris": [paris.url]}, [])
     assert sorted(paris.admin("user list")) == ["bob", "marie", "root-sales", "world-system-user"]
 
-    client = paris.s3(marie)
+    client = paris.s3(keys_of_marie)
     assert read_when_synced(client, "gate") == b"from berlin"
     for bucket in (entry["Name"] for entry in client.list_buckets()["Buckets"]):
         for s3_object in client.list_objects_v2(Bucket=bucket).get("Contents", ()):

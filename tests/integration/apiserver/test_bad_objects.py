@@ -102,24 +102,24 @@ def scene(site):
     new_scene.clear()
 
 
-def kafka(field, name):
+def kafka_topic_spec(field, name):
     """Return the spec of a topic whose Kafka `field` refers to the Secret `name`."""
     refs = {f"{part}SecretRef": {"name": "sound", "key": "k"} for part in ("user", "password")}
     endpoint = {"uri": "kafka://a", "useSSL": True, **refs, field: {"name": name, "key": "k"}}
     return {"endpoint": {"kafka": endpoint}}
 
 
-def keys(field, name):
+def user_spec_with_keys(field, name):
     """Return the spec of a user whose key `field` refers to the Secret `name`."""
     refs = {f"{part}KeyRef": {"name": "sound", "key": "k"} for part in ("access", "secret")}
     return {"keys": [{**refs, field: {"name": name, "key": "k"}}]}
 
 
 SECRET_REFERENCES = (
-    (TOPIC, partial(kafka, "userSecretRef")),
-    (TOPIC, partial(kafka, "passwordSecretRef")),
-    (USER, partial(keys, "accessKeyRef")),
-    (USER, partial(keys, "secretKeyRef")),
+    (TOPIC, partial(kafka_topic_spec, "userSecretRef")),
+    (TOPIC, partial(kafka_topic_spec, "passwordSecretRef")),
+    (USER, partial(user_spec_with_keys, "accessKeyRef")),
+    (USER, partial(user_spec_with_keys, "secretKeyRef")),
 )
 REFERENCES = (
     *SECRET_REFERENCES,
@@ -144,7 +144,7 @@ def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch
     cases = list(enumerate(product(REFERENCES, NO_NAMES)))
     for number, ((kind, spec), name) in cases:
         scene.create(kind, f"bad-{number}", spec(name))
-    scene.create(TOPIC, "largest", kafka("userSecretRef", "a" * 1_100_000))
+    scene.create(TOPIC, "largest", kafka_topic_spec("userSecretRef", "a" * 1_100_000))
     request.getfixturevalue("built")
     scene.serve_a_pool()
 
@@ -269,7 +269,7 @@ STAGES = ("context", "check_context", "secrets", "called", "plan", "reported")
 
 
 @pytest.fixture
-def defective():
+def raising_kinds():
     """Make each function of each kind raise for the object that has the function's name.
 
     `STAGES` names the functions that the operator calls for each object of a kind.
@@ -302,7 +302,7 @@ def defective():
 
 
 @pytest.mark.long
-def test_an_exception_for_one_object_of_any_kind_fails_that_object(defective, scene, request):
+def test_an_exception_for_one_object_of_any_kind_fails_that_object(raising_kinds, scene, request):
     site, names = scene.site, [stage.replace("_", "-") for stage in STAGES]
     cases = list(product(KINDS, names))
     for kind, name in cases:
@@ -322,7 +322,7 @@ def test_an_exception_for_one_object_of_any_kind_fails_that_object(defective, sc
     assert list(site.runner().machines.pools) == ["good"]
 
 
-def test_a_deleted_object_that_cannot_be_read_removes_nothing(defective, scene, built):
+def test_a_deleted_object_that_cannot_be_read_removes_nothing(raising_kinds, scene, built):
     scene.serve_a_pool()
     scene.create(pools.POOL_KIND.name, "context", {"name": ".mgr"})
     built.connection.delete(pools.POOL_KIND, built.namespace, "context")

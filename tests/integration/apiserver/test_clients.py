@@ -23,14 +23,14 @@ CLIENT = Kind("ceph.rook.io/v1", "CephClient")
 USER = "client.app"
 
 
-def apply(site: Site, called: str, **spec: Any) -> None:
+def create_client(site: Site, called: str, **spec: Any) -> None:
     """Create the CephClient `called`. `name=` in the spec chooses another Ceph user."""
     meta = {"name": called, "namespace": site.namespace}
     body = {"apiVersion": CLIENT.api_version, "kind": CLIENT.name, "metadata": meta}
     site.connection.create(CLIENT, {**body, "spec": {"caps": {"mon": "allow r"}, **spec}})
 
 
-def phase(site: Site, name: str) -> str:
+def client_phase(site: Site, name: str) -> str:
     client = site.connection.get(CLIENT, site.namespace, name) or {}
     return str((client.get("status") or {}).get("phase") or "")
 
@@ -38,15 +38,15 @@ def phase(site: Site, name: str) -> str:
 @pytest.mark.usefixtures("built")
 @pytest.mark.empty_strings
 def test_a_user_goes_with_the_last_object_that_describes_it(site: Site) -> None:
-    apply(site, "app")
-    eventually(lambda: phase(site, "app") == "Ready")
+    create_client(site, "app")
+    eventually(lambda: client_phase(site, "app") == "Ready")
     users = site.runner().machines.caps
     assert users[USER] == {"mon": "allow r"}
 
-    apply(site, "twin", name="app")
-    eventually(lambda: phase(site, "twin") == "Failure")
+    create_client(site, "twin", name="app")
+    eventually(lambda: client_phase(site, "twin") == "Failure")
     site.connection.delete(CLIENT, site.namespace, "app")
-    eventually(lambda: phase(site, "twin") == "Ready")
+    eventually(lambda: client_phase(site, "twin") == "Ready")
     assert site.connection.get(CLIENT, site.namespace, "app") is None
     assert USER in users
 

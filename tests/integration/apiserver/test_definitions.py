@@ -36,17 +36,17 @@ KEYS = ("csi", "daemon", "rbdMirrorPeer")
 MULTUS = {"provider": "multus", "selectors": {"public": "storage"}}
 
 
-def zones(count: int) -> Spec:
+def mon_zones(count: int) -> Spec:
     """Return a list of `count` mon zones under its key. The first is the arbiter."""
     return {"zones": [{"name": f"z{number}", "arbiter": number == 0} for number in range(count)]}
 
 
-def muted(code: str) -> Spec:
+def mute_spec(code: str) -> Spec:
     """Return a spec that mutes this health check."""
     return {"healthCheck": {"muteHealthWarning": {code: {"policy": "mute"}}}}
 
 
-def generation(keys: str, number: int | None) -> Spec:
+def key_generation_spec(keys: str, number: int | None) -> Spec:
     """Return a spec that sets the `keyGeneration` of one group of CephX keys."""
     return {"security": {"cephx": {keys: {"keyGeneration": number}}}}
 
@@ -71,10 +71,10 @@ def _no_cluster_is_left(site: Site) -> Iterator[None]:
 @pytest.mark.parametrize(
     ("spec", "message"),
     [
-        (muted("osd_down"), "must have health check codes"),
-        ({"mon": {"count": 1, **zones(2)}}, "must not have more zones"),
-        ({"mon": zones(4)}, "must not have more zones"),
-        ({"mon": {"stretchCluster": zones(2)}}, "must have exactly 3 zones"),
+        (mute_spec("osd_down"), "must have health check codes"),
+        ({"mon": {"count": 1, **mon_zones(2)}}, "must not have more zones"),
+        ({"mon": mon_zones(4)}, "must not have more zones"),
+        ({"mon": {"stretchCluster": mon_zones(2)}}, "must have exactly 3 zones"),
         ({"mon": {"stretchCluster": {}}}, "must have exactly 3 zones"),
         ({"network": {"provider": "multus"}}, "needs a selector"),
         ({"network": {**MULTUS, "selectors": {}}}, "needs a selector"),
@@ -92,12 +92,12 @@ def test_server_and_parser_refuse_the_same_mistakes(site: Site, spec: Spec, mess
 @pytest.mark.parametrize(
     "spec",
     [
-        muted("OSD_DOWN"),
-        {"mon": zones(3)},
-        {"mon": {"count": 0, **zones(3)}},
-        {"mon": {"count": None, **zones(3)}},
-        {"mon": {"count": 5, **zones(5)}},
-        {"mon": {"stretchCluster": zones(3)}},
+        mute_spec("OSD_DOWN"),
+        {"mon": mon_zones(3)},
+        {"mon": {"count": 0, **mon_zones(3)}},
+        {"mon": {"count": None, **mon_zones(3)}},
+        {"mon": {"count": 5, **mon_zones(5)}},
+        {"mon": {"stretchCluster": mon_zones(3)}},
         {"mon": {"zones": None, "stretchCluster": None}},
         {"network": {**MULTUS, "hostNetwork": False}},
         {"network": {"provider": "", "hostNetwork": True}},
@@ -116,11 +116,15 @@ def test_server_and_parser_accept_the_same_specs(site: Site, spec: Spec):
         ({}, {"dataDirHostPath": "/srv/rook"}, "cannot be changed"),
         ({"network": {"provider": "host"}}, {"network": MULTUS}, "cannot switch"),
         *(
-            (generation(key_name, 3), generation(key_name, 2), "cannot be lowered")
+            (
+                key_generation_spec(key_name, 3),
+                key_generation_spec(key_name, 2),
+                "cannot be lowered",
+            )
             for key_name in KEYS
         ),
         *(
-            (generation(key_name, 3), generation(key_name, None), "must keep its")
+            (key_generation_spec(key_name, 3), key_generation_spec(key_name, None), "must keep its")
             for key_name in KEYS
         ),
     ],
@@ -138,7 +142,7 @@ def test_an_edit_is_refused(site: Site, before: Spec, edit: Spec, message: str):
         [{"dataDirHostPath": path} for path in (None, "/var/lib/rook")],
         [{"network": network} for network in (MULTUS, {"provider": ""}, {"provider": "host"})],
         [{"network": {"provider": "host"}}, {"network": {"dualStack": True}}],
-        [*(generation("csi", number) for number in (None, 2, 3)), {"mgr": {"count": 1}}],
+        [*(key_generation_spec("csi", number) for number in (None, 2, 3)), {"mgr": {"count": 1}}],
     ],
 )
 def test_edits_are_accepted(site: Site, edits: list[Spec]):
@@ -162,8 +166,8 @@ def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: 
     for _, schema in structural.walk(earlier["spec"]["versions"][0]["schema"]["openAPIV3Schema"]):
         schema.pop("x-kubernetes-validations", None)
     broken = {
-        **muted("osd_down"),
-        "mon": {**zones(4), "stretchCluster": zones(2)},
+        **mute_spec("osd_down"),
+        "mon": {**mon_zones(4), "stretchCluster": mon_zones(2)},
         "network": {"provider": "multus", "hostNetwork": True},
     }
 

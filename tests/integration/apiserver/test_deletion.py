@@ -31,7 +31,7 @@ POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
 STORE = Kind("ceph.rook.io/v1", "CephObjectStore")
 
 
-def a_crd(kind: str) -> dict[str, Any]:
+def minimal_crd(kind: str) -> dict[str, Any]:
     """Return the smallest CRD for a kind that the API server accepts.
 
     With it, the API server knows some of the child kinds, but not the others.
@@ -56,12 +56,12 @@ def a_crd(kind: str) -> dict[str, Any]:
 def _children(connection: Connection) -> None:
     """Make sure that the API server serves the kinds of pools and object stores."""
     for kind in (POOL, STORE):
-        made(connection, CRD, a_crd(kind.name))
+        made(connection, CRD, minimal_crd(kind.name))
     eventually(lambda: {POOL, STORE} <= set(connection.served(POOL.api_version)))
 
 
 @pytest.fixture
-def built(site: Site) -> Iterator[Site]:
+def ready_site(site: Site) -> Iterator[Site]:
     """Yield the site with a running operator, after its CephCluster has become ready."""
     with site.managed():
         site.apply()
@@ -70,7 +70,7 @@ def built(site: Site) -> Iterator[Site]:
         yield site
 
 
-def child(site: Site, kind: Kind, name: str) -> None:
+def create_dependent(site: Site, kind: Kind, name: str) -> None:
     """Create an object with an empty spec that depends on the cluster."""
     meta = {"name": name, "namespace": site.namespace}
     body = {"apiVersion": kind.api_version, "kind": kind.name, "metadata": meta, "spec": {}}
@@ -82,78 +82,85 @@ def finalizers(site: Site, kind: Kind, name: str) -> list[str]:
     return list(live["metadata"].get("finalizers") or ())
 
 
-def test_a_deleted_clusters_daemons_go_and_then_the_object(built: Site) -> None:
-    runner = built.runner()
+def test_a_deleted_clusters_daemons_go_and_then_the_object(ready_site: Site) -> None:
+    runner = ready_site.runner()
     disks = [disk.osd for machine in runner.machines.machines.values() for disk in machine.disks]
-    built.delete()
-    eventually(lambda: not built.get())
+    ready_site.delete()
+    eventually(lambda: not ready_site.get())
 
     assert runner.machines.runs[-3:-1] == ["absent.yml", "absent.yml"]
     assert not [unit for _, unit in runner.machines.units("osd") if unit.active == "active"]
     after = [disk.osd for machine in runner.machines.machines.values() for disk in machine.disks]
     assert after == disks
-    assert finalizers(built, SECRET, "rook-ceph-mon") == []
-    assert finalizers(built, CONFIG_MAP, "rook-ceph-mon-endpoints") == []
+    assert finalizers(ready_site, SECRET, "rook-ceph-mon") == []
+    assert finalizers(ready_site, CONFIG_MAP, "rook-ceph-mon-endpoints") == []
 
 
 @pytest.mark.usefixtures("_children")
-def test_children_block_and_are_listed_and_nothing_is_touched(built: Site) -> None:
-    child(built, POOL, "replicapool")
-    child(built, POOL, "archive")
-    child(built, STORE, "objects")
-    runs = list(built.runner().machines.runs)
-    built.delete()
-    blocked = eventually(lambda: built.condition("DeletionIsBlocked"))
+def test_children_block_and_are_listed_and_nothing_is_touched(ready_site: Site) -> None:
+    create_dependent(ready_site, POOL, "replicapool")
+    create_dependent(ready_site, POOL, "archive")
+    create_dependent(ready_site, STORE, "objects")
+    runs = list(ready_site.runner().machines.runs)
+    ready_site.delete()
+    blocked = eventually(lambda: ready_site.condition("DeletionIsBlocked"))
 
     expected = (
-        f'CephCluster "{built.namespace}/c1" will not be deleted until all dependents are removed: '
-        "CephBlockPools: [archive replicapool], CephObjectStores: [objects]"
+        f'CephCluster "{ready_site.namespace}/c1" will not be deleted until all dependents are '
+        "removed: CephBlockPools: [archive replicapool], CephObjectStores: [objects]"
     )
     assert (blocked["status"], blocked["reason"]) == ("True", "ObjectHasDependents")
     assert blocked["message"] == expected
-    assert built.condition("Deleting")["message"] == "Deleting the CephCluster"
-    assert (built.status()["phase"], built.status()["message"]) == ("Deleting", expected)
-    assert built.runner().machines.runs == runs
+    assert ready_site.condition("Deleting")["message"] == "Deleting the CephCluster"
+    assert (ready_site.status()["phase"], ready_site.status()["message"]) == ("Deleting", expected)
+    assert ready_site.runner().machines.runs == runs
 
     for kind, name in ((POOL, "replicapool"), (POOL, "archive"), (STORE, "objects")):
-        built.connection.delete(kind, built.namespace, name)
-    built.label("c1", nudged="true")
-    eventually(lambda: not built.get())
+        ready_site.connection.delete(kind, ready_site.namespace, name)
+    ready_site.label("c1", nudged="true")
+    eventually(lambda: not ready_site.get())
 
 
 @pytest.mark.usefixtures("_children")
-def test_a_foreground_deletion_is_not_called_harmless(built: Site) -> None:
+def test_a_foreground_deletion_is_not_called_harmless(ready_site: Site) -> None:
     """Kubernetes then deletes the daemons despite the block, and the status must say so."""
-    child(built, POOL, "replicapool")
-    built.connection.delete(CEPH_CLUSTER, built.namespace, "c1", propagationPolicy="Foreground")
-    eventually(lambda: "DaemonsRemoved" in [reason for _, reason, _ in built.events()])
-    eventually(lambda: "so clients stop" in built.status()["message"])
+    create_dependent(ready_site, POOL, "replicapool")
+    ready_site.connection.delete(
+        CEPH_CLUSTER, ready_site.namespace, "c1", propagationPolicy="Foreground"
+    )
+    eventually(lambda: "DaemonsRemoved" in [reason for _, reason, _ in ready_site.events()])
+    eventually(lambda: "so clients stop" in ready_site.status()["message"])
 
-    built.connection.delete(POOL, built.namespace, "replicapool")
-    built.connection.patch(CEPH_CLUSTER, built.namespace, "c1", {"metadata": {"finalizers": []}})
+    ready_site.connection.delete(POOL, ready_site.namespace, "replicapool")
+    ready_site.connection.patch(
+        CEPH_CLUSTER, ready_site.namespace, "c1", {"metadata": {"finalizers": []}}
+    )
 
 
 @pytest.mark.usefixtures("_children")
-def test_the_end_of_a_block_is_reported(built: Site) -> None:
-    child(built, POOL, "replicapool")
-    built.delete()
-    eventually(lambda: built.condition("DeletionIsBlocked"))
-    runner = built.runner()
+def test_the_end_of_a_block_is_reported(ready_site: Site) -> None:
+    create_dependent(ready_site, POOL, "replicapool")
+    ready_site.delete()
+    eventually(lambda: ready_site.condition("DeletionIsBlocked"))
+    runner = ready_site.runner()
     runner.held.set()
-    built.connection.delete(POOL, built.namespace, "replicapool")
-    built.label("c1", nudged="true")
+    ready_site.connection.delete(POOL, ready_site.namespace, "replicapool")
+    ready_site.label("c1", nudged="true")
     eventually(runner.busy.is_set)
 
-    condition = built.condition("DeletionIsBlocked")
+    condition = ready_site.condition("DeletionIsBlocked")
     assert (condition["status"], condition["reason"]) == ("False", "ObjectHasNoDependents")
     assert condition["message"] == (
-        f'CephCluster "{built.namespace}/c1" has no dependent custom resources blocking deletion'
+        f'CephCluster "{ready_site.namespace}/c1" has no dependent custom resources '
+        "blocking deletion"
     )
     runner.held.clear()
-    eventually(lambda: not built.get())
+    eventually(lambda: not ready_site.get())
 
 
-def volume(site: Site, name: str, cluster: str, driver: str = "rook-ceph.rbd.csi.ceph.com") -> None:
+def create_csi_volume(
+    site: Site, name: str, cluster: str, driver: str = "rook-ceph.rbd.csi.ceph.com"
+) -> None:
     """Create a PersistentVolume of a CSI driver, with `cluster` as its clusterID."""
     csi = {"driver": driver, "volumeHandle": name, "volumeAttributes": {"clusterID": cluster}}
     spec = {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "csi": csi}
@@ -162,37 +169,39 @@ def volume(site: Site, name: str, cluster: str, driver: str = "rook-ceph.rbd.csi
     site.connection.create(PERSISTENT_VOLUME, body)
 
 
-def test_volumes_of_this_cluster_block_and_those_of_others_do_not(built: Site) -> None:
-    volume(built, "mine", built.namespace)
-    volume(built, "another", "elsewhere")
-    volume(built, "foreign", built.namespace, "ebs.csi.aws.com")
-    built.delete()
-    blocked = eventually(lambda: built.condition("DeletionIsBlocked"))
-    assert blocked["message"].endswith(f"removed: PersistentVolumes: [mine-{built.namespace}]")
+def test_volumes_of_this_cluster_block_and_those_of_others_do_not(ready_site: Site) -> None:
+    create_csi_volume(ready_site, "mine", ready_site.namespace)
+    create_csi_volume(ready_site, "another", "elsewhere")
+    create_csi_volume(ready_site, "foreign", ready_site.namespace, "ebs.csi.aws.com")
+    ready_site.delete()
+    blocked = eventually(lambda: ready_site.condition("DeletionIsBlocked"))
+    assert blocked["message"].endswith(f"removed: PersistentVolumes: [mine-{ready_site.namespace}]")
 
-    built.apply(cleanupPolicy={"allowUninstallWithVolumes": True})
-    eventually(lambda: not built.get())
+    ready_site.apply(cleanupPolicy={"allowUninstallWithVolumes": True})
+    eventually(lambda: not ready_site.get())
 
 
-def test_with_the_confirmation_the_disks_are_cleared(built: Site) -> None:
-    machines = built.runner().machines.machines.values()
+def test_with_the_confirmation_the_disks_are_cleared(ready_site: Site) -> None:
+    machines = ready_site.runner().machines.machines.values()
     assert all(disk.osd for machine in machines for disk in machine.disks)
-    built.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
-    eventually(lambda: built.passes("blocked"))
-    built.delete()
-    eventually(lambda: not built.get())
+    ready_site.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
+    eventually(lambda: ready_site.passes("blocked"))
+    ready_site.delete()
+    eventually(lambda: not ready_site.get())
 
     assert not any(disk.osd for machine in machines for disk in machine.disks)
 
 
-def test_the_confirmation_alone_deletes_nothing(built: Site) -> None:
-    runs = list(built.runner().machines.runs)
-    built.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
-    eventually(lambda: built.passes("blocked"))
+def test_the_confirmation_alone_deletes_nothing(ready_site: Site) -> None:
+    runs = list(ready_site.runner().machines.runs)
+    ready_site.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
+    eventually(lambda: ready_site.passes("blocked"))
 
-    assert "playbook" not in built.status()["message"]
-    assert [run for run in built.runner().machines.runs[len(runs) :] if run != "facts.yml"] == []
-    assert built.get()["metadata"]["finalizers"] == [FINALIZER]
+    assert "playbook" not in ready_site.status()["message"]
+    assert [
+        run for run in ready_site.runner().machines.runs[len(runs) :] if run != "facts.yml"
+    ] == []
+    assert ready_site.get()["metadata"]["finalizers"] == [FINALIZER]
 
 
 def test_a_deletion_in_mid_run_cancels_it(site: Site) -> None:
@@ -221,27 +230,27 @@ def test_a_cluster_that_was_never_understood_can_be_deleted(site: Site) -> None:
         eventually(lambda: not site.get())
 
 
-def test_an_invalid_cluster_that_lost_its_identity_keeps_its_finalizer(built: Site) -> None:
+def test_an_invalid_cluster_that_lost_its_identity_keeps_its_finalizer(ready_site: Site) -> None:
     wrong = {"spec": {"network": {"addressRanges": {"public": ["10.0.0.0/99"]}}}}
-    built.connection.patch(CEPH_CLUSTER, built.namespace, "c1", wrong)
-    eventually(lambda: built.passes("invalid"))
-    secret = (SECRET, built.namespace, "rook-ceph-mon")
-    built.connection.patch(*secret, {"metadata": {"finalizers": None}})
-    built.connection.delete(*secret)
-    built.delete()
+    ready_site.connection.patch(CEPH_CLUSTER, ready_site.namespace, "c1", wrong)
+    eventually(lambda: ready_site.passes("invalid"))
+    secret = (SECRET, ready_site.namespace, "rook-ceph-mon")
+    ready_site.connection.patch(*secret, {"metadata": {"finalizers": None}})
+    ready_site.connection.delete(*secret)
+    ready_site.delete()
     wrong["spec"]["network"]["addressRanges"]["public"] = ["10.0.0.0/98"]
-    built.connection.patch(CEPH_CLUSTER, built.namespace, "c1", wrong)
-    eventually(lambda: "10.0.0.0/98" in built.status()["message"])
+    ready_site.connection.patch(CEPH_CLUSTER, ready_site.namespace, "c1", wrong)
+    eventually(lambda: "10.0.0.0/98" in ready_site.status()["message"])
 
-    assert finalizers(built, CEPH_CLUSTER, "c1") == [FINALIZER]
+    assert finalizers(ready_site, CEPH_CLUSTER, "c1") == [FINALIZER]
 
 
-def test_with_two_in_a_namespace_the_one_with_daemons_can_be_deleted(built: Site) -> None:
-    built.apply("c2")
-    eventually(lambda: built.passes("blocked", "c2"))
-    first, second = built.runner("c1"), built.runner("c2")
-    built.delete("c1")
-    eventually(lambda: not built.get("c1"))
+def test_with_two_in_a_namespace_the_one_with_daemons_can_be_deleted(ready_site: Site) -> None:
+    ready_site.apply("c2")
+    eventually(lambda: ready_site.passes("blocked", "c2"))
+    first, second = ready_site.runner("c1"), ready_site.runner("c2")
+    ready_site.delete("c1")
+    eventually(lambda: not ready_site.get("c1"))
 
     assert "absent.yml" in first.machines.runs
     assert set(second.machines.runs) <= {"facts.yml"}

@@ -67,7 +67,7 @@ def test_it_is_connected_and_looked_at_and_nothing_is_deployed(site: Site) -> No
 MONITORED = {"enabled": True, "externalMgrEndpoints": [{"ip": "10.9.0.1"}], "interval": "20s"}
 
 
-def metrics(site: Site) -> tuple[Any, Any]:
+def mgr_service_endpoints(site: Site) -> tuple[Any, Any]:
     """Return the ports of the external mgr's Service and the addresses of its Endpoints."""
     service = site.connection.get(SERVICE, site.namespace, "rook-ceph-mgr-external")
     endpoints = site.connection.get(ENDPOINTS, site.namespace, "rook-ceph-mgr-external")
@@ -76,7 +76,7 @@ def metrics(site: Site) -> tuple[Any, Any]:
     return ports, [address["ip"] for part in subsets for address in part["addresses"]]
 
 
-def passed(site: Site) -> None:
+def reconcile_and_wait(site: Site) -> None:
     """Start a reconcile by changing a label, and wait until it has converged."""
     before = site.passes("converged")
     site.label("c1", again=str(before))
@@ -90,7 +90,7 @@ def test_prometheus_finds_the_active_mgr(site: Site) -> None:
         site.apply(external={"enable": True}, monitoring=MONITORED)
         eventually(lambda: site.passes("converged"))
         port = ("http-external-metrics", 9283)
-        assert metrics(site) == ([port], ["10.9.0.1"])
+        assert mgr_service_endpoints(site) == ([port], ["10.9.0.1"])
         service = site.connection.get(SERVICE, site.namespace, "rook-ceph-mgr-external") or {}
         assert service["metadata"]["labels"]["app"] == "rook-ceph-mgr"
         assert service["metadata"]["ownerReferences"][0]["uid"] == site.get()["metadata"]["uid"]
@@ -101,14 +101,14 @@ def test_prometheus_finds_the_active_mgr(site: Site) -> None:
 
         mgr = {"available": True, "active": "b", "address": "10.9.0.2"}
         site.runner().answer = {**CEPH_ANSWER, "mgr": mgr}
-        passed(site)
-        assert metrics(site) == ([port], ["10.9.0.2"])
+        reconcile_and_wait(site)
+        assert mgr_service_endpoints(site) == ([port], ["10.9.0.2"])
         version = service["metadata"]["resourceVersion"]
         again = site.connection.get(SERVICE, site.namespace, "rook-ceph-mgr-external") or {}
         assert again["metadata"]["resourceVersion"] == version
 
         site.apply(monitoring={"enabled": False})
-        eventually(lambda: metrics(site) == (None, []))
+        eventually(lambda: mgr_service_endpoints(site) == (None, []))
 
 
 def test_the_service_of_somebody_else_is_not_taken_away(site: Site) -> None:
@@ -120,7 +120,7 @@ def test_the_service_of_somebody_else_is_not_taken_away(site: Site) -> None:
     with site.managed():
         site.apply(external={"enable": True})
         eventually(lambda: site.passes("converged"))
-        assert metrics(site) == ([("x", 1)], [])
+        assert mgr_service_endpoints(site) == ([("x", 1)], [])
 
 
 def test_a_silent_cluster_is_reported_and_asked_again(site: Site) -> None:

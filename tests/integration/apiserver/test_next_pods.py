@@ -154,7 +154,7 @@ class Scene:
 
 
 @pytest.fixture(scope="module")
-def plane(tmp_path_factory):
+def plane_with_scheduler(tmp_path_factory):
     """Start an API server with a scheduler, and the operator's ClusterRole."""
     where = Where(folder=tmp_path_factory.mktemp("scheduler"))
     plane = ControlPlane(where=where, programs=(*API, "kube-scheduler"), bound=True)
@@ -171,15 +171,17 @@ def plane(tmp_path_factory):
 
 
 @pytest.fixture
-def scene(plane, monkeypatch):
-    scene = Scene(connect(plane.kubeconfig), f"ceph-{next(NUMBERS)}")
+def scene(plane_with_scheduler, monkeypatch):
+    scene = Scene(connect(plane_with_scheduler.kubeconfig), f"ceph-{next(NUMBERS)}")
     scene.create("Namespace", scene.namespace)
     scene.create("ServiceAccount", "default")
     for kind in ("Role", "RoleBinding"):
         scene.create(kind, "rook-ceph-system", **RBAC[kind])
     for name in ("n1", "n2"):
         scene.add_node(name)
-    monkeypatch.setenv(api.KUBECONFIG, str(plane.user(ACCOUNT, ("system:authenticated",))))
+    monkeypatch.setenv(
+        api.KUBECONFIG, str(plane_with_scheduler.user(ACCOUNT, ("system:authenticated",)))
+    )
     yield scene
     for pod in scene.connection.list(POD):
         place = pod["metadata"]["namespace"], pod["metadata"]["name"]
@@ -188,12 +190,12 @@ def scene(plane, monkeypatch):
         scene.connection.delete(NODE, "", name)
 
 
-def affinity(name, labels, **term):
+def required_affinity(name, labels, **term):
     term = {"labelSelector": {"matchLabels": labels}, "topologyKey": "zone", **term}
     return {name: {REQUIRED_AFFINITY: [term]}}
 
 
-def spread(**fields):
+def zone_spread(**fields):
     """Return `topologySpreadConstraints` that spread the mons over the zones."""
     constraint = {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"}
     return [{**constraint, "labelSelector": {"matchLabels": {"app": "mon"}}, **fields}]
@@ -333,41 +335,55 @@ CASES = {
         lambda s: (s.neighbour(**ON_PORT), s.edit(**pod_spec(**ON_PORT))),
         "default/web uses port 3300 of n1",
     ),
-    "against itself": ({"affinity": affinity("podAntiAffinity", LABELS)}, lambda _: None, ""),
+    "against itself": (
+        {"affinity": required_affinity("podAntiAffinity", LABELS)},
+        lambda _: None,
+        "",
+    ),
     "anti-affinity": (
-        {"affinity": affinity("podAntiAffinity", {"app": "mon"})},
+        {"affinity": required_affinity("podAntiAffinity", {"app": "mon"})},
         second_mon,
         "anti-affinity keeps it from n1",
     ),
     "anti-affinity, other namespace": (
-        {"affinity": affinity("podAntiAffinity", WEB)},
+        {"affinity": required_affinity("podAntiAffinity", WEB)},
         lambda s: s.neighbour(labels=WEB),
         "",
     ),
     "anti-affinity of a neighbour": (
         {},
-        lambda s: s.neighbour(affinity=affinity("podAntiAffinity", LABELS, namespaceSelector={})),
+        lambda s: s.neighbour(
+            affinity=required_affinity("podAntiAffinity", LABELS, namespaceSelector={})
+        ),
         "because of pod default/web",
     ),
     "affinity met": (
-        {"affinity": affinity("podAffinity", WEB, namespaces=["default"])},
+        {"affinity": required_affinity("podAffinity", WEB, namespaces=["default"])},
         lambda s: s.neighbour(labels=WEB),
         "",
     ),
     "affinity unmet": (
-        {"affinity": affinity("podAffinity", WEB, namespaces=["default"])},
+        {"affinity": required_affinity("podAffinity", WEB, namespaces=["default"])},
         lambda s: s.neighbour(labels=WEB, node="n2"),
         "no pod that its podAffinity requires",
     ),
-    "affinity to itself": ({"affinity": affinity("podAffinity", LABELS)}, lambda _: None, ""),
-    "spread among the selected nodes": ({"topologySpreadConstraints": spread()}, second_mon, ""),
+    "affinity to itself": (
+        {"affinity": required_affinity("podAffinity", LABELS)},
+        lambda _: None,
+        "",
+    ),
+    "spread among the selected nodes": (
+        {"topologySpreadConstraints": zone_spread()},
+        second_mon,
+        "",
+    ),
     "spread among all nodes": (
-        {"topologySpreadConstraints": spread(nodeAffinityPolicy="Ignore")},
+        {"topologySpreadConstraints": zone_spread(nodeAffinityPolicy="Ignore")},
         second_mon,
         "topologySpreadConstraints for zone",
     ),
     "spread without the label": (
-        {"topologySpreadConstraints": spread(topologyKey="rack")},
+        {"topologySpreadConstraints": zone_spread(topologyKey="rack")},
         lambda _: None,
         "topologySpreadConstraints for rack",
     ),
@@ -425,7 +441,7 @@ FROM_SECRET = {"name": "A", "valueFrom": {"secretKeyRef": {"name": "config", "ke
 TOLERANT = {"tolerations": [{"operator": "Exists"}]}
 
 
-def mounting(**source):
+def pod_fields_mounting(**source):
     """Return the fields of a pod that mounts a volume from this source."""
     return {"container": {"volumeMounts": [KEYRING]}, "volumes": [{"name": "keyring", **source}]}
 
@@ -440,10 +456,18 @@ WITHOUT_KUBELET = {
         lambda s: s.set_conditions(DiskPressure="True"),
         "",
     ),
-    "Secret": (mounting(secret={"secretName": "k"}), lambda _: None, "Secret k is missing"),
-    "optional Secret": (mounting(secret={"secretName": "k", "optional": True}), lambda _: None, ""),
+    "Secret": (
+        pod_fields_mounting(secret={"secretName": "k"}),
+        lambda _: None,
+        "Secret k is missing",
+    ),
+    "optional Secret": (
+        pod_fields_mounting(secret={"secretName": "k", "optional": True}),
+        lambda _: None,
+        "",
+    ),
     "projected ConfigMap": (
-        mounting(projected={"sources": [{"configMap": {"name": "conf"}}]}),
+        pod_fields_mounting(projected={"sources": [{"configMap": {"name": "conf"}}]}),
         lambda _: None,
         "ConfigMap conf is missing",
     ),
@@ -516,7 +540,7 @@ def test_an_edit_that_tolerates_the_taint_may_replace_the_pod(scene):
     next_pod.require_update(client, live, wanted)
 
 
-def ask(scene, *edited):
+def obstacles_to_edit(scene, *edited):
     """Return the obstacles by daemon, if the plan edits these settings of mon.a."""
     spec = {"cephVersion": {"image": "ceph:2"}}
     cluster = {"metadata": {"name": "ceph", "namespace": scene.namespace}, "spec": spec}
@@ -527,11 +551,14 @@ def test_the_plan_is_not_held_by_what_its_edit_may_cure(scene):
     """An obstacle does not block an edit that may remove it, such as a new toleration."""
     scene.run_daemon()
     add_policy(scene, "object.spec.containers[0].image == 'ceph:1'")
-    assert "pods are frozen" in eventually(lambda: ask(scene, "image.0"), 15)["mon.a"]["message"]
-    assert ask(scene) == ask(scene, "image.0", "labels.team") == {}
+    assert (
+        "pods are frozen"
+        in eventually(lambda: obstacles_to_edit(scene, "image.0"), 15)["mon.a"]["message"]
+    )
+    assert obstacles_to_edit(scene) == obstacles_to_edit(scene, "image.0", "labels.team") == {}
     scene.taint()
-    assert "has the taint" in ask(scene, "labels.team")["mon.a"]["message"]
-    assert ask(scene, "image.0", "placement.tolerations.0.key") == {}
+    assert "has the taint" in obstacles_to_edit(scene, "labels.team")["mon.a"]["message"]
+    assert obstacles_to_edit(scene, "image.0", "placement.tolerations.0.key") == {}
 
 
 def test_a_wait_for_a_pending_pod_ends_with_the_schedulers_reason(scene, monkeypatch):

@@ -41,12 +41,12 @@ def test_those_of_nodes_are_found_among_all_others(
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(site.namespace))
     assert objects.overrides == frozenset()
 
-    made(site.connection, Kind("apps/v1", "Deployment"), osd(site.namespace))
+    made(site.connection, Kind("apps/v1", "Deployment"), osd_deployment(site.namespace))
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(site.namespace))
     assert objects.overrides == {"rook-config-override-node-1", "rook-config-override-node-2"}
 
 
-def osd(namespace: str) -> dict[str, object]:
+def osd_deployment(namespace: str) -> dict[str, object]:
     """Return the Deployment of an OSD, without replicas."""
     labels = {"app": "rook-ceph-osd", "rook_cluster": namespace}
     pod = {"containers": [{"name": "osd", "image": "ceph:20"}]}

@@ -33,11 +33,11 @@ def get_pool(site: Site, name: str) -> dict[str, Any]:
     return site.connection.get(POOL_KIND, site.namespace, name) or {}
 
 
-def status(site: Site, name: str) -> dict[str, Any]:
+def pool_status(site: Site, name: str) -> dict[str, Any]:
     return get_pool(site, name).get("status") or {}
 
 
-def tenant(site: Site) -> dict[str, Any]:
+def rados_namespace_status(site: Site) -> dict[str, Any]:
     """Return the status of the CephBlockPoolRadosNamespace `blue`, or {}."""
     rados_namespace = site.connection.get(TENANT, site.namespace, "blue") or {}
     return rados_namespace.get("status") or {}
@@ -45,7 +45,7 @@ def tenant(site: Site) -> dict[str, Any]:
 
 def is_pool_in_phase(site: Site, name: str, phase: str) -> bool:
     """Return whether the CephBlockPool is in this phase."""
-    return status(site, name).get("phase") == phase
+    return pool_status(site, name).get("phase") == phase
 
 
 @pytest.fixture
@@ -75,10 +75,10 @@ def test_a_pool_is_made_and_reported_and_an_invalid_one_harms_nobody(built: Site
     assert good["status"]["observedGeneration"] == good["metadata"]["generation"]
     assert good["status"]["poolID"] == pools["good"]["id"]
     assert good["status"]["info"] == {"type": "Replicated", "failureDomain": "host"}
-    (condition,) = status(built, "bad")["conditions"]
+    (condition,) = pool_status(built, "bad")["conditions"]
     assert (condition["type"], condition["status"]) == ("Ready", "False")
     assert "requireSafeReplicaSize is true" in condition["message"]
-    assert "observedGeneration" not in status(built, "bad")
+    assert "observedGeneration" not in pool_status(built, "bad")
     assert built.ready()
     eventually(lambda: built.events("bad") and built.events("good"))  # they follow the status
     assert [event[:2] for event in built.events("bad")] == [("Warning", "ReconcileFailed")]
@@ -103,14 +103,14 @@ def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
     meta = {"name": "blue", "namespace": built.namespace}
     body = {"apiVersion": TENANT.api_version, "kind": TENANT.name, "metadata": meta}
     built.connection.create(TENANT, {**body, "spec": {"blockPoolName": "images"}})
-    eventually(lambda: tenant(built).get("phase") == "Ready")
-    assert len(tenant(built)["info"]["clusterID"]) == HASH_DIGITS
+    eventually(lambda: rados_namespace_status(built).get("phase") == "Ready")
+    assert len(rados_namespace_status(built)["info"]["clusterID"]) == HASH_DIGITS
     built.connection.delete(POOL_KIND, built.namespace, "images")
     eventually(lambda: is_pool_in_phase(built, "images", "Deleting"))
 
-    blocked = {condition["type"]: condition for condition in status(built, "images")["conditions"]}[
-        "DeletionIsBlocked"
-    ]
+    blocked = {
+        condition["type"]: condition for condition in pool_status(built, "images")["conditions"]
+    }["DeletionIsBlocked"]
     assert (blocked["status"], blocked["reason"]) == ("True", "ObjectHasDependents")
     assert blocked["message"].endswith("CephBlockPoolRadosNamespaces: [blue]")
     assert list(built.runner().machines.pools) == ["images"]
@@ -166,12 +166,12 @@ def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
     built.connection.create(
         TENANT, {**body, "spec": {"blockPoolName": "rooks", "mirroring": refused}}
     )
-    eventually(lambda: tenant(built))
+    eventually(lambda: rados_namespace_status(built))
 
     built.connection.delete(TENANT, built.namespace, "blue")
-    eventually(lambda: "images: disk" in str(tenant(built)))
+    eventually(lambda: "images: disk" in str(rados_namespace_status(built)))
     machines.inside.clear()
-    eventually(lambda: not tenant(built))
+    eventually(lambda: not rados_namespace_status(built))
     assert "objects.yml" not in machines.runs
     assert ("Warning", "LeftInCeph") in [event[:2] for event in built.events("blue")]
 
@@ -196,7 +196,7 @@ def test_less_safety_gets_a_warning_and_a_condition(built: Site) -> None:
     pools["images"]["stored"] = 4096
     create_pool(built, "images", replicated={"size": 1})
     eventually(lambda: is_pool_in_phase(built, "images", "Ready"))
-    assert status(built, "images")["conditions"][-1]["reason"] == "OneFailureCanLoseData"
+    assert pool_status(built, "images")["conditions"][-1]["reason"] == "OneFailureCanLoseData"
     assert ("Warning", "LessSafe") in [event[:2] for event in built.events()]
 
 

@@ -85,7 +85,7 @@ class OperatorProcess:
 
 
 @pytest.fixture
-def start(site: Site, control_plane: ControlPlane, tmp_path: Path) -> Iterator[Callable]:
+def start_replica(site: Site, control_plane: ControlPlane, tmp_path: Path) -> Iterator[Callable]:
     """Yield a function that starts a replica. With `holding`, its playbooks pause."""
     started: list[OperatorProcess] = []
 
@@ -104,14 +104,14 @@ def start(site: Site, control_plane: ControlPlane, tmp_path: Path) -> Iterator[C
         replica.process.wait(SECONDS)
 
 
-def holder(site: Site) -> str:
+def lease_holder(site: Site) -> str:
     """Return the identity that holds the Lease, or ""."""
     lease = site.connection.get(LEASE, site.namespace, NAME) or {"spec": {}}
     return lease["spec"].get("holderIdentity") or ""
 
 
-def test_probes_metrics_and_logs(site: Site, start: Callable) -> None:
-    operator = start("pod-a")
+def test_probes_metrics_and_logs(site: Site, start_replica: Callable) -> None:
+    operator = start_replica("pod-a")
     eventually(lambda: operator.page("/readyz") == (200, "ok\n"))
     site.apply()
     eventually(site.ready)
@@ -141,9 +141,9 @@ def test_probes_metrics_and_logs(site: Site, start: Callable) -> None:
 
 
 def test_sigterm_cancels_ends_in_order_and_hands_the_lease_over(
-    site: Site, start: Callable
+    site: Site, start_replica: Callable
 ) -> None:
-    operator = start("pod-a", holding=True)
+    operator = start_replica("pod-a", holding=True)
     site.apply()
     eventually(operator.busy.exists)
     operator.send(signal.SIGTERM)
@@ -152,12 +152,14 @@ def test_sigterm_cancels_ends_in_order_and_hands_the_lease_over(
     (run,) = [entry for entry in operator.logged("run ended") if entry["phase"] == "site"]
     assert run["canceled"] is True
     assert operator.logged("the operator has ended")
-    assert holder(site) == ""
+    assert lease_holder(site) == ""
     assert site.status()["state"] == "Creating"
 
 
-def test_sighup_cancels_all_runs_and_rebuilds_the_manager(site: Site, start: Callable) -> None:
-    operator = start("pod-a", holding=True)
+def test_sighup_cancels_all_runs_and_rebuilds_the_manager(
+    site: Site, start_replica: Callable
+) -> None:
+    operator = start_replica("pod-a", holding=True)
     site.apply()
     eventually(operator.busy.exists)
     operator.send(signal.SIGHUP)
@@ -173,16 +175,16 @@ def test_sighup_cancels_all_runs_and_rebuilds_the_manager(site: Site, start: Cal
     assert len(canceled) == 1
     assert len(operator.logged("a CephCluster is in charge")) == 2
     assert operator.process.poll() is None
-    assert holder(site) == "pod-a"
+    assert lease_holder(site) == "pod-a"
 
 
 def test_changed_settings_end_it_in_order_so_that_its_pod_starts_it_with_them(
-    site: Site, start: Callable
+    site: Site, start_replica: Callable
 ) -> None:
     meta = {"name": "rook-ceph-operator-config", "namespace": site.namespace}
     other = {"metadata": {**meta, "name": "another"}, "data": {"a": "1"}}
     site.connection.create(CONFIG_MAP, {"metadata": meta, "data": {"ROOK_LOG_LEVEL": "INFO"}})
-    operator = start("pod-a")
+    operator = start_replica("pod-a")
     eventually(lambda: operator.page("/readyz") == (200, "ok\n"))
     site.connection.create(CONFIG_MAP, other)
     site.apply()
@@ -192,20 +194,22 @@ def test_changed_settings_end_it_in_order_so_that_its_pod_starts_it_with_them(
     changed = {"data": {"ROOK_LOG_LEVEL": "DEBUG"}}
     site.connection.patch(CONFIG_MAP, site.namespace, meta["name"], changed)
     assert operator.process.wait(SECONDS) == 0
-    assert holder(site) == ""
+    assert lease_holder(site) == ""
 
 
-def test_the_second_replica_waits_and_takes_over_at_once(site: Site, start: Callable) -> None:
-    first = start("pod-a")
-    eventually(lambda: holder(site) == "pod-a")
-    second = start("pod-b")
+def test_the_second_replica_waits_and_takes_over_at_once(
+    site: Site, start_replica: Callable
+) -> None:
+    first = start_replica("pod-a")
+    eventually(lambda: lease_holder(site) == "pod-a")
+    second = start_replica("pod-b")
     eventually(lambda: second.page("/readyz")[0] == 200)
     assert "ceph_orchestrator_leader 0.0" in second.page("/metrics")[1]
     assert second.logged("the Lease is held") == []
 
     first.send(signal.SIGTERM)
     assert first.process.wait(SECONDS) == 0
-    eventually(lambda: holder(site) == "pod-b")
+    eventually(lambda: lease_holder(site) == "pod-b")
     site.apply()
     eventually(site.ready)
 
@@ -214,17 +218,17 @@ def test_the_second_replica_waits_and_takes_over_at_once(site: Site, start: Call
 
 
 def test_a_replica_that_slept_stops_its_run_and_touches_nothing_more(
-    site: Site, start: Callable
+    site: Site, start_replica: Callable
 ) -> None:
-    sleeper = start("pod-a", holding=True)
-    eventually(lambda: holder(site) == "pod-a")
+    sleeper = start_replica("pod-a", holding=True)
+    eventually(lambda: lease_holder(site) == "pod-a")
     # The other replica's health check would write the status at any time.
     site.apply(healthCheck={"daemonHealth": {"status": {"disabled": True}}})
     eventually(sleeper.busy.exists)
-    other = start("pod-b")
+    other = start_replica("pod-b")
     eventually(lambda: other.page("/readyz")[0] == 200)
     sleeper.send(signal.SIGSTOP)
-    eventually(lambda: holder(site) == "pod-b")
+    eventually(lambda: lease_holder(site) == "pod-b")
     eventually(lambda: site.ready() and other.logged("pass ended"))
     before = site.get()["metadata"]["resourceVersion"]
     sleeper.send(signal.SIGCONT)
@@ -234,7 +238,7 @@ def test_a_replica_that_slept_stops_its_run_and_touches_nothing_more(
     eventually(lambda: [entry for entry in sleeper.logged("run ended") if entry["canceled"]])
     assert len(sleeper.logged("step begins")) == 1
     assert site.get()["metadata"]["resourceVersion"] == before
-    assert holder(site) == "pod-b"
+    assert lease_holder(site) == "pod-b"
 
 
 # Former names, until the last tests that use them are renamed.

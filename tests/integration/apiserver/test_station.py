@@ -47,7 +47,7 @@ def orchestrator(
     return call
 
 
-def written(tmp_path: Path, site: Site, **spec: object) -> str:
+def write_manifest(tmp_path: Path, site: Site, **spec: object) -> str:
     """Write a CephCluster manifest with these changes to its spec, and return the path."""
     path = tmp_path / "cluster.yaml"
     path.write_text(
@@ -63,7 +63,7 @@ def written(tmp_path: Path, site: Site, **spec: object) -> str:
     return str(path)
 
 
-def holder(site: Site) -> str:
+def lease_holder(site: Site) -> str:
     """Return the identity that holds the Lease, or ""."""
     stored_lease = site.connection.get(LEASE, site.namespace, lease.NAME) or {"spec": {}}
     return stored_lease["spec"].get("holderIdentity") or ""
@@ -81,7 +81,7 @@ def test_a_run_does_what_the_operator_does_and_hands_the_lease_back(
     assert site.ready()
     assert site.get()["metadata"]["finalizers"] == ["cephcluster.ceph.rook.io"]
     assert [event[1] for event in site.events()] == ["ReconcileSucceeded"]
-    assert holder(site) == ""
+    assert lease_holder(site) == ""
 
     shown = orchestrator("status", "-o", "json", operator=False)
     assert json.loads(shown.output)["status"]["ceph"]["health"] == "HEALTH_OK"
@@ -100,7 +100,7 @@ def test_while_the_operator_works_a_run_is_refused_and_a_plan_is_not(
         assert refused.exit_code == 3
         assert f"the test holds the Lease {site.namespace}/ceph-orchestrator" in refused.output
         assert planned.exit_code == 0, planned.output
-        assert holder(site) == "the test"
+        assert lease_holder(site) == "the test"
 
 
 def test_a_plan_of_an_edited_manifest_shows_its_changes_and_makes_none(
@@ -109,7 +109,7 @@ def test_a_plan_of_an_edited_manifest_shows_its_changes_and_makes_none(
     site.apply()
     assert orchestrator("run").exit_code == 0
     before, runs = site.get(), list(site.runner().machines.runs)
-    edited = written(tmp_path, site, mgr={"count": 1})
+    edited = write_manifest(tmp_path, site, mgr={"count": 1})
     planned = orchestrator("plan", "-f", edited)
 
     assert planned.exit_code == 10, planned.output
@@ -117,7 +117,7 @@ def test_a_plan_of_an_edited_manifest_shows_its_changes_and_makes_none(
     assert site.get() == before
     assert site.runner().machines.runs == [*runs, "facts.yml"]
     assert orchestrator("plan").exit_code == 0
-    assert holder(site) == ""
+    assert lease_holder(site) == ""
 
 
 def test_a_run_makes_the_pools_of_kubernetes_and_names_one_that_is_not_ready(
@@ -153,7 +153,7 @@ def test_a_plan_names_the_pools_of_kubernetes_and_of_the_manifest(
     site.apply()
     assert orchestrator("run").exit_code == 0
     site.connection.create(POOL, pool("stored"))
-    path = Path(written(tmp_path, site))
+    path = Path(write_manifest(tmp_path, site))
     path.write_text(f"{path.read_text()}---\n{yaml.safe_dump(pool('new'))}")
 
     stored, given = orchestrator("plan"), orchestrator("plan", "-f", str(path))
@@ -169,7 +169,7 @@ def test_a_plan_names_the_pools_of_kubernetes_and_of_the_manifest(
 def test_a_manifest_that_was_not_applied_is_not_run(
     site: Site, orchestrator, tmp_path: Path
 ) -> None:
-    edited = written(tmp_path, site, mgr={"count": 1})
+    edited = write_manifest(tmp_path, site, mgr={"count": 1})
     nowhere = orchestrator("run", "-f", edited)
     assert nowhere.exit_code == 3
     assert f"there is no CephCluster {site.namespace}/c1 in Kubernetes" in nowhere.output

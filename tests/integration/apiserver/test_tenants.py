@@ -29,7 +29,7 @@ WEBHOOKS = Kind("admissionregistration.k8s.io/v1", "ValidatingWebhookConfigurati
 built = pools.built
 
 
-def claim(site: Site, name: str, **spec: Any) -> dict[str, Any]:
+def claim_manifest(site: Site, name: str, **spec: Any) -> dict[str, Any]:
     """Return an ObjectBucketClaim whose annotation names the site's cluster."""
     annotations = {CLUSTER_NAMESPACE: site.namespace}
     meta = {"name": name, "namespace": site.namespace, "annotations": annotations}
@@ -37,8 +37,11 @@ def claim(site: Site, name: str, **spec: Any) -> dict[str, Any]:
 
 
 @pytest.fixture
-def frozen(site: Site) -> Iterator[None]:
-    """Make the pool `frozen`. Its updates fail, because the Service of a webhook is missing."""
+def unwritable_pool(site: Site) -> Iterator[None]:
+    """Make the pool `unwritable_pool`.
+
+    Its updates fail, because the Service of a webhook is missing.
+    """
     rule = {"apiGroups": ["*"], "apiVersions": ["*"], "resources": ["*/*"]}
     webhook = {
         "name": "frozen.example.com",
@@ -64,7 +67,7 @@ def frozen(site: Site) -> Iterator[None]:
     site.connection.delete(WEBHOOKS, "", "frozen")
 
 
-def test_an_object_that_cannot_be_written_holds_up_no_other(frozen, built):
+def test_an_object_that_cannot_be_written_holds_up_no_other(unwritable_pool, built):
     pools.create_pool(built, "good", replicated={"size": 3})
     eventually(lambda: pools.is_pool_in_phase(built, "good", "Ready"))
     assert list(built.runner().machines.pools) == ["good"]
@@ -72,8 +75,10 @@ def test_an_object_that_cannot_be_written_holds_up_no_other(frozen, built):
 
 
 def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, tmp_path):
-    built.connection.create(CLAIM, claim(built, "long", generateBucketName="{" * 1_000_000))
-    deep = json.dumps(claim(built, "deep", additionalConfig={"a": "NESTED"}))
+    built.connection.create(
+        CLAIM, claim_manifest(built, "long", generateBucketName="{" * 1_000_000)
+    )
+    deep = json.dumps(claim_manifest(built, "deep", additionalConfig={"a": "NESTED"}))
     (tmp_path / "deep.json").write_text(deep.replace('"NESTED"', '{"a":' * 1100 + "1" + "}" * 1100))
     kubectl.run(control_plane.kubeconfig, "create", "--filename", str(tmp_path / "deep.json"))
     pools.create_pool(built, "good", replicated={"size": 3})
@@ -89,7 +94,7 @@ def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, 
 
 def test_an_annotation_does_not_get_a_claim_past_the_switch(site):
     """If the operator is set to ignore new claims, it also ignores an annotated one."""
-    site.connection.create(CLAIM, claim(site, "new", storageClassName="buckets"))
+    site.connection.create(CLAIM, claim_manifest(site, "new", storageClassName="buckets"))
     (kind,) = (kind for kind in CHILDREN if kind.name == CLAIM.name)
     closed = OperatorSettings(serves_claims=False)
     assert Finder(site.connection, site.namespace).objects(kind)

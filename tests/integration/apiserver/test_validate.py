@@ -54,14 +54,16 @@ def test_the_server_refuses_each_object_of_the_table(error_of):
     assert [rule for rule in of_new_objects if rule.message[:30] not in str(errors)] == []
 
 
-def smallest(schema):
+def minimal_value(schema):
     """Return a value that the schema takes, with only the required fields."""
     if "enum" in schema:
         return schema["enum"][-1]
     if schema.get("type") == "object":
-        return {name: smallest(schema["properties"][name]) for name in schema.get("required", ())}
+        return {
+            name: minimal_value(schema["properties"][name]) for name in schema.get("required", ())
+        }
     if schema.get("type") == "array":
-        return [smallest(schema["items"])] * schema.get("minItems", 0)
+        return [minimal_value(schema["items"])] * schema.get("minItems", 0)
     plain = {"string": "a", "number": 0.5, "boolean": True}
     return plain.get(schema.get("type"), max(1, schema.get("minimum", 1)))
 
@@ -72,10 +74,13 @@ def beyond_limits(schema):
         case "string":
             return ["", 7, "A b\n", "a" * (schema.get("maxLength", 0) + 1)]
         case "array":
-            item = smallest(schema["items"])
+            item = minimal_value(schema["items"])
             return [[], [None], [item] * 2, [item] * (schema.get("maxItems", 0) + 1)]
         case "object":
-            return [{}, *(smallest(schema) | {name: None} for name in schema.get("required", ()))]
+            return [
+                {},
+                *(minimal_value(schema) | {name: None} for name in schema.get("required", ())),
+            ]
     return [-1, 0, 1.5, 2**31, 2**63, ""]
 
 
@@ -85,7 +90,7 @@ def variants(schema, value, tried):
         return
     tried.add(text)
     yield from beyond_limits(schema)
-    value = value or smallest(schema)
+    value = value or minimal_value(schema)
     parts = schema.get("properties", {})
     if "additionalProperties" in schema:
         parts = {next(iter(value), "mon"): schema["additionalProperties"]}

@@ -72,7 +72,7 @@ IDENTITY |= {"host containers.obstacles[]", "host data_dirs[]"}
 
 
 @cache
-def report(part: str, platform: Platform) -> dict[str, Any]:
+def healthy_report(part: str, platform: Platform) -> dict[str, Any]:
     """Return one part of a healthy cluster's facts, in the form that the module reports."""
     healthy = journey.facts_with_topic(platform)
     if part == "cluster":
@@ -117,7 +117,7 @@ def try_text(part: str, slot: Slot, text: str, platform: Platform) -> None:
     # The element that gets the text in each list on the way, modulo the list's length.
     (index,) = values.random_sample((slot.name, text[:9], platform), range(60), 1)
     odd_facts = seen_with(
-        part, schema(part).put(report(part, platform), slot, text, index), platform
+        part, schema(part).put(healthy_report(part, platform), slot, text, index), platform
     )
     manifests = objects(platform, all_kinds=bool(_OF_RESOURCES.fullmatch(slot.path[0])))
     trip = journey.Trace(plans=[planner.plan(manifests, odd_facts, planner.Memory())])
@@ -127,14 +127,14 @@ def try_text(part: str, slot: Slot, text: str, platform: Platform) -> None:
         )
     for plan in trip.plans:
         journey.check_output(manifests, odd_facts, plan)
-    show(manifests, odd_facts, trip.plans[0])
+    print_all_tables(manifests, odd_facts, trip.plans[0])
     for step in trip.plans[0].steps:
         journey.trace_step(step, odd_facts, journey.usual_cluster(), START_MARK, trip)
     reasons = [reason.code for plan in trip.plans for reason in plan.blocked]
     assert trip.work_for_sound or f"{part} {slot.name}" in IDENTITY, f"held up: {reasons}"
 
 
-def show(wanted: Objects, seen: Facts, plan: Plan) -> None:
+def print_all_tables(wanted: Objects, seen: Facts, plan: Plan) -> None:
     """Make the statuses, and print each table that has the text."""
     condition = status.end_of_pass_condition(plan, None)
     written = status.build_status(wanted.cluster, seen, condition, {}, NOW)
@@ -163,7 +163,7 @@ def try_all(part: str, cases: Iterable[tuple[Slot, str]]) -> None:
                 try_text(part, slot, text, platform)
 
 
-def slots(part: str) -> list[Slot]:
+def string_slots(part: str) -> list[Slot]:
     """Return the places in this part of the facts that hold a string."""
     texts = [slot for slot in schema(part).slots() if not slot.is_list]
     assert len(texts) > 100
@@ -172,7 +172,7 @@ def slots(part: str) -> list[Slot]:
 
 @pytest.mark.parametrize("part", TYPES)
 def test_a_sixth_of_the_texts_with_one_awkward_value(part):
-    chosen = slots(part)[values.SEED % 6 :: 6]
+    chosen = string_slots(part)[values.SEED % 6 :: 6]
 
     try_all(part, ((slot, *values.random_sample(slot.name, TEXTS, 1)) for slot in chosen))
 
@@ -180,4 +180,4 @@ def test_a_sixth_of_the_texts_with_one_awkward_value(part):
 @pytest.mark.long
 @pytest.mark.parametrize("part", TYPES)
 def test_each_text_with_every_awkward_value(part):
-    try_all(part, product(slots(part), TEXTS))
+    try_all(part, product(string_slots(part), TEXTS))

@@ -47,11 +47,11 @@ IDLE = {
 """Why a plain word in these fields rightly changes nothing. A key fits `kind platform field`."""
 
 
-def twice(items: list) -> list:
+def doubled(items: list) -> list:
     return items * 2
 
 
-def empty(_items: list) -> list:
+def emptied(_items: list) -> list:
     return []
 
 
@@ -60,7 +60,7 @@ def with_null(items: list) -> list:
 
 
 # The awkward values of a list are edits of its items.
-SHAPES = (twice, empty, with_null)
+SHAPES = (doubled, emptied, with_null)
 
 
 @cache
@@ -69,19 +69,19 @@ def slots(kind: str) -> tuple[Slot, ...]:
 
 
 @cache
-def uses() -> dict[str, list[tuple[str, Slot]]]:
+def slots_by_field() -> dict[str, list[tuple[str, Slot]]]:
     """Return the places of each field. Those of Placement, for one, are in nine kinds."""
     places = ((kind, slot) for kind in KINDS for slot in slots(kind))
     return grouped(places, lambda place: place[1].field)
 
 
-def dealt(kind: str, *, whole: bool) -> Iterator[Case]:
+def cases_of_kind(kind: str, *, whole: bool) -> Iterator[Case]:
     """Deal out the values of each field among its places, and yield the cases of one kind.
 
     With `whole`, each field gets every value on both platforms, and no place goes without.
     Otherwise each field gets one value that parsing may let through.
     """
-    for name, places in uses().items():
+    for name, places in slots_by_field().items():
         awkward = (
             SHAPES
             if places[0][1].is_list
@@ -137,10 +137,10 @@ def test_no_string_and_no_key_takes_a_control_character(kind):
 
 
 def test_each_field_with_one_awkward_value():
-    judged = [judge_all(kind, dealt(kind, whole=False)) for kind in KINDS]
+    judged = [judge_all(kind, cases_of_kind(kind, whole=False)) for kind in KINDS]
     counts = Counter(verdict for part in judged for verdict in part.values())
 
-    assert {slot.field for part in judged for slot, _, _ in part} == set(uses())
+    assert {slot.field for part in judged for slot, _, _ in part} == set(slots_by_field())
     assert min(counts[Verdict.ARRIVED], counts[Verdict.REFUSED]) >= 20, counts
 
 
@@ -162,6 +162,6 @@ def test_each_field_is_in_effect(kind):
 @pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_field_with_every_awkward_value(kind):
-    judged = judge_all(kind, dealt(kind, whole=True))
+    judged = judge_all(kind, cases_of_kind(kind, whole=True))
 
     assert {slot for slot, _, _ in judged} == set(slots(kind))

@@ -8,7 +8,7 @@ from orchestrator.addons.probe import Target
 PODS = {"app": "rook-ceph-nfs", "ceph_nfs": "files", "ceph_daemon_id": "files-a"}
 
 
-def deployment(generation=1, reason="NewReplicaSetAvailable", **metadata):
+def make_deployment(generation=1, reason="NewReplicaSetAvailable", **metadata):
     return {
         "metadata": {"generation": generation, **metadata},
         "spec": {"template": {"metadata": {"labels": PODS}}},
@@ -16,7 +16,7 @@ def deployment(generation=1, reason="NewReplicaSetAvailable", **metadata):
     }
 
 
-def service(cluster_ip, selector=PODS):
+def make_service(cluster_ip, selector=PODS):
     ports = [{"name": "nfs-metrics", "port": 9587}, {"name": "nfs", "port": 2049}]
     spec = {"clusterIP": cluster_ip, "selector": selector, "ports": ports}
     return {"metadata": {"name": "nfs-a", "namespace": "ns"}, "spec": spec}
@@ -25,24 +25,24 @@ def service(cluster_ip, selector=PODS):
 @pytest.mark.parametrize(
     ("services", "url"),
     [
-        ([service("10.0.0.1")], "nfs://10.0.0.1:2049"),
-        ([service("fd00::1")], "nfs://[fd00::1]:2049"),
-        ([service("None")], "nfs://nfs-a.ns.svc:2049"),
-        ([service("10.0.0.2", {**PODS, "ceph_daemon_id": "files-b"})], ""),
+        ([make_service("10.0.0.1")], "nfs://10.0.0.1:2049"),
+        ([make_service("fd00::1")], "nfs://[fd00::1]:2049"),
+        ([make_service("None")], "nfs://nfs-a.ns.svc:2049"),
+        ([make_service("10.0.0.2", {**PODS, "ceph_daemon_id": "files-b"})], ""),
     ],
 )
 def test_a_server_is_probed_at_its_service(services, url):
-    targets = list(alerting_objects.probe_targets([deployment()], services))
+    targets = list(alerting_objects.probe_targets([make_deployment()], services))
     assert targets == [Target(service="nfs.files", daemon="nfs.files-a", url=url)]
 
 
 @pytest.mark.parametrize(
     ("workload", "count"),
     [
-        (deployment(reason="ReplicaSetUpdated"), 0),
-        (deployment(reason="ProgressDeadlineExceeded"), 1),
-        (deployment(generation=2, reason="ReplicaSetUpdated"), 1),
-        (deployment(deletionTimestamp="2026-01-01T00:00:00Z"), 0),
+        (make_deployment(reason="ReplicaSetUpdated"), 0),
+        (make_deployment(reason="ProgressDeadlineExceeded"), 1),
+        (make_deployment(generation=2, reason="ReplicaSetUpdated"), 1),
+        (make_deployment(deletionTimestamp="2026-01-01T00:00:00Z"), 0),
     ],
 )
 def test_only_the_first_start_and_the_deletion_are_not_watched(workload, count):

@@ -55,11 +55,11 @@ def with_request(state, request):
     return decommissioning.with_requests(state, [request])
 
 
-def changes(proposal):
+def change_lines(proposal):
     return {f"{change.action} {change.subject.name} {change.host}" for change in proposal.changes}
 
 
-def listener(port, address=""):
+def rgw_port(port, address=""):
     """Return a port on which the RGW of store-a listens."""
     return HeldPort(port=port, address=address, daemon="rgw.s3.a")
 
@@ -68,13 +68,13 @@ def listener(port, address=""):
     ("held_ports", "earlier", "expected"),
     [
         ((), "", [RGW_A]),
-        ((listener(443), listener(8080)), "", [RGW_A]),
+        ((rgw_port(443), rgw_port(8080)), "", [RGW_A]),
         # The edit to port 8080 waits, or has failed.
-        ((listener(7480),), "", ["rgw.s3.a=http://store-a:7480"]),
+        ((rgw_port(7480),), "", ["rgw.s3.a=http://store-a:7480"]),
         ((), "rgw.s3.a=http://store-a:7480", ["rgw.s3.a=http://store-a:7480"]),
-        ((listener(443, "2001:db8::1"),), "", ["rgw.s3.a=https://[2001:db8::1]:443"]),
-        ((listener(8080, "127.0.0.1"),), "", []),
-        ((listener(8080, "::ffff:127.0.0.1"),), "", []),
+        ((rgw_port(443, "2001:db8::1"),), "", ["rgw.s3.a=https://[2001:db8::1]:443"]),
+        ((rgw_port(8080, "127.0.0.1"),), "", []),
+        ((rgw_port(8080, "::ffff:127.0.0.1"),), "", []),
     ],
 )
 def test_an_rgw_is_probed_where_it_listens_or_last_listened(held_ports, earlier, expected):
@@ -143,7 +143,7 @@ def test_one_prometheus_gets_a_warning(hosts, codes):
     assert [notice.code for notice in proposal.notices] == codes
 
 
-def drained(state, name, condition):
+def facts_with_drained_host(state, name, condition):
     """Return the facts with a drained host that is reachable, dead, or no more in the inventory."""
     state = with_request(state, HostRequest(host=name, goal=HostGoal.DRAIN, done=True))
     if condition == "reachable":
@@ -156,7 +156,7 @@ def drained(state, name, condition):
 @pytest.mark.parametrize("condition", ["reachable", "dead", "unlisted"])
 def test_a_drained_host_is_called_drained_and_the_other_prometheus_follows(condition):
     proposal = plan_addons(
-        ON_TWO_HOSTS, drained(converged_facts(ON_TWO_HOSTS), "store-c", condition)
+        ON_TWO_HOSTS, facts_with_drained_host(converged_facts(ON_TWO_HOSTS), "store-c", condition)
     )
 
     assert proposal.blocked == ()
@@ -165,18 +165,20 @@ def test_a_drained_host_is_called_drained_and_the_other_prometheus_follows(condi
         "PrometheusAlone",
     ]
     assert "names store-c, which is drained" in proposal.notices[0].message
-    assert "update prometheus store-a" in changes(proposal)
-    assert ("remove prometheus store-c" in changes(proposal)) == (condition == "reachable")
+    assert "update prometheus store-a" in change_lines(proposal)
+    assert ("remove prometheus store-c" in change_lines(proposal)) == (condition == "reachable")
 
 
 def test_the_only_prometheus_stays_on_its_drained_host():
     objects = make_objects("", **{HOSTS: "store-c"})
-    proposal = plan_addons(objects, drained(converged_facts(objects), "store-c", "reachable"))
-    assert [change for change in changes(proposal) if change.startswith("remove")] == []
+    proposal = plan_addons(
+        objects, facts_with_drained_host(converged_facts(objects), "store-c", "reachable")
+    )
+    assert [change for change in change_lines(proposal) if change.startswith("remove")] == []
 
 
 def test_a_drained_host_does_not_freeze_a_virtual_ip():
-    state = drained(with_gateways(facts.healthy_cluster(), "ab"), "store-c", "dead")
+    state = facts_with_drained_host(with_gateways(facts.healthy_cluster(), "ab"), "store-c", "dead")
     assert plan_addons(objects_with_ip_on("store-a store-c"), state).blocked == ()
 
 
@@ -201,7 +203,7 @@ def test_a_host_that_waits_for_a_disk_stays_watched(request_of_osd, stays):
 
     assert ("store-b:9100" in scraped) == stays
     assert (
-        "remove node-exporter store-b" not in changes(plan_addons(ON_TWO_HOSTS, state))
+        "remove node-exporter store-b" not in change_lines(plan_addons(ON_TWO_HOSTS, state))
     ) == stays
     assert (host_services.service_change_lines(state) == []) == stays
 

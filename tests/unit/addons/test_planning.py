@@ -235,7 +235,7 @@ def test_needrestart_is_told_to_leave_packaged_daemons_alone():
 SELINUX = System(selinux=True, limits_haproxy=True)
 
 
-def entries(objects, seen):
+def addons_on_store_a(objects, seen):
     """Return the add-ons that the first step gives store-a, by the name of their program."""
     wanted = plan_addons(objects, seen).first.hosts["store-a"]["addons_wanted"]
     return {addon["name"].partition(".")[0]: addon for addon in wanted}
@@ -243,7 +243,7 @@ def entries(objects, seen):
 
 @pytest.mark.parametrize(("system", "is_there"), [(System(), True), (SELINUX, False)])
 def test_selinux_may_move_haproxy_and_keepalived_into_their_domains(system, is_there):
-    addons = entries(
+    addons = addons_on_store_a(
         make_objects(), on_all(with_gateways(facts.healthy_cluster(), "ab"), system=system)
     )
     units = [addons[name]["unit"] for name in ("haproxy", "keepalived")]
@@ -292,9 +292,9 @@ def test_keepalived_calls_a_script_that_may_use_systemctl(system, command, first
         state.hosts["store-a"], system=system, daemons=(facts.daemon(DaemonType.NFS, "n.a"),)
     )
 
-    files = entries(replace(make_objects(), children=(nfs,)), facts.with_changes(state, host))[
-        "keepalived"
-    ]["files"]
+    files = addons_on_store_a(
+        replace(make_objects(), children=(nfs,)), facts.with_changes(state, host)
+    )["keepalived"]["files"]
 
     assert files[command.split()[-1]].startswith(first_line)
     conf = files["/etc/ceph-orchestrator/keepalived.nfs.n/keepalived.conf"]

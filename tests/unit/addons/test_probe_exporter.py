@@ -28,7 +28,7 @@ def unused_port():
 
 
 @pytest.fixture
-def serve():
+def start_server():
     """Yield a function that starts a server with one fixed answer, and returns its address."""
 
     def start(answer):
@@ -70,31 +70,39 @@ def scrape(tmp_path):
         exporter.terminate()
 
 
-def test_only_the_answer_of_the_right_server_counts(serve, scrape):
+def test_only_the_answer_of_the_right_server_counts(start_server, scrape):
     """A target's metric is 1 only if the expected kind of server answers, and otherwise 0."""
-    mdss = {"a": serve(b"ceph v2\n"), "b": f"127.0.0.1:{unused_port()}", "c": serve(RGW)}
+    mdss = {
+        "a": start_server(b"ceph v2\n"),
+        "b": f"127.0.0.1:{unused_port()}",
+        "c": start_server(RGW),
+    }
     metadata = "".join(
         f'ceph_mds_metadata{{ceph_daemon="mds.{name}",public_addr="{address}/7"}} 1.0\n'
         for name, address in mdss.items()
     )
     active_mgr = STANDBY_MGR + f"ceph_health_status 0.0\n{metadata}".encode()
     expected = {
-        Target(service="rgw.x", daemon="rgw.a", url=f"http://{serve(RGW)}"): 1,
-        Target(service="rgw.x", daemon="rgw.b", url=f"https://{serve(RGW)}"): 1,
+        Target(service="rgw.x", daemon="rgw.a", url=f"http://{start_server(RGW)}"): 1,
+        Target(service="rgw.x", daemon="rgw.b", url=f"https://{start_server(RGW)}"): 1,
         Target(service="rgw.x", daemon="rgw.c", url=f"http://127.0.0.1:{unused_port()}"): 0,
         Target(service="rgw.x", daemon="rgw.d"): 0,
-        Target(service="rgw.x", url=f"http://{serve(HAPROXY_WITHOUT_RGWS)}"): 0,
-        Target(service="nfs.x", daemon="nfs.a", url=f"nfs://{serve(NFS)}"): 1,
-        Target(service="nfs.x", daemon="nfs.b", url=f"nfs://{serve(RGW)}"): 0,
+        Target(service="rgw.x", url=f"http://{start_server(HAPROXY_WITHOUT_RGWS)}"): 0,
+        Target(service="nfs.x", daemon="nfs.a", url=f"nfs://{start_server(NFS)}"): 1,
+        Target(service="nfs.x", daemon="nfs.b", url=f"nfs://{start_server(RGW)}"): 0,
         **{Target(service="mds.x", daemon=f"mds.{name}"): int(name == "a") for name in "abcd"},
     }
 
-    page = scrape(expected, [f"http://{serve(answer)}" for answer in (STANDBY_MGR, active_mgr)])
+    page = scrape(
+        expected, [f"http://{start_server(answer)}" for answer in (STANDBY_MGR, active_mgr)]
+    )
 
     assert set(page.splitlines()) == {f"{each.series} {value}" for each, value in expected.items()}
 
 
-def test_without_an_active_mgr_mdss_are_unknown_and_reports_are_served(serve, scrape, tmp_path):
+def test_without_an_active_mgr_mdss_are_unknown_and_reports_are_served(
+    start_server, scrape, tmp_path
+):
     (tmp_path / "service.prom").write_text("last_pass 7\n")
     mds = Target(service="mds.x", daemon="mds.a")
-    assert scrape([mds], [f"http://{serve(STANDBY_MGR)}"]) == "last_pass 7\n"
+    assert scrape([mds], [f"http://{start_server(STANDBY_MGR)}"]) == "last_pass 7\n"

@@ -33,7 +33,7 @@ SERVICES = (
 )
 
 
-def translated(*specs):
+def translate_specs(*specs):
     """Translate these specs. Return the manifests by kind, and the whole translation.
 
     The translation has the texts `manifests`, `inventory` and `notes` (remarks for the admin).
@@ -46,9 +46,9 @@ def translated(*specs):
     }, translation
 
 
-def nodes(*specs, placement="{hosts: [a1]}"):
+def translate_osd_specs(*specs, placement="{hosts: [a1]}"):
     """Translate these OSD specs. Return `storage.nodes` of the CephCluster, and the notes."""
-    kinds, translation = translated(
+    kinds, translation = translate_specs(
         *(
             f"service_type: osd, service_id: {n}, placement: {placement}, {spec}"
             for n, spec in enumerate(specs)
@@ -58,7 +58,7 @@ def nodes(*specs, placement="{hosts: [a1]}"):
 
 
 def test_services_become_resources_and_the_rest_is_named():
-    kinds, translation = translated(*SERVICES)
+    kinds, translation = translate_specs(*SERVICES)
     store = kinds["CephObjectStore"]
     assert (len(kinds), kinds["CephCluster"]["spec"]["mon"]) == (6, {"count": 3})
     assert store["spec"]["gateway"].items() >= {"port": 8080, "instances": 2}.items()
@@ -79,17 +79,17 @@ def test_a_filter_goes_to_the_hosts_of_its_pattern(pattern):
     spec = "spec: {data_devices: {rotational: false}, encrypted: true, filter_logic: AND}"
     config = {"encryptedDevice": "true", "rotational": "0", "wholeDisks": "true"}
     selection = {"useAllDevices": True, "config": config}
-    storage_nodes, _ = nodes(spec, placement=f"{{host_pattern: {pattern}}}")
+    storage_nodes, _ = translate_osd_specs(spec, placement=f"{{host_pattern: {pattern}}}")
     assert storage_nodes == [{"name": name, **selection} for name in ("a1", "a2")]
 
 
 def test_an_osd_spec_without_a_placement_is_for_no_host():
-    assert nodes("data_devices: {all: true}", placement="{}")[0] == []
+    assert translate_osd_specs("data_devices: {all: true}", placement="{}")[0] == []
 
 
 def test_the_paths_of_two_specs_keep_their_own_settings():
     fast = "data_devices: {paths: [/dev/sdc]}, db_devices: {paths: [/dev/sdd]}"
-    assert nodes("data_devices: {paths: [/dev/sdb]}", fast)[0][0]["devices"] == [
+    assert translate_osd_specs("data_devices: {paths: [/dev/sdb]}", fast)[0][0]["devices"] == [
         {"name": "/dev/sdb"},
         {"name": "/dev/sdc", "config": {"metadataDevice": "/dev/sdd"}},
     ]
@@ -111,12 +111,14 @@ def test_the_paths_of_two_specs_keep_their_own_settings():
     ],
 )
 def test_the_usual_specs_give_whole_disks(specs, config):
-    assert nodes(*specs)[0][0]["config"] == {**config, "wholeDisks": "true"}
+    assert translate_osd_specs(*specs)[0][0]["config"] == {**config, "wholeDisks": "true"}
 
 
 def test_named_disks_are_spread_over_named_database_devices():
     data = "[/dev/sda, /dev/sdb, {path: /dev/sdc, crush_device_class: slow}]"
-    (node,), _ = nodes(f"data_devices: {{paths: {data}}}, db_devices: {{paths: [/dev/x, /dev/y]}}")
+    (node,), _ = translate_osd_specs(
+        f"data_devices: {{paths: {data}}}, db_devices: {{paths: [/dev/x, /dev/y]}}"
+    )
     assert [device["config"] for device in node["devices"]] == [
         {"metadataDevice": "/dev/x"},
         {"metadataDevice": "/dev/x"},
@@ -138,12 +140,12 @@ def test_named_disks_are_spread_over_named_database_devices():
     ],
 )
 def test_a_size_means_what_ceph_volume_prints(size, disk, is_taken):
-    (node,), _ = nodes(f"data_devices: {{size: '{size}'}}")
+    (node,), _ = translate_osd_specs(f"data_devices: {{size: '{size}'}}")
     assert sizes.parse(node["config"]["size"]).holds(disk) is is_taken
 
 
 def test_an_ingress_keeps_https_and_its_port():
-    kinds, translation = translated(
+    kinds, translation = translate_specs(
         "service_type: rgw, service_id: s3, placement: {label: edge}, rgw_frontend_port: 443",
         "service_type: ingress, placement: {hosts: [ba]}, backend_service: rgw.s3,"
         " virtual_ip: 192.0.2.9/24, frontend_port: 443, ssl_cert: hunter2",
@@ -166,12 +168,12 @@ def test_an_ingress_keeps_https_and_its_port():
     ],
 )
 def test_a_filter_that_can_choose_other_disks_says_so(spec, words):
-    assert words in nodes(spec)[1]
-    assert words not in nodes("data_devices: {rotational: 1}")[1]
+    assert words in translate_osd_specs(spec)[1]
+    assert words not in translate_osd_specs("data_devices: {rotational: 1}")[1]
 
 
 def test_an_ingress_with_several_addresses_names_that_field():
-    _, translation = translated(
+    _, translation = translate_specs(
         "service_type: rgw, service_id: s3",
         "service_type: ingress, backend_service: rgw.s3, virtual_ips_list: [192.0.2.9/24]",
     )
@@ -180,14 +182,16 @@ def test_an_ingress_with_several_addresses_names_that_field():
 
 def test_mgrs_on_eight_hosts_give_a_valid_manifest():
     hosts = (f"service_type: host, hostname: m{number}" for number in range(8))
-    kinds, translation = translated(*hosts, "service_type: mgr, placement: {host_pattern: 'm*'}")
+    kinds, translation = translate_specs(
+        *hosts, "service_type: mgr, placement: {host_pattern: 'm*'}"
+    )
     assert kinds["CephCluster"]["spec"]["mgr"] == {"count": 5}
     assert "5 is the most, not 8" in translation.notes
 
 
 def test_unmanaged_mons_keep_their_hosts():
     hosts = "[{hostname: a2, name: '', network: ''}]"
-    kinds, _ = translated(f"service_type: mon, unmanaged: true, placement: {{hosts: {hosts}}}")
+    kinds, _ = translate_specs(f"service_type: mon, unmanaged: true, placement: {{hosts: {hosts}}}")
     spec = kinds["CephCluster"]["spec"]
     assert (spec["mon"], "'values': ['a2']" in str(spec["placement"])) == ({"count": 1}, True)
 
@@ -208,7 +212,7 @@ def test_unmanaged_mons_keep_their_hosts():
     ],
 )
 def test_what_does_not_translate_whole_takes_no_disk(specs, words):
-    storage_nodes, notes = nodes(*specs)
+    storage_nodes, notes = translate_osd_specs(*specs)
     assert (storage_nodes, words in notes) == ([], True)
 
 
@@ -225,7 +229,7 @@ def test_what_does_not_translate_whole_takes_no_disk(specs, words):
 )
 def test_a_mistake_is_named_with_its_place(spec, words):
     with pytest.raises(SpecError, match=rf"specs.yaml:2.*{words}"):
-        translated(spec)
+        translate_specs(spec)
 
 
 def test_the_command_needs_hosts_and_overwrites_nothing(tmp_path):

@@ -31,31 +31,31 @@ RULES = (
 )
 
 
-def described(seen, **options):
+def describe_cluster(seen, **options):
     """Return the description of a cluster, and assert that it is not refused."""
     description = adoption.describe(seen, name="ceph", **options)
     assert description.refused == ()
     return description
 
 
-def specs(seen, **options):
+def specs_by_name(seen, **options):
     """Return the spec of each generated manifest, by the resource's name."""
-    documents = yaml.safe_load_all(described(seen, **options).manifests)
+    documents = yaml.safe_load_all(describe_cluster(seen, **options).manifests)
     return {document["metadata"]["name"]: document["spec"] for document in documents}
 
 
 def first_plan(seen, edit=lambda text: text):
     """Return the plan for the generated manifests, after `edit` has changed their text."""
-    manifest = parse_manifest(edit(described(seen).manifests), source="", kinds=CHILDREN)
+    manifest = parse_manifest(edit(describe_cluster(seen).manifests), source="", kinds=CHILDREN)
     return plan_for(manifest.cluster.spec, seen, children=manifest.children)
 
 
-def pool(name, application="rbd", rule="plain", **values):
+def make_pool(name, application="rbd", rule="plain", **values):
     return model.Pool(id=1, name=name, applications=(application,), rule=rule, **values)
 
 
 def test_counts_release_and_disks_are_those_of_the_cluster_and_no_blank_disk_is_taken():
-    spec = specs(
+    spec = specs_by_name(
         with_host_fields(
             facts_before_adoption(),
             "a",
@@ -97,9 +97,9 @@ def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(
         encrypted=True,
     )
     disks = tuple(facts.disk(name, filesystem="LVM2_member") for name in ("sdb", "sdc"))
-    node = specs(with_host_fields(facts_before_adoption(), "a", devices=disks, osds_lvm=(osd,)))[
-        "ceph"
-    ]["storage"]["nodes"][0]
+    node = specs_by_name(
+        with_host_fields(facts_before_adoption(), "a", devices=disks, osds_lvm=(osd,))
+    )["ceph"]["storage"]["nodes"][0]
     config = {"metadataDevice": db_named, "encryptedDevice": "true"}
     assert node["devices"] == [{"name": named, "config": config}]
 
@@ -115,7 +115,7 @@ def test_a_dashboard_keeps_tls_port_and_users_and_the_admin_keeps_its_caps(port)
         mgr_modules=model.MgrModules(enabled=("dashboard",), always_on=("balancer",)),
         dashboard=model.Dashboard(certificate=True, users=("boss",)),
     )
-    assert specs(state)["ceph"]["dashboard"] == {
+    assert specs_by_name(state)["ceph"]["dashboard"] == {
         "enabled": True,
         "ssl": True,
         "port": int(port or 8443),
@@ -129,7 +129,7 @@ def test_networks_keep_their_spelling_so_that_the_file_does_not_block_the_plan()
     state = with_conf_line(
         facts_before_adoption(), "abc", "global", "public_network", "192.0.2.0/24, 10.0.0.0/8"
     )
-    assert specs(state)["ceph"]["network"] == {
+    assert specs_by_name(state)["ceph"]["network"] == {
         "addressRanges": {"public": ["192.0.2.0/24", "10.0.0.0/8"]}
     }
 
@@ -138,41 +138,48 @@ def test_mons_with_only_v2_give_clients_no_new_option():
     state = facts_before_adoption(
         mons=tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.ceph_state().mons)
     )
-    assert specs(state)["ceph"]["network"] == {"connections": {"requireMsgr2": True}}
+    assert specs_by_name(state)["ceph"]["network"] == {"connections": {"requireMsgr2": True}}
     assert "set" not in {change.action for change in first_plan(state).changes}
 
 
 def test_pools_that_a_manifest_would_change_are_left_out_and_named():
-    coded = pool("cold", erasure_coded=True, data_chunks=2)
+    coded = make_pool("cold", erasure_coded=True, data_chunks=2)
     state = facts_before_adoption(
-        crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big 1"))
+        crush_rules=RULES, pools=(coded, make_pool("own", rule="odd"), make_pool("Big 1"))
     )
-    assert list(specs(state)) == ["ceph", "cold"]
-    assert specs(state)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
-    assert "- CephBlockPool own: " in described(state).notes
-    assert "- CephBlockPool Big 1: metadata.name must be" in described(state).notes
+    assert list(specs_by_name(state)) == ["ceph", "cold"]
+    assert specs_by_name(state)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
+    assert "- CephBlockPool own: " in describe_cluster(state).notes
+    assert "- CephBlockPool Big 1: metadata.name must be" in describe_cluster(state).notes
 
 
 def test_a_name_that_kubernetes_refuses_is_kept_on_hosts_with_an_annotation():
-    state = facts_before_adoption(crush_rules=RULES, pools=(pool("My_pool"),))
+    state = facts_before_adoption(crush_rules=RULES, pools=(make_pool("My_pool"),))
     assert [change.subject for change in first_plan(state).steps[-1].changes] == ["pool My_pool"]
     with pytest.raises(SpecError, match="must be a DNS name"):
         first_plan(state, lambda text: text.replace("keep-name", "other"))
     with pytest.raises(SpecError, match="must be a DNS name"):
         parse_manifest(
-            described(state).manifests, source="", kinds=CHILDREN, platform=Platform.KUBERNETES
+            describe_cluster(state).manifests,
+            source="",
+            kinds=CHILDREN,
+            platform=Platform.KUBERNETES,
         )
 
 
 def test_only_users_of_applications_become_clients():
     names = ("app", "bootstrap-rbd", "osd-lockbox.1234", "rgw.a")
     users = (model.AuthEntity(entity=f"client.{name}", caps={"mon": "allow r"}) for name in names)
-    assert list(specs(facts_before_adoption(auth=(ADMIN_USER, *users)))) == ["ceph", "app"]
+    assert list(specs_by_name(facts_before_adoption(auth=(ADMIN_USER, *users)))) == ["ceph", "app"]
 
 
 def with_services():
     """Return the facts of a cluster that also has a filesystem, two MDSs and two RGWs."""
-    pools = (pool("fs_meta", "cephfs"), pool("fs_data", "cephfs"), pool("default.rgw.meta", "rgw"))
+    pools = (
+        make_pool("fs_meta", "cephfs"),
+        make_pool("fs_data", "cephfs"),
+        make_pool("default.rgw.meta", "rgw"),
+    )
     files = model.Filesystem(name="cephfs", metadata_pool="fs_meta", data_pools=("fs_data",))
     state = facts_before_adoption(crush_rules=RULES, pools=pools, filesystems=(files,))
     for letter in "ab":
@@ -186,7 +193,7 @@ def with_services():
 
 
 def test_no_second_mds_gateway_zone_or_pool_is_made():
-    assert list(specs(with_services())) == ["ceph", "cephfs", "default"]
+    assert list(specs_by_name(with_services())) == ["ceph", "cephfs", "default"]
     step = first_plan(with_services()).steps[-1]
     assert {change.action for change in step.changes} == {"update"}
     assert "object_stores" not in step.roles
@@ -212,10 +219,12 @@ def test_mds_and_gateways_can_be_added():
 
 def test_options_are_taken_only_on_request():
     state = with_conf_line(facts_before_adoption(), "abc", "osd", "osd_max_scrubs", "2")
-    assert "cephConfig" not in specs(state)["ceph"]
-    assert specs(state, take_options=True)["ceph"]["cephConfig"] == {"osd": {"osd_max_scrubs": "2"}}
+    assert "cephConfig" not in specs_by_name(state)["ceph"]
+    assert specs_by_name(state, take_options=True)["ceph"]["cephConfig"] == {
+        "osd": {"osd_max_scrubs": "2"}
+    }
     unused = with_host_fields(state, "abc", running_options={})
-    assert "may be obsolete): osd_max_scrubs" in described(unused, take_options=True).notes
+    assert "may be obsolete): osd_max_scrubs" in describe_cluster(unused, take_options=True).notes
 
 
 @pytest.mark.parametrize(
@@ -233,14 +242,16 @@ def test_options_are_taken_only_on_request():
     ],
 )
 def test_an_option_that_cannot_move_is_named_with_the_reason(line, why):
-    description = described(with_conf_line(facts_before_adoption(), *line), take_options=True)
+    description = describe_cluster(
+        with_conf_line(facts_before_adoption(), *line), take_options=True
+    )
     assert line[2] not in description.manifests
     assert f"({why}): {line[2]}" in description.notes
 
 
 def test_variables_of_ceph_ansible_are_named_once_and_others_not_at_all():
     names = ("monitor_address", "disable_transparent_hugepage", "my_own")
-    notes = described(facts_before_adoption(), variables=names).notes
+    notes = describe_cluster(facts_before_adoption(), variables=names).notes
     assert [notes.count(f"`{name}`") for name in names] == [1, 1, 0]
 
 

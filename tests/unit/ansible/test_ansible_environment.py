@@ -8,7 +8,7 @@ from orchestrator.ansible import ansible_environment
 
 
 @pytest.fixture
-def around(tmp_path, monkeypatch):
+def load_settings(tmp_path, monkeypatch):
     """Return a function that loads the settings from this ansible.cfg text and environment.
 
     Its result's `environment(forks)` returns the environment variables for Ansible.
@@ -22,8 +22,8 @@ def around(tmp_path, monkeypatch):
     return found
 
 
-def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(around):
-    settings = around("[ssh_connection]\nssh_extra_args = -o ServerAliveInterval=60\n")
+def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(load_settings):
+    settings = load_settings("[ssh_connection]\nssh_extra_args = -o ServerAliveInterval=60\n")
 
     assert settings.environment(1)["ANSIBLE_SSH_EXTRA_ARGS"] == (
         "-o ServerAliveInterval=60 -o ServerAliveInterval=5 -o ServerAliveCountMax=4"
@@ -59,25 +59,25 @@ def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(ar
         ),
     ],
 )
-def test_a_look_has_its_own_limits(around, text, expected):
+def test_a_look_has_its_own_limits(load_settings, text, expected):
     """Fact gathering caps ssh's retries and timeouts, because some hosts may be off."""
-    assert around(text).short_timeouts() == expected
+    assert load_settings(text).short_timeouts() == expected
 
 
-def test_ssh_does_not_compress_unless_the_user_has_own_arguments(around):
-    usual = around().environment(1)["ANSIBLE_SSH_ARGS"]
+def test_ssh_does_not_compress_unless_the_user_has_own_arguments(load_settings):
+    usual = load_settings().environment(1)["ANSIBLE_SSH_ARGS"]
     assert usual == "-o ControlMaster=auto -o ControlPersist=60s"
     for given in ("-C", ""):
-        settings = around(f"[ssh_connection]\nssh_args = {given}\n")
+        settings = load_settings(f"[ssh_connection]\nssh_args = {given}\n")
         assert "ANSIBLE_SSH_ARGS" not in settings.environment(1)
 
 
-def test_retries_of_the_environment_are_limited_too(around):
-    assert around(ANSIBLE_SSH_RETRIES="10").short_timeouts() == {"ANSIBLE_SSH_RETRIES": "1"}
+def test_retries_of_the_environment_are_limited_too(load_settings):
+    assert load_settings(ANSIBLE_SSH_RETRIES="10").short_timeouts() == {"ANSIBLE_SSH_RETRIES": "1"}
 
 
-def test_ansible_asks_nobody_and_large_results_are_not_cut(around, tmp_path):
-    variables = around("[defaults]\nask_pass = True\n").environment(5)
+def test_ansible_asks_nobody_and_large_results_are_not_cut(load_settings, tmp_path):
+    variables = load_settings("[defaults]\nask_pass = True\n").environment(5)
 
     names = ("ANSIBLE_ASK_PASS", "ANSIBLE_BECOME_ASK_PASS", "ANSIBLE_ASK_VAULT_PASS")
     assert [variables[name] for name in names] == ["False", "False", "False"]
@@ -85,22 +85,22 @@ def test_ansible_asks_nobody_and_large_results_are_not_cut(around, tmp_path):
     assert variables["ANSIBLE_CONFIG"] == str(tmp_path / "ansible.cfg")
 
 
-def test_collections_of_the_user_follow_ours(around, tmp_path, monkeypatch):
+def test_collections_of_the_user_follow_ours(load_settings, tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", "/home/me")
     ours = tmp_path / "ours"
 
     usual = "~/.ansible/collections:/usr/share/ansible/collections"
-    assert around().collections(ours) == f"{ours}:{usual}"
-    settings = around("[defaults]\ncollections_path = ./theirs:~/more\n")
+    assert load_settings().collections(ours) == f"{ours}:{usual}"
+    settings = load_settings("[defaults]\ncollections_path = ./theirs:~/more\n")
     assert settings.collections(ours) == f"{ours}:{tmp_path}/theirs:/home/me/more"
-    assert around(ANSIBLE_COLLECTIONS_PATH="/a").collections(ours) == f"{ours}:/a"
+    assert load_settings(ANSIBLE_COLLECTIONS_PATH="/a").collections(ours) == f"{ours}:/a"
 
 
-def test_an_inventory_of_ours_is_read_whatever_plugins_are_chosen(around):
-    variables = around("[inventory]\nenable_plugins = ini, auto\n").environment(1)
+def test_an_inventory_of_ours_is_read_whatever_plugins_are_chosen(load_settings):
+    variables = load_settings("[inventory]\nenable_plugins = ini, auto\n").environment(1)
 
     assert variables["ANSIBLE_INVENTORY_ENABLED"] == "ini, auto,yaml"
-    assert "ANSIBLE_INVENTORY_ENABLED" not in around().environment(1)
+    assert "ANSIBLE_INVENTORY_ENABLED" not in load_settings().environment(1)
 
 
 @pytest.mark.parametrize(
@@ -115,23 +115,25 @@ def test_an_inventory_of_ours_is_read_whatever_plugins_are_chosen(around):
         ("", {"ANSIBLE_SSH_HOST_KEY_CHECKING": "False"}, "False"),
     ],
 )
-def test_host_keys_are_checked_unless_the_user_says_no(around, text, environment, expected):
-    assert around(text, **environment).environment(1)["ANSIBLE_HOST_KEY_CHECKING"] == expected
+def test_host_keys_are_checked_unless_the_user_says_no(load_settings, text, environment, expected):
+    assert (
+        load_settings(text, **environment).environment(1)["ANSIBLE_HOST_KEY_CHECKING"] == expected
+    )
 
 
 @pytest.mark.parametrize(
     ("variable", "name"), [("LANG", "xx_XX.UTF-8"), ("LC_ALL", "C"), ("LC_ALL", "xx_XX.UTF-8")]
 )
-def test_a_locale_that_is_not_there_is_replaced(around, monkeypatch, variable, name):
+def test_a_locale_that_is_not_there_is_replaced(load_settings, monkeypatch, variable, name):
     monkeypatch.delenv("LC_ALL", raising=False)
     monkeypatch.setenv(variable, name)
     before = locale.setlocale(locale.LC_ALL)
 
-    assert around().environment(1)["LC_ALL"] == "C.UTF-8"
+    assert load_settings().environment(1)["LC_ALL"] == "C.UTF-8"
     assert locale.setlocale(locale.LC_ALL) == before
 
 
-def test_a_locale_that_serves_is_left_alone(around, monkeypatch):
+def test_a_locale_that_serves_is_left_alone(load_settings, monkeypatch):
     monkeypatch.setenv("LC_ALL", "C.UTF-8")
 
-    assert "LC_ALL" not in around().environment(1)
+    assert "LC_ALL" not in load_settings().environment(1)

@@ -13,12 +13,12 @@ ASKS = ("ANSIBLE_ASK_PASS", ("defaults", "ask_pass"))
 
 
 @pytest.fixture(autouse=True)
-def nobody(tmp_path, monkeypatch):
+def isolated_home(tmp_path, monkeypatch):
     """Point HOME at a folder of the test, so that the real user's ~/.ansible.cfg is not read."""
     monkeypatch.setenv("HOME", str(tmp_path / "home"))
 
 
-def read(folder, text, environment=None):
+def write_and_load_config(folder, text, environment=None):
     """Write `text` as ansible.cfg into the folder, and return the configuration found there."""
     (folder / "ansible.cfg").write_text(text)
     return config_file.find(environment or {}, folder)
@@ -47,7 +47,7 @@ def read(folder, text, environment=None):
 )
 def test_a_mistake_is_reported_with_its_line(tmp_path, text, expected):
     with pytest.raises(ConfigError) as caught:
-        read(tmp_path, text)
+        write_and_load_config(tmp_path, text)
 
     assert str(caught.value) == f"ansible.cfg:{expected}"
 
@@ -66,7 +66,7 @@ def test_a_file_elsewhere_is_named_in_full(tmp_path):
 def test_what_ansible_accepts_is_accepted(tmp_path):
     text = "# a comment\n[ssh_connection]\ncontrol_path = %(directory)s/%%h\nretries=3 ; no\n"
 
-    assert read(tmp_path, text).number(*RETRIES) == 3
+    assert write_and_load_config(tmp_path, text).number(*RETRIES) == 3
 
 
 def test_the_first_file_in_ansibles_order_counts(tmp_path):
@@ -95,15 +95,17 @@ def test_a_user_without_a_home_has_no_file_there(monkeypatch):
 
 @pytest.mark.parametrize(("text", "asks"), [("True", True), ("yes", True), ("no", False)])
 def test_a_variable_wins_over_the_file(tmp_path, text, asks):
-    config = read(tmp_path, f"[defaults]\nask_pass = {text}\n")
+    config = write_and_load_config(tmp_path, f"[defaults]\nask_pass = {text}\n")
 
     assert config.wants(*ASKS) == asks
-    assert not read(tmp_path, "[defaults]\nask_pass = yes\n", {ASKS[0]: "False"}).wants(*ASKS)
+    assert not write_and_load_config(
+        tmp_path, "[defaults]\nask_pass = yes\n", {ASKS[0]: "False"}
+    ).wants(*ASKS)
 
 
 def test_a_file_in_a_folder_that_everybody_may_write_to_counts_only_if_it_is_named(tmp_path):
     tmp_path.chmod(0o1777)
     planted = tmp_path / "ansible.cfg"
 
-    assert read(tmp_path, "[defaults]\n").path != planted
+    assert write_and_load_config(tmp_path, "[defaults]\n").path != planted
     assert config_file.find({"ANSIBLE_CONFIG": "ansible.cfg"}, tmp_path).path == planted

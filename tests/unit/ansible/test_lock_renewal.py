@@ -8,7 +8,7 @@ from orchestrator.ansible import lock_renewal
 from orchestrator.ansible.arguments.variables import Variables
 
 
-def step(hosts, seconds):
+def step_variables(hosts, seconds):
     """Return the variables of a step whose lock lasts `seconds` and is renewed on `hosts`."""
     extra = {"lock_renewal_hosts": hosts, "lock_seconds": seconds}
     return Variables(playbook="osd.yml", targets=(), hosts={}, extra=extra)
@@ -23,7 +23,7 @@ def test_a_long_step_renews_its_lock_again_and_again():
         renewals.append((variables.playbook, ended()))
         renewed.release()
 
-    with lock_renewal.while_running(renew, step(["a"], 0.03), check=False):
+    with lock_renewal.while_running(renew, step_variables(["a"], 0.03), check=False):
         assert all(renewed.acquire(timeout=10) for _ in range(3))
     count = len(renewals)
     assert not renewed.acquire(timeout=0.1) or len(renewals) == count
@@ -38,7 +38,7 @@ def test_without_a_lock_nothing_is_renewed(hosts, check):
         raise AssertionError("renewed")
 
     before = threading.active_count()
-    with lock_renewal.while_running(renew, step(hosts, 0.01), check=check):
+    with lock_renewal.while_running(renew, step_variables(hosts, 0.01), check=check):
         assert threading.active_count() == before
 
 
@@ -47,7 +47,7 @@ def test_an_error_of_the_step_comes_through():
         pytest.raises(ValueError, match="of the step"),
         lock_renewal.while_running(
             lambda _variables, _ended: None,
-            step(["a"], 60),
+            step_variables(["a"], 60),
             check=False,
         ),
     ):

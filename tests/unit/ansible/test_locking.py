@@ -15,7 +15,7 @@ HOSTS = facts.with_changes(facts.healthy_cluster(), facts.host("store-d"))
 US = Owner(name="root@here", id="ours", seconds=60.0)
 
 
-def run(playbook, *targets, **extra):
+def run_variables(playbook, *targets, **extra):
     """Return the variables of a playbook run. store-a runs Ceph's commands."""
     return Variables(
         playbook=playbook,
@@ -27,7 +27,7 @@ def run(playbook, *targets, **extra):
 
 def lock_of(playbook, *targets, seen=HOSTS, last=False):
     """Return the `lock_*` variables and all hosts of a playbook run, given the facts `seen`."""
-    locked = locking.add_lock_variables(run(playbook, *targets), seen, US, last=last)
+    locked = locking.add_lock_variables(run_variables(playbook, *targets), seen, US, last=last)
     lock_variables = {
         name: value for name, value in locked.extra.items() if name.startswith("lock_")
     }
@@ -60,7 +60,7 @@ def test_before_there_is_a_quorum_the_lock_is_on_each_host_that_is_worked_on():
 
 def test_a_creation_is_locked_on_the_hosts_of_its_mons():
     names = ("store-a", "store-b", "store-c")
-    creation = run("site.yml", *names, mon_targets=["store-a", "store-b"])
+    creation = run_variables("site.yml", *names, mon_targets=["store-a", "store-b"])
 
     assert locking.hosts_to_lock(creation, facts.empty_hosts(*names)) == ("store-a", "store-b")
 
@@ -88,14 +88,14 @@ def test_the_last_run_releases_the_lock_wherever_it_is_ours():
 
 def test_a_lock_that_is_kept_is_not_taken_again_and_yet_renewed_in_a_long_run():
     extra = locking.add_lock_variables(
-        run("osd.yml", "store-b"), HOSTS, US, last=False, kept=True
+        run_variables("osd.yml", "store-b"), HOSTS, US, last=False, kept=True
     ).extra
 
     assert (extra["lock_hosts"], extra["lock_renewal_hosts"]) == ([], ["store-a"])
 
 
 def test_a_run_can_release_the_lock_on_all_its_hosts():
-    locked = locking.add_lock_variables(run("mon.yml", "store-b"), HOSTS, US, last=False)
+    locked = locking.add_lock_variables(run_variables("mon.yml", "store-b"), HOSTS, US, last=False)
 
     unlock = locking.unlock_variables(locked)
 
@@ -106,8 +106,8 @@ def test_a_run_can_release_the_lock_on_all_its_hosts():
 
 def test_the_end_releases_the_lock_wherever_it_was_taken():
     before = facts.empty_hosts("store-a", "store-b")
-    first = locking.add_lock_variables(run("mon.yml", "store-b"), before, US, last=False)
-    then = locking.add_lock_variables(run("osd.yml", "store-c"), HOSTS, US, last=False)
+    first = locking.add_lock_variables(run_variables("mon.yml", "store-b"), before, US, last=False)
+    then = locking.add_lock_variables(run_variables("osd.yml", "store-c"), HOSTS, US, last=False)
 
     unlock = locking.unlock_variables(
         locking.merge_locked_hosts(then, locking.merge_locked_hosts(first, None))

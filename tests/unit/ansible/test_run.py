@@ -16,7 +16,7 @@ from orchestrator.model.facts import FactsQuery, Lock
 from orchestrator.model.outcome import Outcome
 
 
-def runner(path):
+def make_runner(path):
     return run.Runner(
         inventories=[path],
         artifacts=path.parent,
@@ -44,7 +44,7 @@ def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, hold
     extra = {"lock_renewal_hosts": ["a"], "lock_seconds": 0.03}
     step = Variables(playbook="osd.yml", targets=(), hosts={}, extra=extra)
 
-    outcome = runner(tmp_path / "inventory").apply(step)
+    outcome = make_runner(tmp_path / "inventory").apply(step)
 
     assert (outcome.holder, outcome.canceled) == (holder, holder is not None)
     assert (outcome.run, outcome.ok) == ("1", holder is None)
@@ -64,7 +64,7 @@ def test_a_finished_step_does_not_fail_if_its_lock_is_taken_over(tmp_path, monke
     extra = {"lock_renewal_hosts": ["a"], "lock_seconds": 0.03}
     step = Variables(playbook="osd.yml", targets=(), hosts={}, extra=extra)
 
-    outcome = runner(tmp_path / "inventory").apply(step)
+    outcome = make_runner(tmp_path / "inventory").apply(step)
 
     assert (outcome.ok, outcome.holder) == (True, None)
 
@@ -87,7 +87,7 @@ def test_where_the_leaders_host_is_not_there_another_mon_is_asked(tmp_path, monk
     extra = {"facts_restarting_osds": [4], "ceph_fsid": "f"}
     variables = Variables(playbook="osd.yml", targets=(), hosts={"store-b": {}}, extra=extra)
     query = FactsQuery(osds_to_stop=(4,), stops_at_once=2)
-    ansible = runner(tmp_path / "inventory")
+    ansible = make_runner(tmp_path / "inventory")
 
     outcome = ansible.apply(variables) if step else ansible.observe(query)
 
@@ -113,7 +113,7 @@ def test_an_inventory_that_ansible_refuses_is_an_error_of_the_user(tmp_path, mon
     listing_tool(tmp_path, monkeypatch, "echo 'ERROR! Unable to parse' >&2\nexit 4\n")
 
     with pytest.raises(InventoryError, match="the inventory cannot be read: Unable to parse"):
-        runner(tmp_path / "hosts.yml").members()
+        make_runner(tmp_path / "hosts.yml").members()
 
 
 def test_keys_that_ansible_skips_are_an_error_of_the_user(tmp_path, monkeypatch):
@@ -124,7 +124,7 @@ def test_keys_that_ansible_skips_are_an_error_of_the_user(tmp_path, monkeypatch)
     )
 
     with pytest.raises(InventoryError) as caught:
-        runner(tmp_path / "hosts.yml").members()
+        make_runner(tmp_path / "hosts.yml").members()
 
     assert str(caught.value).startswith(
         f"{tmp_path}/hosts.yml: the inventory has keys that Ansible skips: host in group all; "
@@ -135,7 +135,7 @@ def test_an_inventory_that_cannot_be_used_is_named_with_its_file(tmp_path, monke
     listing_tool(tmp_path, monkeypatch, "echo '{}'\n")
 
     with pytest.raises(InventoryError) as caught:
-        runner(tmp_path / "hosts.yml").members()
+        make_runner(tmp_path / "hosts.yml").members()
 
     assert str(caught.value).startswith(
         f"{tmp_path}/hosts.yml: all.hosts: none: the inventory names no host; remedy: "
@@ -146,6 +146,6 @@ def test_members_are_read_from_ansibles_own_listing(tmp_path, monkeypatch):
     listing = {"_meta": {"hostvars": {"ceph-1": {"ansible_host": "192.0.2.1"}}}}
     listing_tool(tmp_path, monkeypatch, f"echo 'a warning' >&2\necho '{json.dumps(listing)}'\n")
 
-    (member,) = runner(tmp_path / "hosts.yml").members()
+    (member,) = make_runner(tmp_path / "hosts.yml").members()
 
     assert (member.name, member.address) == ("ceph-1", "192.0.2.1")

@@ -37,7 +37,7 @@ def with_noout(fill):
     return set_osd_map(report, flags_set=["noout", "pglog_hardlimit"])
 
 
-def degraded(report):
+def degraded_report(report):
     return set_pg_states(report, {"active+undersized+degraded+remapped+backfilling": 64})
 
 
@@ -45,11 +45,11 @@ def with_min_size_one():
     return set_pool(synthetic_report(), min_size=1)
 
 
-def uneven():
+def uneven_report():
     return synthetic_report(pgs=16, fill=0.4)
 
 
-def quincy():
+def quincy_report():
     return set_version(synthetic_report(), "17.2.6", "quincy")
 
 
@@ -85,9 +85,9 @@ WITHHELD = [
     ("TooFewCopies", "nosizechange", set_pool(with_two_replicas(), flags_names="nosizechange")),
     ("TooFewCopies", "Ceph refuses more than 250", with_two_replicas(pgs=800)),
     ("TooFewCopies", "osd.0", set_osds(with_two_replicas(), [0], up=0)),
-    ("TooFewCopies", "can stop at once", degraded(with_two_replicas())),
+    ("TooFewCopies", "can stop at once", degraded_report(with_two_replicas())),
     ("MinSizeTooLow", "bring back osd.0, osd.2", set_osds(with_min_size_one(), [0, 2], up=0)),
-    ("MinSizeTooLow", "get their replicas", degraded(with_min_size_one())),
+    ("MinSizeTooLow", "get their replicas", degraded_report(with_min_size_one())),
     (
         "RuleSpreadsTooLittle",
         "osd.0",
@@ -101,21 +101,29 @@ WITHHELD = [
         "upgrade to 17.2.4",
         set_version(synthetic_report(pgs=1024), "17.2.3", "quincy"),
     ),
-    ("CapacityLostToImbalance", "jewel", set_osd_map(uneven(), require_min_compat_client="jewel")),
+    (
+        "CapacityLostToImbalance",
+        "jewel",
+        set_osd_map(uneven_report(), require_min_compat_client="jewel"),
+    ),
     ("FlagLeftOn", "% full, and Ceph stops", with_noout(0.6)),
     ("FullRatiosRaised", "under 90%", set_osd_map(synthetic_report(fill=0.94), full_ratio=0.97)),
     (
         "FullRatiosRaised",
         "all PGs clean",
-        degraded(set_osd_map(synthetic_report(), full_ratio=0.97)),
+        degraded_report(set_osd_map(synthetic_report(), full_ratio=0.97)),
     ),
-    ("VersionEndOfLife", "with BlueStore", set_metadata(quincy(), osd_objectstore="filestore")),
+    (
+        "VersionEndOfLife",
+        "with BlueStore",
+        set_metadata(quincy_report(), osd_objectstore="filestore"),
+    ),
     (
         "VersionEndOfLife",
         "end PG_DAMAGED",
-        add_health_check(quincy(), "PG_DAMAGED", "ERR", muted=True),
+        add_health_check(quincy_report(), "PG_DAMAGED", "ERR", muted=True),
     ),
-    ("VersionEndOfLife", "osd.1", set_osds(quincy(), [1], up=0)),
+    ("VersionEndOfLife", "osd.1", set_osds(quincy_report(), [1], up=0)),
 ]
 
 
@@ -142,7 +150,7 @@ PRINTED = [
         "osd set-full-ratio 0.95",
         set_osd_map(synthetic_report(), full_ratio=0.97),
     ),
-    ("CapacityLostToImbalance", "balancer mode upmap", uneven()),
+    ("CapacityLostToImbalance", "balancer mode upmap", uneven_report()),
     ("ReweightsLeftOver", "osd reweight 1 1", set_osds(synthetic_report(), [1], weight=0.8)),
 ]
 
@@ -169,7 +177,7 @@ def test_all_findings_name_one_upgrade_that_ceph_allows(version, release, target
 
 
 def test_a_cluster_without_cephadm_gets_the_version_but_no_command():
-    finding = findings_by_check(set_metadata(quincy(), pod_name="rook-ceph-osd-0"))[
+    finding = findings_by_check(set_metadata(quincy_report(), pod_name="rook-ceph-osd-0"))[
         "VersionEndOfLife"
     ]
     assert (finding.commands, "19.2.7" in finding.effects[0]) == ((), True)
@@ -209,7 +217,7 @@ def test_a_new_rule_does_not_take_the_name_of_another():
 
 def test_a_balancer_that_has_run_is_not_turned_on():
     upmaps = [{"pgid": "1.0", "mappings": []}]
-    report = set_osd_map(uneven(), pg_upmap_items=upmaps)
+    report = set_osd_map(uneven_report(), pg_upmap_items=upmaps)
     assert findings_by_check(report)["CapacityLostToImbalance"].commands == (
         "ceph balancer status",
     )

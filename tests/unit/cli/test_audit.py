@@ -26,32 +26,32 @@ def _no_crushtool(monkeypatch):
     monkeypatch.setattr(content.module_util("common.program"), "_PATH", "")
 
 
-def call(given, *words, command="audit"):
+def run_cli(given, *words, command="audit"):
     given = json.dumps(given, indent=4) if isinstance(given, dict) else given
     return CliRunner().invoke(cli, [command, "-", *words], input=given, catch_exceptions=False)
 
 
-def changed(shape=SHAPE, **pool):
+def changed_report(shape=SHAPE, **pool):
     report = set_metadata(reports.report(shape), container_image="quay.io/ceph/ceph")
     report["osdmap"]["pools"][0] |= pool
     return report
 
 
 def with_map(**fields):
-    report = changed()
+    report = changed_report()
     report["osdmap"] |= fields
     return report
 
 
 def with_versions(*versions):
-    report = changed() | {"version": versions[0]}
+    report = changed_report() | {"version": versions[0]}
     for about, version in zip(report["osd_metadata"], versions * 8, strict=False):
         about["ceph_version"] = reports.VERSION.replace("20.2.5", version)
     return report
 
 
 def with_mons_on_one_host():
-    report = changed()
+    report = changed_report()
     report["monmap"]["mons"][1]["addr"] = report["monmap"]["mons"][0]["addr"]
     return report
 
@@ -59,21 +59,21 @@ def with_mons_on_one_host():
 def with_one_gateway():
     about = {"id": "s3.h0.abcdef", "hostname": "h0", "zone_name": "default"}
     gateway = {"addr": "10.0.0.0:0/1", "metadata": about | {"ceph_version": reports.VERSION}}
-    return changed() | {"servicemap": {"services": {"rgw": {"daemons": {"7": gateway}}}}}
+    return changed_report() | {"servicemap": {"services": {"rgw": {"daemons": {"7": gateway}}}}}
 
 
 def with_muted_check():
     check = {"summary": {"message": "mons are allowing insecure global_id reclaim"}, "muted": True}
     checks = {"AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED": check}
-    return changed() | {"health": {"status": "HEALTH_OK", "checks": checks}}
+    return changed_report() | {"health": {"status": "HEALTH_OK", "checks": checks}}
 
 
-def findings(done):
+def findings_by_code(done):
     return {one["code"]: one for one in json.loads(done.stdout)["findings"]}
 
 
 def test_a_sound_cluster_has_no_finding():
-    done = call(changed())
+    done = run_cli(changed_report())
     assert (done.exit_code, done.stdout.splitlines()[0]) == (
         0,
         "Ceph 20.2.5, 8 OSDs on 4 hosts, HEALTH_OK. Audit: no finding",
@@ -83,30 +83,55 @@ def test_a_sound_cluster_has_no_finding():
 
 CASES = [
     (
-        changed(crush_rule=1, size=2),
+        changed_report(crush_rule=1, size=2),
         "OneLossLosesData",
         "critical",
         "ceph osd pool set data size 3",
     ),
     (with_mons_on_one_host(), "OneLossEndsQuorum", "warning", "ceph orch ls mon --export"),
-    (changed(min_size=3), "OneLossStopsPool", "warning", "ceph osd pool set data min_size 2"),
+    (
+        changed_report(min_size=3),
+        "OneLossStopsPool",
+        "warning",
+        "ceph osd pool set data min_size 2",
+    ),
     (with_one_gateway(), "OneLossStopsService", "warning", "ceph orch ls rgw --export"),
-    (changed(size=2), "TooFewCopies", "warning", "ceph osd pool set data size 3"),
-    (changed(size=1, min_size=1), "TooFewCopies", "critical", "set data min_size 1"),
-    (changed(min_size=1), "MinSizeTooLow", "warning", "ceph osd pool set data min_size 2"),
-    (changed(crush_rule=1), "RuleSpreadsTooLittle", "warning", "crush_rule default_host"),
-    (changed(replace(SHAPE, racks=3)), "RuleSpreadsTooLittle", "hint", "crush_rule default_rack"),
+    (changed_report(size=2), "TooFewCopies", "warning", "ceph osd pool set data size 3"),
+    (changed_report(size=1, min_size=1), "TooFewCopies", "critical", "set data min_size 1"),
+    (changed_report(min_size=1), "MinSizeTooLow", "warning", "ceph osd pool set data min_size 2"),
+    (changed_report(crush_rule=1), "RuleSpreadsTooLittle", "warning", "crush_rule default_host"),
+    (
+        changed_report(replace(SHAPE, racks=3)),
+        "RuleSpreadsTooLittle",
+        "hint",
+        "crush_rule default_rack",
+    ),
     (with_map(flags_set=["noout", "sortbitwise"]), "FlagLeftOn", "warning", "ceph osd unset noout"),
     (with_map(crush_node_flags={"h1": ["noout"]}), "FlagLeftOn", "warning", "unset-group noout h1"),
-    (changed(flags_names="noscrub"), "FlagLeftOn", "warning", "ceph osd pool set data noscrub 0"),
+    (
+        changed_report(flags_names="noscrub"),
+        "FlagLeftOn",
+        "warning",
+        "ceph osd pool set data noscrub 0",
+    ),
     (with_versions("18.2.6"), "VersionWithFault", "warning", "--ceph-version 20.2.5"),
     (with_versions("20.2.5", "20.2.2"), "MixedVersions", "hint", "--ceph-version 20.2.5"),
     (with_versions("20.2.5", "19.2.3"), "MixedVersions", "warning", "--ceph-version 20.2.5"),
     (with_map(require_osd_release="squid"), "UpgradeUnfinished", "warning", "release tentacle"),
     (with_muted_check(), "CephxInsecure", "warning", "auth_allow_insecure_global_id_reclaim false"),
-    (changed(replace(SHAPE, fill=0.6), pg_num=16), "TooFewPGs", "warning", "data pg_num 128"),
-    (changed(pg_num=1024), "TooManyPGs", "warning", "ceph osd pool set data pg_autoscale_mode on"),
-    (changed(replace(SHAPE, hosts=3)), "NoSpareFailureDomain", "hint", "ceph osd df tree"),
+    (
+        changed_report(replace(SHAPE, fill=0.6), pg_num=16),
+        "TooFewPGs",
+        "warning",
+        "data pg_num 128",
+    ),
+    (
+        changed_report(pg_num=1024),
+        "TooManyPGs",
+        "warning",
+        "ceph osd pool set data pg_autoscale_mode on",
+    ),
+    (changed_report(replace(SHAPE, hosts=3)), "NoSpareFailureDomain", "hint", "ceph osd df tree"),
 ]
 
 
@@ -114,7 +139,7 @@ CASES = [
     ("report", "code", "severity", "command"), CASES, ids=[x[1] for x in CASES]
 )
 def test_a_risk_is_found_with_its_remedy(report, code, severity, command):
-    found = findings(call(report, "-o", "json"))[code]
+    found = findings_by_code(run_cli(report, "-o", "json"))[code]
     assert (found["severity"], found["commands"][-1].endswith(command)) == (severity, True), found
 
 
@@ -125,20 +150,24 @@ def test_a_standby_that_replays_stands_in_for_its_rank():
     }
     ranks = {"fs_name": "files", "flags": 0, "max_mds": 1, "in": [0], "info": daemons}
     files = {"id": 1, "mdsmap": ranks | {"metadata_pool": 1, "data_pools": []}}
-    report = changed() | {"fsmap": {"standbys": [], "filesystems": [files]}}
-    assert findings(call(report, "-o", "json")) == {}
+    report = changed_report() | {"fsmap": {"standbys": [], "filesystems": [files]}}
+    assert findings_by_code(run_cli(report, "-o", "json")) == {}
     del daemons["h1"]
-    assert list(findings(call(report, "-o", "json"))) == ["OneLossStopsService"]
+    assert list(findings_by_code(run_cli(report, "-o", "json"))) == ["OneLossStopsService"]
 
 
 def test_the_weight_set_of_the_balancer_is_written_as_crushtool_reads_it():
-    crush = changed()["crushmap"] | {"choose_args": {"-1": [{"bucket_id": -2, "ids": [0, 1]}]}}
+    crush = changed_report()["crushmap"] | {
+        "choose_args": {"-1": [{"bucket_id": -2, "ids": [0, 1]}]}
+    }
     text = content.module_util("placement.dumped_crush").DumpedCrush(crush).source()
     assert "choose_args 18446744073709551615 {\n{ bucket_id -2  ids [ 0 1 ] }\n}" in text
 
 
 def from_host(monkeypatch, **answers):
-    given = {"report": changed()} | {name.replace("_", " "): one for name, one in answers.items()}
+    given = {"report": changed_report()} | {
+        name.replace("_", " "): one for name, one in answers.items()
+    }
     monkeypatch.setattr(sources, "_run_and_parse", lambda *_: given)
     return CliRunner().invoke(cli, ["audit", "root@h0", "-o", "json"], catch_exceptions=False)
 
@@ -146,14 +175,16 @@ def from_host(monkeypatch, **answers):
 @pytest.mark.parametrize(("mask", "hosts"), [("", 4), ("host:h1", 1)])
 def test_memory_is_counted_for_each_host(monkeypatch, mask, hosts):
     target = {"section": "osd", "mask": mask, "name": "osd_memory_target", "value": str(40 << 30)}
-    found = findings(from_host(monkeypatch, config_dump=[target]))["MemoryOverpromised"]
+    found = findings_by_code(from_host(monkeypatch, config_dump=[target]))["MemoryOverpromised"]
     assert (found["severity"], len(found["evidence"])) == ("warning", hosts)
     assert "h1 has 64.0 GiB of memory, and promises 80.0 GiB to 2 OSDs" in found["evidence"]
 
 
 def test_the_capacity_that_imbalance_costs_is_told_in_bytes(monkeypatch):
     nodes = [{"id": x, "kb": 1 << 30, "kb_used": (800 if x == 5 else 400) << 20} for x in range(8)]
-    found = findings(from_host(monkeypatch, osd_df={"nodes": nodes}))["CapacityLostToImbalance"]
+    found = findings_by_code(from_host(monkeypatch, osd_df={"nodes": nodes}))[
+        "CapacityLostToImbalance"
+    ]
     assert found["evidence"] == [
         "osd.5 is 78% full, the hdd OSDs 44% on average: 3.3 TiB of raw capacity cannot be used"
     ]
@@ -165,21 +196,23 @@ def test_no_secret_of_the_options_is_shown(monkeypatch):
 
 
 def test_the_exit_code_follows_the_worst_finding_that_is_not_accepted():
-    report = changed(size=1, min_size=1)
+    report = changed_report(size=1, min_size=1)
     accepted = ("--accept", "OneLossLosesData,TooFewCopies")
     words = ((), accepted, (*accepted, "--accept", "OneLossStopsPool"))
-    assert [call(report, *own).exit_code for own in words] == [4, 3, 0]
-    assert "write one of TooFewCopies" in call(report, "--accept", "TooFewCopys").stderr
+    assert [run_cli(report, *own).exit_code for own in words] == [4, 3, 0]
+    assert "write one of TooFewCopies" in run_cli(report, "--accept", "TooFewCopys").stderr
 
 
 def test_many_findings_fit_a_screen():
-    report = changed(crush_rule=1, size=2, min_size=1, flags_names="noscrub", pg_num=4096)
+    report = changed_report(crush_rule=1, size=2, min_size=1, flags_names="noscrub", pg_num=4096)
     assert (
-        len(call(report).stdout.splitlines()) <= 30 < len(call(report, "--all").stdout.splitlines())
+        len(run_cli(report).stdout.splitlines())
+        <= 30
+        < len(run_cli(report, "--all").stdout.splitlines())
     )
 
 
-TEXT = json.dumps(changed(), indent=4)
+TEXT = json.dumps(changed_report(), indent=4)
 
 
 @pytest.mark.parametrize(
@@ -197,7 +230,7 @@ TEXT = json.dumps(changed(), indent=4)
     ids=range(8),
 )
 def test_a_report_is_read_however_it_was_saved(saved):
-    assert call(saved).stdout == call(TEXT).stdout
+    assert run_cli(saved).stdout == run_cli(TEXT).stdout
 
 
 @pytest.mark.parametrize(
@@ -218,18 +251,18 @@ def test_a_report_is_read_however_it_was_saved(saved):
     ids=range(8),
 )
 def test_what_is_no_report_gets_its_cause(saved, cause):
-    done = call(saved)
+    done = run_cli(saved)
     assert (done.exit_code, cause in done.stderr) == (2, True), done.output
 
 
 def test_a_report_that_unpacks_past_the_limit_is_refused(monkeypatch):
     monkeypatch.setattr(bundles, "_MAX_BYTES", 5000)
-    assert "the limit for a report" in call(gzip.compress(TEXT.encode())).stderr
+    assert "the limit for a report" in run_cli(gzip.compress(TEXT.encode())).stderr
 
 
 def test_names_from_the_cluster_stay_text(tmp_path):
     name, page = "<script>\x1b[2J; rm x", tmp_path / "audit.html"
-    done = call(changed(pool_name=name, size=2), "--all", "--report", str(page))
+    done = run_cli(changed_report(pool_name=name, size=2), "--all", "--report", str(page))
     assert "ceph osd pool set '<script>\\x1b[2J; rm x' size 3" in done.stdout
     assert ("<script>" in page.read_text(), "host h3" in page.read_text()) == (False, True)
 
@@ -237,13 +270,13 @@ def test_names_from_the_cluster_stay_text(tmp_path):
 @pytest.mark.parametrize(
     ("report", "code", "said"),
     [
-        (changed(), 0, "healing      by itself"),
-        (changed(crush_rule=1), 3, "STOP: data (12 PGs)"),
+        (changed_report(), 0, "healing      by itself"),
+        (changed_report(crush_rule=1), 3, "STOP: data (12 PGs)"),
         (with_mons_on_one_host(), 3, "NO QUORUM"),
     ],
 )
 def test_what_if_answers_without_crushtool(report, code, said):
-    done = call(report, "--lose", "h0", command="what-if")
+    done = run_cli(report, "--lose", "h0", command="what-if")
     assert (done.exit_code, said in done.stdout) == (code, True), done.output
 
 
@@ -262,19 +295,19 @@ def test_a_lost_quorum_is_told_from_a_missing_key(monkeypatch, said, words):
 
 
 def test_a_missing_folder_for_the_page_is_a_mistake_of_usage(tmp_path):
-    assert call(changed(), "--report", str(tmp_path / "no" / "a.html")).exit_code == 2
+    assert run_cli(changed_report(), "--report", str(tmp_path / "no" / "a.html")).exit_code == 2
 
 
 def test_copies_without_a_place_are_named_as_such():
-    report = changed(size=5, min_size=4)
+    report = changed_report(size=5, min_size=4)
     report["num_pg_by_state"] = [{"state": "active+undersized", "num": 128}]
-    (evidence, *_) = findings(call(report, "-o", "json"))["OneLossStopsPool"]["evidence"]
+    (evidence, *_) = findings_by_code(run_cli(report, "-o", "json"))["OneLossStopsPool"]["evidence"]
     assert "(as there is no place for all replicas)" in evidence
 
 
 def test_json_has_all_names_of_a_long_list():
-    report = changed(replace(SHAPE, hosts=6), min_size=3)
-    found = findings(call(report, "-o", "json"))["OneLossStopsPool"]
+    report = changed_report(replace(SHAPE, hosts=6), min_size=3)
+    found = findings_by_code(run_cli(report, "-o", "json"))["OneLossStopsPool"]
     assert {*found["affected"]} == {"data", *(f"osd.{number}" for number in range(12))}
 
 

@@ -47,29 +47,29 @@ def with_pg_counts(report):
     }
 
 
-def run(command, given, *words):
+def run_cli(command, given, *words):
     given = json.dumps(given, indent=4) if isinstance(given, dict) else given
     return CliRunner().invoke(cli, [command, "-", *words], input=given, catch_exceptions=False)
 
 
-def audited(report, *words):
-    return json.loads(run("audit", report, "-o", "json", *words).stdout)
+def audit_json(report, *words):
+    return json.loads(run_cli("audit", report, "-o", "json", *words).stdout)
 
 
-def findings(report, code):
-    return [finding for finding in audited(report)["findings"] if finding["code"] == code]
+def findings_with_code(report, code):
+    return [finding for finding in audit_json(report)["findings"] if finding["code"] == code]
 
 
 def severities(report, code):
-    return [finding["severity"] for finding in findings(report, code)]
+    return [finding["severity"] for finding in findings_with_code(report, code)]
 
 
 def test_two_shards_that_pg_temp_puts_on_one_osd_are_lost_together():
     report = report_of(type=3, size=3, min_size=2, erasure_code_profile="k2m1")
     report["osdmap"]["erasure_code_profiles"] = {"k2m1": {"k": "2", "m": "1"}}
-    assert run("what-if", report, "--lose", "osd.5").exit_code == 0
+    assert run_cli("what-if", report, "--lose", "osd.5").exit_code == 0
     report["osdmap"]["pg_temp"] = [{"pgid": "1.1f", "osds": [0, 5, 5]}]
-    assert "without osd.5: DATA IS LOST" in run("what-if", report, "--lose", "osd.5").stdout
+    assert "without osd.5: DATA IS LOST" in run_cli("what-if", report, "--lose", "osd.5").stdout
     assert severities(report, "OneLossLosesData") == ["critical"]
 
 
@@ -86,16 +86,16 @@ def test_only_a_proved_loss_of_clients_data_is_critical(pool, error, severity, h
     report = with_pg_counts(report_of(crush_rule=1, size=2, min_size=1, **pool))
     report["num_pg_by_osd"][0]["num_acting_pg"] += error
     assert severities(report, "OneLossLosesData") == [severity]
-    assert headline in run("what-if", report, "--lose", "h0").stdout
+    assert headline in run_cli("what-if", report, "--lose", "h0").stdout
 
 
 def test_a_placement_that_the_report_contradicts_is_an_estimate_and_not_safe():
     report = with_pg_counts(report_of())
-    assert "an estimate" not in run("audit", report).output
+    assert "an estimate" not in run_cli("audit", report).output
     report["num_pg_by_osd"][0]["num_acting_pg"] += 1
-    assert "the PGs are an estimate" in run("audit", report).stdout
+    assert "the PGs are an estimate" in run_cli("audit", report).stdout
     for words in (("--lose", "osd.0"), ("--move", "osd.0 host=h1")):
-        result = run("what-if", report, *words)
+        result = run_cli("what-if", report, *words)
         assert (result.exit_code, "the PGs are an estimate" in result.stdout) == (1, True)
 
 
@@ -106,7 +106,7 @@ def test_a_missing_size_comes_from_the_crush_weight(described, weight):
     for item in (item for bucket in report["crushmap"]["buckets"] for item in bucket["items"]):
         item["weight"] *= weight
     assert computed_maps(report).sizes == dict.fromkeys(range(8), TIB)
-    assert run("what-if", report, "--lose", "h3", "--must-heal").exit_code == 0
+    assert run_cli("what-if", report, "--lose", "h3", "--must-heal").exit_code == 0
 
 
 def test_an_osd_that_is_only_in_the_crush_map_has_no_pgs():
@@ -119,7 +119,7 @@ def test_an_osd_that_is_only_in_the_crush_map_has_no_pgs():
 def test_a_bucket_inside_itself_is_refused():
     report = report_of()
     report["crushmap"]["buckets"][0]["items"].append({"id": -1, "weight": 1 << 20})
-    result = run("audit", report)
+    result = run_cli("audit", report)
     assert (result.exit_code, "cycle" in result.stderr) == (2, True)
 
 
@@ -130,7 +130,7 @@ def test_the_worst_loss_of_all_is_found():
     healings = [source.ask({"lose": [name]}).losses[0].healing for name in names]
     worst = max(healing.fullest.after for healing in healings)
     lacking = {name for name, healing in zip(names, healings, strict=True) if healing.overfull}
-    (finding,) = findings(report, "NoRoomToRecover")
+    (finding,) = findings_with_code(report, "NoRoomToRecover")
     assert f"to {worst:.0%}" in finding["evidence"][-1]
     assert {name.removeprefix("host/") for name in finding["affected"]} == lacking
 
@@ -156,7 +156,7 @@ def test_the_losses_beyond_the_budget_are_named_and_not_called_safe(
     report = report_of(shape=replace(SHAPE, hosts=8, fill=0.8))
     if has_split_machines:
         with_two_buckets_on_each_machine(report)
-    (line,) = [line for line in audited(report)["unknown"] if "too large to try each" in line]
+    (line,) = [line for line in audit_json(report)["unknown"] if "too large to try each" in line]
     assert list(map(len, tried)) == [1, 4 if has_split_machines else 2]
     assert "(not tried: host/h" in line
     assert line.endswith(f" and {15 + 7 - 3} more)")
@@ -229,7 +229,9 @@ def test_the_report_of_an_old_release_gets_the_same_answer(major):
     report = report_of(crush_rule=1, size=2)
     old = as_of_ceph(major, report)
     assert severities(old, "OneLossLosesData") == ["critical"]
-    of_old, of_new = (run("what-if", given, "--lose", "osd.1").stdout for given in (old, report))
+    of_old, of_new = (
+        run_cli("what-if", given, "--lose", "osd.1").stdout for given in (old, report)
+    )
     assert of_old == of_new
 
 
@@ -253,7 +255,7 @@ def test_the_gateways_of_an_old_release_stand_in_for_each_other():
     ],
 )
 def test_a_refusal_names_the_release(fields, message):
-    result = run("audit", report_of() | {"pgmap": {}} | fields)
+    result = run_cli("audit", report_of() | {"pgmap": {}} | fields)
     assert (result.exit_code, message in result.stderr) == (2, True), result.stderr
 
 
@@ -261,7 +263,7 @@ SOUND, BAD = (json.dumps(report_of(day, size=size)).encode() for day, size in ((
 LOG = b"a line of a log\n" * 9000
 
 
-def zipped(members):
+def zip_archive(members):
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as archive:
         for name, member in members.items():
@@ -269,7 +271,7 @@ def zipped(members):
     return packed.getvalue()
 
 
-def tarred(members):
+def tar_archive(members):
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz") as archive:
         for name, member in members.items():
@@ -285,17 +287,20 @@ def tarred(members):
         (SOUND + BAD, True),
         (BAD + b"\nreport 12\n" + SOUND, True),
         (json.dumps(json.loads(BAD), sort_keys=True).encode() + SOUND, True),
-        (zipped({"a": SOUND, "b.gz": gzip.compress(BAD), "log": gzip.compress(LOG)[:40]}), True),
-        (tarred({"a": SOUND, "log": LOG, "b": BAD.decode().encode("utf-16")}), True),
+        (
+            zip_archive({"a": SOUND, "b.gz": gzip.compress(BAD), "log": gzip.compress(LOG)[:40]}),
+            True,
+        ),
+        (tar_archive({"a": SOUND, "log": LOG, "b": BAD.decode().encode("utf-16")}), True),
         (BAD + BAD, False),
         (BAD[:901] + b"report 3417766021\n" + BAD[901:], False),
-        (zipped({"ceph.log": LOG, "status": b'{"pgmap": {}}', "report": BAD}), False),
-        (zipped({"bundle.tgz": tarred({"report": BAD})}), False),
+        (zip_archive({"ceph.log": LOG, "status": b'{"pgmap": {}}', "report": BAD}), False),
+        (zip_archive({"bundle.tgz": tar_archive({"report": BAD})}), False),
     ],
     ids=range(9),
 )
 def test_the_newest_report_is_found_wherever_it_is(saved, has_two):
-    result = run("audit", saved)
+    result = run_cli("audit", saved)
     assert (result.exit_code, "only the newest" in result.stderr) == (4, has_two)
 
 
@@ -305,13 +310,13 @@ def test_the_newest_report_is_found_wherever_it_is(saved, has_two):
         (SOUND + BAD.replace(b"f" * 32, b"e" * 32), "has 2 reports, of 2 clusters"),
         (SOUND + BAD.replace(b"03-02", b"03-01"), "their times give no order"),
         (SOUND + BAD[:500], "is cut off"),
-        (zipped({"ceph.log": LOG}), "has no file with a report"),
+        (zip_archive({"ceph.log": LOG}), "has no file with a report"),
         (gzip.compress(b'{"a": [' + b"[]," * 3_000_000, 1), "values, the limit for a report"),
     ],
     ids=range(5),
 )
 def test_what_cannot_be_judged_as_one_report_is_refused(saved, message):
-    result = run("audit", saved)
+    result = run_cli("audit", saved)
     assert (result.exit_code, message in result.stderr) == (2, True), result.stderr
 
 
@@ -326,15 +331,15 @@ def test_hosts_are_counted_as_machines():
     report = report_of()
     for about in report["osd_metadata"]:
         about["hostname"] = about["hostname"].replace("h3", "h2")
-    assert "8 OSDs on 3 hosts" in run("audit", report).stdout
+    assert "8 OSDs on 3 hosts" in run_cli("audit", report).stdout
 
 
-def since(report):
+def since_options(report):
     Path("earlier.json").write_text(json.dumps(report))
     return "--since", "earlier.json"
 
 
-def codes(changes):
+def change_codes(changes):
     return [change["code"] for change in changes]
 
 
@@ -344,8 +349,11 @@ def test_findings_are_new_or_gone_by_what_they_concern():
     earlier["osdmap"]["flags_set"] = ["noout", "pglog_hardlimit"]
     for pool in today["osdmap"]["pools"]:
         pool["min_size"] = 1
-    changes = audited(today, *since(earlier))["since"]
-    assert (codes(changes["new"]), codes(changes["gone"])) == (["MinSizeTooLow"], ["FlagLeftOn"])
+    changes = audit_json(today, *since_options(earlier))["since"]
+    assert (change_codes(changes["new"]), change_codes(changes["gone"])) == (
+        ["MinSizeTooLow"],
+        ["FlagLeftOn"],
+    )
     assert [line.partition(":")[0] for line in changes["new"][0]["evidence"]] == ["pool more"]
 
 
@@ -354,24 +362,26 @@ def test_a_finding_whose_figures_change_is_not_new():
         report_of(day, replace(SHAPE, fill=fill), pg_num=16, pg_placement_num=16)
         for day, fill in ((1, 0.51), (2, 0.52))
     )
-    result = audited(today, *since(earlier))
-    assert "TooFewPGs" in codes(result["findings"])
-    assert "TooFewPGs" not in codes([*result["since"]["new"], *result["since"]["gone"]])
+    result = audit_json(today, *since_options(earlier))
+    assert "TooFewPGs" in change_codes(result["findings"])
+    assert "TooFewPGs" not in change_codes([*result["since"]["new"], *result["since"]["gone"]])
 
 
 def test_a_finding_that_gets_worse_is_named():
-    text = run("audit", report_of(2, size=1, min_size=1), *since(report_of(size=2))).stdout
+    text = run_cli(
+        "audit", report_of(2, size=1, min_size=1), *since_options(report_of(size=2))
+    ).stdout
     assert "  worse  TooFewCopies: critical, was warning" in text
 
 
 def test_the_day_on_which_the_cluster_and_its_fullest_osd_are_full():
-    today, words = report_of(11, replace(SHAPE, fill=0.4)), since(report_of())
-    growth = audited(today, *words)["since"]
+    today, words = report_of(11, replace(SHAPE, fill=0.4)), since_options(report_of())
+    growth = audit_json(today, *words)["since"]
     assert (growth["cluster"]["days_left"], growth["cluster"]["full_on"]) == (55, "2026-05-05")
     fill = max(computed_maps(today).used.values()) / TIB
     days_left = (0.95 - fill) / (fill / 40)  # it has gained a quarter of its data in ten days
     assert growth["fullest_osd"]["days_left"] == pytest.approx(days_left, abs=0.1)
-    text = run("audit", today, *words, "--report", "audit.html").stdout
+    text = run_cli("audit", today, *words, "--report", "audit.html").stdout
     line = "the cluster is at 40% and grows by 81.9 GiB a day: full (95%) in 55 days, on 2026-05-05"
     page = Path("audit.html").read_text()
     assert (line in text, line in page, "2026-03-11" in page) == (True, True, True)
@@ -388,7 +398,7 @@ def test_the_day_on_which_the_cluster_and_its_fullest_osd_are_full():
 )
 def test_a_cluster_without_a_day_on_which_it_fills(fill, words):
     today = report_of(11, replace(SHAPE, fill=fill))
-    assert words in run("audit", today, *since(report_of())).stdout
+    assert words in run_cli("audit", today, *since_options(report_of())).stdout
 
 
 @pytest.mark.parametrize(
@@ -402,5 +412,5 @@ def test_a_cluster_without_a_day_on_which_it_fills(fill, words):
     ids=range(4),
 )
 def test_reports_that_cannot_be_compared_are_refused(earlier, message):
-    result = run("audit", report_of(5), *since(earlier))
+    result = run_cli("audit", report_of(5), *since_options(earlier))
     assert (result.exit_code, message in result.stderr) == (2, True), result.stderr

@@ -32,7 +32,7 @@ ANSWERS = {
 
 
 @pytest.fixture
-def public(tmp_path, monkeypatch):
+def public_key(tmp_path, monkeypatch):
     """Write a new private key to the file `key` in the working folder. Return its public key."""
     monkeypatch.chdir(tmp_path)
     private, public = age.new_key()
@@ -41,7 +41,7 @@ def public(tmp_path, monkeypatch):
 
 
 @pytest.fixture
-def mons(built, fake, public, monkeypatch):
+def mon_answers(built, fake, public_key, monkeypatch):
     """Make the backup `saved`. Return the answers of the mons, for a test to change them."""
     answers = copy.deepcopy(ANSWERS)
     client = SimpleNamespace(command=answers.get, read_bytes=lambda prefix, **_: prefix.encode())
@@ -53,17 +53,17 @@ def mons(built, fake, public, monkeypatch):
         return Outcome(ok=True, run="1", playbook=variables.playbook)
 
     monkeypatch.setattr(fake, "apply", apply)
-    Path("team").write_text(f"# admins\r\n{age.new_key()[1]}\r\n\r\n{public}\r\n", "utf-16")
+    Path("team").write_text(f"# admins\r\n{age.new_key()[1]}\r\n\r\n{public_key}\r\n", "utf-16")
     assert built("backup", "-o", "saved", "-r", "team", *HOSTS).exit_code == 0
     return answers
 
 
-def test_changes_are_named_without_their_values(built, mons):
-    mons["config-key dump"]["mgr/progress/completed"] = "2"
+def test_changes_are_named_without_their_values(built, mon_answers):
+    mon_answers["config-key dump"]["mgr/progress/completed"] = "2"
     assert built(*VERIFY, *HOSTS).exit_code == 0
-    mons["auth ls"]["auth_dump"][0]["key"] = "hidden-2"
-    mons["fs dump"]["filesystems"][0]["id"] = 2
-    mons["config-key dump"] = {"dm-crypt/osd/u3/luks": "hidden-3"}
+    mon_answers["auth ls"]["auth_dump"][0]["key"] = "hidden-2"
+    mon_answers["fs dump"]["filesystems"][0]["id"] = 2
+    mon_answers["config-key dump"] = {"dm-crypt/osd/u3/luks": "hidden-3"}
     result = built(*VERIFY, *HOSTS)
     assert (result.exit_code, "hidden" in result.output) == (10, False)
     assert result.stdout.splitlines()[2:-1] == [
@@ -74,25 +74,25 @@ def test_changes_are_named_without_their_values(built, mons):
     ]
 
 
-def test_a_backup_of_another_cluster_is_refused(built, mons):
-    mons["mon dump"]["fsid"] = "theirs"
+def test_a_backup_of_another_cluster_is_refused(built, mon_answers):
+    mon_answers["mon dump"]["fsid"] = "theirs"
     assert built(*VERIFY).exit_code == 0
     result = built(*VERIFY, *HOSTS)
     assert (result.exit_code, "another cluster" in result.stderr) == (1, True)
 
 
-@pytest.mark.usefixtures("mons")
-def test_a_file_that_cannot_be_used_gets_its_reason(built, public):
+@pytest.mark.usefixtures("mon_answers")
+def test_a_file_that_cannot_be_used_gets_its_reason(built, public_key):
     good = {name: Path(name).read_text() for name in ("saved", "key")}
     newer = backup_archive.pack({"backup.json": b'{"format": 2}'})
     for name, text, words in (
         ("saved", good["saved"][:-200], "damaged"),
         ("saved", "", "damaged"),
         ("saved", good["key"].splitlines()[-1] + "\n", "no file of age"),
-        ("saved", backup_archive.encrypt(b"a letter", [public]), "not a whole backup"),
-        ("saved", backup_archive.encrypt(newer, [public]), "use a newer orchestrator"),
+        ("saved", backup_archive.encrypt(b"a letter", [public_key]), "not a whole backup"),
+        ("saved", backup_archive.encrypt(newer, [public_key]), "use a newer orchestrator"),
         ("key", age.new_key()[0].decode(), "for other keys"),
-        ("key", public, "not a private key"),
+        ("key", public_key, "not a private key"),
     ):
         Path(name).write_text(text)
         result = built(*VERIFY)
@@ -116,16 +116,18 @@ def test_a_file_that_cannot_be_used_gets_its_reason(built, public):
         ("verify key --identity key", "after `verify`"),
     ],
 )
-def test_a_mistake_is_told_before_any_host_is_asked(orchestrator, fake, public, words, error):
+def test_a_mistake_is_told_before_any_host_is_asked(orchestrator, fake, public_key, words, error):
     private = Path("key").read_text().splitlines()[-1]
-    result = orchestrator("backup", *HOSTS, *words.format(public=public, private=private).split())
+    result = orchestrator(
+        "backup", *HOSTS, *words.format(public=public_key, private=private).split()
+    )
     assert (result.exit_code, error in result.stderr) == (2, True), result.output
     assert private not in result.output
     assert not fake.machines.runs
 
 
-def test_without_mons_nothing_is_called_saved(orchestrator, public):
-    result = orchestrator("backup", "-o", "new", "-r", public, *HOSTS)
+def test_without_mons_nothing_is_called_saved(orchestrator, public_key):
+    result = orchestrator("backup", "-o", "new", "-r", public_key, *HOSTS)
     assert (result.exit_code, result.stdout, Path("new").exists()) == (3, "", False)
 
 
@@ -154,11 +156,11 @@ def test_a_backup_is_due_for_the_changes_that_verify_names():
         ), key
 
 
-def test_wrong_settings_for_automatic_backups_are_explained(public):
+def test_wrong_settings_for_automatic_backups_are_explained(public_key):
     assert destination.read({}) is None
     for folder, keys, words in (
         (".", "", "set both"),
-        ("missing", f"{public}, {public}", "missing is not a folder"),
+        ("missing", f"{public_key}, {public_key}", "missing is not a folder"),
         (".", Path("key").read_text(), "is a private key"),
     ):
         with pytest.raises(BackupError, match=words):

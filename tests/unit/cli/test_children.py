@@ -36,7 +36,7 @@ spec:
 
 
 @pytest.fixture
-def beside(tmp_path):
+def add_to_manifest(tmp_path):
     """Return a function that adds more objects to the manifest, after the CephCluster."""
     path = tmp_path / "cluster.yaml"
 
@@ -47,8 +47,8 @@ def beside(tmp_path):
     return write
 
 
-def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
-    beside(POOL_MANIFEST)
+def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, add_to_manifest):
+    add_to_manifest(POOL_MANIFEST)
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert (result.exit_code, result.stderr) == (10, "")
@@ -58,8 +58,8 @@ def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
     )
 
 
-def test_a_run_makes_it_and_then_nothing_is_to_be_done(orchestrator, beside):
-    beside(POOL_MANIFEST)
+def test_a_run_makes_it_and_then_nothing_is_to_be_done(orchestrator, add_to_manifest):
+    add_to_manifest(POOL_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
 
     result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
@@ -67,9 +67,11 @@ def test_a_run_makes_it_and_then_nothing_is_to_be_done(orchestrator, beside):
     assert (result.exit_code, plan["steps"], plan["blocked"]) == (0, [], [])
 
 
-def test_a_filesystem_is_made_grows_shrinks_and_goes_with_its_cluster(orchestrator, beside):
+def test_a_filesystem_is_made_grows_shrinks_and_goes_with_its_cluster(
+    orchestrator, add_to_manifest
+):
     for active in (1, 2, 1):
-        beside(FILES.replace("activeCount: 1", f"activeCount: {active}"))
+        add_to_manifest(FILES.replace("activeCount: 1", f"activeCount: {active}"))
         result = orchestrator("run", "-f", "F", "-i", "I")
         assert result.exit_code == 0, result.output
         result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
@@ -81,9 +83,9 @@ def test_a_filesystem_is_made_grows_shrinks_and_goes_with_its_cluster(orchestrat
 
 
 def test_a_mistake_in_a_pool_is_told_with_its_place_before_any_host_is_touched(
-    orchestrator, beside
+    orchestrator, add_to_manifest
 ):
-    path = beside(POOL_MANIFEST.replace("3}", "1, requireSafeReplicaSize: true}"))
+    path = add_to_manifest(POOL_MANIFEST.replace("3}", "1, requireSafeReplicaSize: true}"))
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert result.exit_code == 2
@@ -93,8 +95,8 @@ def test_a_mistake_in_a_pool_is_told_with_its_place_before_any_host_is_touched(
     ) in result.stderr
 
 
-def test_a_deletion_speaks_of_no_pool_that_was_never_made(built, beside):
-    beside(POOL_MANIFEST)
+def test_a_deletion_speaks_of_no_pool_that_was_never_made(built, add_to_manifest):
+    add_to_manifest(POOL_MANIFEST)
     result = built("delete", "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 0
@@ -114,8 +116,10 @@ spec:
 """
 
 
-def test_a_user_and_its_keyring_are_made_beside_a_pool_in_one_run(orchestrator, beside, fake):
-    beside(POOL_MANIFEST + CLIENT_MANIFEST)
+def test_a_user_and_its_keyring_are_made_beside_a_pool_in_one_run(
+    orchestrator, add_to_manifest, fake
+):
+    add_to_manifest(POOL_MANIFEST + CLIENT_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
     assert list(fake.machines.machines["store-2"].keyrings) == ["/etc/ceph/ceph.client.app.keyring"]
 
@@ -129,19 +133,19 @@ WARNING = "warning: with the new size of pool replicapool, any failed disk loses
 
 
 @pytest.fixture
-def filled(orchestrator, beside, fake):
+def pool_with_data(orchestrator, add_to_manifest, fake):
     """Return a pool with data and three copies, whose manifest now asks for one."""
-    beside(POOL_MANIFEST)
+    add_to_manifest(POOL_MANIFEST)
     assert orchestrator(*RUN).exit_code == 0
     fake.machines.pools["replicapool"]["stored"] = 4096
-    beside(POOL_MANIFEST.replace("size: 3", "size: 1"))
+    add_to_manifest(POOL_MANIFEST.replace("size: 3", "size: 1"))
     return fake.machines.pools["replicapool"]
 
 
-def test_without_a_terminal_one_copy_is_told_everywhere_and_applied(orchestrator, filled):
+def test_without_a_terminal_one_copy_is_told_everywhere_and_applied(orchestrator, pool_with_data):
     assert WARNING in orchestrator("plan", *RUN[1:]).stdout
     done = orchestrator(*RUN)
-    assert (done.exit_code, filled["size"], WARNING in done.stdout) == (0, 1, True)
+    assert (done.exit_code, pool_with_data["size"], WARNING in done.stdout) == (0, 1, True)
     assert "replicapool: any failed disk loses data" in orchestrator("status", "-o", "json").stdout
 
 
@@ -150,21 +154,23 @@ def test_without_a_terminal_one_copy_is_told_everywhere_and_applied(orchestrator
     [("yes\n", (), (0, 1)), ("y\n", (), (3, 3)), ("", (), (3, 3)), ("", ("--yes",), (0, 1))],
 )
 def test_at_a_terminal_one_copy_needs_a_yes(
-    orchestrator, filled, monkeypatch, *, typed, options, ending
+    orchestrator, pool_with_data, monkeypatch, *, typed, options, ending
 ):
     """`ending` is the exit code and the pool's size afterwards."""
     monkeypatch.setattr(confirmation, "has_terminal", lambda _target: True)
     monkeypatch.setattr(confirmation, "_read_answer", lambda: typed)
     done = orchestrator(*RUN, *options)
-    assert (done.exit_code, filled["size"]) == ending
+    assert (done.exit_code, pool_with_data["size"]) == ending
     assert WARNING in done.output
 
 
-def test_a_watch_at_a_terminal_neither_asks_nor_applies_it(orchestrator, filled, monkeypatch):
+def test_a_watch_at_a_terminal_neither_asks_nor_applies_it(
+    orchestrator, pool_with_data, monkeypatch
+):
     def watch_once(target, view, run, **_options):
         sys.exit(run(workstations.build_workstation(target, view)).plan.blocked[0].code)
 
     monkeypatch.setattr(confirmation, "has_terminal", lambda _target: True)
     monkeypatch.setattr(watch, "watch", watch_once)
     assert orchestrator(*RUN, "--watch").output.endswith("OneCopyNotConfirmed\n")
-    assert filled["size"] == 3
+    assert pool_with_data["size"] == 3

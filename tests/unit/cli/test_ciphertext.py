@@ -14,14 +14,14 @@ VAULT = "$ANSIBLE_VAULT;1.1;AES256\n6162\n"
 CLUSTER = (ROOT / "examples" / "cluster.yaml").read_text()
 
 
-def document(kind, **spec):
+def resource_yaml(kind, **spec):
     """Return the YAML of a Rook resource, as bytes."""
     head = {"apiVersion": "ceph.rook.io/v1", "kind": kind}
     head["metadata"] = {"name": "a", "namespace": "rook-ceph"}
     return yaml.safe_dump({**head, "spec": spec}).encode()
 
 
-def validated(folder, content, *words):
+def run_validate(folder, content, *words):
     """Run `validate` on a valid cluster.yaml and a more.yaml that holds `content`."""
     (folder / "cluster.yaml").write_text(CLUSTER)
     (folder / "more.yaml").write_bytes(content)
@@ -31,10 +31,13 @@ def validated(folder, content, *words):
 @pytest.mark.parametrize(
     ("content", "words"),
     [
-        (document("CephObjectStoreUser", store="s", displayName=SOPS), "displayName"),
-        (document("CephBlockPool", replicated={"size": SOPS}), "size"),
-        (document("CephObjectStore", gateway={"port": 80, "rgwConfig": {"a": SOPS}}), "rgwConfig"),
-        (document(SOPS), "SOPS"),
+        (resource_yaml("CephObjectStoreUser", store="s", displayName=SOPS), "displayName"),
+        (resource_yaml("CephBlockPool", replicated={"size": SOPS}), "size"),
+        (
+            resource_yaml("CephObjectStore", gateway={"port": 80, "rgwConfig": {"a": SOPS}}),
+            "rgwConfig",
+        ),
+        (resource_yaml(SOPS), "SOPS"),
         (VAULT.encode(), "Ansible Vault"),
         (b"-----BEGIN AGE ENCRYPTED FILE-----\nYQ==\n", "age"),
         (b"\0GITCRYPT\0\xff", "git-crypt"),
@@ -42,7 +45,7 @@ def validated(folder, content, *words):
     ids=["text", "number", "option", "kind", "vault", "age", "git-crypt"],
 )
 def test_a_manifest(tmp_path, content, words):
-    done = validated(tmp_path, content)
+    done = run_validate(tmp_path, content)
     message = " ".join(done.output.split())
     assert done.exit_code == 2
     assert [part in message for part in ("more.yaml", words, "is still encrypted")] == [True] * 3
@@ -50,17 +53,17 @@ def test_a_manifest(tmp_path, content, words):
 
 def test_an_encrypted_object_of_somebody_else_may_lie_beside(tmp_path):
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "a"}, "data": {"k": SOPS}}
-    assert validated(tmp_path, yaml.safe_dump(secret).encode()).exit_code == 0
+    assert run_validate(tmp_path, yaml.safe_dump(secret).encode()).exit_code == 0
 
 
 def test_a_file_with_a_password(tmp_path):
     (tmp_path / "sudo").write_text(VAULT)
     inventory = ("-i", str(ROOT / "inventory" / "example.yml"))
-    done = validated(tmp_path, b"", *inventory, "--become-password-file", str(tmp_path / "sudo"))
+    done = run_validate(tmp_path, b"", *inventory, "--become-password-file", str(tmp_path / "sudo"))
     assert (done.exit_code, "sudo: is still encrypted" in done.output) == (2, True)
 
 
-def listing(**variables):
+def inventory_listing(**variables):
     """Return what `ansible-inventory --list` gives for a host `a` with these variables."""
     return {"_meta": {"hostvars": {"a": variables}}}
 
@@ -69,9 +72,9 @@ def listing(**variables):
 @pytest.mark.parametrize("value", [SOPS, VAULT, {"__ansible_unsafe": SOPS}, "{{ other }}"])
 def test_a_variable(name, value):
     with pytest.raises(InventoryError, match=f"a: {name} is still encrypted with"):
-        parse_hosts(listing(**{name: value}, other=SOPS))
+        parse_hosts(inventory_listing(**{name: value}, other=SOPS))
 
 
 @pytest.mark.parametrize("value", [{"__ansible_vault": VAULT}, "{{ other | unvault('a') }}"])
 def test_what_ansible_decrypts_and_what_we_do_not_use_is_no_mistake(value):
-    assert parse_hosts(listing(ansible_become_password=value, other=VAULT))
+    assert parse_hosts(inventory_listing(ansible_become_password=value, other=VAULT))

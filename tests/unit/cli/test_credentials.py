@@ -31,15 +31,15 @@ spec:
 
 
 @pytest.fixture
-def shown(built, fake, tmp_path):
+def run_credentials(built, fake, tmp_path):
     """Return a function that runs `credentials` on a cluster with the user client.glance."""
     (tmp_path / "cluster.yaml").write_text((tmp_path / "cluster.yaml").read_text() + OBJECTS)
     fake.machines.caps["client.glance"] = {"mon": "profile rbd"}
     return lambda *words: built("credentials", *words, "-f", "F", "-i", "I")
 
 
-def test_the_text_is_a_configuration_with_the_key(shown, fake):
-    result = shown("CephClient/glance")
+def test_the_text_is_a_configuration_with_the_key(run_credentials, fake):
+    result = run_credentials("CephClient/glance")
     (fsid,) = fake.machines.fsids
 
     assert (result.exit_code, result.stderr) == (0, "")
@@ -57,8 +57,8 @@ def test_the_text_is_a_configuration_with_the_key(shown, fake):
     ]
 
 
-def test_a_pool_is_reached_as_the_user_who_may_use_it(shown, fake):
-    credentials_json = json.loads(shown("cephbp/images", "-o", "json").stdout)
+def test_a_pool_is_reached_as_the_user_who_may_use_it(run_credentials, fake):
+    credentials_json = json.loads(run_credentials("cephbp/images", "-o", "json").stdout)
     (fsid,) = fake.machines.fsids
 
     assert credentials_json.pop("mon_host").startswith("[v2:10.0.0.1:3300,")
@@ -66,8 +66,8 @@ def test_a_pool_is_reached_as_the_user_who_may_use_it(shown, fake):
     assert credentials_json == {"user": "glance", "key": key, "fsid": fsid, "pool": "images"}
 
 
-def test_a_shell_reads_the_lines_for_the_environment(shown):
-    lines = shown("CephBlockPool/images", "-o", "env").stdout.splitlines()
+def test_a_shell_reads_the_lines_for_the_environment(run_credentials):
+    lines = run_credentials("CephBlockPool/images", "-o", "env").stdout.splitlines()
     variables = dict(shlex.split(line)[0].split("=", 1) for line in lines)
 
     assert [variables[f"CEPH_{name}"] for name in ("USER", "POOL")] == ["glance", "images"]
@@ -84,42 +84,42 @@ def test_a_shell_reads_the_lines_for_the_environment(shown):
         ("CephClient/nova", 2, "there is no CephClient nova in the manifest; it has: glance"),
     ],
 )
-def test_a_wrong_name_is_told_with_the_right_ones(shown, wanted, code, text):
-    result = shown(wanted)
+def test_a_wrong_name_is_told_with_the_right_ones(run_credentials, wanted, code, text):
+    result = run_credentials(wanted)
     assert (result.exit_code, result.stdout) == (code, "")
     assert text in result.stderr
 
 
-def test_a_user_that_was_not_made_yet_is_named(shown, fake):
+def test_a_user_that_was_not_made_yet_is_named(run_credentials, fake):
     del fake.machines.caps["client.glance"]
-    result = shown("CephClient/glance")
+    result = run_credentials("CephClient/glance")
     assert (result.exit_code, result.stdout) == (3, "")
     assert "the cluster has no user client.glance yet; `orchestrator run` makes it" in result.stderr
 
 
-def test_a_pool_without_a_user_says_which_one_to_add(shown, tmp_path):
+def test_a_pool_without_a_user_says_which_one_to_add(run_credentials, tmp_path):
     path = tmp_path / "cluster.yaml"
     path.write_text(path.read_text().replace("pool=images", "pool=images-2"))
-    result = shown("CephBlockPool/images")
+    result = run_credentials("CephBlockPool/images")
     assert result.exit_code == 3
     assert "no CephClient of the manifest may use the pool images; add one" in result.stderr
 
 
-def test_a_cluster_that_does_not_answer_is_told_with_the_reason(shown, fake):
+def test_a_cluster_that_does_not_answer_is_told_with_the_reason(run_credentials, fake):
     for name in ("store-1", "store-2"):
         fake.machines.machines[name].reachable = False
-    result = shown("CephClient/glance")
+    result = run_credentials("CephClient/glance")
     assert (result.exit_code, result.stdout) == (3, "")
     assert "CephClient rook-ceph/glance: the cluster does not answer: " in result.stderr
 
 
-def test_a_file_gets_the_key_and_only_its_owner_can_read_it(shown, tmp_path):
+def test_a_file_gets_the_key_and_only_its_owner_can_read_it(run_credentials, tmp_path):
     path = tmp_path / "glance.conf"
     path.write_text("old")
     path.chmod(0o644)
-    result = shown("CephClient/glance", "--file", str(path))
+    result = run_credentials("CephClient/glance", "--file", str(path))
     assert (result.exit_code, result.output) == (0, "")
-    assert path.read_text() == shown("CephClient/glance").stdout
+    assert path.read_text() == run_credentials("CephClient/glance").stdout
     assert oct(path.stat().st_mode) == "0o100600"
     assert not list(tmp_path.glob(".glance*"))
 
@@ -132,9 +132,9 @@ def test_a_file_gets_the_key_and_only_its_owner_can_read_it(shown, tmp_path):
         ("missing/key", "No such file or directory"),
     ],
 )
-def test_a_wrong_file_is_refused(shown, tmp_path, name, text):
+def test_a_wrong_file_is_refused(run_credentials, tmp_path, name, text):
     (tmp_path / "link").symlink_to(tmp_path / "elsewhere")
-    result = shown("CephClient/glance", "--file", str(tmp_path / name))
+    result = run_credentials("CephClient/glance", "--file", str(tmp_path / name))
     assert (result.exit_code, result.stdout) == (2, "")
     assert text in result.stderr
 

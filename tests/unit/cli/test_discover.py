@@ -14,7 +14,7 @@ SURROUNDINGS = {"NODE_NAME": "node-1", "POD_NAMESPACE": "rook-ceph"}
 
 
 @pytest.fixture
-def begun(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list:
+def execve_calls(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list:
     """Return a list that collects each `os.execve` as (program, arguments, environment)."""
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))  # the program keeps its folder
     exec_calls: list = []
@@ -22,13 +22,13 @@ def begun(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list:
     return exec_calls
 
 
-def run(*words: str, **environment: str):
+def run_discover(*words: str, **environment: str):
     return CliRunner().invoke(cli, ["discover", *words], env={**SURROUNDINGS, **environment})
 
 
-def test_it_gets_its_node_and_finds_the_collection(begun: list) -> None:
-    assert run(ROOK_DISCOVER_DEVICES_INTERVAL="90s").exit_code == 0
-    ((program, words, environment),) = begun
+def test_it_gets_its_node_and_finds_the_collection(execve_calls: list) -> None:
+    assert run_discover(ROOK_DISCOVER_DEVICES_INTERVAL="90s").exit_code == 0
+    ((program, words, environment),) = execve_calls
     assert words == [program, "-m", discovery_program.MODULE, "90.0"]
     assert (environment["NODE_NAME"], environment["POD_NAMESPACE"]) == ("node-1", "rook-ceph")
     path = Path(environment["PYTHONPATH"], *discovery_program.MODULE.split("."))
@@ -36,11 +36,11 @@ def test_it_gets_its_node_and_finds_the_collection(begun: list) -> None:
 
 
 @pytest.mark.parametrize("interval", ["60m", "0"])
-def test_an_hour_is_the_default(begun: list, interval: str) -> None:
-    assert run("--interval", interval).exit_code == 0
-    assert begun[0][1][-1] == "3600.0"
+def test_an_hour_is_the_default(execve_calls: list, interval: str) -> None:
+    assert run_discover("--interval", interval).exit_code == 0
+    assert execve_calls[0][1][-1] == "3600.0"
 
 
-def test_without_a_node_it_does_not_begin(begun: list) -> None:
-    assert run(NODE_NAME="").exit_code == 2
-    assert begun == []
+def test_without_a_node_it_does_not_begin(execve_calls: list) -> None:
+    assert run_discover(NODE_NAME="").exit_code == 2
+    assert execve_calls == []

@@ -18,24 +18,24 @@ STORED = {
 }
 
 
-def removed(name, **state):
+def dismissed_keys(name, **state):
     """Return the keys that `dismiss NAME` would remove. `state` replaces fields of Ceph's state."""
     facts = with_ceph_state(three_host_facts(), **state)
     return dismissal.store_keys(facts, facts.cluster, name)
 
 
 def test_notes_and_unreadable_requests_go():
-    assert removed("NewAndEmpty", intents=STORED) == ["lost/a/b"]
-    assert removed("host/store-b", intents=STORED) == ["host/store-b"]
+    assert dismissed_keys("NewAndEmpty", intents=STORED) == ["lost/a/b"]
+    assert dismissed_keys("host/store-b", intents=STORED) == ["host/store-b"]
 
 
 @pytest.mark.parametrize("stored", [STORED, None])
 def test_a_request_that_may_be_in_use_stays(stored):
     with pytest.raises(BlockedError):
-        removed("host/store-a", intents=stored)
+        dismissed_keys("host/store-a", intents=stored)
 
 
 def test_a_record_that_is_no_json_goes_by_the_name_in_its_error():
     with pytest.raises(ValueError, match="`orchestrator dismiss osd/3`") as error:
         intents.parse({f"{intents.PREFIX}osd/3": "{"})
-    assert removed("osd/3", intents=None, errors=(str(error.value),)) == ["osd/3"]
+    assert dismissed_keys("osd/3", intents=None, errors=(str(error.value),)) == ["osd/3"]

@@ -25,58 +25,66 @@ def manifest(tmp_path):
 
 
 @pytest.fixture
-def pool(orchestrator, manifest):
+def orchestrator_with_pool(orchestrator, manifest):
     """Build a cluster with one pool, and return the `orchestrator` fixture."""
     manifest(POOL_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
     return orchestrator
 
 
-def test_a_pool_that_left_the_manifest_stays_and_the_plan_names_the_command(pool, manifest, fake):
+def test_a_pool_that_left_the_manifest_stays_and_the_plan_names_the_command(
+    orchestrator_with_pool, manifest, fake
+):
     manifest()
 
-    result = pool("plan", "-f", "F", "-i", "I")
+    result = orchestrator_with_pool("plan", "-f", "F", "-i", "I")
 
     assert result.exit_code == 0
     assert f"`orchestrator delete {NAME}`" in result.stdout
-    assert pool("run", "-f", "F", "-i", "I").exit_code == 0
+    assert orchestrator_with_pool("run", "-f", "F", "-i", "I").exit_code == 0
     assert list(fake.machines.pools) == ["replicapool"]
 
 
-def test_the_command_deletes_it_and_nothing_else(pool, manifest, fake):
+def test_the_command_deletes_it_and_nothing_else(orchestrator_with_pool, manifest, fake):
     manifest()
 
-    result = pool("delete", "cephblockpools/replicapool", "-f", "F", "-i", "I", "--yes")
+    result = orchestrator_with_pool(
+        "delete", "cephblockpools/replicapool", "-f", "F", "-i", "I", "--yes"
+    )
 
     assert (result.exit_code, result.stderr) == (0, f"{NAME}: deleted\n")
     assert "remove   pool replicapool" in result.stdout
     assert "no way back" in result.stdout
     assert fake.machines.pools == {}
-    assert "nothing to do" in pool("plan", "-f", "F", "-i", "I").stdout
-    assert NAME not in pool("plan", "-f", "F", "-i", "I").stdout
+    assert "nothing to do" in orchestrator_with_pool("plan", "-f", "F", "-i", "I").stdout
+    assert NAME not in orchestrator_with_pool("plan", "-f", "F", "-i", "I").stdout
 
 
-def test_what_is_still_in_the_manifest_is_deleted_and_told_to_come_back(pool):
-    result = pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
+def test_what_is_still_in_the_manifest_is_deleted_and_told_to_come_back(orchestrator_with_pool):
+    result = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 0
     assert f"note: StillInManifest: {NAME} is still in the manifest" in result.stdout
-    assert "create   pool replicapool" in pool("plan", "-f", "F", "-i", "I").stdout
+    assert (
+        "create   pool replicapool" in orchestrator_with_pool("plan", "-f", "F", "-i", "I").stdout
+    )
 
 
-def test_several_that_are_still_in_the_manifest_share_one_note(pool, manifest):
+def test_several_that_are_still_in_the_manifest_share_one_note(orchestrator_with_pool, manifest):
     manifest(POOL_MANIFEST, POOL_MANIFEST.replace("replicapool", "other"))
-    assert pool("run", "-f", "F", "-i", "I").exit_code == 0
+    assert orchestrator_with_pool("run", "-f", "F", "-i", "I").exit_code == 0
 
-    result = pool("delete", NAME, "CephBlockPool/other", "-f", "F", "-i", "I", "--check")
+    result = orchestrator_with_pool(
+        "delete", NAME, "CephBlockPool/other", "-f", "F", "-i", "I", "--check"
+    )
 
     assert f"StillInManifest: {NAME}, CephBlockPool/other are still in" in result.stdout
 
 
-def test_what_is_inside_is_named_and_blocks_the_deletion(pool, fake):
+def test_what_is_inside_is_named_and_blocks_the_deletion(orchestrator_with_pool, fake):
     fake.machines.inside["replicapool"] = "pool replicapool: it is not empty: 1 image (disk)"
 
-    result = pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
+    result = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 3
     assert "blocked: ObjectNotDeleted: pool replicapool: it is not empty" in result.stdout
@@ -84,18 +92,20 @@ def test_what_is_inside_is_named_and_blocks_the_deletion(pool, fake):
 
 
 @pytest.mark.parametrize(("words", "code"), [((), 2), (("--check",), 10)])
-def test_without_consent_the_plan_is_shown_and_nothing_done(pool, fake, words, code):
-    result = pool("delete", NAME, "-f", "F", "-i", "I", *words)
+def test_without_consent_the_plan_is_shown_and_nothing_done(
+    orchestrator_with_pool, fake, words, code
+):
+    result = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", *words)
 
     assert result.exit_code == code
     assert "remove   pool replicapool" in result.stdout
     assert list(fake.machines.pools) == ["replicapool"]
 
 
-def test_a_pool_that_somebody_else_made_is_not_deleted(pool, fake):
+def test_a_pool_that_somebody_else_made_is_not_deleted(orchestrator_with_pool, fake):
     fake.machines.pools["replicapool"]["owner"] = ""
 
-    result = pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
+    result = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 3
     assert "blocked: NotMadeHere: " in result.stdout
@@ -110,18 +120,18 @@ def test_a_pool_that_somebody_else_made_is_not_deleted(pool, fake):
         ("CephCluster/test", "is no object that can be deleted; use CephBlockPool/NAME"),
     ],
 )
-def test_a_wrong_name_is_refused_with_the_right_ones(pool, fake, name, why):
-    result = pool("delete", name, "-f", "F", "-i", "I", "--yes")
+def test_a_wrong_name_is_refused_with_the_right_ones(orchestrator_with_pool, fake, name, why):
+    result = orchestrator_with_pool("delete", name, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 2
     assert why in result.stderr
     assert list(fake.machines.pools) == ["replicapool"]
 
 
-def test_the_cluster_can_be_looked_at_before_its_deletion(pool, fake):
+def test_the_cluster_can_be_looked_at_before_its_deletion(orchestrator_with_pool, fake):
     before = len(fake.machines.runs)
 
-    result = pool("delete", "-f", "F", "-i", "I", "--check")
+    result = orchestrator_with_pool("delete", "-f", "F", "-i", "I", "--check")
 
     assert (result.exit_code, "step 3: removal" in result.stdout) == (10, True)
     assert fake.machines.runs[before:] == ["facts.yml"]
@@ -138,8 +148,8 @@ def test_a_user_goes_with_its_keyring(orchestrator, manifest, fake):
     assert fake.machines.machines["store-2"].keyrings == {}
 
 
-def test_a_check_does_not_read_like_a_deletion(pool):
-    printed = pool("delete", NAME, "-f", "F", "-i", "I", "--check").output
+def test_a_check_does_not_read_like_a_deletion(orchestrator_with_pool):
+    printed = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", "--check").output
 
     assert "check pools and services, changing nothing: remove pool replicapool" in printed
     assert "pools and services:" not in printed

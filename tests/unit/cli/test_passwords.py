@@ -15,7 +15,7 @@ CONFIG = "[defaults]\nask_pass = {ssh}\n[privilege_escalation]\nbecome_ask_pass 
 
 
 @pytest.fixture
-def typed(monkeypatch):
+def typed_prompts(monkeypatch):
     """Simulate a person who answers each password prompt with the prompt's first word.
 
     Return the list of the prompts that were shown.
@@ -32,7 +32,7 @@ def typed(monkeypatch):
 
 
 @pytest.fixture
-def given(fake, monkeypatch, tmp_path):
+def passed_passwords(fake, monkeypatch, tmp_path):
     """Return a list that collects the passwords that are passed to the runner."""
     monkeypatch.chdir(tmp_path)
     passed = []
@@ -47,20 +47,28 @@ def given(fake, monkeypatch, tmp_path):
 
 
 @pytest.mark.parametrize("command", ["plan", "run", "devices", "status", "delete"])
-def test_every_command_that_reaches_hosts_asks(command, orchestrator, given, typed):
+def test_every_command_that_reaches_hosts_asks(
+    command, orchestrator, passed_passwords, typed_prompts
+):
     more = ("--yes",) if command == "delete" else ()
     orchestrator(command, "-f", "F", "-i", "I", "-k", "-K", "-J", *more)
 
-    assert typed == ["SSH password", "BECOME password[defaults to SSH password]", "Vault password"]
-    assert given == [Passwords(connection="SSH", become="SSH", vault="Vault")]
+    assert typed_prompts == [
+        "SSH password",
+        "BECOME password[defaults to SSH password]",
+        "Vault password",
+    ]
+    assert passed_passwords == [Passwords(connection="SSH", become="SSH", vault="Vault")]
 
 
-def test_passwords_that_ansible_cfg_demands_are_asked_for(orchestrator, given, typed, tmp_path):
+def test_passwords_that_ansible_cfg_demands_are_asked_for(
+    orchestrator, passed_passwords, typed_prompts, tmp_path
+):
     (tmp_path / "ansible.cfg").write_text(CONFIG.format(ssh=False, become=True))
     orchestrator("plan", "-f", "F", "-i", "I")
 
-    assert typed == ["BECOME password"]
-    assert given == [Passwords(become="BECOME")]
+    assert typed_prompts == ["BECOME password"]
+    assert passed_passwords == [Passwords(become="BECOME")]
 
 
 @pytest.mark.parametrize("words", [("plan",), ("run",), ("run", "--watch")])
@@ -82,7 +90,9 @@ def test_without_a_terminal_the_option_and_the_remedy_are_named(
     assert fake.machines.runs == []
 
 
-def test_a_file_with_the_password_answers_the_question(orchestrator, given, monkeypatch, tmp_path):
+def test_a_file_with_the_password_answers_the_question(
+    orchestrator, passed_passwords, monkeypatch, tmp_path
+):
     monkeypatch.setattr(passwords, "_is_interactive", lambda: False)
     (tmp_path / "ansible.cfg").write_text(CONFIG.format(ssh=True, become=True))
     file = tmp_path / "secret"
@@ -90,7 +100,7 @@ def test_a_file_with_the_password_answers_the_question(orchestrator, given, monk
     options = ("--connection-password-file", str(file), "--become-pass-file", str(file))
 
     assert orchestrator("plan", "-f", "F", "-i", "I", *options).exit_code == 10
-    assert given == [Passwords(connection_file=file, become_file=file)]
+    assert passed_passwords == [Passwords(connection_file=file, become_file=file)]
 
 
 def test_passwords_are_only_for_hosts(orchestrator, tmp_path):

@@ -87,7 +87,7 @@ class Script:
 
 
 @pytest.fixture
-def script(monkeypatch):
+def scripted_cluster(monkeypatch):
     fake_cluster = Script()
     for name in ("plan", "request", "run", "refresh"):
         method = getattr(fake_cluster, name)
@@ -97,11 +97,11 @@ def script(monkeypatch):
 
 
 @pytest.fixture
-def ask(orchestrator, script):
+def run_command(orchestrator, scripted_cluster):
     """Return a function that runs a command line, given the facts that later runs will see."""
 
     def call(command, *later_states):
-        script.states += later_states
+        scripted_cluster.states += later_states
         return orchestrator(*command.split(), "-f", "F", "-i", "I")
 
     return call
@@ -119,49 +119,54 @@ def ask(orchestrator, script):
         ("host maintenance store-c --check", 10, "set noout on the CRUSH bucket store-c alone"),
     ],
 )
-def test_nothing_is_stored(ask, script, command, code, text):
-    done = ask(command)
-    assert (done.exit_code, script.stored) == (code, [])
+def test_nothing_is_stored(run_command, scripted_cluster, command, code, text):
+    done = run_command(command)
+    assert (done.exit_code, scripted_cluster.stored) == (code, [])
     assert text in done.output
 
 
 @pytest.mark.parametrize(("answer", "expected"), [("yes", (0, ["store", "out"])), ("y", (1, []))])
-def test_only_the_word_yes_confirms(ask, script, monkeypatch, answer, expected):
+def test_only_the_word_yes_confirms(run_command, scripted_cluster, monkeypatch, answer, expected):
     terminal = SimpleNamespace(
         stdin=SimpleNamespace(isatty=lambda: True), exit=decommissioning.sys.exit
     )
     monkeypatch.setattr(decommissioning, "sys", terminal)
     monkeypatch.setattr(decommissioning.click, "prompt", lambda *_, **__: answer)
-    assert (ask("osd remove 2", MOVING).exit_code, script.stored) == expected
+    assert (run_command("osd remove 2", MOVING).exit_code, scripted_cluster.stored) == expected
 
 
-def test_other_pending_changes_are_shown_before_the_question(ask, script):
+def test_other_pending_changes_are_shown_before_the_question(run_command, scripted_cluster):
     disks = (*three_host_facts().hosts["store-c"].devices, facts.disk("sdx"))
-    script.states = [with_store_c(three_host_facts(), devices=disks)]
-    assert "wwn-sdx" in ask("osd drain 2").stdout.partition("The rest of the plan")[2]
+    scripted_cluster.states = [with_store_c(three_host_facts(), devices=disks)]
+    assert "wwn-sdx" in run_command("osd drain 2").stdout.partition("The rest of the plan")[2]
 
 
-def test_without_wait_it_says_who_continues(ask, script):
-    done = ask("osd remove 2 -y", MOVING, REMOVED)
-    assert (done.exit_code, script.now) == (0, 0)
+def test_without_wait_it_says_who_continues(run_command, scripted_cluster):
+    done = run_command("osd remove 2 -y", MOVING, REMOVED)
+    assert (done.exit_code, scripted_cluster.now) == (0, 0)
     assert "the request is stored in the cluster" in done.stderr
 
 
-def test_a_repeated_command_stores_nothing(ask, script):
-    script.states = [MOVING]
-    assert (ask("osd remove 2 -y --wait", REMOVED).exit_code, script.stored) == (0, [])
+def test_a_repeated_command_stores_nothing(run_command, scripted_cluster):
+    scripted_cluster.states = [MOVING]
+    assert (run_command("osd remove 2 -y --wait", REMOVED).exit_code, scripted_cluster.stored) == (
+        0,
+        [],
+    )
 
 
 @pytest.mark.parametrize("busy", [False, True])
-def test_wait_shows_the_progress_also_if_another_run_does_the_work(ask, script, busy):
-    script.busy = busy
-    done = ask("osd remove 2 -y --wait", MOVING, MOVING, REMOVED)
+def test_wait_shows_the_progress_also_if_another_run_does_the_work(
+    run_command, scripted_cluster, busy
+):
+    scripted_cluster.busy = busy
+    done = run_command("osd remove 2 -y --wait", MOVING, MOVING, REMOVED)
     assert (done.exit_code, done.stderr.splitlines()[-1]) == (0, "done")
     assert done.stdout.count("waiting: OsdDraining: osd.2: 7 placement groups left") == 1
 
 
-def test_wait_ends_when_a_person_must_swap_the_disk(ask):
-    done = ask("osd replace 2 -y --wait", with_osd2_destroyed(with_osd2_request("replace")))
+def test_wait_ends_when_a_person_must_swap_the_disk(run_command):
+    done = run_command("osd replace 2 -y --wait", with_osd2_destroyed(with_osd2_request("replace")))
     assert (done.exit_code, "OsdAwaitsDisk" in done.stderr) == (0, True)
 
 
@@ -175,39 +180,46 @@ def test_wait_ends_when_a_person_must_swap_the_disk(ask):
         ),
     ],
 )
-def test_wait_ends_at_once_if_time_cannot_help(ask, script, state, text):
-    done = ask("osd remove 2 -y --wait", state)
-    assert (done.exit_code, text in done.stderr, script.now) == (3, True, 0)
+def test_wait_ends_at_once_if_time_cannot_help(run_command, scripted_cluster, state, text):
+    done = run_command("osd remove 2 -y --wait", state)
+    assert (done.exit_code, text in done.stderr, scripted_cluster.now) == (3, True, 0)
 
 
 @pytest.mark.parametrize(
     ("state", "seconds"), [(MOVING, 10), (with_osd2_destroyed(with_osd2_request("remove")), 6)]
 )
-def test_only_moving_data_is_awaited_until_the_timeout(ask, script, monkeypatch, state, seconds):
+def test_only_moving_data_is_awaited_until_the_timeout(
+    run_command, scripted_cluster, monkeypatch, state, seconds
+):
     """Without steps or moving data, the wait ends after `STALLED_SECONDS`."""
     monkeypatch.setattr(requests, "STALLED_SECONDS", 5)
-    assert (ask("osd remove 2 -y --wait --timeout 10", state).exit_code, script.now) == (3, seconds)
+    assert (
+        run_command("osd remove 2 -y --wait --timeout 10", state).exit_code,
+        scripted_cluster.now,
+    ) == (3, seconds)
 
 
 @pytest.mark.parametrize(
     ("failure", "code"), [("", 0), ("refused: mon.c may not stop", 3), ("timed out", 1)]
 )
-def test_a_host_may_be_switched_off_only_with_cephs_consent(ask, script, failure, code):
-    script.failure = failure
-    done = ask("host maintenance store-c")
+def test_a_host_may_be_switched_off_only_with_cephs_consent(
+    run_command, scripted_cluster, failure, code
+):
+    scripted_cluster.failure = failure
+    done = run_command("host maintenance store-c")
     assert (done.exit_code, "can be switched off" in done.stderr) == (code, not failure)
     assert failure in done.stderr
 
 
-def test_a_host_without_noout_is_kept_on(ask, script):
-    script.flags = ()
-    done = ask("host maintenance store-c")
+def test_a_host_without_noout_is_kept_on(run_command, scripted_cluster):
+    scripted_cluster.flags = ()
+    done = run_command("host maintenance store-c")
     assert (done.exit_code, "can be switched off" in done.stderr) == (3, False)
     assert "keep store-c on for now: the CRUSH bucket store-c lacks noout" in done.stderr
 
 
-def test_with_json_standard_output_has_nothing_else(ask):
-    done = ask("osd remove 2 -y --wait -o json", MOVING, REMOVED)
+def test_with_json_standard_output_has_nothing_else(run_command):
+    done = run_command("osd remove 2 -y --wait -o json", MOVING, REMOVED)
     waiting, _result = map(json.loads, done.stdout.splitlines())
     assert "OsdDraining" in str(waiting)
 
@@ -226,6 +238,6 @@ def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
     assert stores[0] is stores[1]
 
 
-def test_the_stored_status_knows_a_maintenance_at_once(ask, script):
-    assert ask("host maintenance store-c").exit_code == 0
-    assert script.in_status == script.stored != []
+def test_the_stored_status_knows_a_maintenance_at_once(run_command, scripted_cluster):
+    assert run_command("host maintenance store-c").exit_code == 0
+    assert scripted_cluster.in_status == scripted_cluster.stored != []

@@ -12,7 +12,7 @@ DUMP = {"osds": [{"osd": 0, "up": 1}, {"osd": 1, "up": 0}, {"osd": 2, "up": 0}]}
 
 
 @pytest.fixture
-def purge(tmp_path, monkeypatch):
+def run_osd_remove(tmp_path, monkeypatch):
     """Return a function that runs `rook ceph osd remove` with an admin key.
 
     It returns the result and the command lines that were passed on to `orchestrator`. There are
@@ -39,8 +39,8 @@ def purge(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(("force", "flag"), [("false", ""), ("true", " --force")])
-def test_the_key_chooses_the_cluster(purge, force, flag):
-    _, calls = purge("2,1", force=force)
+def test_the_key_chooses_the_cluster(run_osd_remove, force, flag):
+    _, calls = run_osd_remove("2,1", force=force)
 
     assert calls == [f"osd remove --namespace two --yes --wait{flag} -- 1 2"]
 
@@ -55,8 +55,8 @@ def test_the_key_chooses_the_cluster(purge, force, flag):
         ("1", "K3", "2 clusters"),
     ],
 )
-def test_a_doubtful_purge_is_refused_even_with_force(purge, ids, key, says):
-    result, calls = purge(ids, key, force="true")
+def test_a_doubtful_purge_is_refused_even_with_force(run_osd_remove, ids, key, says):
+    result, calls = run_osd_remove(ids, key, force="true")
 
     assert result.exit_code != 0
     assert says in result.output

@@ -20,7 +20,7 @@ from orchestrator.workstation.watching import loop
 from tests.fakes.commands import CLUSTER_MANIFEST
 
 
-def pool(name, size=3):
+def pool_yaml(name, size=3):
     return (
         "apiVersion: ceph.rook.io/v1\nkind: CephBlockPool\n"
         f"metadata: {{name: {name}, namespace: rook-ceph}}\n"
@@ -33,7 +33,7 @@ def write(name, text):
     Path(name).write_text(text)
 
 
-def planned(result):
+def planned_pools(result):
     """Check that the plan has changes (exit code 10), and return the pools that it names."""
     assert result.exit_code == 10, result.output
     return [name for name in ("images", "vms", "deep") if f"pool {name}" in result.stdout]
@@ -44,9 +44,9 @@ def folder(tmp_path, monkeypatch):
     """Work in a folder whose `ceph` has a cluster, three pools, and files without manifests."""
     monkeypatch.chdir(tmp_path)
     write("ceph/cluster.yaml", CLUSTER_MANIFEST)
-    write("ceph/images.yml", pool("images"))
-    write("ceph/vms.JSON", json.dumps(yaml.safe_load(pool("vms")), indent="\t"))
-    write("ceph/more/deep.yaml", pool("deep"))
+    write("ceph/images.yml", pool_yaml("images"))
+    write("ceph/vms.JSON", json.dumps(yaml.safe_load(pool_yaml("vms")), indent="\t"))
+    write("ceph/more/deep.yaml", pool_yaml("deep"))
     write("ceph/empty.yaml", "# later\n")
     write("ceph/README.md", "a: b: c")
 
@@ -64,37 +64,37 @@ def folder(tmp_path, monkeypatch):
     ],
 )
 def test_every_file_is_planned(built, words, pools):
-    assert planned(built("plan", *words.split(), "-i", "I")) == pools
+    assert planned_pools(built("plan", *words.split(), "-i", "I")) == pools
 
 
 def test_standard_input_is_one_of_several(built):
     words = ["plan", "-f", "-", "-f", "cluster.yaml", "-i", "hosts.yml"]
-    assert planned(CliRunner().invoke(cli.cli, words, input=pool("vms"))) == ["vms"]
+    assert planned_pools(CliRunner().invoke(cli.cli, words, input=pool_yaml("vms"))) == ["vms"]
 
 
 def test_a_later_file_replaces_an_object_but_a_copy_in_a_folder_is_refused(built):
-    write("later.yaml", f"{CLUSTER_MANIFEST}---\n{pool('images', 2)}")
+    write("later.yaml", f"{CLUSTER_MANIFEST}---\n{pool_yaml('images', 2)}")
     result = built("plan", "-f", "ceph", "-f", "later.yaml", "-i", "I")
 
     assert "pool images 2 replicas" in " ".join(result.stdout.split())
     assert "images.yml:1: CephBlockPool rook-ceph/images is ignored: the one at" in result.stderr
 
-    write("ceph/old.yaml", pool("images", 2))
+    write("ceph/old.yaml", pool_yaml("images", 2))
     assert built("plan", "-f", "ceph", "-i", "I").exit_code == 2
 
 
-def commands(group, words=()):
+def manifest_commands(group, words=()):
     """Yield a test case (words, command) for each command that takes a manifest."""
     for name, command in group.commands.items():
         if isinstance(command, click.Group):
-            yield from commands(command, (*words, name))
+            yield from manifest_commands(command, (*words, name))
         elif any(option.name == "manifest" for option in command.params):
             yield pytest.param((*words, name), command, id=" ".join((*words, name)))
 
 
-@pytest.mark.parametrize(("words", "command"), list(commands(cli.cli)))
+@pytest.mark.parametrize(("words", "command"), list(manifest_commands(cli.cli)))
 def test_every_command_names_the_file_and_line_of_a_mistake(orchestrator, words, command):
-    write("other/inner/bad.yaml", pool("bad", "many"))
+    write("other/inner/bad.yaml", pool_yaml("bad", "many"))
     needs_argument = any(
         isinstance(param, click.Argument) and param.required for param in command.params
     )
@@ -148,8 +148,8 @@ def test_credentials_overwrite_no_file_of_a_folder(orchestrator):
 
 def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
     edits = [
-        lambda: write("ceph/new/a.yaml", pool("a")),
-        lambda: write("extra.yaml", pool("c")),
+        lambda: write("ceph/new/a.yaml", pool_yaml("a")),
+        lambda: write("extra.yaml", pool_yaml("c")),
         Path("ceph/images.yml").unlink,
         lambda: signal.raise_signal(signal.SIGTERM),
     ]
@@ -162,7 +162,7 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
         edits.pop(0)()
         return loop.Result(plan=on_hosts.Plan())
 
-    write("extra.yaml", pool("b"))
+    write("extra.yaml", pool_yaml("b"))
     monkeypatch.setattr(on_hosts.Workstation, "run", run)
     monkeypatch.setattr(loop, "POLL_SECONDS", 0.01)
     monkeypatch.setattr(loop.Pace, "delay", lambda *_: 3600)  # only a change starts a run

@@ -15,7 +15,7 @@ main()
 SLOW = {"pydantic", "rich", "yaml", "jinja2", "ansible", "ansible_runner", "kubernetes"}
 
 
-def call(*words, **environment):
+def output_and_imports(*words, **environment):
     """Return what the command printed, and the modules that it loaded."""
     done = subprocess.run(
         [sys.executable, "-c", PROGRAM, *words],
@@ -29,14 +29,14 @@ def call(*words, **environment):
 
 @pytest.mark.parametrize("words", ["--help", "osd remove --help", "run --no-such-option"])
 def test_help_needs_no_library_but_click(words):
-    printed, loaded = call(*words.split())
+    printed, loaded = output_and_imports(*words.split())
 
     assert "Usage: orchestrator" in printed
     assert loaded & {"click", *SLOW} == {"click"}
 
 
 def test_completion_needs_no_library_but_click():
-    printed, loaded = call(
+    printed, loaded = output_and_imports(
         _ORCHESTRATOR_COMPLETE="bash_complete", COMP_WORDS="orchestrator run --ti", COMP_CWORD="2"
     )
 

@@ -16,7 +16,7 @@ from tests.fakes.commands import CLUSTER_MANIFEST
 
 
 @pytest.fixture
-def piped(orchestrator, tmp_path):
+def run_with_stdin(orchestrator, tmp_path):
     """Return a function that runs a command with a manifest on its standard input."""
 
     def call(*words, text=CLUSTER_MANIFEST):
@@ -26,8 +26,8 @@ def piped(orchestrator, tmp_path):
     return call
 
 
-def test_the_manifest_is_read_from_standard_input(piped, orchestrator):
-    result = piped("plan", "-f", "-", "-i", "I")
+def test_the_manifest_is_read_from_standard_input(run_with_stdin, orchestrator):
+    result = run_with_stdin("plan", "-f", "-", "-i", "I")
 
     assert result.exit_code == 10
     assert result.stdout == orchestrator("plan", "-f", "F", "-i", "I").stdout
@@ -42,19 +42,19 @@ def test_the_manifest_is_read_from_standard_input(piped, orchestrator):
         (("delete", "--yes"), 0),
     ],
 )
-def test_every_command_takes_it(built, piped, words, code):
-    assert piped(*words, "-f", "-", "-i", "I").exit_code == code
+def test_every_command_takes_it(built, run_with_stdin, words, code):
+    assert run_with_stdin(*words, "-f", "-", "-i", "I").exit_code == code
 
 
-def test_the_report_takes_it(built, piped):
-    result = piped("report", "-f", "-", "-o", "-")
+def test_the_report_takes_it(built, run_with_stdin):
+    result = run_with_stdin("report", "-f", "-", "-o", "-")
 
     assert "rook-ceph/test" in result.stdout
     assert result.exit_code == 0
 
 
-def test_a_problem_in_it_names_standard_input(piped):
-    result = piped("plan", "-f", "-", "-i", "I", text="kind: Pod\n")
+def test_a_problem_in_it_names_standard_input(run_with_stdin):
+    result = run_with_stdin("plan", "-f", "-", "-i", "I", text="kind: Pod\n")
 
     assert result.exit_code == 2
     assert result.stderr.startswith('Error: standard input:1: kind: "Pod": is not a CephCluster')
@@ -71,8 +71,8 @@ def test_a_pipe_by_name_is_read_once_for_a_command_that_asks_twice(built, tmp_pa
     writer.join()
 
 
-def test_a_watch_needs_a_file_that_can_be_read_again(piped, fake):
-    result = piped("run", "--watch", "-f", "-", "-i", "I")
+def test_a_watch_needs_a_file_that_can_be_read_again(run_with_stdin, fake):
+    result = run_with_stdin("run", "--watch", "-f", "-", "-i", "I")
 
     assert result.exit_code == 2
     assert (

@@ -23,7 +23,7 @@ spec: {store: missing}
 
 
 @pytest.fixture
-def runs(built, fake, monkeypatch):
+def applied_extra_vars(built, fake, monkeypatch):
     """Return a list that collects the extra vars of each applied playbook. None really runs."""
     extra_vars = []
 
@@ -35,19 +35,23 @@ def runs(built, fake, monkeypatch):
     return extra_vars
 
 
-def annotated(value):
+def manifest_with_pause(value):
     """Return the manifest with this value of the annotation `pause-upgrade`."""
     annotations = f"annotations: {{ceph-orchestrator/pause-upgrade: {value}}}"
     return CLUSTER_MANIFEST.replace("name: test", f"name: test, {annotations}")
 
 
-def test_a_pause_is_stored_while_another_run_works(built, runs, tmp_path):
+def test_a_pause_is_stored_while_another_run_works(built, applied_extra_vars, tmp_path):
     with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
         assert built("upgrade", "pause", "--before", "osd", *HOSTS).exit_code == 0
     assert built("upgrade", "resume", *HOSTS).exit_code == 0
-    stored = [(extra["upgrade_paused"], extra["upgrade_pause_before"]) for extra in runs]
+    stored = [
+        (extra["upgrade_paused"], extra["upgrade_pause_before"]) for extra in applied_extra_vars
+    ]
     assert stored == [(True, "osd"), (False, "")]
-    assert runs[1]["ceph_targets"] == "all", "the host is known by now, so no look is needed"
+    assert applied_extra_vars[1]["ceph_targets"] == "all", (
+        "the host is known by now, so no look is needed"
+    )
 
 
 def test_without_mons_nothing_is_called_paused(orchestrator):
@@ -58,9 +62,9 @@ def test_without_mons_nothing_is_called_paused(orchestrator):
 @pytest.mark.parametrize(
     ("value", "code", "words"), [("osd", 3, "still pauses"), ("osds", 2, "must be one of true,")]
 )
-@pytest.mark.usefixtures("runs")
+@pytest.mark.usefixtures("applied_extra_vars")
 def test_resume_names_an_annotation_that_is_in_the_way(built, tmp_path, value, code, words):
-    (path := tmp_path / "paused.yaml").write_text(annotated(value))
+    (path := tmp_path / "paused.yaml").write_text(manifest_with_pause(value))
     result = built("upgrade", "resume", "-f", str(path), "-i", "I")
     assert result.exit_code == code
     assert words in result.stderr
@@ -74,7 +78,7 @@ def test_the_status_without_an_upgrade(built):
 
 @pytest.mark.parametrize(("value", "before"), [("osd", "osd"), ('"true"', "daemon")])
 def test_the_status_shows_a_pause_that_lies_ahead(built, tmp_path, value, before):
-    (path := tmp_path / "paused.yaml").write_text(annotated(value))
+    (path := tmp_path / "paused.yaml").write_text(manifest_with_pause(value))
     result = built("upgrade", "status", "-f", str(path), "-i", "I")
     assert result.exit_code == 0
     assert f"upgrades pause before the next {before}; to end that, remove" in result.stdout

@@ -18,23 +18,23 @@ from tests.fakes import ceph_reports as fake
 SPLITTING = Forecast(error="PGs of pool images have not reported", transient=True)
 
 
-def ask(monkeypatch, *answers):
+def ask_forecast(monkeypatch, *answers):
     monkeypatch.setattr(one_round, "ask", Mock(side_effect=[Mock(forecast=x) for x in answers]))
     monkeypatch.setattr(sources, "time", Mock())
     return what_if.forecast(sources.asker(MagicMock()), [], 0)
 
 
 def test_it_waits_for_new_pgs(monkeypatch):
-    assert not ask(monkeypatch, SPLITTING, SPLITTING, Forecast()).error
+    assert not ask_forecast(monkeypatch, SPLITTING, SPLITTING, Forecast()).error
 
 
 @pytest.mark.parametrize("answers", [[SPLITTING] * 4, [Forecast(error="no crushtool")]])
 def test_it_gives_up_with_the_cause(monkeypatch, answers):
     with pytest.raises(click.ClickException, match=answers[0].error):
-        ask(monkeypatch, *answers)
+        ask_forecast(monkeypatch, *answers)
 
 
-def run(command, report, *words):
+def run_cli(command, report, *words):
     return CliRunner().invoke(cli, [command, "-", *words], json.dumps(report))
 
 
@@ -54,8 +54,8 @@ STOPPED = {
 @pytest.mark.parametrize("words", [(), ("--lose", "osd.3")])
 @pytest.mark.parametrize("cause", STOPPED)
 def test_what_the_audit_finds_stopped_stops_clients(cause, words):
-    assert cause in run("audit", STOPPED[cause], "--all").stdout
-    answer = run("what-if", STOPPED[cause], *words)
+    assert cause in run_cli("audit", STOPPED[cause], "--all").stdout
+    answer = run_cli("what-if", STOPPED[cause], *words)
     assert (answer.exit_code, cause in answer.stdout) == (3, True), answer.output
     assert "clients are served" not in answer.stdout
 
@@ -63,7 +63,7 @@ def test_what_the_audit_finds_stopped_stops_clients(cause, words):
 @pytest.mark.parametrize(("code", "exit_code"), [("PG_AVAILABILITY", 1), ("RECENT_CRASH", 0)])
 def test_only_a_possible_outage_leaves_the_answer_open(code, exit_code):
     report = fake.add_health_check(fake.synthetic_report(), code)
-    assert run("what-if", report, "--lose", "osd.3").exit_code == exit_code
+    assert run_cli("what-if", report, "--lose", "osd.3").exit_code == exit_code
 
 
 def test_mons_in_unknown_places_are_not_called_a_quorum():
@@ -73,8 +73,10 @@ def test_mons_in_unknown_places_are_not_called_a_quorum():
         mon |= {"addr": f"{address}/0", "public_addr": f"{address}/0"}
         mon["public_addrs"] = {"addrvec": [{"type": "v1", "addr": address, "nonce": 0}]}
     words = ("--lose", "host/h0")
-    assert "0 to 3 of 3 are left: the quorum may be lost" in run("what-if", report, *words).stdout
-    (loss,) = json.loads(run("what-if", report, *words, "-o", "json").stdout)["losses"]
+    assert (
+        "0 to 3 of 3 are left: the quorum may be lost" in run_cli("what-if", report, *words).stdout
+    )
+    (loss,) = json.loads(run_cli("what-if", report, *words, "-o", "json").stdout)["losses"]
     assert loss["quorum_known"] is False
 
 
@@ -107,5 +109,6 @@ def test_a_page_replaces_an_empty_file_or_a_page(tmp_path):
     page.touch()
     for command in ("audit", "what-if", "audit"):
         assert (
-            "the page is in" in run(command, fake.synthetic_report(), "--report", str(page)).stderr
+            "the page is in"
+            in run_cli(command, fake.synthetic_report(), "--report", str(page)).stderr
         )

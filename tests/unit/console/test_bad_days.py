@@ -30,7 +30,7 @@ HEALTHY = retirement.with_ceph_state(
 )
 
 
-def look(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
+def stored_status(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
     """Return the status that is stored after the facts `seen` were gathered.
 
     `before` is the earlier status, and `gateways` the number of RGWs that the manifest wants.
@@ -42,7 +42,7 @@ def look(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
     return overview.after_gathering_facts(new_status, seen, wanted_counts, timestamp(now))
 
 
-def shown(stored):
+def printed_lines(stored):
     """Return the lines that `orchestrator status` prints for a status, with single spaces."""
     out = io.StringIO()
     Console(file=out, width=80).print(status_table(CLUSTER.key, stored))
@@ -55,7 +55,9 @@ def test_without_a_quorum_old_numbers_have_their_age_and_the_reason_stands_once(
         HEALTHY, facts.unreachable_host("store-b"), facts.unreachable_host("store-c"), cluster=None
     )
 
-    lines = shown(look(lost, look(HEALTHY, hours_ago=3), blocked=(reason,)))
+    lines = printed_lines(
+        stored_status(lost, stored_status(HEALTHY, hours_ago=3), blocked=(reason,))
+    )
 
     assert lines[2].endswith("Progressing unknown")
     assert "mon was 3 of 3 in quorum (3h00m ago)" in lines
@@ -70,8 +72,8 @@ def test_a_maintenance_is_told_from_a_failure():
         HEALTHY, facts.unreachable_host("store-c"), facts.unreachable_host("store-d")
     )
 
-    lines = shown(
-        look(with_requests(off, [HostRequest(host="store-c", goal=HostGoal.MAINTENANCE)]))
+    lines = printed_lines(
+        stored_status(with_requests(off, [HostRequest(host="store-c", goal=HostGoal.MAINTENANCE)]))
     )
 
     assert "maintenance store-c, which is unreachable" in lines
@@ -82,22 +84,34 @@ def test_a_gateway_that_runs_and_does_not_serve_does_not_count():
     gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, not_serving="no answer")
     with_gateway = facts.with_changes(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
-    assert "rgw 0 of 2 serving; down: rgw.s3.a" in shown(look(with_gateway, gateways=2))
+    assert "rgw 0 of 2 serving; down: rgw.s3.a" in printed_lines(
+        stored_status(with_gateway, gateways=2)
+    )
 
 
 def test_a_removal_is_listed_until_it_is_done():
     with_removal = retirement.with_osd2_request(OsdGoal.REMOVE)
 
-    assert any(line.startswith("request remove osd.") for line in shown(look(with_removal)))
+    assert any(
+        line.startswith("request remove osd.")
+        for line in printed_lines(stored_status(with_removal))
+    )
     assert (
-        look(retirement.with_request_fields(with_removal, done=True))["overview"]["requests"] == []
+        stored_status(retirement.with_request_fields(with_removal, done=True))["overview"][
+            "requests"
+        ]
+        == []
     )
 
 
 def test_an_open_operation_is_shown_once_with_its_commands():
     with_removal = retirement.with_osd2_request(OsdGoal.REMOVE)
 
-    text = "\n".join(shown(operations.into_status(look(with_removal), CLUSTER.spec, with_removal)))
+    text = "\n".join(
+        printed_lines(
+            operations.into_status(stored_status(with_removal), CLUSTER.spec, with_removal)
+        )
+    )
 
     assert text.count("remove osd.2") == 1
     assert (
@@ -110,10 +124,10 @@ def test_the_operators_health_check_counts_again():
     two_in_quorum = replace(HEALTHY.cluster, quorum_names=("a", "b"))
 
     checked = status.after_health_check(
-        two_in_quorum, look(HEALTHY, hours_ago=3), datetime.now(UTC)
+        two_in_quorum, stored_status(HEALTHY, hours_ago=3), datetime.now(UTC)
     )
 
-    assert "mon 2 of 3 in quorum; down: mon.c" in shown(checked)
+    assert "mon 2 of 3 in quorum; down: mon.c" in printed_lines(checked)
 
 
 def test_the_health_check_forgets_a_mon_that_is_back_and_the_place_of_a_moved_mgr():
@@ -124,10 +138,10 @@ def test_the_health_check_forgets_a_mon_that_is_back_and_the_place_of_a_moved_mg
     two_in_quorum = replace(HEALTHY.cluster, quorum_names=("a", "b"))
 
     checked = status.after_health_check(
-        two_in_quorum, {**look(HEALTHY), **stale}, datetime.now(UTC)
+        two_in_quorum, {**stored_status(HEALTHY), **stale}, datetime.now(UTC)
     )
 
-    assert "mon 2 of 3 in quorum; down: mon.c" in shown(checked)
+    assert "mon 2 of 3 in quorum; down: mon.c" in printed_lines(checked)
     assert (checked["mgr"]["active"], checked["mgr"].get("host")) == (
         two_in_quorum.mgr.active,
         None,
@@ -137,17 +151,17 @@ def test_the_health_check_forgets_a_mon_that_is_back_and_the_place_of_a_moved_mg
 def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
     with_silent_host = facts.with_changes(HEALTHY, facts.unreachable_host("store-d"))
 
-    assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in shown(
-        look(with_silent_host, gateways=1)
+    assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in printed_lines(
+        stored_status(with_silent_host, gateways=1)
     )
 
 
 def test_daemons_beyond_the_list_of_those_that_are_down_are_not_called_unseen():
-    stored = look(facts.with_changes(HEALTHY, facts.unreachable_host("store-d")))
+    stored = stored_status(facts.with_changes(HEALTHY, facts.unreachable_host("store-d")))
     (osds,) = (row for row in stored[overview.FIELD]["daemons"] if row["type"] == "osd")
     osds.update(wanted=100, running=40, down=list(map(str, range(overview.MOST_NAMES))))
 
-    text = " ".join(shown(stored))
+    text = " ".join(printed_lines(stored))
 
     assert "40 of 100" in text
     assert "not seen" not in text

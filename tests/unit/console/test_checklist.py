@@ -25,23 +25,23 @@ from tests.fakes import facts, retirement
 HEALTHY = facts.healthy_cluster()
 
 
-def change(action, noun, name, **values):
+def make_change(action, noun, name, **values):
     return Change(action=action, subject=Subject(noun, name), reason="", **values)
 
 
-MON = change(Action.CREATE, DaemonType.MON, "a", host="store-a")
-POOL, OTHER = (change(Action.CREATE, Noun.POOL, name) for name in ("images", "other"))
+MON = make_change(Action.CREATE, DaemonType.MON, "a", host="store-a")
+POOL, OTHER = (make_change(Action.CREATE, Noun.POOL, name) for name in ("images", "other"))
 
 
-def step(*changes):
+def make_step(*changes):
     return ObjectStep(
         phase=Phase.RESOURCES, changes=changes, roles={}, fsid=None, mons=(), admin_host="store-a"
     )
 
 
-def run(*changes, ok=True):
+def checklist_after_playbook(*changes, ok=True):
     """Return the checklist after a playbook of four seconds, before new facts are gathered."""
-    clock, ran = SimpleNamespace(now=0), step(*changes)
+    clock, ran = SimpleNamespace(now=0), make_step(*changes)
     checklist = Checklist(lambda: clock.now)
     checklist.begin(Plan(steps=(ran,)), ran)
     clock.now = 4
@@ -50,27 +50,32 @@ def run(*changes, ok=True):
     return checklist
 
 
-def look(lines, seen=HEALTHY, **plan):
+def feed_facts_and_plan(lines, seen=HEALTHY, **plan):
     """Give the checklist new facts and the next plan. Return the lines that it ticks off."""
     return list(lines.after_round(Result(plan=Plan(**plan), facts=seen)))
 
 
 def test_a_mon_is_done_when_it_is_in_quorum():
-    checklist = run(MON)
+    checklist = checklist_after_playbook(MON)
 
-    assert look(checklist, retirement.with_ceph_state(HEALTHY, quorum_names=("b", "c"))) == []
-    assert look(checklist, replace(HEALTHY, cluster=None)) == []
-    assert look(checklist) == ["[1/1] mon.a on store-a: in quorum, 4 s"]
-    assert look(checklist) == []
+    assert (
+        feed_facts_and_plan(checklist, retirement.with_ceph_state(HEALTHY, quorum_names=("b", "c")))
+        == []
+    )
+    assert feed_facts_and_plan(checklist, replace(HEALTHY, cluster=None)) == []
+    assert feed_facts_and_plan(checklist) == ["[1/1] mon.a on store-a: in quorum, 4 s"]
+    assert feed_facts_and_plan(checklist) == []
 
 
 def test_a_repair_says_what_was_wrong():
-    checklist = run(replace(POOL, action=Action.REPAIR, reason="a schedule is gone"))
-    assert look(checklist) == ["[1/1] pool images: repaired (a schedule is gone)"]
+    checklist = checklist_after_playbook(
+        replace(POOL, action=Action.REPAIR, reason="a schedule is gone")
+    )
+    assert feed_facts_and_plan(checklist) == ["[1/1] pool images: repaired (a schedule is gone)"]
 
 
 def test_a_new_mon_does_not_wait_for_the_end_of_its_playbook():
-    checklist = run(MON, change(Action.CREATE, DaemonType.MON, "b"))
+    checklist = checklist_after_playbook(MON, make_change(Action.CREATE, DaemonType.MON, "b"))
     mons = [{"name": "a", "in_quorum": True}, {"name": "b", "in_quorum": False}]
     task = {"task_action": "ceph_orchestrator.ceph.ceph_ready_info", "res": {"mons": mons}}
     progress = EventCollector(run="1", playbook="").feed(
@@ -81,8 +86,9 @@ def test_a_new_mon_does_not_wait_for_the_end_of_its_playbook():
 
 
 def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
-    checklist = run(
-        change(Action.CREATE, DaemonType.RGW, "a"), change(Action.RESTART, DaemonType.RGW, "b")
+    checklist = checklist_after_playbook(
+        make_change(Action.CREATE, DaemonType.RGW, "a"),
+        make_change(Action.RESTART, DaemonType.RGW, "b"),
     )
     task = {"task_action": "ceph_systemd_daemon", "res": {"serving": ["rgw.a", "rgw.b"]}}
     progress = EventCollector(run="1", playbook="").feed(
@@ -97,12 +103,12 @@ def test_a_gateway_is_done_when_it_answers():
         gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=1, not_serving=why)
         return facts.with_changes(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
-    checklist = run(
-        change(Action.UPDATE, DaemonType.RGW, "s3.a", differs=(Delta("port", "81", "80"),))
+    checklist = checklist_after_playbook(
+        make_change(Action.UPDATE, DaemonType.RGW, "s3.a", differs=(Delta("port", "81", "80"),))
     )
 
-    assert look(checklist, with_gateway("no answer")) == []
-    assert look(checklist, with_gateway("")) == [
+    assert feed_facts_and_plan(checklist, with_gateway("no answer")) == []
+    assert feed_facts_and_plan(checklist, with_gateway("")) == [
         "[1/1] rgw.s3.a: updated (port 81, was 80), serves, 4 s"
     ]
 
@@ -111,16 +117,23 @@ def test_an_mds_that_runs_is_not_done_while_the_mons_do_not_list_it():
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=1)
     host = facts.host("store-d", daemons=(mds,))
     checklist, seen = (
-        run(change(Action.CREATE, mds.type, mds.id)),
+        checklist_after_playbook(make_change(Action.CREATE, mds.type, mds.id)),
         facts.with_changes(HEALTHY, host),
     )
 
-    assert look(checklist, seen, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)) == []
-    assert look(checklist, seen) == ["[1/1] mds.files-a: serves, 4 s"]
+    assert (
+        feed_facts_and_plan(
+            checklist, seen, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)
+        )
+        == []
+    )
+    assert feed_facts_and_plan(checklist, seen) == ["[1/1] mds.files-a: serves, 4 s"]
 
 
 def test_what_the_next_plan_still_has_is_not_done():
-    assert look(run(POOL, OTHER), steps=(step(OTHER),)) == ["[1/2] pool images: created"]
+    assert feed_facts_and_plan(
+        checklist_after_playbook(POOL, OTHER), steps=(make_step(OTHER),)
+    ) == ["[1/2] pool images: created"]
 
 
 @pytest.mark.parametrize(
@@ -135,27 +148,30 @@ def test_after_a_failure_only_what_was_compared_again_is_done(code, subject, exp
     """A change of a failed step is done only if the next plan has checked it and accepts it."""
     reason = Reason(code=code, message="", subject=subject)
 
-    assert look(run(POOL, OTHER, ok=False), blocked=(reason,)) == expected
+    assert (
+        feed_facts_and_plan(checklist_after_playbook(POOL, OTHER, ok=False), blocked=(reason,))
+        == expected
+    )
 
 
 def test_an_osd_that_is_up_does_not_prove_a_restart_that_failed():
-    checklist = run(change(Action.RESTART, DaemonType.OSD, 0), ok=False)
+    checklist = checklist_after_playbook(make_change(Action.RESTART, DaemonType.OSD, 0), ok=False)
 
-    assert look(checklist, blocked=(Reason(code="NotOkToStop", message=""),)) == []
+    assert feed_facts_and_plan(checklist, blocked=(Reason(code="NotOkToStop", message=""),)) == []
 
 
 def test_an_osd_that_still_awaits_its_restart_is_not_done():
-    checklist = run(change(Action.RESTART, DaemonType.OSD, 0))
+    checklist = checklist_after_playbook(make_change(Action.RESTART, DaemonType.OSD, 0))
 
-    assert look(checklist, restarts=Restarts(waiting=(0,))) == []
-    assert look(checklist) == ["[1/1] osd.0: restarted, up, 4 s"]
+    assert feed_facts_and_plan(checklist, restarts=Restarts(waiting=(0,))) == []
+    assert feed_facts_and_plan(checklist) == ["[1/1] osd.0: restarted, up, 4 s"]
 
 
 def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
     clock = SimpleNamespace(now=0)
     checklist, estimates = Checklist(lambda: clock.now), []
     for osd in (0, 1):
-        batch = step(change(Action.RESTART, DaemonType.OSD, osd))
+        batch = make_step(make_change(Action.RESTART, DaemonType.OSD, osd))
         checklist.begin(
             Plan(steps=(batch,), restarts=Restarts(waiting=tuple(range(osd, 10)))), batch
         )
@@ -166,21 +182,25 @@ def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
 
 
 def test_a_host_is_named_once():
-    back = change(Action.RELEASE, Noun.HOST, "store-a", host="store-a")
-    checklist = run(replace(back, reason="it is back from maintenance"))
-    assert look(checklist) == ["[1/1] host store-a: released (it is back from maintenance)"]
+    back = make_change(Action.RELEASE, Noun.HOST, "store-a", host="store-a")
+    checklist = checklist_after_playbook(replace(back, reason="it is back from maintenance"))
+    assert feed_facts_and_plan(checklist) == [
+        "[1/1] host store-a: released (it is back from maintenance)"
+    ]
 
 
 def test_no_time_is_left_after_the_last_restart():
-    checklist = run(POOL)
+    checklist = checklist_after_playbook(POOL)
     checklist.time_left = "about 26 s left for the osd daemons"
-    look(checklist)
+    feed_facts_and_plan(checklist)
     assert not checklist.time_left
 
 
 def test_a_setting_is_ticked_off_with_its_value():
-    checklist = run(replace(POOL, action=Action.SET, reason="off instead of on"))
-    assert look(checklist) == ["[1/1] pool images: set (off instead of on)"]
+    checklist = checklist_after_playbook(
+        replace(POOL, action=Action.SET, reason="off instead of on")
+    )
+    assert feed_facts_and_plan(checklist) == ["[1/1] pool images: set (off instead of on)"]
 
 
 @pytest.mark.parametrize(
@@ -192,7 +212,7 @@ def test_a_setting_is_ticked_off_with_its_value():
     ],
 )
 def test_an_osd_is_done_although_its_step_failed_on_another_host(code, host, expected):
-    update = change(Action.UPDATE, DaemonType.OSD, 0, host="store-a")
+    update = make_change(Action.UPDATE, DaemonType.OSD, 0, host="store-a")
     ran = OsdStep(
         phase=Phase.OSDS, changes=(update,), hosts=(), fsid=None, mons=(), admin_host="store-a"
     )
@@ -200,13 +220,16 @@ def test_an_osd_is_done_although_its_step_failed_on_another_host(code, host, exp
     checklist.begin(Plan(steps=(ran,), restarts=Restarts(waiting=(0,))), ran)
 
     blocked = (Reason(code=code, message="", host=host),)
-    assert look(checklist, restarts=Restarts(), blocked=blocked) == expected
+    assert feed_facts_and_plan(checklist, restarts=Restarts(), blocked=blocked) == expected
 
 
 @pytest.mark.parametrize(("kind", "ticks"), [("CephBlockPool", 1), ("CephObjectStore", 0)])
 def test_a_gateway_that_failed_does_not_hold_up_the_line_of_a_block_pool(kind, ticks):
-    checklist = run(
+    checklist = checklist_after_playbook(
         replace(POOL, object=ObjectKey(kind=kind, namespace="ceph", name="x")), ok=False
     )
 
-    assert len(look(checklist, blocked=(Reason(code="NotServing", message=""),))) == ticks
+    assert (
+        len(feed_facts_and_plan(checklist, blocked=(Reason(code="NotServing", message=""),)))
+        == ticks
+    )

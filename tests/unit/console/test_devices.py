@@ -30,7 +30,7 @@ LISTING = Listing(
 )
 
 
-def shown():
+def table_lines():
     """Return the lines of the table that are not empty, with single spaces."""
     out = io.StringIO()
     Console(file=out, width=200).print(devices_table(LISTING))
@@ -38,7 +38,7 @@ def shown():
 
 
 def test_devices_are_rows_and_other_reasons_are_lines():
-    head, _, *rows = shown()
+    head, _, *rows = table_lines()
 
     assert head == "HOST DEVICE SIZE MODEL STATE CODE REASON"
     by_id = "store-a /dev/disk/by-id/wwn"

@@ -19,7 +19,7 @@ CHANGED = Difference(
 )
 
 
-def outcome(*differences, failures=()):
+def make_outcome(*differences, failures=()):
     return Outcome(
         ok=not failures, run="7", playbook="x.yml", differences=differences, failures=failures
     )
@@ -28,7 +28,7 @@ def outcome(*differences, failures=()):
 def test_each_step_has_its_differences():
     failure = Failure(host=HostName("store-b"), task="Ask", message="no cluster yet")
 
-    text = dry_run_text([(CONFIG, outcome(CHANGED)), (MGR, outcome(failures=(failure,)))])
+    text = dry_run_text([(CONFIG, make_outcome(CHANGED)), (MGR, make_outcome(failures=(failure,)))])
 
     assert text.splitlines() == [
         "",
@@ -45,12 +45,12 @@ def test_each_step_has_its_differences():
 
 
 def test_a_step_that_writes_nothing_says_so():
-    assert dry_run_text([(MGR, outcome())]).endswith("no file and no option differs")
+    assert dry_run_text([(MGR, make_outcome())]).endswith("no file and no option differs")
 
 
 def test_programs_get_the_same():
     """The machine-readable document has the same differences as the text."""
-    (document,) = dry_run_documents([(CONFIG, outcome(CHANGED))])
+    (document,) = dry_run_documents([(CONFIG, make_outcome(CHANGED))])
 
     assert document["playbook"] == "config"
     assert document["differences"][0]["after"] == "osd debug_ms = 2\n"

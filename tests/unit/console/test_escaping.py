@@ -59,7 +59,7 @@ def show_status(text):
 VIEWS = (show_plan, show_plain, show_live, show_status, output.echo_line)
 
 
-def printed(view, text):
+def printed_text(view, text):
     """Return what the view writes to stdout for the text."""
     with redirect_stdout(io.StringIO()) as stream:
         view(text)
@@ -69,22 +69,22 @@ def printed(view, text):
 @pytest.mark.parametrize("view", VIEWS)
 def test_a_control_character_is_shown_as_an_escape(view):
     for text in CONTROLS:
-        shown = printed(view, text)
+        shown = printed_text(view, text)
         assert shown.replace("\n", "").isprintable()
-        assert shown.count("\n") == printed(view, "plain").count("\n")
+        assert shown.count("\n") == printed_text(view, "plain").count("\n")
         assert repr(text)[1:-1].replace("\\\\", "\\") in shown
 
 
 @pytest.mark.parametrize("view", VIEWS)
 def test_other_text_is_shown_as_it_is(view):
     for text in awkward.PRINTABLE:
-        assert text in printed(view, text)
+        assert text in printed_text(view, text)
 
 
 @pytest.mark.parametrize(("form", "load"), [("json", json.loads), ("yaml", yaml.safe_load)])
 def test_documents_keep_the_value(form, load):
     for text in (*CONTROLS, *awkward.PRINTABLE):
-        shown = printed(output.echo, documents.dumps({"value": text}, form))
+        shown = printed_text(output.echo, documents.dumps({"value": text}, form))
         assert shown.replace("\n", "").isprintable()
         assert load(shown + "\n") == {"value": text}
 

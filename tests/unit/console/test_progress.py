@@ -28,7 +28,7 @@ def step(count):
     )
 
 
-def event(kind, **values):
+def progress_event(kind, **values):
     """Return a progress event of osd.yml: a task begins, or a host starts or ends it."""
     return Progress(run="1", playbook="osd.yml", kind=kind, **{"task": "Make OSDs", **values})
 
@@ -54,15 +54,18 @@ def test_a_step_is_one_line(changes, steps, expected):
 @pytest.mark.parametrize(
     ("one", "lines"),
     [
-        (event("task"), ["osd.yml: Make OSDs"]),
-        (event("ok", host="store-1"), []),
+        (progress_event("task"), ["osd.yml: Make OSDs"]),
+        (progress_event("ok", host="store-1"), []),
         (
-            event("ok", host="store-1", changed=True, seconds=1.25),
+            progress_event("ok", host="store-1", changed=True, seconds=1.25),
             ["osd.yml: store-1: changed (1.2 s)"],
         ),
-        (event("failed", host="store-1", message="busy"), ["osd.yml: store-1: failed: busy"]),
         (
-            event("unreachable", host="store-1", message="timed out"),
+            progress_event("failed", host="store-1", message="busy"),
+            ["osd.yml: store-1: failed: busy"],
+        ),
+        (
+            progress_event("unreachable", host="store-1", message="timed out"),
             ["osd.yml: store-1: unreachable: timed out"],
         ),
     ],
@@ -83,26 +86,26 @@ def test_programs_get_one_json_object_a_line():
 
     with view.showing():
         view.on_step(Plan(), step(1))
-        view.on_progress(event("ok", host="store-1"))
+        view.on_progress(progress_event("ok", host="store-1"))
 
     assert [json.loads(line)["event"] for line in printed] == ["change", "progress"]
     assert json.loads(printed[0])["subject"] == "osd 0"
     assert json.loads(printed[1])["host"] == "store-1"
 
 
-def terminal():
+def terminal_view():
     """Return the view for a terminal, and the buffer that it writes to."""
     out = io.StringIO()
     return Terminal(console=Console(file=out, force_terminal=True, width=100)), out
 
 
 def test_a_failure_is_told_once_for_each_step():
-    view, out = terminal()
+    view, out = terminal_view()
 
     for _ in range(2):
         view.on_step(Plan(), step(1))
-        view.on_progress(event("failed", host="store-2", message="busy"))
-        view.on_progress(event("failed", host="store-2", message="busy"))
+        view.on_progress(progress_event("failed", host="store-2", message="busy"))
+        view.on_progress(progress_event("failed", host="store-2", message="busy"))
 
     assert out.getvalue().count("store-2: failed") == 2
     assert "busy" not in out.getvalue()
@@ -112,9 +115,9 @@ def test_the_list_of_failures_at_the_end_of_a_playbook_is_not_told():
     printed = []
     view = progress.Plain(printed.append, verbose=True)
 
-    view.on_progress(event("failed", host="a", message="no pool p"))
-    view.on_progress(event("failed", host="a", message="no pool p2"))
-    view.on_progress(event("failed", host="a", message="both", task=progress.SUMMARY_TASK))
+    view.on_progress(progress_event("failed", host="a", message="no pool p"))
+    view.on_progress(progress_event("failed", host="a", message="no pool p2"))
+    view.on_progress(progress_event("failed", host="a", message="both", task=progress.SUMMARY_TASK))
 
     assert printed == ["osd.yml: a: failed: no pool p", "osd.yml: a: failed: no pool p2"]
     playbook = Path(__file__).parents[3] / "playbooks" / "objects.yml"
@@ -122,13 +125,13 @@ def test_the_list_of_failures_at_the_end_of_a_playbook_is_not_told():
 
 
 def test_a_terminal_shows_the_step_and_what_failed():
-    view, out = terminal()
+    view, out = terminal_view()
 
     with view.showing():
         view.on_step(Plan(), step(1))
-        view.on_progress(event("task"))
-        view.on_progress(event("ok", host="store-1", changed=True, seconds=2.0))
-        view.on_progress(event("failed", host="[red]b[/red]", message="busy"))
+        view.on_progress(progress_event("task"))
+        view.on_progress(progress_event("ok", host="store-1", changed=True, seconds=2.0))
+        view.on_progress(progress_event("failed", host="[red]b[/red]", message="busy"))
 
     text = out.getvalue()
     assert "OSDs: prepare osd 0 on store-0" in text
@@ -137,13 +140,13 @@ def test_a_terminal_shows_the_step_and_what_failed():
 
 
 def test_a_terminal_says_what_is_waited_for():
-    view, _ = terminal()
+    view, _ = terminal_view()
 
     view._clock = lambda: view._began + 3
-    view.on_progress(event("task"))
+    view.on_progress(progress_event("task"))
     for number in (1, 2):
-        view.on_progress(event("start", host=f"store-{number}"))
-    view.on_progress(event("ok", host="store-1"))
+        view.on_progress(progress_event("start", host=f"store-{number}"))
+    view.on_progress(progress_event("ok", host="store-1"))
 
     assert view.live_line() == "looking at the hosts, 3 s; waiting for store-2"
     view.on_step(Plan(steps=(step(1), step(3))), step(1))

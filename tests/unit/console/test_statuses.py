@@ -34,7 +34,7 @@ STATUS = {
 }
 
 
-def shown(status):
+def table_rows(status):
     """Return the lines of the status table that are not empty, each as a list of words."""
     out = io.StringIO()
     Console(file=out, width=160).print(status_table(ClusterKey("rook-ceph", "test"), status))
@@ -48,8 +48,8 @@ def test_the_table_tells_where_the_active_mgr_serves():
         "host": "store-b",
         "services": {"prometheus": "http://192.0.2.2:9283/"},
     }
-    assert ["active", "mgr", "b", "on", "store-b"] in shown({**STATUS, "mgr": mgr})
-    lines = shown({**STATUS, "mgr": {**mgr, "available": False}})
+    assert ["active", "mgr", "b", "on", "store-b"] in table_rows({**STATUS, "mgr": mgr})
+    lines = table_rows({**STATUS, "mgr": {**mgr, "available": False}})
     assert ["mgr", "metrics", "http://192.0.2.2:9283/"] in lines
     assert "active mgr b on store-b, and no mgr is active now" in [
         " ".join(words) for words in lines
@@ -63,14 +63,14 @@ def test_missing_mons_and_mgrs_stand_beside_their_counts():
         "mgr": {"unreachable": ["b"]},
     }
 
-    assert [" ".join(line) for line in shown(status)[-2:]] == [
+    assert [" ".join(line) for line in table_rows(status)[-2:]] == [
         "mon 3 on 20.2.4; mon.c is out of quorum (since 2020-01-02T03:04:05Z)",
         "mgr 2 on 20.2.4; the host of mgr.b is unreachable",
     ]
 
 
 def test_the_table_has_kubectls_columns_and_cephs_details():
-    lines = shown(STATUS)
+    lines = table_rows(STATUS)
 
     assert lines[0] == ["NAMESPACE", "NAME", "PHASE", "HEALTH"]
     assert lines[2] == ["rook-ceph", "test", "Ready", "HEALTH_WARN"]
@@ -84,7 +84,7 @@ def test_the_table_has_kubectls_columns_and_cephs_details():
 
 
 def test_a_cluster_that_was_never_seen_has_a_row_all_the_same():
-    lines = shown({"phase": "Progressing", "message": "Configuring Ceph Mons"})
+    lines = table_rows({"phase": "Progressing", "message": "Configuring Ceph Mons"})
 
     assert lines[-2:] == [["rook-ceph", "test", "Progressing"], ["Configuring", "Ceph", "Mons"]]
 
@@ -106,5 +106,5 @@ def test_an_unreadable_time_is_left_out():
 def test_good_news_neither_warns_nor_speaks_of_a_creation(is_safe):
     """ "Cluster created successfully" is never shown. `Redundant` is shown only if it is false."""
     redundant = {"type": "Redundant", "status": str(is_safe), "message": "can lose data"}
-    words = str(shown({**STATUS, "conditions": [*STATUS["conditions"], redundant]}))
+    words = str(table_rows({**STATUS, "conditions": [*STATUS["conditions"], redundant]}))
     assert ("created" in words, "lose" in words) == (False, not is_safe)

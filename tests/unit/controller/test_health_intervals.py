@@ -9,17 +9,17 @@ from orchestrator.controller.background.health_intervals import Intervals, inter
 from tests.fakes.clusters import make_ceph_cluster
 
 
-def checks(**daemons):
+def health_check_spec(**daemons):
     """Return the `healthCheck` of a CephCluster with these entries in `daemonHealth`."""
     return make_ceph_cluster(healthCheck={"daemonHealth": daemons}).spec.health_check
 
 
 def test_rooks_defaults():
-    assert intervals(checks(), {}) == Intervals(status=60.0, mon=45.0, osd=60.0)
+    assert intervals(health_check_spec(), {}) == Intervals(status=60.0, mon=45.0, osd=60.0)
 
 
 def test_the_spec_is_used():
-    health_check = checks(
+    health_check = health_check_spec(
         status={"interval": "2m"}, mon={"interval": "30s"}, osd={"interval": "1h"}
     )
 
@@ -31,7 +31,7 @@ def test_the_environment_wins():
         "ROOK_CEPH_STATUS_CHECK_INTERVAL": "10s",
         "ROOK_MON_HEALTHCHECK_INTERVAL": "5s",
     }
-    health_check = checks(status={"interval": "2m"}, mon={"interval": "30s"})
+    health_check = health_check_spec(status={"interval": "2m"}, mon={"interval": "30s"})
 
     assert intervals(health_check, environment) == Intervals(status=10.0, mon=5.0, osd=60.0)
 
@@ -40,15 +40,17 @@ def test_the_environment_wins():
 def test_invalid_intervals_are_ignored(text):
     environment = {"ROOK_CEPH_STATUS_CHECK_INTERVAL": text}
 
-    assert intervals(checks(status={"interval": "90s"}), environment).status == 90.0
+    assert intervals(health_check_spec(status={"interval": "90s"}), environment).status == 90.0
 
 
 def test_no_interval_is_shorter_than_a_second():
-    assert intervals(checks(mon={"interval": "1ms"}), {}).mon == 1.0
+    assert intervals(health_check_spec(mon={"interval": "1ms"}), {}).mon == 1.0
 
 
 def test_a_check_that_is_disabled_is_off_whatever_the_environment_says():
-    health_check = checks(status={"disabled": True}, mon={"disabled": True}, osd={"disabled": True})
+    health_check = health_check_spec(
+        status={"disabled": True}, mon={"disabled": True}, osd={"disabled": True}
+    )
 
     assert intervals(health_check, {"ROOK_MON_HEALTHCHECK_INTERVAL": "5s"}) == Intervals(
         status=None, mon=None, osd=None

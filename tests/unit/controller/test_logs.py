@@ -20,7 +20,7 @@ def _put_back():
     structlog.reset_defaults()
 
 
-def lines(capsys):
+def log_lines(capsys):
     """Return the log lines written so far, parsed."""
     return [json.loads(line) for line in capsys.readouterr().err.splitlines()]
 
@@ -30,7 +30,7 @@ def test_a_line_has_the_bound_values(capsys):
     with structlog.contextvars.bound_contextvars(cluster="ns/c", generation=3):
         structlog.get_logger().info("step begins", step="osd")
 
-    (line,) = lines(capsys)
+    (line,) = log_lines(capsys)
     assert line.pop("timestamp").endswith("Z")
     assert line == {
         "event": "step begins",
@@ -45,7 +45,7 @@ def test_logs_of_libraries_are_json_too(capsys):
     logs.set_up("INFO")
     logging.getLogger("some.library").warning("careful: %s", "x")
 
-    assert [line["event"] for line in lines(capsys)] == ["careful: x"]
+    assert [line["event"] for line in log_lines(capsys)] == ["careful: x"]
 
 
 def test_a_traceback_shows_no_variables(capsys):
@@ -56,7 +56,7 @@ def test_a_traceback_shows_no_variables(capsys):
     except KeyError:
         structlog.get_logger().exception("the pass broke")
 
-    (line,) = lines(capsys)
+    (line,) = log_lines(capsys)
     assert line["exception"].endswith("KeyError: 24")
     assert secret not in json.dumps(line)
 
@@ -67,4 +67,4 @@ def test_the_level_counts(capsys, level, events):
     structlog.get_logger().debug("small")
     structlog.get_logger().info("large")
 
-    assert len(lines(capsys)) == events
+    assert len(log_lines(capsys)) == events

@@ -12,13 +12,13 @@ from orchestrator.model.names import ClusterKey
 KEY = ClusterKey("ns", "c")
 
 
-def pages(**more):
+def make_endpoints(**more):
     """Return the endpoints. `alive` and `ready` return what is wrong, or "" if nothing is."""
     values = {"metrics": lambda: b"x 1\n", "alive": lambda: "", "ready": lambda: ""}
     return Pages(**{**values, **more})
 
 
-def get(port, path, host="127.0.0.1"):
+def http_get(port, path, host="127.0.0.1"):
     try:
         with urllib.request.urlopen(f"http://{host}:{port}{path}", timeout=10) as response:
             return response.status, response.read().decode()
@@ -28,24 +28,26 @@ def get(port, path, host="127.0.0.1"):
 
 
 def test_a_healthy_probe_answers_ok():
-    with serve_in_background(("127.0.0.1", 0), pages()) as port:
-        assert get(port, "/healthz") == (200, "ok\n")
-        assert get(port, "/readyz?verbose=1") == (200, "ok\n")
-        assert get(port, "/metrics") == (200, "x 1\n")
-        assert get(port, "/")[0] == 404
+    with serve_in_background(("127.0.0.1", 0), make_endpoints()) as port:
+        assert http_get(port, "/healthz") == (200, "ok\n")
+        assert http_get(port, "/readyz?verbose=1") == (200, "ok\n")
+        assert http_get(port, "/metrics") == (200, "x 1\n")
+        assert http_get(port, "/")[0] == 404
 
 
 def test_a_failed_probe_says_what_is_wrong():
-    trouble = pages(alive=lambda: "the dispatcher has ended", ready=lambda: "not listed: Node")
+    trouble = make_endpoints(
+        alive=lambda: "the dispatcher has ended", ready=lambda: "not listed: Node"
+    )
     with serve_in_background(("127.0.0.1", 0), trouble) as port:
-        assert get(port, "/healthz") == (503, "the dispatcher has ended\n")
-        assert get(port, "/readyz") == (503, "not listed: Node\n")
+        assert http_get(port, "/healthz") == (503, "the dispatcher has ended\n")
+        assert http_get(port, "/readyz") == (503, "not listed: Node\n")
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "[::1]"])
 def test_without_an_address_it_listens_on_all(host):
-    with serve_in_background(("", 0), pages()) as port:
-        assert get(port, "/healthz", host) == (200, "ok\n")
+    with serve_in_background(("", 0), make_endpoints()) as port:
+        assert http_get(port, "/healthz", host) == (200, "ok\n")
 
 
 def test_metrics_are_those_of_ceph_where_ceph_has_them():

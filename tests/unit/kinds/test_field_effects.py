@@ -48,14 +48,14 @@ VALID_SPECS = {
 }
 
 
-def warnings(kind, spec, platform):
+def warning_text(kind, spec, platform):
     """Return, as one text, the warnings about a valid resource with these further fields."""
     return "\n".join(
         map(str, parse_resource(kind, platform, spec={**VALID_SPECS[kind], **spec}).warnings)
     )
 
 
-def gateway(**values):
+def spec_with_gateway(**values):
     """Return a store's spec with these fields of spec.gateway."""
     return {"gateway": {"port": 80, **values}}
 
@@ -64,8 +64,8 @@ def gateway(**values):
 @pytest.mark.parametrize(
     ("kind", "spec", "path"),
     [
-        (STORE, gateway(dashboardEnabled=True), "gateway.dashboardEnabled"),
-        (STORE, gateway(dashboardEnabled=False), "gateway.dashboardEnabled"),
+        (STORE, spec_with_gateway(dashboardEnabled=True), "gateway.dashboardEnabled"),
+        (STORE, spec_with_gateway(dashboardEnabled=False), "gateway.dashboardEnabled"),
         (STORE, {"dataPool": OUTRANKED}, "dataPool.compressionMode"),
         (FILES, {"dataPools": [{**POOL, "enableRBDStats": True}]}, "dataPools[].enableRBDStats"),
         (FILES, {"metadataPool": OUTRANKED}, "metadataPool.compressionMode"),
@@ -74,36 +74,36 @@ def gateway(**values):
     ],
 )
 def test_a_field_without_effect_is_named_once(kind, spec, path, platform):
-    assert warnings(kind, spec, platform).count(f"spec.{path}") == 1
+    assert warning_text(kind, spec, platform).count(f"spec.{path}") == 1
 
 
 @pytest.mark.parametrize(
     ("kind", "spec"),
     [
         (FILES, metadata_server_fields(priorityClassName="high")),
-        (STORE, gateway(priorityClassName="high")),
+        (STORE, spec_with_gateway(priorityClassName="high")),
     ],
 )
 def test_a_field_for_pods_is_named_only_on_hosts(kind, spec):
-    assert "priorityClassName" in warnings(kind, spec, Platform.HOSTS)
-    assert "priorityClassName" not in warnings(kind, spec, Platform.KUBERNETES)
+    assert "priorityClassName" in warning_text(kind, spec, Platform.HOSTS)
+    assert "priorityClassName" not in warning_text(kind, spec, Platform.KUBERNETES)
 
 
 # A bucket claim is valid only together with its StorageClass. The bucket tests parse both.
 @pytest.mark.parametrize("kind", [kind for kind in KINDS if kind != "ObjectBucketClaim"])
 def test_a_plain_object_gets_no_warning(kind):
-    assert "does not act on" not in warnings(kind, {}, Platform.HOSTS)
+    assert "does not act on" not in warning_text(kind, {}, Platform.HOSTS)
 
 
-def sections(annotation):
+def nested_models(annotation):
     """Yield the pydantic models inside a type annotation, such as `tuple[Model, ...] | None`."""
     if hasattr(annotation, "model_fields"):
         yield annotation
     for argument in getattr(annotation, "__args__", ()):
-        yield from sections(argument)
+        yield from nested_models(argument)
 
 
-def having(model, path):
+def model_with_field(model, path):
     """Return an unvalidated `model` in which only the field at `path` is set."""
     head, _, rest = path.partition(".")
     model_fields = model.model_fields
@@ -112,7 +112,11 @@ def having(model, path):
         for field_name in model_fields
         if model_fields[field_name].alias == head.removesuffix("[]")
     )
-    value = having(next(sections(model_fields[name].annotation)), rest) if rest else "set"
+    value = (
+        model_with_field(next(nested_models(model_fields[name].annotation)), rest)
+        if rest
+        else "set"
+    )
     required = {
         field_name: "" for field_name in model_fields if model_fields[field_name].is_required()
     }
@@ -128,7 +132,7 @@ def test_every_field_is_either_in_the_table_or_named(kind, platform):
         planner_warns = any(
             f"{path}.".startswith(f"{prefix}.".replace("[]", "")) for prefix in table.in_plan
         )
-        warned_paths = table.unsupported(having(kind.spec, field.path), platform)
+        warned_paths = table.unsupported(model_with_field(kind.spec, field.path), platform)
         assert bool(warned_paths) != (planner_warns or table.acts_on(field.path, platform)), (
             field.path
         )

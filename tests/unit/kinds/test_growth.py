@@ -95,7 +95,7 @@ def lines_run(work):
     return counts
 
 
-def squares(prepare):
+def superlinear_lines(prepare):
     """Return the lines whose count grows more than twice as fast as the input."""
     few, many = (lines_run(prepare(number)) for number in (FEW, MANY))
     return sorted(line for line in many if many[line] > 2 * MANY / FEW * max(few[line], FEW))
@@ -181,7 +181,7 @@ def test_reading():
         texts = manifest_files(number)
         return lambda: parse_files(texts, source="all", kinds=CHILDREN)
 
-    assert squares(prepare) == []
+    assert superlinear_lines(prepare) == []
 
 
 @pytest.mark.parametrize("entry", [{"nmae": "a"}, {"deviceFilter": 1}, {"deviceFilter": "^sd"}])
@@ -193,7 +193,7 @@ def test_reading_a_long_list_with_or_without_mistakes(entry):
         with suppress(SpecError):
             parse_files({"a": text}, source="a")
 
-    assert squares(lambda number: lambda: read(number)) == []
+    assert superlinear_lines(lambda number: lambda: read(number)) == []
 
 
 @pytest.mark.parametrize("platform", Platform)
@@ -225,7 +225,7 @@ def test_planning(platform, exist):
 
         return work
 
-    assert squares(prepare) == []
+    assert superlinear_lines(prepare) == []
 
 
 def test_the_status_of_many_objects_that_are_not_ready():
@@ -253,4 +253,4 @@ def test_the_status_of_many_objects_that_are_not_ready():
             for child in wanted.children
         ]
 
-    assert squares(prepare) == []
+    assert superlinear_lines(prepare) == []

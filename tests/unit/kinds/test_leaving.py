@@ -32,35 +32,40 @@ MADE = {"CephFilesystemSubVolumeGroup/files/team-a": "5e-0"}
 KNOWN = Layout(admin_host=HostName("store-a"))
 
 
-def wanted(*children):
+def cluster_with_resources(*children):
     """Return a CephCluster with these resources."""
     return Objects(cluster=make_ceph_cluster(), children=children)
 
 
-def names(children):
+def resource_labels(children):
     """Return the label of each resource, such as `CephBlockPool/images`."""
     return [leaving.label(child) for child in children]
 
 
 def test_only_what_was_made_here_is_told_to_be_deletable():
     """IMAGES is tagged for the resource `images`, so a pool named `theirs` does not count."""
-    assert names(
+    assert resource_labels(
         leaving.created_resources(pool_facts(OURS, replace(IMAGES_POOL, id=2, name="theirs")))
     ) == ["CephBlockPool/images"]
-    assert names(leaving.created_resources(facts_with_filesystem(made=MADE, pools=()))) == [
-        "CephFilesystemSubVolumeGroup/files/team-a"
-    ]
+    assert resource_labels(
+        leaving.created_resources(facts_with_filesystem(made=MADE, pools=()))
+    ) == ["CephFilesystemSubVolumeGroup/files/team-a"]
 
 
 def test_an_object_of_the_manifest_gets_no_notice():
     cluster_facts = facts_with_filesystem(made=MADE, pools=())
     assert (
         plan_of_planner(
-            leaving.report_unlisted, wanted(make_subvolume_group()), cluster_facts, KNOWN
+            leaving.report_unlisted,
+            cluster_with_resources(make_subvolume_group()),
+            cluster_facts,
+            KNOWN,
         ).notices
         == ()
     )
-    (notice,) = plan_of_planner(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
+    (notice,) = plan_of_planner(
+        leaving.report_unlisted, cluster_with_resources(), cluster_facts, KNOWN
+    ).notices
     assert notice.code == "NotInManifest"
 
 
@@ -69,7 +74,10 @@ def test_in_kubernetes_users_delete_objects_themselves():
     pods = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     assert (
         plan_of_planner(
-            leaving.report_unlisted, wanted(), replace(cluster_facts, hosts=pods), KNOWN
+            leaving.report_unlisted,
+            cluster_with_resources(),
+            replace(cluster_facts, hosts=pods),
+            KNOWN,
         ).notices
         == ()
     )
@@ -88,7 +96,9 @@ def test_without_a_quorum_nothing_is_deleted_and_the_plan_says_why():
 @pytest.mark.parametrize("size", [0, 3 * 1024**3])
 def test_the_plan_says_how_much_data_is_lost(size):
     cluster_facts = pool_facts(replace(OURS, stored=size))
-    plan = deletion_plan(leaving.created_resources(cluster_facts), wanted(), cluster_facts, KNOWN)
+    plan = deletion_plan(
+        leaving.created_resources(cluster_facts), cluster_with_resources(), cluster_facts, KNOWN
+    )
     (change,) = plan.changes
     assert change.reason == ("3.0 GiB of data are lost" if size else "it has no data")
 
@@ -97,7 +107,7 @@ def test_a_group_is_deleted_alone():
     cluster_facts = facts_with_filesystem(made=MADE, pools=())
     plan = deletion_plan(
         [make_subvolume_group()],
-        wanted(FILESYSTEM_RESOURCE, make_subvolume_group()),
+        cluster_with_resources(FILESYSTEM_RESOURCE, make_subvolume_group()),
         cluster_facts,
         KNOWN,
     )
@@ -117,5 +127,7 @@ def test_what_needs_others_goes_first():
 
 def test_several_that_have_left_are_one_notice_with_one_command():
     cluster_facts = pool_facts(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
-    (notice,) = plan_of_planner(leaving.report_unlisted, wanted(), cluster_facts, KNOWN).notices
+    (notice,) = plan_of_planner(
+        leaving.report_unlisted, cluster_with_resources(), cluster_facts, KNOWN
+    ).notices
     assert "`orchestrator delete CephBlockPool/images CephBlockPool/more`" in notice.message

@@ -34,43 +34,43 @@ CONSENT = {"ceph-orchestrator/take-over": "yes-change-its-settings"}
 TWO = {"replicated": {"size": 2}}
 
 
-def pool(**spec):
+def make_pool(**spec):
     """Return the CephBlockPool `images` with these spec fields."""
     pool_spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec})
     return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=pool_spec)
 
 
-def seen(found, **view):
+def with_ceph_state(found, **view):
     """Return the facts `found` with other values for what Ceph reports."""
     return replace(found, cluster=replace(found.cluster, **view))
 
 
-def noted(found, owner=""):
+def with_owner_tags(found, owner=""):
     """Return the facts `found` with this owner tag on every pool, and without our markers."""
     tagged_pools = tuple(replace(pool, owner=owner) for pool in found.cluster.pools or ())
-    return seen(found, pools=tagged_pools, made={})
+    return with_ceph_state(found, pools=tagged_pools, made={})
 
 
-def planned(child, found, *others):
+def plan_resource(child, found, *others):
     """Plan the resource `child`, beside `others`, against the facts `found`."""
     return KINDS[child.key.kind].plan(
         Objects(cluster=make_ceph_cluster(), children=(*others, child)), found
     )
 
 
-def deleted(child, found):
+def plan_deletion(child, found):
     """Return the plan for deleting `child` in Kubernetes, given the facts `found`."""
     nodes = {name: replace(host, pods=True) for name, host in found.hosts.items()}
     return KINDS[child.key.kind].remove(child, replace(found, hosts=nodes))
 
 
-POOL = noted(pools.pool_facts(pools.IMAGES_POOL))
-FILES = noted(files.facts_with_filesystem(*files.BOTH_MDS))
-STORE = noted(stores.store_facts(*stores.STORE_POOLS))
-CLIENT = noted(clients.facts_with_users(clients.GLANCE_USER, owned=()))
+POOL = with_owner_tags(pools.pool_facts(pools.IMAGES_POOL))
+FILES = with_owner_tags(files.facts_with_filesystem(*files.BOTH_MDS))
+STORE = with_owner_tags(stores.store_facts(*stores.STORE_POOLS))
+CLIENT = with_owner_tags(clients.facts_with_users(clients.GLANCE_USER, owned=()))
 DIFFERING = {
-    "2 replicas instead of 3": (pool(**TWO), POOL),
-    "failure domain host": (pool(failureDomain="osd"), POOL),
+    "2 replicas instead of 3": (make_pool(**TWO), POOL),
+    "failure domain host": (make_pool(failureDomain="osd"), POOL),
     "max_mds": (files.make_filesystem(metadataServer={"activeCount": 2}), FILES),
     "size of pool files-data0": (files.make_filesystem(dataPools=[TWO]), FILES),
     "buckets.data": (
@@ -84,73 +84,81 @@ DIFFERING = {
 @pytest.mark.parametrize("difference", DIFFERING)
 def test_a_difference_blocks_until_the_annotation_allows_it(difference):
     child, cluster_facts = DIFFERING[difference]
-    plan = planned(child, cluster_facts)
+    plan = plan_resource(child, cluster_facts)
     assert (plan.changes, plan.roles, files.reason_codes(plan.blocked)) == (
         (),
         {},
         ["TakeoverRefused"],
     )
     assert difference in plan.blocked[0].message
-    plan = planned(replace(child, annotations=CONSENT), cluster_facts)
+    plan = plan_resource(replace(child, annotations=CONSENT), cluster_facts)
     assert (bool(plan.changes), plan.blocked) == (True, ())
 
 
 @pytest.mark.parametrize("difference", DIFFERING)
 def test_deleting_a_blocked_object_deletes_nothing(difference):
-    plan = deleted(*DIFFERING[difference])
+    plan = plan_deletion(*DIFFERING[difference])
     assert (plan.changes, plan.blocked) == ((), ())
 
 
 def test_a_pool_that_agrees_is_taken_over_and_later_edits_apply():
-    (entry,) = planned(pool(), POOL).roles["pools"]["pools_wanted"]
+    (entry,) = plan_resource(make_pool(), POOL).roles["pools"]["pools_wanted"]
     assert entry["owner"] == "CephBlockPool=images=taken"
-    taken = noted(POOL, entry["owner"])
-    assert (planned(pool(), taken).changes, leaving.created_resources(taken)) == ((), ())
-    (edit,) = planned(pool(**TWO), taken).roles["pools"]["pools_wanted"]
+    taken = with_owner_tags(POOL, entry["owner"])
+    assert (plan_resource(make_pool(), taken).changes, leaving.created_resources(taken)) == ((), ())
+    (edit,) = plan_resource(make_pool(**TWO), taken).roles["pools"]["pools_wanted"]
     assert (edit["size"], edit["owner"]) == (2, entry["owner"])
 
 
 def test_the_pools_of_ceph_itself_need_no_takeover():
-    cluster_facts = noted(
+    cluster_facts = with_owner_tags(
         pools.pool_facts(replace(pools.IMAGES_POOL, name=".mgr", applications=("mgr",)))
     )
-    assert files.change_lines(planned(pool(name=".mgr", **TWO), cluster_facts)) == [
+    assert files.change_lines(plan_resource(make_pool(name=".mgr", **TWO), cluster_facts)) == [
         "set size of pool .mgr"
     ]
 
 
 def test_an_interrupted_creation_is_ours_and_is_finished():
-    cluster_facts = seen(POOL, made={"NewPool/images": "CephBlockPool=images"})
-    for child in (pool(), pool(**TWO)):
-        (entry,) = planned(child, cluster_facts).roles["pools"]["pools_wanted"]
+    cluster_facts = with_ceph_state(POOL, made={"NewPool/images": "CephBlockPool=images"})
+    for child in (make_pool(), make_pool(**TWO)):
+        (entry,) = plan_resource(child, cluster_facts).roles["pools"]["pools_wanted"]
         assert entry["owner"] == "CephBlockPool=images"
     assert len(leaving.created_resources(cluster_facts)) == 1
 
 
 def test_a_filesystem_without_described_pools_is_recorded():
     child = files.make_filesystem(dataPools=[])
-    (entry,) = planned(child, FILES).roles["filesystems"]["filesystems_wanted"]
+    (entry,) = plan_resource(child, FILES).roles["filesystems"]["filesystems_wanted"]
     assert entry["taken_over"] is True
-    assert planned(child, seen(FILES, made={"CephFilesystem/files": "taken-0"})).changes == ()
+    assert (
+        plan_resource(
+            child, with_ceph_state(FILES, made={"CephFilesystem/files": "taken-0"})
+        ).changes
+        == ()
+    )
 
 
 def test_a_client_that_agrees_is_recorded():
-    (entry,) = planned(clients.make_client(), CLIENT).roles["clients"]["clients_wanted"]
+    (entry,) = plan_resource(clients.make_client(), CLIENT).roles["clients"]["clients_wanted"]
     assert entry["taken_over"] is True
-    taken = seen(CLIENT, made={"CephClient/client.glance": "taken-sha256:1"})
-    assert (planned(clients.make_client(), taken).changes, leaving.created_resources(taken)) == (
+    taken = with_ceph_state(CLIENT, made={"CephClient/client.glance": "taken-sha256:1"})
+    assert (
+        plan_resource(clients.make_client(), taken).changes,
+        leaving.created_resources(taken),
+    ) == (
         (),
         (),
     )
-    assert planned(clients.make_client(caps={"mon": "allow r"}), taken).changes
+    assert plan_resource(clients.make_client(caps={"mon": "allow r"}), taken).changes
 
 
 def test_a_user_that_was_taken_over_was_not_made_here():
     text = f"taken-{users.module_input(user_alice())['record']}-{META_POOL.id}"
-    cluster_facts = seen(STORE, made={"CephObjectStoreUser/objects/alice": text})
+    cluster_facts = with_ceph_state(STORE, made={"CephObjectStoreUser/objects/alice": text})
     assert leaving.created_resources(cluster_facts) == ()
     store = stores.make_store("objects", stores.MINIMAL_STORE_SPEC)
-    assert planned(user_alice(), cluster_facts, store).changes == ()
+    assert plan_resource(user_alice(), cluster_facts, store).changes == ()
 
 
 def test_the_group_csi_comes_with_our_filesystem():
@@ -159,30 +167,30 @@ def test_the_group_csi_comes_with_our_filesystem():
         make_subvolume_group(), spec=make_subvolume_group().spec.model_copy(update={"name": "csi"})
     )
     for owner, ours in (("CephFilesystem=files", True), ("", False)):
-        roles = planned(child, noted(FILES, owner)).roles
+        roles = plan_resource(child, with_owner_tags(FILES, owner)).roles
         assert roles["subvolume_groups"]["subvolume_groups_wanted"][0].get("ours", False) is ours
 
 
 def test_without_its_filesystem_a_pool_goes_only_if_it_is_empty_or_ours():
-    cluster_facts = seen(FILES, filesystems=(), df={"pools": {"files-data0": 7}})
+    cluster_facts = with_ceph_state(FILES, filesystems=(), df={"pools": {"files-data0": 7}})
     for owner, gone in (
         ("", []),
         ("CephFilesystem=files=taken", ["files-metadata"]),
         ("CephFilesystem=files", ["files-metadata", "files-data0"]),
     ):
-        roles = deleted(files.make_filesystem(), noted(cluster_facts, owner)).roles
+        roles = plan_deletion(files.make_filesystem(), with_owner_tags(cluster_facts, owner)).roles
         assert roles["filesystems"]["filesystems_removed"][0]["pools"] == gone
 
 
 def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
     """Only two of the store's pools are left. The one with data was taken over, so it stays."""
     data = "objects.rgw.buckets.data"
-    cluster_facts = noted(
+    cluster_facts = with_owner_tags(
         stores.store_facts(*stores.STORE_POOLS[-2:]), "CephObjectStore=objects=taken"
     )
-    plan = deleted(
+    plan = plan_deletion(
         stores.make_store("objects", stores.MINIMAL_STORE_SPEC),
-        seen(cluster_facts, df={"pools": {data: 7}}),
+        with_ceph_state(cluster_facts, df={"pools": {data: 7}}),
     )
     gone = plan.roles["object_stores"]["object_stores_removed"][0]["pools"]
     assert (data in gone, "objects.rgw.otp" in gone) == (False, True)
@@ -191,7 +199,7 @@ def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
 @pytest.mark.parametrize(
     ("child", "found", "checks"),
     [
-        (pool(**TWO), POOL, {}),
+        (make_pool(**TWO), POOL, {}),
         (
             files.make_filesystem(),
             FILES,
@@ -207,14 +215,16 @@ def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
 )
 def test_what_was_not_taken_over_is_checked_and_left_with_a_word(child, found, checks):
     """Deleting such a resource removes nothing from Ceph, and a warning says so."""
-    plan = deleted(child, found)
+    plan = plan_deletion(child, found)
     assert (plan.roles, plan.checks) == ({}, checks)
     assert [notice.code for notice in plan.notices] == ["LeftInCeph"]
 
 
 def test_the_keys_of_a_user_that_was_not_taken_over_are_said_to_stay_valid():
     key = ObjectKey("CephObjectStoreUser", "rook-ceph", "alice")
-    (notice,) = deleted(Child(key=key, spec=ObjectStoreUserSpec(store="objects")), STORE).notices
+    (notice,) = plan_deletion(
+        Child(key=key, spec=ObjectStoreUserSpec(store="objects")), STORE
+    ).notices
     assert notice.message.endswith(
         "its keys stay valid. To revoke them, run "
         "`radosgw-admin user suspend --uid alice --rgw-zone objects`"

@@ -20,7 +20,7 @@ from tests.unit.kinds.test_growth import facts_with_objects, manifest_files
 SHARED = {"pool .nfs", "mgr module nfs", "pool .rgw.root"}
 
 
-def described(platform):
+def two_of_each_kind(platform):
     """Return the parsed resources, two of each kind."""
     manifest = parse_files(manifest_files(2), source="all", kinds=CHILDREN, platform=platform)
     return Objects(cluster=manifest.cluster, children=manifest.children)
@@ -35,7 +35,7 @@ def own_plans(wanted, facts):
 @pytest.mark.parametrize("existing", [0, 2])
 def test_every_kind_names_the_resource_of_each_line(platform, existing):
     facts = facts_with_objects(existing, pods=platform is Platform.KUBERNETES)
-    plans = all_resources.plan_each_kind(described(platform), facts)
+    plans = all_resources.plan_each_kind(two_of_each_kind(platform), facts)
     for kind, plan in zip(CHILDREN, plans, strict=True):
         assert all(isinstance(change.subject, Subject) for change in plan.changes)
         changes_and_reasons = (*plan.changes, *plan.later, *plan.blocked, *plan.notices)
@@ -49,7 +49,7 @@ def test_every_kind_names_the_resource_of_each_line(platform, existing):
 
 
 def test_what_holds_up_several_resources_is_told_to_each():
-    wanted, facts = described(Platform.HOSTS), facts_with_objects(0, pods=False)
+    wanted, facts = two_of_each_kind(Platform.HOSTS), facts_with_objects(0, pods=False)
     plans_by_resource = own_plans(wanted, replace(facts, cluster=replace(facts.cluster, osds=())))
     for kind in ("CephBlockPool", "CephFilesystem", "CephObjectStore"):
         for child in wanted.of(kind):
@@ -57,7 +57,7 @@ def test_what_holds_up_several_resources_is_told_to_each():
 
 
 def test_two_resources_for_one_pool_both_wait_for_it():
-    wanted = described(Platform.HOSTS)
+    wanted = two_of_each_kind(Platform.HOSTS)
     first, second = wanted.of("CephBlockPool")
     twin = replace(second, spec=second.spec.model_copy(update={"name": "n0"}))
     plans_by_resource = own_plans(

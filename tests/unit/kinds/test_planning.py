@@ -35,13 +35,13 @@ LAYOUT = Layout(fsid=facts.OUR_FSID, mons=facts.MONS, admin_host=ADMIN)
 WAITS = Reason(code="Waits", message="for a pool")
 
 
-def wanted(*names, kind="CephBlockPool"):
+def cluster_with_resources(*names, kind="CephBlockPool"):
     """Return a CephCluster with resources of this kind, which have these names and no spec."""
     children = tuple(Child(key=ObjectKey(kind, "rook-ceph", name), spec=None) for name in names)
     return Objects(cluster=make_ceph_cluster(), children=children)
 
 
-def kind(role, subject):
+def fake_kind(role, subject):
     """Return a fake kind whose plan has one change and one blocked object."""
     change = Change(action=Action.CREATE, subject=subject, reason="it is missing")
 
@@ -56,10 +56,15 @@ def kind(role, subject):
 
 
 def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
-    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("clients", "B")])
+    monkeypatch.setattr(
+        all_resources, "CHILDREN", [fake_kind("pools", "A"), fake_kind("clients", "B")]
+    )
     objects = Objects(
         cluster=make_ceph_cluster(),
-        children=(*wanted("a", kind="A").children, *wanted("b", kind="B").children),
+        children=(
+            *cluster_with_resources("a", kind="A").children,
+            *cluster_with_resources("b", kind="B").children,
+        ),
     )
     plan = plan_of_planner(all_resources.propose, objects, FACTS, LAYOUT)
 
@@ -71,8 +76,13 @@ def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
 
 
 def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
-    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
-    both = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
+    monkeypatch.setattr(
+        all_resources, "CHILDREN", [fake_kind("pools", "A"), fake_kind("pools", "B")]
+    )
+    both = (
+        *cluster_with_resources("a", kind="A").children,
+        *cluster_with_resources("b", kind="B").children,
+    )
     plan = plan_of_planner(
         all_resources.propose, Objects(cluster=make_ceph_cluster(), children=both), FACTS, LAYOUT
     )
@@ -86,7 +96,10 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
         return replace(pools.BLOCK_POOL, name=name, plan=lambda _wanted, _facts: work)
 
     monkeypatch.setattr(all_resources, "CHILDREN", [planned("A"), planned("B")])
-    children = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
+    children = (
+        *cluster_with_resources("a", kind="A").children,
+        *cluster_with_resources("b", kind="B").children,
+    )
     plan = plan_of_planner(
         all_resources.propose,
         Objects(cluster=make_ceph_cluster(), children=children),
@@ -97,9 +110,9 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
 
 
 def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
-    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "CephBlockPool")])
+    monkeypatch.setattr(all_resources, "CHILDREN", [fake_kind("pools", "CephBlockPool")])
     plan = plan_of_planner(
-        all_resources.propose, wanted("a"), FACTS, replace(LAYOUT, admin_host=None)
+        all_resources.propose, cluster_with_resources("a"), FACTS, replace(LAYOUT, admin_host=None)
     )
     assert plan.steps == ()
 
@@ -112,8 +125,11 @@ def test_no_kind_stands_in_the_table_twice(what):
 
 @pytest.mark.parametrize("restarts_osds", [False, True])
 def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, restarts_osds):
-    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "Pool")])
-    objects, outlook = wanted("a", kind="Pool"), Outlook(restarts_osds=restarts_osds)
+    monkeypatch.setattr(all_resources, "CHILDREN", [fake_kind("pools", "Pool")])
+    objects, outlook = (
+        cluster_with_resources("a", kind="Pool"),
+        Outlook(restarts_osds=restarts_osds),
+    )
     (step,) = plan_of_planner(all_resources.propose, objects, FACTS, LAYOUT, outlook).steps
     assert step.roles == {"pools": {"pools_wanted": ["a"]}}
     assert step.phase > Phase.OSDS

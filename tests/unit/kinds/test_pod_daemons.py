@@ -21,21 +21,21 @@ from tests.fakes.facts import daemon, healthy_cluster, host, with_changes
 KEY = ObjectKey("CephFilesystem", "rook-ceph", "files")
 
 
-def owner(**given):
+def filesystem_owner(**given):
     """Return the description of a CephFilesystem with these fields of metadataServer."""
     server = MetadataServer.model_validate({"activeCount": 1, **given})
     return pod_daemons.describe_owner(Child(key=KEY, spec=None, uid="u-7"), server, 1)
 
 
-def wanted(**given):
+def mds_description(**given):
     """Return the description of the daemon mds.files-a, which that filesystem owns."""
-    return pod_daemons.describe_daemon(DaemonType.MDS, "files-a", object=owner(**given))
+    return pod_daemons.describe_daemon(DaemonType.MDS, "files-a", object=filesystem_owner(**given))
 
 
 def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
     """Only pod settings that are not empty reach the description: here `resources`."""
     resources = {"limits": {"memory": "4Gi"}}
-    assert owner(resources=resources, labels={}, activeStandby=True) == {
+    assert filesystem_owner(resources=resources, labels={}, activeStandby=True) == {
         "kind": "CephFilesystem",
         "name": "files",
         "uid": "u-7",
@@ -48,7 +48,7 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
     ("found", "change"),
     [
         (None, "create mds.files-a: one is wanted"),
-        ({"record": wanted()["record"]}, None),
+        ({"record": mds_description()["record"]}, None),
         ({"record": "old"}, "update mds.files-a: staying 1 (earlier settings unknown)"),
         ({"record": "old", "drifted": ("x was edited",)}, "repair mds.files-a: x was edited"),
     ],
@@ -59,7 +59,7 @@ def test_a_daemon_is_made_and_repaired(found, change):
     facts = with_changes(
         healthy_cluster(), replace(host("node-9"), pods=True, daemons=existing_daemons)
     )
-    changes = pod_daemons.plan_change(DaemonType.MDS, wanted(), facts, "one is wanted")
+    changes = pod_daemons.plan_change(DaemonType.MDS, mds_description(), facts, "one is wanted")
     change_texts = [
         f"{planned_change.action} {planned_change.subject}: {planned_change.reason}"
         for planned_change in changes

@@ -86,7 +86,7 @@ def plan_of(manifest, view):
 
 
 @cache
-def running(kind, pods):
+def facts_with_running_daemons(kind, pods):
     """Return the facts in which the daemons run with the first manifest of `EDITS`."""
     view = on_hosts.store_facts(programs=(*facts.CEPH_PROGRAMS, *PROGRAMS))
     view = facts.with_changes(view, *(replace(host, pods=pods) for host in view.hosts.values()))
@@ -119,7 +119,7 @@ def waiting_messages(plan):
 @pytest.mark.parametrize("kind", EDITS)
 def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
     (manifest, edit), (directive, words) = EDITS[kind], CAUSES[cause]
-    view = running(kind, pods)
+    view = facts_with_running_daemons(kind, pods)
     view = view.with_directives(
         {(host.name, daemon.name): directive for host, daemon in view.daemons(kind)}
     )
@@ -134,7 +134,7 @@ def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
 
 @pytest.mark.parametrize("kind", EDITS)
 def test_an_edit_of_pods_says_that_it_waits_for_the_osds_upgrade(kind, monkeypatch):
-    (manifest, edit), view = EDITS[kind], running(kind, pods=True)
+    (manifest, edit), view = EDITS[kind], facts_with_running_daemons(kind, pods=True)
     monkeypatch.setattr(directives, "core_daemons_differ_from_image", lambda _facts: True)
     plan = plan_of(merge_patched(manifest, {"spec": edit}), view)
     assert not [change for change in plan.changes if change.stops]

@@ -27,7 +27,7 @@ STUCK = replace(WORKING, health=Health.STUCK, last_copy="", why="the peer is off
 BEFORE = replicated.into_status({}, [WORKING], NOW)
 
 
-def verdict(status):
+def replicating_condition(status):
     """Return the status and reason of the condition `Replicating`."""
     condition = condition_times.find_condition(status, "Replicating")
     return condition.get("status"), condition.get("reason")
@@ -36,8 +36,8 @@ def verdict(status):
 def test_a_peer_that_is_off_keeps_the_time_of_its_last_copy():
     status = replicated.into_status(BEFORE, [STUCK], NOW)
 
-    assert verdict(BEFORE) == ("True", "ReplicationWorks")
-    assert verdict(status) == ("False", "ReplicationStuck")
+    assert replicating_condition(BEFORE) == ("True", "ReplicationWorks")
+    assert replicating_condition(status) == ("False", "ReplicationStuck")
     assert status["replication"] == [
         {
             "kind": "CephBlockPool",
@@ -51,7 +51,10 @@ def test_a_peer_that_is_off_keeps_the_time_of_its_last_copy():
 
 
 def test_a_silent_cluster_is_unknown_and_ended_replication_leaves_nothing():
-    assert verdict(replicated.into_status(BEFORE, None, NOW)) == ("Unknown", "ReplicationUnknown")
+    assert replicating_condition(replicated.into_status(BEFORE, None, NOW)) == (
+        "Unknown",
+        "ReplicationUnknown",
+    )
     assert replicated.into_status(BEFORE, (), NOW) == {"conditions": []}
 
 
@@ -64,8 +67,12 @@ def test_a_stuck_object_stays_ready_and_says_so():
     status = states.build_status(state, {}, 1, NOW)
     ended = states.build_status(replace(state, replications=()), status, 1, NOW)
 
-    assert (status["phase"], *verdict(status)) == ("Ready", "False", "ReplicationStuck")
-    assert verdict(ended) == (None, None)
+    assert (status["phase"], *replicating_condition(status)) == (
+        "Ready",
+        "False",
+        "ReplicationStuck",
+    )
+    assert replicating_condition(ended) == (None, None)
 
 
 def test_the_table_shows_the_age():

@@ -30,12 +30,12 @@ def make_pool(name):
     return Child(key=ObjectKey("CephBlockPool", "rook-ceph", name), spec=spec)
 
 
-def failed(*causes, message="the text of the whole run"):
+def task_failures(*causes, message="the text of the whole run"):
     """Return the failures of a run in which one task failed for these causes."""
     return (Failure(host=HostName("n1"), task="Keep the pools", message=message, causes=causes),)
 
 
-def judged(name, found, failures=()):
+def pool_state_after_run(name, found, failures=()):
     """Return the state of pool `name` after a run that ended with the facts `found`."""
     wanted = Objects(
         cluster=make_ceph_cluster(), children=(make_pool("images"), make_pool("other"))
@@ -51,11 +51,11 @@ def test_an_object_is_ready_although_another_one_failed():
     pool = Pool(
         id=7, name="images", rule="images", applications=("rbd",), owner="CephBlockPool=images"
     )
-    failures = failed(Cause("pool other", "Failed", "no such rule"))
-    ready = judged("images", pool_facts(pool), failures)
+    failures = task_failures(Cause("pool other", "Failed", "no such rule"))
+    ready = pool_state_after_run("images", pool_facts(pool), failures)
     assert (ready.phase, ready.fields["poolID"]) == (Phase.READY, 7)
 
-    other = judged("other", pool_facts(pool), failures)
+    other = pool_state_after_run("other", pool_facts(pool), failures)
     assert (other.phase, other.message) == (Phase.FAILURE, "pool other: no such rule")
 
 
@@ -76,20 +76,29 @@ def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
 
 
 def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
-    both = failed(Cause("pool images", "Failed", "no"), Cause("pool other", "Failed", "a; b"))
-    assert judged("other", pool_facts(), both).message == "pool other: a; b"
-    assert (
-        judged("other", pool_facts(), failed(message="no mon answers")).message == "no mon answers"
+    both = task_failures(
+        Cause("pool images", "Failed", "no"), Cause("pool other", "Failed", "a; b")
     )
-    assert "create pool other is still needed" in judged("other", pool_facts()).message
+    assert pool_state_after_run("other", pool_facts(), both).message == "pool other: a; b"
+    assert (
+        pool_state_after_run("other", pool_facts(), task_failures(message="no mon answers")).message
+        == "no mon answers"
+    )
+    assert (
+        "create pool other is still needed" in pool_state_after_run("other", pool_facts()).message
+    )
 
 
 def test_nobody_reads_the_error_of_another_object_and_no_error_is_lost():
     """An error is hidden if another resource owns the failed pool, and shown if none does."""
-    others = failed(Cause("pool images", "Failed", "no"))
-    assert "failed at another resource" in judged("other", pool_facts(), others).message
-    nobodys = failed(Cause("pool .mgr", "Failed", "no"))
-    assert judged("other", pool_facts(), nobodys).message == "the text of the whole run"
+    others = task_failures(Cause("pool images", "Failed", "no"))
+    assert (
+        "failed at another resource" in pool_state_after_run("other", pool_facts(), others).message
+    )
+    nobodys = task_failures(Cause("pool .mgr", "Failed", "no"))
+    assert (
+        pool_state_after_run("other", pool_facts(), nobodys).message == "the text of the whole run"
+    )
 
 
 def test_a_status_is_only_changed_by_another_state():
@@ -118,12 +127,12 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
         Cause("pool images", "Failed", "is not empty"),
     ):
         assert not states.state_after_removal(
-            BLOCK_POOL, make_pool("images"), pool_facts(pool), failed(cause)
+            BLOCK_POOL, make_pool("images"), pool_facts(pool), task_failures(cause)
         ).held
 
     cause, text = Cause("pool images", "NotEmpty", "any words"), "pool images: any words"
     state = states.state_after_removal(
-        BLOCK_POOL, make_pool("images"), pool_facts(pool), failed(cause)
+        BLOCK_POOL, make_pool("images"), pool_facts(pool), task_failures(cause)
     )
     assert state
     assert state.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)

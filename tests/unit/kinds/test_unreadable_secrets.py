@@ -37,14 +37,14 @@ def with_unreadable(seen, name, cause=FAILS):
     return facts.with_changes(seen, *hosts)
 
 
-def resource(kind, name, **spec):
+def make_manifest(kind, name, **spec):
     metadata = {"name": name, "namespace": "rook-ceph"}
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
 def store_manifest(**gateway):
     """Return the manifest of the object store s3 with these gateway settings."""
-    return resource("CephObjectStore", "s3", **POOLS, gateway={"port": 80, **gateway})
+    return make_manifest("CephObjectStore", "s3", **POOLS, gateway={"port": 80, **gateway})
 
 
 def make_objects(*documents, annotations=(), **spec):
@@ -55,7 +55,7 @@ def make_objects(*documents, annotations=(), **spec):
 
 MOUNT = {"subPath": "a", "volumeSource": {"secret": {"secretName": "mine", "optional": True}}}
 KEYS = ({"accessKeyRef": OPTIONAL, "secretKeyRef": OPTIONAL},)
-USER = resource("CephObjectStoreUser", "u", store="s3", keys=KEYS)
+USER = make_manifest("CephObjectStoreUser", "u", store="s3", keys=KEYS)
 KAFKA = {"kafka": {"uri": "kafka://k:9093", "useSSL": True, "passwordSecretRef": OPTIONAL}}
 TOPIC = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph", "endpoint": KAFKA}
 # For each use: the Secret's name, the desired state, and the subject of the change that waits.
@@ -95,12 +95,14 @@ USES = {
     "user": ("mine", make_objects(store_manifest(), USER), "user u"),
     "topic": (
         "mine",
-        make_objects(store_manifest(), resource("CephBucketTopic", "t", **TOPIC)),
+        make_objects(store_manifest(), make_manifest("CephBucketTopic", "t", **TOPIC)),
         "topic",
     ),
-    "realm": ("world-keys", make_objects(resource("CephObjectRealm", "world")), "realm world"),
+    "realm": ("world-keys", make_objects(make_manifest("CephObjectRealm", "world")), "realm world"),
 }
-OTHER = sites.parse_objects([resource("CephBlockPool", "other", replicated={"size": 3})]).children
+OTHER = sites.parse_objects(
+    [make_manifest("CephBlockPool", "other", replicated={"size": 3})]
+).children
 
 
 @pytest.mark.parametrize("use", USES)

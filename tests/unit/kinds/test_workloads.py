@@ -30,7 +30,7 @@ def with_spec_fields(document, name="", **spec):
     return document | {"metadata": metadata, "spec": document["spec"] | spec}
 
 
-def text(*documents):
+def manifest_text(*documents):
     """Return a YAML file with the CephCluster and these manifests."""
     return yaml.safe_dump_all([CLUSTER, *documents])
 
@@ -44,7 +44,7 @@ def facts_with_workloads(*existing, pods=True, pools=("nvmeof",)):
 
 def parse_objects(*documents):
     """Return the desired state that is parsed from the CephCluster and these manifests."""
-    parsed = manifests.parse_text(text(*documents), kinds=CHILDREN)
+    parsed = manifests.parse_text(manifest_text(*documents), kinds=CHILDREN)
     return Objects(cluster=parsed.cluster, children=parsed.children)
 
 
@@ -72,7 +72,7 @@ def workloads_after_apply(document):
     ]
 
 
-def lines(found):
+def change_lines(found):
     """Return "ACTION NAME" for each Deployment that the plan `found` changes."""
     return [
         f"{change.action} {change.subject.removeprefix('Deployment ')}" for change in found.changes
@@ -95,12 +95,16 @@ def test_what_runs_needs_nothing(document):
 def test_gateways_restart_one_after_the_other():
     changed = with_spec_fields(GATEWAYS, image="other")
     (old_a, old_b), (new_a, _) = workloads_after_apply(GATEWAYS), workloads_after_apply(changed)
-    assert lines(plan_workloads(changed, on=facts_with_workloads(old_a, old_b))) == [f"update {A}"]
+    assert change_lines(plan_workloads(changed, on=facts_with_workloads(old_a, old_b))) == [
+        f"update {A}"
+    ]
     waiting = plan_workloads(
         changed, on=facts_with_workloads(replace(new_a, problem="it starts"), old_b)
     )
     assert (waiting.changes, [reason.transient for reason in waiting.blocked]) == ((), [True])
-    assert lines(plan_workloads(changed, on=facts_with_workloads(new_a, old_b))) == [f"update {B}"]
+    assert change_lines(plan_workloads(changed, on=facts_with_workloads(new_a, old_b))) == [
+        f"update {B}"
+    ]
 
 
 def test_a_broken_gateway_is_changed_before_a_ready_one():
@@ -109,7 +113,7 @@ def test_a_broken_gateway_is_changed_before_a_ready_one():
         with_spec_fields(GATEWAYS, image="other"),
         on=facts_with_workloads(a, replace(b, problem="no image")),
     )
-    assert lines(kind_plan) == [f"update {B}"]
+    assert change_lines(kind_plan) == [f"update {B}"]
 
 
 def test_a_marked_deployment_stays_as_it_is():
@@ -122,11 +126,14 @@ def test_a_marked_deployment_stays_as_it_is():
 
 def test_fewer_instances_and_a_deletion_remove_gateways():
     cluster_facts = facts_with_workloads(*workloads_after_apply(GATEWAYS))
-    assert lines(plan_workloads(with_spec_fields(GATEWAYS, instances=1), on=cluster_facts)) == [
-        f"remove {B}"
-    ]
+    assert change_lines(
+        plan_workloads(with_spec_fields(GATEWAYS, instances=1), on=cluster_facts)
+    ) == [f"remove {B}"]
     (child,) = parse_objects(GATEWAYS).children
-    assert lines(workloads.plan_removal(child, cluster_facts)) == [f"remove {A}", f"remove {B}"]
+    assert change_lines(workloads.plan_removal(child, cluster_facts)) == [
+        f"remove {A}",
+        f"remove {B}",
+    ]
 
 
 def test_gateways_wait_for_their_pool_and_need_a_name_for_a_service():
@@ -162,7 +169,9 @@ def test_options_and_ports_reach_the_configuration_file():
     ],
 )
 def test_wrong_gateways_are_refused(spec, words):
-    (problem,) = manifests.error_messages(text(with_spec_fields(GATEWAYS, **spec)), kinds=CHILDREN)
+    (problem,) = manifests.error_messages(
+        manifest_text(with_spec_fields(GATEWAYS, **spec)), kinds=CHILDREN
+    )
     assert words in problem
 
 
@@ -172,13 +181,13 @@ def test_the_strategy_decides_whether_the_driver_runs():
     )
     store = guides.manifests_in_page("object-stores.md")[0]
     assert plan_workloads(auto, on=facts_with_workloads()).changes == ()
-    assert lines(
+    assert change_lines(
         all_resources.plan_each_kind(parse_objects(auto, store), facts_with_workloads())[0]
     ) == ["create ceph-cosi-driver"]
     assert (
         plan_workloads(auto, on=facts_with_workloads(*workloads_after_apply(DRIVER))).changes == ()
     )
-    assert lines(
+    assert change_lines(
         plan_workloads(never, on=facts_with_workloads(*workloads_after_apply(DRIVER)))
     ) == ["remove ceph-cosi-driver"]
 
@@ -198,16 +207,20 @@ def test_a_second_driver_is_refused_and_the_running_one_stays():
 def test_a_surplus_gateway_serves_until_the_one_that_stays_does():
     changed = with_spec_fields(GATEWAYS, image="other", instances=1)
     (old_a, b), (new_a,) = workloads_after_apply(GATEWAYS), workloads_after_apply(changed)
-    assert lines(plan_workloads(changed, on=facts_with_workloads(old_a, b))) == [f"update {A}"]
+    assert change_lines(plan_workloads(changed, on=facts_with_workloads(old_a, b))) == [
+        f"update {A}"
+    ]
     assert (
-        lines(
+        change_lines(
             plan_workloads(
                 changed, on=facts_with_workloads(replace(new_a, problem="ErrImagePull"), b)
             )
         )
         == []
     )
-    assert lines(plan_workloads(changed, on=facts_with_workloads(new_a, b))) == [f"remove {B}"]
+    assert change_lines(plan_workloads(changed, on=facts_with_workloads(new_a, b))) == [
+        f"remove {B}"
+    ]
 
 
 # Former names, until the last tests that use them are renamed.

@@ -35,12 +35,12 @@ BEHIND = (
 )
 
 
-def world(**changes):
+def reported_realm(**changes):
     """Return the realm as Ceph reports it, with these fields of the zone paris replaced."""
     return replace(WORLD, zones={"paris": replace(PARIS, **changes)})
 
 
-def facts(realm):
+def facts_after_first_run(realm):
     """Return the facts after the first run, with `realm` as Ceph's report of the realm."""
     return site_facts(
         *ZONE_POOLS,
@@ -52,20 +52,20 @@ def facts(realm):
 @pytest.mark.parametrize(
     ("realm", "changed"),
     [
-        (world(), []),
+        (reported_realm(), []),
         (None, []),
-        (world(read_only=True), []),
-        (world(other_keys=True), []),
+        (reported_realm(read_only=True), []),
+        (reported_realm(other_keys=True), []),
         (Realm(exists=False), ["realm world"]),
         (replace(WORLD, groups=()), ["zone group europe"]),
         (WORLD, ["zone paris"]),
-        (world(endpoints=()), ["zone paris"]),
-        (world(has_keys=False), ["zone paris"]),
-        (world(lacks_user=True), ["zone paris"]),
+        (reported_realm(endpoints=()), ["zone paris"]),
+        (reported_realm(has_keys=False), ["zone paris"]),
+        (reported_realm(lacks_user=True), ["zone paris"]),
     ],
 )
 def test_a_change_by_hand_is_in_the_plan_although_the_record_agrees(realm, changed):
-    assert changed_subjects(plan_sites(DOCUMENTS, facts(realm))) == changed
+    assert changed_subjects(plan_sites(DOCUMENTS, facts_after_first_run(realm))) == changed
 
 
 @pytest.mark.parametrize(
@@ -86,16 +86,20 @@ def test_health_and_last_copy_follow_from_sync_status(printed, expected):
     progress = sync_status.parse(head + printed)[1]["berlin"]
     source = TypeAdapter(Source).validate_python({"zone": "berlin", **progress})
     states = zones.ZONE.replicated(
-        parse_objects(DOCUMENTS).children[2], facts(world(sources=(source,)))
+        parse_objects(DOCUMENTS).children[2],
+        facts_after_first_run(reported_realm(sources=(source,))),
     )
     assert [(state.health, state.last_copy) for state in states] == expected
 
 
 def test_a_deletion_names_the_zones_of_other_sites():
     *parents, zone = parse_objects(DOCUMENTS[:3]).children
-    reasons = {zones.REALM.remove(parent, facts(world())).changes[0].reason for parent in parents}
+    reasons = {
+        zones.REALM.remove(parent, facts_after_first_run(reported_realm())).changes[0].reason
+        for parent in parents
+    }
     assert reasons == {"this cluster forgets it; other sites keep it for berlin"}
-    (notice,) = dependents.notices(zones.ZONE, zone, facts(world()))
+    (notice,) = dependents.notices(zones.ZONE, zone, facts_after_first_run(reported_realm()))
     assert notice.message.endswith("and lose it: the peer zone berlin")
 
 
@@ -107,4 +111,6 @@ def test_sync_that_the_mons_switch_off_is_switched_on_in_ceph_conf(store, expect
 
 
 def test_the_plan_says_that_gateways_of_a_restored_realm_need_a_restart():
-    assert "Restart them after the run" in str(plan_sites(DOCUMENTS, facts(Realm(exists=False))))
+    assert "Restart them after the run" in str(
+        plan_sites(DOCUMENTS, facts_after_first_run(Realm(exists=False)))
+    )

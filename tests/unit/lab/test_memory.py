@@ -14,7 +14,7 @@ GONE, KEPT = "11111111-2222-4333-8444-555555555555", "99999999-2222-4333-8444-55
 
 
 @pytest.fixture
-def state(tmp_path):
+def state_dir(tmp_path):
     """Return a state folder with three clusters: `gone`, `kept` and `damaged`."""
     for name, text in (
         ("gone", json.dumps({"fsid": GONE, "established": True})),
@@ -28,24 +28,24 @@ def state(tmp_path):
     return tmp_path
 
 
-def forget(state, monkeypatch, conf):
+def forget_cluster(state_dir, monkeypatch, conf):
     """Forget the cluster of a host whose ceph.conf is `conf`. Return the remaining clusters."""
     monkeypatch.setattr(
         memory.podman, "attempt", lambda *_words: SimpleNamespace(returncode=0, stdout=conf)
     )
-    memory.forget_clusters(["lab-ceph-1"], {"XDG_STATE_HOME": str(state)})
-    return sorted(path.name for path in (state / "orchestrator" / "rook-ceph").iterdir())
+    memory.forget_clusters(["lab-ceph-1"], {"XDG_STATE_HOME": str(state_dir)})
+    return sorted(path.name for path in (state_dir / "orchestrator" / "rook-ceph").iterdir())
 
 
-def test_the_cluster_of_the_hosts_is_forgotten(state, monkeypatch):
+def test_the_cluster_of_the_hosts_is_forgotten(state_dir, monkeypatch):
     # This imitates the tar archive that `podman cp` prints.
     conf = f"ceph.conf\0\0[global]\n  fsid = {GONE}\nmon_host = x\n\0\0"
 
-    assert forget(state, monkeypatch, conf) == ["damaged", "kept"]
+    assert forget_cluster(state_dir, monkeypatch, conf) == ["damaged", "kept"]
 
 
-def test_hosts_without_a_cluster_make_nothing_forgotten(state, monkeypatch):
-    assert forget(state, monkeypatch, "") == ["damaged", "gone", "kept"]
+def test_hosts_without_a_cluster_make_nothing_forgotten(state_dir, monkeypatch):
+    assert forget_cluster(state_dir, monkeypatch, "") == ["damaged", "gone", "kept"]
 
 
 def test_no_state_at_all_is_fine(tmp_path, monkeypatch):

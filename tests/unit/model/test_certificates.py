@@ -38,15 +38,15 @@ def _quick_keys(monkeypatch):
 
 
 @cache
-def given(*names, subject="CN=ceph"):
+def tls_secret_data(*names, subject="CN=ceph"):
     """Return the data of a TLS Secret whose certificate has these alternative names."""
     return pem.make_tls_secret(30, *names, subject=subject)
 
 
 def with_secret(seen, *names, **more):
     """Return the facts `seen`, with a certificate for `names` in the Secret `web`."""
-    secret_facts = Secrets({"web": given(*names)}).facts()
-    parsed = {"web": certificates.read(given(*names)["tls.crt"])}
+    secret_facts = Secrets({"web": tls_secret_data(*names)}).facts()
+    parsed = {"web": certificates.read(tls_secret_data(*names)["tls.crt"])}
     assert list(parsed["web"].names) == secret_facts["certificates"]["web"]["names"]
     hosts = (
         replace(host, secrets=secret_facts["secrets"], certificates=parsed, **more)
@@ -73,7 +73,7 @@ def with_secret(seen, *names, **more):
 )
 def test_which_names_are_lost(old, new, lost):
     served, cluster_facts = (
-        certificates.read(given(*old)["tls.crt"]).names,
+        certificates.read(tls_secret_data(*old)["tls.crt"]).names,
         with_secret(facts.healthy_cluster(), *new),
     )
     reasons = list(certificates.lost_names("web", "it", served, (), cluster_facts))
@@ -84,8 +84,8 @@ def test_which_names_are_lost(old, new, lost):
     assert not list(certificates.lost_names("web", "it", served, confirmed, cluster_facts))
 
 
-def of_dashboard(annotations):
-    state = replace(test_dashboard.CONFIGURED_DASHBOARD, served=given(S3)["tls.crt"])
+def plan_for_dashboard(annotations):
+    state = replace(test_dashboard.CONFIGURED_DASHBOARD, served=tls_secret_data(S3)["tls.crt"])
     asked = {**test_dashboard.SSL_DASHBOARD, "sslCertificateRef": "web"}
     cluster_facts = with_secret(test_dashboard.dashboard_facts(state), WIKI)
     return planner.plan(
@@ -95,7 +95,7 @@ def of_dashboard(annotations):
     )
 
 
-def of_gateways(annotations):
+def plan_for_gateways(annotations):
     objects = wishes.make_objects(wishes.store_manifest(**HTTPS))
     objects = replace(objects, children=(replace(objects.children[0], annotations=annotations),))
     old = {"environment.GIVEN_SECRETS": "old"}
@@ -106,12 +106,12 @@ def of_gateways(annotations):
         cluster_facts, replace(host, daemons=(*host.daemons, gateway))
     )
     cluster_facts = with_secret(
-        cluster_facts, WIKI, served_certificates={"rgw.s3.a": given(S3)["tls.crt"]}
+        cluster_facts, WIKI, served_certificates={"rgw.s3.a": tls_secret_data(S3)["tls.crt"]}
     )
     return planner.plan(objects, cluster_facts, planner.Memory())
 
 
-def of_proxies(annotations):
+def plan_for_proxies(annotations):
     objects = addons.make_objects()
     (store,) = objects.children
     store = replace(
@@ -120,7 +120,7 @@ def of_proxies(annotations):
         annotations={addon_requests.ADDRESS: addons.VIRTUAL_IP, **annotations},
     )
     objects = replace(objects, children=(store,))
-    served = {"haproxy.rgw.s3": given(S3)["tls.crt"]}
+    served = {"haproxy.rgw.s3": tls_secret_data(S3)["tls.crt"]}
     cluster_facts = with_secret(
         addons.converged_facts(addons.make_objects()), WIKI, served_certificates=served
     )
@@ -145,12 +145,14 @@ def in_pods(name, intents, annotations=()):
     return pods.planning.plan(replace(wishes.make_objects(), children=(store,)), cluster_facts)
 
 
-def of_pods(annotations):
+def plan_for_pods(annotations):
     (records,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
     return in_pods(WIKI, records, annotations)
 
 
-@pytest.mark.parametrize("plan_with", [of_dashboard, of_gateways, of_proxies, of_pods])
+@pytest.mark.parametrize(
+    "plan_with", [plan_for_dashboard, plan_for_gateways, plan_for_proxies, plan_for_pods]
+)
 def test_every_server_shows_its_certificate_and_waits_for_the_lost_name(plan_with):
     for annotations in ({}, {confirmations.LOSE_NAMES: "another.example.test"}):
         waiting = plan_with(annotations)
@@ -175,7 +177,7 @@ def test_the_note_of_an_earlier_release_gets_its_names_without_a_restart():
 
 def test_the_certificate_that_ceph_made_may_go():
     """The dashboard's self-signed certificate has no name whose loss needs a confirmation."""
-    own = given(subject="O=IT,CN=ceph-dashboard")["tls.crt"]
+    own = tls_secret_data(subject="O=IT,CN=ceph-dashboard")["tls.crt"]
     assert (
         certificates.names_of_dashboard(test_dashboard.dashboard_facts(Dashboard(served=own))) == ()
     )
@@ -183,13 +185,13 @@ def test_the_certificate_that_ceph_made_may_go():
 
 def test_the_end_of_an_unreadable_secret_is_that_of_what_is_served():
     """If the Secret is unreadable, the expiry time comes from the certificate that is served."""
-    cluster_facts = test_dashboard.dashboard_facts(Dashboard(served=given(S3)["tls.crt"]))
+    cluster_facts = test_dashboard.dashboard_facts(Dashboard(served=tls_secret_data(S3)["tls.crt"]))
     expiries = certificates.expiries(wishes.with_unreadable(cluster_facts, "web"), "web")
     assert expiries == certificates.expiries(with_secret(cluster_facts, S3), "web") != {}
 
 
 def test_no_key_leaves_the_host():
     """`first_in` returns the first certificate of a PEM file, and never the private key."""
-    chain, key = given(S3).values()
+    chain, key = tls_secret_data(S3).values()
     assert [first_in(text) for text in (key + chain, chain + key, key)] == [chain, chain, ""]
     assert first_in(chain[:100] + key + chain) == ""

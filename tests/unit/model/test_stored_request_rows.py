@@ -161,7 +161,7 @@ SAMPLES = [
 KEEP_THEIR_DOCUMENT = {"cephx_keys", "upgrade_times", "certificates"}
 
 
-def parsed(name, key, document):
+def parse_request(name, key, document):
     """Return what the row `name` parses from a store that has only this key and document."""
     value, row = getattr(StoredRequests({key: document}), name), ROWS[name]
     return value.get(key.removeprefix(row.prefix)) if isinstance(row, Prefix) else value
@@ -177,7 +177,7 @@ def test_a_row_opens_what_a_release_has_stored(name, key, document, expected, ex
     if name in KEEP_THEIR_DOCUMENT:
         expected = replace(expected, document=document | extra)
 
-    assert parsed(name, key, document | extra) == expected
+    assert parse_request(name, key, document | extra) == expected
 
 
 @pytest.mark.parametrize(
@@ -192,13 +192,13 @@ def test_a_row_opens_what_a_release_has_stored(name, key, document, expected, ex
     ],
 )
 def test_a_value_is_written_in_the_released_format(name, key, document):
-    assert parsed(name, key, document).document == document
+    assert parse_request(name, key, document).document == document
 
 
 @pytest.mark.parametrize("junk", [None, "x", 1, [None], {"x": None}])
 def test_no_field_of_a_wrong_type_stops_a_row(junk):
     for name, key, document, expected in SAMPLES:
-        value = parsed(name, key, dict.fromkeys(document, junk))
+        value = parse_request(name, key, dict.fromkeys(document, junk))
         assert value is None if name in {"osds", "hosts"} else type(value) is type(expected)
 
 

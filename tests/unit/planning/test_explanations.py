@@ -15,7 +15,7 @@ from tests.fakes.plans import plan_for
 ALL = {"useAllNodes": True, "useAllDevices": True}
 
 
-def verdicts(found, **spec):
+def explanations_by_pair(found, **spec):
     """Return the explanation for each pair of daemon type and host name."""
     wanted = facts.make_spec(**{"mgr": {"count": 2}, "storage": ALL, **spec})
     plan = plan_for(wanted, found)
@@ -34,7 +34,7 @@ def test_every_host_has_a_standing_and_a_reason():
 
     explanations = {
         key: (str(verdict.standing), verdict.reason)
-        for key, verdict in verdicts(cluster_facts).items()
+        for key, verdict in explanations_by_pair(cluster_facts).items()
     }
 
     assert explanations["mon", "store-a"] == ("holds", "mon.a")
@@ -54,7 +54,7 @@ def test_a_host_outside_storage_nodes_is_excluded_from_storage():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
     cluster_facts = facts.with_changes(facts.healthy_cluster(), facts.host("store-e"))
 
-    explanations = verdicts(cluster_facts, storage=named, dataDirHostPath="/a")
+    explanations = explanations_by_pair(cluster_facts, storage=named, dataDirHostPath="/a")
 
     assert explanations["osd", "store-e"].reason == "this host is not in storage.nodes"
     assert str(explanations["osd", "store-e"].standing) == "excluded"
@@ -62,7 +62,9 @@ def test_a_host_outside_storage_nodes_is_excluded_from_storage():
 
 def test_the_explanation_can_be_shown_as_a_table_and_as_a_document():
     store_a_verdicts = [
-        verdict for key, verdict in verdicts(facts.healthy_cluster()).items() if key[1] == "store-a"
+        verdict
+        for key, verdict in explanations_by_pair(facts.healthy_cluster()).items()
+        if key[1] == "store-a"
     ]
 
     assert placements_text(store_a_verdicts) == (

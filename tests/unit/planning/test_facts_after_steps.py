@@ -23,7 +23,7 @@ STEP = MgrStep(
 )
 
 
-def lacking(context):
+def hosts_with_stale_conf(context):
     """Return the hosts whose ceph.conf does not have the current `mon_host`."""
     return [
         str(host.name)
@@ -38,8 +38,11 @@ def test_a_step_only_writes_the_ceph_conf_of_its_own_hosts():
     stale = [replace(host, conf=STALE) for host in healthy.hosts.values()]
     context = facts.planner_context(facts.with_changes(healthy, *stale))
 
-    assert lacking(context) == ["store-a", "store-b", "store-c"]
-    assert lacking(facts_after_steps.predict_context(context, [STEP])) == ["store-a", "store-c"]
+    assert hosts_with_stale_conf(context) == ["store-a", "store-b", "store-c"]
+    assert hosts_with_stale_conf(facts_after_steps.predict_context(context, [STEP])) == [
+        "store-a",
+        "store-c",
+    ]
     assert facts_after_steps.predict_context(context, []) is context
 
 

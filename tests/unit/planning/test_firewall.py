@@ -11,7 +11,7 @@ from tests.fakes.plans import plan_for
 ALL = ("3300/tcp", "6789/tcp", "6800-7568/tcp")
 
 
-def named(found, **spec):
+def closed_port_messages(found, **spec):
     """Return the message of the notice `PortsClosed` for each host that has one."""
     plan = plan_for(facts.make_spec(**{"mgr": {"count": 2}, **spec}), found)
     return {notice.host: notice.message for notice in plan.notices if notice.code == "PortsClosed"}
@@ -21,11 +21,11 @@ def test_a_host_with_a_mon_and_osds_needs_all_ports():
     cluster_facts = facts.healthy_cluster()
     name = next(iter(cluster_facts.hosts))
     closed = facts.with_changes(cluster_facts, replace(cluster_facts.hosts[name], closed_ports=ALL))
-    assert named(cluster_facts) == {}
-    assert list(named(closed)) == [name]
+    assert closed_port_messages(cluster_facts) == {}
+    assert list(closed_port_messages(closed)) == [name]
     assert (
         "`firewall-cmd --add-port=3300/tcp --add-port=6789/tcp --add-port=6800-7568/tcp`"
-        in (named(closed)[name])
+        in (closed_port_messages(closed)[name])
     )
 
 
@@ -33,10 +33,10 @@ def test_a_host_without_daemons_needs_no_port():
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(), facts.host("store-x", closed_ports=ALL)
     )
-    assert named(cluster_facts) == {}
+    assert closed_port_messages(cluster_facts) == {}
 
 
-def closing(*ports, **values):
+def facts_with_closed_ports(*ports, **values):
     """Return a healthy cluster in which store-a has these ports closed, and these fields."""
     cluster_facts = facts.healthy_cluster()
     return facts.with_changes(
@@ -55,32 +55,49 @@ def closing(*ports, **values):
     ],
 )
 def test_the_ports_of_dashboard_and_metrics_are_named(spec, ports):
-    assert f"keeps {ports} closed" in named(closing("7569-65535/tcp"), **spec)["store-a"]
+    assert (
+        f"keeps {ports} closed"
+        in closed_port_messages(facts_with_closed_ports("7569-65535/tcp"), **spec)["store-a"]
+    )
 
 
 def test_ports_that_the_manifest_turns_off_are_not_named():
-    assert named(closing("9283/tcp"), monitoring={"metricsDisabled": True}) == {}
-    assert named(closing("6789/tcp"), network={"connections": {"requireMsgr2": True}}) == {}
+    assert (
+        closed_port_messages(
+            facts_with_closed_ports("9283/tcp"), monitoring={"metricsDisabled": True}
+        )
+        == {}
+    )
+    assert (
+        closed_port_messages(
+            facts_with_closed_ports("6789/tcp"), network={"connections": {"requireMsgr2": True}}
+        )
+        == {}
+    )
 
 
 def test_an_unmanaged_firewall_causes_no_step():
-    assert plan_for(facts.make_spec(mgr={"count": 2}), closing("9283/tcp")).steps == ()
+    assert (
+        plan_for(facts.make_spec(mgr={"count": 2}), facts_with_closed_ports("9283/tcp")).steps == ()
+    )
 
 
 def test_a_managed_firewall_is_opened_for_a_running_mgr_without_a_new_description():
     """The step opens the port, and the hash of the mgr's settings (`record`) stays the same."""
-    cluster_facts = closing("7569-65535/tcp", firewall_managed=True)
+    cluster_facts = facts_with_closed_ports("7569-65535/tcp", firewall_managed=True)
     (step,) = plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts).steps
     (mgr,) = (daemon for daemon in cluster_facts.hosts["store-a"].daemons if daemon.name == "mgr.a")
     assert [change.reason for change in step.changes] == ["open 9283/tcp for mgr.a"]
     assert host_variables.variables_by_host(step, cluster_facts) == {
         "store-a": {"mgr_daemons": [{"id": "a", "record": mgr.record}], "mgr_ports": ["9283/tcp"]}
     }
-    assert named(cluster_facts) == {}
+    assert closed_port_messages(cluster_facts) == {}
 
 
 def test_a_managed_firewall_is_reported_if_no_step_opens_it():
-    message = named(closing("3300/tcp", firewall_managed=True))["store-a"]
+    message = closed_port_messages(facts_with_closed_ports("3300/tcp", firewall_managed=True))[
+        "store-a"
+    ]
     assert "--add-port=3300/tcp" in message
     assert "ceph_firewall" not in message
 

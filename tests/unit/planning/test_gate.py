@@ -43,7 +43,7 @@ def in_maintenance(found, host="store-c"):
     return host_requests.maintenance(found, host).predict_facts(found)
 
 
-def cordoned(found):
+def with_store_c_cordoned(found):
     """Return the facts with store-c cordoned."""
     return with_store_c(found, taints=(Taint(key=CORDON, effect="NoSchedule"),))
 
@@ -54,7 +54,7 @@ def with_mons(found, members, quorum):
     return with_ceph_state(found, mons=mons, quorum_names=tuple(quorum))
 
 
-def code(found, name, **given):
+def stop_refusal_code(found, name, **given):
     """Return the code of the gate's reason why the daemon must not stop, or None if it may."""
     objection = Gate(spec=given.pop("spec", facts.make_spec()), view=found, **given).blocker(name)
     return objection and objection.code
@@ -72,22 +72,27 @@ def code(found, name, **given):
         (in_maintenance(three_host_facts()), "abc", "abc", ""),
         (in_maintenance(three_host_facts()), "abcde", "abcde", "abde"),
         (in_maintenance(three_host_facts()), "abcde", "abcd", "e"),
-        (cordoned(three_host_facts()), "abc", "abc", ""),
-        (cordoned(three_host_facts()), "abcde", "abcde", "abde"),
+        (with_store_c_cordoned(three_host_facts()), "abc", "abc", ""),
+        (with_store_c_cordoned(three_host_facts()), "abcde", "abcde", "abde"),
     ],
 )
 def test_a_mon_that_the_quorum_needs_is_not_restarted(found, members, quorum, allowed):
     cluster_facts = with_mons(found, members, quorum)
     spec = facts.make_spec(mon={"count": len(members)})
     assert (
-        "".join(mon for mon in members if not code(cluster_facts, f"mon.{mon}", spec=spec))
+        "".join(
+            mon for mon in members if not stop_refusal_code(cluster_facts, f"mon.{mon}", spec=spec)
+        )
         == allowed
     )
 
 
 @pytest.mark.parametrize("members", ["a", "ab"])
 def test_the_missing_mons_are_made_before_the_only_ones_restart(members):
-    assert code(with_mons(three_host_facts(), members, members), "mon.a") == "RestartWaits"
+    assert (
+        stop_refusal_code(with_mons(three_host_facts(), members, members), "mon.a")
+        == "RestartWaits"
+    )
 
 
 def test_an_edit_waits_for_a_maintenance_and_the_plan_names_the_host():
@@ -118,25 +123,31 @@ def test_ports_do_not_change_during_a_maintenance():
 
 @pytest.mark.parametrize("name", ["mon.a", "mon.c", "osd.0", "osd.2"])
 def test_a_cordon_counts_unless_the_daemons_tolerate_it(name):
-    assert code(cordoned(three_host_facts()), name) == "NodeCordoned"
+    assert stop_refusal_code(with_store_c_cordoned(three_host_facts()), name) == "NodeCordoned"
     spec = facts.make_spec(
         placement={"all": {"tolerations": [{"key": CORDON, "operator": "Exists"}]}}
     )
-    assert code(cordoned(three_host_facts()), name, spec=spec) is None
+    assert stop_refusal_code(with_store_c_cordoned(three_host_facts()), name, spec=spec) is None
 
 
 def test_osds_that_ceph_has_not_listed_count_as_serving():
     unlisted = with_ceph_state(in_maintenance(three_host_facts()), osds=(), unanswered=("osds",))
-    assert code(unlisted, "osd.0") == "HostInMaintenance"
+    assert stop_refusal_code(unlisted, "osd.0") == "HostInMaintenance"
 
 
 def test_the_last_mgr_outside_a_maintenance_stays():
-    assert code(in_maintenance(three_host_facts(), "store-b"), "mgr.a") == "HostInMaintenance"
-    assert code(in_maintenance(three_host_facts(), "store-c"), "mgr.a") is None
+    assert (
+        stop_refusal_code(in_maintenance(three_host_facts(), "store-b"), "mgr.a")
+        == "HostInMaintenance"
+    )
+    assert stop_refusal_code(in_maintenance(three_host_facts(), "store-c"), "mgr.a") is None
 
 
 def test_a_reboot_is_not_held_up_by_its_own_maintenance():
-    assert code(in_maintenance(three_host_facts()), "mon.c", own_hosts=["store-c"]) is None
+    assert (
+        stop_refusal_code(in_maintenance(three_host_facts()), "mon.c", own_hosts=["store-c"])
+        is None
+    )
 
 
 def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
@@ -151,7 +162,7 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
     ("found", "why"),
     [
         (in_maintenance(three_host_facts()), "HostInMaintenance"),
-        (cordoned(three_host_facts()), "NodeCordoned"),
+        (with_store_c_cordoned(three_host_facts()), "NodeCordoned"),
         (
             with_ceph_state(three_host_facts(), intents={"host/store-c": {"goal": "zzz"}}),
             "RequestUnreadable",
@@ -169,15 +180,15 @@ def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     assert message.endswith("To give up: orchestrator restart --cancel") == (name in message)
 
 
-def drained(found):
+def with_store_c_drained(found):
     """Return the facts after store-c was cordoned and the pod of osd.2 was evicted."""
-    found = with_store_c(cordoned(found), pods=True)
+    found = with_store_c(with_store_c_cordoned(found), pods=True)
     found = facts.with_daemon_fields(found, "store-c", DaemonType.OSD, running_seconds=-1.0)
     return with_osd2(found, up=False)
 
 
 def test_no_osd_restarts_until_a_drain_has_ended():
-    gate = Gate(spec=facts.make_spec(), view=drained(three_host_facts()))
+    gate = Gate(spec=facts.make_spec(), view=with_store_c_drained(three_host_facts()))
     assert gate.blocker("osd.0").code == "NodeCordoned"
     assert gate.blocker_of_all(["osd.0", "osd.2"]).host == "store-c"
 
@@ -226,7 +237,7 @@ def test_a_forced_removal_waits_for_the_maintenance_of_another_host(host, is_des
 
 def test_no_restart_upgrades_a_daemon_before_its_turn():
     """`is_pinned` pins a daemon to its version, because a restart would upgrade it too early."""
-    assert code(
+    assert stop_refusal_code(
         replace(three_host_facts(), directives={("store-a", "mgr.a"): Directive(is_pinned=True)}),
         "mgr.a",
     )

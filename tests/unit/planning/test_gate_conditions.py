@@ -58,7 +58,7 @@ FOUR, FIVE = make_facts("abcd"), make_facts("abcde", mons="abcde")
 THREE_MGRS = make_facts(mgrs="abc")
 
 
-def plan(*edits, seen=None, mode=None, **spec):
+def make_plan(*edits, seen=None, mode=None, **spec):
     """Plan for a cluster with as many mons and mgrs as `seen` has, unless `spec` differs."""
     seen = seen or make_facts()
     counts = {kind: {"count": len(seen.daemons(DaemonType(kind)))} for kind in ("mon", "mgr")}
@@ -67,13 +67,13 @@ def plan(*edits, seen=None, mode=None, **spec):
     return planner.plan(Objects(cluster=manifest, children=()), edited, planner.Memory(mode=mode))
 
 
-def of_daemons(changes):
+def daemon_changes_text(changes):
     """Return the changes of mons, mgrs and OSDs as one text: "remove mon.b, create mon.d"."""
     named = ((change.action, DAEMON.search(change.subject)) for change in changes)
     return ", ".join(f"{action} {name[0]}" for action, name in named if name)
 
 
-def delays(planned):
+def gate_delays(planned):
     """Return the gate's reasons, such as `mon.a: HostInMaintenance`."""
     matches = ((DELAY.match(reason.message), reason.code) for reason in planned.blocked)
     return "; ".join(f"{match[1]}: {code}" for match, code in matches if match)
@@ -99,7 +99,7 @@ def forced_removal(seen):
     return with_osd2_out(with_osd2_request("remove", seen, force=True))
 
 
-def emptied(seen):
+def remove_osd1_too(seen):
     """Let osd.1 be removed too, without force. Its data has left it."""
     seen = set_ceph_state(pools=(replace(seen.cluster.pools[0], size=1),))(seen)
     seen = osd_requests.decommission(seen, [1], OsdGoal.REMOVE).predict_facts(seen)
@@ -110,7 +110,7 @@ def emptied(seen):
     )(seen)
 
 
-def claim(*, deleting):
+def put_mon_on_claim(*, deleting):
     """Return an edit that puts mon.a on a PVC, which may be in deletion."""
     volume = VolumeClaim(name="rook-ceph-mon-a", mon="a", volume="pv", deleting=deleting)
     return lambda seen: set_host_fields("a", claims=(volume,))(
@@ -257,10 +257,12 @@ MONS = {
         [cordon("c"), request_restart("mon.a")], now="restart mon.a", spec={"placement": TOLERANT}
     ),
     "a mon keeps its pod while its PVC is deleted": Case(
-        [run_as_pods, claim(deleting=True), request_restart("mon.a")], waits="mon.a: RestartWaits"
+        [run_as_pods, put_mon_on_claim(deleting=True), request_restart("mon.a")],
+        waits="mon.a: RestartWaits",
     ),
     "a PVC alone is no objection": Case(
-        [run_as_pods, claim(deleting=False), request_restart("mon.a")], now="restart mon.a"
+        [run_as_pods, put_mon_on_claim(deleting=False), request_restart("mon.a")],
+        now="restart mon.a",
     ),
     "the request names the mons of a node in maintenance": Case(
         [run_as_pods, start_maintenance("c"), request_restart("mon.a")],
@@ -325,7 +327,7 @@ OSDS = {
         [forced_removal, start_maintenance("a")], waits="osd.2: HostInMaintenance"
     ),
     "the reason leaves out an empty one that goes with it": Case(
-        [forced_removal, emptied, start_maintenance("a")],
+        [forced_removal, remove_osd1_too, start_maintenance("a")],
         waits="osd.2: HostInMaintenance",
     ),
     "a forced removal does not wait for its own host": Case(
@@ -468,23 +470,23 @@ CASES = {f"{topic}: {name}": table[name] for topic, table in TABLES.items() for 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
 def test_what_the_gate_admits(case):
-    planned = plan(*case.edits, seen=case.seen, **case.spec)
-    assert (of_daemons(planned.changes), delays(planned)) == (case.now, case.waits)
+    planned = make_plan(*case.edits, seen=case.seen, **case.spec)
+    assert (daemon_changes_text(planned.changes), gate_delays(planned)) == (case.now, case.waits)
 
 
 def test_changes_of_the_monmap_that_wait_keep_their_order():
-    planned = plan(mons_belong_on("cd"), start_maintenance("c"), seen=FOUR, mon={"count": 2})
-    assert of_daemons(planned.later) == "remove mon.b, create mon.d, remove mon.a"
+    planned = make_plan(mons_belong_on("cd"), start_maintenance("c"), seen=FOUR, mon={"count": 2})
+    assert daemon_changes_text(planned.later) == "remove mon.b, create mon.d, remove mon.a"
 
 
 def test_a_delay_keeps_the_changes_that_were_to_follow():
-    planned = plan(start_maintenance("c"), request_restart("mon.a", "mon.b"))
-    assert of_daemons(planned.later) == "restart mon.a, restart mon.b"
+    planned = make_plan(start_maintenance("c"), request_restart("mon.a", "mon.b"))
+    assert daemon_changes_text(planned.later) == "restart mon.a, restart mon.b"
 
 
 @pytest.mark.parametrize("name", ["mon.a", "osd.0"])
 def test_a_request_that_cannot_be_read_is_told_once(name):
-    planned = plan(store_requests({"host/store-c": {"goal": "zzz"}}), request_restart(name))
+    planned = make_plan(store_requests({"host/store-c": {"goal": "zzz"}}), request_restart(name))
     assert (planned.steps, [reason.code for reason in planned.blocked]) == (
         (),
         ["RequestUnreadable"],
@@ -494,18 +496,18 @@ def test_a_request_that_cannot_be_read_is_told_once(name):
 def test_a_mon_that_is_not_in_the_monmap_is_no_lone_mon():
     edits = (request_restart("mon.b"), set_ceph_state(mons=make_facts(mons="a").cluster.mons))
     seen = make_facts(mons="ab", out_of_quorum="b")
-    planned = plan(*edits, seen=seen, mode=planner.Restarts(), mon={"count": 3})
-    assert of_daemons(planned.changes) == "restart mon.b"
+    planned = make_plan(*edits, seen=seen, mode=planner.Restarts(), mon={"count": 3})
+    assert daemon_changes_text(planned.changes) == "restart mon.b"
 
 
 @pytest.mark.parametrize(("edit", "is_told"), [(request_restart, True), (make_outdated, False)])
 def test_only_a_requested_restart_can_be_given_up(edit, is_told):
-    (reason,) = plan(start_maintenance("c"), edit("mon.a")).blocked
+    (reason,) = make_plan(start_maintenance("c"), edit("mon.a")).blocked
     assert reason.message.endswith("orchestrator restart --cancel") is is_told
 
 
 def test_the_reason_has_cephs_answer():
-    (reason,) = plan(DEGRADED, may_not_stop(0), request_restart("osd.0")).blocked
+    (reason,) = make_plan(DEGRADED, may_not_stop(0), request_restart("osd.0")).blocked
     assert reason.message.startswith("the change of osd.0 waits while pg 1.0 would become inactive")
 
 
@@ -520,7 +522,7 @@ def test_the_reason_has_cephs_answer():
 )
 def test_pgs_of_unknown_state_are_not_clean(pgmap, words):
     edits = (set_ceph_state(status={"pgmap": pgmap}), request_restart("osd.0"))
-    (reason,) = plan(*edits, upgradeOSDRequiresHealthyPGs=True).blocked
+    (reason,) = make_plan(*edits, upgradeOSDRequiresHealthyPGs=True).blocked
     assert f"placement groups are not clean ({words})" in reason.message
 
 
@@ -551,7 +553,7 @@ QUESTIONS = {
 @pytest.mark.parametrize(("edits", "osds", "asks"), QUESTIONS.values(), ids=QUESTIONS)
 def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, asks):
     """`osds` has the OSDs to check next, and `asks` says whether the plan requests that check."""
-    planned = plan(*edits)
+    planned = make_plan(*edits)
     assert (planned.restarts.waiting, planned.asks) == (osds, asks)
 
 
@@ -559,5 +561,5 @@ def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, asks):
 def test_the_count_is_for_the_first_step_that_could_run(groups, osd):
     """The keys of the OSDs come after those of the mons, which wait for the cordon."""
     edits = (run_as_pods, make_keys_old(*groups), cordon("d"), DEGRADED, request_restart("osd.2"))
-    planned = plan(*edits, seen=make_facts("abcd", mons="abd"), security=NEW_KEYS)
+    planned = make_plan(*edits, seen=make_facts("abcd", mons="abd"), security=NEW_KEYS)
     assert (planned.restarts.waiting, planned.asks) == ((osd,), True)

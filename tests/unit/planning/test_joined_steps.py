@@ -26,18 +26,18 @@ from tests.fakes.plans import plan_for
 BASE = {"fsid": None, "mons": (), "admin_host": "store-a"}
 
 
-def change(subject):
+def make_change(subject):
     return Change(action=Action.CREATE, subject=subject, reason="new cluster")
 
 
-MONS = MonStep(**BASE, changes=(change("mon.a"),), targets=(), new_cluster=True)
-MGRS = MgrStep(phase=Phase.MGRS, **BASE, changes=(change("mgr.a"),), targets=(), modules=())
-OSDS = OsdStep(phase=Phase.OSDS, **BASE, changes=(change("osd"),), hosts=())
-CONFIG = ConfigStep(phase=Phase.SETTINGS, **BASE, changes=(change("config"),))
+MONS = MonStep(**BASE, changes=(make_change("mon.a"),), targets=(), new_cluster=True)
+MGRS = MgrStep(phase=Phase.MGRS, **BASE, changes=(make_change("mgr.a"),), targets=(), modules=())
+OSDS = OsdStep(phase=Phase.OSDS, **BASE, changes=(make_change("osd"),), hosts=())
+CONFIG = ConfigStep(phase=Phase.SETTINGS, **BASE, changes=(make_change("config"),))
 HOSTS = facts.empty_hosts("store-a", "store-b")
 
 
-def kinds(steps):
+def step_types(steps):
     """Return the type of each step. Steps that share a run appear as a nested list."""
     return [
         [type(part) for part in step.parts] if isinstance(step, CreationStep) else type(step)
@@ -61,7 +61,7 @@ def kinds(steps):
     ],
 )
 def test_mons_mgrs_and_osds_that_follow_each_other_are_one_run(steps, expected):
-    assert kinds(joined_steps.merge_creation_steps(steps, HOSTS)) == expected
+    assert step_types(joined_steps.merge_creation_steps(steps, HOSTS)) == expected
 
 
 @pytest.mark.parametrize(
@@ -76,13 +76,16 @@ def test_mons_mgrs_and_osds_that_follow_each_other_are_one_run(steps, expected):
     ],
 )
 def test_steps_with_other_variables_or_more_needs_have_their_own_run(other):
-    assert kinds(joined_steps.merge_creation_steps([MONS, other], HOSTS)) == [MonStep, type(other)]
+    assert step_types(joined_steps.merge_creation_steps([MONS, other], HOSTS)) == [
+        MonStep,
+        type(other),
+    ]
 
 
 def test_a_new_mon_of_an_existing_cluster_has_its_own_run():
     later = replace(MONS, new_cluster=False)
 
-    assert kinds(joined_steps.merge_creation_steps([later, MGRS, OSDS], HOSTS)) == [
+    assert step_types(joined_steps.merge_creation_steps([later, MGRS, OSDS], HOSTS)) == [
         MonStep,
         MgrStep,
         OsdStep,
@@ -98,7 +101,7 @@ def test_the_changes_keep_their_order():
 def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():
     pods = facts.with_changes(HOSTS, *(replace(host, pods=True) for host in HOSTS.hosts.values()))
 
-    assert kinds(joined_steps.merge_creation_steps([MONS, MGRS, OSDS], pods)) == [
+    assert step_types(joined_steps.merge_creation_steps([MONS, MGRS, OSDS], pods)) == [
         MonStep,
         MgrStep,
         OsdStep,
@@ -108,4 +111,4 @@ def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():
 def test_a_new_cluster_without_disks_sets_up_its_services_in_their_own_run():
     plan = plan_for(facts.make_spec(), facts.empty_hosts("store-a", "store-b", "store-c"))
 
-    assert kinds(plan.steps)[0] == [MonStep, MgrStep]
+    assert step_types(plan.steps)[0] == [MonStep, MgrStep]

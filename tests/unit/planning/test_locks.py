@@ -12,7 +12,7 @@ THEIRS = Lock(owner="root@there", id="theirs", seconds_left=287.4)
 OURS = Lock(owner="root@here", id="ours", seconds_left=12.0)
 
 
-def seen(*held, owner="ours"):
+def facts_with_locks(*held, owner="ours"):
     """Return facts in which store-a, store-b and so on have these locks; None is no lock.
 
     `owner` is the ID with which this workstation locks.
@@ -22,7 +22,7 @@ def seen(*held, owner="ours"):
 
 
 def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
-    cluster_facts = seen(THEIRS, None)
+    cluster_facts = facts_with_locks(THEIRS, None)
     plan = plan_for(facts.make_spec(mon={"count": 1}), cluster_facts)
     assert plan.steps
 
@@ -50,21 +50,21 @@ def test_unfinished_work_of_somebody_else_is_not_reported_as_faulty():
 
 
 def test_our_own_lock_and_an_expired_one_block_nothing():
-    cluster_facts = seen(OURS, replace(THEIRS, seconds_left=0.0))
+    cluster_facts = facts_with_locks(OURS, replace(THEIRS, seconds_left=0.0))
 
     assert locks.foreign_lock_reasons(cluster_facts) == ()
 
 
 def test_if_there_is_nothing_to_do_there_is_nothing_to_wait_for():
-    assert locks.block_if_locked(Plan(), seen(THEIRS)) == Plan()
+    assert locks.block_if_locked(Plan(), facts_with_locks(THEIRS)) == Plan()
 
 
 def test_a_workstation_that_never_ran_owns_no_lock():
-    assert len(locks.foreign_lock_reasons(seen(OURS, owner=""))) == 1
+    assert len(locks.foreign_lock_reasons(facts_with_locks(OURS, owner=""))) == 1
 
 
 def test_an_owner_is_named_once_with_the_longest_lock():
-    cluster_facts = seen(replace(THEIRS, seconds_left=3.0), THEIRS)
+    cluster_facts = facts_with_locks(replace(THEIRS, seconds_left=3.0), THEIRS)
 
     assert [reason.message for reason in locks.foreign_lock_reasons(cluster_facts)] == [
         locks.locked_reason(THEIRS).message
@@ -72,7 +72,7 @@ def test_an_owner_is_named_once_with_the_longest_lock():
 
 
 def test_the_lock_in_the_cluster_counts_too():
-    cluster_facts = seen(None)
+    cluster_facts = facts_with_locks(None)
     cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(locks=(THEIRS,)))
 
     assert [reason.code for reason in locks.foreign_lock_reasons(cluster_facts)] == ["Locked"]
@@ -82,9 +82,9 @@ def test_our_lock_need_not_be_renewed_if_it_lasts_long_enough_on_every_host():
     long = replace(OURS, seconds_left=200.0)
     names = ["store-a", "store-b"]
 
-    assert locks.is_own_lock_valid(seen(long, long), names, 150.0)
-    assert not locks.is_own_lock_valid(seen(long, OURS), names, 150.0)
-    assert not locks.is_own_lock_valid(seen(long, None), names, 150.0)
+    assert locks.is_own_lock_valid(facts_with_locks(long, long), names, 150.0)
+    assert not locks.is_own_lock_valid(facts_with_locks(long, OURS), names, 150.0)
+    assert not locks.is_own_lock_valid(facts_with_locks(long, None), names, 150.0)
     assert not locks.is_own_lock_valid(
-        seen(long, replace(THEIRS, seconds_left=299.0)), names, 150.0
+        facts_with_locks(long, replace(THEIRS, seconds_left=299.0)), names, 150.0
     )

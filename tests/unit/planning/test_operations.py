@@ -29,7 +29,7 @@ ROTATING = {
 NEW = {"keyGeneration": 2}
 
 
-def listed(found, **spec):
+def open_operations(found, **spec):
     """Return the open operations as the status lists them."""
     return operations.into_status({}, facts.make_spec(**spec), found)["overview"]["operations"]
 
@@ -66,20 +66,28 @@ def listed(found, **spec):
     ],
 )
 def test_an_open_operation_names_its_commands_and_holds_a_release(found, kind, resume, cancel):
-    (operation,) = listed(found)
+    (operation,) = open_operations(found)
     commands = [operation[name].removeprefix("orchestrator ") for name in ("resume", "cancel")]
     assert [operation["kind"], *commands] == [kind, resume, cancel]
     assert operations.unfinished(facts.make_spec(), found) == [f"{kind} of {operation['subject']}"]
 
 
 def test_what_is_done_is_not_listed():
-    assert listed(with_ceph_state(three_host_facts(), intents={"restart/mon.gone": {}})) == []
-    assert listed(three_host_facts()) == listed(with_osd2_purged(with_osd2_request("remove"))) == []
+    assert (
+        open_operations(with_ceph_state(three_host_facts(), intents={"restart/mon.gone": {}})) == []
+    )
+    assert (
+        open_operations(three_host_facts())
+        == open_operations(with_osd2_purged(with_osd2_request("remove")))
+        == []
+    )
 
 
 def test_daemons_of_two_versions_show_an_upgrade():
     overall = {"ceph version 20.2.4 (x)": 3, "ceph version 19.2.3 (y)": 5, "": 1}
-    (operation,) = listed(with_ceph_state(three_host_facts(), versions={"overall": overall}))
+    (operation,) = open_operations(
+        with_ceph_state(three_host_facts(), versions={"overall": overall})
+    )
     assert (operation["kind"], operation["progress"]) == (
         "upgrade",
         "daemons: 5 of 19.2.3, 3 of 20.2.4",
@@ -88,12 +96,12 @@ def test_daemons_of_two_versions_show_an_upgrade():
 
 def test_a_rotation_shows_between_two_keys():
     """A rotation is listed after the mons got their new key, until the OSDs have theirs too."""
-    (operation,) = listed(
+    (operation,) = open_operations(
         with_ceph_state(three_host_facts(), intents={"keys/mon": NEW}), **ROTATING
     )
     assert operation["progress"].startswith("4 of ")
     assert (
-        listed(
+        open_operations(
             with_ceph_state(three_host_facts(), intents={"keys/mon": NEW, "keys/osd": NEW}),
             **ROTATING,
         )
@@ -114,7 +122,7 @@ def test_the_last_list_stays_while_the_mons_do_not_answer():
 def test_a_drain_under_a_paused_move_goes_on_with_the_move():
     cluster_facts = with_osd2_request("drain")
     stored = {**cluster_facts.cluster.intents, MOVE_REQUEST: {"wish": "pause"}}
-    drain, _ = listed(
+    drain, _ = open_operations(
         with_ceph_state(cluster_facts, move=Move(osds=(2,), waiting_pgs=3), intents=stored)
     )
     assert (drain["progress"], drain["resume"]) == (
@@ -131,7 +139,7 @@ def test_a_drain_says_that_it_ends_a_maintenance():
 
 
 def test_a_rotation_that_has_not_begun_is_listed_and_holds_no_release():
-    (operation,) = listed(three_host_facts(), **ROTATING)
+    (operation,) = open_operations(three_host_facts(), **ROTATING)
     assert (operation["kind"], operation["progress"][:4]) == ("key rotation", "0 of")
     assert operations.unfinished(facts.make_spec(**ROTATING), three_host_facts()) == []
 

@@ -23,7 +23,7 @@ from tests.fakes.plans import plan_for
 SPEC = facts.make_spec(mgr={"count": 2})
 
 
-def codes(plan):
+def blockers(plan):
     """Return the code and host of each reason that blocks the plan."""
     return [(reason.code, reason.host) for reason in plan.blocked]
 
@@ -71,7 +71,7 @@ def test_options_come_between_mons_and_mgrs():
 def test_fields_that_this_release_cannot_apply_are_refused(spec, found, code):
     plan = plan_for(facts.make_spec(**spec), found or facts.healthy_cluster())
 
-    assert codes(plan) == [(code, None)]
+    assert blockers(plan) == [(code, None)]
     assert plan.steps == ()
 
 
@@ -86,7 +86,7 @@ def test_without_a_quorum_only_stopped_mons_are_started():
     plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
 
     assert [type(step) for step in plan.steps] == [MonStep]
-    assert codes(plan) == []
+    assert blockers(plan) == []
     assert [notice.code for notice in plan.notices] == ["NoQuorum"]
 
 
@@ -112,7 +112,7 @@ def test_running_mons_without_a_quorum_are_awaited():
 
     plan = plan_for(SPEC, replace(cluster_facts, cluster=None))
 
-    assert codes(plan) == [("NoQuorum", None)]
+    assert blockers(plan) == [("NoQuorum", None)]
     assert plan.blocked[0].transient
     assert plan.blocked[0].message == (
         "the mons have no quorum (mon.a on store-a is electing, mon.b on store-b is active, "
@@ -152,7 +152,7 @@ def test_a_silent_host_is_reported_and_the_others_continue():
 
     plan = plan_for(SPEC, cluster_facts)
 
-    assert codes(plan) == [("HostUnreachable", "store-c")]
+    assert blockers(plan) == [("HostUnreachable", "store-c")]
     assert [change.subject for change in plan.changes] == ["osd.1"]
 
 
@@ -163,7 +163,7 @@ def test_a_machine_with_another_name_is_refused_under_its_own_code():
 
     plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), strange))
 
-    assert codes(plan) == [("HostnameMismatch", "store-c")]
+    assert blockers(plan) == [("HostnameMismatch", "store-c")]
     assert plan.blocked[0].message == "nothing is done on this host: calls itself x"
     assert plan.steps == ()
     assert {device.host for device in plan.devices} == {"store-a", "store-b"}
@@ -203,7 +203,7 @@ def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
 
     plan = plan_for(SPEC, cluster_facts)
 
-    assert codes(plan) == [("NoMonHost", None)]
+    assert blockers(plan) == [("NoMonHost", None)]
     assert plan.steps == ()
 
 
@@ -212,7 +212,7 @@ def test_missing_answers_of_ceph_are_awaited():
 
     plan = plan_for(SPEC, replace(facts.healthy_cluster(), cluster=view))
 
-    assert codes(plan) == [("CephUnanswered", None)]
+    assert blockers(plan) == [("CephUnanswered", None)]
     assert plan.blocked[0].transient
     assert plan.blocked[0].message == (
         "Ceph did not answer these questions: osds, config (osd dump: timed out)"
@@ -222,7 +222,7 @@ def test_missing_answers_of_ceph_are_awaited():
 def test_too_few_hosts_for_a_new_cluster_prevent_all_of_it():
     plan = plan_for(SPEC, facts.empty_hosts("store-a", "store-b"))
 
-    assert codes(plan) == [("MonPlacement", None)]
+    assert blockers(plan) == [("MonPlacement", None)]
     assert plan.steps == ()
 
 

@@ -37,7 +37,7 @@ STATES = {
 }
 
 
-def day(states):
+def facts_without_quorum(states):
     """Return facts without a quorum. `states` has one word each for mon.a, mon.b and mon.c."""
     cluster_facts = replace(facts.healthy_cluster(), cluster=None)
     for number, (name, state) in enumerate(
@@ -58,7 +58,7 @@ def day(states):
     return cluster_facts
 
 
-def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **given):  # noqa: FBT002
+def plan_recovery(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **given):  # noqa: FBT002
     """Return the recovery plan. `lost` has the names that the admin gives with `--lost`.
 
     For each host, `versions` has the Paxos version of its mon's store, and `osds` has fields of its
@@ -76,12 +76,12 @@ def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **g
     return on_hosts.plan(SPEC, found, scans, RecoveryInputs(lost=lost, **given))
 
 
-def steps(recovery):
+def arguments_by_step(recovery):
     """Return the hosts and their arguments for each kind of step."""
     return {step.kind: step.hosts for step in recovery.steps}
 
 
-def refusal(recovery):
+def refusal_text(recovery):
     """Check that the recovery has no steps, and return its reasons as one text."""
     assert not recovery.steps
     return " ".join(reason.message for reason in recovery.blocked)
@@ -92,7 +92,7 @@ def refusal(recovery):
     ["whole gone damaged", "gone gone whole", "damaged damaged damaged", "moved moved moved"],
 )
 def test_a_plan_names_the_command_and_does_not_wait(states):
-    planned = plan_for(SPEC, day(states))
+    planned = plan_for(SPEC, facts_without_quorum(states))
     assert [(reason.code, reason.transient) for reason in planned.blocked] == [
         ("QuorumLost", False)
     ]
@@ -101,16 +101,20 @@ def test_a_plan_names_the_command_and_does_not_wait(states):
 
 @pytest.mark.parametrize("states", ["whole silent silent", "whole full gone", "whole whole gone"])
 def test_a_quorum_that_may_return_is_not_called_lost(states):
-    assert "QuorumLost" not in [reason.code for reason in plan_for(SPEC, day(states)).blocked]
+    assert "QuorumLost" not in [
+        reason.code for reason in plan_for(SPEC, facts_without_quorum(states)).blocked
+    ]
 
 
 def test_a_cluster_that_has_lost_nothing_is_refused():
-    assert "have a quorum" in refusal(plan(facts.healthy_cluster()))
-    assert "nothing is lost" in refusal(plan(day("whole whole gone")))
+    assert "have a quorum" in refusal_text(plan_recovery(facts.healthy_cluster()))
+    assert "nothing is lost" in refusal_text(
+        plan_recovery(facts_without_quorum("whole whole gone"))
+    )
 
 
 def test_with_a_quorum_a_begun_recovery_stops_nothing():
-    assert set(steps(plan(facts.healthy_cluster(), begun=True))) == {
+    assert set(arguments_by_step(plan_recovery(facts.healthy_cluster(), begun=True))) == {
         StepKind.NETWORKS,
         StepKind.START,
         StepKind.SERVE,
@@ -118,77 +122,98 @@ def test_with_a_quorum_a_begun_recovery_stops_nothing():
 
 
 def test_a_survivor_is_enough_and_no_other_daemon_stops():
-    assert steps(plan(day("damaged gone whole"))) == {
+    assert arguments_by_step(plan_recovery(facts_without_quorum("damaged gone whole"))) == {
         StepKind.ASIDE: {"store-a": {"mons": ["a"]}},
         StepKind.REDUCE: {"store-c": {}},
     }
 
 
 def test_the_newest_store_gets_the_new_address():
-    first = plan(day("moved moved moved"), versions=(5, 7, 6)).first
+    first = plan_recovery(facts_without_quorum("moved moved moved"), versions=(5, 7, 6)).first
     assert (first.name, first.address) == ("b", "198.51.100.2")
 
 
 def test_a_killed_move_needs_no_word_about_the_mons_that_it_has_put_aside():
     """An interrupted recovery continues without `--lost` for the mons that it has put aside."""
-    cluster_facts = day("moved moved moved")
+    cluster_facts = facts_without_quorum("moved moved moved")
     for name in "bc":
         aside = (PutAside(type=DaemonType.MON, id=name, fsid=facts.OUR_FSID),)
         host = replace(cluster_facts.hosts[f"store-{name}"], daemons=(), put_aside=aside)
         cluster_facts = facts.with_changes(cluster_facts, host)
-    assert StepKind.REDUCE in steps(plan(cluster_facts))
+    assert StepKind.REDUCE in arguments_by_step(plan_recovery(cluster_facts))
 
 
 @pytest.mark.parametrize("state", ["silent", "full"])
 def test_a_mon_is_lost_only_when_the_admin_says_so(state):
-    cluster_facts = day(f"whole {state} gone")
-    assert refusal(plan(cluster_facts)).endswith(": --lost mon.b")
-    assert StepKind.REDUCE in steps(plan(cluster_facts, lost=["mon.b"]))
+    cluster_facts = facts_without_quorum(f"whole {state} gone")
+    assert refusal_text(plan_recovery(cluster_facts)).endswith(": --lost mon.b")
+    assert StepKind.REDUCE in arguments_by_step(plan_recovery(cluster_facts, lost=["mon.b"]))
 
 
 @pytest.mark.parametrize("name", ["mon.a", "b", "mon.x", "store-a", "osd.0"])
 def test_a_wrong_name_is_refused(name):
-    assert f"--lost {name}: no mon" in refusal(plan(day("whole gone gone"), lost=[name]))
+    assert f"--lost {name}: no mon" in refusal_text(
+        plan_recovery(facts_without_quorum("whole gone gone"), lost=[name])
+    )
 
 
 def test_a_mon_behind_the_osds_is_only_a_backup():
     """If an OSD has a newer map than the surviving mon, that mon's store is rebuilt."""
-    hosts_by_step = steps(plan(day("whole gone gone"), osds=({}, {"epoch": 71}, {})))
+    hosts_by_step = arguments_by_step(
+        plan_recovery(facts_without_quorum("whole gone gone"), osds=({}, {"epoch": 71}, {}))
+    )
     assert hosts_by_step[StepKind.EXPORT] == {"store-b": {"osd": "u1"}}
     assert hosts_by_step[StepKind.REBUILD]["store-a"]["from_store"]
 
 
 @pytest.mark.parametrize("epochs", [(99, 70), (1, 71)])
 def test_a_store_that_is_older_than_the_backup_does_not_go_on_alone(epochs):
-    cluster_facts = day("whole gone gone")
-    assert StepKind.REDUCE in steps(plan(cluster_facts, backup_epochs=(1, 70)))
-    assert "older than the backup" in refusal(plan(cluster_facts, backup_epochs=epochs))
+    cluster_facts = facts_without_quorum("whole gone gone")
+    assert StepKind.REDUCE in arguments_by_step(plan_recovery(cluster_facts, backup_epochs=(1, 70)))
+    assert "older than the backup" in refusal_text(
+        plan_recovery(cluster_facts, backup_epochs=epochs)
+    )
 
 
 def test_a_majority_of_old_stores_is_not_called_whole():
-    assert StepKind.REBUILD in steps(plan(day("whole whole gone"), osds=({"epoch": 90}, {}, {})))
+    assert StepKind.REBUILD in arguments_by_step(
+        plan_recovery(facts_without_quorum("whole whole gone"), osds=({"epoch": 90}, {}, {}))
+    )
 
 
 def test_a_rebuild_needs_each_host_and_osd():
-    cluster_facts, osds = day("gone gone silent"), ({}, {"epoch": 0, "problem": "I/O error"}, {})
-    assert refusal(plan(cluster_facts, osds=osds)).endswith("--lost store-c --lost osd.1")
-    assert StepKind.REBUILD in steps(plan(cluster_facts, ["store-c", "osd.1"], osds=osds))
+    cluster_facts, osds = (
+        facts_without_quorum("gone gone silent"),
+        ({}, {"epoch": 0, "problem": "I/O error"}, {}),
+    )
+    assert refusal_text(plan_recovery(cluster_facts, osds=osds)).endswith(
+        "--lost store-c --lost osd.1"
+    )
+    assert StepKind.REBUILD in arguments_by_step(
+        plan_recovery(cluster_facts, ["store-c", "osd.1"], osds=osds)
+    )
 
 
 def test_mons_that_the_inventory_lacks_may_be_well():
-    cluster_facts = day("gone gone gone")
+    cluster_facts = facts_without_quorum("gone gone gone")
     cluster_facts = replace(cluster_facts, hosts={"store-a": cluster_facts.hosts["store-a"]})
-    assert refusal(plan(cluster_facts)).endswith("--lost 192.0.2.2 --lost 192.0.2.3")
-    rebuilt = steps(plan(cluster_facts, ["192.0.2.2", "192.0.2.3"]))[StepKind.REBUILD]
+    assert refusal_text(plan_recovery(cluster_facts)).endswith("--lost 192.0.2.2 --lost 192.0.2.3")
+    rebuilt = arguments_by_step(plan_recovery(cluster_facts, ["192.0.2.2", "192.0.2.3"]))[
+        StepKind.REBUILD
+    ]
     assert "osd.1" not in rebuilt["store-a"]["known_osds"]
 
 
 def test_no_osd_stops_that_could_not_be_opened_again():
     locked = {"locked": True, "runs": True}
-    hosts_by_step = steps(plan(day("gone gone gone"), osds=(locked, {}, {})))
+    hosts_by_step = arguments_by_step(
+        plan_recovery(facts_without_quorum("gone gone gone"), osds=(locked, {}, {}))
+    )
     assert hosts_by_step[StepKind.STOP]["store-a"]["kept_osds"] == [0]
     assert list(hosts_by_step[StepKind.EXPORT]) == ["store-b"]
-    assert "Bring a backup" in refusal(plan(day("gone gone gone"), osds=(locked,) * 3))
+    assert "Bring a backup" in refusal_text(
+        plan_recovery(facts_without_quorum("gone gone gone"), osds=(locked,) * 3)
+    )
 
 
 def test_no_later_run_restarts_such_an_osd():
@@ -227,5 +252,5 @@ def test_two_quorums_stop_all_work():
 
 
 def test_the_cluster_is_known_without_a_mon():
-    assert membership.fsid(day("gone gone gone")) == facts.OUR_FSID
+    assert membership.fsid(facts_without_quorum("gone gone gone")) == facts.OUR_FSID
     assert membership.fsid(facts.empty_hosts("store-a")).code == "RecoveryRefused"

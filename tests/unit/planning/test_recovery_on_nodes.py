@@ -15,13 +15,13 @@ from orchestrator.planning.recovery.on_nodes import NodeFacts, plan
 HOMES = {mon: f"node-{mon}" for mon in "abc"}
 
 
-def store(mon, members="abc", **fields):
+def mon_store(mon, members="abc", **fields):
     """Return the store of a mon on its own node, with `members` in its monmap."""
     usual = {"node": f"node-{mon}", "fsid": "ours", "epoch": 3, "commits": 100, "osd_epoch": 20}
     return MonStore(mon=mon, members=dict.fromkeys(members, ("10.0.0.1", 6789)), **usual | fields)
 
 
-def nodes(epoch=20, answering="abc", **fields):
+def node_facts(epoch=20, answering="abc", **fields):
     """Return what the namespace knows, and an OSD on each node that answers.
 
     `epoch` is that of the OSDs' newest map, and `fields` are further fields of the OSDs.
@@ -35,19 +35,31 @@ def nodes(epoch=20, answering="abc", **fields):
     return {"scans": scans, "unreachable": unreachable, **known}
 
 
-A, B, C = map(store, "abc")
+A, B, C = map(mon_store, "abc")
 
 
 @pytest.mark.parametrize(
     ("stores", "lost", "expected"),
     [
         ([A, B, C], "", ("abc", "", False)),
-        ([A, store("b", commits=101)], "", ("ba", "c", False)),
-        ([A, store("b", epoch=0), store("c", fsid="theirs")], "bc", ("a", "bc", True)),
+        ([A, mon_store("b", commits=101)], "", ("ba", "c", False)),
+        ([A, mon_store("b", epoch=0), mon_store("c", fsid="theirs")], "bc", ("a", "bc", True)),
         ([A, B, C], "ac", ("b", "ac", True)),
-        ([store("a", "abcde"), store("d", "abcde", commits=101)], "bce", ("d", "abce", True)),
-        ([store("a", "a", epoch=4), B, C], "bc", ("a", "", False)),  # killed after the new monmap
-        ([B, C, store("d", "ade", epoch=7), store("e", "ade", epoch=7)], "", ("de", "a", False)),
+        (
+            [mon_store("a", "abcde"), mon_store("d", "abcde", commits=101)],
+            "bce",
+            ("d", "abce", True),
+        ),
+        (
+            [mon_store("a", "a", epoch=4), B, C],
+            "bc",
+            ("a", "", False),
+        ),  # killed after the new monmap
+        (
+            [B, C, mon_store("d", "ade", epoch=7), mon_store("e", "ade", epoch=7)],
+            "",
+            ("de", "a", False),
+        ),
     ],
 )
 def test_the_newest_stores_are_kept(stores, lost, expected):
@@ -59,27 +71,30 @@ def test_the_newest_stores_are_kept(stores, lost, expected):
 
 def test_a_store_that_is_seen_to_be_gone_needs_no_word():
     """`--lost` is not needed for a mon whose node answers and has no store."""
-    assert plan(NodeFacts(stores=[A], **nodes()), RecoveryInputs()).forced
+    assert plan(NodeFacts(stores=[A], **node_facts()), RecoveryInputs()).forced
 
 
 def test_a_node_stands_for_its_mon():
     """`--lost` accepts the name of the mon's node."""
     assert plan(
-        NodeFacts(stores=[A], **nodes(answering="ab")), RecoveryInputs(lost=["node-c"])
+        NodeFacts(stores=[A], **node_facts(answering="ab")), RecoveryInputs(lost=["node-c"])
     ).forced
 
 
 @pytest.mark.parametrize(
     ("seen", "expected"),
     [
-        (NodeFacts(stores=[B], **nodes(21)), ("b", "node-b", True)),
-        (NodeFacts(stores=[A, store("b", commits=101)], **nodes(22)), ("b", "node-b", True)),
+        (NodeFacts(stores=[B], **node_facts(21)), ("b", "node-b", True)),
         (
-            NodeFacts(stores=[store("c", osd_epoch=1, answers=True)], **nodes()),
+            NodeFacts(stores=[A, mon_store("b", commits=101)], **node_facts(22)),
+            ("b", "node-b", True),
+        ),
+        (
+            NodeFacts(stores=[mon_store("c", osd_epoch=1, answers=True)], **node_facts()),
             ("a", "node-a", False),
         ),
-        (NodeFacts(stores=[], **nodes()), ("a", "node-a", False)),
-        (NodeFacts(stores=[store("x", "xyz")], **nodes()), ("a", "node-a", False)),
+        (NodeFacts(stores=[], **node_facts()), ("a", "node-a", False)),
+        (NodeFacts(stores=[mon_store("x", "xyz")], **node_facts()), ("a", "node-a", False)),
     ],
 )
 def test_without_a_current_store_the_osds_give_one(seen, expected):
@@ -89,28 +104,36 @@ def test_without_a_current_store_the_osds_give_one(seen, expected):
 
 
 def test_a_majority_may_lack_the_last_map():
-    assert plan(NodeFacts(stores=[A, B], **nodes(21)), RecoveryInputs()).kept == (A, B)
+    assert plan(NodeFacts(stores=[A, B], **node_facts(21)), RecoveryInputs()).kept == (A, B)
 
 
 @pytest.mark.parametrize(
     ("seen", "lost", "words"),
     [
-        (NodeFacts(stores=[A, store("b", answers=True)]), "bc", "have a quorum"),
+        (NodeFacts(stores=[A, mon_store("b", answers=True)]), "bc", "have a quorum"),
         (NodeFacts(stores=[A, B], is_whole=True), "c", "The operator starts them"),
         (NodeFacts(stores=[A]), "b", ": --lost mon.c$"),
-        (NodeFacts(stores=[A], damaged="b", **nodes(answering="ab")), "", "mon.b --lost mon.c$"),
+        (
+            NodeFacts(stores=[A], damaged="b", **node_facts(answering="ab")),
+            "",
+            "mon.b --lost mon.c$",
+        ),
         (NodeFacts(stores=[A]), "bx", "--lost x: no mon"),
         (NodeFacts(stores=[A], is_stretched=True), "bc", "stretch"),
-        (NodeFacts(stores=[], is_stretched=True, **nodes()), "", "stretch"),
+        (NodeFacts(stores=[], is_stretched=True, **node_facts()), "", "stretch"),
         (NodeFacts(stores=[]), "", "still on the OSDs"),
         (NodeFacts(stores=[B, C], listed="ade"), "", "still on the OSDs"),
-        (NodeFacts(stores=[], **nodes(answering="ab")), "", ": --lost node-c$"),
-        (NodeFacts(stores=[], **nodes(locked=True, runs=True)), "", "Bring a backup"),
-        (NodeFacts(stores=[], **nodes(on_claim=True)), "", "PVCs must be read by hand"),
-        (NodeFacts(stores=[], unconfirmed_folder="/var/lib/rok", **nodes()), "", "dataDirHostPath"),
+        (NodeFacts(stores=[], **node_facts(answering="ab")), "", ": --lost node-c$"),
+        (NodeFacts(stores=[], **node_facts(locked=True, runs=True)), "", "Bring a backup"),
+        (NodeFacts(stores=[], **node_facts(on_claim=True)), "", "PVCs must be read by hand"),
+        (
+            NodeFacts(stores=[], unconfirmed_folder="/var/lib/rok", **node_facts()),
+            "",
+            "dataDirHostPath",
+        ),
         (NodeFacts(stores=[A, B], fsid="theirs"), "", "another cluster"),
-        (NodeFacts(stores=[A, store("b", fsid="theirs")]), "", "several clusters"),
-        (NodeFacts(stores=[A, store("a", node="other")]), "", "the same mon"),
+        (NodeFacts(stores=[A, mon_store("b", fsid="theirs")]), "", "several clusters"),
+        (NodeFacts(stores=[A, mon_store("a", node="other")]), "", "the same mon"),
         (NodeFacts(stores=[A, B], unreachable=["node-c"]), "", "mon.c may come back"),
     ],
 )

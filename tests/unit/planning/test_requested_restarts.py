@@ -1,7 +1,7 @@
 """Requested restarts come one at a time, and wait for the daemon's peers.
 
-`plan.changes` happen now, and `plan.later` follow. A `held` daemon is pinned to its version during
-an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
+`plan_restarts.changes` happen now, and `plan_restarts.later` follow. A `held` daemon is pinned to
+its version during an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
 """
 
 from dataclasses import replace
@@ -15,7 +15,7 @@ from tests.fakes.plans import plan_for
 HEALTHY = facts.healthy_cluster()
 
 
-def plan(seen, *names):
+def plan_restarts(seen, *names):
     """Return the plan of `orchestrator restart`, with a stored request for each named daemon."""
     cluster = replace(seen.cluster, intents={f"restart/{name}": {} for name in names})
     return plan_for(
@@ -26,15 +26,15 @@ def plan(seen, *names):
 
 
 def test_the_active_mgr_follows_its_standby():
-    planned = plan(HEALTHY, "osd.0", "mgr.a", "mgr.b")
+    planned = plan_restarts(HEALTHY, "osd.0", "mgr.a", "mgr.b")
     assert [change.subject for change in planned.changes] == ["mgr.b"]
     assert [change.subject for change in planned.later] == ["mgr.a", "osd.0"]
 
 
 def test_only_the_mon_that_is_out_of_quorum_may_restart():
     cluster_facts = replace(HEALTHY, cluster=facts.ceph_state(quorum_names=("a", "b")))
-    assert plan(cluster_facts, "mon.a").steps == ()
-    assert plan(cluster_facts, "mon.a", "mon.c").changes[0].subject == "mon.c"
+    assert plan_restarts(cluster_facts, "mon.a").steps == ()
+    assert plan_restarts(cluster_facts, "mon.a", "mon.c").changes[0].subject == "mon.c"
 
 
 def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
@@ -43,5 +43,5 @@ def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
         held,
         facts.with_daemon_fields(HEALTHY, "store-a", DaemonType.OSD, left_alone=True),
     ):
-        planned = plan(cluster_facts, "osd.0")
+        planned = plan_restarts(cluster_facts, "osd.0")
         assert (planned.steps, planned.blocked[0].code) == ((), "RestartWaits")

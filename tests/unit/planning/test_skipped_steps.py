@@ -12,18 +12,18 @@ from orchestrator.planning import skipped_steps
 from tests.fakes import facts
 
 
-def step(kind, *subjects, **more):
+def make_step(kind, *subjects, **more):
     """Return a step of the class `kind`, with one change for each subject."""
     changes = tuple(Change(action=Action.SET, subject=name, reason="as asked") for name in subjects)
     base = {"changes": changes, "fsid": facts.OUR_FSID, "mons": facts.MONS, "admin_host": "store-a"}
     return kind(phase=Phase.SETTINGS, **base, **more)
 
 
-MON = step(MonStep, "mon.d", targets=(), new_cluster=False)
-OPTION = step(ConfigStep, "config osd/x")
-OPTIONS = step(ConfigStep, "config osd/x", "config osd/y")
-MON_GOES = step(AbsentStep, "mon.b", unmapped=("b",))
-MGR_GOES = step(AbsentStep, "mgr.c")
+MON = make_step(MonStep, "mon.d", targets=(), new_cluster=False)
+OPTION = make_step(ConfigStep, "config osd/x")
+OPTIONS = make_step(ConfigStep, "config osd/x", "config osd/y")
+MON_GOES = make_step(AbsentStep, "mon.b", unmapped=("b",))
+MGR_GOES = make_step(AbsentStep, "mgr.c")
 
 
 @pytest.mark.parametrize(

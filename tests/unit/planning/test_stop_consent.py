@@ -15,18 +15,20 @@ from orchestrator.planning.ok_to_stop import Batch, RestartPolicy
 from tests.fakes import facts
 
 
-def pgmap(total, **states):
-    """Return the `pgmap` of `ceph status`, with a count of placement groups for each state."""
+def make_pgmap(total, **states):
+    """Return the `make_pgmap` of `ceph status`, with a count of placement groups for each state."""
     listed = [{"state_name": name, "count": count} for name, count in states.items()]
     return {"num_pgs": total, "pgs_by_state": listed}
 
 
-DIRTY = pgmap(641, **{"active+clean": 640, "active+recovering+undersized+degraded+remapped": 1})
-CLEAN = pgmap(641, **{"active+clean": 641})
+DIRTY = make_pgmap(
+    641, **{"active+clean": 640, "active+recovering+undersized+degraded+remapped": 1}
+)
+CLEAN = make_pgmap(641, **{"active+clean": 641})
 PG_STATES = [
-    (pgmap(641, **{"active+clean": 641}), True),
+    (make_pgmap(641, **{"active+clean": 641}), True),
     (
-        pgmap(
+        make_pgmap(
             641,
             **{
                 "active+clean": 600,
@@ -37,9 +39,9 @@ PG_STATES = [
         True,
     ),
     (DIRTY, False),
-    (pgmap(249, **{"active+clean": 246, "unknown": 3}), False),
-    (pgmap(200, **{"active+clean": 99, "stale+active+clean": 101}), False),
-    (pgmap(641, **{"active+clean": 640}), False),
+    (make_pgmap(249, **{"active+clean": 246, "unknown": 3}), False),
+    (make_pgmap(200, **{"active+clean": 99, "stale+active+clean": 101}), False),
+    (make_pgmap(641, **{"active+clean": 640}), False),
     ({"num_pgs": 0, "pgs_by_state": []}, True),
     ({"num_pgs": 5}, False),
     ({}, False),
@@ -54,10 +56,10 @@ def test_some_states_of_placement_groups_count_as_clean(found, expected):
 
 
 def test_a_pattern_in_the_manifest_replaces_the_default():
-    undersized = pgmap(2, **{"active+clean": 1, "active+undersized": 1})
+    undersized = make_pgmap(2, **{"active+clean": 1, "active+undersized": 1})
 
     assert ok_to_stop.are_pgs_healthy(undersized, "^active")
-    assert not ok_to_stop.are_pgs_healthy(pgmap(1, **{"active+clean": 1}), "^active$")
+    assert not ok_to_stop.are_pgs_healthy(make_pgmap(1, **{"active+clean": 1}), "^active$")
 
 
 @pytest.mark.parametrize(
@@ -105,7 +107,7 @@ WHY = "pg 11.3 would become inactive"
 ASK = RestartPolicy(most=20)
 
 
-def no(osd):
+def not_ok_to_stop(osd):
     """Return Ceph's answer that the OSD may not stop."""
     return StopAnswer(osd=osd, ok=False, reason=WHY)
 
@@ -121,22 +123,30 @@ def test_ceph_is_asked_before_any_osd_stops():
 
 
 def test_an_osd_that_may_not_stop_does_not_delay_others():
-    batch = ok_to_stop.next_batch((27, 26, 28), (no(27), yes(26)), ASK)
+    batch = ok_to_stop.next_batch((27, 26, 28), (not_ok_to_stop(27), yes(26)), ASK)
 
     assert batch == Batch(osds=(26,), consented=True, refused={27: WHY})
 
 
 def test_osds_that_were_refused_are_asked_about_last():
-    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (no(26), yes(27))) == [27, 28, 26]
+    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (not_ok_to_stop(26), yes(27))) == [
+        27,
+        28,
+        26,
+    ]
     assert ok_to_stop.sort_for_ok_to_stop((26, 27), None) == [26, 27]
 
 
 def test_osds_that_were_refused_earlier_do_not_jump_the_queue():
-    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (no(27),), (27, 28, 26)) == [28, 26, 27]
+    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (not_ok_to_stop(27),), (27, 28, 26)) == [
+        28,
+        26,
+        27,
+    ]
 
 
 def test_if_no_osd_may_stop_none_is_stopped():
-    batch = ok_to_stop.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
+    batch = ok_to_stop.next_batch((26, 27, 28), [not_ok_to_stop(osd) for osd in (26, 27, 28)], ASK)
 
     assert (batch.osds, batch.asks) == ((), False)
     assert batch.refused == dict.fromkeys((26, 27, 28), WHY)
@@ -145,14 +155,16 @@ def test_if_no_osd_may_stop_none_is_stopped():
 def test_a_restart_without_consent_takes_one_osd_and_says_so():
     regardless = RestartPolicy(patience=600, most=20)
 
-    assert ok_to_stop.next_batch((27, 26), (no(27), no(26)), regardless, 600) == Batch(
-        osds=(27,), consented=False, refused={27: WHY, 26: WHY}
+    assert ok_to_stop.next_batch(
+        (27, 26), (not_ok_to_stop(27), not_ok_to_stop(26)), regardless, 600
+    ) == Batch(osds=(27,), consented=False, refused={27: WHY, 26: WHY})
+    assert ok_to_stop.next_batch((27, 26), (not_ok_to_stop(27), yes(26)), regardless, 600).osds == (
+        26,
     )
-    assert ok_to_stop.next_batch((27, 26), (no(27), yes(26)), regardless, 600).osds == (26,)
 
 
 def test_a_restart_without_consent_comes_after_the_time_in_the_manifest():
-    answers = (no(27), no(26))
+    answers = (not_ok_to_stop(27), not_ok_to_stop(26))
 
     assert ok_to_stop.next_batch((27, 26), answers, RestartPolicy(patience=600), 599).osds == ()
     assert ok_to_stop.next_batch((27, 26), answers, RestartPolicy(patience=None), 1e9).osds == ()

@@ -23,14 +23,14 @@ SITES = [{"name": "x", "arbiter": True}, {"name": "y"}, {"name": "z"}]
 TAINT = {"key": "control-plane", "operator": "Exists"}
 
 
-def stretched(count=5, **more):
+def stretch_spec(count=5, **more):
     """Return the spec of a stretch cluster with `count` mons."""
     return clusters.make_ceph_cluster(
         mon={"count": count, "stretchCluster": {"zones": SITES}}, **more
     ).spec
 
 
-def labelled(zones, start=None):
+def hosts_in_zones(zones, start=None):
     """Return the facts of hosts store-a, store-b and so on, one for each letter of `zones`.
 
     The letter is the host's zone label. `start` has existing facts to build on.
@@ -45,7 +45,7 @@ def labelled(zones, start=None):
 
 
 def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
-    plan = plan_for(stretched(), labelled("yyyzzxx"))
+    plan = plan_for(stretch_spec(), hosts_in_zones("yyyzzxx"))
     assert [(mon.host[-1], mon.location) for mon in plan.mons] == [
         ("f", "zone=x"),
         ("a", "zone=y"),
@@ -56,7 +56,7 @@ def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
 
 
 def test_a_site_with_too_few_hosts_is_named():
-    plan = plan_for(stretched(), labelled("yyyzx"))
+    plan = plan_for(stretch_spec(), hosts_in_zones("yyyzx"))
     assert plan.steps == ()
     assert plan.blocked[0].message == (
         f"no host is free for a mon in zone z; add a host with the label {LABEL}=z"
@@ -64,19 +64,21 @@ def test_a_site_with_too_few_hosts_is_named():
 
 
 def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
-    cluster_facts = labelled("yzx")
+    cluster_facts = hosts_in_zones("yzx")
     taints = (Taint(key="control-plane", effect="NoSchedule"),)
     cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-c"], taints=taints)
     )
-    assert plan_for(stretched(3), cluster_facts).mons == ()
-    tolerant = stretched(3, placement={"arbiter": {"tolerations": [TAINT]}})
+    assert plan_for(stretch_spec(3), cluster_facts).mons == ()
+    tolerant = stretch_spec(3, placement={"arbiter": {"tolerations": [TAINT]}})
     assert plan_for(tolerant, cluster_facts).mons[0].host == "store-c"
 
 
 def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
     spec = clusters.make_ceph_cluster(mon={"zones": [{"name": name} for name in "xyz"]}).spec
-    moves = mon_places.of_existing_cluster(spec, labelled("xxyxz", facts.healthy_cluster())).moves
+    moves = mon_places.of_existing_cluster(
+        spec, hosts_in_zones("xxyxz", facts.healthy_cluster())
+    ).moves
     assert [(isinstance(move, Add), move.mon.host) for move in moves] == [
         (True, "store-e"),
         (False, "store-b"),
@@ -85,15 +87,15 @@ def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
 
 
 def test_other_daemons_take_turns_between_the_sites_and_avoid_the_arbiter():
-    cluster_facts = labelled("xyyzz")
-    rules = Rules(spec=stretched(), facts=cluster_facts, kind=DaemonType.MGR)
+    cluster_facts = hosts_in_zones("xyyzz")
+    rules = Rules(spec=stretch_spec(), facts=cluster_facts, kind=DaemonType.MGR)
     chosen = host_choice.choose(
         5, list(cluster_facts.hosts.values()), load=lambda _: 0, per_host=1, rules=rules
     )
     assert "".join(host.labels[LABEL] for host in chosen) == "yzyzx"
 
 
-def ready(osd_zones="yyzz", **view):
+def facts_with_mons_and_osds(osd_zones="yyzz", **view):
     """Return facts with a mon in each zone, and an OSD for each letter of `osd_zones`.
 
     With the defaults, stretch mode can be turned on. `view` sets fields of Ceph's state.
@@ -101,7 +103,7 @@ def ready(osd_zones="yyzz", **view):
     osds = [Osd(id=n, uuid="", up=True, in_=True, host=f"h{n}") for n in range(len(osd_zones))]
     above = {osd.host: {"zone": zone} for osd, zone in zip(osds, osd_zones, strict=True)}
     view = facts.ceph_state(osds=osds, crush_hosts=above, **{"pools": (), **view})
-    cluster_facts = replace(labelled("yxz", facts.healthy_cluster()), cluster=view)
+    cluster_facts = replace(hosts_in_zones("yxz", facts.healthy_cluster()), cluster=view)
     for mon, zone in zip(facts.MONS, "yxz", strict=True):
         record = mons.mon_config_hash(replace(mon, zone=zone, location=f"zone={zone}"))
         cluster_facts = facts.with_daemon_fields(
@@ -110,31 +112,37 @@ def ready(osd_zones="yyzz", **view):
     return cluster_facts
 
 
-def planned(found):
+def plan_stretch(found):
     """Return the plan for a stretch cluster with three mons."""
-    return plan_for(stretched(3, mgr={"count": 2}), found)
+    return plan_for(stretch_spec(3, mgr={"count": 2}), found)
 
 
 def test_stretch_mode_is_turned_on_when_both_sites_have_osds():
-    (step,) = planned(ready()).steps
+    (step,) = plan_stretch(facts_with_mons_and_osds()).steps
     assert step.roles["stretch"]["stretch_tiebreaker"] == "b"
-    assert stretch.blocks_resources(stretched(), ready())
-    assert planned(ready(tiebreaker="b")).steps == ()
-    assert not stretch.blocks_resources(stretched(), ready(tiebreaker="b"))
+    assert stretch.blocks_resources(stretch_spec(), facts_with_mons_and_osds())
+    assert plan_stretch(facts_with_mons_and_osds(tiebreaker="b")).steps == ()
+    assert not stretch.blocks_resources(stretch_spec(), facts_with_mons_and_osds(tiebreaker="b"))
 
 
 @pytest.mark.parametrize(
     ("found", "words"),
     [
-        (ready("yyz"), "zone z has OSDs that are up for two replicas, each in another host"),
-        (ready("yyzzx"), "some are in zone x"),
-        (ready(quorum_names=("a", "b")), "the mons in quorum are in these zones: x, y, z"),
-        (ready(pools=None), "the mons and OSDs run"),
-        (ready(pools=(Pool(id=1, name="data"),)), "all their data would move"),
+        (
+            facts_with_mons_and_osds("yyz"),
+            "zone z has OSDs that are up for two replicas, each in another host",
+        ),
+        (facts_with_mons_and_osds("yyzzx"), "some are in zone x"),
+        (
+            facts_with_mons_and_osds(quorum_names=("a", "b")),
+            "the mons in quorum are in these zones: x, y, z",
+        ),
+        (facts_with_mons_and_osds(pools=None), "the mons and OSDs run"),
+        (facts_with_mons_and_osds(pools=(Pool(id=1, name="data"),)), "all their data would move"),
     ],
 )
 def test_otherwise_the_plan_says_what_is_missing(found, words):
-    plan = planned(found)
+    plan = plan_stretch(found)
     assert plan.steps == ()
     assert words in plan.blocked[0].message
 
@@ -148,10 +156,14 @@ def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
     assert crush_steps.in_stretch_mode(spec, replace(cluster, tiebreaker="")) is spec
 
 
-def weighing(version, last, **view):
+def plan_with_last_weight(version, last, **view):
     """Return the plan for four OSDs of CRUSH weight 10, except that osd.3 weighs `last`."""
     versions = {"mon": {f"ceph version {version} (0) name (stable)": 3}}
-    return planned(ready(crush_weights={0: 10, 1: 10, 2: 10, 3: last}, versions=versions, **view))
+    return plan_stretch(
+        facts_with_mons_and_osds(
+            crush_weights={0: 10, 1: 10, 2: 10, 3: last}, versions=versions, **view
+        )
+    )
 
 
 @pytest.mark.parametrize(
@@ -166,12 +178,12 @@ def weighing(version, last, **view):
     ],
 )
 def test_each_release_has_its_limit_for_unequal_sites(version, last, begins):
-    assert bool(weighing(version, last).steps) is begins
+    assert bool(plan_with_last_weight(version, last).steps) is begins
 
 
 def test_unequal_sites_are_named_with_a_way_out():
     assert (
-        weighing("20.2.4", 22)
+        plan_with_last_weight("20.2.4", 22)
         .blocked[0]
         .message.endswith(
             "y has 20.00000 and z has 32.00000. Add disks to y, or lower weights in z with "
@@ -179,4 +191,4 @@ def test_unequal_sites_are_named_with_a_way_out():
         )
     )
     wider = Setting(section="mon", name="mon_stretch_max_bucket_weight_delta", value="0.700000")
-    assert weighing("20.2.4", 22, config=(wider,)).steps
+    assert plan_with_last_weight("20.2.4", 22, config=(wider,)).steps

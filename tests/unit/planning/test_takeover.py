@@ -13,7 +13,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 
-def somebodys(name="store-a", **conf):
+def facts_with_foreign_setup(name="store-a", **conf):
     """Return a healthy cluster where somebody else has set up the named host."""
     cluster_facts = facts.healthy_cluster()
     host = cluster_facts.hosts[name]
@@ -23,7 +23,7 @@ def somebodys(name="store-a", **conf):
     )
 
 
-def noted(found):
+def takeover_notices(found):
     """Return the code, host and message of each notice about a takeover."""
     return [
         (notice.code, notice.host, notice.message)
@@ -32,7 +32,7 @@ def noted(found):
 
 
 def test_each_host_says_what_is_written_and_that_nothing_restarts():
-    ((code, host, text),) = noted(somebodys(mon_host="192.0.2.1"))
+    ((code, host, text),) = takeover_notices(facts_with_foreign_setup(mon_host="192.0.2.1"))
 
     assert (code, host) == ("TakenOver", "store-a")
     assert text == (
@@ -45,19 +45,21 @@ def test_each_host_says_what_is_written_and_that_nothing_restarts():
 
 
 def test_a_host_without_a_mon_gets_no_keys():
-    cluster_facts = somebodys()
+    cluster_facts = facts_with_foreign_setup()
     host = cluster_facts.hosts["store-a"]
     osd = tuple(daemon for daemon in host.daemons if daemon.type == "osd")
 
-    ((_, _, text),) = noted(facts.with_changes(cluster_facts, replace(host, daemons=osd)))
+    ((_, _, text),) = takeover_notices(
+        facts.with_changes(cluster_facts, replace(host, daemons=osd))
+    )
 
     assert "takes over osd.0 without" in text
     assert "keyring" not in text
 
 
 def test_our_own_hosts_and_interrupted_creations_are_not_taken_over():
-    assert noted(facts.healthy_cluster()) == []
-    assert noted(somebodys(ours="all")) == []
+    assert takeover_notices(facts.healthy_cluster()) == []
+    assert takeover_notices(facts_with_foreign_setup(ours="all")) == []
 
 
 def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
@@ -65,13 +67,15 @@ def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
     about = replace(DaemonType.MGR.about, kept=False)
     monkeypatch.setitem(daemon_types.DESCRIPTIONS, DaemonType.MGR, about)
 
-    ((_, _, text),) = noted(somebodys())
+    ((_, _, text),) = takeover_notices(facts_with_foreign_setup())
 
     assert text.startswith("a run takes over mon.a, osd.0 without")
 
 
 def test_the_plan_shows_it_as_a_notice():
-    plan = plan_for(facts.make_spec(mgr={"count": 2}), somebodys(mon_host="192.0.2.1"))
+    plan = plan_for(
+        facts.make_spec(mgr={"count": 2}), facts_with_foreign_setup(mon_host="192.0.2.1")
+    )
 
     (note,) = (notice for notice in plan.notices if notice.code == "TakenOver")
     assert note.host == "store-a"

@@ -2,7 +2,7 @@
 
 `machines` simulates the hosts and Ansible. Its `runs` lists the playbooks that ran, `broken` names
 the hosts on which they fail, and `cut_after` makes the next one fail after that many operations.
-`simulated_hosts(3, 1)` is three hosts with one blank disk each. `the_world` has all that a
+`simulated_hosts(3, 1)` is three hosts with one blank disk each. `world` has all that a
 reconcile depends on. A "look" is a run of facts.yml, and `patience` is the time limit for waiting.
 """
 
@@ -44,21 +44,21 @@ def machines():
 
 
 @pytest.fixture
-def the_world(machines):
+def world(machines):
     return make_world(make_ceph_cluster(mon={"count": 3}, mgr={"count": 2}), machines)
 
 
-def test_a_new_cluster_takes_one_look_and_one_run(the_world, machines):
+def test_a_new_cluster_takes_one_look_and_one_run(world, machines):
     naps = Naps()
 
-    result = converge(KEY, the_world, naps.patience)
+    result = converge(KEY, world, naps.patience)
 
     assert result.plan.converged
     assert machines.runs == ["facts.yml", "site.yml"]
     assert naps.taken == []
 
 
-def test_the_waits_of_an_upgrade_do_not_add_up(the_world, monkeypatch):
+def test_the_waits_of_an_upgrade_do_not_add_up(world, monkeypatch):
     """Each upgrade step starts the timeout again, so many short waits do not exceed it."""
     waiting = Plan(blocked=(Reason(code="UpgradeWaits", message="", transient=True),))
     step = SimpleNamespace(changes=(Change(action=Action.UPGRADE, subject="osd.0", reason=""),))
@@ -66,28 +66,28 @@ def test_the_waits_of_an_upgrade_do_not_add_up(the_world, monkeypatch):
     done = Result(plan=Plan())
     monkeypatch.setattr("orchestrator.reconcile.converge.reconcile", lambda *_: next(results, done))
 
-    assert converge(KEY, the_world, Naps().patience) is done
+    assert converge(KEY, world, Naps().patience) is done
 
 
-def test_a_failure_that_no_host_is_named_for_ends_it(the_world, machines):
+def test_a_failure_that_no_host_is_named_for_ends_it(world, machines):
     failure = Failure(host="localhost", task="", message="ERROR! no such playbook")
     outcome = Outcome(ok=False, run="2", playbook="mon.yml", failures=(failure,))
-    the_world.ansible = SimpleNamespace(
+    world.ansible = SimpleNamespace(
         members=machines.members,
         observe=machines.observe,
         apply=lambda _variables: outcome,
         release=machines.release,
     )
 
-    assert converge(KEY, the_world, Naps().patience).failed
+    assert converge(KEY, world, Naps().patience).failed
     assert machines.runs == ["facts.yml", "unlock.yml"]
 
 
-def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines):
+def test_a_failed_host_does_not_stop_the_work_on_the_others(world, machines):
     machines.broken = {"store-3"}
-    the_world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 1})
+    world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 1})
 
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
@@ -101,68 +101,68 @@ def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines)
     ]
 
 
-def test_later_steps_go_on_without_a_failed_host(the_world, machines):
-    the_world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 2})
+def test_later_steps_go_on_without_a_failed_host(world, machines):
+    world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 2})
     machines.broken = {"store-2"}
 
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert result.failed
     assert len(machines.osds) == 2
     machines.broken = set()
-    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert converge(KEY, world, Naps().patience).plan.converged
     assert len(machines.osds) == 3
 
 
-def test_a_mon_host_that_fails_first_begins_no_second_cluster(the_world, machines):
+def test_a_mon_host_that_fails_first_begins_no_second_cluster(world, machines):
     machines.broken = {"store-1"}
 
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert result.failed
     assert len(machines.fsids) == 1
 
 
-def test_a_lasting_block_ends_the_run(the_world, machines):
+def test_a_lasting_block_ends_the_run(world, machines):
     machines.machines["store-1"].reachable = False
     naps = Naps()
 
-    result = converge(KEY, the_world, naps.patience)
+    result = converge(KEY, world, naps.patience)
 
     assert [reason.code for reason in result.plan.blocked] == ["ClusterStateUnknown"]
     assert naps.taken == []
 
 
-def silence(machines, monkeypatch):
+def lose_quorum(machines, monkeypatch):
     """Make no host report Ceph's state, as if the mons had no quorum."""
     monkeypatch.setattr(type(machines), "speaker", lambda _self, _names: "")
 
 
-def test_mons_that_are_electing_are_waited_for(the_world, machines, monkeypatch):
-    converge(KEY, the_world, Naps().patience)
-    the_world.cache.facts.clear()
-    silence(machines, monkeypatch)
+def test_mons_that_are_electing_are_waited_for(world, machines, monkeypatch):
+    converge(KEY, world, Naps().patience)
+    world.cache.facts.clear()
+    lose_quorum(machines, monkeypatch)
     naps = Naps(after=lambda count: monkeypatch.undo() if count == 2 else None)
 
-    result = converge(KEY, the_world, naps.patience)
+    result = converge(KEY, world, naps.patience)
 
     assert result.plan.converged
     assert naps.taken == [2.0, 2.0]
 
 
-def test_patience_ends(the_world, machines, monkeypatch):
-    converge(KEY, the_world, Naps().patience)
-    the_world.cache.facts.clear()
-    silence(machines, monkeypatch)
+def test_patience_ends(world, machines, monkeypatch):
+    converge(KEY, world, Naps().patience)
+    world.cache.facts.clear()
+    lose_quorum(machines, monkeypatch)
     naps = Naps(seconds=5)
 
-    result = converge(KEY, the_world, naps.patience)
+    result = converge(KEY, world, naps.patience)
 
     assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
     assert naps.taken == [2.0, 2.0, 2.0]
 
 
-def crashing(monkeypatch, states):
+def make_mgr_b_crash(monkeypatch, states):
     """Make mgr.b go down again right after each start."""
     real = daemons.start
 
@@ -174,10 +174,10 @@ def crashing(monkeypatch, states):
     monkeypatch.setattr(daemons, "start", start)
 
 
-def test_work_without_effect_ends_after_a_second_try(the_world, machines, monkeypatch):
-    crashing(monkeypatch, iter(["failed", "activating", "failed", "activating"]))
+def test_work_without_effect_ends_after_a_second_try(world, machines, monkeypatch):
+    make_mgr_b_crash(monkeypatch, iter(["failed", "activating", "failed", "activating"]))
 
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert result.failed
     assert machines.runs == ["facts.yml", "site.yml", "mgr.yml", "facts.yml", "mgr.yml"]
@@ -186,22 +186,22 @@ def test_work_without_effect_ends_after_a_second_try(the_world, machines, monkey
     ]
 
 
-def with_a_new_disk(the_world, machines, **config):
+def with_a_new_disk(world, machines, **config):
     """Build a cluster, then add an option to its manifest and a disk to one host.
 
     The plan sets the option first.
     """
-    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert converge(KEY, world, Naps().patience).plan.converged
     machines.machines["store-1"].disks.append(Disk("sdz"))
     changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}
-    the_world.specs.cluster = make_ceph_cluster(**changed)
-    the_world.cache.facts.clear()
+    world.specs.cluster = make_ceph_cluster(**changed)
+    world.cache.facts.clear()
     machines.runs.clear()
 
 
-def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines, monkeypatch):
+def test_an_option_that_osds_take_back_keeps_no_disk_unused(world, machines, monkeypatch):
     """An option that never stays set is reported, and the new disk still becomes an OSD."""
-    with_a_new_disk(the_world, machines, osd_max_scrubs="2", debug_osd="5")
+    with_a_new_disk(world, machines, osd_max_scrubs="2", debug_osd="5")
     real = type(machines.store).set
 
     def take_back(store, setting):
@@ -209,7 +209,7 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines,
             real(store, setting)
 
     monkeypatch.setattr(type(machines.store), "set", take_back)
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert len(machines.osds) == 4
     assert machines.config["osd", "debug_osd"] == "5"
@@ -228,7 +228,9 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines,
     ]
 
 
-def failing(monkeypatch, machines, *playbooks, message="EINVAL: unrecognized option", causes=()):
+def make_store_2_fail(
+    monkeypatch, machines, *playbooks, message="EINVAL: unrecognized option", causes=()
+):
     """Make these playbooks fail on store-2 with this message and these causes."""
     real = type(machines).apply
 
@@ -244,13 +246,11 @@ def failing(monkeypatch, machines, *playbooks, message="EINVAL: unrecognized opt
     monkeypatch.setattr(type(machines), "apply", apply)
 
 
-def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(
-    the_world, machines, monkeypatch
-):
-    with_a_new_disk(the_world, machines, osd_max_scrubs="2")
-    failing(monkeypatch, machines, "config.yml")
+def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(world, machines, monkeypatch):
+    with_a_new_disk(world, machines, osd_max_scrubs="2")
+    make_store_2_fail(monkeypatch, machines, "config.yml")
 
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert len(machines.osds) == 4
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml"]
@@ -260,14 +260,14 @@ def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(
     ]
 
 
-def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(
-    the_world, machines, monkeypatch
-):
-    with_a_new_disk(the_world, machines, osd_max_scrubs="2")
+def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(world, machines, monkeypatch):
+    with_a_new_disk(world, machines, osd_max_scrubs="2")
     machines.modules.clear()
-    failing(monkeypatch, machines, "config.yml", "osd.yml", "mgr.yml", message="no answer")
+    make_store_2_fail(
+        monkeypatch, machines, "config.yml", "osd.yml", "mgr.yml", message="no answer"
+    )
 
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml", "unlock.yml"]
     assert [failure.message for failure in result.outcome.failures] == ["no answer", "no answer"]
@@ -276,15 +276,15 @@ def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(
 THEIRS = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
 
 
-def test_the_lock_of_another_is_waited_for(the_world, machines):
+def test_the_lock_of_another_is_waited_for(world, machines):
     machines.lock = dict(THEIRS)
     waited = []
-    the_world.on_wait = lambda reason: waited.append(reason.code)
+    world.on_wait = lambda reason: waited.append(reason.code)
 
     def end(naps):
         machines.lock = None if naps == 2 else machines.lock
 
-    result = converge(KEY, the_world, Naps(after=end).patience)
+    result = converge(KEY, world, Naps(after=end).patience)
 
     assert result.plan.converged
     assert waited == ["Locked", "Locked"]
@@ -292,10 +292,10 @@ def test_the_lock_of_another_is_waited_for(the_world, machines):
     assert machines.lock is None
 
 
-def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(the_world, machines):
+def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(world, machines):
     machines.lock = dict(THEIRS)
 
-    result = converge(KEY, the_world, Naps(seconds=2.0).patience)
+    result = converge(KEY, world, Naps(seconds=2.0).patience)
 
     assert machines.runs == ["facts.yml", "facts.yml"]
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
@@ -303,34 +303,32 @@ def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(the_world, m
     assert not result.failed
 
 
-def test_slow_looks_count_as_waiting(the_world, machines):
+def test_slow_looks_count_as_waiting(world, machines):
     """The clock advances 30 s at each reading, so the 120 s end after four pauses of 2 s."""
     machines.lock = dict(THEIRS)
     clock = iter(range(0, 1000, 30))
     naps = Naps(seconds=120.0)
 
-    converge(KEY, the_world, replace(naps.patience, clock=lambda: next(clock)))
+    converge(KEY, world, replace(naps.patience, clock=lambda: next(clock)))
 
     assert len(naps.taken) == 4
 
 
-def test_a_lock_taken_between_look_and_run_is_waited_for(the_world, machines):
-    the_world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(THEIRS))
+def test_a_lock_taken_between_look_and_run_is_waited_for(world, machines):
+    world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(THEIRS))
     naps = Naps(seconds=2.0)
 
-    result = converge(KEY, the_world, naps.patience)
+    result = converge(KEY, world, naps.patience)
 
     assert not machines.fsids
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
-    assert the_world.identities.stored is None  # the other's cluster has another fsid
-    the_world.on_step = lambda _plan, _step: None
+    assert world.identities.stored is None  # the other's cluster has another fsid
+    world.on_step = lambda _plan, _step: None
     machines.lock = None
-    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert converge(KEY, world, Naps().patience).plan.converged
 
 
-def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(
-    the_world, machines, monkeypatch
-):
+def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(world, machines, monkeypatch):
     apply = type(machines).apply
     other = Lock(**THEIRS)
 
@@ -341,70 +339,71 @@ def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(
         return replace(outcome, ok=False, canceled=True, holder=other)
 
     monkeypatch.setattr(type(machines), "apply", taken_over)
-    result = converge(KEY, the_world, Naps(seconds=2.0).patience)
+    result = converge(KEY, world, Naps(seconds=2.0).patience)
     monkeypatch.undo()
 
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
     assert machines.lock == THEIRS
-    assert the_world.identities.stored is not None  # hosts may have its fsid already
+    assert world.identities.stored is not None  # hosts may have its fsid already
     machines.lock = None
-    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert converge(KEY, world, Naps().patience).plan.converged
     assert len(machines.fsids) == 1
 
 
-def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(the_world, machines, monkeypatch):
+def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(world, machines, monkeypatch):
     """A canceled run leaves its lock, and the next run of the same owner does not wait for it."""
     machines.cut_after = 2
     apply = type(machines).apply
     cut = lambda self, found: replace(apply(self, found), canceled=True)  # noqa: E731
     monkeypatch.setattr(type(machines), "apply", cut)
 
-    assert converge(KEY, the_world, Naps().patience).failed
+    assert converge(KEY, world, Naps().patience).failed
     assert machines.lock["id"] == "ours"
     monkeypatch.undo()
-    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert converge(KEY, world, Naps().patience).plan.converged
     assert machines.lock is None
 
 
 @pytest.mark.parametrize(("owner", "stays"), [("ours", False), ("theirs", True)])
-def test_a_run_with_nothing_to_do_releases_only_its_own_lock(the_world, machines, owner, stays):
-    converge(KEY, the_world, Naps().patience)
+def test_a_run_with_nothing_to_do_releases_only_its_own_lock(world, machines, owner, stays):
+    converge(KEY, world, Naps().patience)
     machines.lock = {"owner": "root@killed", "id": owner, "seconds_left": 200.0}
     machines.runs.clear()
-    the_world.cache.facts.clear()
+    world.cache.facts.clear()
 
-    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert converge(KEY, world, Naps().patience).plan.converged
     assert (machines.lock is not None, "unlock.yml" not in machines.runs) == (stays, stays)
 
 
-def test_a_failed_run_releases_the_lock(the_world, machines):
+def test_a_failed_run_releases_the_lock(world, machines):
     machines.cut_after = 2
 
-    assert converge(KEY, the_world, Naps().patience).failed
+    assert converge(KEY, world, Naps().patience).failed
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
 
 
-def test_a_blocked_run_releases_the_lock(the_world, machines, monkeypatch):
-    the_world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
-    silent = lambda _plan, step: isinstance(step, CreationStep) and silence(machines, monkeypatch)  # noqa: E731
-    the_world.on_step = silent
+def test_a_blocked_run_releases_the_lock(world, machines, monkeypatch):
+    world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
+    world.on_step = lambda _plan, step: (
+        isinstance(step, CreationStep) and lose_quorum(machines, monkeypatch)
+    )
 
-    result = converge(KEY, the_world, Naps(seconds=2).patience)
+    result = converge(KEY, world, Naps(seconds=2).patience)
 
     assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
 
 
-def test_a_run_interrupted_between_steps_releases_the_lock(the_world, machines, monkeypatch):
-    the_world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
-    silence(machines, monkeypatch)
+def test_a_run_interrupted_between_steps_releases_the_lock(world, machines, monkeypatch):
+    world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
+    lose_quorum(machines, monkeypatch)
     cut = Outcome(ok=False, run="3", playbook="facts.yml", canceled=True)
     end = lambda _count: monkeypatch.setattr(type(machines), "observe", lambda *_: cut)  # noqa: E731
     naps = Naps(after=end)
 
-    result = converge(KEY, the_world, naps.patience)
+    result = converge(KEY, world, naps.patience)
 
     assert result.outcome == cut
     assert machines.runs == ["facts.yml", "site.yml", "unlock.yml"]
@@ -424,13 +423,13 @@ def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
     assert len(machines.quorum()) == 3
 
 
-def test_each_failed_change_gets_only_its_own_error(the_world, machines, monkeypatch):
-    with_a_new_disk(the_world, machines, osd_max_scrubs="2", debug_osd="5")
+def test_each_failed_change_gets_only_its_own_error(world, machines, monkeypatch):
+    with_a_new_disk(world, machines, osd_max_scrubs="2", debug_osd="5")
     errors = {"config osd/osd_max_scrubs": "too many", "config osd/debug_osd": "too loud"}
     causes = tuple(Cause(subject, "", text) for subject, text in errors.items())
-    failing(monkeypatch, machines, "config.yml", causes=causes)
+    make_store_2_fail(monkeypatch, machines, "config.yml", causes=causes)
 
-    blocked = converge(KEY, the_world, Naps().patience).plan.blocked
+    blocked = converge(KEY, world, Naps().patience).plan.blocked
 
     assert {reason.subject: reason.message.split(": ")[1] for reason in blocked} == errors
 
@@ -449,20 +448,20 @@ def results_of_a_roll(monkeypatch, subjects):
     return done
 
 
-def test_any_progress_starts_the_timeout_again(the_world, monkeypatch):
+def test_any_progress_starts_the_timeout_again(world, monkeypatch):
     done = results_of_a_roll(monkeypatch, [f"osd.{osd}" for osd in range(200)])
 
-    assert converge(KEY, the_world, Naps().patience) is done
+    assert converge(KEY, world, Naps().patience) is done
 
 
-def test_the_same_change_again_and_again_is_no_progress(the_world, monkeypatch):
+def test_the_same_change_again_and_again_is_no_progress(world, monkeypatch):
     results_of_a_roll(monkeypatch, ["osd.0"] * 200)
 
-    assert converge(KEY, the_world, Naps().patience).plan.blocked[0].code == "NotOkToStop"
+    assert converge(KEY, world, Naps().patience).plan.blocked[0].code == "NotOkToStop"
 
 
-def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(the_world, machines):
-    converge(KEY, the_world, Naps().patience)
+def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(world, machines):
+    converge(KEY, world, Naps().patience)
     host = machines.machines["store-1"]
     host.units["osd.0"].active = "failed"
     dead_disk = Failure(host="store-1", task="Wait for the OSDs", message="osd.0 is not up")
@@ -479,10 +478,10 @@ def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(the_world,
         apply=apply_but_fail_for_osds,
         release=machines.release,
     )
-    the_world.ansible = machines_with_dead_disk
-    the_world.cache.facts.clear()
+    world.ansible = machines_with_dead_disk
+    world.cache.facts.clear()
 
-    result = converge(KEY, the_world, Naps().patience)
+    result = converge(KEY, world, Naps().patience)
 
     assert result.outcome.failures == (dead_disk,)
     assert [(reason.code, reason.subject) for reason in result.plan.blocked] == [

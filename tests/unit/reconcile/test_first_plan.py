@@ -32,12 +32,12 @@ ADDRESS = "192.0.2.100"
 DASHBOARD = {"enabled": True, "ssl": True}
 
 
-def places(changes):
+def subjects_with_hosts(changes):
     """Return each change as its subject and its host, if any: `mon.a store-a`."""
     return {f"{change.subject} {change.host or ''}".strip() for change in changes}
 
 
-def refusals(plan):
+def blocker_texts(plan):
     """Return `code: message` for each reason that blocks the plan."""
     return [f"{reason.code}: {reason.message}" for reason in plan.blocked]
 
@@ -57,7 +57,7 @@ def test_all_addons_are_listed_with_their_packages():
         "keepalived.rgw.s3",
         "keepalived.nfs.shares",
     )
-    assert places(plan.later) == {
+    assert subjects_with_hosts(plan.later) == {
         *(
             f"{name} {host}"
             for name in (*addons_on_two_hosts, "orch-backend")
@@ -108,7 +108,9 @@ def test_a_new_store_of_an_existing_cluster_shows_its_addons():
         cluster_manifest(), with_annotations(store_manifest(), virtual_address=ADDRESS)
     )
     plan = planner.plan(manifest_objects, cluster_facts, planner.Memory())
-    assert {"haproxy.rgw.s3 store-a", "keepalived.rgw.s3 store-b"} <= places(plan.later)
+    assert {"haproxy.rgw.s3 store-a", "keepalived.rgw.s3 store-b"} <= subjects_with_hosts(
+        plan.later
+    )
 
 
 @pytest.mark.parametrize(
@@ -175,8 +177,8 @@ def test_a_new_store_of_an_existing_cluster_shows_its_addons():
 )
 def test_a_refusal_is_there_before_anything_is_built(documents, refusal):
     plan = plan_new_cluster(*documents)
-    assert any(refusal in line for line in refusals(plan)), refusals(plan)
-    assert "mon.a store-a" in places(plan.changes)
+    assert any(refusal in line for line in blocker_texts(plan)), blocker_texts(plan)
+    assert "mon.a store-a" in subjects_with_hosts(plan.changes)
 
 
 def test_a_program_on_the_port_of_an_addon_is_named():
@@ -186,7 +188,7 @@ def test_a_program_on_the_port_of_an_addon_is_named():
         with_annotations(store_manifest(), virtual_address=ADDRESS),
         hosts=[empty_host(name, held_ports=taken) for name in HOST_NAMES],
     )
-    assert "another program uses port 80 (nginx)" in refusals(plan)[0]
+    assert "another program uses port 80 (nginx)" in blocker_texts(plan)[0]
     assert plan.later == ()
 
 
@@ -197,7 +199,9 @@ def test_a_clash_of_the_secure_port_names_that_field():
         store_manifest(securePort=8443, sslCertificateRef="tls"),
         hosts=[empty_host(name, **secrets) for name in HOST_NAMES],
     )
-    assert "uses port 8443; choose another port in spec.gateway.securePort," in refusals(plan)[0]
+    assert (
+        "uses port 8443; choose another port in spec.gateway.securePort," in blocker_texts(plan)[0]
+    )
 
 
 def test_an_impossible_pool_holds_back_only_its_resource():
@@ -237,4 +241,7 @@ def test_the_resources_of_a_stretch_cluster_are_listed():
     ]
     stretched = cluster_manifest(mon={"count": 5, "stretchCluster": {"zones": zones}})
     plan = plan_new_cluster(stretched, pool_manifest(replicated={"size": 4}), hosts=hosts)
-    assert (places(plan.later), "pool images" in places(plan.changes)) == ({"pool images"}, False)
+    assert (
+        subjects_with_hosts(plan.later),
+        "pool images" in subjects_with_hosts(plan.changes),
+    ) == ({"pool images"}, False)

@@ -64,14 +64,18 @@ def config_step(change, **more):
     return ConfigStep(phase=Phase.SETTINGS, changes=(change,), **place, **more)
 
 
-def setting(name, **more):
+def setting_step(name, **more):
     """Return a step that sets the setting `name`. `more` has further fields of the step."""
     change = Change(action=Action.SET, subject=Subject(Noun.PART, name), reason="")
     return config_step(change, **more)
 
 
-FLAG = setting("flag")
-STEPS = (setting("a"), setting("b", prepared_by=(FLAG,)), setting("c", prepared_by=(FLAG,)))
+FLAG = setting_step("flag")
+STEPS = (
+    setting_step("a"),
+    setting_step("b", prepared_by=(FLAG,)),
+    setting_step("c", prepared_by=(FLAG,)),
+)
 
 
 @pytest.mark.parametrize(
@@ -79,7 +83,7 @@ STEPS = (setting("a"), setting("b", prepared_by=(FLAG,)), setting("c", prepared_
     [("", "a flag b c"), ("b", "a flag c"), ("b c", "a"), ("flag", "a b c")],
 )
 def test_a_preparation_runs_once_before_the_first_step_that_is_left(failed, expected):
-    keys = (key for name in failed.split() for key in skipped_steps.change_keys(setting(name)))
+    keys = (key for name in failed.split() for key in skipped_steps.change_keys(setting_step(name)))
     plan = skipped_steps.drop_failed_steps(Plan(steps=STEPS), dict.fromkeys(keys, "it failed"))
     steps = preparations.expand(plan.steps)
     assert [step.changes[0].subject for step in steps] == expected.split()

@@ -22,7 +22,7 @@ OBJECTS = Objects(cluster=make_ceph_cluster(mon={"count": 3}), children=())
 
 
 @pytest.fixture
-def facts():
+def empty_host_facts():
     """Return the facts that are gathered from three empty hosts."""
     ceph_cluster = OBJECTS.cluster
     return get_or_gather_facts(
@@ -30,24 +30,24 @@ def facts():
     )[0]
 
 
-def test_a_failed_host_is_skipped_and_the_arguments_stay_as_they_were(facts):
-    host = next(iter(facts.hosts))
+def test_a_failed_host_is_skipped_and_the_arguments_stay_as_they_were(empty_host_facts):
+    host = next(iter(empty_host_facts.hosts))
     memory = planner.Memory(failed_hosts={host: Failure(host=host, task="Copy", message="full")})
     before = deepcopy(memory)
 
-    plan = planner.plan(OBJECTS, facts, memory)
+    plan = planner.plan(OBJECTS, empty_host_facts, memory)
 
     assert [reason.host for reason in plan.blocked] == [host]
     assert memory == before
-    assert facts.hosts[host].reachable
-    assert planner.plan(OBJECTS, facts, memory) == plan
+    assert empty_host_facts.hosts[host].reachable
+    assert planner.plan(OBJECTS, empty_host_facts, memory) == plan
 
 
-def test_a_step_that_was_given_up_is_reported_and_not_planned_again(facts):
-    creation = planner.plan(OBJECTS, facts, planner.Memory()).first
+def test_a_step_that_was_given_up_is_reported_and_not_planned_again(empty_host_facts):
+    creation = planner.plan(OBJECTS, empty_host_facts, planner.Memory()).first
     memory = planner.Memory(given_up=dict.fromkeys(change_keys(creation), "it failed"))
 
-    plan = planner.plan(OBJECTS, facts, memory)
+    plan = planner.plan(OBJECTS, empty_host_facts, memory)
 
     assert isinstance(creation, CreationStep)
     assert creation not in plan.steps

@@ -43,29 +43,29 @@ def machines():
 
 
 @pytest.fixture
-def the_world(machines):
+def world(machines):
     """Return a world whose manifest asks for three mons and two mgrs."""
     return make_world(make_ceph_cluster(**THREE), machines)
 
 
-def passes(the_world, count):
+def reconcile_times(world, count):
     """Call `reconcile` `count` times, and return the results. Each call runs at most one step."""
-    return [reconcile(KEY, the_world) for _ in range(count)]
+    return [reconcile(KEY, world) for _ in range(count)]
 
 
-def phases(the_world):
+def written_phases(the_world):
     """Return the phase and the message of each status that was written."""
     return [(status["phase"], status["message"]) for status in the_world.statuses.history]
 
 
 @pytest.fixture
 def with_dashboard(machines):
-    """Return a world like `the_world`, whose manifest also enables the dashboard."""
+    """Return a world like `world`, whose manifest also enables the dashboard."""
     return make_world(make_ceph_cluster(**THREE, **DASHBOARD), machines)
 
 
 def test_a_pass_runs_one_step_and_plans_again(with_dashboard, machines):
-    (result,) = passes(with_dashboard, 1)
+    (result,) = reconcile_times(with_dashboard, 1)
 
     assert isinstance(result.step, CreationStep)
     assert isinstance(result.plan.first, MgrStep)
@@ -74,7 +74,7 @@ def test_a_pass_runs_one_step_and_plans_again(with_dashboard, machines):
 
 
 def test_facts_of_a_run_are_enough_for_the_next_pass(with_dashboard, machines):
-    results = passes(with_dashboard, 3)
+    results = reconcile_times(with_dashboard, 3)
 
     assert machines.runs == ["facts.yml", "site.yml", "mgr.yml"]
     assert results[2].plan.converged
@@ -82,9 +82,9 @@ def test_facts_of_a_run_are_enough_for_the_next_pass(with_dashboard, machines):
 
 
 def test_the_status_is_written_before_and_after_each_step(with_dashboard):
-    passes(with_dashboard, 3)
+    reconcile_times(with_dashboard, 3)
 
-    assert phases(with_dashboard) == [
+    assert written_phases(with_dashboard) == [
         ("Progressing", "Configuring the Ceph cluster"),
         ("Progressing", "Configuring Ceph Mgr(s)"),
         ("Progressing", "Configuring Ceph Mgr(s)"),
@@ -99,21 +99,21 @@ def test_steps_are_announced_before_they_run(with_dashboard, machines):
         (len(plan.steps), type(step), machines.runs[-1])
     )
 
-    passes(with_dashboard, 2)
+    reconcile_times(with_dashboard, 2)
 
     assert announcements == [(2, CreationStep, "facts.yml"), (1, MgrStep, "site.yml")]
 
 
-def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(the_world):
-    passes(the_world, 1)
+def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(world):
+    reconcile_times(world, 1)
 
-    identities = the_world.identities
+    identities = world.identities
     assert identities.made == 1
     assert identities.stored.established
 
 
-def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(the_world, machines):
-    passes(the_world, 4)
+def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(world, machines):
+    reconcile_times(world, 4)
     new_workstation = make_world(make_ceph_cluster(**THREE), machines)
 
     result = reconcile(KEY, new_workstation)
@@ -123,8 +123,8 @@ def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(the_world, 
     assert new_workstation.identities.made == 0
 
 
-def test_another_clusters_stored_identity_is_not_written_over(the_world, machines):
-    passes(the_world, 4)
+def test_another_clusters_stored_identity_is_not_written_over(world, machines):
+    reconcile_times(world, 4)
     new_workstation = make_world(make_ceph_cluster(**THREE), machines)
     new_workstation.identities.stored = StoredIdentity(fsid="ffffffff", established=False)
 
@@ -134,34 +134,34 @@ def test_another_clusters_stored_identity_is_not_written_over(the_world, machine
     assert new_workstation.identities.stored == StoredIdentity(fsid="ffffffff", established=False)
 
 
-def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(the_world, machines):
+def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(world, machines):
     machines.cut_after = 2
 
-    (result,) = passes(the_world, 1)
+    (result,) = reconcile_times(world, 1)
 
     assert result.failed
-    assert KEY not in the_world.cache.facts
-    last = the_world.statuses.status
+    assert KEY not in world.cache.facts
+    last = world.statuses.status
     assert (last["phase"], last["state"]) == ("Progressing", "Error")
     assert last["message"] == "store-1: interrupted"
     assert len(result.plan.steps) == 1
 
-    assert not passes(the_world, 1)[0].failed
+    assert not reconcile_times(world, 1)[0].failed
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "site.yml"]
     assert len(machines.fsids) == 1
 
 
-def test_ready_survives_a_later_failure(the_world, machines):
-    passes(the_world, 4)
+def test_ready_survives_a_later_failure(world, machines):
+    reconcile_times(world, 4)
     machines.machines["store-1"].units["mgr.a"].active = "failed"
-    the_world.cache.facts.clear()
+    world.cache.facts.clear()
     machines.cut_after = 0
 
-    passes(the_world, 1)
+    reconcile_times(world, 1)
 
     assert [
         (condition["type"], condition["status"])
-        for condition in the_world.statuses.status["conditions"]
+        for condition in world.statuses.status["conditions"]
     ] == [
         ("Healthy", "True"),
         ("Ready", "True"),
@@ -170,19 +170,19 @@ def test_ready_survives_a_later_failure(the_world, machines):
     ]
 
 
-def test_a_blocked_pass_runs_nothing(the_world, machines):
+def test_a_blocked_pass_runs_nothing(world, machines):
     machines.machines["store-2"].reachable = False
 
-    (result,) = passes(the_world, 1)
+    (result,) = reconcile_times(world, 1)
 
     assert machines.runs == ["facts.yml"]
     assert [reason.code for reason in result.plan.blocked] == ["ClusterStateUnknown"]
-    assert the_world.statuses.status["state"] == "Error"
-    assert the_world.statuses.status["message"].startswith("store-2: cluster state unknown: ")
+    assert world.statuses.status["state"] == "Error"
+    assert world.statuses.status["message"].startswith("store-2: cluster state unknown: ")
 
 
 @pytest.mark.parametrize("canceled", [True, False])
-def test_a_look_without_any_answer_plans_nothing(the_world, machines, monkeypatch, canceled):
+def test_a_look_without_any_answer_plans_nothing(world, machines, monkeypatch, canceled):
     broken = Outcome(
         ok=False,
         run="1",
@@ -192,37 +192,37 @@ def test_a_look_without_any_answer_plans_nothing(the_world, machines, monkeypatc
     )
     monkeypatch.setattr(type(machines), "observe", lambda *_: broken)
 
-    (result,) = passes(the_world, 1)
+    (result,) = reconcile_times(world, 1)
 
     assert result.failed
     assert result.outcome is broken
     assert result.step is None
-    assert the_world.statuses.status["message"] == ("canceled" if canceled else "localhost: ERROR!")
+    assert world.statuses.status["message"] == ("canceled" if canceled else "localhost: ERROR!")
 
 
-def test_a_cluster_that_is_gone_needs_nothing(the_world, machines):
-    assert reconcile(ClusterKey("a", "b"), the_world) is GONE
+def test_a_cluster_that_is_gone_needs_nothing(world, machines):
+    assert reconcile(ClusterKey("a", "b"), world) is GONE
     assert machines.runs == []
 
 
-def test_a_look_changes_nothing_but_facts_and_status(the_world, machines):
-    outcome = refresh_status(KEY, the_world)
+def test_a_look_changes_nothing_but_facts_and_status(world, machines):
+    outcome = refresh_status(KEY, world)
 
     assert outcome.ok
     assert machines.runs == ["facts.yml"]
-    assert the_world.statuses.status["message"] == "Configuring the Ceph cluster"
-    assert the_world.identities.made == 0
+    assert world.statuses.status["message"] == "Configuring the Ceph cluster"
+    assert world.identities.made == 0
 
 
-def test_a_look_that_was_cut_short_says_nothing_new(the_world, machines, monkeypatch):
-    passes(the_world, 4)
-    before = the_world.statuses.status
-    the_world.cache.facts.clear()
+def test_a_look_that_was_cut_short_says_nothing_new(world, machines, monkeypatch):
+    reconcile_times(world, 4)
+    before = world.statuses.status
+    world.cache.facts.clear()
     canceled_outcome = replace(machines.observe(), ok=False, canceled=True, reports={})
     monkeypatch.setattr(type(machines), "observe", lambda *_: canceled_outcome)
 
-    assert refresh_status(KEY, the_world) is canceled_outcome
-    assert the_world.statuses.status is before
+    assert refresh_status(KEY, world) is canceled_outcome
+    assert world.statuses.status is before
 
 
 @pytest.mark.parametrize(
@@ -245,24 +245,22 @@ def test_asked_nobody_is_true_if_no_host_answered_or_refused(values, expected):
     assert failed_before_any_result(Outcome(run="1", playbook="facts.yml", **values)) is expected
 
 
-def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back(
-    the_world, machines
-):
-    passes(the_world, 4)
+def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back(world, machines):
+    reconcile_times(world, 4)
     machines.machines["store-3"].reachable = False
     for minute in (0, 0.5, 1, 1.5):
-        the_world.now = lambda minute=minute: NOW + timedelta(minutes=minute)
-        the_world.cache.facts.clear()
-        result = reconcile(KEY, the_world)
-    assert the_world.statuses.status["mon"]["outOfQuorum"] == [
+        world.now = lambda minute=minute: NOW + timedelta(minutes=minute)
+        world.cache.facts.clear()
+        result = reconcile(KEY, world)
+    assert world.statuses.status["mon"]["outOfQuorum"] == [
         {"name": "c", "since": "2030-01-02T03:04:05Z"}
     ]
     assert result.facts.outages["c"].seconds == 90
 
     machines.machines["store-3"].reachable = True
-    the_world.cache.facts.clear()
-    assert not reconcile(KEY, the_world).facts.outages
-    assert "mon" not in the_world.statuses.status
+    world.cache.facts.clear()
+    assert not reconcile(KEY, world).facts.outages
+    assert "mon" not in world.statuses.status
 
 
 def test_a_rehearsal_checks_each_step_and_remembers_nothing(with_dashboard, machines):

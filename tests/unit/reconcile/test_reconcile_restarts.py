@@ -29,12 +29,12 @@ def machines():
     return simulated_hosts(hosts=3, disks=1)
 
 
-def passes(the_world, count):
+def reconcile_times(the_world, count):
     """Call `reconcile` `count` times, and return the results. Each call runs at most one step."""
     return [reconcile(KEY, the_world) for _ in range(count)]
 
 
-def outdate(machines, *osds):
+def make_outdated(machines, *osds):
     """Mark the given OSDs as running with outdated settings."""
     for _, unit in machines.units("osd"):
         if int(unit.id) in osds:
@@ -43,11 +43,11 @@ def outdate(machines, *osds):
 
 
 @pytest.fixture
-def built(machines):
+def outdated_world(machines):
     """Build a complete cluster whose OSDs all run with outdated settings."""
     the_world = make_world(make_ceph_cluster(**THREE), machines)
-    passes(the_world, 4)
-    outdate(machines, 0, 1, 2)
+    reconcile_times(the_world, 4)
+    make_outdated(machines, 0, 1, 2)
     the_world.cache.facts.clear()
     machines.runs.clear()
     return the_world
@@ -56,100 +56,106 @@ def built(machines):
 WHY = "pg 11.3 would become inactive"
 
 
-def test_ceph_is_asked_once_and_then_with_each_run(built, machines):
+def test_ceph_is_asked_once_and_then_with_each_run(outdated_world, machines):
     machines.together = 2
 
-    passes(built, 3)
+    reconcile_times(outdated_world, 3)
 
     assert machines.restarted == [(0,), (1, 2)]  # one tries the new description first
     assert machines.runs == ["facts.yml", "facts.yml", "osd.yml", "osd.yml"]
 
 
-def test_an_osd_that_may_never_stop_is_named_with_the_progress(built, machines):
+def test_an_osd_that_may_never_stop_is_named_with_the_progress(outdated_world, machines):
     machines.refusals[1] = WHY
 
-    *_, last = passes(built, 4)
+    *_, last = reconcile_times(outdated_world, 4)
 
     assert machines.restarted == [(0,), (2,)]
     (reason,) = last.plan.blocked
     assert reason.message.startswith(f"OSDs restarted so far: 2 of 3; osd.1: {WHY}; wait, or set ")
-    assert f"2 of 3; osd.1: {WHY}" in built.statuses.status["message"]
+    assert f"2 of 3; osd.1: {WHY}" in outdated_world.statuses.status["message"]
 
 
-def test_it_is_tried_again_later_and_asked_with_the_look(built, machines):
+def test_it_is_tried_again_later_and_asked_with_the_look(outdated_world, machines):
     machines.refusals[1] = WHY
-    passes(built, 4)
+    reconcile_times(outdated_world, 4)
     machines.refusals.clear()
-    built.cache.facts.clear()
+    outdated_world.cache.facts.clear()
     machines.runs.clear()
 
-    (result,) = passes(built, 1)
+    (result,) = reconcile_times(outdated_world, 1)
 
     assert machines.restarted[-1] == (1,)
     assert machines.runs == ["facts.yml", "osd.yml"]
     assert result.plan.converged
 
 
-def going_on(built):
+def going_on(outdated_world):
     """Edit the manifest so that an OSD restarts anyway after ten minutes of refusals."""
-    built.specs.cluster = make_ceph_cluster(
+    outdated_world.specs.cluster = make_ceph_cluster(
         **THREE, continueUpgradeAfterChecksEvenIfNotHealthy=True
     )
 
 
-def after(built, minutes):
+def reconcile_after(outdated_world, minutes):
     """Run one reconcile pass the given number of minutes later.
 
     The caches are cleared first, like in a new orchestrator that knows only the status.
     """
-    built.now = lambda: NOW + timedelta(minutes=minutes)
-    for cache in (built.cache.facts, built.cache.restarts, built.cache.refused):
+    outdated_world.now = lambda: NOW + timedelta(minutes=minutes)
+    for cache in (
+        outdated_world.cache.facts,
+        outdated_world.cache.restarts,
+        outdated_world.cache.refused,
+    ):
         cache.clear()
-    return reconcile(KEY, built)
+    return reconcile(KEY, outdated_world)
 
 
-def test_after_ten_minutes_of_refusals_one_osd_restarts(built, machines):
-    going_on(built)
+def test_after_ten_minutes_of_refusals_one_osd_restarts(outdated_world, machines):
+    going_on(outdated_world)
     machines.refusals = dict.fromkeys(range(3), WHY)
 
-    assert after(built, 0).step is None
-    assert built.statuses.status["storage"]["restartsRefusedSince"] == "2030-01-02T03:04:05Z"
-    assert "restarts anyway in 1 min" in after(built, 9).plan.blocked[0].message
+    assert reconcile_after(outdated_world, 0).step is None
+    assert (
+        outdated_world.statuses.status["storage"]["restartsRefusedSince"] == "2030-01-02T03:04:05Z"
+    )
+    assert "restarts anyway in 1 min" in reconcile_after(outdated_world, 9).plan.blocked[0].message
     assert machines.restarted == []
-    after(built, 10)
+    reconcile_after(outdated_world, 10)
     assert machines.restarted == [(0,)]
 
 
-def test_the_next_refusal_counts_for_ten_minutes_too(built, machines):
-    going_on(built)
+def test_the_next_refusal_counts_for_ten_minutes_too(outdated_world, machines):
+    going_on(outdated_world)
     machines.refusals = dict.fromkeys(range(3), WHY)
     for minutes in (0, 10, 11, 19):
-        after(built, minutes)
+        reconcile_after(outdated_world, minutes)
     assert machines.restarted == [(0,)]
 
-    after(built, 20)
+    reconcile_after(outdated_world, 20)
     assert machines.restarted == [(0,), (1,)]
 
 
-def test_a_yes_in_between_ends_the_count(built, machines):
+def test_a_yes_in_between_ends_the_count(outdated_world, machines):
     """When Ceph lets one OSD stop, the ten minutes begin anew for the others."""
-    going_on(built)
+    going_on(outdated_world)
     machines.refusals = dict.fromkeys(range(3), WHY)
-    after(built, 0)
+    reconcile_after(outdated_world, 0)
     machines.refusals = {1: WHY, 2: WHY}
-    after(built, 5)
+    reconcile_after(outdated_world, 5)
     assert machines.restarted == [(0,)]
 
-    after(built, 14)
+    reconcile_after(outdated_world, 14)
     assert machines.restarted == [(0,)]
 
 
-def test_new_osds_come_before_the_question(built, machines):
+def test_new_osds_come_before_the_question(outdated_world, machines):
     """A new disk gets its OSD before Ceph is asked whether other OSDs may stop."""
     machines.refusals = dict.fromkeys(range(3), WHY)
     machines.machines["store-2"].disks.append(Disk("sdz"))
 
-    first, second = passes(built, 2)
+    first, second = reconcile_times(outdated_world, 2)
 
     assert machines.runs == ["facts.yml", "osd.yml", "facts.yml"]
     assert [change.action for change in first.step.changes] == ["prepare"]
@@ -157,21 +163,21 @@ def test_new_osds_come_before_the_question(built, machines):
     assert [reason.code for reason in second.plan.blocked] == ["NotOkToStop"]
 
 
-def test_a_plan_shows_restarts_behind_other_steps_too(built, machines):
+def test_a_plan_shows_restarts_behind_other_steps_too(outdated_world, machines):
     machines.machines["store-2"].disks.append(Disk("sdz"))
-    facts, _ = get_or_gather_facts(KEY, built, None)
+    facts, _ = get_or_gather_facts(KEY, outdated_world, None)
 
-    _, plan = compute_plan(built.specs.cluster, built, facts, all_steps=True)
+    _, plan = compute_plan(outdated_world.specs.cluster, outdated_world, facts, all_steps=True)
 
     assert [len(step.hosts) for step in plan.steps] == [1, 1]
     assert machines.runs == ["facts.yml", "facts.yml"]
 
 
-def test_without_an_answer_of_ceph_nothing_restarts(built, machines, monkeypatch):
-    facts, _ = get_or_gather_facts(KEY, built, None)
+def test_without_an_answer_of_ceph_nothing_restarts(outdated_world, machines, monkeypatch):
+    facts, _ = get_or_gather_facts(KEY, outdated_world, None)
     broken = Outcome(ok=False, run="1", playbook="facts.yml", canceled=True)
     monkeypatch.setattr(type(machines), "observe", lambda *_: broken)
 
-    _, plan = compute_plan(built.specs.cluster, built, facts)
+    _, plan = compute_plan(outdated_world.specs.cluster, outdated_world, facts)
 
     assert (plan.steps, plan.asks) == ((), True)

@@ -43,12 +43,12 @@ def plan_with(edits, refused=(), **fields):
     return plan, asked
 
 
-def stops(plan):
+def stopped_daemons(plan):
     """Return the names of the daemons that the plan's steps stop."""
     return [name for step in plan.steps for name in step.stops]
 
 
-def edited(name):
+def outdate_settings(name):
     """Return an edit that gives the daemon outdated settings, so that it needs an update."""
     return cases.set_daemon_fields(
         name, record="earlier.settings", described={"labels.team": "other"}
@@ -59,22 +59,27 @@ def edited(name):
     ("name", "edits", "fields"),
     [
         *((name, [cases.request_restart(name)], {}) for name in ("mon.a", "mgr.a", "osd.0")),
-        *((name, [edited(name), cases.may_stop(0)], {}) for name in ("mon.a", "mgr.a", "osd.0")),
+        *(
+            (name, [outdate_settings(name), cases.may_stop(0)], {})
+            for name in ("mon.a", "mgr.a", "osd.0")
+        ),
         ("mgr.a", [cases.make_keys_old("mgr")], NEW_KEYS),
     ],
 )
 def test_no_operation_stops_a_daemon_that_could_not_start_again(name, edits, fields):
-    assert name in stops(plan_with([cases.run_as_pods, *edits], **fields)[0])
+    assert name in stopped_daemons(plan_with([cases.run_as_pods, *edits], **fields)[0])
     plan, asked = plan_with([cases.run_as_pods, *edits], refused=[name], **fields)
     (reason,) = (reason for reason in plan.blocked if reason.code == "CannotStartAgain")
-    assert name not in stops(plan)
+    assert name not in stopped_daemons(plan)
     assert asked.count(name) == 1
     assert f"{name} waits while it could not start again: {TAINT.message}" in reason.message
 
 
 def test_the_other_mons_go_on():
-    plan, _ = plan_with([cases.run_as_pods, edited("mon.a"), edited("mon.b")], refused=["mon.a"])
-    assert stops(plan) == ["mon.b"]
+    plan, _ = plan_with(
+        [cases.run_as_pods, outdate_settings("mon.a"), outdate_settings("mon.b")], refused=["mon.a"]
+    )
+    assert stopped_daemons(plan) == ["mon.b"]
 
 
 @pytest.mark.parametrize(
@@ -88,7 +93,7 @@ def test_the_other_mons_go_on():
         ],
         [
             cases.run_as_pods,
-            edited("mgr.a"),
+            outdate_settings("mgr.a"),
             cases.set_daemon_fields("mgr.a", running_seconds=-1.0),
         ],
     ],
@@ -101,8 +106,8 @@ def test_kubernetes_is_not_asked(edits):
 @pytest.mark.parametrize("name", ["mon.a", "mgr.a", "osd.0"])
 def test_on_hosts_the_facts_have_the_answer(name):
     masked = cases.set_daemon_fields(name, cannot_start="its unit is masked")
-    for operation in (cases.request_restart(name), edited(name)):
-        assert name in stops(plan_with([operation, cases.may_stop(0)])[0])
+    for operation in (cases.request_restart(name), outdate_settings(name)):
+        assert name in stopped_daemons(plan_with([operation, cases.may_stop(0)])[0])
         plan, _ = plan_with([operation, cases.may_stop(0), masked])
-        assert name not in stops(plan)
+        assert name not in stopped_daemons(plan)
         assert "could not start again: its unit is masked" in str(plan.blocked)

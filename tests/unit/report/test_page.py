@@ -56,7 +56,7 @@ class Page(HTMLParser):
         return [attrs for tag, attrs in self.elements if tag in tags]
 
 
-def made(tmp_path, names=NAMES, word="plain", record=None, status=None):
+def render_report(tmp_path, names=NAMES, word="plain", record=None, status=None):
     """Return the HTML of the report for the hosts `names`, with `word` in its texts."""
     record = record or reports.full_run_record(names, word)
     for run in record.runs:
@@ -82,7 +82,7 @@ def luminance(colour):
 
 
 def test_every_section_shows_its_data(tmp_path):
-    text = " ".join(Page(made(tmp_path)).texts)
+    text = " ".join(Page(render_report(tmp_path)).texts)
 
     for words in (
         "rook-ceph/test",
@@ -109,9 +109,9 @@ def test_every_section_shows_its_data(tmp_path):
 
 
 def test_hostile_names_stay_text(tmp_path):
-    plain = Page(made(tmp_path / "plain"))
+    plain = Page(render_report(tmp_path / "plain"))
     names = [f"store-1{reports.HOSTILE_TEXT}", "store-2"]
-    hostile = Page(made(tmp_path / "hostile", names, reports.HOSTILE_TEXT))
+    hostile = Page(render_report(tmp_path / "hostile", names, reports.HOSTILE_TEXT))
 
     assert [tag for tag, _ in hostile.elements] == [tag for tag, _ in plain.elements]
     assert [set(attrs) for _, attrs in hostile.elements] == [
@@ -124,14 +124,14 @@ def test_hostile_names_stay_text(tmp_path):
 
 
 def test_the_page_is_well_formed(tmp_path):
-    page = Page(made(tmp_path))
+    page = Page(render_report(tmp_path))
 
     assert (page.open, page.crossed) == ([], [])
-    assert made(tmp_path / "again").startswith("<!DOCTYPE html>")
+    assert render_report(tmp_path / "again").startswith("<!DOCTYPE html>")
 
 
 def test_nothing_is_fetched_and_nothing_runs(tmp_path):
-    text = made(tmp_path)
+    text = render_report(tmp_path)
     page = Page(text)
 
     assert not page.named("script", "link", "img", "iframe", "object", "embed", "base", "form")
@@ -145,7 +145,7 @@ def test_nothing_is_fetched_and_nothing_runs(tmp_path):
 
 
 def test_no_key_reaches_the_page(tmp_path):
-    text = made(tmp_path, word=f"key = {reports.CEPHX_KEY}")
+    text = render_report(tmp_path, word=f"key = {reports.CEPHX_KEY}")
 
     assert "a result that is not for the page" not in text
     assert reports.CEPHX_KEY not in text
@@ -153,7 +153,7 @@ def test_no_key_reaches_the_page(tmp_path):
 
 
 def test_screen_readers_get_the_same_content(tmp_path):
-    page = Page(made(tmp_path))
+    page = Page(render_report(tmp_path))
 
     assert page.named("html") == [{"lang": "en"}]
     headings = [int(tag[1]) for tag, _ in page.elements if re.fullmatch(r"h\d", tag)]
@@ -169,7 +169,7 @@ def test_screen_readers_get_the_same_content(tmp_path):
 
 
 def test_codes_link_to_their_explanation_on_the_page(tmp_path):
-    page = Page(made(tmp_path))
+    page = Page(render_report(tmp_path))
 
     assert {
         anchor["href"] for anchor in page.named("a") if anchor["href"].startswith("#code-")
@@ -185,7 +185,7 @@ def test_codes_link_to_their_explanation_on_the_page(tmp_path):
 def test_a_code_without_an_explanation_has_no_link(tmp_path):
     record = reports.full_run_record(NAMES)
     other = replace(record.blocked[0], code="OfALaterRelease")
-    page = Page(made(tmp_path, record=replace(record, blocked=(other,))))
+    page = Page(render_report(tmp_path, record=replace(record, blocked=(other,))))
 
     assert "OfALaterRelease" in {text.strip() for text in page.texts}
     assert "#code-ofalaterrelease" not in {anchor["href"] for anchor in page.named("a")}
@@ -196,7 +196,7 @@ def test_every_cell_names_its_column(tmp_path):
 
     A narrow page shows these names instead of the table header.
     """
-    page = Page(made(tmp_path))
+    page = Page(render_report(tmp_path))
 
     assert all(cell["data-label"] for cell in page.named("td"))
 
@@ -217,7 +217,9 @@ def test_texts_and_bars_have_enough_contrast(scheme):
 
 
 def test_a_run_that_found_nothing_to_do_says_so(tmp_path):
-    text = " ".join(Page(made(tmp_path, record=reports.make_run_record(), status={})).texts)
+    text = " ".join(
+        Page(render_report(tmp_path, record=reports.make_run_record(), status={})).texts
+    )
 
     assert "Nothing was planned" in text
     assert "was killed: the next run goes on from here" in text
@@ -230,7 +232,7 @@ def test_a_run_that_found_nothing_to_do_says_so(tmp_path):
 def test_a_large_cluster_stays_a_page(tmp_path):
     """The timeline of 200 hosts draws only 60 of them, and counts the rest."""
     names = [f"store-{number}" for number in range(200)]
-    page = Page(made(tmp_path, names))
+    page = Page(render_report(tmp_path, names))
 
     lanes = [svg for svg in page.named("svg") if " task" in svg.get("aria-label", "")]
     assert len(lanes) == 60

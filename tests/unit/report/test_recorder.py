@@ -38,25 +38,25 @@ class ProgressView:
         self.seen.append(progress)
 
 
-def progress(run: str, playbook: str = "facts.yml") -> Progress:
+def progress_event(run: str, playbook: str = "facts.yml") -> Progress:
     """Return a progress event of the playbook run with the id `run`."""
     return Progress(run=run, playbook=playbook, kind="task")
 
 
-def recorder() -> tuple[Recorder, ProgressView, list[RunRecord]]:
+def make_recorder() -> tuple[Recorder, ProgressView, list[RunRecord]]:
     """Return a recorder, its display, and the list of the records that it has written."""
     view, written = ProgressView(), []
     return Recorder(view, written.append, lambda: NOW, lambda: None), view, written
 
 
 def test_each_run_is_noted_once_with_the_changes_of_its_step():
-    run_recorder, view, written = recorder()
+    run_recorder, view, written = make_recorder()
     run_recorder.begin(make_ceph_cluster())
-    run_recorder.on_progress(progress("1-facts"))
-    run_recorder.on_progress(progress("1-facts"))
+    run_recorder.on_progress(progress_event("1-facts"))
+    run_recorder.on_progress(progress_event("1-facts"))
     run_recorder.on_step(Plan(steps=(STEP,)), STEP)
-    run_recorder.on_progress(progress("2-mgr", "mgr.yml"))
-    run_recorder.on_progress(progress("3-facts"))
+    run_recorder.on_progress(progress_event("2-mgr", "mgr.yml"))
+    run_recorder.on_progress(progress_event("3-facts"))
 
     runs = [(run.run, run.playbook, run.changes) for run in written[-1].runs]
     assert runs == [
@@ -70,15 +70,15 @@ def test_each_run_is_noted_once_with_the_changes_of_its_step():
 
 
 def test_a_killed_run_leaves_a_record_without_an_end():
-    run_recorder, _, written = recorder()
+    run_recorder, _, written = make_recorder()
     run_recorder.begin(make_ceph_cluster())
-    run_recorder.on_progress(progress("1-facts"))
+    run_recorder.on_progress(progress_event("1-facts"))
 
     assert (written[-1].ending, written[-1].ended) == (Ending.OPEN, "")
 
 
 def test_the_end_is_noted_and_the_result_given_on():
-    run_recorder, _, written = recorder()
+    run_recorder, _, written = make_recorder()
     run_recorder.begin(make_ceph_cluster())
     result = Result(plan=Plan())
 
@@ -88,11 +88,11 @@ def test_the_end_is_noted_and_the_result_given_on():
 
 def test_looks_that_are_no_runs_are_not_noted():
     """Playbooks that run before `begin` or after `end` are displayed, but not recorded."""
-    run_recorder, view, written = recorder()
-    run_recorder.on_progress(progress("1-facts"))
+    run_recorder, view, written = make_recorder()
+    run_recorder.on_progress(progress_event("1-facts"))
     run_recorder.begin(make_ceph_cluster())
     run_recorder.end(Result(plan=Plan()))
-    run_recorder.on_progress(progress("2-facts"))
+    run_recorder.on_progress(progress_event("2-facts"))
 
     assert len(written) == 1
     assert written[0].runs == ()
@@ -105,6 +105,6 @@ def test_a_killed_run_leaves_the_hosts_of_its_last_look():
     facts = Facts(hosts={"store-a": fakes.host("store-a")})
     run_recorder = Recorder(ProgressView(), written.append, lambda: NOW, lambda: facts)
     run_recorder.begin(make_ceph_cluster())
-    run_recorder.on_progress(progress("2-mon", "mon.yml"))
+    run_recorder.on_progress(progress_event("2-mon", "mon.yml"))
 
     assert [host.name for host in written[-1].hosts] == ["store-a"]

@@ -14,7 +14,7 @@ from tests.fakes import reports
 from tests.fakes.reports import START_TIME, task_event
 
 
-def states(found: tuple[TaskResult, ...]) -> list[tuple[str, str]]:
+def task_states(found: tuple[TaskResult, ...]) -> list[tuple[str, str]]:
     """Return the host and the state of each task result."""
     return [(task.host, str(task.state)) for task in found]
 
@@ -43,7 +43,7 @@ def test_states_are_those_that_the_progress_view_has_shown(tmp_path: Path) -> No
     events[-1]["event_data"]["ignore_errors"] = True
     reports.write_events(tmp_path, "1-mon", events)
     tasks = read(tmp_path, "1-mon", "mon.yml")
-    assert states(tasks) == [("a", "failed"), ("b", "unreachable")]
+    assert task_states(tasks) == [("a", "failed"), ("b", "unreachable")]
 
 
 def test_results_of_tasks_are_never_read(tmp_path: Path) -> None:
@@ -69,7 +69,7 @@ def test_files_that_a_kill_cut_off_are_passed_over(tmp_path: Path) -> None:
     (directory / "4-0000-aa.json").write_text("[]")
     (directory / "5-0000-aa-partial.json").write_text("{}")
     (directory / "6-0000-aa.json").write_text('{"event": "runner_on_ok", "event_data": null}')
-    assert states(read(tmp_path, "1-mon", "mon.yml")) == [("a", "ok")]
+    assert task_states(read(tmp_path, "1-mon", "mon.yml")) == [("a", "ok")]
 
 
 @pytest.mark.parametrize("start", [None, "", "soon"])

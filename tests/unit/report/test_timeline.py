@@ -24,7 +24,7 @@ from orchestrator.report.timeline import (
 RUN = Span(name="mon", start=100.0, end=110.0)
 
 
-def task(host="store-1", start=100.0, seconds=1.0, state=TaskState.OK, name="Do it"):
+def task_result(host="store-1", start=100.0, seconds=1.0, state=TaskState.OK, name="Do it"):
     """Return the result of one task on one host."""
     return TaskResult(
         run="1", role="mon", task=name, host=host, start=start, seconds=seconds, state=state
@@ -33,7 +33,7 @@ def task(host="store-1", start=100.0, seconds=1.0, state=TaskState.OK, name="Do 
 
 def test_bars_are_thousandths_of_the_whole_time():
     facts = Span(name="facts", start=95.0, end=100.0)
-    chart = timeline([facts, RUN], [task(start=102.5, seconds=3.0, state=TaskState.CHANGED)])
+    chart = timeline([facts, RUN], [task_result(start=102.5, seconds=3.0, state=TaskState.CHANGED)])
 
     assert chart.seconds == 15.0
     assert chart.runs == (
@@ -47,14 +47,14 @@ def test_bars_are_thousandths_of_the_whole_time():
 
 def test_a_lane_has_a_description_in_words():
     states = (TaskState.OK, TaskState.CHANGED, TaskState.FAILED, TaskState.UNREACHABLE)
-    chart = timeline([RUN], [task(state=state) for state in states])
+    chart = timeline([RUN], [task_result(state=state) for state in states])
 
     assert chart.lanes[0].label == "store-1: 4 tasks, 1 changed, 2 failed, 4.0 s of work"
 
 
 def test_hosts_that_failed_and_the_busiest_are_drawn_and_the_rest_counted():
-    many = [task(f"store-{n}", seconds=n / 100) for n in range(MOST_LANES + 40)]
-    failed = task("store-0", seconds=0.0, state=TaskState.FAILED)
+    many = [task_result(f"store-{n}", seconds=n / 100) for n in range(MOST_LANES + 40)]
+    failed = task_result("store-0", seconds=0.0, state=TaskState.FAILED)
 
     chart = timeline([RUN], [*many, failed])
 
@@ -65,9 +65,10 @@ def test_hosts_that_failed_and_the_busiest_are_drawn_and_the_rest_counted():
 
 
 def test_a_crowded_lane_shows_the_most_important_tasks():
-    short = [task(start=100 + n / 1000, seconds=0.001) for n in range(MOST_BARS + 50)]
+    short = [task_result(start=100 + n / 1000, seconds=0.001) for n in range(MOST_BARS + 50)]
     marked = [
-        task(start=101, state=state, seconds=0.0) for state in (TaskState.FAILED, TaskState.CHANGED)
+        task_result(start=101, state=state, seconds=0.0)
+        for state in (TaskState.FAILED, TaskState.CHANGED)
     ]
 
     (lane,) = timeline([RUN], [*short, *marked]).lanes
@@ -83,7 +84,9 @@ def test_a_crowded_lane_shows_the_most_important_tasks():
     )
 )
 def test_no_bar_leaves_the_axis_or_is_too_thin_to_see(times):
-    tasks = [task(start=start, seconds=seconds, state=state) for start, seconds, state in times]
+    tasks = [
+        task_result(start=start, seconds=seconds, state=state) for start, seconds, state in times
+    ]
     chart = timeline([RUN], tasks)
 
     for bar in (bar for lane in chart.lanes for bar in lane.bars):

@@ -34,7 +34,7 @@ def script() -> ModuleType:
     return module
 
 
-def disk(folder: Path, name: str, uuid: str, fsid: str = FSID) -> str:
+def write_labelled_disk(folder: Path, name: str, uuid: str, fsid: str = FSID) -> str:
     """Write a file with an OSD's BlueStore label, which stands for a disk. Return its path."""
     meta = b"\x09\x00\x00\x00ceph_fsid\x24\x00\x00\x00" + fsid.encode()
     path = folder / name
@@ -43,7 +43,7 @@ def disk(folder: Path, name: str, uuid: str, fsid: str = FSID) -> str:
 
 
 @pytest.fixture
-def machine(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def devices_dir(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return a folder whose files sd* are the only block devices that the script finds."""
     monkeypatch.setattr(
         script, "devices", lambda: sorted(str(path) for path in tmp_path.glob("sd*"))
@@ -51,33 +51,35 @@ def machine(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     return tmp_path
 
 
-def test_the_last_device_is_used_if_it_has_the_osd(script: ModuleType, machine: Path) -> None:
-    path = disk(machine, "sde", FOUR)
+def test_the_last_device_is_used_if_it_has_the_osd(script: ModuleType, devices_dir: Path) -> None:
+    path = write_labelled_disk(devices_dir, "sde", FOUR)
     assert script.find(FOUR, FSID, path) == path
 
 
-def test_after_a_renaming_the_osd_is_found_by_its_label(script: ModuleType, machine: Path) -> None:
-    hint = disk(machine, "sde", FIVE)
-    path = disk(machine, "sdd", FOUR)
+def test_after_a_renaming_the_osd_is_found_by_its_label(
+    script: ModuleType, devices_dir: Path
+) -> None:
+    hint = write_labelled_disk(devices_dir, "sde", FIVE)
+    path = write_labelled_disk(devices_dir, "sdd", FOUR)
     assert script.find(FOUR, FSID, hint) == path
 
 
-def test_an_osd_of_another_cluster_is_not_used(script: ModuleType, machine: Path) -> None:
-    hint = disk(machine, "sde", FOUR, OTHER)
+def test_an_osd_of_another_cluster_is_not_used(script: ModuleType, devices_dir: Path) -> None:
+    hint = write_labelled_disk(devices_dir, "sde", FOUR, OTHER)
     with pytest.raises(SystemExit, match=f"{hint} holds the OSD {FOUR} of the cluster {OTHER}"):
         script.find(FOUR, FSID, hint)
 
 
-def test_two_devices_with_one_osd_are_refused(script: ModuleType, machine: Path) -> None:
-    disk(machine, "sdd", FOUR)
-    disk(machine, "sde", FOUR)
+def test_two_devices_with_one_osd_are_refused(script: ModuleType, devices_dir: Path) -> None:
+    write_labelled_disk(devices_dir, "sdd", FOUR)
+    write_labelled_disk(devices_dir, "sde", FOUR)
     with pytest.raises(SystemExit, match="several devices"):
         script.find(FOUR, FSID, "")
 
 
-def test_a_missing_device_is_reported(script: ModuleType, machine: Path) -> None:
+def test_a_missing_device_is_reported(script: ModuleType, devices_dir: Path) -> None:
     with pytest.raises(SystemExit, match=f"no device holds the OSD {FOUR}"):
-        script.find(FOUR, FSID, str(machine / "gone"))
+        script.find(FOUR, FSID, str(devices_dir / "gone"))
 
 
 def test_a_disk_below_another_device_is_skipped(
@@ -132,10 +134,10 @@ def test_an_empty_answer_of_ceph_volume_is_an_error(
 
 
 def test_volumes_are_not_read_for_an_osd_on_a_disk(
-    script: ModuleType, volumes: list[str], machine: Path, monkeypatch: pytest.MonkeyPatch
+    script: ModuleType, volumes: list[str], devices_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # `prime` would fill the OSD's folder from the label of the device.
-    path, primed = disk(machine, "sde", FOUR), []
+    path, primed = write_labelled_disk(devices_dir, "sde", FOUR), []
     arguments = ["activate", "--id=4", f"--uuid={FOUR}", f"--fsid={FSID}", f"--hint={path}"]
     monkeypatch.setattr(script.sys, "argv", arguments)
     monkeypatch.setattr(script, "prime", lambda device, _folder: primed.append(device))

@@ -49,7 +49,7 @@ OURS, OTHER = Credential(), Credential()
 
 
 @pytest.fixture
-def pair(tmp_path, monkeypatch):
+def tls_pair(tmp_path, monkeypatch):
     """Return a certificate and key for the fake servers, from a CA that the clients trust."""
     authority = certificates.ensure_authority(tmp_path)
     monkeypatch.setenv("SSL_CERT_FILE", str(authority.certificate))
@@ -57,17 +57,17 @@ def pair(tmp_path, monkeypatch):
 
 
 @pytest.fixture
-def vault(pair, monkeypatch):
+def vault(tls_pair, monkeypatch):
     """Yield a fake Azure Key Vault that accepts the login with `OURS`."""
-    with key_clouds.serving(key_clouds.FakeAzureVault(OURS.certificate), pair) as cloud:
+    with key_clouds.serving(key_clouds.FakeAzureVault(OURS.certificate), tls_pair) as cloud:
         monkeypatch.setattr(azure, "LOGIN_SERVERS", {"azurepubliccloud": cloud.url})
         yield cloud
 
 
 @pytest.fixture
-def ibm(pair):
+def ibm(tls_pair):
     """Yield a fake IBM Key Protect."""
-    with key_clouds.serving(key_clouds.FakeIbmKeyProtect(), pair) as cloud:
+    with key_clouds.serving(key_clouds.FakeIbmKeyProtect(), tls_pair) as cloud:
         yield cloud
 
 
@@ -97,7 +97,7 @@ def in_ibm(ibm, secrets, instance=key_clouds.INSTANCE):
     return stores.store_for(secrets, CLAIM_NAME, settings)
 
 
-def refusal(work):
+def store_error_text(work):
     """Return the StoreError of `work` as text, which must not show the secret "precious"."""
     with pytest.raises(https.StoreError) as refused:
         work()
@@ -121,7 +121,7 @@ def test_azure_has_each_key_in_rooks_form(vault):
 @pytest.mark.parametrize("value", ["precious", '"precious"', '{"other": "precious"}'])
 def test_a_secret_of_another_form_is_no_missing_key(vault, value):
     vault.secrets[SECRET_NAME] = [value]
-    assert "must have the form" in refusal(in_azure(vault).read)
+    assert "must have the form" in store_error_text(in_azure(vault).read)
 
 
 @pytest.mark.parametrize(
@@ -150,12 +150,12 @@ def test_azure_takes_a_certificate_in_the_usual_forms(vault, credential):
     ids=["no key", "no certificate", "another certificate", "a password", "a text"],
 )
 def test_an_unusable_certificate_is_named_before_the_login(vault, credential):
-    assert "CLIENT_CERT must have" in refusal(lambda: in_azure(vault, credential))
+    assert "CLIENT_CERT must have" in store_error_text(lambda: in_azure(vault, credential))
     assert vault.scopes == []
 
 
 def test_a_refusal_of_azure_is_no_missing_key(vault):
-    assert "401" in refusal(lambda: in_azure(vault, OTHER.public + OTHER.private()))
+    assert "401" in store_error_text(lambda: in_azure(vault, OTHER.public + OTHER.private()))
 
 
 def test_the_token_is_for_the_cloud_of_the_vault(vault, monkeypatch):
@@ -167,7 +167,7 @@ def test_the_token_is_for_the_cloud_of_the_vault(vault, monkeypatch):
 def test_an_image_without_the_library_is_named(vault, monkeypatch):
     credential = OURS.private() + OURS.public
     monkeypatch.setitem(sys.modules, "cryptography", None)
-    assert "needs python3-cryptography" in refusal(lambda: in_azure(vault, credential))
+    assert "needs python3-cryptography" in store_error_text(lambda: in_azure(vault, credential))
 
 
 def test_ibm_has_the_first_key_where_rook_looks_for_it(ibm):
@@ -209,11 +209,11 @@ def test_a_deleted_key_or_a_refusal_of_ibm_is_no_missing_key(ibm):
     program.save(store, program.new_key())
     ibm.keys.clear()
 
-    assert "gives no payload" in refusal(store.read)
-    assert "401" in refusal(in_ibm(ibm, ibm_secrets(), "another-instance").read)
-    assert "401" in refusal(lambda: in_ibm(ibm, ibm_secrets("precious but wrong")))
+    assert "gives no payload" in store_error_text(store.read)
+    assert "401" in store_error_text(in_ibm(ibm, ibm_secrets(), "another-instance").read)
+    assert "401" in store_error_text(lambda: in_ibm(ibm, ibm_secrets("precious but wrong")))
 
 
 def test_no_login_goes_to_a_server_with_an_unknown_certificate(ibm, monkeypatch):
     monkeypatch.delenv("SSL_CERT_FILE")
-    assert "CERTIFICATE_VERIFY_FAILED" in refusal(lambda: in_ibm(ibm, ibm_secrets()))
+    assert "CERTIFICATE_VERIFY_FAILED" in store_error_text(lambda: in_ibm(ibm, ibm_secrets()))

@@ -60,7 +60,7 @@ def volumes(tmp_path):
 
 
 @pytest.fixture
-def store(volumes):
+def key_store(volumes):
     """Encrypt the volumes, and return the store that has their key."""
     key_store = Store()
     program.encrypt(volumes, key_store, OUR_FSID, osd_uuid(1))
@@ -72,23 +72,23 @@ def opened_by(key, volumes):
     return [luks.slot_of(volume.encrypted, key) is not None for volume in volumes]
 
 
-def contents(volumes):
+def volume_bytes(volumes):
     """Return the bytes of each volume."""
     return [Path(volume.encrypted).read_bytes() for volume in volumes]
 
 
-def test_new_volumes_get_the_stored_key_and_rooks_marks(volumes, store):
+def test_new_volumes_get_the_stored_key_and_rooks_marks(volumes, key_store):
     header = luks.cryptsetup("luksDump", volumes[0].encrypted).stdout
 
-    assert opened_by(store.key, volumes) == [True, True]
+    assert opened_by(key_store.key, volumes) == [True, True]
     assert "pvc_name=set1-data-0abcde" in header
     assert f"ceph_fsid={OUR_FSID}" in header
 
 
-def test_a_second_attempt_writes_nothing(volumes, store):
-    before = (store.key, contents(volumes))
-    program.encrypt(volumes, store, OUR_FSID, osd_uuid(1))
-    assert (store.key, contents(volumes)) == before
+def test_a_second_attempt_writes_nothing(volumes, key_store):
+    before = (key_store.key, volume_bytes(volumes))
+    program.encrypt(volumes, key_store, OUR_FSID, osd_uuid(1))
+    assert (key_store.key, volume_bytes(volumes)) == before
 
 
 def test_nothing_is_written_if_the_store_does_not_keep_the_key(volumes):
@@ -97,55 +97,57 @@ def test_nothing_is_written_if_the_store_does_not_keep_the_key(volumes):
 
     with pytest.raises(https.StoreError, match="does not give back the key"):
         program.encrypt(volumes, forgetful, OUR_FSID, osd_uuid(1))
-    assert not any(content.strip(b"\0") for content in contents(volumes))
+    assert not any(content.strip(b"\0") for content in volume_bytes(volumes))
 
 
 def test_one_used_volume_keeps_all_unwritten(volumes):
     subprocess.run(["mkswap", "--quiet", volumes[1].encrypted], check=True, capture_output=True)
-    before, store = contents(volumes), Store()
+    before, store = volume_bytes(volumes), Store()
 
     with pytest.raises(plain.RefusedError, match="the wal volume holds swap"):
         program.encrypt(volumes, store, OUR_FSID, osd_uuid(1))
-    assert (store.key, contents(volumes)) == ("", before)
+    assert (store.key, volume_bytes(volumes)) == ("", before)
 
 
 @pytest.mark.parametrize(("fsid", "osd"), [(OUR_FSID, osd_uuid(2)), (FOREIGN_FSID, osd_uuid(1))])
-def test_the_volumes_of_another_osd_are_refused(volumes, store, fsid, osd):
+def test_the_volumes_of_another_osd_are_refused(volumes, key_store, fsid, osd):
     with pytest.raises(plain.RefusedError, match="the data volume holds crypto_LUKS"):
-        program.encrypt(volumes, store, fsid, osd)
+        program.encrypt(volumes, key_store, fsid, osd)
 
 
-def test_a_lost_key_never_leads_to_a_new_header_once_the_osd_has_run(volumes, store, osd_map):
+def test_a_lost_key_never_leads_to_a_new_header_once_the_osd_has_run(volumes, key_store, osd_map):
     osd_map.append({"osd": 4, "uuid": osd_uuid(1), "up_from": 12})
-    before = contents(volumes)
+    before = volume_bytes(volumes)
 
     with pytest.raises(plain.RefusedError, match=r"osd\.4 has run on it"):
         program.encrypt(volumes, Store(), OUR_FSID, osd_uuid(1))
-    assert contents(volumes) == before
+    assert volume_bytes(volumes) == before
 
 
-def test_a_rotation_replaces_our_key_and_keeps_a_recovery_key(volumes, store):
-    old, path = store.key, volumes[0].encrypted
+def test_a_rotation_replaces_our_key_and_keeps_a_recovery_key(volumes, key_store):
+    old, path = key_store.key, volumes[0].encrypted
     with luks.in_memory(old) as ours, luks.in_memory("recovery") as theirs:
         luks.cryptsetup("luksAddKey", *luks.QUICK_HASH, f"--key-file={ours}", path, theirs)
 
-    program.rotate(volumes, store)
+    program.rotate(volumes, key_store)
 
-    assert opened_by(store.key, volumes) == [True, True]
+    assert opened_by(key_store.key, volumes) == [True, True]
     assert opened_by(old, volumes) == [False, False]
     assert luks.used_slots(path) == {0, 31}
 
 
-def test_a_wrong_key_in_the_store_removes_no_slot(volumes, store):
-    before, store.key = contents(volumes), "wrong"
+def test_a_wrong_key_in_the_store_removes_no_slot(volumes, key_store):
+    before, key_store.key = volume_bytes(volumes), "wrong"
 
     with pytest.raises(luks.LuksError, match="does not open"):
-        program.rotate(volumes, store)
-    assert (store.key, contents(volumes)) == ("wrong", before)
+        program.rotate(volumes, key_store)
+    assert (key_store.key, volume_bytes(volumes)) == ("wrong", before)
 
 
 @pytest.mark.parametrize("writes", range(1, 6))
-def test_the_stored_key_works_wherever_a_rotation_is_cut_off(volumes, store, monkeypatch, writes):
+def test_the_stored_key_works_wherever_a_rotation_is_cut_off(
+    volumes, key_store, monkeypatch, writes
+):
     writes_left = [writes]
 
     def counted(function):
@@ -163,28 +165,28 @@ def test_the_stored_key_works_wherever_a_rotation_is_cut_off(volumes, store, mon
 
     with monkeypatch.context() as patch:
         patch.setattr(luks, "cryptsetup", counted(luks.cryptsetup))
-        patch.setattr(store, "write", counted(store.write))
+        patch.setattr(key_store, "write", counted(key_store.write))
         with pytest.raises(CutOffError):
-            program.rotate(volumes, store)
-    assert opened_by(store.key, volumes) == [True, True]
+            program.rotate(volumes, key_store)
+    assert opened_by(key_store.key, volumes) == [True, True]
 
-    program.rotate(volumes, store)
-    assert opened_by(store.key, volumes) == [True, True]
+    program.rotate(volumes, key_store)
+    assert opened_by(key_store.key, volumes) == [True, True]
     assert [len(luks.used_slots(volume.encrypted)) for volume in volumes] == [1, 1]
 
 
-def test_the_key_of_a_write_that_arrives_late_is_not_removed(volumes, store, monkeypatch):
+def test_the_key_of_a_write_that_arrives_late_is_not_removed(volumes, key_store, monkeypatch):
     queued = []
     with monkeypatch.context() as patch:
-        patch.setattr(store, "write", queued.append)
+        patch.setattr(key_store, "write", queued.append)
         with pytest.raises(https.StoreError):
-            program.rotate(volumes, store)
+            program.rotate(volumes, key_store)
 
     def arrive(_seconds):
-        store.key = queued.pop()
-        assert opened_by(store.key, volumes) == [True, True]
+        key_store.key = queued.pop()
+        assert opened_by(key_store.key, volumes) == [True, True]
 
     monkeypatch.setattr(program, "time", SimpleNamespace(sleep=arrive))
-    program.rotate(volumes, store)
+    program.rotate(volumes, key_store)
 
-    assert (queued, opened_by(store.key, volumes)) == ([], [True, True])
+    assert (queued, opened_by(key_store.key, volumes)) == ([], [True, True])

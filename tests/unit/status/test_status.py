@@ -94,7 +94,7 @@ def test_a_converged_cluster_has_rooks_whole_status():
     json.dumps(reported)
 
 
-def restarting(host, *osds):
+def restart_target(host, *osds):
     """Return the part of an OSD step that restarts these OSDs on the host."""
     return OsdHost(host=host, crush_location="", record="", restarts=osds)
 
@@ -109,7 +109,7 @@ def test_asking_an_image_has_rooks_message():
 
 
 def test_a_thousand_osds_make_no_long_message():
-    step = OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", *range(1000)),), **STEP_FIELDS)
+    step = OsdStep(phase=Phase.OSDS, hosts=(restart_target("node-1", *range(1000)),), **STEP_FIELDS)
     assert len(build_status(None, status.running_step_condition(step))["message"]) <= 2000
 
 
@@ -117,7 +117,7 @@ def test_interrupted_restarts_are_not_called_progress():
     left = build_status(
         None,
         status.running_step_condition(
-            OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", 0),), **STEP_FIELDS)
+            OsdStep(phase=Phase.OSDS, hosts=(restart_target("node-1", 0),), **STEP_FIELDS)
         ),
     )
     assert status.mark_no_active_run(left, NOW)["message"].startswith("no run is active; ")
@@ -140,7 +140,7 @@ def test_interrupted_restarts_are_not_called_progress():
         (
             OsdStep(
                 phase=Phase.OSDS,
-                hosts=(restarting("node-1", 0), restarting("node-2", 3, 4)),
+                hosts=(restart_target("node-1", 0), restart_target("node-2", 3, 4)),
                 **STEP_FIELDS,
             ),
             (

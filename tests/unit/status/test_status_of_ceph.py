@@ -247,7 +247,7 @@ def test_the_version_is_major_minor_extra_and_build(text, expected):
     assert reported["version"]["version"] == expected
 
 
-def checks(**codes):
+def status_with_checks(**codes):
     """Return a `ceph status` with HEALTH_WARN and these health checks, as code=message."""
     health_checks = {
         name: {"severity": "x", "summary": {"message": text}} for name, text in codes.items()
@@ -258,11 +258,11 @@ def checks(**codes):
 def test_healthy_names_the_checks_and_moves_only_with_them():
     """The condition Healthy has a transition when the codes change, not when their texts do."""
     first = build_status(
-        running_cluster_facts(status=checks(OSD_DOWN="1 osds down", PG_DEGRADED="3/7"))
+        running_cluster_facts(status=status_with_checks(OSD_DOWN="1 osds down", PG_DEGRADED="3/7"))
     )
     later = NOW + timedelta(minutes=1)
     same = build_status(
-        running_cluster_facts(status=checks(PG_DEGRADED="2/7", OSD_DOWN="1")),
+        running_cluster_facts(status=status_with_checks(PG_DEGRADED="2/7", OSD_DOWN="1")),
         READY_CONDITION,
         first,
         later,

@@ -10,7 +10,7 @@ from tests.fakes.clusters import make_ceph_cluster
 POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
 
 
-def pool(name, **spec):
+def pool_object(name, **spec):
     """Return a CephBlockPool as the API server sends it."""
     meta = {"name": name, "namespace": "rook-ceph", "uid": name, "labels": None}
     return {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta, "spec": spec}
@@ -32,41 +32,47 @@ class Server:
         return self.pools
 
 
-def names(server):
+def valid_resource_keys(server):
     """Return the kind, namespace and name of each valid resource that is read from the server."""
     return [str(child.key) for child in children.list_valid_resources(server, make_ceph_cluster())]
 
 
 def test_valid_objects_are_read_and_null_is_absent():
-    pools = [pool("a", replicated={"size": 3}, quotas=None), pool("b", replicated={"size": -1})]
+    pools = [
+        pool_object("a", replicated={"size": 3}, quotas=None),
+        pool_object("b", replicated={"size": -1}),
+    ]
 
-    assert names(Server(pools)) == ["CephBlockPool rook-ceph/a"]
+    assert valid_resource_keys(Server(pools)) == ["CephBlockPool rook-ceph/a"]
     (child,) = children.list_valid_resources(Server(pools), make_ceph_cluster())
     assert (child.uid, child.source) == ("a", "CephBlockPool rook-ceph/a")
 
 
 def test_a_kind_that_is_not_served_has_no_objects():
-    assert names(Server()) == []
+    assert valid_resource_keys(Server()) == []
 
 
 def test_a_kind_that_may_not_be_listed_is_an_error():
     server = Server([], StoreError("forbidden"))
     with pytest.raises(StoreError, match="forbidden"):
-        names(server)
+        valid_resource_keys(server)
 
 
 def test_an_object_that_is_being_deleted_is_wanted_no_more():
-    leaving = pool("a", replicated={"size": 3})
+    leaving = pool_object("a", replicated={"size": 3})
     leaving["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
-    assert names(Server([leaving])) == []
+    assert valid_resource_keys(Server([leaving])) == []
 
 
 def test_a_server_that_is_silent_is_never_taken_for_one_without_objects():
     with pytest.raises(StoreUnavailableError):
-        names(Server([], StoreUnavailableError("no answer")))
+        valid_resource_keys(Server([], StoreUnavailableError("no answer")))
 
 
 def test_the_key_generation_in_the_status_reaches_the_plan():
-    rotated = {**pool("a", replicated={"size": 3}), "status": {"cephx": {"keyGeneration": 2}}}
+    rotated = {
+        **pool_object("a", replicated={"size": 3}),
+        "status": {"cephx": {"keyGeneration": 2}},
+    }
     (child,) = children.list_valid_resources(Server([rotated]), make_ceph_cluster())
     assert child.cephx_status == {"keyGeneration": 2}

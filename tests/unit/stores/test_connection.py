@@ -119,7 +119,7 @@ def test_a_silent_server_gives_another_error_than_one_that_refuses(error, expect
 
 
 @pytest.fixture
-def silent(tmp_path):
+def silent_kubeconfig(tmp_path):
     """Yield a kubeconfig for a server that accepts connections but never answers."""
     with socket.create_server(("127.0.0.1", 0), backlog=64) as server:
         port = server.getsockname()[1]
@@ -128,9 +128,9 @@ def silent(tmp_path):
         yield path
 
 
-def test_an_answer_that_never_comes_is_not_waited_for(silent, monkeypatch):
+def test_an_answer_that_never_comes_is_not_waited_for(silent_kubeconfig, monkeypatch):
     monkeypatch.setattr(connection_module, "ANSWER_SECONDS", 0.1)
-    connection = connect(silent)
+    connection = connect(silent_kubeconfig)
     began = time.monotonic()
     with pytest.raises(StoreUnavailableError, match="no answer from"):
         connection.list(NODE)
@@ -140,9 +140,9 @@ def test_an_answer_that_never_comes_is_not_waited_for(silent, monkeypatch):
     assert time.monotonic() - began < 20
 
 
-def test_a_limit_that_was_given_counts(silent):
+def test_a_limit_that_was_given_counts(silent_kubeconfig):
     """A request's own timeout is used instead of the connection's default."""
-    leases = client.CoordinationV1Api(connect(silent).api)
+    leases = client.CoordinationV1Api(connect(silent_kubeconfig).api)
     began = time.monotonic()
     with pytest.raises(MaxRetryError):
         leases.read_namespaced_lease("x", "ns", _request_timeout=0.1)
@@ -151,9 +151,9 @@ def test_a_limit_that_was_given_counts(silent):
 
 
 @pytest.mark.parametrize("caller", ["operator", "module"])
-def test_the_kernel_probes_an_idle_connection(silent, monkeypatch, caller):
-    monkeypatch.setenv(modules_api.KUBECONFIG, str(silent))
-    api = connect(silent).api if caller == "operator" else modules_api.plain_client()
+def test_the_kernel_probes_an_idle_connection(silent_kubeconfig, monkeypatch, caller):
+    monkeypatch.setenv(modules_api.KUBECONFIG, str(silent_kubeconfig))
+    api = connect(silent_kubeconfig).api if caller == "operator" else modules_api.plain_client()
     pool = api.rest_client.pool_manager.connection_from_url(api.configuration.host)
     with closing(pool._get_conn()) as link:
         link.connect()
@@ -161,6 +161,9 @@ def test_the_kernel_probes_an_idle_connection(silent, monkeypatch, caller):
         assert link.sock.getsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE) == 30
 
 
-def test_the_client_knows_each_setting_that_it_is_given(silent):
+def test_the_client_knows_each_setting_that_it_is_given(silent_kubeconfig):
     """It accepts any attribute, so a misspelt one would have no effect."""
-    assert vars(connect(silent).api.configuration).keys() == vars(client.Configuration()).keys()
+    assert (
+        vars(connect(silent_kubeconfig).api.configuration).keys()
+        == vars(client.Configuration()).keys()
+    )

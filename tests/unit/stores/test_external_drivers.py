@@ -15,7 +15,7 @@ MSGR2 = {"network": {"connections": {"requireMsgr2": True}}}
 ENCRYPTED = {"network": {"connections": {"encryption": {"enabled": True}}}}
 
 
-def seen(*mons, version="20.2.4"):
+def external_report(*mons, version="20.2.4"):
     """Return what the external cluster reports. The addresses are of mon.b, then of mon.a."""
     members = tuple(
         MonMember(name=name, rank=rank, addrs=addrs)
@@ -40,7 +40,7 @@ def seen(*mons, version="20.2.4"):
     ],
 )
 def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, options):
-    cluster, ceph_state = facts.make_ceph_cluster(**spec), seen(*mons)
+    cluster, ceph_state = facts.make_ceph_cluster(**spec), external_report(*mons)
     assert external_drivers.ceph_connection_spec(cluster, ceph_state)["monitors"] == addresses
     mounting = external_drivers.client_profile_spec(cluster, ceph_state)["cephFs"]
     assert mounting.get("kernelMountOptions") == options
@@ -58,9 +58,9 @@ def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected
     """Read affinity is configured, except for Ceph 20.2.0, where it could lose data."""
     asked = {"enabled": True, "crushLocationLabels": labels}
     cluster = facts.make_ceph_cluster(csi={"readAffinity": asked})
-    read_affinity = external_drivers.ceph_connection_spec(cluster, seen(BOTH, version=version))[
-        "readAffinity"
-    ]
+    read_affinity = external_drivers.ceph_connection_spec(
+        cluster, external_report(BOTH, version=version)
+    )["readAffinity"]
     assert (read_affinity and read_affinity["crushLocationLabels"][:2]) == expected
 
 
@@ -76,7 +76,7 @@ def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected
 )
 def test_msgr2_without_a_mode_for_rbd_gets_a_warning(spec, section, unanswered, expected):
     option = Setting(section=section, name="rbd_default_map_options", value="ms_mode=crc")
-    ceph_state = replace(seen(BOTH), config=(option,), unanswered=unanswered)
+    ceph_state = replace(external_report(BOTH), config=(option,), unanswered=unanswered)
     assert [
         warning.message
         for warning in external_drivers.map_warnings(facts.make_spec(**spec), ceph_state)

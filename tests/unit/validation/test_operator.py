@@ -42,24 +42,24 @@ OPEN_STORE = store_manifest() | {
 }
 
 
-def settings(**data):
+def operator_config_map(**data):
     """Return the operator's ConfigMap with these settings."""
     metadata = {"name": "rook-ceph-operator-config", "namespace": "rook-ceph"}
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}
 
 
-def image(tag, **more):
+def cluster_with_tag(tag, **more):
     """Return a CephCluster with this tag of Ceph's image."""
     return cluster_with_image(cephVersion={"image": f"quay.io/ceph/ceph:{tag}", **more})
 
 
 BY_OPERATOR = {
     "spec.cephVersion.image is empty": [cluster_with_image(cephVersion={})],
-    "holds Ceph 17.2.9, and 18.2.0 is the oldest": [image("v17.2.9")],
-    "is the newest that is supported": [image("v29.2.0")],
+    "holds Ceph 17.2.9, and 18.2.0 is the oldest": [cluster_with_tag("v17.2.9")],
+    "is the newest that is supported": [cluster_with_tag("v29.2.0")],
     "SeveralClusters: ": [cluster_with_image(), with_metadata(cluster_with_image(), name="second")],
     "NotBuiltYet: ": [cluster_with_image(storage={"volumeClaimTemplates": [{}]})],
-    "bucketMaxSize: is not allowed;": [store_manifest(), BUCKETS, CLAIM, settings()],
+    "bucketMaxSize: is not allowed;": [store_manifest(), BUCKETS, CLAIM, operator_config_map()],
     "with spec.capabilities it could reach": [OPEN_STORE, with_metadata(ADMIN, namespace="team")],
     'spec.labels.mon["a b"]': [cluster_with_image(labels={"mon": {"a b": "c"}})],
     'spec.annotations.all["a b"]': [cluster_with_image(annotations={"all": {"a b": "c"}})],
@@ -82,8 +82,8 @@ def test_it_is_refused(tmp_path, words):
 @pytest.mark.parametrize(
     "documents",
     [
-        [image("latest")],
-        [image("v29.2.0", allowUnsupported=True)],
+        [cluster_with_tag("latest")],
+        [cluster_with_tag("v29.2.0", allowUnsupported=True)],
         [make_manifest("CephCluster", "test", external={"enable": True})],
         [
             with_metadata(
@@ -95,7 +95,7 @@ def test_it_is_refused(tmp_path, words):
             store_manifest(),
             BUCKETS,
             CLAIM,
-            settings(ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS="bucketMaxSize"),
+            operator_config_map(ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS="bucketMaxSize"),
         ],
     ],
 )

@@ -96,7 +96,7 @@ class Case:
         return planner.plan(self.objects, Facts(hosts=hosts), planner.Memory())
 
 
-def user(**spec):
+def user_manifest(**spec):
     """Return a CephObjectStoreUser, by default of the store s3."""
     return make_manifest("CephObjectStoreUser", "alice", **({"store": "s3"} | spec))
 
@@ -106,7 +106,7 @@ def client(name="app", /, **spec):
     return make_manifest("CephClient", name, caps=CAPS, **spec)
 
 
-def claim(**parameters):
+def class_and_claim(**parameters):
     """Return a StorageClass with these parameters, and an ObjectBucketClaim that uses it."""
     parameters = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph"} | parameters
     bucket_class = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass"} | {
@@ -120,8 +120,8 @@ def claim(**parameters):
     return [bucket_class, asked | {"apiVersion": CLAIM}]
 
 
-def notified(documents, value="events"):
-    """Label the claim in the result of `claim()`, and add a topic and a notification."""
+def with_notification(documents, value="events"):
+    """Label the claim in the result of `class_and_claim()`, and add a topic and a notification."""
     labels = {"metadata": {"labels": {"bucket-notification-events": value}}}
     place = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph"}
     return [
@@ -139,29 +139,29 @@ def with_spec(manifest, **spec):
     return merge_patched(manifest, {"spec": spec})
 
 
-def labelled(*labels):
+def host_label_variables(*labels):
     """Return inventory variables that give each of the three hosts its labels."""
     return {name: {"ceph_labels": own} for name, own in zip(HOST_NAMES, labels, strict=True)}
 
 
-def image(tag, **spec):
+def cluster_with_tag(tag, **spec):
     """Return a CephCluster with this tag of Ceph's image."""
     return cluster_manifest(cephVersion={"image": f"quay.io/ceph/ceph:{tag}"}, **spec)
 
 
-def gateways(name="nvme", **spec):
+def nvmeof_manifest(name="nvme", **spec):
     """Return a CephNVMeOFGateway for the pool images."""
     return make_manifest(
         "CephNVMeOFGateway", name, **{"instances": 1, "group": "a", "pool": "images"} | spec
     )
 
 
-def group(**spec):
+def group_manifest(**spec):
     """Return a subvolume group of the filesystem files."""
     return make_manifest("CephFilesystemSubVolumeGroup", "csi", filesystemName="files", **spec)
 
 
-def namespace():
+def namespace_manifest():
     """Return a RADOS namespace in the pool images."""
     return make_manifest("CephBlockPoolRadosNamespace", "blue", blockPoolName="images")
 
@@ -187,17 +187,23 @@ CASES = [
         [with_annotations(cluster_manifest(), prometheus_hosts="a")],
         pods=True,
     ),
-    Case("BucketClaimFieldUnused", WARNING, [store_manifest(), *claim(bucketName="other")]),
-    Case("BucketClaimImpossible", WARNING, claim()),
+    Case(
+        "BucketClaimFieldUnused", WARNING, [store_manifest(), *class_and_claim(bucketName="other")]
+    ),
+    Case("BucketClaimImpossible", WARNING, class_and_claim()),
     Case(
         "BucketFileNotWritten",
         MISTAKE,
-        [store_manifest(), claim()[0], with_annotations(claim()[1], credentials_hosts="gone")],
+        [
+            store_manifest(),
+            class_and_claim()[0],
+            with_annotations(class_and_claim()[1], credentials_hosts="gone"),
+        ],
     ),
     Case(
         "CephadmIsOn",
         MISTAKE,
-        [image("v20.2.4", mgr={"modules": [{"name": "cephadm", "enabled": True}]})],
+        [cluster_with_tag("v20.2.4", mgr={"modules": [{"name": "cephadm", "enabled": True}]})],
         hosts=PODMAN,
     ),
     Case(
@@ -227,7 +233,9 @@ CASES = [
             )
         ],
     ),
-    Case("FilesystemIncomplete", WARNING, [filesystem_manifest(), group(clusterID="east")]),
+    Case(
+        "FilesystemIncomplete", WARNING, [filesystem_manifest(), group_manifest(clusterID="east")]
+    ),
     Case("GatewayPlacement", WARNING, [store_manifest(instances=4)]),
     Case("GatewayPlacement", MISTAKE, [store_manifest(instances=3), store_manifest("other")]),
     Case("HostExcluded", MISTAKE, [cluster_manifest(placement={"mon": ON_FAST})]),
@@ -242,7 +250,7 @@ CASES = [
         [with_annotations(client(), keyring_hosts="store-a", keyring_path="app.keyring")],
     ),
     Case("KeyringNotWritten", WARNING, [with_annotations(client(), keyring_hosts="a")], pods=True),
-    Case("ImageNotFollowed", WARNING, [image("latest")]),
+    Case("ImageNotFollowed", WARNING, [cluster_with_tag("latest")]),
     Case(
         "FilesystemImpossible",
         MISTAKE,
@@ -290,7 +298,7 @@ CASES = [
         "MonZone",
         MISTAKE,
         [cluster_manifest(mon={"zones": [{"name": name} for name in "abc"]})],
-        hosts=labelled({ZONE: "a"}, {ZONE: "b"}, {ZONE: "b"}),
+        hosts=host_label_variables({ZONE: "a"}, {ZONE: "b"}, {ZONE: "b"}),
     ),
     Case("NfsExportWaits", WARNING, [with_spec(nfs_manifest(), **EXPORT)]),
     Case(
@@ -309,7 +317,7 @@ CASES = [
         WARNING,
         [cluster_manifest(storage={"useAllDevices": True, "nodes": [{"name": "gone"}]})],
     ),
-    Case("NoEquivalentOnHosts", WARNING, [gateways()]),
+    Case("NoEquivalentOnHosts", WARNING, [nvmeof_manifest()]),
     Case("NoObjectApi", WARNING, [store_manifest(rgwConfig={"rgw_enable_apis": "admin"})]),
     Case(
         "NotBuiltYet",
@@ -322,9 +330,11 @@ CASES = [
         WARNING,
         [make_manifest("CephBucketNotification", "events", topic="news")],
     ),
-    Case("NotificationImpossible", WARNING, notified(claim())[2:3]),
+    Case("NotificationImpossible", WARNING, with_notification(class_and_claim())[2:3]),
     Case(
-        "NotificationImpossible", MISTAKE, [store_manifest(), *notified(claim(bucketName="shared"))]
+        "NotificationImpossible",
+        MISTAKE,
+        [store_manifest(), *with_notification(class_and_claim(bucketName="shared"))],
     ),
     Case(
         "NotificationImpossible",
@@ -332,10 +342,14 @@ CASES = [
         [
             store_manifest(),
             store_manifest("other", port=81),
-            *notified(claim(objectStoreName="other")),
+            *with_notification(class_and_claim(objectStoreName="other")),
         ],
     ),
-    Case("NotificationLabelIgnored", WARNING, [store_manifest(), *notified(claim(), "true")]),
+    Case(
+        "NotificationLabelIgnored",
+        WARNING,
+        [store_manifest(), *with_notification(class_and_claim(), "true")],
+    ),
     Case(
         "ObjectStoreImpossible",
         WARNING,
@@ -346,9 +360,15 @@ CASES = [
     Case("ObjectStoreImpossible", MISTAKE, [store_manifest(securePort=443)], pods=True),
     Case("ObjectStoreIncomplete", WARNING, [store_manifest(securePort=443)]),
     Case("ObjectStoreNotBuilt", MISTAKE, [store_manifest(port=0, **HTTPS)]),
-    Case("ObjectUserImpossible", WARNING, [user()]),
-    Case("ObjectUserImpossible", WARNING, [store_manifest(), user(defaultPlacement="cold")]),
-    Case("ObjectUserImpossible", WARNING, [store_manifest(), user(accountRef={"name": "team"})]),
+    Case("ObjectUserImpossible", WARNING, [user_manifest()]),
+    Case(
+        "ObjectUserImpossible", WARNING, [store_manifest(), user_manifest(defaultPlacement="cold")]
+    ),
+    Case(
+        "ObjectUserImpossible",
+        WARNING,
+        [store_manifest(), user_manifest(accountRef={"name": "team"})],
+    ),
     Case(
         "ObjectUserImpossible",
         WARNING,
@@ -359,15 +379,17 @@ CASES = [
         MISTAKE,
         [
             store_manifest(),
-            merge_patched(user(clusterNamespace="rook-ceph"), {"metadata": {"namespace": "team"}}),
+            merge_patched(
+                user_manifest(clusterNamespace="rook-ceph"), {"metadata": {"namespace": "team"}}
+            ),
         ],
         pods=True,
     ),
-    Case("ObjectUserNotBuilt", MISTAKE, [store_manifest(), user(opMask=[])]),
+    Case("ObjectUserNotBuilt", MISTAKE, [store_manifest(), user_manifest(opMask=[])]),
     Case(
         "OptionTakenBack",
         WARNING,
-        [image("v19.2.1", cephConfig={"osd": {"osd_max_backfills": "4"}})],
+        [cluster_with_tag("v19.2.1", cephConfig={"osd": {"osd_max_backfills": "4"}})],
     ),
     Case(
         "PeerTokenMissing",
@@ -415,13 +437,13 @@ CASES = [
     Case(
         "RadosNamespaceImpossible",
         MISTAKE,
-        [pool_manifest(erasureCoded={"dataChunks": 2, "codingChunks": 1}), namespace()],
+        [pool_manifest(erasureCoded={"dataChunks": 2, "codingChunks": 1}), namespace_manifest()],
     ),
-    Case("RadosNamespaceWaits", WARNING, [namespace()]),
+    Case("RadosNamespaceWaits", WARNING, [namespace_manifest()]),
     Case(
         "ReadAffinityUnsafe",
         WARNING,
-        [image("v20.2.0", csi={"readAffinity": {"enabled": True}})],
+        [cluster_with_tag("v20.2.0", csi={"readAffinity": {"enabled": True}})],
         pods=True,
     ),
     Case("SecondMirror", MISTAKE, [make_manifest("CephRBDMirror", name, count=1) for name in "ab"]),
@@ -440,15 +462,17 @@ CASES = [
     Case("SecretMissing", MISTAKE, [store_manifest(**HTTPS)]),
     Case("SecretMissing", MISTAKE, [with_spec(REALM, pull={"endpoint": "http://a.test"})]),
     Case("SecretUnreadable", MISTAKE, [store_manifest(**HTTPS)], secrets={"tls": "a text"}),
-    Case("SubVolumeGroupWaits", WARNING, [group()]),
-    Case("SubVolumeGroupWaits", WARNING, [filesystem_manifest(), group(dataPoolName="gone")]),
+    Case("SubVolumeGroupWaits", WARNING, [group_manifest()]),
+    Case(
+        "SubVolumeGroupWaits", WARNING, [filesystem_manifest(), group_manifest(dataPoolName="gone")]
+    ),
     Case(
         "TopologyConflict",
         MISTAKE,
         [],
-        hosts=labelled({ZONE: "a", RACK: "r"}, {ZONE: "b", RACK: "r"}, {}),
+        hosts=host_label_variables({ZONE: "a", RACK: "r"}, {ZONE: "b", RACK: "r"}, {}),
     ),
-    Case("VersionNotAdvised", WARNING, [image("v19.2.1")]),
+    Case("VersionNotAdvised", WARNING, [cluster_with_tag("v19.2.1")]),
     Case(
         "VirtualAddressRefused",
         MISTAKE,
@@ -462,8 +486,8 @@ CASES = [
             for child in (store_manifest(), nfs_manifest())
         ],
     ),
-    Case("WorkloadImpossible", MISTAKE, [pool_manifest(), gateways("with.dots")], pods=True),
-    Case("WorkloadWaits", WARNING, [gateways()], pods=True),
+    Case("WorkloadImpossible", MISTAKE, [pool_manifest(), nvmeof_manifest("with.dots")], pods=True),
+    Case("WorkloadWaits", WARNING, [nvmeof_manifest()], pods=True),
     Case(
         "ZoneImpossible",
         WARNING,
@@ -493,16 +517,19 @@ BEFORE_ANY_PLAN = {"VariableMistyped", "ImageUnusable", "SeveralClusters"}
 """The operator says these itself. See test_operator.py."""
 
 
-def texts(code, *groups):
+def messages_with_code(code, *groups):
     """Return the host and the message of each reason with this code, from all groups."""
     return {(why.host, why.message) for group in groups for why in group if why.code == code}
 
 
 @pytest.mark.parametrize("case", [*CASES, *ONLY_WITH_INVENTORY], ids=lambda case: case.code)
 def test_validate_and_the_plan_say_the_same(case):
-    plan, validation_texts = case.plan(), texts(case.code, getattr(case.judge(), case.verdict))
+    plan, validation_texts = (
+        case.plan(),
+        messages_with_code(case.code, getattr(case.judge(), case.verdict)),
+    )
     assert validation_texts
-    assert validation_texts == texts(case.code, plan.blocked, plan.notices)
+    assert validation_texts == messages_with_code(case.code, plan.blocked, plan.notices)
 
 
 @pytest.mark.parametrize(
@@ -512,9 +539,9 @@ def test_validate_and_the_plan_say_the_same(case):
 )
 def test_what_the_manifests_decide_needs_no_inventory(case):
     without_inventory, with_inventory = case.judge(with_inventory=False), case.judge()
-    assert texts(case.code, getattr(without_inventory, case.verdict)) == texts(
-        case.code, getattr(with_inventory, case.verdict)
-    )
+    assert messages_with_code(
+        case.code, getattr(without_inventory, case.verdict)
+    ) == messages_with_code(case.code, getattr(with_inventory, case.verdict))
 
 
 @pytest.mark.parametrize(
@@ -565,8 +592,8 @@ VAULT = {"__ansible_vault": "$ANSIBLE_VAULT;1.1;AES256\n6134"}
         (
             [
                 merge_patched(store_manifest(), ADOPTED),
-                user(),
-                *notified(claim()),
+                user_manifest(),
+                *with_notification(class_and_claim()),
                 merge_patched(filesystem_manifest(), ADOPTED),
             ],
             {},
@@ -574,10 +601,10 @@ VAULT = {"__ansible_vault": "$ANSIBLE_VAULT;1.1;AES256\n6134"}
         (
             [
                 store_manifest(),
-                user(),
-                *notified(claim()),
+                user_manifest(),
+                *with_notification(class_and_claim()),
                 filesystem_manifest(),
-                group(),
+                group_manifest(),
                 with_spec(nfs_manifest(), **EXPORT),
             ],
             {},

@@ -22,7 +22,7 @@ CONTENT = random.Random(0).randbytes(300_000)  # noqa: S311 - no secret
 
 
 @pytest.fixture
-def command():
+def sudo_command():
     """Yield a function that builds the command line to run `words` behind the script `sudo`."""
     with connections.opened() as opened:
 
@@ -38,23 +38,23 @@ def command():
         yield build
 
 
-def run(line, stdin=b""):
+def run_with_input(line, stdin=b""):
     """Run the command line with this input, and capture its output."""
     return subprocess.run(line, input=stdin, capture_output=True, timeout=60, check=False)
 
 
 @pytest.mark.parametrize("prompt", ["PROMPT:", ""], ids=["known-prompt", "any-prompt"])
 @pytest.mark.parametrize("sudo", [ASKS, "true", IGNORES_THE_ANSWER])
-def test_streams_and_exit_code_are_the_programs_own(command, sudo, prompt):
+def test_streams_and_exit_code_are_the_programs_own(sudo_command, sudo, prompt):
     program = ("sh", "-c", 'cat; printf %s "$1" >&2; exit 22', "sh", "it's $a\n`b`")
 
-    done = run(command(sudo, RIGHT, *program, prompt=prompt), CONTENT)
+    done = run_with_input(sudo_command(sudo, RIGHT, *program, prompt=prompt), CONTENT)
 
     assert (done.returncode, done.stdout, done.stderr) == (22, CONTENT, b"it's $a\n`b`")
 
 
-def test_a_program_need_not_read_its_input(command):
-    done = run(command(ASKS, RIGHT, "echo", "done"), CONTENT)
+def test_a_program_need_not_read_its_input(sudo_command):
+    done = run_with_input(sudo_command(ASKS, RIGHT, "echo", "done"), CONTENT)
 
     assert (done.returncode, done.stdout, done.stderr) == (0, b"done\n", b"")
 
@@ -67,17 +67,17 @@ def test_a_program_need_not_read_its_input(command):
         ("echo sudo: a password is required >&2; false", "", b"sudo: a password is required"),
     ],
 )
-def test_a_refusal_has_a_remedy(command, sudo, password, cause):
-    done = run(command(sudo, password, "echo", "done"))
+def test_a_refusal_has_a_remedy(sudo_command, sudo, password, cause):
+    done = run_with_input(sudo_command(sudo, password, "echo", "done"))
 
     assert (done.returncode, done.stdout) == (1, b"")
     assert cause in done.stderr
     assert b"--ask-become-pass" in done.stderr
 
 
-def test_a_terminal_has_its_size_and_never_shows_the_password(command):
+def test_a_terminal_has_its_size_and_never_shows_the_password(sudo_command):
     script = 'stty size; read -r line; echo "got $line"; exit 3'
-    program, *words = command(ASKS, RIGHT, "sh", "-c", script, terminal=True)
+    program, *words = sudo_command(ASKS, RIGHT, "sh", "-c", script, terminal=True)
     terminal = pexpect.spawn(program, words, dimensions=(31, 97), timeout=60)
 
     terminal.expect_exact(b"31 97\r\n")

@@ -11,13 +11,13 @@ from orchestrator.workstation.shells import UnreachableError, pod_shell
 OSD = Row(type=DaemonType.OSD, id="0")
 
 
-def node(name, ready):
+def make_node(name, ready):
     """Return a Node whose condition Ready has the status `ready`."""
     condition = {"type": "Ready", "status": ready, "message": "Kubelet stopped posting status."}
     return {"metadata": {"name": name}, "status": {"conditions": [condition]}}
 
 
-def pod(node_name):
+def osd_pod(node_name):
     """Return a running pod of osd.0 on this node."""
     labels = {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "pod-template-hash": "h"}
     return {
@@ -35,8 +35,8 @@ def shell_with_pods_on(monkeypatch):
     def build(*node_names):
         shell = pod_shell.PodShell(Path("kubeconfig"), "rook-ceph", "rook-ceph")
         vars(shell).update(
-            _daemon_pods=[pod(name) for name in node_names],
-            _nodes=[node("up", "True"), node("off", "Unknown")],
+            _daemon_pods=[osd_pod(name) for name in node_names],
+            _nodes=[make_node("up", "True"), make_node("off", "Unknown")],
         )
         return shell
 

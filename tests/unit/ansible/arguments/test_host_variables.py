@@ -28,7 +28,7 @@ BASE = {"changes": (), "fsid": facts.OUR_FSID, "mons": facts.MONS, "admin_host":
 AMOUNTS = DaemonResources(memory_limit=7, memory_request=5, cpu_limit=1500)
 
 
-def osds(**values):
+def osd_step_variables(**values):
     """Return the variables of store-d in an OSD step. `values` are fields of its `OsdHost`."""
     host = OsdHost(host="store-d", crush_location="", record="r", **values)
     return host_variables.variables_by_host(
@@ -47,7 +47,7 @@ def test_device_options_are_plain_values_for_yaml():
         initial_weight="0",
     )
 
-    osd_variables = osds(devices=(full,), ignored=(facts.osd_uuid(3),))
+    osd_variables = osd_step_variables(devices=(full,), ignored=(facts.osd_uuid(3),))
 
     assert osd_variables["osd_ignored_uuids"] == [facts.osd_uuid(3)]
     assert yaml.safe_load(yaml.safe_dump(osd_variables))["osd_devices"] == [
@@ -96,7 +96,7 @@ def test_only_limits_are_given_to_the_supervisor():
 def test_osds_are_limited_by_their_class():
     osd_class = OsdClass(record="r.s", resources=AMOUNTS, environment={"POD_MEMORY_LIMIT": "7"})
 
-    osd_variables = osds(classes={"": osd_class}, device_classes={3: "ssd"})
+    osd_variables = osd_step_variables(classes={"": osd_class}, device_classes={3: "ssd"})
 
     assert osd_variables["osd_resources"] == {
         "": {

@@ -8,7 +8,7 @@ from orchestrator.ansible.inventories import inventory
 from orchestrator.ansible.results.facts import Member
 
 
-def member(**variables: Any) -> Member:
+def inventory_host(**variables: Any) -> Member:
     """Return the parsed inventory host ceph-1 with these variables."""
     return inventory.parse_hosts({"_meta": {"hostvars": {"ceph-1": variables}}})[0]
 
@@ -18,7 +18,8 @@ def member(**variables: Any) -> Member:
 )
 def test_good_values_are_read(given: object) -> None:
     assert (
-        member(ceph_packages="managed", ceph_package_repository=given).package_policy == "managed"
+        inventory_host(ceph_packages="managed", ceph_package_repository=given).package_policy
+        == "managed"
     )
 
 
@@ -27,7 +28,7 @@ def test_a_misspelled_policy_is_refused(value: object) -> None:
     with pytest.raises(
         inventory.InventoryError, match=r"ceph-1: ceph_packages: .*write managed or"
     ):
-        member(ceph_packages=value)
+        inventory_host(ceph_packages=value)
 
 
 @pytest.mark.parametrize(
@@ -43,7 +44,7 @@ def test_a_misspelled_policy_is_refused(value: object) -> None:
 )
 def test_a_wrong_repository_is_refused(given: object, told: str) -> None:
     with pytest.raises(inventory.InventoryError) as raised:
-        member(ceph_package_repository=given)
+        inventory_host(ceph_package_repository=given)
 
     assert f"ceph-1: ceph_package_repository.{told}" in str(raised.value)
     assert "hunter2" not in str(raised.value)

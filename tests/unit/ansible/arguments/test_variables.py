@@ -41,7 +41,7 @@ BASE = {
 }
 
 
-def vector(number):
+def address_vector(number):
     """Return the address vector of the mon at 192.0.2.NUMBER."""
     return f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]"
 
@@ -55,19 +55,19 @@ COMMON = {
             "name": "a",
             "host": "store-a",
             "address": "192.0.2.1",
-            "addrs": vector(1),
+            "addrs": address_vector(1),
         },
         {
             "name": "b",
             "host": "store-b",
             "address": "192.0.2.2",
-            "addrs": vector(2),
+            "addrs": address_vector(2),
         },
         {
             "name": "c",
             "host": "store-c",
             "address": "192.0.2.3",
-            "addrs": vector(3),
+            "addrs": address_vector(3),
         },
     ],
     "ceph_admin_host": "store-a",
@@ -104,7 +104,7 @@ def test_a_mon_step(new_cluster):
                     {
                         "id": "b",
                         "address": "192.0.2.2",
-                        "addrs": vector(2),
+                        "addrs": address_vector(2),
                         "record": "r",
                     }
                 ]
@@ -225,7 +225,7 @@ def test_a_mon_without_a_known_host_keeps_its_address():
         "name": "c",
         "host": "",
         "address": "192.0.2.3",
-        "addrs": vector(3),
+        "addrs": address_vector(3),
     }
 
 
@@ -254,7 +254,7 @@ def test_no_variable_is_a_key():
     assert not [name for name in extra if "key" in name or "secret" in name]
 
 
-def removed(kind, name, host, data=DataPolicy.KEEP):
+def removed_daemon(kind, name, host, data=DataPolicy.KEEP):
     return RemovedDaemon(type=kind, id=name, host=HostName(host), data=data)
 
 
@@ -262,9 +262,9 @@ def test_an_absent_step_groups_by_host_and_kind():
     step = AbsentStep(
         phase=Phase.MONS,
         daemons=(
-            removed(DaemonType.MGR, "b", "store-b", DataPolicy.DELETE),
-            removed(DaemonType.OSD, "1", "store-b"),
-            removed(DaemonType.MGR, "c", "store-c", DataPolicy.DELETE),
+            removed_daemon(DaemonType.MGR, "b", "store-b", DataPolicy.DELETE),
+            removed_daemon(DaemonType.OSD, "1", "store-b"),
+            removed_daemon(DaemonType.MGR, "c", "store-c", DataPolicy.DELETE),
         ),
         users=("mgr.b", "mgr.c"),
         **BASE,
@@ -291,7 +291,7 @@ def test_a_mon_of_no_known_host_leaves_the_map_on_the_admin_host():
     assert (result[1], result[3]["mon_unmapped"]) == (("store-a",), ["d"])
 
 
-def creation():
+def creation_step():
     """Return a step that creates a cluster.
 
     It puts mons on two hosts, a mgr on one of these hosts, and OSDs on a third host.
@@ -307,7 +307,7 @@ def creation():
 
 
 def test_a_creation_tells_each_play_its_hosts_and_each_host_its_daemons():
-    playbook, targets, hosts, extra = for_step(creation())
+    playbook, targets, hosts, extra = for_step(creation_step())
 
     assert playbook == "site.yml"
     assert targets == ("store-a", "store-b", "store-c")
@@ -324,7 +324,7 @@ def test_a_creation_tells_each_play_its_hosts_and_each_host_its_daemons():
 
 
 def test_a_part_that_a_creation_lacks_has_no_hosts():
-    step = CreationStep(parts=creation().parts[:2], **BASE)
+    step = CreationStep(parts=creation_step().parts[:2], **BASE)
 
     assert for_step(step)[3]["osd_targets"] == []
 

@@ -9,7 +9,7 @@ from orchestrator.model.daemons import inventory_groups
 from orchestrator.model.facts import DaemonType
 
 
-def listing(**groups):
+def inventory_listing(**groups):
     """Return the output of `ansible-inventory --list` for these groups and `hostvars`."""
     hosts = groups.pop("hostvars", {})
     return {"_meta": {"hostvars": hosts}, "all": {"children": [*groups]}, **groups}
@@ -17,7 +17,7 @@ def listing(**groups):
 
 def test_members_come_in_natural_order_with_their_groups():
     hosts = inventory.parse_hosts(
-        listing(
+        inventory_listing(
             mons={"hosts": ["ceph-1", "ceph-10", "ceph-2"]},
             cluster={"children": ["mons", "osds"]},
             osds={"hosts": ["ceph-2"]},
@@ -35,7 +35,7 @@ def test_members_come_in_natural_order_with_their_groups():
 
 def test_groups_that_contain_each_other_cause_no_endless_loop():
     hosts = inventory.parse_hosts(
-        listing(one={"children": ["two"], "hosts": ["ceph-1"]}, two={"children": ["one"]})
+        inventory_listing(one={"children": ["two"], "hosts": ["ceph-1"]}, two={"children": ["one"]})
     )
 
     assert hosts[0].groups == ("one", "two")
@@ -60,7 +60,7 @@ def test_groups_that_contain_each_other_cause_no_endless_loop():
     ],
 )
 def test_the_address_is_an_ip_or_nothing(name, variables, expected):
-    (host,) = inventory.parse_hosts(listing(hostvars={name: variables}))
+    (host,) = inventory.parse_hosts(inventory_listing(hostvars={name: variables}))
 
     assert host.address == expected
 
@@ -80,14 +80,16 @@ def test_the_address_is_an_ip_or_nothing(name, variables, expected):
 def test_only_the_inventory_allows_loop_devices(value, expected):
     hostvars = {"ceph-1": {"ceph_allow_loop_devices": value}}
 
-    (host,) = inventory.parse_hosts(listing(hostvars=hostvars))
+    (host,) = inventory.parse_hosts(inventory_listing(hostvars=hostvars))
 
     assert host.allow_loop_devices is expected
 
 
 @pytest.mark.parametrize(("value", "expected"), [("managed", True), ("unmanaged", False)])
 def test_only_the_inventory_allows_opening_ports(value, expected):
-    (host,) = inventory.parse_hosts(listing(hostvars={"ceph-1": {"ceph_firewall": value}}))
+    (host,) = inventory.parse_hosts(
+        inventory_listing(hostvars={"ceph-1": {"ceph_firewall": value}})
+    )
 
     assert host.firewall_managed is expected
 
@@ -96,13 +98,13 @@ def test_a_misspelt_firewall_policy_is_refused():
     with pytest.raises(
         inventory.InventoryError, match="ceph-1: ceph_firewall: 'manged'; remedy: write man"
     ):
-        inventory.parse_hosts(listing(hostvars={"ceph-1": {"ceph_firewall": "manged"}}))
+        inventory.parse_hosts(inventory_listing(hostvars={"ceph-1": {"ceph_firewall": "manged"}}))
 
 
 def test_no_other_variable_is_kept():
     hostvars = {"ceph-1": {"ansible_password": "hunter2", "ansible_host": "192.0.2.7"}}
 
-    hosts = inventory.parse_hosts(listing(hostvars=hostvars))
+    hosts = inventory.parse_hosts(inventory_listing(hostvars=hostvars))
 
     assert hosts == (Member(name="ceph-1", address="192.0.2.7"),)
     assert "hunter2" not in repr(hosts)
@@ -110,7 +112,7 @@ def test_no_other_variable_is_kept():
 
 def test_two_hosts_that_differ_only_in_case_are_refused():
     with pytest.raises(inventory.InventoryError, match="names both Foo and foo") as caught:
-        inventory.parse_hosts(listing(hostvars={"foo": {}, "Foo": {}}))
+        inventory.parse_hosts(inventory_listing(hostvars={"foo": {}, "Foo": {}}))
 
     assert "keep one of them" in str(caught.value)
 
@@ -151,13 +153,13 @@ def test_the_overlay_names_targets_and_the_variables_of_all_hosts():
 
 def test_a_binary_file_is_refused():
     with pytest.raises(inventory.InventoryError, match=r"a host '\\x00bad', which is no text"):
-        inventory.parse_hosts(listing(hostvars={"\x00bad": {}}))
+        inventory.parse_hosts(inventory_listing(hostvars={"\x00bad": {}}))
 
 
 def test_renamed_groups_of_ceph_ansible_are_recognised():
     renamed = {"osd_group_name": "storage", "mon_group_name": "mons"}
     hosts = inventory.parse_hosts(
-        listing(
+        inventory_listing(
             storage={"hosts": ["ceph-1"]},
             web={"hosts": ["proxy"]},
             hostvars={"ceph-1": renamed, "proxy": renamed},

@@ -12,7 +12,7 @@ AGENT = {"SSH_AUTH_SOCK": "/run/agent"}
 
 
 @pytest.fixture(scope="module")
-def keys(tmp_path_factory):
+def key_dir(tmp_path_factory):
     """Create two keys with ssh-keygen, one with a passphrase, and return their folder."""
     folder = tmp_path_factory.mktemp("keys")
     for name, phrase in (("good", ""), ("protected", "a phrase")):
@@ -21,22 +21,22 @@ def keys(tmp_path_factory):
     return folder
 
 
-def taken(path, environment=None):
+def repaired_keys(path, environment=None):
     """Return {"a": the repaired key} for a host "a" with this key; {} if it needs no repair."""
     return repair_keys(
         {"a": {"ansible_ssh_private_key_file": str(path)}}, path.parent, environment or {}
     )
 
 
-def written(path, data, mode=0o600):
+def write_file(path, data, mode=0o600):
     """Write a file with this mode, and return its path."""
     path.write_bytes(data)
     path.chmod(mode)
     return path
 
 
-def test_a_good_key_is_used_where_it_lies(keys):
-    assert taken(keys / "good") == {}
+def test_a_good_key_is_used_where_it_lies(key_dir):
+    assert repaired_keys(key_dir / "good") == {}
 
 
 @pytest.mark.parametrize(
@@ -48,11 +48,11 @@ def test_a_good_key_is_used_where_it_lies(keys):
     ],
     ids=["A: no last newline", "B: line ends of Windows", "D: readable by a group"],
 )
-def test_a_key_that_ssh_refuses_is_copied_in_order(keys, tmp_path, change, mode):
-    good = (keys / "good").read_bytes()
-    source = written(tmp_path / "key", change(good), mode)
+def test_a_key_that_ssh_refuses_is_copied_in_order(key_dir, tmp_path, change, mode):
+    good = (key_dir / "good").read_bytes()
+    source = write_file(tmp_path / "key", change(good), mode)
 
-    overlay = write_key_files(tmp_path, None, taken(source))
+    overlay = write_key_files(tmp_path, None, repaired_keys(source))
 
     copy = overlay["all"]["hosts"]["a"]["ansible_ssh_private_key_file"]
     assert subprocess.run(["ssh-keygen", "-y", "-f", copy], check=False, capture_output=True).stdout
@@ -62,15 +62,15 @@ def test_a_key_that_ssh_refuses_is_copied_in_order(keys, tmp_path, change, mode)
     assert stat.S_IMODE(source.stat().st_mode) == mode
 
 
-def test_a_passphrase_is_refused_at_once_unless_an_agent_may_know_it(keys):
+def test_a_passphrase_is_refused_at_once_unless_an_agent_may_know_it(key_dir):
     with pytest.raises(KeyRefusedError, match="protected by a passphrase; load it into ssh-agent"):
-        taken(keys / "protected")
-    assert taken(keys / "protected", AGENT) == {}
+        repaired_keys(key_dir / "protected")
+    assert repaired_keys(key_dir / "protected", AGENT) == {}
 
 
 @pytest.mark.parametrize("text", ["", "no key", "-----BEGIN X-----\n!\n-----END X-----\n"])
 def test_unknown_forms_of_keys_are_left_to_ssh(tmp_path, text):
-    assert taken(written(tmp_path / "key", text.encode())) == {}
+    assert repaired_keys(write_file(tmp_path / "key", text.encode())) == {}
 
 
 def test_a_step_gets_copies_only_for_its_own_hosts(tmp_path):
@@ -84,13 +84,14 @@ def test_a_step_gets_copies_only_for_its_own_hosts(tmp_path):
     assert write_key_files(tmp_path, overlay, {}) is overlay
 
 
-def test_the_folder_of_the_inventory_is_known(keys):
+def test_the_folder_of_the_inventory_is_known(key_dir):
     host_variables = {"ansible_private_key_file": "{{ inventory_dir }}/protected"}
 
     with pytest.raises(KeyRefusedError):
-        repair_keys({"a": host_variables}, keys, {})
+        repair_keys({"a": host_variables}, key_dir, {})
     assert (
-        repair_keys({"a": {"ansible_private_key_file": "{{ other }}/x"}, "b": {}}, keys, {}) == {}
+        repair_keys({"a": {"ansible_private_key_file": "{{ other }}/x"}, "b": {}}, key_dir, {})
+        == {}
     )
 
 

@@ -13,7 +13,7 @@ CLUSTER = {
 }
 
 
-def running(name):
+def running_pods(name):
     """Return a list with one running pod of this name."""
     state = {"running": {"startedAt": "then"}}
     return [{"metadata": {"name": name}, "status": {"containerStatuses": [{"state": state}]}}]
@@ -37,7 +37,7 @@ def api_with_pods(*answers):
 
 def test_it_is_used_again_until_it_ends(monkeypatch):
     monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
-    api = api_with_pods([], running("a"), running("a"), [], running("b"))
+    api = api_with_pods([], running_pods("a"), running_pods("a"), [], running_pods("b"))
     pod = client_pod.ClientPod(api, lambda: False)
 
     assert [pod.name(CLUSTER, "present") for _ in range(3)] == ["a", "a", "b"]
@@ -58,7 +58,7 @@ def test_one_that_does_not_start_is_named_and_removed(monkeypatch):
 def test_one_that_is_evicted_before_it_starts_is_made_again(monkeypatch):
     monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
     pending, evicted = [{"metadata": {}}], [{"metadata": {"deletionTimestamp": "then"}}]
-    api = api_with_pods([], pending, evicted, evicted, evicted + running("b"))
+    api = api_with_pods([], pending, evicted, evicted, evicted + running_pods("b"))
 
     assert client_pod.ClientPod(api, lambda: False).name(CLUSTER, "present") == "b"
     assert api.create_job.call_count == 2

@@ -20,68 +20,70 @@ STORAGE = {
 }
 
 
-def changed(**fields):
+def with_storage_fields(**fields):
     """Return a spec with these fields of `storage` replaced."""
     return {"storage": {**STORAGE, **fields}}
 
 
-def node(**fields):
+def with_node_fields(**fields):
     """Return a spec with these fields replaced in the entry of node-1."""
-    return changed(nodes=[{**STORAGE["nodes"][0], **fields}, STORAGE["nodes"][1]])
+    return with_storage_fields(nodes=[{**STORAGE["nodes"][0], **fields}, STORAGE["nodes"][1]])
 
 
 @pytest.mark.parametrize(
     "spec",
     [
-        changed(fullRatio=0.9, nearFullRatio=0.7, backfillFullRatio=0.8),
-        changed(flappingRestartIntervalHours=2),
-        changed(scheduleAlways=True, onlyApplyOSDPlacement=True),
-        changed(allowDeviceClassUpdate=True, allowOsdCrushWeightUpdate=True),
-        changed(osdMaxUpdatesInParallel=3),
-        changed(config={"osdsPerDevice": "1", "deviceClass": "ssd", "primaryAffinity": "0.5"}),
-        node(devices=[{"name": "sdb", "config": {"initialWeight": "2"}}]),
-        node(resources={"limits": {"memory": "8Gi"}}),
+        with_storage_fields(fullRatio=0.9, nearFullRatio=0.7, backfillFullRatio=0.8),
+        with_storage_fields(flappingRestartIntervalHours=2),
+        with_storage_fields(scheduleAlways=True, onlyApplyOSDPlacement=True),
+        with_storage_fields(allowDeviceClassUpdate=True, allowOsdCrushWeightUpdate=True),
+        with_storage_fields(osdMaxUpdatesInParallel=3),
+        with_storage_fields(
+            config={"osdsPerDevice": "1", "deviceClass": "ssd", "primaryAffinity": "0.5"}
+        ),
+        with_node_fields(devices=[{"name": "sdb", "config": {"initialWeight": "2"}}]),
+        with_node_fields(resources={"limits": {"memory": "8Gi"}}),
         {"storage": STORAGE, "mon": {"count": 5}},
     ],
 )
 def test_fields_that_select_no_disks_cause_no_new_look(spec):
     assert disk_selection.fields_for_node(spec, "node-1") == disk_selection.fields_for_node(
-        changed(), "node-1"
+        with_storage_fields(), "node-1"
     )
 
 
 @pytest.mark.parametrize(
     "spec",
     [
-        changed(useAllNodes=True),
-        changed(useAllDevices=True),
-        changed(deviceFilter="^vd"),
-        changed(devicePathFilter="^/dev/disk/by-path/"),
-        changed(devices=[{"fullpath": "/dev/sdc"}]),
-        changed(config={"osdsPerDevice": "2", "deviceClass": "hdd"}),
-        changed(config={"osdsPerDevice": "1", "deviceClass": "hdd", "size": "1T:"}),
-        changed(nodes=[]),
-        node(useAllDevices=True),
-        node(devices=[{"name": "sdc"}]),
-        node(devices=[{"name": "sdb", "config": {"metadataDevice": "nvme0n1"}}]),
-        node(config={"encryptedDevice": "true"}),
+        with_storage_fields(useAllNodes=True),
+        with_storage_fields(useAllDevices=True),
+        with_storage_fields(deviceFilter="^vd"),
+        with_storage_fields(devicePathFilter="^/dev/disk/by-path/"),
+        with_storage_fields(devices=[{"fullpath": "/dev/sdc"}]),
+        with_storage_fields(config={"osdsPerDevice": "2", "deviceClass": "hdd"}),
+        with_storage_fields(config={"osdsPerDevice": "1", "deviceClass": "hdd", "size": "1T:"}),
+        with_storage_fields(nodes=[]),
+        with_node_fields(useAllDevices=True),
+        with_node_fields(devices=[{"name": "sdc"}]),
+        with_node_fields(devices=[{"name": "sdb", "config": {"metadataDevice": "nvme0n1"}}]),
+        with_node_fields(config={"encryptedDevice": "true"}),
         {"storage": STORAGE, "cleanupPolicy": {"wipeDevicesFromOtherClusters": True}},
     ],
 )
 def test_fields_that_select_disks_cause_a_new_look(spec):
     assert disk_selection.fields_for_node(spec, "node-1") != disk_selection.fields_for_node(
-        changed(), "node-1"
+        with_storage_fields(), "node-1"
     )
 
 
 def test_fields_about_another_node_cause_no_new_look():
     assert disk_selection.fields_for_node(
-        node(useAllDevices=True), "node-2"
-    ) == disk_selection.fields_for_node(changed(), "node-2")
+        with_node_fields(useAllDevices=True), "node-2"
+    ) == disk_selection.fields_for_node(with_storage_fields(), "node-2")
 
 
 def test_a_node_may_be_meant_by_its_short_name():
-    spec = changed(nodes=[{"name": "Node-1", "useAllDevices": True}])
+    spec = with_storage_fields(nodes=[{"name": "Node-1", "useAllDevices": True}])
     (node_entry,) = disk_selection.fields_for_node(spec, "node-1.example.com")["own"]
     assert node_entry["useAllDevices"] is True
 

@@ -37,16 +37,16 @@ def digest(key: str) -> str:
 
 
 @pytest.fixture
-def data(tmp_path: Path) -> Path:
+def data_dir(tmp_path: Path) -> Path:
     """Return an empty folder that stands for `dataDirHostPath`."""
     folder = tmp_path / "rook"
     folder.mkdir()
     return folder
 
 
-def store(data: Path, name: str, key: str, fsid: str = "") -> None:
+def create_mon_folder(data_dir: Path, name: str, key: str, fsid: str = "") -> None:
     """Create a mon's folder with a keyring, and with a store if `fsid` is given."""
-    folder = data / name / "data"
+    folder = data_dir / name / "data"
     folder.mkdir(parents=True)
     (folder / "keyring").write_text(key)
     if fsid:
@@ -56,56 +56,56 @@ def store(data: Path, name: str, key: str, fsid: str = "") -> None:
         (folder / "store.db" / "fsid").write_text(fsid)
 
 
-def looked(data: Path) -> dict:
+def run_search_script(data_dir: Path) -> dict:
     """Run the search script, and return a pod whose termination message is the result."""
-    programs, message_file = data.parent / "programs", data.parent / "word"
+    programs, message_file = data_dir.parent / "programs", data_dir.parent / "word"
     programs.mkdir()
     for name, text in PROGRAMS.items():
         (programs / name).write_text(f"#!/bin/sh\n{text}\n")
         (programs / name).chmod(0o755)
-    script = mon_folders.SCRIPT.replace(mon_folders.PLACE, str(data))
+    script = mon_folders.SCRIPT.replace(mon_folders.PLACE, str(data_dir))
     script = script.replace("/dev/termination-log", str(message_file))
-    environment = {"PATH": f"{programs}:{os.environ['PATH']}", "TMPDIR": str(data.parent)}
+    environment = {"PATH": f"{programs}:{os.environ['PATH']}", "TMPDIR": str(data_dir.parent)}
     subprocess.run(["sh", "-c", script], env=environment, check=True)
-    return ended(message_file.read_text() if message_file.exists() else "")
+    return terminated_pod(message_file.read_text() if message_file.exists() else "")
 
 
-def ended(message: str) -> dict:
+def terminated_pod(message: str) -> dict:
     """Return a pod whose search container has ended with this message."""
     state = {"terminated": {"exitCode": 0, "message": message}}
     return {"status": {"initContainerStatuses": [{"name": mon_folders.STEP, "state": state}]}}
 
 
-def contents(folder: Path) -> dict[str, str]:
+def file_contents(folder: Path) -> dict[str, str]:
     return {str(path): path.read_text() for path in folder.rglob("*") if path.is_file()}
 
 
-def test_stores_and_keyrings_are_found_and_nothing_is_written(data: Path) -> None:
-    store(data, "mon-a", "their key", FOREIGN_FSID)
-    store(data, "mon-b", "a key alone")
-    store(data, "mon-c.old", "their key", FOREIGN_FSID)
-    (data / "mon-d" / "data").mkdir(parents=True)
-    (data / "rook-ceph").mkdir()
-    before = contents(data)
-    assert mon_folders.parse_pod_report(looked(data)) == (
+def test_stores_and_keyrings_are_found_and_nothing_is_written(data_dir: Path) -> None:
+    create_mon_folder(data_dir, "mon-a", "their key", FOREIGN_FSID)
+    create_mon_folder(data_dir, "mon-b", "a key alone")
+    create_mon_folder(data_dir, "mon-c.old", "their key", FOREIGN_FSID)
+    (data_dir / "mon-d" / "data").mkdir(parents=True)
+    (data_dir / "rook-ceph").mkdir()
+    before = file_contents(data_dir)
+    assert mon_folders.parse_pod_report(run_search_script(data_dir)) == (
         Folder(mon="a", fsid=FOREIGN_FSID, key=digest("their key")),
         Folder(mon="b", fsid="", key=digest("a key alone")),
     )
-    assert contents(data) == before
+    assert file_contents(data_dir) == before
 
 
-def test_an_empty_folder_is_told_and_one_that_cannot_be_read_is_unknown(data: Path) -> None:
-    assert mon_folders.parse_pod_report(looked(data)) == ()
-    assert mon_folders.parse_pod_report(looked(data / "gone")) is None
+def test_an_empty_folder_is_told_and_one_that_cannot_be_read_is_unknown(data_dir: Path) -> None:
+    assert mon_folders.parse_pod_report(run_search_script(data_dir)) == ()
+    assert mon_folders.parse_pod_report(run_search_script(data_dir / "gone")) is None
 
 
 @pytest.mark.parametrize("message", ["", "a - ", f"a {FOREIGN_FSID} {digest('cut off')}"])
 def test_a_look_that_did_not_end_tells_nothing(message: str) -> None:
-    assert mon_folders.parse_pod_report(ended(message)) is None
+    assert mon_folders.parse_pod_report(terminated_pod(message)) is None
     assert mon_folders.parse_pod_report({}) is None
 
 
-def secret(fsid: str, key: str) -> dict:
+def cluster_secret(fsid: str, key: str) -> dict:
     """Return the cluster's own Secret, with this fsid and mon key."""
     coded = {
         name: base64.b64encode(text.encode())
@@ -124,10 +124,10 @@ FOUND = (
     ("own", "names"),
     [
         (None, ["a", "b"]),
-        (secret(OUR_FSID, "another"), ["a", "b"]),
-        (secret(OUR_FSID, "k"), ["b"]),
-        (secret(FOREIGN_FSID, "rotated"), ["b"]),
-        (secret("", ""), ["a", "b"]),
+        (cluster_secret(OUR_FSID, "another"), ["a", "b"]),
+        (cluster_secret(OUR_FSID, "k"), ["b"]),
+        (cluster_secret(FOREIGN_FSID, "rotated"), ["b"]),
+        (cluster_secret("", ""), ["a", "b"]),
         ({"data": {"fsid": "no base64!", "mon-secret": None}}, ["a", "b"]),
     ],
 )

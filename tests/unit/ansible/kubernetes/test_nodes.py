@@ -16,7 +16,7 @@ CLUSTER = {
 }
 
 
-def raw(name, *, ready="True", **labels):
+def node_object(name, *, ready="True", **labels):
     """Return a Node object with the hostname label `name`."""
     return {
         "metadata": {
@@ -38,7 +38,7 @@ def raw(name, *, ready="True", **labels):
 
 
 def test_a_node_is_known_by_its_host_name():
-    (node,) = nodes.read([raw("node-1", **{"topology.kubernetes.io/zone": "z1"})])
+    (node,) = nodes.read([node_object("node-1", **{"topology.kubernetes.io/zone": "z1"})])
     assert node.member.name == "node-1"
     assert node.member.address == "10.0.0.7"
     assert node.member.labels["topology.kubernetes.io/zone"] == "z1"
@@ -49,7 +49,7 @@ def test_a_node_is_known_by_its_host_name():
 
 
 def test_a_node_that_is_not_ready_is_unknown_and_not_empty():
-    all_nodes = nodes.read([raw("node-1"), raw("node-2", ready="False")])
+    all_nodes = nodes.read([node_object("node-1"), node_object("node-2", ready="False")])
     (failure,) = nodes.not_ready_failures(all_nodes)
     assert failure.host == "node-2"
     assert failure.unreachable
@@ -57,11 +57,11 @@ def test_a_node_that_is_not_ready_is_unknown_and_not_empty():
 
 
 def test_a_node_is_looked_at_again_when_what_a_look_depends_on_changed():
-    (node,) = nodes.read([raw("node-1")])
+    (node,) = nodes.read([node_object("node-1")])
     before = nodes.disk_scan_hash(node, {"useAllDevices": True})
     assert nodes.disk_scan_hash(node, {"useAllDevices": True}) == before
     assert nodes.disk_scan_hash(node, {"useAllDevices": False}) != before
-    booted = raw("node-1")
+    booted = node_object("node-1")
     booted["status"]["nodeInfo"]["bootID"] = "b2"
     (again,) = nodes.read([booted])
     assert nodes.disk_scan_hash(again, {"useAllDevices": True}) != before
@@ -139,7 +139,9 @@ def test_each_job_has_rooks_key_of_its_own_in_the_manifest():
 
 def test_nodes_may_be_known_by_another_label():
     settings = OperatorSettings(hostname_label="example.com/machine")
-    named, plain = nodes.read([raw("a", **{"example.com/machine": "m-1"}), raw("b")], settings)
+    named, plain = nodes.read(
+        [node_object("a", **{"example.com/machine": "m-1"}), node_object("b")], settings
+    )
     assert (named.member.name, plain.member.name) == ("m-1", "node-of-b")
     pod = jobs.job({**CLUSTER, "operator": settings.told}, "m-1")["spec"]["template"]["spec"]
     assert pod["nodeSelector"] == {"example.com/machine": "m-1"}

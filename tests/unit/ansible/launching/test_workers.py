@@ -25,7 +25,7 @@ class Worker:
         return self.time[0] < self.ends
 
 
-def starts(durations, load=0.5, **limits):
+def worker_start_times(durations, load=0.5, **limits):
     """The second at which each worker starts, if Ansible forks them one after the other."""
     time = [0.0]
 
@@ -43,21 +43,29 @@ def starts(durations, load=0.5, **limits):
 
 
 def test_a_step_never_has_more_workers_than_forks():
-    assert starts([50, 90, 1, 1], forks=2) == [0, 0, 50, 51]
+    assert worker_start_times([50, 90, 1, 1], forks=2) == [0, 0, 50, 51]
 
 
 def test_in_a_look_hosts_that_hang_give_their_places_to_others():
-    assert starts([math.inf] * 4 + [1, 1, 1], forks=2, slow_after=3) == [0, 0, 3, 3, 6, 6, 7]
+    assert worker_start_times([math.inf] * 4 + [1, 1, 1], forks=2, slow_after=3) == [
+        0,
+        0,
+        3,
+        3,
+        6,
+        6,
+        7,
+    ]
 
 
 @pytest.mark.parametrize(("load", "start"), [(2, 6), (30, 12)])
 def test_on_an_overloaded_machine_a_host_keeps_its_place_longer(load, start):
-    assert starts([math.inf, 1], load, forks=1, slow_after=3) == [0, start]
+    assert worker_start_times([math.inf, 1], load, forks=1, slow_after=3) == [0, start]
 
 
 def test_the_number_of_all_workers_has_a_limit(monkeypatch):
     monkeypatch.setattr(workers, "MOST_WORKERS", 3)
-    assert starts([50] * 4, forks=2, slow_after=3) == [0, 0, 3, 50]
+    assert worker_start_times([50] * 4, forks=2, slow_after=3) == [0, 0, 3, 50]
 
 
 def test_only_runs_with_many_workers_are_checked_less_often():

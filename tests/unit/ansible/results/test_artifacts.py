@@ -50,44 +50,44 @@ def test_a_folder_that_somebody_removed_ends_no_run(tmp_path):
 
 
 @pytest.fixture
-def runs(tmp_path):
+def runs_dir(tmp_path):
     """Create the folders of thirty runs, oldest first, and return their parent folder."""
     for number in range(30):
         (tmp_path / "runs" / f"{number:02}-facts" / "job_events").mkdir(parents=True)
     return tmp_path / "runs"
 
 
-def left(runs):
+def remaining_runs(runs_dir):
     """Return the numbers of the runs whose folders still exist."""
-    return sorted(path.name.partition("-")[0] for path in runs.iterdir())
+    return sorted(path.name.partition("-")[0] for path in runs_dir.iterdir())
 
 
-def test_the_last_runs_stay(runs):
-    artifacts.rotate(runs, ())
+def test_the_last_runs_stay(runs_dir):
+    artifacts.rotate(runs_dir, ())
 
-    assert left(runs) == [f"{number:02}" for number in range(10, 30)]
+    assert remaining_runs(runs_dir) == [f"{number:02}" for number in range(10, 30)]
 
 
-def test_a_run_at_work_stays_however_many_came_after_it(runs, tmp_path):
+def test_a_run_at_work_stays_however_many_came_after_it(runs_dir, tmp_path):
     """`noted` registers a run as active, and `rotate` spares the folders of active runs."""
     processes = Processes(tmp_path / "processes")
     with processes.noted("03-facts"):
-        artifacts.rotate(runs, processes.at_work())
+        artifacts.rotate(runs_dir, processes.at_work())
 
-    assert left(runs) == ["03", *(f"{number:02}" for number in range(10, 30))]
+    assert remaining_runs(runs_dir) == ["03", *(f"{number:02}" for number in range(10, 30))]
 
 
-def test_runs_that_the_report_is_about_stay(runs):
+def test_runs_that_the_report_is_about_stay(runs_dir):
     record = {"runs": [{"run": "00-facts"}, {"run": "05-facts"}]}
-    runs.with_name("last-run.json").write_text(json.dumps(record))
-    artifacts.rotate(runs, ())
+    runs_dir.with_name("last-run.json").write_text(json.dumps(record))
+    artifacts.rotate(runs_dir, ())
 
-    assert left(runs) == ["00", "05", *(f"{number:02}" for number in range(10, 30))]
+    assert remaining_runs(runs_dir) == ["00", "05", *(f"{number:02}" for number in range(10, 30))]
 
 
 @pytest.mark.parametrize("record", ["", "[]", "{}", '{"runs": [1]}'])
-def test_a_record_that_is_not_understood_keeps_nothing(runs, record):
-    runs.with_name("last-run.json").write_text(record)
-    artifacts.rotate(runs, ())
+def test_a_record_that_is_not_understood_keeps_nothing(runs_dir, record):
+    runs_dir.with_name("last-run.json").write_text(record)
+    artifacts.rotate(runs_dir, ())
 
-    assert len(left(runs)) == artifacts.KEPT_RUNS
+    assert len(remaining_runs(runs_dir)) == artifacts.KEPT_RUNS

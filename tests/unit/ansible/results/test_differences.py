@@ -7,7 +7,7 @@ from orchestrator.ansible.results.differences import task_differences
 FILE = {"before_header": "/etc/x", "after_header": "/etc/x", "before": "a\n", "after": "b\n"}
 
 
-def told(diff, **result):
+def reported_differences(diff, **result):
     """Return (subject, before, after) for each difference in a task's result with this diff."""
     data = {"host": "store-a", "task": "Write it", "res": {"changed": True, "diff": diff, **result}}
     return [
@@ -37,4 +37,4 @@ def told(diff, **result):
     ],
 )
 def test_every_form(diff, expected):
-    assert told(diff) == expected
+    assert reported_differences(diff) == expected

@@ -18,21 +18,21 @@ CENSORED = {"censored": "the output has been hidden due to the fact that 'no_log
 FACTS = "ceph_orchestrator.ceph.ceph_host_info"
 
 
-def event(kind, host="store-a", task="Make the mon", res=None, **data):
+def make_event(kind, host="store-a", task="Make the mon", res=None, **data):
     return {"event": kind, "event_data": {"host": host, "task": task, "res": res or {}, **data}}
 
 
-def facts(res=REPORT, host="store-a"):
+def facts_event(res=REPORT, host="store-a"):
     """Return the event in which a host reports its facts."""
-    return event("runner_on_ok", host, "Look at the host", res, task_action=FACTS)
+    return make_event("runner_on_ok", host, "Look at the host", res, task_action=FACTS)
 
 
-def stats(**data):
+def stats_event(**data):
     """Return the event with the statistics at the end of a playbook."""
     return {"event": "playbook_on_stats", "event_data": data}
 
 
-def folded(*events, rc=0, canceled=False, output=""):
+def collect_result(*events, rc=0, canceled=False, output=""):
     """Feed these events to a collector, and return the run's result."""
     fold = EventCollector(run="1", playbook="mon.yml")
     for raw_event in events:
@@ -43,17 +43,21 @@ def folded(*events, rc=0, canceled=False, output=""):
 @pytest.mark.parametrize("hidden", [False, True])
 def test_the_failures_of_single_objects_outlive_the_task_that_reports_them(hidden):
     listed = [{"object": "pool a", "code": "NotEmpty", "message": "images; snapshots"}]
-    first = event("runner_on_failed", res={"failures": listed}, ignore_errors=True)
+    first = make_event("runner_on_failed", res={"failures": listed}, ignore_errors=True)
     if hidden:
-        first = event("runner_on_ok", res={"ansible_facts": {"_pools_failures": listed}})
+        first = make_event("runner_on_ok", res={"ansible_facts": {"_pools_failures": listed}})
 
-    (failure,) = folded(first, event("runner_on_failed", res={"msg": "all"}), rc=2).failures
+    (failure,) = collect_result(
+        first, make_event("runner_on_failed", res={"msg": "all"}), rc=2
+    ).failures
 
     assert list(map(dataclasses.asdict, failure.causes)) == listed
 
 
 def test_reports_and_changes_are_kept():
-    outcome = folded(event("runner_on_ok", res={"changed": True}), facts(), stats())
+    outcome = collect_result(
+        make_event("runner_on_ok", res={"changed": True}), facts_event(), stats_event()
+    )
 
     assert outcome.ok
     assert outcome.changed == 1
@@ -62,14 +66,19 @@ def test_reports_and_changes_are_kept():
 
 
 def test_a_change_with_a_hidden_result_is_counted():
-    assert folded(event("runner_on_ok", res=CENSORED), stats(changed={"store-a": 1})).changed == 1
+    assert (
+        collect_result(
+            make_event("runner_on_ok", res=CENSORED), stats_event(changed={"store-a": 1})
+        ).changed
+        == 1
+    )
 
 
 def test_an_action_plugin_of_that_name_is_known_without_its_collection():
-    (short,) = [facts()]
+    (short,) = [facts_event()]
     short["event_data"]["task_action"] = "ceph_host_info"
 
-    assert list(folded(short).reports) == ["store-a"]
+    assert list(collect_result(short).reports) == ["store-a"]
 
 
 @pytest.mark.parametrize(
@@ -81,10 +90,14 @@ def test_an_action_plugin_of_that_name_is_known_without_its_collection():
 )
 def test_changes_of_keys_are_only_counted(check, expected):
     fold = EventCollector(run="1", playbook="mgr.yml", check=check)
-    shown = event("runner_on_ok", "store-b", res={"changed": True})
-    for raw_event in (shown, event("runner_on_ok", "store-b", res=CENSORED), event("runner_on_ok")):
+    shown = make_event("runner_on_ok", "store-b", res={"changed": True})
+    for raw_event in (
+        shown,
+        make_event("runner_on_ok", "store-b", res=CENSORED),
+        make_event("runner_on_ok"),
+    ):
         fold.feed(raw_event)
-    fold.feed(stats(changed={"store-b": 3}))
+    fold.feed(stats_event(changed={"store-b": 3}))
 
     assert [
         (difference.host, difference.subject, difference.after) for difference in fold.differences
@@ -92,9 +105,9 @@ def test_changes_of_keys_are_only_counted(check, expected):
 
 
 def test_a_failure_has_cephs_own_words():
-    outcome = folded(
-        event("runner_on_failed", res={"msg": "mon.a: no quorum in 60 s", "rc": 1}),
-        stats(failures={"store-a": 1}),
+    outcome = collect_result(
+        make_event("runner_on_failed", res={"msg": "mon.a: no quorum in 60 s", "rc": 1}),
+        stats_event(failures={"store-a": 1}),
         rc=2,
     )
 
@@ -103,10 +116,10 @@ def test_a_failure_has_cephs_own_words():
 
 
 def test_the_rescues_message_takes_the_place_of_a_censored_failure():
-    outcome = folded(
-        event("runner_on_failed", task="Make the key", res=CENSORED),
-        event("runner_on_failed", task="Say why", res={"msg": "EACCES: access denied"}),
-        stats(failures={"store-a": 1}),
+    outcome = collect_result(
+        make_event("runner_on_failed", task="Make the key", res=CENSORED),
+        make_event("runner_on_failed", task="Say why", res={"msg": "EACCES: access denied"}),
+        stats_event(failures={"store-a": 1}),
         rc=2,
     )
 
@@ -116,18 +129,18 @@ def test_the_rescues_message_takes_the_place_of_a_censored_failure():
 
 
 def test_a_host_that_is_lost_during_a_task_with_secrets_is_named_as_lost():
-    lost = event("runner_on_unreachable", res=CENSORED)
-    (failure,) = folded(lost, stats(dark={"store-a": 1}), rc=4).failures
+    lost = make_event("runner_on_unreachable", res=CENSORED)
+    (failure,) = collect_result(lost, stats_event(dark={"store-a": 1}), rc=4).failures
 
     assert (failure.unreachable, failure.has_remedy) == (True, True)
     assert failure.message.startswith("the connection to the host was lost")
 
 
 def test_a_later_censored_failure_does_not_hide_what_is_known():
-    outcome = folded(
-        event("runner_on_failed", res={"msg": "real"}),
-        event("runner_on_failed", res=CENSORED),
-        stats(failures={"store-a": 1}),
+    outcome = collect_result(
+        make_event("runner_on_failed", res={"msg": "real"}),
+        make_event("runner_on_failed", res=CENSORED),
+        stats_event(failures={"store-a": 1}),
         rc=2,
     )
 
@@ -135,25 +148,29 @@ def test_a_later_censored_failure_does_not_hide_what_is_known():
 
 
 def test_a_rescued_failure_does_not_count():
-    outcome = folded(event("runner_on_failed", res={"msg": "once"}), facts(), stats(failures={}))
+    outcome = collect_result(
+        make_event("runner_on_failed", res={"msg": "once"}), facts_event(), stats_event(failures={})
+    )
 
     assert outcome.ok
     assert outcome.failures == ()
 
 
 def test_ignored_failures_do_not_count():
-    outcome = folded(
-        event("runner_on_failed", res={"msg": "never mind"}, ignore_errors=True), facts(), stats()
+    outcome = collect_result(
+        make_event("runner_on_failed", res={"msg": "never mind"}, ignore_errors=True),
+        facts_event(),
+        stats_event(),
     )
 
     assert outcome.ok
 
 
 def test_an_unreachable_host_is_marked_as_such():
-    outcome = folded(
-        event("runner_on_unreachable", "store-b", "", {"msg": "ssh: timed out"}),
-        facts(),
-        stats(dark={"store-b": 1}),
+    outcome = collect_result(
+        make_event("runner_on_unreachable", "store-b", "", {"msg": "ssh: timed out"}),
+        facts_event(),
+        stats_event(dark={"store-b": 1}),
         rc=4,
     )
 
@@ -175,7 +192,7 @@ def test_an_unreachable_host_is_marked_as_such():
     ids=["lost", "cut stdout", "cut JSON", "null"],
 )
 def test_a_lost_result_is_no_answer_and_no_empty_host(res):
-    outcome = folded(facts(res), stats())
+    outcome = collect_result(facts_event(res), stats_event())
 
     assert not outcome.ok
     assert outcome.reports == {}
@@ -185,14 +202,14 @@ def test_a_lost_result_is_no_answer_and_no_empty_host(res):
 
 
 def test_a_lost_result_also_removes_the_older_one():
-    outcome = folded(facts(), facts({}), stats())
+    outcome = collect_result(facts_event(), facts_event({}), stats_event())
 
     assert not outcome.ok
     assert outcome.reports == {}
 
 
 def test_an_empty_list_of_devices_is_an_answer():
-    assert folded(facts(), stats()).reports["store-a"]["host"]["devices"] == []
+    assert collect_result(facts_event(), stats_event()).reports["store-a"]["host"]["devices"] == []
 
 
 def test_ten_thousand_events_leave_nothing_behind():
@@ -200,7 +217,7 @@ def test_ten_thousand_events_leave_nothing_behind():
     big = {"changed": True, "stdout": "x" * 10_000}
 
     for number in range(10_000):
-        fold.feed(event("runner_on_ok", f"store-{number % 20}", res=big))
+        fold.feed(make_event("runner_on_ok", f"store-{number % 20}", res=big))
         fold.feed({"event": "verbose", "event_data": {}, "stdout": "y" * 1000})
 
     kept = [getattr(fold, field.name) for field in dataclasses.fields(fold)]
@@ -212,7 +229,7 @@ def test_ten_thousand_events_leave_nothing_behind():
 def test_a_playbook_that_did_not_start_gives_ansibles_error():
     output = "\n".join(["", *(f"line {number}" for number in range(20)), "ERROR! no such file"])
 
-    outcome = folded(rc=4, output=output)
+    outcome = collect_result(rc=4, output=output)
 
     assert not outcome.ok
     assert outcome.failures[0].host == "localhost"
@@ -221,21 +238,23 @@ def test_a_playbook_that_did_not_start_gives_ansibles_error():
 
 
 def test_an_end_without_output_is_a_failure():
-    outcome = folded(rc=1)
+    outcome = collect_result(rc=1)
 
     assert outcome.failures[0].message == "ansible-playbook ended without a message"
 
 
 def test_a_failed_run_always_has_a_failure_to_show():
-    rescued = event("runner_on_failed", res={"msg": "once"})
+    rescued = make_event("runner_on_failed", res={"msg": "once"})
 
-    outcome = folded(rescued, facts(), stats(), rc=1, output="ERROR! the playbook broke later")
+    outcome = collect_result(
+        rescued, facts_event(), stats_event(), rc=1, output="ERROR! the playbook broke later"
+    )
 
     assert [failure.message for failure in outcome.failures] == ["ERROR! the playbook broke later"]
 
 
 def test_a_canceled_run_is_no_success():
-    outcome = folded(facts(), rc=0, canceled=True)
+    outcome = collect_result(facts_event(), rc=0, canceled=True)
 
     assert (outcome.ok, outcome.canceled, outcome.failures) == (False, True, ())
 
@@ -244,19 +263,19 @@ def test_a_canceled_run_is_no_success():
     ("one", "expected"),
     [
         (
-            event("playbook_on_task_start", host="", task="Make the mon"),
+            make_event("playbook_on_task_start", host="", task="Make the mon"),
             ("task", "Make the mon", "", False, "", 0.0),
         ),
         (
-            event("runner_on_ok", res={"changed": True}, duration=2.5),
+            make_event("runner_on_ok", res={"changed": True}, duration=2.5),
             ("ok", "Make the mon", "store-a", True, "", 2.5),
         ),
         (
-            event("runner_on_failed", res={"msg": "no"}),
+            make_event("runner_on_failed", res={"msg": "no"}),
             ("failed", "Make the mon", "store-a", False, "no", 0.0),
         ),
         (
-            event("runner_on_unreachable", res={"msg": "gone"}),
+            make_event("runner_on_unreachable", res={"msg": "gone"}),
             ("unreachable", "Make the mon", "store-a", False, "gone", 0.0),
         ),
     ],
@@ -282,8 +301,8 @@ def test_progress_has_what_a_view_needs(one, expected):
         {"event": "runner_on_skipped", "event_data": {"host": "store-a"}},
         {"event": "playbook_on_stats", "event_data": {}},
         {},
-        event("runner_on_failed", ignore_errors=True),
-        event("runner_on_ok", task="Validating arguments against arg spec main - Run mons"),
+        make_event("runner_on_failed", ignore_errors=True),
+        make_event("runner_on_ok", task="Validating arguments against arg spec main - Run mons"),
     ],
 )
 def test_nothing_else_is_shown(one):
@@ -291,7 +310,7 @@ def test_nothing_else_is_shown(one):
 
 
 def test_a_wrong_argument_is_shown():
-    failed_event = event(
+    failed_event = make_event(
         "runner_on_failed", task="Validating arguments against arg spec main", res={"msg": "x"}
     )
 
@@ -342,8 +361,10 @@ def test_somebody_elses_lock_is_noted_but_not_shown_as_a_failure():
 
 
 def test_a_host_that_began_a_task_and_gave_no_result_fails_the_run():
-    begun = [event("runner_on_start", host) for host in ("store-a", "store-b", "store-c")]
-    outcome = folded(*begun, facts(), event("runner_on_skipped", "store-c"), stats())
+    begun = [make_event("runner_on_start", host) for host in ("store-a", "store-b", "store-c")]
+    outcome = collect_result(
+        *begun, facts_event(), make_event("runner_on_skipped", "store-c"), stats_event()
+    )
 
     assert not outcome.ok
     assert [(failure.host, failure.task) for failure in outcome.failures] == [
@@ -368,7 +389,7 @@ def test_a_killed_module_is_told_in_plain_words_and_without_its_output():
 
 
 def test_an_unreachable_host_counts_even_if_its_event_was_lost():
-    (failure,) = folded(facts(), stats(dark={"store-b": 1}), rc=4).unreachable
+    (failure,) = collect_result(facts_event(), stats_event(dark={"store-b": 1}), rc=4).unreachable
     assert failure.host == "store-b"
 
 
@@ -376,7 +397,7 @@ def test_an_unreachable_host_counts_even_if_its_event_was_lost():
     ("text", "expected"), [("Missing sudo password", True), ("a banner; remedy: none", False)]
 )
 def test_the_facts_say_whether_we_know_a_remedy_for_a_silent_host(text, expected):
-    outcome = folded(event("runner_on_unreachable", res={"msg": text}), rc=4)
+    outcome = collect_result(make_event("runner_on_unreachable", res={"msg": text}), rc=4)
 
     host = build_facts([Member(name="store-a")], outcome).hosts["store-a"]
 

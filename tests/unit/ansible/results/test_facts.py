@@ -39,19 +39,19 @@ MEMBERS = (
 )
 
 
-def outcome(reports=None, *failures):
+def facts_outcome(reports=None, *failures):
     """Return the result of the facts playbook, with these reports by host and these failures."""
     return Outcome(
         ok=not failures, run="1", playbook="facts.yml", failures=failures, reports=reports or {}
     )
 
 
-def report(host=RAW, cluster=None):
+def host_report(host=RAW, cluster=None):
     return {"host": host, "cluster": cluster}
 
 
 def test_an_answer_gets_what_the_inventory_says():
-    parsed = answers.build_facts(MEMBERS, outcome({"store-a": report()}))
+    parsed = answers.build_facts(MEMBERS, facts_outcome({"store-a": host_report()}))
 
     host = parsed.hosts["store-a"]
     assert (host.reachable, host.groups, host.address) == (True, ("mons",), "192.0.2.1")
@@ -63,7 +63,7 @@ def test_an_answer_gets_what_the_inventory_says():
 def test_a_host_without_an_answer_is_there_and_unknown():
     failure = Failure(host="store-b", task="", message="timed out", unreachable=True)
 
-    parsed = answers.build_facts(MEMBERS, outcome({"store-a": report()}, failure))
+    parsed = answers.build_facts(MEMBERS, facts_outcome({"store-a": host_report()}, failure))
 
     assert list(parsed.hosts) == ["store-a", "store-b"]
     assert not parsed.hosts["store-b"].reachable
@@ -71,7 +71,7 @@ def test_a_host_without_an_answer_is_there_and_unknown():
 
 
 def test_a_host_without_any_answer_is_not_empty():
-    parsed = answers.build_facts(MEMBERS, outcome())
+    parsed = answers.build_facts(MEMBERS, facts_outcome())
 
     assert [(host.reachable, host.error) for host in parsed.hosts.values()] == [
         (False, "unreachable"),
@@ -103,7 +103,7 @@ def test_an_invalid_answer_names_the_wrong_field():
 )
 def test_a_machine_with_another_name_is_not_touched(name, hostname, same):
     parsed = answers.build_facts(
-        [Member(name=name)], outcome({name: report({**RAW, "hostname": hostname})})
+        [Member(name=name)], facts_outcome({name: host_report({**RAW, "hostname": hostname})})
     )
 
     assert parsed.hosts[name].reachable is same
@@ -111,7 +111,7 @@ def test_a_machine_with_another_name_is_not_touched(name, hostname, same):
 
 def test_the_refusal_names_both_names():
     parsed = answers.build_facts(
-        MEMBERS, outcome({"store-a": report({**RAW, "hostname": "store-z"})})
+        MEMBERS, facts_outcome({"store-a": host_report({**RAW, "hostname": "store-z"})})
     )
 
     assert parsed.hosts["store-a"].error == (
@@ -125,15 +125,18 @@ def test_the_refusal_names_both_names():
 def test_the_full_name_proves_a_host_too():
     raw = {**RAW, "hostname": "ip-10-0-0-7", "fqdn": "store-a.example.net"}
 
-    parsed = answers.build_facts(MEMBERS, outcome({"store-a": report(raw)}))
+    parsed = answers.build_facts(MEMBERS, facts_outcome({"store-a": host_report(raw)}))
 
     assert parsed.hosts["store-a"].reachable
 
 
 def test_cephs_view_comes_from_the_host_that_has_it():
-    reports = {"store-a": report(), "store-b": report({**RAW, "hostname": "store-b"}, VIEW)}
+    reports = {
+        "store-a": host_report(),
+        "store-b": host_report({**RAW, "hostname": "store-b"}, VIEW),
+    }
 
-    parsed = answers.build_facts(MEMBERS, outcome(reports))
+    parsed = answers.build_facts(MEMBERS, facts_outcome(reports))
 
     assert parsed.cluster.quorum_names == ("a",)
     assert parsed.cluster.osds == (Osd(id=0, uuid=facts.osd_uuid(0), up=True, in_=True),)
@@ -181,11 +184,13 @@ def test_a_view_without_mons_is_ignored(change):
 def test_a_run_updates_only_its_own_hosts():
     before = answers.build_facts(
         MEMBERS,
-        outcome({"store-a": report(cluster=VIEW), "store-b": report({**RAW, "hostname": ""})}),
+        facts_outcome(
+            {"store-a": host_report(cluster=VIEW), "store-b": host_report({**RAW, "hostname": ""})}
+        ),
     )
     news = {**RAW, "binaries": ["ceph-osd"]}
 
-    after = answers.update_facts(before, outcome({"store-a": report(news, VIEW)}))
+    after = answers.update_facts(before, facts_outcome({"store-a": host_report(news, VIEW)}))
 
     assert after.hosts["store-a"].binaries == ("ceph-osd",)
     assert after.hosts["store-a"].groups == ("mons",)
@@ -194,29 +199,31 @@ def test_a_run_updates_only_its_own_hosts():
 
 
 def test_after_a_run_without_a_leader_there_is_no_view():
-    before = answers.build_facts(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
+    before = answers.build_facts(MEMBERS, facts_outcome({"store-a": host_report(cluster=VIEW)}))
 
-    assert answers.update_facts(before, outcome({"store-a": report()})).cluster is None
+    assert answers.update_facts(before, facts_outcome({"store-a": host_report()})).cluster is None
 
 
 def test_a_run_without_any_report_keeps_the_last_good_facts():
-    before = answers.build_facts(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
+    before = answers.build_facts(MEMBERS, facts_outcome({"store-a": host_report(cluster=VIEW)}))
 
-    assert answers.update_facts(before, outcome()) is before
+    assert answers.update_facts(before, facts_outcome()) is before
 
 
 def test_a_host_lost_during_a_run_is_unknown_from_then_on():
-    before = answers.build_facts(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
+    before = answers.build_facts(MEMBERS, facts_outcome({"store-a": host_report(cluster=VIEW)}))
     lost = Failure(host="store-a", task="x", message="gone", unreachable=True)
 
-    after = answers.update_facts(before, outcome({}, lost))
+    after = answers.update_facts(before, facts_outcome({}, lost))
 
     assert (after.hosts["store-a"].reachable, after.hosts["store-a"].error) == (False, "gone")
 
 
 def mon_host(state, cluster=None):
     """Return the report of a host whose mon is in this state."""
-    return report({**RAW, "daemons": [{"type": "mon", "id": "a", "mon_state": state}]}, cluster)
+    return host_report(
+        {**RAW, "daemons": [{"type": "mon", "id": "a", "mon_state": state}]}, cluster
+    )
 
 
 @pytest.mark.parametrize(
@@ -225,14 +232,14 @@ def mon_host(state, cluster=None):
         ({"store-a": mon_host("peon"), "store-b": mon_host("peon")}, "store-a"),
         ({"store-a": mon_host("probing"), "store-b": mon_host("peon")}, "store-b"),
         ({"store-a": mon_host("peon"), "store-b": mon_host("leader", VIEW)}, None),
-        ({"store-a": mon_host("electing"), "store-b": report()}, None),
-        ({"store-a": report({**RAW, "daemons": "odd"})}, None),
+        ({"store-a": mon_host("electing"), "store-b": host_report()}, None),
+        ({"store-a": host_report({**RAW, "daemons": "odd"})}, None),
         ({}, None),
     ],
 )
 def test_another_mon_reports_if_the_leaders_host_is_missing(reports, expected):
-    assert answers.fallback_reporting_host(outcome(reports)) == expected
+    assert answers.fallback_reporting_host(facts_outcome(reports)) == expected
     silent = Failure(host="store-c", task="", message="timed out", unreachable=True)
-    assert answers.fallback_reporting_host(outcome(reports, silent)) == expected
+    assert answers.fallback_reporting_host(facts_outcome(reports, silent)) == expected
     failed = Failure(host="store-c", task="look", message="The disks cannot be listed")
-    assert answers.fallback_reporting_host(outcome(reports, failed)) == expected
+    assert answers.fallback_reporting_host(facts_outcome(reports, failed)) == expected

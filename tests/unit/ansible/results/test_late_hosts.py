@@ -12,7 +12,7 @@ HUNG = Failure(
 OFF = Failure(host="b", task="", message="Connection timed out", unreachable=True)
 
 
-def look(*failures, reports=()):
+def outcome_with_failures(*failures, reports=()):
     """Return a fact gathering's result with these failures. The hosts in `reports` answered."""
     answers = {host: {} for host in reports}
     return Outcome(ok=False, run="", playbook="facts.yml", failures=failures, reports=answers)
@@ -20,18 +20,18 @@ def look(*failures, reports=()):
 
 def test_a_host_that_hung_is_late_until_it_answers():
     late = LateHosts()
-    late.note(look(HUNG, OFF))
+    late.note(outcome_with_failures(HUNG, OFF))
     assert late.variables() == {"facts_late_hosts": ["a"]}
-    late.note(look(reports=["a"]))
+    late.note(outcome_with_failures(reports=["a"]))
     assert late.variables() == {}
 
 
 def test_short_looks_that_fail_do_not_put_off_the_next_long_one():
     now = [0.0]
     late = LateHosts(lambda: now[0])
-    late.note(look(HUNG))
+    late.note(outcome_with_failures(HUNG))
     now[0] = 599.0
-    late.note(look(HUNG))
+    late.note(outcome_with_failures(HUNG))
     assert late.variables() == {"facts_late_hosts": ["a"]}
     now[0] = 601.0
     assert late.variables() == {}

@@ -28,7 +28,7 @@ UNKNOWN = {
 }
 
 
-def look(kind, result):
+def facts_with_odd_host(kind, result):
     """Return the facts when the host "odd" gives this kind of result, and store-a a valid one."""
     fold = EventCollector(run="1", playbook="facts.yml")
     answers = {
@@ -44,7 +44,7 @@ def look(kind, result):
 
 @pytest.mark.parametrize("case", UNKNOWN)
 def test_the_host_is_unknown_with_a_short_reason(case):
-    facts = look(*UNKNOWN[case])
+    facts = facts_with_odd_host(*UNKNOWN[case])
     assert [host.reachable for host in facts.hosts.values()] == [False, True]
     assert 20 < len(facts.hosts["odd"].error) < 1000
     assert facts.cluster.fsid == CEPH_ANSWERS["fsid"]
@@ -53,4 +53,6 @@ def test_the_host_is_unknown_with_a_short_reason(case):
 @pytest.mark.parametrize("cluster", ["text", [1], 7, {"fsid": 1}, {**CEPH_ANSWERS, "mons": [{}]}])
 def test_its_odd_word_on_the_cluster_hides_no_other(cluster):
     """One host's invalid answer about the cluster does not hide another host's valid one."""
-    assert look("ok", {**ODD, "cluster": cluster}).cluster.fsid == CEPH_ANSWERS["fsid"]
+    assert (
+        facts_with_odd_host("ok", {**ODD, "cluster": cluster}).cluster.fsid == CEPH_ANSWERS["fsid"]
+    )

@@ -7,7 +7,7 @@ from orchestrator.ansible.results import progress_queue
 from orchestrator.ansible.results.events import Progress
 
 
-def progress(number):
+def make_progress(number):
     return Progress(run="7", playbook="x.yml", kind="ok", task=str(number))
 
 
@@ -16,7 +16,7 @@ def test_all_progress_is_reported_in_order_before_the_end():
 
     with progress_queue.report_in_background(lambda one: reported.append(one.task)) as tell:
         for number in range(1000):
-            tell(progress(number))
+            tell(make_progress(number))
 
     assert reported == [str(number) for number in range(1000)]
 
@@ -28,7 +28,7 @@ def test_a_slow_listener_holds_nothing_up(monkeypatch):
 
     with progress_queue.report_in_background(lambda _one: gate.wait(60)) as tell:
         for number in range(100):
-            tell(progress(number))
+            tell(make_progress(number))
 
     assert time.monotonic() - begun < 30
     gate.set()
@@ -45,7 +45,7 @@ def test_the_queue_is_bounded(monkeypatch):
 
     with progress_queue.report_in_background(listen) as tell:
         for number in range(10_000):
-            tell(progress(number))
+            tell(make_progress(number))
     gate.set()
 
     assert len(reported) <= 11

@@ -39,7 +39,7 @@ LAYOUT = {
 }
 
 
-def seen(**bucket):
+def facts_with_bucket(**bucket):
     """Return facts in which Ceph has the bucket `old1` with these fields."""
     existing_bucket = Bucket(owner=BUCKET_USER, placement="default-placement", **bucket)
     stores = ObjectStores(
@@ -49,7 +49,7 @@ def seen(**bucket):
     return replace(facts(), cluster=replace(facts().cluster, object_stores=stores))
 
 
-def bound(before, after):
+def bound_claim_objects(before, after):
     """Return the objects of a bound claim whose additionalConfig was edited to `after`."""
     api_objects = objects_bound_by_rook()
     api_objects["ObjectBucket"]["spec"]["endpoint"]["additionalConfig"] = before
@@ -57,7 +57,7 @@ def bound(before, after):
     return api_objects
 
 
-def plan(given, **bucket):
+def plan_claim_among(given, **bucket):
     """Plan the claim among the Kubernetes objects `given`. `bucket` describes `old1` in Ceph."""
     (claim,) = found(given, **ALLOWED)
     assert claim.problems == ""
@@ -65,7 +65,7 @@ def plan(given, **bucket):
         cluster=make_ceph_cluster(),
         children=(make_store("objects", MINIMAL_STORE_SPEC), claim.child),
     )
-    return planning.plan(wanted, seen(**bucket))
+    return planning.plan(wanted, facts_with_bucket(**bucket))
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_a_tenant_needs_the_operators_consent():
 
 
 def test_the_plan_says_what_cannot_be_undone():
-    new_plan = plan(fresh(bucketName="new", additionalConfig=KEPT))
+    new_plan = plan_claim_among(fresh(bucketName="new", additionalConfig=KEPT))
     assert new_plan.changes[0].reason == (
         "it gets bucket new in objects; object lock can never be turned off; "
         "no S3 user can delete a new version for 30d"
@@ -105,7 +105,7 @@ def test_the_plan_says_what_cannot_be_undone():
 
 
 def test_a_removed_key_does_not_promise_an_unlocked_bucket():
-    assert plan(bound(KEPT, {}), **LOCKED).changes[0].reason == (
+    assert plan_claim_among(bound_claim_objects(KEPT, {}), **LOCKED).changes[0].reason == (
         "bucketDefaultRetention, bucketObjectLock changed; "
         "without bucketObjectLock the bucket stays as it is; locked versions stay locked"
     )
@@ -113,12 +113,26 @@ def test_a_removed_key_does_not_promise_an_unlocked_bucket():
 
 def test_only_what_the_claim_names_is_put_back():
     """A setting that differs in Ceph is restored only if the claim sets it."""
-    assert plan(bound(KEPT, KEPT), retention="COMPLIANCE 30d", **LOCKED).changes == ()
-    assert plan(bound(LOCK, LOCK), retention="GOVERNANCE 1y", **LOCKED).changes == ()
-    (change,) = plan(bound(KEPT, KEPT), retention="GOVERNANCE 1y", **LOCKED).changes
+    assert (
+        plan_claim_among(
+            bound_claim_objects(KEPT, KEPT), retention="COMPLIANCE 30d", **LOCKED
+        ).changes
+        == ()
+    )
+    assert (
+        plan_claim_among(
+            bound_claim_objects(LOCK, LOCK), retention="GOVERNANCE 1y", **LOCKED
+        ).changes
+        == ()
+    )
+    (change,) = plan_claim_among(
+        bound_claim_objects(KEPT, KEPT), retention="GOVERNANCE 1y", **LOCKED
+    ).changes
     assert change.reason == "Ceph differs in bucketDefaultRetention"
     versioned = {"bucketVersioning": "Enabled"}
-    (change,) = plan(bound(versioned, versioned), versioning="Suspended").changes
+    (change,) = plan_claim_among(
+        bound_claim_objects(versioned, versioned), versioning="Suspended"
+    ).changes
     assert change.reason == "Ceph differs in bucketVersioning"
 
 
@@ -132,13 +146,13 @@ def test_only_what_the_claim_names_is_put_back():
     ],
 )
 def test_what_an_existing_bucket_cannot_get_is_refused(config, bucket, expected):
-    refused = plan(bound({}, config), **bucket)
+    refused = plan_claim_among(bound_claim_objects({}, config), **bucket)
     assert refused.changes == ()
     assert expected in refused.blocked[0].message
 
 
 def test_a_new_claim_needs_a_placement_of_its_store():
-    (reason,) = plan(fresh(additionalConfig={"bucketPlacement": "fast"})).blocked
+    (reason,) = plan_claim_among(fresh(additionalConfig={"bucketPlacement": "fast"})).blocked
     assert (reason.code, reason.transient) == ("BucketClaimImpossible", False)
     assert "has no placement fast, only default-placement/STANDARD" in reason.message
 
@@ -147,7 +161,9 @@ def test_a_guest_cannot_lock_the_owners_bucket():
     """A guest is a claim that only gets access to the existing bucket in its StorageClass."""
     given = fresh(additionalConfig=LOCK)
     given["StorageClass"]["parameters"]["bucketName"] = "theirs"
-    assert "bucketObjectLock would change bucket theirs" in plan(given).blocked[0].message
+    assert (
+        "bucketObjectLock would change bucket theirs" in plan_claim_among(given).blocked[0].message
+    )
 
 
 @pytest.mark.parametrize(
@@ -159,6 +175,8 @@ def test_a_guest_cannot_lock_the_owners_bucket():
     ],
 )
 def test_a_deletion_says_what_becomes_of_the_bucket(bucket, expected, unlocked):
-    removal_plan = removal.plan(found(objects_bound_by_rook())[0].child, seen(**bucket))
+    removal_plan = removal.plan(
+        found(objects_bound_by_rook())[0].child, facts_with_bucket(**bucket)
+    )
     assert removal_plan.changes[0].reason == f"bucket old1 {expected}"
     assert removal_plan.roles["buckets"]["buckets_removed"][0].get("unlocked") == unlocked

@@ -46,7 +46,7 @@ def make_client(called="glance", annotations=None, **spec):
     )
 
 
-def planned(found, *clients):
+def plan_clients(found, *clients):
     """Plan these CephClients, by default `glance`, against the facts `found`."""
     return planning.plan(
         Objects(cluster=make_ceph_cluster(), children=clients or (make_client(),)), found
@@ -66,7 +66,7 @@ def change_lines(plan):
     "found", [facts_with_users(), facts.empty_hosts("store-a")], ids=["known", "new cluster"]
 )
 def test_a_user_that_is_missing_is_made(found):
-    plan = planned(found)
+    plan = plan_clients(found)
     assert change_lines(plan) == [
         "create user client.glance: caps: mon profile rbd, osd profile rbd pool=images"
     ]
@@ -75,7 +75,7 @@ def test_a_user_that_is_missing_is_made(found):
 
 
 def test_a_user_as_described_needs_nothing():
-    plan = planned(facts_with_users(GLANCE_USER))
+    plan = plan_clients(facts_with_users(GLANCE_USER))
     assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
 
 
@@ -83,7 +83,7 @@ def test_other_caps_are_named_with_the_old_ones():
     other_caps_user = replace(
         GLANCE_USER, caps={"mon": "profile rbd", "osd": "allow r", "mgr": "allow r"}
     )
-    assert change_lines(planned(facts_with_users(other_caps_user))) == [
+    assert change_lines(plan_clients(facts_with_users(other_caps_user))) == [
         (
             "set caps of user client.glance: mgr nothing instead of allow r, osd profile rbd "
             "pool=images instead of allow r; its key stays"
@@ -112,7 +112,7 @@ def test_other_caps_are_named_with_the_old_ones():
     ],
 )
 def test_one_that_must_not_be_made_is_refused_and_the_others_are_made(clients, why):
-    plan = planned(facts_with_users(ciphers=("aes256k",)), *clients, make_client("nova"))
+    plan = plan_clients(facts_with_users(ciphers=("aes256k",)), *clients, make_client("nova"))
     assert plan.blocked[0].code == "ClientRefused"
     assert plan.blocked[0].message.startswith(f"CephClient {why}")
     assert [change.subject for change in plan.changes] == ["user client.nova"]
@@ -120,7 +120,7 @@ def test_one_that_must_not_be_made_is_refused_and_the_others_are_made(clients, w
 
 def test_the_keyring_is_written_where_the_annotation_says():
     resource = make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a, store-b"})
-    plan = planned(facts_with_users(GLANCE_USER), resource)
+    plan = plan_clients(facts_with_users(GLANCE_USER), resource)
     assert change_lines(plan) == [
         f"store-a: create {PLACE}: applications there are client.glance",
         f"store-b: create {PLACE}: applications there are client.glance",
@@ -143,7 +143,7 @@ def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
     cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], keyrings=(keyring,))
     )
-    plan = planned(
+    plan = plan_clients(
         cluster_facts,
         make_client(
             annotations={KEYRING_HOSTS_ANNOTATION: "store-a", KEYRING_PATH_ANNOTATION: "/srv/key"}
@@ -172,7 +172,7 @@ def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
 )
 def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotations, why):
     cluster_facts = facts.with_changes(facts_with_users(), facts.unreachable_host("store-c"))
-    plan = planned(cluster_facts, make_client(annotations=annotations))
+    plan = plan_clients(cluster_facts, make_client(annotations=annotations))
     (reason,) = plan.blocked
     assert (reason.code, why in reason.message) == ("KeyringNotWritten", True)
     assert [change.subject for change in plan.changes] == ["user client.glance"]
@@ -181,14 +181,16 @@ def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotati
 def test_nothing_is_planned_without_ceph_s_list_of_users():
     """Every cluster has client.admin, so an empty list means that the users are unknown."""
     cluster_facts = replace(facts.healthy_cluster(), cluster=facts.ceph_state(auth=()))
-    assert planned(cluster_facts).blocked == (planning.UNKNOWN,)
+    assert plan_clients(cluster_facts).blocked == (planning.UNKNOWN,)
 
 
 def test_a_keyring_on_a_node_of_kubernetes_is_not_written():
     cluster_facts = facts.with_changes(
         facts_with_users(GLANCE_USER), replace(facts.host("store-a"), pods=True)
     )
-    plan = planned(cluster_facts, make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a"}))
+    plan = plan_clients(
+        cluster_facts, make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a"})
+    )
     assert plan.hosts == {}
     assert [notice.code for notice in plan.notices] == ["KeyringNotWritten"]
 
@@ -198,33 +200,35 @@ SECOND = {"cephx": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}
 
 def test_a_higher_generation_gives_one_new_key():
     resource = make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a"}, security=SECOND)
-    plan = planned(facts_with_users(GLANCE_USER, intents={}), resource)
+    plan = plan_clients(facts_with_users(GLANCE_USER, intents={}), resource)
     assert [change.subject for change in plan.changes] == ["key of client.glance", PLACE]
     assert plan.roles["clients"]["clients_wanted"][0]["rotated"] is True
     after_rotation = facts_with_users(
         GLANCE_USER, intents={"keys/client/client.glance": {"keyGeneration": 2}}
     )
-    assert planned(after_rotation, make_client(security=SECOND)).changes == ()
+    assert plan_clients(after_rotation, make_client(security=SECOND)).changes == ()
 
 
 @pytest.mark.parametrize("users", [(), (GLANCE_USER,)], ids=["created", "taken over"])
 def test_a_user_that_is_new_to_us_begins_with_its_generation(users):
     """The key is not rotated. The manifest's keyGeneration is stored as its first generation."""
-    plan = planned(facts_with_users(*users, owned=(), intents={}), make_client(security=SECOND))
+    plan = plan_clients(
+        facts_with_users(*users, owned=(), intents={}), make_client(security=SECOND)
+    )
     (entry,) = plan.roles["clients"]["clients_wanted"]
     assert (entry["key_generation"], "rotated" in entry) == (2, False)
 
 
 def test_a_key_that_rook_rotated_is_not_rotated_again():
     resource = replace(make_client(security=SECOND), cephx_status={"keyGeneration": 2})
-    assert planned(facts_with_users(GLANCE_USER, intents={}), resource).changes == ()
+    assert plan_clients(facts_with_users(GLANCE_USER, intents={}), resource).changes == ()
 
 
 def test_the_key_stays_while_a_host_with_its_keyring_is_off():
     cluster_facts = facts.with_changes(
         facts_with_users(GLANCE_USER, intents={}), facts.unreachable_host("store-c")
     )
-    plan = planned(
+    plan = plan_clients(
         cluster_facts,
         make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-c"}, security=SECOND),
     )

@@ -27,7 +27,7 @@ from tests.unit.kinds.clients.test_client_planning import (
 PLACE = "/srv/keyring"
 
 
-def keeping(found, name, **keys):
+def facts_with_keyring_file(found, name, **keys):
     """Return the facts with a keyring file on the host `name`.
 
     The orchestrator wrote this file, and it holds the given keys.
@@ -37,7 +37,7 @@ def keeping(found, name, **keys):
 
 
 def test_the_user_goes_with_the_files_that_we_wrote():
-    cluster_facts = keeping(
+    cluster_facts = facts_with_keyring_file(
         facts_with_users(GLANCE_USER), "store-b", **{"client.glance": "sha256:1"}
     )
     plan = removal.plan(make_client(), cluster_facts)
@@ -51,14 +51,18 @@ def test_the_user_goes_with_the_files_that_we_wrote():
 
 
 def test_a_file_that_an_interrupted_removal_left_goes_too():
-    cluster_facts = keeping(facts_with_users(), "store-b", **{"client.glance": "sha256:1"})
+    cluster_facts = facts_with_keyring_file(
+        facts_with_users(), "store-b", **{"client.glance": "sha256:1"}
+    )
     assert change_lines(removal.plan(make_client(), cluster_facts)) == [
         f"store-b: remove {PLACE}: its key is of no use any more"
     ]
 
 
 def test_nothing_is_left_to_remove():
-    cluster_facts = keeping(facts_with_users(), "store-b", **{"client.other": "sha256:1"})
+    cluster_facts = facts_with_keyring_file(
+        facts_with_users(), "store-b", **{"client.other": "sha256:1"}
+    )
     assert (
         removal.plan(
             make_client(annotations={KEYRING_PATH_ANNOTATION: PLACE}), cluster_facts

@@ -8,7 +8,7 @@ from orchestrator.model.manifest import SpecError, parse_manifest
 from tests.fakes.commands import CLUSTER_MANIFEST
 
 
-def parsed(**spec):
+def parse_client(**spec):
     """Parse a manifest with a CephCluster and one CephClient that has these spec fields."""
     raw = {
         "apiVersion": "ceph.rook.io/v1",
@@ -22,7 +22,7 @@ def parsed(**spec):
 
 @pytest.mark.parametrize("name", ["app", "OpenStack_1", "tenant.a@site"])
 def test_a_usual_name_is_accepted(name):
-    (child,) = parsed(name=name).children
+    (child,) = parse_client(name=name).children
     assert child.spec.name == name
 
 
@@ -43,5 +43,5 @@ def test_a_usual_name_is_accepted(name):
 )
 def test_a_mistake_refuses_the_manifest(spec, message):
     with pytest.raises(SpecError) as caught:
-        parsed(**spec)
+        parse_client(**spec)
     assert message in str(caught.value)

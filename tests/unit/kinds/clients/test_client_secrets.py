@@ -25,35 +25,37 @@ ID = f"sha256:{hashlib.sha256(b'glance').hexdigest()}"
 GOOD = {"glance": "sha256:1", "userID": ID, "userKey": "sha256:1"}
 
 
-def nodes(*held, users=(GLANCE_USER,)):
+def facts_with_secrets(*held, users=(GLANCE_USER,)):
     """Return the facts of a Kubernetes cluster with the Secrets `held` and these Ceph users."""
     node = replace(facts.host("store-a"), pods=True, user_secrets=held)
     return facts.with_changes(facts_with_users(*users), node)
 
 
-def secret(owner="u-2", name=NAME, **values):
+def secret_facts(owner="u-2", name=NAME, **values):
     """Return the facts of a Secret. `owner` is the uid of the resource that owns it."""
     return UserSecret(name=name, owner=owner, values={**GOOD, **values})
 
 
-def mine(**spec):
-    """Return the CephClient `glance` with the uid that owns `secret()`."""
+def owning_client(**spec):
+    """Return the CephClient `glance` with the uid that owns `secret_facts()`."""
     return replace(make_client(**spec), uid="u-2")
 
 
-def planned(found, **spec):
+def plan_client(found, **spec):
     """Plan the CephClient with these spec fields against the facts `found`."""
-    return planning.plan(Objects(cluster=make_ceph_cluster(), children=(mine(**spec),)), found)
+    return planning.plan(
+        Objects(cluster=make_ceph_cluster(), children=(owning_client(**spec),)), found
+    )
 
 
-def lines(plan):
+def change_lines(plan):
     """Return the action and subject of each change."""
     return [f"{change.action} {change.subject}" for change in plan.changes]
 
 
 def test_a_new_user_and_its_secret_are_made_in_one_run():
-    plan = planned(nodes(users=()))
-    assert lines(plan) == ["create user client.glance", f"create Secret {NAME}"]
+    plan = plan_client(facts_with_secrets(users=()))
+    assert change_lines(plan) == ["create user client.glance", f"create Secret {NAME}"]
     (entry,) = plan.roles["clients"]["clients_secrets"]
     assert entry == {
         "name": NAME,
@@ -65,56 +67,66 @@ def test_a_new_user_and_its_secret_are_made_in_one_run():
 
 
 def test_the_old_key_of_a_user_that_is_gone_is_replaced_in_the_same_run():
-    plan = planned(nodes(replace(secret(), intact=True), users=()))
-    assert lines(plan) == ["create user client.glance"]
+    plan = plan_client(facts_with_secrets(replace(secret_facts(), intact=True), users=()))
+    assert change_lines(plan) == ["create user client.glance"]
     assert plan.roles["clients"]["clients_secrets"]
 
 
 def test_the_secret_of_rook_is_right_as_it_is():
     """A Secret that we did not write needs no change if its values are right."""
-    assert planned(nodes(secret())).changes == ()
+    assert plan_client(facts_with_secrets(secret_facts())).changes == ()
 
 
 @pytest.mark.parametrize(
     "values", [{"userKey": "sha256:2"}, {"userID": "sha256:2"}, {"more": "sha256:3"}]
 )
 def test_an_edited_secret_is_written_again(values):
-    plan = planned(nodes(secret(**values)))
-    assert lines(plan) == [f"update Secret {NAME}"]
+    plan = plan_client(facts_with_secrets(secret_facts(**values)))
+    assert change_lines(plan) == [f"update Secret {NAME}"]
     assert plan.roles["clients"]["clients_wanted"][0]["entity"] == "client.glance"
 
 
 def test_the_secret_of_another_object_is_not_ours():
-    assert lines(planned(nodes(secret(owner="u-3")))) == [f"create Secret {NAME}"]
+    assert change_lines(plan_client(facts_with_secrets(secret_facts(owner="u-3")))) == [
+        f"create Secret {NAME}"
+    ]
 
 
 def test_a_secret_has_the_user_s_name_in_ceph_and_only_keys_that_kubernetes_allows():
     user = replace(GLANCE_USER, entity="client.a@b")
-    (entry,) = planned(nodes(users=(user,)), name="a@b").roles["clients"]["clients_secrets"]
+    (entry,) = plan_client(facts_with_secrets(users=(user,)), name="a@b").roles["clients"][
+        "clients_secrets"
+    ]
     assert (entry["texts"], entry["keys"]) == ({"userID": "a@b"}, {"userKey": "client.a@b"})
 
 
 def test_a_secret_under_another_name_replaces_the_old_one():
-    plan = planned(nodes(secret()), secretName="keys")
-    assert lines(plan) == ["create Secret keys"]  # the name may be taken
-    with_both_secrets = nodes(secret(), replace(secret(), name="keys"))
-    assert lines(planned(with_both_secrets, secretName="keys")) == [f"remove Secret {NAME}"]
+    plan = plan_client(facts_with_secrets(secret_facts()), secretName="keys")
+    assert change_lines(plan) == ["create Secret keys"]  # the name may be taken
+    with_both_secrets = facts_with_secrets(secret_facts(), replace(secret_facts(), name="keys"))
+    assert change_lines(plan_client(with_both_secrets, secretName="keys")) == [
+        f"remove Secret {NAME}"
+    ]
 
 
 def test_a_secret_stays_until_ceph_has_accepted_the_rest_of_the_edit():
     """If an edit changes the caps and removes the Secret, only the caps are set at first."""
     user_with_old_caps = replace(GLANCE_USER, caps={"mon": "allow x"})
-    plan = planned(nodes(secret(), users=(user_with_old_caps,)), removeSecret=True)
+    plan = plan_client(
+        facts_with_secrets(secret_facts(), users=(user_with_old_caps,)), removeSecret=True
+    )
     assert [change.action for change in plan.changes] == ["set"]
 
 
 def test_an_unwanted_secret_is_removed():
-    plan = planned(nodes(secret()), removeSecret=True)
+    plan = plan_client(facts_with_secrets(secret_facts()), removeSecret=True)
     (entry,) = plan.roles["clients"]["clients_secrets"]
     assert entry == {"name": NAME, "owner": OWNER, "state": "absent"}
-    assert planned(nodes(), removeSecret=True).changes == ()
+    assert plan_client(facts_with_secrets(), removeSecret=True).changes == ()
 
 
 def test_the_status_names_the_secret_once_it_is_there():
-    assert secrets.status_fields(mine(), nodes()) == {"info": {}}
-    assert CLIENT.reported(mine(), nodes(secret())) == {"info": {"secretName": NAME}}
+    assert secrets.status_fields(owning_client(), facts_with_secrets()) == {"info": {}}
+    assert CLIENT.reported(owning_client(), facts_with_secrets(secret_facts())) == {
+        "info": {"secretName": NAME}
+    }

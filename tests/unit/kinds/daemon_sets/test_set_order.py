@@ -61,7 +61,7 @@ PAIRS = pytest.mark.parametrize(
 WITH_PORTS = pytest.mark.parametrize("kind", ["rgw", "nfs"])
 
 
-def planned(kind, seen, **fields):
+def plan_resource(kind, seen, **fields):
     """Plan the resource for this daemon type against the facts `seen`, with more spec `fields`."""
     resource_kind, spec = SPECS[kind]
     model = next(row.spec for row in CHILDREN if row.name == resource_kind)
@@ -72,11 +72,14 @@ def planned(kind, seen, **fields):
     return plan_of_planner(all_resources.propose, wanted, seen, Layout(admin_host="store-a"))
 
 
-def running(kind, *states, pods=False):
+def facts_with_daemons(kind, *states, pods=False):
     """Return facts with the daemons a and b as a first run makes them, changed by `states`."""
     cluster_facts = facts_without_nfs(pods=pods, programs=(DaemonType(kind).about.program,))
     for host, entry, state in zip(
-        cluster_facts.hosts.values(), entries(planned(kind, cluster_facts)), states, strict=False
+        cluster_facts.hosts.values(),
+        daemon_variables(plan_resource(kind, cluster_facts)),
+        states,
+        strict=False,
     ):
         values = {"record": entry["record"], "running_seconds": 9.0, **state}
         directive = Directive(upgrade_to=values.pop("upgrade_to", ""))
@@ -89,7 +92,7 @@ def running(kind, *states, pods=False):
     return cluster_facts
 
 
-def entries(plan):
+def daemon_variables(plan):
     """Return the Ansible variables of each daemon that the plan's first step changes."""
     hosts = plan.first.hosts.values() if plan.first else ()
     return [
@@ -100,13 +103,13 @@ def entries(plan):
     ]
 
 
-def directives(plan):
+def now_and_later(plan):
     """Return the letters of the daemons that a role gets now, and of those that follow."""
-    now = "".join(entry["id"][-1] for entry in entries(plan))
+    now = "".join(entry["id"][-1] for entry in daemon_variables(plan))
     return now, "".join(change.subject[-1] for change in plan.later)
 
 
-def codes(plan):
+def blocker_codes(plan):
     """Return the codes of the reasons that block the plan."""
     return [reason.code for reason in plan.blocked]
 
@@ -114,17 +117,30 @@ def codes(plan):
 @PAIRS
 @pytest.mark.parametrize("due", [OLD, {"version": "20.2.3", "upgrade_to": "20.2.4"}])
 def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pods, due):
-    assert directives(planned(kind, running(kind, due, due, pods=pods))) == ("a", "b")
-    waiting = planned(kind, running(kind, SILENT, due, pods=pods))
-    assert (directives(waiting), codes(waiting)) == (("", "b"), ["NotServing", "RestartWaits"])
-    assert directives(planned(kind, running(kind, {}, due, pods=pods))) == ("b", "")
+    assert now_and_later(plan_resource(kind, facts_with_daemons(kind, due, due, pods=pods))) == (
+        "a",
+        "b",
+    )
+    waiting = plan_resource(kind, facts_with_daemons(kind, SILENT, due, pods=pods))
+    assert (now_and_later(waiting), blocker_codes(waiting)) == (
+        ("", "b"),
+        ["NotServing", "RestartWaits"],
+    )
+    assert now_and_later(plan_resource(kind, facts_with_daemons(kind, {}, due, pods=pods))) == (
+        "b",
+        "",
+    )
 
 
 @PAIRS
 def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods):
     """An outdated daemon that does not answer restarts before one that does, and alone."""
-    assert directives(planned(kind, running(kind, OLD, OLD | SILENT, pods=pods))) == ("b", "a")
-    assert directives(planned(kind, running(kind, OLD | SILENT, OLD | SILENT, pods=pods))) == (
+    assert now_and_later(
+        plan_resource(kind, facts_with_daemons(kind, OLD, OLD | SILENT, pods=pods))
+    ) == ("b", "a")
+    assert now_and_later(
+        plan_resource(kind, facts_with_daemons(kind, OLD | SILENT, OLD | SILENT, pods=pods))
+    ) == (
         "a",
         "b",
     )
@@ -133,18 +149,18 @@ def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods
 @PAIRS
 def test_the_last_daemon_that_serves_waits_for_the_end_of_a_maintenance(kind, pods):
     away = {"left_alone": True, "active": "inactive", "running_seconds": -1.0}
-    plan = planned(kind, running(kind, away, OLD, pods=pods))
-    assert (directives(plan), codes(plan)) == (("", "b"), ["RestartWaits"])
+    plan = plan_resource(kind, facts_with_daemons(kind, away, OLD, pods=pods))
+    assert (now_and_later(plan), blocker_codes(plan)) == (("", "b"), ["RestartWaits"])
 
 
 @pytest.mark.parametrize("pods", [False, True])
 @pytest.mark.parametrize("kind", SPECS)
 def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, pods):
-    assert codes(planned(kind, running(kind, {}, {}, pods=pods))) == []
-    cluster_facts = running(kind, SILENT, {}, pods=pods)
-    plan = planned(kind, cluster_facts)
+    assert blocker_codes(plan_resource(kind, facts_with_daemons(kind, {}, {}, pods=pods))) == []
+    cluster_facts = facts_with_daemons(kind, SILENT, {}, pods=pods)
+    plan = plan_resource(kind, cluster_facts)
     condition = status.end_of_pass_condition(plan, None)
-    assert codes(plan) == ["NotServing"]
+    assert blocker_codes(plan) == ["NotServing"]
     assert "does not serve: no answer" in (condition.lacking or condition.message)
 
     user = DaemonType(kind).about.entity(cluster_facts.hosts["store-a"].daemons[-1].id)
@@ -158,7 +174,7 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
 @WITH_PORTS
 @pytest.mark.parametrize("state", [STUCK, STUCK | OLD])
 def test_stuck_daemons_are_repaired_together(kind, state):
-    assert directives(planned(kind, running(kind, state, state))) == ("ab", "")
+    assert now_and_later(plan_resource(kind, facts_with_daemons(kind, state, state))) == ("ab", "")
 
 
 @WITH_PORTS
@@ -166,7 +182,7 @@ def test_stuck_daemons_are_repaired_together(kind, state):
 @pytest.mark.parametrize(("other", "warnings"), [({}, 0), ({"active": "inactive"}, 1)])
 def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings):
     """Its host is unreachable (`off`) or in maintenance. Warn if no other daemon runs."""
-    cluster_facts = running(kind, {"left_alone": True}, other)
+    cluster_facts = facts_with_daemons(kind, {"left_alone": True}, other)
     if off:
         user = AuthEntity(entity=DaemonType(kind).about.entity("s.a"), caps={})
         cluster_facts = with_ceph_state(
@@ -175,7 +191,7 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
     else:
         request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
         cluster_facts = decommissioning.with_requests(cluster_facts, [request])
-    plan = planned(kind, cluster_facts)
+    plan = plan_resource(kind, cluster_facts)
     reasons = plan.blocked if off else plan.notices  # a run without service has not converged
     notes = [note for note in reasons if note.code == "NoDaemonLeft"]
     assert [f"{kind}.s.a" in note.message for note in notes] == [True] * warnings
@@ -184,22 +200,28 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
 @pytest.mark.parametrize(("apis", "warns"), [("admin", True), ("s3, admin", False)])
 def test_gateways_that_would_serve_no_objects_get_a_note(apis, warns):
     gateway = {"port": 80, "instances": 2, "rgwConfig": {"rgw_enable_apis": apis}}
-    plan = planned("rgw", running("rgw", {}, {}), gateway=gateway)
+    plan = plan_resource("rgw", facts_with_daemons("rgw", {}, {}), gateway=gateway)
     assert ("NoObjectApi" in [note.code for note in plan.notices]) is warns
 
 
 def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves():
     fewer = {"gateway": {"port": 80, "instances": 1}}
-    assert directives(planned("rgw", running("rgw", STUCK, {}), **fewer)) == ("a", "")
-    assert directives(planned("rgw", running("rgw", SILENT, {}), **fewer)) == ("", "b")
+    assert now_and_later(plan_resource("rgw", facts_with_daemons("rgw", STUCK, {}), **fewer)) == (
+        "a",
+        "",
+    )
+    assert now_and_later(plan_resource("rgw", facts_with_daemons("rgw", SILENT, {}), **fewer)) == (
+        "",
+        "b",
+    )
 
 
 def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
     """The gateway on store-b stays, because the other one's host is in maintenance."""
     request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
-    cluster_facts = decommissioning.with_requests(running("rgw", {}, {}), [request])
-    plan = planned("rgw", cluster_facts, gateway={"port": 80, "instances": 1})
-    assert (directives(plan), codes(plan)) == (("", "b"), ["HostInMaintenance"])
+    cluster_facts = decommissioning.with_requests(facts_with_daemons("rgw", {}, {}), [request])
+    plan = plan_resource("rgw", cluster_facts, gateway={"port": 80, "instances": 1})
+    assert (now_and_later(plan), blocker_codes(plan)) == (("", "b"), ["HostInMaintenance"])
 
 
 @pytest.mark.parametrize(
@@ -208,21 +230,29 @@ def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
 )
 def test_an_mds_counts_only_if_the_mons_show_it_at_work(states, why):
     filesystem = Filesystem(name="s", mds_states={"s-b": "up:standby", **states})
-    cluster_facts = with_ceph_state(running("mds", {}, {}, pods=True), filesystems=(filesystem,))
-    assert f"mds.s-a does not serve: {why}" in planned("mds", cluster_facts).blocked[-1].message
+    cluster_facts = with_ceph_state(
+        facts_with_daemons("mds", {}, {}, pods=True), filesystems=(filesystem,)
+    )
+    assert (
+        f"mds.s-a does not serve: {why}" in plan_resource("mds", cluster_facts).blocked[-1].message
+    )
 
 
 def test_a_mirror_daemon_counts_only_if_it_has_registered():
     services = {"rbd-mirror": {"daemons": {"summary": "", "4711": {"metadata": {"id": "a"}}}}}
     cluster_facts = with_ceph_state(
-        running("rbd-mirror", {}, {}), status={"servicemap": {"services": services}}
+        facts_with_daemons("rbd-mirror", {}, {}), status={"servicemap": {"services": services}}
     )
-    assert [reason.host for reason in planned("rbd-mirror", cluster_facts).blocked] == ["store-b"]
+    assert [reason.host for reason in plan_resource("rbd-mirror", cluster_facts).blocked] == [
+        "store-b"
+    ]
 
 
 def test_the_status_names_a_stuck_daemon_while_its_repair_waits_for_a_run():
     now = datetime(2026, 1, 1, tzinfo=UTC)
-    condition = status.end_of_pass_condition(planned("rgw", running("rgw", STUCK, {})), None)
+    condition = status.end_of_pass_condition(
+        plan_resource("rgw", facts_with_daemons("rgw", STUCK, {})), None
+    )
     cluster_status = status.build_status(clusters.make_ceph_cluster(), None, condition, {}, now)
     assert "rgw.s.a runs and does not serve" in str(status.mark_no_active_run(cluster_status, now))
 
@@ -231,7 +261,7 @@ def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
     plan = plan_of_planner(
         all_resources.propose,
         Objects(cluster=clusters.make_ceph_cluster(), children=()),
-        running("rgw", STUCK),
+        facts_with_daemons("rgw", STUCK),
         Layout(),
     )
     assert "rgw.s.a runs and does not serve" in status.end_of_pass_condition(plan, None).lacking
@@ -246,22 +276,28 @@ RIVALS = pytest.mark.parametrize(
 @WITH_PORTS
 @RIVALS
 def test_a_port_in_use_on_one_host_restarts_no_daemon(kind, rival):
-    plan = planned(kind, with_host_fields(running(kind, OLD, OLD), "store-b", held_ports=(rival,)))
-    assert (directives(plan), codes(plan)) == (("", ""), ["PortInUse"])
+    plan = plan_resource(
+        kind, with_host_fields(facts_with_daemons(kind, OLD, OLD), "store-b", held_ports=(rival,))
+    )
+    assert (now_and_later(plan), blocker_codes(plan)) == (("", ""), ["PortInUse"])
 
 
 @WITH_PORTS
 @RIVALS
 def test_new_daemons_go_where_their_port_is_free(kind, rival):
-    plan = planned(kind, with_host_fields(running(kind), "store-a", held_ports=(rival,)))
+    plan = plan_resource(
+        kind, with_host_fields(facts_with_daemons(kind), "store-a", held_ports=(rival,))
+    )
     assert list(plan.first.hosts) == ["store-b", "store-c"]
 
 
 def test_a_port_on_another_address_is_no_conflict():
     proxy = HeldPort(port=80, address="192.0.2.9", program="haproxy")
     gateway = {"port": 80, "rgwConfig": {"rgw_frontends": "beast endpoint=127.0.0.1:80"}}
-    plan = planned(
-        "rgw", with_host_fields(running("rgw"), "store-a", held_ports=(proxy,)), gateway=gateway
+    plan = plan_resource(
+        "rgw",
+        with_host_fields(facts_with_daemons("rgw"), "store-a", held_ports=(proxy,)),
+        gateway=gateway,
     )
     assert list(plan.first.hosts) == ["store-a"]
 
@@ -271,18 +307,18 @@ def test_a_port_that_two_gateways_would_race_for_gets_a_note():
         HeldPort(port=80, daemon="rgw.s.a"),
         HeldPort(port=80, daemon="rgw.x.a", listens=False),
     )
-    plan = planned(
-        "rgw", with_host_fields(running("rgw", {}, {}), "store-a", held_ports=held_ports)
+    plan = plan_resource(
+        "rgw", with_host_fields(facts_with_daemons("rgw", {}, {}), "store-a", held_ports=held_ports)
     )
-    assert (codes(plan), "PortInUse" in [note.code for note in plan.notices]) == ([], True)
+    assert (blocker_codes(plan), "PortInUse" in [note.code for note in plan.notices]) == ([], True)
 
 
 def test_the_plan_prints_each_restart_with_its_cause():
-    cluster_facts = running("rgw", {}, {})
+    cluster_facts = facts_with_daemons("rgw", {}, {})
     for letter in "ab":
         held_port = HeldPort(port=80, daemon=f"rgw.s.{letter}")
         cluster_facts = with_host_fields(cluster_facts, f"store-{letter}", held_ports=(held_port,))
-    plan = planned("rgw", cluster_facts, gateway={"port": 81, "instances": 2})
+    plan = plan_resource("rgw", cluster_facts, gateway={"port": 81, "instances": 2})
     assert (
         "restart rgw.s.a store-a port 81, was 80 "
         "then, each when the daemon before it serves: "

@@ -18,7 +18,7 @@ CODED = {"erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
 COPIES = {"replicated": {"size": 3}}
 
 
-def findings(kind, rules, spec):
+def invalid_field_paths(kind, rules, spec):
     """Return the dotted path, below `spec`, of each field that breaks one of the rules."""
     violations = rule.apply(rules, kind.spec.model_validate_json(json.dumps(spec)), ())
     return [".".join(map(str, finding.path[1:])) for finding in violations]
@@ -43,7 +43,7 @@ def findings(kind, rules, spec):
 )
 def test_a_filesystem_that_ceph_would_refuse_is_refused(spec, paths):
     kind = filesystems.FILESYSTEM
-    assert findings(kind, kind.refusals, {**FILESYSTEM_SPEC, **spec}) == paths
+    assert invalid_field_paths(kind, kind.refusals, {**FILESYSTEM_SPEC, **spec}) == paths
 
 
 def test_a_probe_may_run_any_command():
@@ -64,7 +64,7 @@ def test_a_probe_may_run_any_command():
 def test_pools_that_are_named_by_their_place_are_told():
     """A data pool without a name is named after its index in the list, which gets a warning."""
     kind, pools = filesystems.FILESYSTEM, [{**COPIES, "name": "a"}, COPIES]
-    assert findings(kind, kind.warnings, {**FILESYSTEM_SPEC, "dataPools": pools}) == [
+    assert invalid_field_paths(kind, kind.warnings, {**FILESYSTEM_SPEC, "dataPools": pools}) == [
         "dataPools.1.name"
     ]
 
@@ -85,4 +85,4 @@ def test_pools_in_a_stretch_cluster_have_four_copies():
 def test_a_group_is_pinned_in_one_way(pinning, paths):
     kind = filesystems.SUB_VOLUME_GROUP
     spec = {"filesystemName": "files", "pinning": pinning}
-    assert findings(kind, kind.refusals, spec) == paths
+    assert invalid_field_paths(kind, kind.refusals, spec) == paths

@@ -48,13 +48,13 @@ def make_subvolume_group(**spec):
     return Child(key=key, spec=group_spec)
 
 
-def planned(found, *children):
+def plan_groups(found, *children):
     """Plan the subvolume groups among these resources against the facts `found`."""
     return groups.plan(Objects(cluster=make_ceph_cluster(), children=children), found)
 
 
 def test_a_group_is_made_in_the_same_run_as_its_filesystem():
-    plan = planned(
+    plan = plan_groups(
         mds_host_facts(made={}), FILESYSTEM_RESOURCE, make_subvolume_group(quota="1Gi", name="csi")
     )
     (change,) = plan.changes
@@ -76,8 +76,8 @@ def test_a_group_that_was_made_as_described_needs_nothing():
     subvolume_group = make_subvolume_group(pinning={"export": 0})
     record = groups.module_input(subvolume_group)["record"]
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
-    assert planned(facts_with_filesystem(made=made), subvolume_group) == ObjectPlan()
-    (change,) = planned(
+    assert plan_groups(facts_with_filesystem(made=made), subvolume_group) == ObjectPlan()
+    (change,) = plan_groups(
         facts_with_filesystem(made=made), make_subvolume_group(pinning={"export": 1})
     ).changes
     assert (change.action, "the pinning" in change.reason) == ("update", True)
@@ -88,12 +88,12 @@ def test_a_group_is_made_again_in_a_filesystem_that_was_made_again():
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-7"}
     assert [
         change.action
-        for change in planned(facts_with_filesystem(made=made), make_subvolume_group()).changes
+        for change in plan_groups(facts_with_filesystem(made=made), make_subvolume_group()).changes
     ] == ["create"]
 
 
 def test_a_group_without_its_filesystem_waits():
-    plan = planned(mds_host_facts(made={}), make_subvolume_group())
+    plan = plan_groups(mds_host_facts(made={}), make_subvolume_group())
     assert [reason.code for reason in plan.blocked] == ["SubVolumeGroupWaits"]
     assert plan.changes == ()
 
@@ -123,15 +123,15 @@ def test_the_status_has_the_values_of_rook():
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
     """If our markers could not be read, the plan must not assume that there are none."""
-    plan = planned(facts_with_filesystem(made=None), make_subvolume_group())
+    plan = plan_groups(facts_with_filesystem(made=None), make_subvolume_group())
     assert [reason.code for reason in plan.blocked] == ["SubVolumeGroupsUnknown"]
 
 
 def test_fields_for_kubernetes_are_named():
     """On hosts, clusterID gets a warning and changes nothing else."""
-    plan = planned(facts_with_filesystem(made={}), make_subvolume_group(clusterID="mine"))
+    plan = plan_groups(facts_with_filesystem(made={}), make_subvolume_group(clusterID="mine"))
     assert "spec.clusterID" in plan.notices[0].message
-    assert replace(plan, notices=()) == planned(
+    assert replace(plan, notices=()) == plan_groups(
         facts_with_filesystem(made={}), make_subvolume_group()
     )
 
@@ -150,12 +150,12 @@ def test_a_change_by_hand_is_put_back(in_ceph, expected):
     team = make_subvolume_group(quota="1Ki", pinning={"export": 0})
     made = {groups.record_key(team): f"{groups.module_input(team)['record']}-0"}
     files = Files(trees={"files": Tree(groups={"team-a": in_ceph})})
-    plan = planned(facts_with_filesystem(made=made, files=files), team)
+    plan = plan_groups(facts_with_filesystem(made=made, files=files), team)
     assert [(change.action, bool(change.loss)) for change in plan.changes] == expected
 
 
 def test_a_pool_that_the_filesystem_lacks_changes_nothing():
-    plan = planned(
+    plan = plan_groups(
         facts_with_filesystem(made={}),
         FILESYSTEM_RESOURCE,
         make_subvolume_group(dataPoolName="data0"),

@@ -5,9 +5,9 @@ The plan chooses no node for them. Active MDS daemons restart last.
 `facts_with_filesystem()` returns the facts of the filesystem FILES, whose active MDS is files-a,
 and `plan_filesystem(facts)` plans it. `change_lines` gives the changes as text, `reason_codes` the
 codes of reasons, and `metadata_server_fields` overrides metadataServer. A daemon's `record` is the
-hash of its applied configuration; `pods(*records)` has one daemon for each. `running_seconds=-1.0`
-means that its pod does not run. `staying` is how many daemons must keep running while nodes are
-drained.
+hash of its applied configuration; `kubernetes_facts(*records)` has one daemon for each.
+`running_seconds=-1.0` means that its pod does not run. `staying` is how many daemons must keep
+running while nodes are drained.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -31,7 +31,7 @@ from tests.unit.kinds.filesystems.test_filesystem_planning import (
 VERSION = "ceph version 20.2.4 (7f79) tentacle (stable)"
 
 
-def pods(*records, image="20.2.4", **view):
+def kubernetes_facts(*records, image="20.2.4", **view):
     """Return the facts of the filesystem `files` in Kubernetes.
 
     All of its MDS daemons are listed under the first node.
@@ -49,7 +49,7 @@ def pods(*records, image="20.2.4", **view):
     return replace(cluster_facts, hosts=facts.hosts_by_name(first, *hosts[1:]))
 
 
-def daemons(plan):
+def mds_variables(plan):
     """Return the Ansible variables of each MDS that the plan creates or changes."""
     ((node, variables),) = plan.hosts.items()
     assert node == "store-a"
@@ -57,24 +57,27 @@ def daemons(plan):
 
 
 @pytest.fixture
-def records():
+def config_hashes():
     """Return the configuration hashes of up-to-date daemons, by their letter."""
-    return {entry["id"][-1]: entry["record"] for entry in daemons(plan_filesystem(pods()))}
+    return {
+        entry["id"][-1]: entry["record"]
+        for entry in mds_variables(plan_filesystem(kubernetes_facts()))
+    }
 
 
 def test_missing_mds_are_made_for_their_object():
-    plan = plan_filesystem(pods(filesystems=()))
+    plan = plan_filesystem(kubernetes_facts(filesystems=()))
     assert change_lines(plan) == [
         "create mds.files-a",
         "create mds.files-b",
         "create filesystem files",
     ]
-    owner = daemons(plan)[0]["object"]
+    owner = mds_variables(plan)[0]["object"]
     assert (owner["kind"], owner["name"], owner["staying"]) == ("CephFilesystem", "files", 1)
 
 
-def test_a_second_pass_changes_nothing(records):
-    plan = plan_filesystem(pods(records["a"], records["b"]))
+def test_a_second_pass_changes_nothing(config_hashes):
+    plan = plan_filesystem(kubernetes_facts(config_hashes["a"], config_hashes["b"]))
     assert (plan.changes, plan.roles, plan.hosts, plan.blocked, plan.notices) == (
         (),
         {},
@@ -85,7 +88,7 @@ def test_a_second_pass_changes_nothing(records):
 
 
 def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
-    plan = plan_filesystem(pods("old", "old"))
+    plan = plan_filesystem(kubernetes_facts("old", "old"))
     assert change_lines(plan) == ["update mds.files-b"]
     assert [change.subject for change in plan.later] == ["mds.files-a"]
     assert list(plan.roles) == ["mds", "filesystems"]
@@ -94,33 +97,39 @@ def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
 def test_an_mds_that_could_not_start_again_holds_only_its_own_set():
     """If files-b could not start again, neither it nor the active MDS restarts."""
     obstacles = {"mds.files-b": StartObstacle(message="no node has room; add one")}
-    plan = plan_filesystem(replace(pods("old", "old"), start_obstacles=obstacles))
+    plan = plan_filesystem(replace(kubernetes_facts("old", "old"), start_obstacles=obstacles))
     assert change_lines(plan) == []
     assert "CannotStartAgain" in reason_codes(plan.blocked)
 
 
-def test_a_filesystem_without_an_active_mds_is_not_ready(records):
+def test_a_filesystem_without_an_active_mds_is_not_ready(config_hashes):
     plan = plan_filesystem(
-        pods(records["a"], records["b"], filesystems=(replace(FILESYSTEM_IN_CEPH, active=()),))
+        kubernetes_facts(
+            config_hashes["a"],
+            config_hashes["b"],
+            filesystems=(replace(FILESYSTEM_IN_CEPH, active=()),),
+        )
     )
     (change,) = plan.changes
     assert (change.subject, change.reason) == ("filesystem files", "0 of 1 MDS are active")
 
 
-def test_mds_are_upgraded_after_the_osds(records):
-    plan = plan_filesystem(pods(records["a"], f"{records['b']}.stale", image="20.3.0"))
+def test_mds_are_upgraded_after_the_osds(config_hashes):
+    plan = plan_filesystem(
+        kubernetes_facts(config_hashes["a"], f"{config_hashes['b']}.stale", image="20.3.0")
+    )
     assert (reason_codes(plan.blocked), plan.changes) == (["FilesystemWaits"], ())
     assert plan.blocked[0].transient
 
 
-def test_a_surplus_mds_leaves_with_its_user(records):
+def test_a_surplus_mds_leaves_with_its_user(config_hashes):
     no_standby = metadata_server_fields(activeStandby=False)
     filesystem = replace(FILESYSTEM_IN_CEPH, standby_replay=False, standbys_wanted=0)
-    first_record = daemons(plan_filesystem(pods(filesystems=(filesystem,)), **no_standby))[0][
-        "record"
-    ]
+    first_record = mds_variables(
+        plan_filesystem(kubernetes_facts(filesystems=(filesystem,)), **no_standby)
+    )[0]["record"]
     plan = plan_filesystem(
-        pods(first_record, records["b"], filesystems=(filesystem,)), **no_standby
+        kubernetes_facts(first_record, config_hashes["b"], filesystems=(filesystem,)), **no_standby
     )
     assert change_lines(plan) == ["remove mds.files-b"]
     assert plan.hosts == {"store-a": {"mds_removed": [{"id": "files-b"}]}}
@@ -132,9 +141,9 @@ def test_a_surplus_mds_leaves_with_its_user(records):
     [({"files-a"}, []), ({"files-a", "files-b"}, ["update mds.files-a"])],
 )
 def test_a_later_pass_restarts_the_active_mds_only_if_the_standby_is_back(
-    records, running, expected
+    config_hashes, running, expected
 ):
-    cluster_facts = pods("old", records["b"])
+    cluster_facts = kubernetes_facts("old", config_hashes["b"])
     first, *others = cluster_facts.hosts.values()
     node_daemons = (
         daemon if daemon.id in running else replace(daemon, running_seconds=-1.0)

@@ -24,14 +24,14 @@ OURS = tuple(replace(pool, owner="CephFilesystem=files") for pool in FILESYSTEM_
 NOTHING = facts_with_filesystem(config=(), filesystems=(), pools=())
 
 
-def removed(found, **spec):
+def plan_removal(found, **spec):
     """Return the subjects and the role variables of the deletion plan for the facts `found`."""
     plan = removal.plan(make_filesystem(**spec), found)
     return [change.subject for change in plan.changes], plan.roles
 
 
 def test_a_filesystem_goes_with_its_pools_and_daemons():
-    subjects, roles = removed(facts_with_filesystem(BOTH_MDS[0], auth=USERS, pools=OURS))
+    subjects, roles = plan_removal(facts_with_filesystem(BOTH_MDS[0], auth=USERS, pools=OURS))
     assert subjects == [
         "filesystem files",
         "pool files-metadata",
@@ -47,7 +47,7 @@ def test_a_filesystem_goes_with_its_pools_and_daemons():
 
 
 def test_nothing_is_left_to_do_once_all_of_it_is_gone():
-    assert removed(NOTHING) == ([], {})
+    assert plan_removal(NOTHING) == ([], {})
 
 
 def test_pools_of_others_stay():
@@ -56,12 +56,12 @@ def test_pools_of_others_stay():
     cluster_facts = facts_with_filesystem(
         pools=(FILESYSTEM_POOLS[0], shared), filesystems=(FILESYSTEM_IN_CEPH, other), config=()
     )
-    assert removed(cluster_facts)[0] == ["filesystem files"]
+    assert plan_removal(cluster_facts)[0] == ["filesystem files"]
 
 
 def test_a_filesystem_can_be_preserved():
     for spec in ({"preserveFilesystemOnDelete": True}, {"dataPools": []}):
-        subjects, roles = removed(facts_with_filesystem(BOTH_MDS[0], config=()), **spec)
+        subjects, roles = plan_removal(facts_with_filesystem(BOTH_MDS[0], config=()), **spec)
         assert subjects == ["mds.files-a"]
         (entry,) = roles["filesystems"]["filesystems_removed"]
         assert (entry["name"], entry["preserve"], entry["pools"]) == ("files", True, [])
@@ -76,7 +76,7 @@ def test_what_ceph_did_not_tell_is_not_taken_for_gone():
 
 def test_on_hosts_pools_that_somebody_else_made_stay():
     theirs = tuple(replace(pool, owner="") for pool in OURS)
-    assert removed(facts_with_filesystem(pools=theirs, config=()))[0] == ["filesystem files"]
+    assert plan_removal(facts_with_filesystem(pools=theirs, config=()))[0] == ["filesystem files"]
 
 
 def test_a_filesystem_that_was_made_here_is_known_by_its_pools():

@@ -24,18 +24,18 @@ TERMS = {"nodeSelectorTerms": ({"matchExpressions": (OTHER_HOSTS,)},)}
 NOT_ON_A = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": TERMS}}
 
 
-def child(name="images", kind=RBD_MIRROR, **spec):
+def make_mirror(name="images", kind=RBD_MIRROR, **spec):
     """Return a CephRBDMirror, or a resource of another `kind`."""
     return Child(key=ObjectKey(kind.name, "rook-ceph", name), spec=kind.spec.model_validate(spec))
 
 
-def mirror(name, **values):
+def mirror_daemon(name, **values):
     """Return the facts of an up-to-date rbd-mirror daemon, changed by `values`."""
     record = config_hash(type="rbd-mirror", id=name)
     return facts.daemon(DaemonType.RBD_MIRROR, name, **{"record": record, **values})
 
 
-def running(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
+def healthy_facts(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
     """Return the facts of three healthy hosts.
 
     A keyword argument adds a daemon to a host. For example, `a` adds it to store-a.
@@ -52,91 +52,104 @@ def running(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
     return facts.with_changes(cluster_facts, *hosts)
 
 
-def planned(found, *children, kind=RBD_MIRROR):
+def plan_mirrors(found, *children, kind=RBD_MIRROR):
     """Plan these resources against the facts `found`."""
     return kind.plan(Objects(cluster=clusters.make_ceph_cluster(), children=children), found)
 
 
-def lines(plan):
+def change_lines(plan):
     """Return the action, subject and host of each change."""
     return [f"{change.action} {change.subject} {change.host}" for change in plan.changes]
 
 
 def test_each_daemon_gets_its_own_host():
-    assert lines(planned(running(), child(count=2))) == [
+    assert change_lines(plan_mirrors(healthy_facts(), make_mirror(count=2))) == [
         "create rbd-mirror.a store-a",
         "create rbd-mirror.b store-b",
     ]
 
 
 def test_the_mirror_of_filesystems_has_rooks_id():
-    plan = planned(running(), child(kind=FILESYSTEM_MIRROR), kind=FILESYSTEM_MIRROR)
+    plan = plan_mirrors(
+        healthy_facts(), make_mirror(kind=FILESYSTEM_MIRROR), kind=FILESYSTEM_MIRROR
+    )
     (entry,) = plan.hosts["store-a"]["mirror_daemons_present"]
     assert (entry["type"], entry["id"]) == ("fs-mirror", "fs-mirror")
 
 
 def test_a_second_pass_changes_nothing():
-    plan = planned(running(c=mirror("a")), child(count=1))
+    plan = plan_mirrors(healthy_facts(c=mirror_daemon("a")), make_mirror(count=1))
     assert (plan.changes, plan.roles, plan.blocked) == ((), {}, ())
 
 
 def test_too_few_hosts_and_missing_packages_are_named():
-    assert [reason.code for reason in planned(running(), child(count=4)).blocked] == [
-        "MirrorPlacement"
+    assert [
+        reason.code for reason in plan_mirrors(healthy_facts(), make_mirror(count=4)).blocked
+    ] == ["MirrorPlacement"]
+    codes = [
+        reason.code
+        for reason in plan_mirrors(healthy_facts(programs=()), make_mirror(count=1)).blocked
     ]
-    codes = [reason.code for reason in planned(running(programs=()), child(count=1)).blocked]
     assert codes == ["MirrorPlacement", "MissingPackage", "MissingPackage", "MissingPackage"]
 
 
 def test_daemons_restart_one_at_a_time_and_not_while_one_is_down():
-    old = running(a=mirror("a", record="old"), b=mirror("b", record="old"))
-    assert lines(planned(old, child(count=2))) == ["update rbd-mirror.a store-a"]
-    down = running(a=mirror("a", active="failed"), b=mirror("b", record="old"))
-    assert lines(planned(down, child(count=2))) == ["start rbd-mirror.a store-a"]
+    old = healthy_facts(a=mirror_daemon("a", record="old"), b=mirror_daemon("b", record="old"))
+    assert change_lines(plan_mirrors(old, make_mirror(count=2))) == ["update rbd-mirror.a store-a"]
+    down = healthy_facts(a=mirror_daemon("a", active="failed"), b=mirror_daemon("b", record="old"))
+    assert change_lines(plan_mirrors(down, make_mirror(count=2))) == ["start rbd-mirror.a store-a"]
 
 
 def test_a_daemon_starts_on_its_new_host_before_it_leaves_and_keeps_its_key():
-    resource = child(count=1, placement=NOT_ON_A)
-    assert lines(planned(running(a=mirror("a")), resource)) == ["create rbd-mirror.a store-b"]
-    plan = planned(running(a=mirror("a"), b=mirror("a")), resource)
-    assert lines(plan) == ["remove rbd-mirror.a store-a"]
+    resource = make_mirror(count=1, placement=NOT_ON_A)
+    assert change_lines(plan_mirrors(healthy_facts(a=mirror_daemon("a")), resource)) == [
+        "create rbd-mirror.a store-b"
+    ]
+    plan = plan_mirrors(healthy_facts(a=mirror_daemon("a"), b=mirror_daemon("a")), resource)
+    assert change_lines(plan) == ["remove rbd-mirror.a store-a"]
     assert plan.roles == {"mirror_daemons": {"mirror_daemons_removed_users": []}}
 
 
 def test_a_lower_count_removes_our_daemon_with_its_key_and_leaves_those_of_others():
-    cluster_facts = running(a=mirror("a"), b=mirror("b"), c=mirror("theirs", record=""))
-    plan = planned(cluster_facts, child(count=1))
-    assert lines(plan) == ["remove rbd-mirror.b store-b"]
+    cluster_facts = healthy_facts(
+        a=mirror_daemon("a"), b=mirror_daemon("b"), c=mirror_daemon("theirs", record="")
+    )
+    plan = plan_mirrors(cluster_facts, make_mirror(count=1))
+    assert change_lines(plan) == ["remove rbd-mirror.b store-b"]
     assert plan.roles["mirror_daemons"]["mirror_daemons_removed_users"] == ["client.rbd-mirror.b"]
 
 
 def test_a_daemon_that_may_be_on_an_unreachable_host_is_not_made_again():
-    cluster_facts = running()
+    cluster_facts = healthy_facts()
     auth = (AuthEntity(entity="client.rbd-mirror.a", caps={}),)
     cluster_facts = facts.with_changes(
         cluster_facts,
         facts.unreachable_host("store-c"),
         cluster=replace(cluster_facts.cluster, auth=auth),
     )
-    assert lines(planned(cluster_facts, child(count=1))) == []
+    assert change_lines(plan_mirrors(cluster_facts, make_mirror(count=1))) == []
 
 
 def test_a_second_resource_is_refused():
-    plan = planned(running(), child("second", count=2), child("first", count=1))
-    assert lines(plan) == ["create rbd-mirror.a store-a"]
+    plan = plan_mirrors(
+        healthy_facts(), make_mirror("second", count=2), make_mirror("first", count=1)
+    )
+    assert change_lines(plan) == ["create rbd-mirror.a store-a"]
     assert [reason.code for reason in plan.blocked] == ["SecondMirror"]
 
 
 def test_a_deletion_removes_only_our_daemons():
-    cluster_facts = running(a=mirror("a"), c=mirror("theirs", record=""))
+    cluster_facts = healthy_facts(a=mirror_daemon("a"), c=mirror_daemon("theirs", record=""))
     (resource,) = RBD_MIRROR.made(cluster_facts)
-    assert lines(RBD_MIRROR.remove(resource, cluster_facts)) == ["remove rbd-mirror.a store-a"]
-    assert list(RBD_MIRROR.made(running(c=mirror("theirs", record="")))) == []
+    assert change_lines(RBD_MIRROR.remove(resource, cluster_facts)) == [
+        "remove rbd-mirror.a store-a"
+    ]
+    assert list(RBD_MIRROR.made(healthy_facts(c=mirror_daemon("theirs", record="")))) == []
 
 
 def test_a_daemon_whose_user_was_removed_is_repaired():
-    cluster_facts = running(a=mirror("a"))
+    cluster_facts = healthy_facts(a=mirror_daemon("a"))
     users = (AuthEntity(entity=name, caps={}) for name in ("client.admin", "client.rbd-mirror.ab"))
     cluster = replace(cluster_facts.cluster, auth=tuple(users))
-    plan = planned(replace(cluster_facts, cluster=cluster), child(count=1))
-    assert lines(plan) == ["repair rbd-mirror.a store-a"]
+    plan = plan_mirrors(replace(cluster_facts, cluster=cluster), make_mirror(count=1))
+    assert change_lines(plan) == ["repair rbd-mirror.a store-a"]

@@ -33,7 +33,7 @@ from tests.unit.kinds.mirroring.test_pool_mirroring import (
 MODULES = MgrModules(enabled=("mirroring", "snap_schedule"))
 
 
-def filesystem(directories="", **section):
+def make_filesystem(directories="", **section):
     """Return a mirrored CephFilesystem. `directories` is a comma-separated list of paths."""
     return Child(
         key=ObjectKey("CephFilesystem", "rook-ceph", "files"),
@@ -43,7 +43,7 @@ def filesystem(directories="", **section):
     )
 
 
-def known(record=None, modules=MODULES):
+def mirroring_facts(record=None, modules=MODULES):
     """Return facts. `record` is what we stored about the mirroring; None if it is not set up."""
     intents = (
         {}
@@ -58,7 +58,7 @@ def known(record=None, modules=MODULES):
     return mds_host_facts(pools=FILESYSTEM_POOLS, filesystems=(FILESYSTEM_IN_CEPH,), **ceph_state)
 
 
-def planned(child, found, **spec):
+def plan_mirroring(child, found, **spec):
     """Plan the mirroring of `child` against the facts `found`. `spec` is the CephCluster's."""
     return mirroring.plan(
         child, Objects(cluster=make_ceph_cluster(**spec), children=(child,)), found
@@ -66,12 +66,12 @@ def planned(child, found, **spec):
 
 
 def test_paths_times_and_retention_get_cephs_form():
-    child = filesystem(
+    child = make_filesystem(
         "/a/, //b",
         snapshotSchedules=[{"interval": "1w", "startTime": "14:00:00-05:00"}],
         snapshotRetention=[{"duration": "h 24"}, {"path": "/", "duration": "4w6M"}],
     )
-    (entry,) = role_entries(planned(child, known()))
+    (entry,) = role_entries(plan_mirroring(child, mirroring_facts()))
 
     assert entry["directories"] == ["/a", "/b"]
     assert entry["schedules"] == [{"path": "/", "interval": "1w", "start": "2024-01-01T19:00:00"}]
@@ -83,26 +83,26 @@ def test_paths_times_and_retention_get_cephs_form():
 
 
 def test_only_the_needed_mgr_modules_are_turned_on():
-    assert change_lines(planned(filesystem(), known({}, MgrModules()))) == [
+    assert change_lines(plan_mirroring(make_filesystem(), mirroring_facts({}, MgrModules()))) == [
         "enable mgr module mirroring"
     ]
 
 
 def test_a_module_that_the_cluster_turns_off_is_not_turned_on():
     off = {"modules": [{"name": "mirroring", "enabled": False}]}
-    plan = planned(filesystem(), known({}, MgrModules()), mgr=off)
+    plan = plan_mirroring(make_filesystem(), mirroring_facts({}, MgrModules()), mgr=off)
     assert (plan.changes, blocker_codes(plan)) == ((), ["MirroringImpossible"])
 
 
 @pytest.mark.parametrize("directories", ["work", "/a,/a/b", "/,/a"])
 def test_impossible_directories_change_nothing(directories):
     """A path must be absolute, and must not be inside another one."""
-    plan = planned(filesystem(directories), known({"directories": ["/a"]}))
+    plan = plan_mirroring(make_filesystem(directories), mirroring_facts({"directories": ["/a"]}))
     assert (plan.changes, blocker_codes(plan)) == ((), ["MirroringImpossible"])
 
 
 def test_a_directory_that_leaves_is_removed():
-    plan = planned(filesystem("/b"), known({"directories": ["/a", "/b"]}))
+    plan = plan_mirroring(make_filesystem("/b"), mirroring_facts({"directories": ["/a", "/b"]}))
     assert change_lines(plan) == ["remove directory /a in the mirroring of filesystem files"]
 
 
@@ -111,18 +111,20 @@ def test_the_keyrings_of_its_mds_are_not_removed_with_other_secrets(enabled):
     names = ("rook-ceph-mds-files-a-keyring", "fs-peer-token-files")
     secrets, cluster_facts = (
         tuple(UserSecret(name=secret_name, owner="uid") for secret_name in names),
-        known({}),
+        mirroring_facts({}),
     )
     hosts = {
         name: replace(host, pods=True, user_secrets=secrets)
         for name, host in cluster_facts.hosts.items()
     }
-    plan = planned(filesystem(enabled=enabled), replace(cluster_facts, hosts=hosts))
+    plan = plan_mirroring(make_filesystem(enabled=enabled), replace(cluster_facts, hosts=hosts))
     assert {secret["name"] for secret in plan.roles["mirroring"]["mirroring_secrets"]} == {names[1]}
 
 
 def test_its_mirroring_ends_before_a_filesystem_is_deleted():
-    (entry,) = removal.plan(filesystem(), known({})).roles["filesystems"]["filesystems_removed"]
+    (entry,) = removal.plan(make_filesystem(), mirroring_facts({})).roles["filesystems"][
+        "filesystems_removed"
+    ]
     assert entry["mirrored"]
 
 
@@ -135,4 +137,4 @@ def test_its_mirroring_ends_before_a_filesystem_is_deleted():
 )
 def test_bad_values_are_refused(section):
     with pytest.raises(ValidationError):
-        filesystem(**section)
+        make_filesystem(**section)

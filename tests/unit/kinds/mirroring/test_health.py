@@ -42,7 +42,7 @@ def facts_with(*groups, problem=""):
     )
 
 
-def judged(*groups, problem=""):
+def replication_state(*groups, problem=""):
     """Return the replication state of a pool with these images: `health`, `why`, `last_copy`."""
     (state,) = mirroring.pool_replication(
         make_pool(IMAGE_MIRRORING), facts_with(*groups, problem=problem)
@@ -68,14 +68,17 @@ def judged(*groups, problem=""):
     ],
 )
 def test_the_health_of_a_pool(here, there, problem, expected):
-    state = judged(replace(SENT, here=here, there=there), problem=problem)
+    state = replication_state(replace(SENT, here=here, there=there), problem=problem)
     assert f"{state.health}: {state.why}".startswith(expected)
 
 
 def test_a_pool_is_as_old_as_its_oldest_copy_and_a_new_image_is_no_alarm():
     received = ImageGroup(name="old", here="replaying", there="stopped", copied=EARLY)
-    assert judged(SENT, received).last_copy == EARLY
-    assert judged(SENT, ImageGroup(name="new", here="down", there="down")).health == "Syncing"
+    assert replication_state(SENT, received).last_copy == EARLY
+    assert (
+        replication_state(SENT, ImageGroup(name="new", here="down", there="down")).health
+        == "Syncing"
+    )
 
 
 def test_a_pool_without_peer_and_images_is_not_listed():

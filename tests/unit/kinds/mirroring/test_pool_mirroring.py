@@ -59,7 +59,7 @@ def make_pool(section=None):
     )
 
 
-def namespace(section, called="team", **spec):
+def make_namespace(section, called="team", **spec):
     """Return a RADOS namespace of that pool, with `section` as its spec.mirroring."""
     spec = {"blockPoolName": "images", "mirroring": section, **spec}
     return make_resource(namespaces.KIND, NamespaceSpec, called, spec)
@@ -83,7 +83,7 @@ def mirroring_facts(record=None, state=HEALTHY_MIRRORING, **host):
     )
 
 
-def imported(**more):
+def imported_peer_field(**more):
     """Return the record's field for a peer that was imported from the Secret `west`."""
     (entry,) = peers.entries(["west"], mirroring_facts(secrets=WEST))
     return {"peers": [{**entry, "site": "fsid", "uuid": "u", **more}]}
@@ -117,7 +117,7 @@ def role_entries(plan):
 def test_a_new_pool_its_namespace_and_their_mirroring_are_one_run_in_this_order():
     cluster_facts = pool_facts(intents={}, made={})
     plans = every_kind.plan_each_kind(
-        cluster_with_resources(make_pool(IMAGE_MIRRORING), namespace({})), cluster_facts
+        cluster_with_resources(make_pool(IMAGE_MIRRORING), make_namespace({})), cluster_facts
     )
     step = every_kind.merge_into_step(plans, Layout(admin_host=HostName("store-a")))
 
@@ -126,7 +126,9 @@ def test_a_new_pool_its_namespace_and_their_mirroring_are_one_run_in_this_order(
 
 
 def test_what_is_set_up_needs_nothing():
-    plan = plan_mirroring(mirroring_facts(imported(), secrets=WEST), make_pool(WITH_PEER))
+    plan = plan_mirroring(
+        mirroring_facts(imported_peer_field(), secrets=WEST), make_pool(WITH_PEER)
+    )
     assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
 
 
@@ -202,11 +204,11 @@ def test_a_missing_token_does_not_hold_up_the_rest():
 
 
 def test_a_peer_stays_if_its_secret_is_lost_or_the_next_one_is_missing():
-    assert plan_mirroring(mirroring_facts(imported()), make_pool(WITH_PEER)) == plan_mirroring(
-        mirroring_facts({}), make_pool(IMAGE_MIRRORING)
-    )
+    assert plan_mirroring(
+        mirroring_facts(imported_peer_field()), make_pool(WITH_PEER)
+    ) == plan_mirroring(mirroring_facts({}), make_pool(IMAGE_MIRRORING))
     renamed = {**IMAGE_MIRRORING, "peers": {"secretNames": ["north"]}}
-    assert not plan_mirroring(mirroring_facts(imported()), make_pool(renamed)).changes
+    assert not plan_mirroring(mirroring_facts(imported_peer_field()), make_pool(renamed)).changes
 
 
 @pytest.mark.parametrize(
@@ -218,7 +220,9 @@ def test_a_peer_stays_if_its_secret_is_lost_or_the_next_one_is_missing():
     ],
 )
 def test_a_peer_follows_the_manifest(record, section, action):
-    plan = plan_mirroring(mirroring_facts(imported(**record), secrets=WEST), make_pool(section))
+    plan = plan_mirroring(
+        mirroring_facts(imported_peer_field(**record), secrets=WEST), make_pool(section)
+    )
     assert change_lines(plan) == [f"{action} peer west in the mirroring of pool images"]
 
 
@@ -238,7 +242,7 @@ def test_the_secret_of_a_mirror_daemon_goes_to_the_pool_that_it_names():
 
 
 def test_a_namespace_and_its_pool_must_agree():
-    children = (make_pool(), namespace({"mode": "image"}))
+    children = (make_pool(), make_namespace({"mode": "image"}))
     assert blocker_codes(namespaces.plan(cluster_with_resources(*children), mirroring_facts())) == [
         "MirroringImpossible"
     ]
@@ -246,7 +250,7 @@ def test_a_namespace_and_its_pool_must_agree():
 
 
 def test_the_unnamed_namespace_is_mirrored_as_a_part_of_its_pool():
-    unnamed = namespace({"mode": "image", "remoteNamespace": "far"}, name="<implicit>")
+    unnamed = make_namespace({"mode": "image", "remoteNamespace": "far"}, name="<implicit>")
     (entry,) = role_entries(
         plan_mirroring(
             mirroring_facts(), make_pool({**IMAGE_MIRRORING, "mode": "init-only"}), unnamed

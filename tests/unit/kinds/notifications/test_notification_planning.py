@@ -32,7 +32,7 @@ OURS = "notification default/changes of bucket b"
 
 
 @pytest.fixture
-def documents():
+def guide_manifests():
     """Return the examples of the documentation by name, for the store `objects`.
 
     The store is under `buckets` and the StorageClass under `bucket`. `hook` is a topic, `changes` a
@@ -46,28 +46,32 @@ def documents():
     return examples
 
 
-def text(documents):
+def manifest_text(guide_manifests):
     """Return a manifest with a CephCluster and these documents."""
-    return yaml.safe_dump_all([CLUSTER, *documents.values()])
+    return yaml.safe_dump_all([CLUSTER, *guide_manifests.values()])
 
 
-def wanted(documents):
+def parse_resources(guide_manifests):
     """Return the parsed resources of these documents."""
-    manifest = manifests.parse_text(text(documents), kinds=CHILDREN, platform=Platform.HOSTS)
+    manifest = manifests.parse_text(
+        manifest_text(guide_manifests), kinds=CHILDREN, platform=Platform.HOSTS
+    )
     return Objects(cluster=manifest.cluster, children=manifest.children)
 
 
-def facts(made):
+def make_facts(made):
     """Return the facts of a cluster with the store's pools and the markers `made`."""
     cluster_facts = store_facts(*STORE_POOLS)
     return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
 
 
-def applied(documents, made=CLAIMED):
+def markers_after_run(guide_manifests, made=CLAIMED):
     """Return what successful runs would store about these topics and notifications."""
     made = dict(made)
     for kind, plan in (("CephBucketTopic", topics.plan), ("CephBucketNotification", planning.plan)):
-        variables = plan(wanted(documents), facts(made)).roles.get("notifications", {})
+        variables = plan(parse_resources(guide_manifests), make_facts(made)).roles.get(
+            "notifications", {}
+        )
         for entry in (
             role_entry for role_entries in variables.values() for role_entry in role_entries
         ):
@@ -76,96 +80,104 @@ def applied(documents, made=CLAIMED):
     return made
 
 
-def lines(plan):
+def change_lines(plan):
     """Return the action and subject of each change."""
     return [f"{change.action} {change.subject}" for change in plan.changes]
 
 
-def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(documents):
-    (change,) = topics.plan(wanted(documents), facts(CLAIMED)).changes
+def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(guide_manifests):
+    (change,) = topics.plan(parse_resources(guide_manifests), make_facts(CLAIMED)).changes
     assert change.reason.startswith("events go to http://192.0.2.9:8099;")
-    assert events.PASSWORD_IN_URI not in repr(wanted(documents))
-    (reason,) = planning.plan(wanted(documents), facts(CLAIMED)).notices
+    assert events.PASSWORD_IN_URI not in repr(parse_resources(guide_manifests))
+    (reason,) = planning.plan(parse_resources(guide_manifests), make_facts(CLAIMED)).notices
     assert reason.message == "notification default/changes waits for its topic hook"
 
 
 @pytest.mark.parametrize("plan", [topics.plan, planning.plan])
-def test_what_was_applied_needs_nothing_and_unknown_is_not_empty(documents, plan):
-    result = plan(wanted(documents), facts(applied(documents)))
+def test_what_was_applied_needs_nothing_and_unknown_is_not_empty(guide_manifests, plan):
+    result = plan(parse_resources(guide_manifests), make_facts(markers_after_run(guide_manifests)))
     assert (result.changes, result.blocked, result.notices) == ((), (), ())
-    assert [reason.code for reason in plan(wanted(documents), facts(None)).blocked] == [
-        "NotificationsUnknown"
-    ]
+    assert [
+        reason.code for reason in plan(parse_resources(guide_manifests), make_facts(None)).blocked
+    ] == ["NotificationsUnknown"]
 
 
-def test_a_second_namespace_does_not_get_the_name_of_a_topic(documents):
+def test_a_second_namespace_does_not_get_the_name_of_a_topic(guide_manifests):
     """Two topics of one name in different Kubernetes namespaces: only one of them is created."""
-    made = applied(documents)
-    documents["rival"] = copy.deepcopy(documents["hook"])
-    documents["rival"]["metadata"]["namespace"] = "another"
-    result = topics.plan(wanted(documents), facts(made))
+    made = markers_after_run(guide_manifests)
+    guide_manifests["rival"] = copy.deepcopy(guide_manifests["hook"])
+    guide_manifests["rival"]["metadata"]["namespace"] = "another"
+    result = topics.plan(parse_resources(guide_manifests), make_facts(made))
     assert result.changes == ()
     assert [reason.message.split(" of ")[0] for reason in result.blocked] == ["topic another/hook"]
-    assert len(topics.plan(wanted(documents), facts({})).changes) == 1
+    assert len(topics.plan(parse_resources(guide_manifests), make_facts({})).changes) == 1
 
 
-def test_a_claim_in_another_namespace_does_not_join(documents):
+def test_a_claim_in_another_namespace_does_not_join(guide_manifests):
     """A notification applies only to the claims in its own Kubernetes namespace."""
-    documents["uploads"]["metadata"]["namespace"] = "another"
-    made = applied(documents, {"ObjectBucketClaim/another/uploads": json.dumps(BINDING)})
+    guide_manifests["uploads"]["metadata"]["namespace"] = "another"
+    made = markers_after_run(
+        guide_manifests, {"ObjectBucketClaim/another/uploads": json.dumps(BINDING)}
+    )
     assert [key for key in made if key.startswith("CephBucketNotification")] == []
 
 
 @pytest.mark.parametrize(
     ("binding", "words"), [({"granted": True}, "does not own"), ({"store": "x"}, "use one store")]
 )
-def test_a_bucket_of_another_owner_or_store_is_refused(documents, binding, words):
-    made = applied(documents, {"ObjectBucketClaim/default/uploads": json.dumps(BINDING | binding)})
-    (reason,) = planning.plan(wanted(documents), facts(made)).blocked
+def test_a_bucket_of_another_owner_or_store_is_refused(guide_manifests, binding, words):
+    made = markers_after_run(
+        guide_manifests, {"ObjectBucketClaim/default/uploads": json.dumps(BINDING | binding)}
+    )
+    (reason,) = planning.plan(parse_resources(guide_manifests), make_facts(made)).blocked
     assert words in reason.message
 
 
-def test_a_label_with_another_value_does_not_count(documents):
-    made = applied(documents)
-    documents["uploads"]["metadata"]["labels"]["bucket-notification-changes"] = "yes"
-    result = planning.plan(wanted(documents), facts(made))
-    assert lines(result) == [f"remove {OURS}"]
+def test_a_label_with_another_value_does_not_count(guide_manifests):
+    made = markers_after_run(guide_manifests)
+    guide_manifests["uploads"]["metadata"]["labels"]["bucket-notification-changes"] = "yes"
+    result = planning.plan(parse_resources(guide_manifests), make_facts(made))
+    assert change_lines(result) == [f"remove {OURS}"]
     assert [notice.code for notice in result.notices] == ["NotificationLabelIgnored"]
 
 
-def test_a_claim_keeps_its_notification_until_it_is_deleted(documents):
-    made = applied(documents)
-    del documents["uploads"]
-    assert lines(planning.plan(wanted(documents), facts(made))) == []
+def test_a_claim_keeps_its_notification_until_it_is_deleted(guide_manifests):
+    made = markers_after_run(guide_manifests)
+    del guide_manifests["uploads"]
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == []
     del made["ObjectBucketClaim/default/uploads"]
-    assert lines(planning.plan(wanted(documents), facts(made))) == [f"remove {OURS}"]
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == [
+        f"remove {OURS}"
+    ]
 
 
-def test_a_notification_leaves_its_topic_only_when_the_next_is_there(documents):
-    made = applied(documents)
-    documents["changes"]["spec"]["topic"] = "next"
-    assert lines(planning.plan(wanted(documents), facts(made))) == []
-    documents["next"] = documents["hook"] | {"metadata": {"name": "next", "namespace": "default"}}
-    made |= applied(documents, {})
-    assert lines(planning.plan(wanted(documents), facts(made))) == [
+def test_a_notification_leaves_its_topic_only_when_the_next_is_there(guide_manifests):
+    made = markers_after_run(guide_manifests)
+    guide_manifests["changes"]["spec"]["topic"] = "next"
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == []
+    guide_manifests["next"] = guide_manifests["hook"] | {
+        "metadata": {"name": "next", "namespace": "default"}
+    }
+    made |= markers_after_run(guide_manifests, {})
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == [
         f"remove {OURS}",
         f"create {OURS}",
     ]
 
 
-def test_a_deleted_topic_takes_our_notifications_with_it(documents):
-    cluster_facts = facts(applied(documents))
+def test_a_deleted_topic_takes_our_notifications_with_it(guide_manifests):
+    cluster_facts = make_facts(markers_after_run(guide_manifests))
     (topic,) = removal.created_topics(cluster_facts)
-    assert lines(removal.plan_topic(topic, cluster_facts)) == [
+    assert change_lines(removal.plan_topic(topic, cluster_facts)) == [
         f"remove {OURS}",
         "remove topic default/hook of object store objects",
     ]
 
 
-def test_a_missing_secret_is_named(documents):
+def test_a_missing_secret_is_named(guide_manifests):
     login = {"passwordSecretRef": {"name": "login", "key": "password"}}
-    documents["hook"]["spec"]["endpoint"] = {"kafka": {"uri": "kafka://me@broker", **login}}
-    (reason,) = topics.plan(wanted(documents), facts({})).blocked
+    guide_manifests["hook"]["spec"]["endpoint"] = {"kafka": {"uri": "kafka://me@broker", **login}}
+    (reason,) = topics.plan(parse_resources(guide_manifests), make_facts({})).blocked
     assert "the key password of login, and ceph_secrets" in reason.message
 
 
@@ -181,9 +193,9 @@ def test_a_missing_secret_is_named(documents):
         ({"kafka": {"uri": "kafka://hidden@host"}}, "only one of user and password"),
     ],
 )
-def test_a_wrong_endpoint_is_refused_without_its_password(documents, endpoint, words):
-    documents["hook"]["spec"]["endpoint"] = endpoint
-    errors = "\n".join(manifests.error_messages(text(documents), kinds=CHILDREN))
+def test_a_wrong_endpoint_is_refused_without_its_password(guide_manifests, endpoint, words):
+    guide_manifests["hook"]["spec"]["endpoint"] = endpoint
+    errors = "\n".join(manifests.error_messages(manifest_text(guide_manifests), kinds=CHILDREN))
     assert words in errors
     assert "hidden" not in errors
 
@@ -196,9 +208,9 @@ def test_a_wrong_endpoint_is_refused_without_its_password(documents, endpoint, w
         ({"tagFilters": [{"name": "a", "value": digit} for digit in "12"]}, "comes twice"),
     ],
 )
-def test_a_wrong_filter_is_refused(documents, filters, words):
-    documents["changes"]["spec"]["filter"] = filters
-    (problem,) = manifests.error_messages(text(documents), kinds=CHILDREN)
+def test_a_wrong_filter_is_refused(guide_manifests, filters, words):
+    guide_manifests["changes"]["spec"]["filter"] = filters
+    (problem,) = manifests.error_messages(manifest_text(guide_manifests), kinds=CHILDREN)
     assert words in problem
 
 
@@ -206,27 +218,29 @@ def test_a_wrong_filter_is_refused(documents, filters, words):
     ("pods", "namespace", "allowed"),
     [(True, "team", False), (True, "rook-ceph", True), (False, "team", True)],
 )
-def test_the_plan_promises_a_tenant_no_takeover(documents, pods, namespace, allowed):
+def test_the_plan_promises_a_tenant_no_takeover(guide_manifests, pods, namespace, allowed):
     """In Kubernetes, only a topic in the cluster's namespace may take over an existing topic."""
     annotations = {takeover.ANNOTATION: takeover.CONFIRMATION}
-    documents["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
-    cluster_facts = with_extra_daemons(facts({}), *[gateway_pods("objects")] * pods)
+    guide_manifests["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
+    cluster_facts = with_extra_daemons(make_facts({}), *[gateway_pods("objects")] * pods)
     hosts = {name: replace(host, pods=pods) for name, host in cluster_facts.hosts.items()}
-    (change,) = topics.plan(wanted(documents), replace(cluster_facts, hosts=hosts)).changes
+    (change,) = topics.plan(
+        parse_resources(guide_manifests), replace(cluster_facts, hosts=hosts)
+    ).changes
     assert ("taken over and changed" in change.reason) is allowed
 
 
-def test_a_topic_of_another_store_does_not_end_the_working_notification(documents):
-    made = applied(documents)
-    documents["far"] = copy.deepcopy(documents["hook"])
-    documents["far"]["metadata"]["name"] = documents["changes"]["spec"]["topic"] = "far"
-    documents["far"]["spec"]["objectStoreName"] = "other"
+def test_a_topic_of_another_store_does_not_end_the_working_notification(guide_manifests):
+    made = markers_after_run(guide_manifests)
+    guide_manifests["far"] = copy.deepcopy(guide_manifests["hook"])
+    guide_manifests["far"]["metadata"]["name"] = guide_manifests["changes"]["spec"]["topic"] = "far"
+    guide_manifests["far"]["spec"]["objectStoreName"] = "other"
     made["CephBucketTopic/other/default/far"] = made["CephBucketTopic/objects/default/hook"]
-    cluster_facts = facts(made)
+    cluster_facts = make_facts(made)
     pools = (*STORE_POOLS, replace(META, name="other.rgw.meta"))
 
     plan = planning.plan(
-        wanted(documents),
+        parse_resources(guide_manifests),
         replace(cluster_facts, cluster=replace(cluster_facts.cluster, pools=pools)),
     )
 

@@ -37,7 +37,7 @@ def with_gateway(seen, letter, name, **values):
     return with_host_fields(seen, letter, daemons=(*seen.hosts[f"store-{letter}"].daemons, gateway))
 
 
-def serving(**options):
+def facts_with_foreign_gateway(**options):
     """Return facts in which a foreign gateway with these options serves the zone `east`."""
     cluster_facts = facts_before_adoption(
         pools=(model.Pool(id=1, name="east.rgw.meta", applications=("rgw",), rule="plain"),),
@@ -53,7 +53,7 @@ def serving(**options):
     return with_host_fields(cluster_facts, "abc", binaries=(*facts.CEPH_PROGRAMS, "radosgw"))
 
 
-def objects(seen, *more, instances=2):
+def adopted_resources(seen, *more, instances=2):
     """Return the resources that adoption writes for the facts `seen`, with `instances` gateways."""
     text = adoption.describe(seen, name="ceph").manifests + as_yaml(*more)
     text = text.replace("instances: 1", f"instances: {instances}")
@@ -63,16 +63,20 @@ def objects(seen, *more, instances=2):
 
 @pytest.mark.parametrize("options", [{}, REALM, {"rgw_dns_name": "s3.example.test"}])
 def test_an_added_gateway_has_the_zone_and_the_options_of_the_adopted_one(options):
-    cluster_facts = serving(rgw_frontends="beast endpoint=192.0.2.1:8080", **options)
-    plan = planning.plan(objects(cluster_facts), cluster_facts)
+    cluster_facts = facts_with_foreign_gateway(
+        rgw_frontends="beast endpoint=192.0.2.1:8080", **options
+    )
+    plan = planning.plan(adopted_resources(cluster_facts), cluster_facts)
     (adopted,), (added,) = (plan.hosts[name]["rgw_daemons"] for name in ("store-a", "store-b"))
     assert adopted["settings"] == {}
     assert added["settings"] == {"rgw_frontends": "beast port=8080", "rgw_zone": "east", **options}
     assert "object_stores" not in plan.roles
 
 
-SECRET = serving(rgw_keystone_admin_password="sha256:12")  # noqa: S106 - a digest
-TLS = serving(rgw_frontends="beast ssl_endpoint=[2001:db8::1]:443 ssl_certificate=/a.pem")
+SECRET = facts_with_foreign_gateway(rgw_keystone_admin_password="sha256:12")  # noqa: S106 - a digest
+TLS = facts_with_foreign_gateway(
+    rgw_frontends="beast ssl_endpoint=[2001:db8::1]:443 ssl_certificate=/a.pem"
+)
 
 
 @pytest.mark.parametrize(
@@ -80,25 +84,33 @@ TLS = serving(rgw_frontends="beast ssl_endpoint=[2001:db8::1]:443 ssl_certificat
     [
         (SECRET, SECRET, "in rgw_keystone_admin_password;"),
         (TLS, TLS, "in rgw_frontends;"),
-        (serving(**REALM), serving(), "in rgw_realm, rgw_zonegroup;"),
-        (serving(), serving(rgw_zone="west"), "has no rgw_zone east"),
         (
-            serving(),
-            facts.with_changes(serving(), facts.unreachable_host("store-a")),
+            facts_with_foreign_gateway(**REALM),
+            facts_with_foreign_gateway(),
+            "in rgw_realm, rgw_zonegroup;",
+        ),
+        (
+            facts_with_foreign_gateway(),
+            facts_with_foreign_gateway(rgw_zone="west"),
+            "has no rgw_zone east",
+        ),
+        (
+            facts_with_foreign_gateway(),
+            facts.with_changes(facts_with_foreign_gateway(), facts.unreachable_host("store-a")),
             "no reachable host",
         ),
     ],
 )
 def test_no_gateway_is_added_that_could_serve_differently(described, seen, words):
     """The manifest was written for the facts `described`, and is planned against `seen`."""
-    plan = planning.plan(objects(described), seen)
+    plan = planning.plan(adopted_resources(described), seen)
     assert "create" not in {change.action for change in plan.changes}
     assert words in (*plan.blocked, *plan.notices)[0].message
 
 
 def test_only_an_added_gateway_is_removed():
-    cluster_facts = serving()
-    host_variables = planning.plan(objects(cluster_facts), cluster_facts).hosts
+    cluster_facts = facts_with_foreign_gateway()
+    host_variables = planning.plan(adopted_resources(cluster_facts), cluster_facts).hosts
     adopted_record, added_record = (
         host_variables[name]["rgw_daemons"][0]["record"] for name in ("store-a", "store-b")
     )
@@ -106,14 +118,16 @@ def test_only_an_added_gateway_is_removed():
         cluster_facts, "store-a", model.DaemonType.RGW, record=adopted_record
     )
     with_both_gateways = with_gateway(with_both_gateways, "b", "east.a", record=added_record)
-    changes = planning.plan(objects(cluster_facts, instances=1), with_both_gateways).changes
+    changes = planning.plan(
+        adopted_resources(cluster_facts, instances=1), with_both_gateways
+    ).changes
     assert [change.subject for change in changes if change.action == "remove"] == ["rgw.east.a"]
 
 
 @pytest.mark.parametrize(("options", "names"), [({}, ("", "")), (REALM, ("gold", "us"))])
 def test_users_are_made_read_and_removed_in_the_realm_of_the_gateways(options, names):
-    cluster_facts = serving(**options)
-    wanted = objects(cluster_facts, ALICE)
+    cluster_facts = facts_with_foreign_gateway(**options)
+    wanted = adopted_resources(cluster_facts, ALICE)
     (alice,) = wanted.of(users.KIND)
     entries = (
         *users.plan(wanted, cluster_facts).roles["object_users"]["object_users_wanted"],
@@ -124,7 +138,7 @@ def test_users_are_made_read_and_removed_in_the_realm_of_the_gateways(options, n
 
 
 def test_credentials_name_the_endpoint_of_the_adopted_gateway():
-    wanted = objects(TLS, ALICE)
+    wanted = adopted_resources(TLS, ALICE)
     (alice,) = wanted.of(users.KIND)
     assert access.user_access(alice, wanted, TLS).values == {
         "endpoint": "https://[2001:db8::1]:443"
@@ -133,10 +147,12 @@ def test_credentials_name_the_endpoint_of_the_adopted_gateway():
 
 @pytest.mark.parametrize(("options", "refused"), [({}, True), (REALM, False)])
 def test_no_realm_is_made_beside_a_gateway_that_has_none(options, refused):
-    cluster_facts = serving(**options)
+    cluster_facts = facts_with_foreign_gateway(**options)
     second_store = Document(kind="CephObjectStore", name="new", spec={"gateway": {"port": 80}})
     codes = {
         reason.code
-        for reason in planning.plan(objects(cluster_facts, second_store), cluster_facts).blocked
+        for reason in planning.plan(
+            adopted_resources(cluster_facts, second_store), cluster_facts
+        ).blocked
     }
     assert ("GatewaysWithoutRealm" in codes) is refused

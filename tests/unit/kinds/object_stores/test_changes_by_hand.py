@@ -36,7 +36,7 @@ TENANT = User(display_name=BUCKET_USER, keys=(contents.digest("S"),), max_object
 BUCKET = Bucket(owner=BUCKET_USER, max_size=1_000_000_512)
 
 
-def holding(facts, **things):
+def facts_with_store_contents(facts, **things):
     """Return the facts with these users and buckets in the store `objects`, or with an error."""
     stores = ObjectStores(stores={"objects": Contents(**things)})
     return replace(facts, cluster=replace(facts.cluster, object_stores=stores))
@@ -52,7 +52,7 @@ def with_store(*children):
 def user_plan(**present):
     """Plan the user alice, whose marker is up to date, while Ceph has the users `present`."""
     user = user_alice(quotas={"maxSize": "1k"}, capabilities={"usage": "read, write"})
-    facts = holding(store_facts(*STORE_POOLS), users=present)
+    facts = facts_with_store_contents(store_facts(*STORE_POOLS), users=present)
     made = {users.record_key(user): f"{users.module_input(user)['record']}-{META_POOL.id}"}
     return users.plan(with_store(user), replace(facts, cluster=replace(facts.cluster, made=made)))
 
@@ -80,7 +80,9 @@ def test_a_user_is_lost_only_if_the_look_says_so():
 
 
 def test_the_plan_says_that_a_store_could_not_be_read():
-    plan = planning.plan(with_store(), holding(store_facts(*STORE_POOLS), error="no answer"))
+    plan = planning.plan(
+        with_store(), facts_with_store_contents(store_facts(*STORE_POOLS), error="no answer")
+    )
     assert "ObjectStoreUnread" in [notice.code for notice in plan.notices]
 
 
@@ -88,7 +90,9 @@ def test_the_plan_says_that_a_store_could_not_be_read():
     ("given", "wanted"), [("sha256:2", {}), ("sha256:3", {"objects/alice/secret_key": "sha256:1"})]
 )
 def test_a_secret_keeps_its_key_while_ceph_knows_it(given, wanted):
-    facts = holding(store_facts(), users={"alice": replace(ALICE, keys=("sha256:1", "sha256:2"))})
+    facts = facts_with_store_contents(
+        store_facts(), users={"alice": replace(ALICE, keys=("sha256:1", "sha256:2"))}
+    )
     secret = UserSecret(name="s", owner="u", values={"SecretKey": given})
     hosts = {name: replace(host, user_secrets=(secret,)) for name, host in facts.hosts.items()}
     owner = replace(user_alice(), uid="u")
@@ -108,7 +112,7 @@ def claim_plan(user=TENANT, bucket=BUCKET, **fields):
     binding |= {"storage_class": "bucket", "host": GATEWAY_HOST, "port": "80", **fields}
     binding["config"] = additional_config.digests(claim.child.spec.additional_config)
     facts = in_pods.facts({in_pods.RECORD: binding})
-    facts = holding(facts, users={BUCKET_USER: user}, buckets={"old1": bucket})
+    facts = facts_with_store_contents(facts, users={BUCKET_USER: user}, buckets={"old1": bucket})
     return claims.plan(with_store(claim.child), facts)
 
 

@@ -23,7 +23,7 @@ LABELLED = {"labels": {"role": "s3"}}
 CLOSED = {"closed_ports": ("23-3299/tcp",)}
 
 
-def gateways(gateway=None, **hosts):
+def gateway_planner(gateway=None, **hosts):
     """Return the `Gateways` planner for an object store on three healthy hosts.
 
     `hosts` overrides the facts of single hosts. Its keys are the last letters of the host
@@ -43,12 +43,12 @@ def gateways(gateway=None, **hosts):
     )
 
 
-def running(name):
+def host_with_gateway(name):
     """Return the host facts for one running gateway with the default settings."""
-    return {"daemons": (facts.daemon(DaemonType.RGW, name, record=gateways().record(name)),)}
+    return {"daemons": (facts.daemon(DaemonType.RGW, name, record=gateway_planner().record(name)),)}
 
 
-def lines(found):
+def change_lines(found):
     """Return the action, gateway and host of each change of the planner `found`."""
     return [
         f"{work.change.action} {work.id} on {work.host}"
@@ -57,34 +57,38 @@ def lines(found):
 
 
 def test_only_hosts_that_match_the_placement_get_a_gateway():
-    planner = gateways({"placement": ON_S3, "instances": 2}, c=LABELLED)
-    assert lines(planner) == ["create s.a on store-c"]
+    planner = gateway_planner({"placement": ON_S3, "instances": 2}, c=LABELLED)
+    assert change_lines(planner) == ["create s.a on store-c"]
     assert "GatewayPlacement" in [reason.code for reason in planner.missing_gateway_reasons()]
 
 
 def test_a_gateway_leaves_a_host_only_after_it_was_replaced():
-    first = gateways({"placement": ON_S3}, a=running("s.a"), c=LABELLED)
-    then = gateways({"placement": ON_S3}, a=running("s.a"), c={**LABELLED, **running("s.b")})
-    assert lines(first) == ["create s.b on store-c"]
-    assert lines(then) == ["remove s.a on store-a"]
+    first = gateway_planner({"placement": ON_S3}, a=host_with_gateway("s.a"), c=LABELLED)
+    then = gateway_planner(
+        {"placement": ON_S3}, a=host_with_gateway("s.a"), c={**LABELLED, **host_with_gateway("s.b")}
+    )
+    assert change_lines(first) == ["create s.b on store-c"]
+    assert change_lines(then) == ["remove s.a on store-a"]
 
 
 def test_new_limits_restart_one_gateway_at_a_time():
     spec = {"instances": 2, "resources": {"limits": {"memory": "2Gi"}}}
-    planner = gateways(spec, a=running("s.a"), b=running("s.b"))
-    assert lines(planner) == ["update s.a on store-a"]
+    planner = gateway_planner(spec, a=host_with_gateway("s.a"), b=host_with_gateway("s.b"))
+    assert change_lines(planner) == ["update s.a on store-a"]
     assert planner.entry("s.a")["resources"] == {"memory_limit": 2147483648}
 
 
 def test_equal_quantities_restart_nothing():
     in_gibibytes, in_mebibytes = (
-        gateways({"resources": {"limits": {"memory": m}}}) for m in ("2Gi", "2048Mi")
+        gateway_planner({"resources": {"limits": {"memory": m}}}) for m in ("2Gi", "2048Mi")
     )
     assert in_gibibytes.record("s.a") == in_mebibytes.record("s.a")
 
 
 def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
-    planner = gateways({"instances": 2}, a={**CLOSED, **running("s.a")}, b=CLOSED, c=CLOSED)
+    planner = gateway_planner(
+        {"instances": 2}, a={**CLOSED, **host_with_gateway("s.a")}, b=CLOSED, c=CLOSED
+    )
     messages = {
         reason.host: reason.message
         for reason in planner.missing_gateway_reasons()
@@ -92,17 +96,19 @@ def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
     }
     assert list(messages) == ["store-a", "store-b"]
     assert "`firewall-cmd --add-port=80/tcp`" in messages["store-a"]
-    assert lines(planner) == ["create s.b on store-b"]
+    assert change_lines(planner) == ["create s.b on store-b"]
 
 
 def test_a_managed_firewall_is_opened_for_a_running_gateway():
-    planner = gateways(a={**CLOSED, **running("s.a"), "firewall_managed": True})
+    planner = gateway_planner(a={**CLOSED, **host_with_gateway("s.a"), "firewall_managed": True})
     assert [work.change.reason for work in planner.plan.work] == ["open 80/tcp for rgw.s.a"]
-    assert planner.entry("s.a") == gateways().entry("s.a")
+    assert planner.entry("s.a") == gateway_planner().entry("s.a")
     assert list(planner.missing_gateway_reasons()) == []
 
 
 def test_the_ports_of_the_users_own_frontend_are_checked_in_the_firewall():
-    planner = gateways({"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED)
+    planner = gateway_planner(
+        {"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED
+    )
     assert "keeps 81/tcp, 443/tcp closed" in next(planner.missing_gateway_reasons()).message
     assert (planner.entry("s.a")["port"], planner.entry("s.a")["more_ports"]) == (81, [443])

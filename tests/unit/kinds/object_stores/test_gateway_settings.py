@@ -32,7 +32,7 @@ SHARED = {"gateway": {"port": 80}, "sharedPools": {"metadataPoolName": "a", "dat
 POOL = Pool(id=20, name="a")
 
 
-def spec(edit):
+def parse_store_spec(edit):
     """Return the parsed spec SMALLEST with this edit."""
     return ObjectStoreSpec.model_validate(merge_patched(MINIMAL_STORE_SPEC, edit))
 
@@ -42,7 +42,7 @@ def vault(**details):
     return {"security": {"s3": {"tokenSecretName": "a", "connectionDetails": DETAILS | details}}}
 
 
-def mount(path, **secret):
+def secret_mount_edit(path, **secret):
     """Return an edit that mounts a Secret at this subPath in the gateways."""
     volume = {"subPath": path, "volumeSource": {"secret": {"secretName": "a", **secret}}}
     return {"gateway": {"additionalVolumeMounts": (volume,)}}
@@ -63,18 +63,22 @@ def mount(path, **secret):
         ({"gateway": {"rgwCommandFlags": {"a": " b"}}}, "a"),
         ({"protocols": {"swift": {"urlPrefix": "a "}}}, "urlPrefix"),
         ({"auth": {"keystone": KEYSTONE | {"acceptedRoles": ("a", "b,admin")}}}, 1),
-        (mount("../etc"), "subPath"),
-        (mount("ldap", items=["password"]), "items"),
+        (secret_mount_edit("../etc"), "subPath"),
+        (secret_mount_edit("ldap", items=["password"]), "items"),
     ],
 )
 def test_a_mistake_is_refused_with_its_field(edit, field):
     """`field` is the last part of the error's path: a key, or an index in a list."""
-    assert [finding.path[-1] for finding in rule.apply(rules.REFUSALS, spec(edit), ())] == [field]
+    assert [
+        finding.path[-1] for finding in rule.apply(rules.REFUSALS, parse_store_spec(edit), ())
+    ] == [field]
 
 
 def test_an_option_from_a_secret_is_not_overruled_by_ceph_conf():
     secret = {"rgw ldap binddn": {"name": "a", "key": "b"}}
-    both = spec({"gateway": {"rgwConfig": {"rgw_ldap_binddn": "x"}, "rgwConfigFromSecret": secret}})
+    both = parse_store_spec(
+        {"gateway": {"rgwConfig": {"rgw_ldap_binddn": "x"}, "rgwConfigFromSecret": secret}}
+    )
     assert list(options.secret_options(both)) == ["rgw_ldap_binddn"]
     assert "rgw_ldap_binddn" not in options.ceph_conf_options("objects", both)
 

@@ -21,7 +21,7 @@ OURS = tuple(replace(pool, owner="CephObjectStore=objects") for pool in STORE_PO
 USER = AuthEntity(entity="client.rgw.objects.a", caps={})
 
 
-def removed(*pools, **more):
+def plan_store_deletion(*pools, **more):
     """Return the deletion plan for a store with these pools and these further spec fields."""
     cluster_facts = store_facts(*pools)
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, auth=(USER,)))
@@ -29,7 +29,7 @@ def removed(*pools, **more):
 
 
 def test_a_store_goes_with_its_own_pools_and_its_gateways():
-    plan = removed(*OURS)
+    plan = plan_store_deletion(*OURS)
     assert [change.subject for change in plan.changes] == ["object store objects"]
     (entry,) = plan.roles["object_stores"]["object_stores_removed"]
     assert sorted(entry["pools"]) == sorted(zone_pools.pool_names("objects"))
@@ -37,7 +37,10 @@ def test_a_store_goes_with_its_own_pools_and_its_gateways():
 
 
 def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
-    for plan in (removed(*THEIRS), removed(*OURS, preservePoolsOnDelete=True)):
+    for plan in (
+        plan_store_deletion(*THEIRS),
+        plan_store_deletion(*OURS, preservePoolsOnDelete=True),
+    ):
         (entry,) = plan.roles["object_stores"]["object_stores_removed"]
         assert entry["pools"] == []
         assert plan.changes[0].reason == "its pools stay with their data"

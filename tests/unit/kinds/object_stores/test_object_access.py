@@ -35,7 +35,7 @@ MADE = {
 }
 
 
-def reached(store=MINIMAL_STORE_SPEC, made=MADE, active="active"):
+def access_of_alice(store=MINIMAL_STORE_SPEC, made=MADE, active="active"):
     """Return alice's access to a store with this spec. `active` is the gateway's unit state."""
     cluster_facts = store_facts(
         *STORE_POOLS, b=[running_gateway("objects.b", store, active=active)]
@@ -48,7 +48,7 @@ def reached(store=MINIMAL_STORE_SPEC, made=MADE, active="active"):
 
 
 def test_a_user_reaches_a_host_with_a_gateway():
-    user_access = reached()
+    user_access = access_of_alice()
     assert (user_access.user, user_access.store) == ("alice", "objects")
     assert user_access.values == {"endpoint": "http://store-b:80"}
     assert user_access.asked == {
@@ -58,7 +58,9 @@ def test_a_user_reaches_a_host_with_a_gateway():
 
 def test_an_advertised_address_wins():
     endpoint = {"dnsName": "s3.example.com", "port": 443, "useTls": True}
-    user_access = reached({**MINIMAL_STORE_SPEC, "hosting": {"advertiseEndpoint": endpoint}})
+    user_access = access_of_alice(
+        {**MINIMAL_STORE_SPEC, "hosting": {"advertiseEndpoint": endpoint}}
+    )
     assert user_access.values == {"endpoint": "https://s3.example.com:443"}
 
 
@@ -67,7 +69,7 @@ def test_an_advertised_address_wins():
     [({"made": {}}, "has no user alice yet"), ({"active": "failed"}, "no RGW of object store")],
 )
 def test_what_is_missing_is_named(given, text):
-    assert text in reached(**given).problem
+    assert text in access_of_alice(**given).problem
 
 
 @pytest.mark.parametrize(("listens", "url"), [(True, "http://store-b:80"), (False, "")])
@@ -84,7 +86,7 @@ def test_a_gateway_that_misses_a_probe_counts_only_if_it_listens(listens, url):
 
 def test_keys_are_printed_for_s3_clients():
     keys = {"access_key": "A", "secret_key": "S"}
-    user_credentials = Credentials(access=reached(), secrets=keys)
+    user_credentials = Credentials(access=access_of_alice(), secrets=keys)
     assert credentials.as_text(user_credentials).splitlines() == [
         "# for example: aws --endpoint-url http://store-b:80 s3 ls",
         "[default]",
@@ -108,4 +110,4 @@ def test_keys_are_printed_for_s3_clients():
 def test_the_port_of_own_frontends_is_in_the_address():
     flags = {"rgw-frontends": "beast ssl_port=443 port=81"}
     store = {**MINIMAL_STORE_SPEC, "gateway": {"port": 80, "rgwCommandFlags": flags}}
-    assert reached(store=store).values == {"endpoint": "http://store-b:81"}
+    assert access_of_alice(store=store).values == {"endpoint": "http://store-b:81"}

@@ -36,7 +36,7 @@ def user_alice(namespace="rook-ceph", **spec):
     return Child(key=key, spec=ObjectStoreUserSpec.model_validate({"store": "objects", **spec}))
 
 
-def planned(user, store=MINIMAL_STORE_SPEC, made=()):
+def plan_user(user, store=MINIMAL_STORE_SPEC, made=()):
     """Plan the user for a store with the spec `store`, and with the markers `made`."""
     cluster_facts = store_facts(*STORE_POOLS)
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=dict(made)))
@@ -45,7 +45,7 @@ def planned(user, store=MINIMAL_STORE_SPEC, made=()):
 
 
 def test_a_new_user_is_made_in_the_same_run_as_the_store():
-    plan = planned(user_alice(quotas={"maxSize": "1Ki"}, capabilities={"amz-cache": "read"}))
+    plan = plan_user(user_alice(quotas={"maxSize": "1Ki"}, capabilities={"amz-cache": "read"}))
     (entry,) = plan.roles["object_users"]["object_users_wanted"]
     del entry["record"]
     assert entry == {
@@ -64,15 +64,15 @@ def test_a_new_user_is_made_in_the_same_run_as_the_store():
 def test_only_a_changed_user_needs_work():
     record = users.module_input(user_alice())["record"]
     made = {"CephObjectStoreUser/objects/alice": f"{record}-{META_POOL.id}"}
-    assert planned(user_alice(), made=made).changes == ()
-    (change,) = planned(user_alice(displayName="Alice"), made=made).changes
+    assert plan_user(user_alice(), made=made).changes == ()
+    (change,) = plan_user(user_alice(displayName="Alice"), made=made).changes
     assert (change.action, change.reason) == ("update", NOT_APPLIED)
 
 
 def test_users_are_made_again_for_a_store_that_was_made_again():
     """The marker has the id 99 of an earlier meta pool."""
     made = {"CephObjectStoreUser/objects/alice": f"{users.module_input(user_alice())['record']}-99"}
-    (change,) = planned(user_alice(), made=made).changes
+    (change,) = plan_user(user_alice(), made=made).changes
     assert change.action == "create"
 
 
@@ -85,13 +85,13 @@ def test_users_are_made_again_for_a_store_that_was_made_again():
     ],
 )
 def test_a_user_that_would_be_made_wrong_is_refused(user, code):
-    plan = planned(user)
+    plan = plan_user(user)
     assert ([reason.code for reason in plan.blocked], plan.changes) == ([code], ())
 
 
 def test_a_user_is_not_made_with_other_keys_than_its_own():
     pair = {f"{part}KeyRef": {"name": "own", "key": part} for part in ("access", "secret")}
-    plan = planned(user_alice(keys=(pair,)))
+    plan = plan_user(user_alice(keys=(pair,)))
     assert (plan.changes, plan.blocked[0].message) == (
         (),
         "user alice needs the Secret own with the key access in ceph_secrets of the inventory",
@@ -101,11 +101,11 @@ def test_a_user_is_not_made_with_other_keys_than_its_own():
 def test_a_store_may_allow_users_of_other_namespaces():
     store = {**MINIMAL_STORE_SPEC, "allowUsersInNamespaces": ("apps",)}
     assert ObjectStoreSpec.model_validate(store)
-    assert planned(user_alice(namespace="apps"), store).blocked == ()
+    assert plan_user(user_alice(namespace="apps"), store).blocked == ()
 
 
 def test_no_run_waits_for_the_user_of_a_refused_store():
-    (reason,) = planned(user_alice(), {**MINIMAL_STORE_SPEC, "zone": {"name": "paris"}}).blocked
+    (reason,) = plan_user(user_alice(), {**MINIMAL_STORE_SPEC, "zone": {"name": "paris"}}).blocked
     assert (reason.code, reason.transient) == ("ObjectUserWaits", False)
 
 

@@ -37,7 +37,7 @@ LAYOUT = dict.fromkeys(
 ONLY = ", only archive/COLD, archive/STANDARD; correct it, or add it to sharedPools.poolPlacements"
 
 
-def entry(**fields):
+def module_input_for_alice(**fields):
     """Return the input of the Ansible module for the user alice with these spec fields."""
     spec = ObjectStoreUserSpec.model_validate({"store": "objects", **fields})
     return users.module_input(Child(key=ObjectKey(users.KIND, "rook-ceph", "alice"), spec=spec))
@@ -89,11 +89,13 @@ def test_the_zone_must_have_the_placement(asked, layouts, expected):
 
 def test_only_a_named_placement_is_compared():
     user = User(display_name="alice", placement="archive", storage_class="ICE")
-    assert contents.user_differences(entry(), user) == ()
-    assert contents.user_differences(entry(defaultPlacement="archive"), user) == ()
-    (delta,) = contents.user_differences(entry(**COLD), user)
+    assert contents.user_differences(module_input_for_alice(), user) == ()
+    assert contents.user_differences(module_input_for_alice(defaultPlacement="archive"), user) == ()
+    (delta,) = contents.user_differences(module_input_for_alice(**COLD), user)
     assert delta.name == "defaultStorageClass"
-    assert not {"placement", "storage_class"} & set(entry()), "the record of each user would change"
+    assert not {"placement", "storage_class"} & set(module_input_for_alice()), (
+        "the record of each user would change"
+    )
 
 
 @pytest.mark.parametrize(
@@ -118,10 +120,10 @@ def test_placement_and_class_are_set_together(spec, present, expected):
         "--placement-id=archive",
         f"--storage-class={expected}",
     )
-    assert list(object_users.commands(entry(**spec), user)) == (
+    assert list(object_users.commands(module_input_for_alice(**spec), user)) == (
         [modify_command] if expected else []
     )
-    assert bool(object_users.differences(entry(**spec), user)) == bool(expected)
+    assert bool(object_users.differences(module_input_for_alice(**spec), user)) == bool(expected)
 
 
 @pytest.mark.parametrize(("answer", "more"), [("COLD", []), ("", ["archive/COLD"])])
@@ -134,7 +136,7 @@ def test_an_older_admin_api_gets_the_class_inside_the_placement(monkeypatch, ans
         **{"bucket.return_value": json.dumps({"default_storage_class": answer}).encode()}
     )
     monkeypatch.setattr(external, "gateway", lambda _store: gateway)
-    (create_command,) = object_users.commands(entry(**COLD), None)
+    (create_command,) = object_users.commands(module_input_for_alice(**COLD), None)
 
     user_commands.run({"store": "objects", "external": True}, create_command)
 

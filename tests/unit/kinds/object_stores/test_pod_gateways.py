@@ -217,18 +217,18 @@ def test_the_status_of_an_external_store_names_its_gateways():
     assert (status["replicas"], OBJECT_STORE.is_external(store.spec)) == (0, True)
 
 
-def removed(found, **more):
+def deletion_entries(found, **more):
     """Return the role's entries for deleting the store, given the facts `found`."""
     plan = removal.plan(make_pod_store({**MINIMAL_STORE_SPEC, **more}), found)
     return plan.roles.get("object_stores", {}).get("object_stores_removed", [])
 
 
 def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
-    (entry,) = removed(node_facts(*POD_STORE_POOLS, users=[USER], config=GATEWAY_OPTIONS))
+    (entry,) = deletion_entries(node_facts(*POD_STORE_POOLS, users=[USER], config=GATEWAY_OPTIONS))
     assert entry["pools"] == zone_pools.pool_names(STORE_NAME)
     assert entry["gateways"] == [{"id": GATEWAY_ID}]
     assert [setting["section"] for setting in entry["settings"]] == [USER] * 4
-    assert removed(node_facts()) == []
+    assert deletion_entries(node_facts()) == []
 
 
 def test_a_store_whose_buckets_may_be_elsewhere_stays():
@@ -252,9 +252,9 @@ def test_rooks_store_on_shared_pools_is_searched_for_buckets_before_its_gateways
 
 def test_pools_stay_if_the_manifest_wants_it_or_does_not_describe_them():
     existing_store = node_facts(*POD_STORE_POOLS, users=[USER])
-    assert removed(existing_store, preservePoolsOnDelete=True)[0]["pools"] == []
-    assert removed(existing_store, metadataPool={}, dataPool={})[0]["pools"] == []
-    assert removed(node_facts(*POD_STORE_POOLS), preservePoolsOnDelete=True) == []
+    assert deletion_entries(existing_store, preservePoolsOnDelete=True)[0]["pools"] == []
+    assert deletion_entries(existing_store, metadataPool={}, dataPool={})[0]["pools"] == []
+    assert deletion_entries(node_facts(*POD_STORE_POOLS), preservePoolsOnDelete=True) == []
 
 
 def test_nothing_is_taken_for_gone_while_ceph_does_not_answer():

@@ -30,13 +30,13 @@ STORE = make_store("objects", {**MINIMAL_STORE_SPEC, "allowUsersInNamespaces": (
 OF_SHOP = USER_MARKERS | {"UserNamespace/objects/alice": "shop"}
 
 
-def tenant(namespace="shop", name="alice", **spec):
+def tenant_user(namespace="shop", name="alice", **spec):
     """Return a CephObjectStoreUser in a tenant's namespace."""
     user = user_alice(namespace, **spec)
     return replace(user, key=replace(user.key, name=name), context=Context(tenant=namespace))
 
 
-def planned(*wanted, made=(), store=STORE):
+def plan_users(*wanted, made=(), store=STORE):
     """Plan the users `wanted` of this store, with the markers `made`."""
     return users.plan(
         Objects(cluster=make_ceph_cluster(), children=(store, *wanted)),
@@ -45,14 +45,18 @@ def planned(*wanted, made=(), store=STORE):
 
 
 def test_a_tenant_gets_keys_only_for_a_recorded_user_and_cannot_consent_to_a_takeover():
-    consenting_user = replace(tenant(), annotations={takeover.ANNOTATION: takeover.CONFIRMATION})
-    ((entry,),) = planned(consenting_user).roles["object_users"].values()
+    consenting_user = replace(
+        tenant_user(), annotations={takeover.ANNOTATION: takeover.CONFIRMATION}
+    )
+    ((entry,),) = plan_users(consenting_user).roles["object_users"].values()
     assert (entry["tenant"], entry["proof"], entry.get("take_over")) == (
         "shop",
         ALICE_KEYS_NAME,
         None,
     )
-    (secret,) = planned(consenting_user, made=OF_SHOP).roles["object_users"]["object_users_secrets"]
+    (secret,) = plan_users(consenting_user, made=OF_SHOP).roles["object_users"][
+        "object_users_secrets"
+    ]
     assert (secret["namespace"], secret["name"]) == ("shop", ALICE_KEYS_NAME)
 
 
@@ -61,16 +65,16 @@ def test_a_tenant_gets_keys_only_for_a_recorded_user_and_cannot_consent_to_a_tak
     [({}, ["shop", "blog"]), (USER_MARKERS, ["shop", "blog"]), (OF_SHOP, ["blog", "rook-ceph"])],
 )
 def test_a_name_belongs_to_one_namespace(made, refused):
-    plan = planned(tenant(), tenant("blog"), ALICE, made=made)
+    plan = plan_users(tenant_user(), tenant_user("blog"), ALICE, made=made)
     assert [reason.object.namespace for reason in plan.blocked] == refused
 
 
 def test_only_its_owner_deletes_a_user():
     creation_unfinished = OF_SHOP | dict.fromkeys(USER_MARKERS, f"new-{META_POOL.id}")
     cases = [
-        (tenant(), OF_SHOP),
-        (tenant(), USER_MARKERS),
-        (tenant(), creation_unfinished),
+        (tenant_user(), OF_SHOP),
+        (tenant_user(), USER_MARKERS),
+        (tenant_user(), creation_unfinished),
         (ALICE, OF_SHOP),
     ]
     deletes = [
@@ -78,19 +82,19 @@ def test_only_its_owner_deletes_a_user():
         for user, made in cases
     ]
     assert deletes == [True, False, False, False]
-    assert OBJECT_STORE_USER.called(tenant()) != OBJECT_STORE_USER.called(ALICE)
+    assert OBJECT_STORE_USER.called(tenant_user()) != OBJECT_STORE_USER.called(ALICE)
 
 
 @pytest.mark.parametrize(
     "user",
     [
-        tenant(capabilities={"users": "read"}),
-        tenant(name="rgw-admin-ops-user"),
-        tenant(name="obc-a"),
+        tenant_user(capabilities={"users": "read"}),
+        tenant_user(name="rgw-admin-ops-user"),
+        tenant_user(name="obc-a"),
     ],
 )
 def test_powers_over_others_need_an_admins_trust(user):
     """Admin caps and reserved names need the store's annotation that trusts the namespace."""
-    assert user_namespaces.TRUSTED in planned(user).blocked[0].message
+    assert user_namespaces.TRUSTED in plan_users(user).blocked[0].message
     trusting = replace(STORE, annotations={user_namespaces.TRUSTED: "blog, shop"})
-    assert planned(user, store=trusting).blocked == ()
+    assert plan_users(user, store=trusting).blocked == ()

@@ -14,7 +14,7 @@ from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_ali
 MADE = {"CephObjectStoreUser/objects/alice": f"5e-{META_POOL.id}"}
 
 
-def removed(*pools, made):
+def plan_user_deletion(*pools, made):
     """Return the plan that deletes alice from a cluster with these pools and markers."""
     cluster_facts = store_facts(*pools)
     return user_removal.plan(
@@ -23,18 +23,18 @@ def removed(*pools, made):
 
 
 def test_a_user_that_was_made_goes():
-    plan = removed(*STORE_POOLS, made=MADE)
+    plan = plan_user_deletion(*STORE_POOLS, made=MADE)
     assert [change.subject for change in plan.changes] == ["user alice of object store objects"]
     entry = {"name": "alice", "store": "objects"}
     assert plan.roles == {"object_users": {"object_users_removed": [entry]}}
 
 
 def test_without_the_user_or_its_store_nothing_is_left():
-    assert removed(*STORE_POOLS, made={}).changes == ()
-    assert removed(made=MADE).changes == ()
+    assert plan_user_deletion(*STORE_POOLS, made={}).changes == ()
+    assert plan_user_deletion(made=MADE).changes == ()
 
 
 def test_an_unknown_user_is_not_taken_for_gone():
-    assert [reason.code for reason in removed(*STORE_POOLS, made=None).blocked] == [
+    assert [reason.code for reason in plan_user_deletion(*STORE_POOLS, made=None).blocked] == [
         "ObjectUsersUnknown"
     ]

@@ -34,7 +34,7 @@ USER_MARKERS = {
 ALICE = replace(user_alice(), uid="u-2")
 
 
-def secret(*, url=URL, intact=True):
+def secret_facts(*, url=URL, intact=True):
     """Return the facts of alice's Secret. It is `intact` if nobody changed it since we wrote it."""
     digest = f"sha256:{hashlib.sha256(url.encode()).hexdigest()}"
     values = {"AccessKey": "sha256:1", "SecretKey": "sha256:2", "Endpoint": digest}
@@ -53,7 +53,7 @@ def facts_with_secrets(*secrets, made=()):
     )
 
 
-def planned(found):
+def changes_and_variables(found):
     """Return the changes as text, and the role's variables, for alice and the facts `found`."""
     store = make_store("objects", MINIMAL_STORE_SPEC)
     plan = users.plan(Objects(cluster=make_ceph_cluster(), children=(store, ALICE)), found)
@@ -63,7 +63,7 @@ def planned(found):
 
 
 def test_a_new_user_gets_a_secret_with_rook_s_content():
-    changes, variables = planned(facts_with_secrets())
+    changes, variables = changes_and_variables(facts_with_secrets())
     assert changes == [
         "create user alice of object store objects",
         f"create Secret {ALICE_KEYS_NAME}",
@@ -78,21 +78,24 @@ def test_a_new_user_gets_a_secret_with_rook_s_content():
 
 
 def test_a_secret_stays_until_somebody_edits_it_or_the_store_moves():
-    assert planned(facts_with_secrets(secret(), made=USER_MARKERS)) == ([], None)
-    for other in (secret(intact=False), secret(url="http://old")):
-        changes, variables = planned(facts_with_secrets(other, made=USER_MARKERS))
+    assert changes_and_variables(facts_with_secrets(secret_facts(), made=USER_MARKERS)) == (
+        [],
+        None,
+    )
+    for other in (secret_facts(intact=False), secret_facts(url="http://old")):
+        changes, variables = changes_and_variables(facts_with_secrets(other, made=USER_MARKERS))
         assert changes == [f"update Secret {ALICE_KEYS_NAME}"]
         assert "object_users_wanted" not in variables
 
 
 def test_the_keys_of_a_user_that_is_made_again_are_compared_with_the_secret():
-    changes, variables = planned(facts_with_secrets(secret()))
+    changes, variables = changes_and_variables(facts_with_secrets(secret_facts()))
     assert changes == ["create user alice of object store objects"]
     assert variables["object_users_secrets"]
 
 
 def test_the_status_names_the_secret_once_it_is_there():
     assert OBJECT_STORE_USER.reported(ALICE, facts_with_secrets()) == {"info": {}, "keys": []}
-    assert OBJECT_STORE_USER.reported(ALICE, facts_with_secrets(secret()))["info"] == {
+    assert OBJECT_STORE_USER.reported(ALICE, facts_with_secrets(secret_facts()))["info"] == {
         "secretName": ALICE_KEYS_NAME
     }

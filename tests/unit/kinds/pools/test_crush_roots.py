@@ -19,7 +19,7 @@ from tests.fakes.pools import (
 )
 
 
-def roots(wanted, facts):
+def planned_crush_roots(wanted, facts):
     """Return the CRUSH roots of the pools that the plan creates or changes. Nothing may block."""
     plans = all_resources.plan_each_kind(wanted, facts)
     assert [reason for plan in plans for reason in plan.blocked] == []
@@ -29,14 +29,14 @@ def roots(wanted, facts):
 
 @pytest.mark.parametrize("kind", POOL_NAME_BY_KIND)
 def test_new_pools_get_the_root_of_the_cluster(kind):
-    assert roots(
+    assert planned_crush_roots(
         objects_with_pool_settings(kind, {}, root="fast"), facts_with_pools(root="fast")
     ) == {"fast"}
 
 
 def test_they_stay_with_hosts_that_never_went_there():
     """New pools use the root `default` if the hosts are still there and not in crushRoot."""
-    assert roots(
+    assert planned_crush_roots(
         objects_with_pool_settings("CephBlockPool", {}, root="fast"), facts_with_pools()
     ) == {"default"}
 
@@ -47,7 +47,9 @@ def test_a_pool_of_rook_in_that_root_is_taken_over():
         root="fast",
         crush_rules=(replace(IMAGES_RULE, root="fast"),),
     )
-    assert roots(objects_with_pool_settings("CephBlockPool", {}, root="fast"), facts) == {"fast"}
+    assert planned_crush_roots(
+        objects_with_pool_settings("CephBlockPool", {}, root="fast"), facts
+    ) == {"fast"}
 
 
 @pytest.mark.parametrize(("own", "moves_to"), [("", set()), ("fast", {"fast"})])
@@ -55,7 +57,7 @@ def test_a_pool_moves_only_if_it_names_the_root_itself(own, moves_to):
     wanted = objects_with_pool_settings(
         "CephBlockPool", {"enableCrushUpdates": True, "crushRoot": own}, root="fast"
     )
-    assert roots(wanted, facts_with_pools(IMAGES_POOL, root="fast")) == moves_to
+    assert planned_crush_roots(wanted, facts_with_pools(IMAGES_POOL, root="fast")) == moves_to
 
 
 @pytest.mark.parametrize(

@@ -31,7 +31,7 @@ from tests.fakes.pools import (
 POOL = objects_with_pool_settings("CephBlockPool", {})
 
 
-def lost(wanted, facts):
+def reported_losses(wanted, facts):
     """Return the losses that the plan reports: what was lost, by resource."""
     changes = (
         change for plan in all_resources.plan_each_kind(wanted, facts) for change in plan.changes
@@ -48,14 +48,16 @@ def beside_the_pool(kind, spec):
 @pytest.mark.parametrize(("kind", "pool"), POOL_NAME_BY_KIND.items())
 def test_a_pool_is_lost_only_if_its_creation_had_succeeded(kind, pool):
     wanted, key = objects_with_pool_settings(kind, {}), f"earlier/pool/{pool}"
-    assert list(lost(wanted, facts_with_pools(intents={key: {"id": 4}}))) == [f"{kind}/images"]
-    assert not lost(wanted, facts_with_pools(intents={key: {"values": {}}}))
+    assert list(reported_losses(wanted, facts_with_pools(intents={key: {"id": 4}}))) == [
+        f"{kind}/images"
+    ]
+    assert not reported_losses(wanted, facts_with_pools(intents={key: {"values": {}}}))
 
 
 def test_without_records_the_crush_rule_tells_of_a_lost_pool():
-    assert lost(POOL, facts_with_pools(intents={}))
-    assert not lost(POOL, facts_with_pools(intents={}, crush_rules=()))
-    assert not lost(
+    assert reported_losses(POOL, facts_with_pools(intents={}))
+    assert not reported_losses(POOL, facts_with_pools(intents={}, crush_rules=()))
+    assert not reported_losses(
         POOL, facts_with_pools(intents={}, made={"NewPool/images": "CephBlockPool=images"})
     )
 
@@ -64,7 +66,9 @@ def test_the_data_of_a_renamed_pool_is_not_called_lost():
     facts = facts_with_pools(
         replace(IMAGES_POOL, name="old"), intents={"earlier/pool/images": {"id": 1}}
     )
-    assert lost(POOL, facts) == {"CephBlockPool/images": "its data is in the pool now named old"}
+    assert reported_losses(POOL, facts) == {
+        "CephBlockPool/images": "its data is in the pool now named old"
+    }
 
 
 @pytest.mark.parametrize(
@@ -77,14 +81,14 @@ def test_the_pool_tells_whether_a_namespace_is_there(record, listed, is_lost):
         IMAGES_POOL, made={f"{kind}/images/team": record}, rados_namespaces={"images": listed}
     )
     wanted = beside_the_pool(kind, NamespaceSpec(block_pool_name="images"))
-    assert list(lost(wanted, facts)) == [f"{kind}/images/team"] * is_lost
+    assert list(reported_losses(wanted, facts)) == [f"{kind}/images/team"] * is_lost
 
 
 def test_a_lost_user_has_a_new_key():
     wanted = beside_the_pool("CephClient", ClientSpec(caps={"mon": "allow r"}))
     auth = (AuthEntity(entity="client.admin", caps={}),)
-    assert not lost(wanted, facts_with_pools(IMAGES_POOL, auth=auth))
-    assert lost(
+    assert not reported_losses(wanted, facts_with_pools(IMAGES_POOL, auth=auth))
+    assert reported_losses(
         wanted, facts_with_pools(IMAGES_POOL, auth=auth, owned=Owned(clients=("client.team",)))
     ) == {"CephClient/team": "its old key no longer works, and applications need the new one"}
 

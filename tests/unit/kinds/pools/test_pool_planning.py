@@ -65,14 +65,14 @@ def plan_pool(spec, cluster_facts):
     return planning.plan(Objects(cluster=make_ceph_cluster(), children=(child,)), cluster_facts)
 
 
-def lines(plan):
+def change_lines(plan):
     """Return the action, subject and reason of each change."""
     return [f"{change.action} {change.subject}: {change.reason}" for change in plan.changes]
 
 
 def test_a_pool_that_is_missing_is_made():
     plan = plan_pool({"deviceClass": "hdd", "quotas": {"maxSize": "1Gi"}}, pool_facts())
-    assert lines(plan) == [
+    assert change_lines(plan) == [
         "create pool images: 3 replicas, no two in the same host on disks of the class hdd"
     ]
     assert plan.roles == {
@@ -120,7 +120,7 @@ def test_a_pool_as_described_needs_nothing():
     ids=["size", "rule", "parameter", "application", "quota", "older-field"],
 )
 def test_what_differs_is_set_and_moving_data_is_named(spec, line):
-    (change_text,) = lines(plan_pool(spec, pool_facts(IMAGES_POOL)))
+    (change_text,) = change_lines(plan_pool(spec, pool_facts(IMAGES_POOL)))
     assert change_text.startswith(line)
 
 
@@ -231,7 +231,7 @@ HYBRID_STEPS = (
 
 def test_the_first_copy_can_be_on_disks_of_another_class():
     plan = plan_pool({"replicated": HYBRID}, pool_facts(classes=("ssd", "hdd")))
-    assert lines(plan) == [
+    assert change_lines(plan) == [
         "create pool images: 3 replicas, the first on disks of the class ssd and the others on hdd"
     ]
     (entry,) = plan.roles["pools"]["pools_wanted"]
@@ -254,7 +254,7 @@ def test_each_failure_domain_can_have_several_copies():
         for index, letter in enumerate("abcd")
     }
     plan = plan_pool(spec, pool_facts(hosts="abcd", crush_hosts=crush_locations))
-    assert lines(plan) == ["create pool images: 4 replicas, 2 in each rack"]
+    assert change_lines(plan) == ["create pool images: 4 replicas, 2 in each rack"]
     (entry,) = plan.roles["pools"]["pools_wanted"]
     assert entry["steps"][1:3] == ["choose firstn 0 type rack", "chooseleaf firstn 2 type host"]
 
@@ -266,7 +266,9 @@ def test_an_existing_pool_gets_such_a_rule_when_its_data_may_move():
         "PoolDiffers"
     ]
     plan = plan_pool({"replicated": HYBRID, "enableCrushUpdates": True}, cluster_facts)
-    assert lines(plan) == ["set CRUSH rule of pool images: images_host_ssd-hdd instead of images"]
+    assert change_lines(plan) == [
+        "set CRUSH rule of pool images: images_host_ssd-hdd instead of images"
+    ]
     rule = replace(RULE, device_class="ssd", steps=HYBRID_STEPS)
     as_wanted = pool_facts(IMAGES_POOL, classes=("ssd", "hdd"), crush_rules=(rule,))
     plan = plan_pool({"replicated": HYBRID, "enableCrushUpdates": True}, as_wanted)

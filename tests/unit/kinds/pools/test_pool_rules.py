@@ -17,7 +17,7 @@ STRETCH = CLUSTER.replace(
 )
 
 
-def read(spec, cluster=CLUSTER):
+def parse_pool(spec, cluster=CLUSTER):
     """Parse a manifest with this CephCluster and a CephBlockPool whose spec is this YAML text."""
     text = (
         f"{cluster}---\napiVersion: ceph.rook.io/v1\nkind: CephBlockPool\n"
@@ -26,17 +26,17 @@ def read(spec, cluster=CLUSTER):
     return manifest.parse_manifest(text, source="f.yaml", kinds=[pools.BLOCK_POOL])
 
 
-def told(spec, cluster=CLUSTER):
+def errors_or_warnings(spec, cluster=CLUSTER):
     """Return the mistakes in the pool, or else the warnings about it."""
     try:
-        problems = read(spec, cluster).warnings
+        problems = parse_pool(spec, cluster).warnings
     except manifest.SpecError as error:
         problems = error.problems
     return [str(problem) for problem in problems if problem.line > 5]
 
 
 def test_what_is_left_out_has_rooks_defaults():
-    (pool,) = read("{replicated: {size: 3}}").children
+    (pool,) = parse_pool("{replicated: {size: 3}}").children
     spec = pool.spec
 
     assert str(pool.key) == "CephBlockPool default/images"
@@ -54,8 +54,8 @@ def test_empty_values_as_rook_stores_them_are_defaults():
         "statusCheck: {mirror: {}}}"
     )
 
-    assert told(spec) == []
-    (pool,) = read(spec).children
+    assert errors_or_warnings(spec) == []
+    (pool,) = parse_pool(spec).children
     assert (pool.spec.failure_domain, pool.spec.crush_root) == ("host", "")
 
 
@@ -174,12 +174,12 @@ REFUSED = [
 
 @pytest.mark.parametrize(("spec", "problem"), REFUSED)
 def test_a_mistake_is_named_once_with_its_place_and_remedy(spec, problem):
-    (message,) = told(spec)
+    (message,) = errors_or_warnings(spec)
 
     assert message.startswith(f"f.yaml:9: {problem}")
     assert "; remedy: " in message
     with pytest.raises(manifest.SpecError):
-        read(spec)
+        parse_pool(spec)
 
 
 WARNED = [
@@ -230,10 +230,10 @@ WARNED = [
 @pytest.mark.parametrize(("spec", "warning"), WARNED)
 def test_what_has_no_effect_is_told_and_the_pool_is_one(spec, warning):
     """A field without effect gets one warning, and the pool is still accepted."""
-    (message,) = told(spec)
+    (message,) = errors_or_warnings(spec)
 
     assert message.startswith(f"f.yaml:9: {warning}")
-    assert len(read(spec).children) == 1
+    assert len(parse_pool(spec).children) == 1
 
 
 @pytest.mark.parametrize(
@@ -244,10 +244,10 @@ def test_what_has_no_effect_is_told_and_the_pool_is_one(spec, warning):
     ],
 )
 def test_a_stretch_cluster_wants_two_copies_in_each_zone(spec, problem):
-    (message,) = told(spec, STRETCH)
+    (message,) = errors_or_warnings(spec, STRETCH)
 
     assert message.startswith(f"f.yaml:9: {problem}")
-    assert told("{replicated: {size: 4}}", STRETCH) == []
+    assert errors_or_warnings("{replicated: {size: 4}}", STRETCH) == []
 
 
 @pytest.mark.parametrize(
@@ -261,4 +261,4 @@ def test_a_stretch_cluster_wants_two_copies_in_each_zone(spec, problem):
 def test_a_schedule_as_ceph_takes_it(schedule):
     mirroring = f"{{enabled: true, mode: image, snapshotSchedules: [{schedule}]}}"
 
-    assert told(f"{{replicated: {{size: 3}}, mirroring: {mirroring}}}") == []
+    assert errors_or_warnings(f"{{replicated: {{size: 3}}, mirroring: {mirroring}}}") == []

@@ -41,7 +41,7 @@ HYBRID = {"primaryDeviceClass": "hdd", "secondaryDeviceClass": "hdd"}
 PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
 
 
-def changes(spec, pool=IMAGES_POOL, kind="CephBlockPool", **view):
+def changes_for_settings(spec, pool=IMAGES_POOL, kind="CephBlockPool", **view):
     """Return the changes that give the existing `pool` these settings."""
     plans = all_resources.plan_each_kind(
         objects_with_pool_settings(kind, spec), facts_with_pools(pool, crush_rules=RULES, **view)
@@ -49,9 +49,9 @@ def changes(spec, pool=IMAGES_POOL, kind="CephBlockPool", **view):
     return [change for plan in plans for change in plan.changes]
 
 
-def risks(*arguments, **view):
-    """Return the risks of those changes. The arguments are those of `changes`."""
-    return [change.risk for change in changes(*arguments, **view) if change.risk]
+def risks_for_settings(*arguments, **view):
+    """Return the risks of those changes. The arguments are those of `changes_for_settings`."""
+    return [change.risk for change in changes_for_settings(*arguments, **view) if change.risk]
 
 
 @pytest.mark.parametrize(
@@ -76,15 +76,17 @@ def risks(*arguments, **view):
     ],
 )
 def test_less_safety_is_told_and_not_asked_about(spec, risk):
-    assert risks(spec) == [risk]
-    assert not any(change.needs_consent for change in changes(spec))
+    assert risks_for_settings(spec) == [risk]
+    assert not any(change.needs_consent for change in changes_for_settings(spec))
 
 
 @pytest.mark.parametrize("kind", POOL_NAME_BY_KIND)
 def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     pool = replace(IMAGES_POOL, name=POOL_NAME_BY_KIND[kind], owner=f"{kind}=images")
     filesystem = Filesystem(name="images", metadata_pool="images-metadata")
-    planned = changes({"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,))
+    planned = changes_for_settings(
+        {"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,)
+    )
     (change,) = (change for change in planned if change.needs_consent)
     assert change.warning == f"with the new size of pool {pool.name}, {ONE_COPY}"
     assert change.reason == "1 replica instead of 3"
@@ -99,46 +101,50 @@ def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     ],
 )
 def test_other_changes_have_no_warning(spec):
-    assert [change.risk for change in changes(spec)] == [""]
+    assert [change.risk for change in changes_for_settings(spec)] == [""]
 
 
 def test_a_pool_is_empty_only_if_ceph_says_so():
     """`df` is Ceph's usage report. If it is missing or counts objects, the pool may have data."""
     spec, empty = {"replicated": {"size": 1}}, replace(IMAGES_POOL, stored=0)
-    assert risks(spec, empty) == []
-    assert risks(spec, empty, df={}) == [ONE_COPY]
-    assert risks(spec, empty, df={"pools": {"images": 11}}) == [ONE_COPY]
+    assert risks_for_settings(spec, empty) == []
+    assert risks_for_settings(spec, empty, df={}) == [ONE_COPY]
+    assert risks_for_settings(spec, empty, df={"pools": {"images": 11}}) == [ONE_COPY]
 
 
 def test_the_widest_domain_that_is_given_up_is_named():
     """The pool moves from the failure domain rack, or the unknown type shelf, to host."""
-    assert risks(MOVES, replace(IMAGES_POOL, rule="by-rack")) == [ONE_HOST.replace("host", "rack")]
-    assert "cannot be compared" in risks(MOVES, replace(IMAGES_POOL, rule="by-shelf"))[0]
+    assert risks_for_settings(MOVES, replace(IMAGES_POOL, rule="by-rack")) == [
+        ONE_HOST.replace("host", "rack")
+    ]
+    assert (
+        "cannot be compared" in risks_for_settings(MOVES, replace(IMAGES_POOL, rule="by-shelf"))[0]
+    )
 
 
 def test_min_size_follows_the_option_of_the_mons():
     option = Setting(section="global", name="osd_pool_default_min_size", value="1")
-    assert risks({"replicated": {"size": 4}}, config=(option,)) == [WRITES]
+    assert risks_for_settings({"replicated": {"size": 4}}, config=(option,)) == [WRITES]
 
 
 def test_chunks_without_a_spare_one():
     """A min_size equal to the number of data chunks accepts writes without redundancy."""
     pool = replace(IMAGES_POOL, erasure_coded=True, size=6, data_chunks=4, min_size=5)
     spec = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 4, "codingChunks": 2}}
-    assert risks({**spec, "parameters": {"min_size": "4"}}, pool) == [
+    assert risks_for_settings({**spec, "parameters": {"min_size": "4"}}, pool) == [
         "it takes writes with only 4 chunks, so 1 failed disk can lose those writes"
     ]
 
 
 def test_parameters_and_fields_do_not_undo_each_other():
     spec = {"parameters": {"size": "2", "crush_rule": "by-osd"}, **MOVES}
-    assert changes(spec, replace(IMAGES_POOL, size=2, rule="by-osd")) == []
+    assert changes_for_settings(spec, replace(IMAGES_POOL, size=2, rule="by-osd")) == []
 
 
 @pytest.mark.parametrize("size", ["1", "01", "two", ""])
 def test_a_parameter_is_no_way_to_one_copy(size):
     with pytest.raises(SpecError, match=r"parameters.*must be a number from 2 to 10"):
-        changes({"parameters": {"size": size}})
+        changes_for_settings({"parameters": {"size": size}})
 
 
 def test_the_status_names_weak_pools_first():

@@ -40,7 +40,7 @@ def test_micromamba_reads_no_settings_of_the_user():
     assert command[-1] == "kubernetes-client=1.34.3"
 
 
-def programs(*names):
+def fake_download(*names):
     """Return a fake download function that creates files with the given names."""
 
     def unpack(_version, _wanted, out):
@@ -59,7 +59,9 @@ def without_micromamba(monkeypatch):
 
 @pytest.mark.usefixtures("without_micromamba")
 def test_an_incomplete_download_is_not_kept(monkeypatch):
-    monkeypatch.setattr(binaries.release, "unpack", programs("kubectl", "kubelet", "kube-proxy"))
+    monkeypatch.setattr(
+        binaries.release, "unpack", fake_download("kubectl", "kubelet", "kube-proxy")
+    )
     with pytest.raises(LabError, match="came without kube-apiserver, kube-controller-manager"):
         binaries.ensure()
     assert not binaries.fetched()
@@ -72,7 +74,7 @@ def test_only_the_two_oldest_releases_stay_beside_a_new_one(monkeypatch):
     old = ("1.20.3-0123456789ab", "1.21.0-0123456789ab")
     for folder_name in ("0123456789ab", "1.34.3-0123456789ab", *old, "fetch-killed"):
         (parent / folder_name / "out").mkdir(parents=True)
-    monkeypatch.setattr(binaries.release, "unpack", programs(*binaries.FETCHED))
+    monkeypatch.setattr(binaries.release, "unpack", fake_download(*binaries.FETCHED))
     assert binaries.ensure() == binaries.folder()
     assert {path.name for path in binaries.folder().iterdir()} == set(binaries.NAMES)
     kept = {".lock", *old, binaries.folder().name}

@@ -5,7 +5,7 @@ import pytest
 from lab.kubernetes import demo
 
 
-def cluster(generation=2, **status):
+def cluster_object(generation=2, **status):
     """Return a CephCluster object with this generation and these status fields."""
     return {"metadata": {"generation": generation}, "status": status}
 
@@ -14,7 +14,7 @@ DONE = {"observedGeneration": 2, "phase": "Ready", "ceph": {"health": "HEALTH_OK
 
 
 def test_it_is_over_when_the_newest_generation_is_ready_and_healthy():
-    assert demo.healthy(cluster(**DONE))
+    assert demo.healthy(cluster_object(**DONE))
 
 
 @pytest.mark.parametrize(
@@ -27,12 +27,12 @@ def test_it_is_over_when_the_newest_generation_is_ready_and_healthy():
     ],
 )
 def test_it_is_not_over_before(change):
-    assert not demo.healthy(cluster(**{**DONE, **change}))
+    assert not demo.healthy(cluster_object(**{**DONE, **change}))
     assert not demo.healthy({"metadata": {"generation": 1}})
 
 
 def test_progress_names_phase_message_health_and_checks():
-    progressing = cluster(
+    progressing = cluster_object(
         phase="Progressing",
         message="Configuring Ceph OSDs",
         ceph={"health": "HEALTH_WARN", "details": {"OSD_DOWN": {}, "MON_DOWN": {}}},

@@ -29,7 +29,9 @@ def site(monkeypatch, tmp_path):
     monkeypatch.setattr(release.platform, "machine", lambda: "x86_64")
     (folder / "v1.34.3").mkdir()
     archive = folder / "v1.34.3" / "kubernetes-server-linux-amd64.tar.gz"
-    archive.write_bytes(tar({"kubernetes/server/bin/kubelet": b"one", "kubernetes/LICENSES": b""}))
+    archive.write_bytes(
+        tar_archive({"kubernetes/server/bin/kubelet": b"one", "kubernetes/LICENSES": b""})
+    )
     digest = hashlib.sha512(archive.read_bytes()).hexdigest()
     archive.with_name(f"{archive.name}.sha512").write_text(f"{digest}\n")
     yield archive
@@ -37,7 +39,7 @@ def site(monkeypatch, tmp_path):
     server.server_close()
 
 
-def tar(files):
+def tar_archive(files):
     """Return a gzipped tar archive of `files`, which maps names to contents."""
     out = io.BytesIO()
     with tarfile.open(fileobj=out, mode="w:gz") as archive:
@@ -57,7 +59,7 @@ def test_the_named_programs_are_taken_out_and_can_be_run(tmp_path):
 
 
 def test_an_archive_with_another_sum_is_refused(site, tmp_path):
-    site.write_bytes(tar({"kubernetes/server/bin/kubelet": b"another"}))
+    site.write_bytes(tar_archive({"kubernetes/server/bin/kubelet": b"another"}))
     with pytest.raises(LabError, match="was published for it"):
         release.unpack("1.34.3", ("kubelet",), tmp_path)
     assert not (tmp_path / "kubelet").exists()

@@ -50,14 +50,19 @@ def cluster_status(facts, plan=NOTHING_TO_DO, previous=None):
     return status.build_status(WANTED.cluster, facts, condition, previous or {}, NOON)
 
 
-def told(any_status):
+def new_and_empty_message(any_status):
     """Return the message of the condition NewAndEmpty, or None if the status lacks it."""
     return condition_times.find_condition(any_status, "NewAndEmpty").get("message")
 
 
 def test_the_status_tells_before_the_run_and_only_once_after_a_failed_run():
-    assert told(cluster_status(pools.facts_with_pools(intents={}), Plan(steps=(STEP,)))) == BEFORE
-    assert told(cluster_status(after_the_run(), Plan(steps=(STEP,)))) == BEFORE
+    assert (
+        new_and_empty_message(
+            cluster_status(pools.facts_with_pools(intents={}), Plan(steps=(STEP,)))
+        )
+        == BEFORE
+    )
+    assert new_and_empty_message(cluster_status(after_the_run(), Plan(steps=(STEP,)))) == BEFORE
 
 
 def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
@@ -71,9 +76,15 @@ def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
 
 def test_the_status_tells_until_the_record_is_known_to_be_gone():
     before = cluster_status(after_the_run())
-    assert told(before) == AFTER
-    assert told(cluster_status(pools.facts_with_pools(intents=None), previous=before)) == AFTER
-    assert told(cluster_status(pools.facts_with_pools(intents={}), previous=before)) is None
+    assert new_and_empty_message(before) == AFTER
+    assert (
+        new_and_empty_message(cluster_status(pools.facts_with_pools(intents=None), previous=before))
+        == AFTER
+    )
+    assert (
+        new_and_empty_message(cluster_status(pools.facts_with_pools(intents={}), previous=before))
+        is None
+    )
 
 
 def test_the_resource_has_the_condition_until_the_record_is_gone():
@@ -81,11 +92,13 @@ def test_the_resource_has_the_condition_until_the_record_is_gone():
         return states.ready_state(BLOCK_POOL, WANTED.children[0], facts)
 
     before = states.build_status(ready(after_the_run()), {}, 1, NOON)
-    assert (before["phase"], told(before)) == ("Ready", AFTER)
+    assert (before["phase"], new_and_empty_message(before)) == ("Ready", AFTER)
     waiting = states.State(phase=states.Phase.PROGRESSING)
-    assert told(states.build_status(waiting, before, 1, NOON)) == AFTER
+    assert new_and_empty_message(states.build_status(waiting, before, 1, NOON)) == AFTER
     assert (
-        told(states.build_status(ready(pools.facts_with_pools(intents={})), before, 1, NOON))
+        new_and_empty_message(
+            states.build_status(ready(pools.facts_with_pools(intents={})), before, 1, NOON)
+        )
         is None
     )
 

@@ -27,41 +27,41 @@ class Outer(Section):
     amounts: Mapping[str, Quantity] = Field(default_factory=dict)
 
 
-def field(name, opened=()):
+def field_schema(name, opened=()):
     """Return the schema of a field of `Outer`. The objects in `opened` keep unknown fields."""
     return structural.schema(Outer, opened)["properties"][name]
 
 
 def test_a_pattern_must_match_the_whole_text():
-    assert field("word") == {"type": "string", "pattern": "^(a|b)$", "nullable": True}
+    assert field_schema("word") == {"type": "string", "pattern": "^(a|b)$", "nullable": True}
 
 
 def test_null_is_no_value_of_an_enum_because_kubectl_refuses_such_a_crd():
-    assert field("choice") == {"type": "string", "enum": ["x", "y"], "nullable": True}
+    assert field_schema("choice") == {"type": "string", "enum": ["x", "y"], "nullable": True}
 
 
 def test_the_size_of_a_number_is_written_as_its_format():
-    assert field("narrow") == {"type": "integer", "format": "int32", "nullable": True}
-    assert field("wide") == {"type": "integer", "format": "int64", "nullable": True}
-    assert field("large") == {
+    assert field_schema("narrow") == {"type": "integer", "format": "int32", "nullable": True}
+    assert field_schema("wide") == {"type": "integer", "format": "int64", "nullable": True}
+    assert field_schema("large") == {
         "type": "integer",
         "format": "int64",
         "minimum": 0,
         "maximum": 2**32 - 1,
         "nullable": True,
     }
-    assert field("few") == {"type": "integer", "minimum": 1, "maximum": 9, "nullable": True}
+    assert field_schema("few") == {"type": "integer", "minimum": 1, "maximum": 9, "nullable": True}
 
 
 def test_objects_are_written_in_full_and_required_fields_are_not_nullable():
     inner = {"type": "object", "required": ["name"], "properties": {"name": {"type": "string"}}}
 
-    assert field("inner") == {**inner, "nullable": True}
-    assert field("inners") == {"type": "array", "items": inner, "nullable": True}
+    assert field_schema("inner") == {**inner, "nullable": True}
+    assert field_schema("inners") == {"type": "array", "items": inner, "nullable": True}
 
 
 def test_a_quantity_is_a_number_or_a_text():
-    value = field("amounts")["additionalProperties"]
+    value = field_schema("amounts")["additionalProperties"]
 
     assert value["x-kubernetes-int-or-string"] is True
     assert value["anyOf"] == [{"type": "integer"}, {"type": "string"}]
@@ -69,7 +69,7 @@ def test_a_quantity_is_a_number_or_a_text():
 
 
 def test_only_listed_objects_keep_unknown_fields():
-    opened = field("inner", {"inner"})
+    opened = field_schema("inner", {"inner"})
 
     assert opened["x-kubernetes-preserve-unknown-fields"] is True
-    assert "x-kubernetes-preserve-unknown-fields" not in field("inners", {"inner"})["items"]
+    assert "x-kubernetes-preserve-unknown-fields" not in field_schema("inners", {"inner"})["items"]

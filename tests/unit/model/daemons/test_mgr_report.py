@@ -13,13 +13,13 @@ from tests.fakes import facts
 URLS = {"a": "http://192.0.2.1:9283/", "b": "http://192.0.2.2:9283/"}
 
 
-def mgr(active, *standbys):
+def mgr_map(active, *standbys):
     """Return the mgr map with this active mgr ("" for none) and these standbys."""
     services = {"prometheus": URLS[active]} if active else {}
     return Mgr(available=bool(active), active=active, standbys=standbys, services=services)
 
 
-def reported(found, previous, **view):
+def mgr_status_section(found, previous, **view):
     """Return the mgr section of the status, given the mgr map `found` and the previous section."""
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(), cluster=facts.ceph_state(mgr=found, **view)
@@ -34,7 +34,7 @@ def test_a_mgr_that_ceph_still_lists_is_named_if_its_host_is_off():
 
 
 def test_the_urls_follow_the_active_mgr_and_stay_while_there_is_none():
-    first = reported(mgr("a", "b"), {})
+    first = mgr_status_section(mgr_map("a", "b"), {})
     assert first == {
         "active": "a",
         "available": True,
@@ -43,31 +43,31 @@ def test_the_urls_follow_the_active_mgr_and_stay_while_there_is_none():
         "standbys": ["b"],
     }
 
-    second = reported(mgr("b", "a"), first)
+    second = mgr_status_section(mgr_map("b", "a"), first)
     assert (second["active"], second["host"]) == ("b", "store-b")
     assert second["services"] == {"prometheus": URLS["b"]}
     assert second["standbys"] == ["a"]
 
-    third = reported(mgr(""), second)
+    third = mgr_status_section(mgr_map(""), second)
     assert third == {**second, "available": False}
 
-    fourth = reported(mgr("a"), third)
+    fourth = mgr_status_section(mgr_map("a"), third)
     assert (fourth["active"], fourth["available"]) == ("a", True)
     assert "standbys" not in fourth
 
 
 def test_a_single_mgr_is_active_from_the_start():
-    assert reported(mgr("a"), {})["active"] == "a"
+    assert mgr_status_section(mgr_map("a"), {})["active"] == "a"
 
 
 def test_before_the_first_mgr_there_are_no_urls():
-    assert reported(mgr(""), {}) == {}
+    assert mgr_status_section(mgr_map(""), {}) == {}
 
 
 @pytest.mark.parametrize("view", [{"unanswered": ("mgr",)}])
 def test_a_missing_answer_of_ceph_changes_nothing(view):
-    before = reported(mgr("a", "b"), {})
-    assert reported(mgr(""), before, **view) == before
+    before = mgr_status_section(mgr_map("a", "b"), {})
+    assert mgr_status_section(mgr_map(""), before, **view) == before
     assert (
         mgr_report.report(facts.with_changes(facts.healthy_cluster(), cluster=None), before)
         == before

@@ -9,7 +9,7 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import SpecError, parse_files
 
 
-def document(kind, spec, name="a", namespace="ceph"):
+def resource_yaml(kind, spec, name="a", namespace="ceph"):
     """Return the YAML of a Rook resource. `spec` is the inside of a flow mapping."""
     return (
         f"apiVersion: ceph.rook.io/v1\nkind: {kind}\n"
@@ -17,14 +17,16 @@ def document(kind, spec, name="a", namespace="ceph"):
     )
 
 
-def cluster(more=""):
+def cluster_yaml(more=""):
     """Return the YAML of a valid CephCluster, with the spec fields in `more` added."""
-    return document("CephCluster", f"storage: {{useAllNodes: true, useAllDevices: true}}, {more}")
+    return resource_yaml(
+        "CephCluster", f"storage: {{useAllNodes: true, useAllDevices: true}}, {more}"
+    )
 
 
-def store(gateway=""):
+def store_yaml(gateway=""):
     """Return the YAML of a CephObjectStore, with these gateway fields added."""
-    return document("CephObjectStore", f"gateway: {{port: 80, {gateway}}}")
+    return resource_yaml("CephObjectStore", f"gateway: {{port: 80, {gateway}}}")
 
 
 def read(**files):
@@ -33,7 +35,7 @@ def read(**files):
     return parse_files(named, source="all", kinds=CHILDREN)
 
 
-def refusal(**files):
+def only_error(**files):
     """Return the message of the only error for which these files are refused."""
     with pytest.raises(SpecError) as caught:
         read(**files)
@@ -41,15 +43,15 @@ def refusal(**files):
     return str(problem)
 
 
-def warning(**files):
+def only_warning(**files):
     """Return the message of the only warning about these files."""
     (problem,) = read(**files).warnings
     return str(problem)
 
 
-POOL = document("CephBlockPool", "replicated: {size: 3}")
+POOL = resource_yaml("CephBlockPool", "replicated: {size: 3}")
 ALERT = "kind: PrometheusRule\nsummary: The disk of {{ $labels.ceph_daemon }} is gone\n"
-TOPIC = document(
+TOPIC = resource_yaml(
     "CephBucketTopic",
     "objectStoreName: a, objectStoreNamespace: ceph, endpoint: {http: {uri: 'http://a'}}",
     name="uploads.raw",
@@ -69,34 +71,34 @@ TOPIC = document(
             "cephadm, which only `adopt -f` reads; remedy: write it as a CephObjectStore",
         ),
         ("service_type: ingress", "has no counterpart here"),
-        (cluster() + POOL, "a.yaml:5: another object begins here, and the line --- before it"),
-        (f"{ALERT}---\n{cluster('mon: {}, mon: {}')}", "a.yaml:7: has the key 'mon' a second"),
+        (cluster_yaml() + POOL, "a.yaml:5: another object begins here, and the line --- before it"),
+        (f"{ALERT}---\n{cluster_yaml('mon: {}, mon: {}')}", "a.yaml:7: has the key 'mon' a second"),
         (f"{ALERT}other: 1\n\tmore: 2\n", "a.yaml:4: is indented with a tab"),
         ("a: " + "[" * 1000 + "]" * 1000, "is nested more than 64 levels deep"),
     ],
     ids=lambda text: text[:20],
 )
 def test_a_file_alone(text, words):
-    assert words in refusal(a=text)
+    assert words in only_error(a=text)
 
 
 @pytest.mark.parametrize(
     ("text", "words"),
     [
         ("service_type: osd", "remedy: write it as spec.storage"),
-        (document("CephFileSystem", ""), "remedy: did you mean CephFilesystem?"),
+        (resource_yaml("CephFileSystem", ""), "remedy: did you mean CephFilesystem?"),
         (POOL.replace("kind:", "Kind:"), "kind: is required"),
         (POOL.replace("ceph.rook.io/", ""), "write apiVersion: ceph.rook.io/v1"),
         (POOL.replace("ceph.rook", "rook"), "write apiVersion: ceph.rook.io/v1"),
         ("resources: []\npatches: [{path: disks.yaml}]", "changes objects (patches)"),
         ("resources: []\nnamespace: other", "changes objects (namespace)"),
         ("kind: List\nitems: [pool.yaml]", "b.yaml:2: is not a Kubernetes object"),
-        (cluster(), "is one of 2 CephClusters: ceph/a (a.yaml:1), ceph/a (line 1)"),
+        (cluster_yaml(), "is one of 2 CephClusters: ceph/a (a.yaml:1), ceph/a (line 1)"),
         (TOPIC, 'or set rgw_relaxed_topic_names: "true"'),
     ],
 )
 def test_what_is_refused_beside_a_cluster(text, words):
-    message = refusal(a=cluster(), b=text)
+    message = only_error(a=cluster_yaml(), b=text)
 
     assert message.startswith("b.yaml:")
     assert words in message
@@ -109,20 +111,20 @@ def test_what_is_refused_beside_a_cluster(text, words):
         ("resources: [a.yaml]\nnamespace: ceph", "`kustomize build`"),
         (POOL.replace("3", "3, minSize: 1"), 'write parameters: {min_size: "1"} under spec'),
         (POOL.replace("3", "3, sizes: 1"), "remove it, or correct its name"),
-        (store("maxInstances: 9"), "remove it, or correct its name"),
-        (store("type: s3"), "remove it: Rook has dropped this field"),
-        (store("zone: east"), "remove it, or correct its name"),
-        (store("zone: {name: east}"), "zone belongs under spec: correct the indentation"),
+        (store_yaml("maxInstances: 9"), "remove it, or correct its name"),
+        (store_yaml("type: s3"), "remove it: Rook has dropped this field"),
+        (store_yaml("zone: east"), "remove it, or correct its name"),
+        (store_yaml("zone: {name: east}"), "zone belongs under spec: correct the indentation"),
         ("kind: ConfigMap\n---\n" * 100, "are ignored: ConfigMap (line 1, and 99 more)"),
     ],
     ids=lambda text: text[-20:],
 )
 def test_what_gets_a_warning(text, end):
-    assert warning(a=cluster(), b=text).endswith(end)
+    assert only_warning(a=cluster_yaml(), b=text).endswith(end)
 
 
 def test_an_object_in_two_files_names_both():
-    assert refusal(a=cluster(), b=POOL, c=POOL) == (
+    assert only_error(a=cluster_yaml(), b=POOL, c=POOL) == (
         'c.yaml:3: metadata.name: "a": names a second CephBlockPool; '
         "remedy: keep one, or rename one; the first is at b.yaml:1"
     )
@@ -130,46 +132,48 @@ def test_an_object_in_two_files_names_both():
 
 def test_a_user_may_be_in_another_namespace_and_must_name_that_of_its_cluster():
     right, wrong = (
-        document("CephObjectStoreUser", f"store: a, clusterNamespace: {namespace}", namespace="app")
+        resource_yaml(
+            "CephObjectStoreUser", f"store: a, clusterNamespace: {namespace}", namespace="app"
+        )
         for namespace in ("ceph", "rook")
     )
 
-    assert warning(a=cluster(), b=right, c=wrong).startswith(
+    assert only_warning(a=cluster_yaml(), b=right, c=wrong).startswith(
         "c.yaml:4: spec: leads to the namespace rook, which has no CephCluster"
     )
 
 
 def test_a_topic_may_have_dots_if_its_gateways_allow_them():
     on, off = (f"{{rgw relaxed topic names: '{value}'}}" for value in ("true", "false"))
-    relaxed = cluster(f"cephConfig: {{global: {on}}}")
+    relaxed = cluster_yaml(f"cephConfig: {{global: {on}}}")
 
-    assert len(read(a=cluster(), b=store(f"rgwConfig: {on}"), c=TOPIC).children) == 2
-    assert len(read(a=relaxed, b=store(), c=TOPIC).children) == 2
-    assert "is refused by Ceph" in refusal(a=relaxed, b=store(f"rgwConfig: {off}"), c=TOPIC)
+    assert len(read(a=cluster_yaml(), b=store_yaml(f"rgwConfig: {on}"), c=TOPIC).children) == 2
+    assert len(read(a=relaxed, b=store_yaml(), c=TOPIC).children) == 2
+    assert "is refused by Ceph" in only_error(a=relaxed, b=store_yaml(f"rgwConfig: {off}"), c=TOPIC)
 
 
 @pytest.mark.parametrize("between", ["", "\n"])
 def test_json_objects_in_a_row_with_free_text(between):
     name = "Zoë\u00a0O\u2019Neil \U0001f469\u200d\U0001f4bb \\ud83d\\udc69"
-    user = yaml.safe_load(document("CephObjectStoreUser", "store: a"))
+    user = yaml.safe_load(resource_yaml("CephObjectStoreUser", "store: a"))
     user["spec"]["displayName"] = name
     text = between.join(
-        json.dumps(resource, indent="\t") for resource in (yaml.safe_load(cluster()), user)
+        json.dumps(resource, indent="\t") for resource in (yaml.safe_load(cluster_yaml()), user)
     )
 
     assert read(a=text).children[0].spec.display_name == name
 
 
 def test_json_objects_keep_their_lines():
-    objects = (cluster(), POOL.replace("3", "x"))
+    objects = (cluster_yaml(), POOL.replace("3", "x"))
     text = "\n\n".join(json.dumps(yaml.safe_load(resource)) for resource in objects)
 
-    assert refusal(a=text).startswith("a.yaml:3: spec.replicated.size")
+    assert only_error(a=text).startswith("a.yaml:3: spec.replicated.size")
 
 
 def test_lists_may_be_nested_and_give_their_kind_to_their_items():
     item = {key: yaml.safe_load(POOL)[key] for key in ("metadata", "spec")}
     pools = {"apiVersion": "ceph.rook.io/v1", "kind": "CephBlockPoolList", "items": [item]}
-    (pool,) = read(a=cluster(), b=json.dumps({"kind": "list", "items": [pools]})).children
+    (pool,) = read(a=cluster_yaml(), b=json.dumps({"kind": "list", "items": [pools]})).children
 
     assert (pool.key.kind, pool.source) == ("CephBlockPool", "b.yaml")

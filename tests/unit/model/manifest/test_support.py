@@ -13,16 +13,16 @@ from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 
 
-def unsupported(raw):
+def unsupported_paths(raw):
     """Return the paths of the fields in this spec that have no effect on hosts."""
     spec = CephClusterSpec.model_validate(raw)
     return [path_text(path) for path in support.unsupported_fields(spec)]
 
 
 def test_rooks_defaults_cause_no_warning():
-    assert unsupported({}) == []
+    assert unsupported_paths({}) == []
     assert (
-        unsupported(
+        unsupported_paths(
             {
                 "dashboard": {"enabled": False, "port": 0, "urlPrefix": ""},
                 "healthCheck": {
@@ -82,11 +82,14 @@ def test_rooks_defaults_cause_no_warning():
     ],
 )
 def test_a_field_without_an_effect_is_named(raw, paths):
-    assert unsupported(raw) == paths
+    assert unsupported_paths(raw) == paths
 
 
 def test_values_that_are_always_true_on_bare_hosts_cause_no_warning():
-    assert unsupported({"network": {"provider": "host"}, "dataDirHostPath": "/var/lib/rook"}) == []
+    assert (
+        unsupported_paths({"network": {"provider": "host"}, "dataDirHostPath": "/var/lib/rook"})
+        == []
+    )
 
 
 def test_fields_in_list_entries_are_named_once():

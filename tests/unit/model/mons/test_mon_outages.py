@@ -15,21 +15,24 @@ from tests.fakes import facts
 NOW = datetime(2030, 1, 2, 12, 0, 0, tzinfo=UTC)
 
 
-def ago(seconds):
+def seconds_ago(seconds):
     return NOW - timedelta(seconds=seconds)
 
 
-def text(seconds):
-    """Return the timestamp of `seconds` before `NOW`, as the status writes it."""
-    return ago(seconds).strftime("%Y-%m-%dT%H:%M:%SZ")
+def timestamp_ago(seconds):
+    """Return the timestamp of `outage_seconds` before `NOW`, as the status writes it."""
+    return seconds_ago(seconds).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def noted(since, looked, name="c"):
+def outage_note(since, looked, name="c"):
     """Return a note: the mon left the quorum `since` seconds ago, last checked `looked` ago."""
-    return {"outOfQuorum": [{"name": name, "since": text(since)}], "lastChecked": text(looked)}
+    return {
+        "outOfQuorum": [{"name": name, "since": timestamp_ago(since)}],
+        "lastChecked": timestamp_ago(looked),
+    }
 
 
-def seconds(age, notes=None, quorum=("a", "b")):
+def outage_seconds(age, notes=None, quorum=("a", "b")):
     """Return the seconds that each absent mon is out, if the quorum is `age` seconds old."""
     status = {} if age is None else {"quorum_age": age}
     view = facts.ceph_state(quorum_names=quorum, status=status)
@@ -50,41 +53,41 @@ def seconds(age, notes=None, quorum=("a", "b")):
         (float("inf"), {}, 0),
         (float("nan"), {}, 0),
         # The outage was stored earlier, and the quorum has not changed since then.
-        (7200, noted(9000, 3600), 9000),
+        (7200, outage_note(9000, 3600), 9000),
         # The quorum changed between two checks that were hours apart. Mon c may have been back in
         # that time.
-        (1800, noted(9000, 3600), 1800),
+        (1800, outage_note(9000, 3600), 1800),
         # The quorum changed between two checks that were seconds apart, as it does in the
         # orchestrator's own failover.
-        (5, noted(9000, 30), 9000),
+        (5, outage_note(9000, 30), 9000),
         # An outage was stored for mon b, but not for mon c.
-        (5, noted(9000, 30, name="b"), 5),
-        (40, noted(20, 30), 40),
+        (5, outage_note(9000, 30, name="b"), 5),
+        (40, outage_note(20, 30), 40),
     ],
 )
 def test_the_longer_of_cephs_answer_and_the_note_counts(age, notes, expected):
-    assert seconds(age, notes) == {"c": expected}
+    assert outage_seconds(age, notes) == {"c": expected}
 
 
 def test_a_mon_that_came_back_is_removed_from_the_note():
-    assert seconds(5, noted(9000, 30), quorum=("a", "b", "c")) == {}
+    assert outage_seconds(5, outage_note(9000, 30), quorum=("a", "b", "c")) == {}
 
 
 @pytest.mark.parametrize(
     "odd",
     [
-        {"outOfQuorum": "c", "lastChecked": text(5)},
-        {"outOfQuorum": ["c", {"name": "c"}], "lastChecked": text(5)},
-        {"outOfQuorum": [{"name": "c", "since": "yesterday"}], "lastChecked": text(5)},
-        {"outOfQuorum": [{"name": "c", "since": text(9000)}], "lastChecked": None},
+        {"outOfQuorum": "c", "lastChecked": timestamp_ago(5)},
+        {"outOfQuorum": ["c", {"name": "c"}], "lastChecked": timestamp_ago(5)},
+        {"outOfQuorum": [{"name": "c", "since": "yesterday"}], "lastChecked": timestamp_ago(5)},
+        {"outOfQuorum": [{"name": "c", "since": timestamp_ago(9000)}], "lastChecked": None},
     ],
 )
 def test_an_unreadable_note_is_ignored(odd):
-    assert seconds(7, odd) == {"c": 7}
+    assert outage_seconds(7, odd) == {"c": 7}
 
 
 def test_without_a_quorum_nothing_is_measured():
-    assert mon_outages.measure_outages(None, noted(9000, 5), NOW) == {}
+    assert mon_outages.measure_outages(None, outage_note(9000, 5), NOW) == {}
 
 
 def test_a_note_can_be_read_back():

@@ -13,12 +13,12 @@ from tests.fakes import facts
 NETWORKS = {"addressRanges": {"public": ["192.0.2.0/24", "198.51.100.0/24"]}}
 
 
-def settings(found):
+def setting_tuples(found):
     """Return (section, name, value) for each of the settings `found`."""
     return [(setting.section, setting.name, setting.value) for setting in found]
 
 
-def planned(ceph_config, *present, **view):
+def config_steps(ceph_config, *present, **view):
     """Return the steps for this `cephConfig`, if the mons have the settings `present`."""
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(), cluster=facts.ceph_state(config=present, **view)
@@ -35,7 +35,7 @@ def test_the_manifest_sets_networks_and_ceph_config_and_ceph_config_wins():
         },
     )
 
-    assert settings(config.settings_from_spec(spec)) == [
+    assert setting_tuples(config.settings_from_spec(spec)) == [
         ("global", "public_network", "10.0.0.0/8"),
         ("osd", "osd_memory_target", "4G"),
     ]
@@ -46,7 +46,7 @@ def test_a_new_cluster_gets_rooks_defaults_where_the_manifest_says_nothing():
         network=NETWORKS, cephConfig={"global": {"mon_allow_pool_size_one": "false"}}
     )
 
-    assert settings(config.for_new_cluster(spec)) == [
+    assert setting_tuples(config.for_new_cluster(spec)) == [
         ("global", "auth_allow_insecure_global_id_reclaim", "false"),
         ("global", "mon_allow_pool_delete", "true"),
         ("global", "mon_allow_pool_size_one", "false"),
@@ -55,7 +55,7 @@ def test_a_new_cluster_gets_rooks_defaults_where_the_manifest_says_nothing():
 
 
 def test_an_existing_cluster_does_not_get_rooks_defaults():
-    assert planned({}) == []
+    assert config_steps({}) == []
 
 
 def test_all_differences_are_set_in_one_step_that_shows_both_values():
@@ -71,9 +71,9 @@ def test_all_differences_are_set_in_one_step_that_shows_both_values():
         "mgr": {"mgr/balancer/mode": "upmap"},
     }
 
-    (step,) = planned(wanted, *present)
+    (step,) = config_steps(wanted, *present)
 
-    assert settings(step.settings) == [
+    assert setting_tuples(step.settings) == [
         ("mgr", "mgr/balancer/mode", "upmap"),
         ("mon", "mon_data_avail_warn", "5"),
     ]
@@ -87,7 +87,7 @@ def test_all_differences_are_set_in_one_step_that_shows_both_values():
 def test_a_secret_is_compared_by_its_digest_and_never_shown():
     old = Setting(section="client", name="rgw_keystone_admin_password", value=f"sha256:{'0' * 64}")
 
-    (step,) = planned({"client": {"rgw_keystone_admin_password": "hunter2"}}, old)
+    (step,) = config_steps({"client": {"rgw_keystone_admin_password": "hunter2"}}, old)
 
     assert step.changes[0].reason == "(secret) instead of (secret)"
     assert step.settings[0].value == "hunter2"
@@ -106,8 +106,8 @@ def test_the_balancer_stays_off_while_a_gentle_move_has_borrowed_it():
     off = Setting(section="mgr", name="mgr/balancer/active", value="false")
     move = {"move/current": {"options": {"mgr/mgr/balancer/active": "true"}}}
 
-    assert planned(wanted, off, owned=Owned(settings=wanted)) != []
-    assert planned(wanted, off, owned=Owned(settings=wanted), intents=move) == []
+    assert config_steps(wanted, off, owned=Owned(settings=wanted)) != []
+    assert config_steps(wanted, off, owned=Owned(settings=wanted), intents=move) == []
 
 
 @pytest.mark.parametrize(
@@ -122,7 +122,7 @@ def test_the_balancer_stays_off_while_a_gentle_move_has_borrowed_it():
     ],
 )
 def test_the_backups_of_a_mon_go_into_its_data_folder(options, expected):
-    options_to_set = settings(
+    options_to_set = setting_tuples(
         config.settings_from_spec(facts.make_spec(cephConfig={"global": options}))
     )
     assert [setting for setting in options_to_set if setting[1] == "mon_backup_path"] == expected

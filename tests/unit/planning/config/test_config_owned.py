@@ -21,11 +21,11 @@ SECRETS = {"dns": {"password": digest("hunter2")}}
 FROM_SECRET = {"client": {"rgw_dns": {"name": "dns", "key": "password"}}}
 
 
-def setting(section, name, value, mask=""):
+def make_setting(section, name, value, mask=""):
     return Setting(section=section, name=name, value=value, mask=mask)
 
 
-def seen(*present, owned=None, secrets=None, **view):
+def facts_with_settings(*present, owned=None, secrets=None, **view):
     """Return the facts of a healthy cluster whose mons have the settings `present`."""
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(),
@@ -38,7 +38,7 @@ def seen(*present, owned=None, secrets=None, **view):
     return facts.with_changes(cluster_facts, with_secrets, cluster=cluster_facts.cluster)
 
 
-def lines(found, **spec):
+def change_lines(found, **spec):
     """Return "ACTION SUBJECT: REASON" for each option change, given the facts `found`."""
     steps = config.steps(facts.planner_context(found, **spec))
     return [
@@ -48,14 +48,15 @@ def lines(found, **spec):
     ]
 
 
-def ours(**names):
+def owned_options_record(**names):
     """Return the record that says that the orchestrator has set these options of `osd`."""
     return Owned(settings={"osd": names})
 
 
 def test_an_option_of_ours_that_left_the_manifest_is_unset():
-    cluster_facts = seen(
-        setting("osd", "osd_max_backfills", "3"), owned=ours(osd_max_backfills="3")
+    cluster_facts = facts_with_settings(
+        make_setting("osd", "osd_max_backfills", "3"),
+        owned=owned_options_record(osd_max_backfills="3"),
     )
 
     (step,) = config.steps(facts.planner_context(cluster_facts))
@@ -63,14 +64,14 @@ def test_an_option_of_ours_that_left_the_manifest_is_unset():
     assert [(option.section, option.name) for option in step.removed] == [
         ("osd", "osd_max_backfills")
     ]
-    assert lines(cluster_facts) == [
+    assert change_lines(cluster_facts) == [
         "unset config osd/osd_max_backfills: it is 3, and the manifest no longer sets it"
     ]
 
 
 def test_an_option_that_had_another_value_before_gets_it_back():
     owned = Owned(settings={"osd": {"x": "7000"}}, replaced={"osd": {"x": "8443"}})
-    cluster_facts = seen(setting("osd", "x", "7000"), owned=owned)
+    cluster_facts = facts_with_settings(make_setting("osd", "x", "7000"), owned=owned)
 
     (step,) = config.steps(facts.planner_context(cluster_facts))
 
@@ -78,17 +79,18 @@ def test_an_option_that_had_another_value_before_gets_it_back():
     assert [(option.name, option.value, option.owned) for option in step.settings] == [
         ("x", "8443", False)
     ]
-    assert lines(cluster_facts) == [
+    assert change_lines(cluster_facts) == [
         "set config osd/x: 8443 again instead of 7000: the manifest no longer sets it"
     ]
 
 
 def test_our_option_is_recognised_in_cephs_own_form():
-    cluster_facts = seen(
-        setting("osd", "osd_memory_target", "4294967296"), owned=ours(osd_memory_target="4Gi")
+    cluster_facts = facts_with_settings(
+        make_setting("osd", "osd_memory_target", "4294967296"),
+        owned=owned_options_record(osd_memory_target="4Gi"),
     )
 
-    assert [line.split(":")[0] for line in lines(cluster_facts)] == [
+    assert [line.split(":")[0] for line in change_lines(cluster_facts)] == [
         "unset config osd/osd_memory_target"
     ]
 
@@ -96,37 +98,40 @@ def test_our_option_is_recognised_in_cephs_own_form():
 @pytest.mark.parametrize(
     ("present", "words"),
     [
-        ([setting("osd", "x", "9")], "somebody else has set it to 9, and it stays so"),
-        ([setting("osd", "x", "")], "somebody else has set it to empty, and it stays so"),
+        ([make_setting("osd", "x", "9")], "somebody else has set it to 9, and it stays so"),
+        ([make_setting("osd", "x", "")], "somebody else has set it to empty, and it stays so"),
         ([], "it is not set"),
     ],
 )
 def test_a_value_that_somebody_has_changed_stays_and_is_no_longer_ours(present, words):
-    cluster_facts = seen(*present, owned=ours(x="3"))
+    cluster_facts = facts_with_settings(*present, owned=owned_options_record(x="3"))
 
     (step,) = config.steps(facts.planner_context(cluster_facts))
 
     assert step.removed == ()
     assert [(option.section, option.name) for option in step.released] == [("osd", "x")]
-    assert lines(cluster_facts) == [
+    assert change_lines(cluster_facts) == [
         f"release config osd/x: {words}; the orchestrator no longer manages it"
     ]
 
 
 def test_options_of_others_stay():
-    assert lines(seen(setting("osd", "osd_max_backfills", "3"))) == []
+    assert change_lines(facts_with_settings(make_setting("osd", "osd_max_backfills", "3"))) == []
 
 
 def test_a_mask_and_another_order_of_its_parts_are_the_same_option():
-    cluster_facts = seen(
-        setting("osd", "osd_max_backfills", "2", mask="rack:r1/class:ssd"),
+    cluster_facts = facts_with_settings(
+        make_setting("osd", "osd_max_backfills", "2", mask="rack:r1/class:ssd"),
         owned=Owned(settings={"osd/rack:r1/class:ssd": {"osd_max_backfills": "2"}}),
     )
 
     assert (
-        lines(cluster_facts, cephConfig={"osd/class:ssd/rack:r1": {"osd max-backfills": "2"}}) == []
+        change_lines(
+            cluster_facts, cephConfig={"osd/class:ssd/rack:r1": {"osd max-backfills": "2"}}
+        )
+        == []
     )
-    assert lines(cluster_facts) == [
+    assert change_lines(cluster_facts) == [
         (
             "unset config osd/rack:r1/class:ssd/osd_max_backfills: it is 2, "
             "and the manifest no longer sets it"
@@ -135,7 +140,7 @@ def test_a_mask_and_another_order_of_its_parts_are_the_same_option():
 
 
 def test_the_plan_names_a_secret_option_and_hides_its_value():
-    cluster_facts = seen(secrets=SECRETS)
+    cluster_facts = facts_with_settings(secrets=SECRETS)
 
     (step,) = config.steps(facts.planner_context(cluster_facts, cephConfigFromSecret=FROM_SECRET))
 
@@ -158,16 +163,18 @@ def test_the_plan_names_a_secret_option_and_hides_its_value():
 def test_secrets_are_compared_by_digests(value, given, stored, same):
     kept = OwnedSecret(given=digest(given), stored=digest(stored)) if given else None
     owned = Owned(secrets={"client": {"rgw_dns": kept}}) if kept else Owned()
-    cluster_facts = seen(setting("client", "rgw_dns", digest(value)), owned=owned, secrets=SECRETS)
+    cluster_facts = facts_with_settings(
+        make_setting("client", "rgw_dns", digest(value)), owned=owned, secrets=SECRETS
+    )
 
-    assert (lines(cluster_facts, cephConfigFromSecret=FROM_SECRET) == []) is same
+    assert (change_lines(cluster_facts, cephConfigFromSecret=FROM_SECRET) == []) is same
 
 
 def test_a_missing_secret_is_named_and_the_old_value_stays():
     owned = Owned(secrets={"client": {"rgw_dns": OwnedSecret(given="sha256:1", stored="sha256:1")}})
-    cluster_facts = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
+    cluster_facts = facts_with_settings(make_setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
-    assert lines(cluster_facts, cephConfigFromSecret=FROM_SECRET) == []
+    assert change_lines(cluster_facts, cephConfigFromSecret=FROM_SECRET) == []
     plan = plan_for(
         facts.make_spec(mgr={"count": 2}, cephConfigFromSecret=FROM_SECRET), cluster_facts
     )
@@ -179,7 +186,7 @@ def test_a_missing_secret_is_named_and_the_old_value_stays():
 def test_a_missing_optional_secret_is_ignored():
     source = {"client": {"rgw_dns": {"name": "dns", "key": "password", "optional": True}}}
     owned = Owned(secrets={"client": {"rgw_dns": OwnedSecret(given="sha256:1", stored="sha256:1")}})
-    cluster_facts = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
+    cluster_facts = facts_with_settings(make_setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
     assert (
         list(
@@ -189,13 +196,13 @@ def test_a_missing_optional_secret_is_ignored():
         )
         == []
     )
-    assert [line.split(":")[0] for line in lines(cluster_facts, cephConfigFromSecret=source)] == [
-        "unset config client/rgw_dns"
-    ]
+    assert [
+        line.split(":")[0] for line in change_lines(cluster_facts, cephConfigFromSecret=source)
+    ] == ["unset config client/rgw_dns"]
 
 
 def test_ceph_config_wins_over_a_secret_as_in_rook():
-    cluster_facts = seen(secrets=SECRETS)
+    cluster_facts = facts_with_settings(secrets=SECRETS)
     spec = {"cephConfig": {"client": {"rgw_dns": "x"}}, "cephConfigFromSecret": FROM_SECRET}
 
     (step,) = config.steps(facts.planner_context(cluster_facts, **spec))
@@ -225,7 +232,7 @@ def test_only_the_running_module_with_changed_options_is_restarted():
     modules = MgrModules(enabled=("prometheus", "dashboard"))
     spec = {"monitoring": {"port": 9999}}
 
-    (step,) = config.steps(facts.planner_context(seen(mgr_modules=modules), **spec))
+    (step,) = config.steps(facts.planner_context(facts_with_settings(mgr_modules=modules), **spec))
 
     assert step.restarts == ("prometheus",)
     assert [change.subject for change in step.changes] == [
@@ -233,6 +240,6 @@ def test_only_the_running_module_with_changed_options_is_restarted():
         "mgr module prometheus",
     ]
     (step_without_mgr,) = config.steps(
-        facts.planner_context(seen(mgr=Mgr(), mgr_modules=modules), **spec)
+        facts.planner_context(facts_with_settings(mgr=Mgr(), mgr_modules=modules), **spec)
     )
     assert step_without_mgr.restarts == ()

@@ -17,7 +17,7 @@ REASON = (
 WORDS = (SUBJECT, REASON)
 
 
-def seen(version, mons="", config=(), disks=("sdx",)):
+def facts_with_version(version, mons="", config=(), disks=("sdx",)):
     """Return facts with Ceph `version` installed and blank `disks`. The mons may run another."""
     cluster_facts = facts.healthy_cluster()
     hosts = {
@@ -33,7 +33,7 @@ def seen(version, mons="", config=(), disks=("sdx",)):
     return replace(cluster_facts, hosts=hosts, cluster=cluster)
 
 
-def changes(found, **spec):
+def option_changes(found, **spec):
     """Return (subject, reason) for each planned change of an option, given the facts `found`."""
     steps = plan_for(facts.make_spec(**spec), found).steps
     return [
@@ -49,19 +49,19 @@ def changes(found, **spec):
     [("18.2.7", []), ("19.2.0", [WORDS]), ("19.2.3", [WORDS]), ("19.2.4", []), ("20.2.4", [])],
 )
 def test_the_option_is_off_before_a_faulty_release_creates_an_osd(version, expected):
-    assert changes(seen(version)) == expected
+    assert option_changes(facts_with_version(version)) == expected
 
 
 def test_nothing_is_set_if_no_osd_is_created_or_the_mons_do_not_know_the_option():
-    assert changes(seen("19.2.3", disks=())) == []
-    assert changes(seen("19.2.3", mons="18.2.7")) == []
+    assert option_changes(facts_with_version("19.2.3", disks=())) == []
+    assert option_changes(facts_with_version("19.2.3", mons="18.2.7")) == []
 
 
 def test_a_value_that_somebody_has_set_is_kept():
     name = "bluestore_elastic_shared_blobs"
     admin_setting = Setting(section="global", name=name, value="true")
-    assert changes(seen("19.2.3", config=(admin_setting,))) == []
-    assert changes(seen("19.2.3"), cephConfig={"osd": {name: "true"}}) == [
+    assert option_changes(facts_with_version("19.2.3", config=(admin_setting,))) == []
+    assert option_changes(facts_with_version("19.2.3"), cephConfig={"osd": {name: "true"}}) == [
         (SUBJECT, "true instead of nothing")
     ]
 

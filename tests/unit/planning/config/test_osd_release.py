@@ -17,7 +17,7 @@ TENTACLE = "ceph version 20.2.4 (0123abcd) tentacle (stable)"
 NEWER = "ceph version 20.2.5 (4567abcd) tentacle (stable)"
 
 
-def view(osds=(TENTACLE,), mons=(TENTACLE,), required="squid", **values):
+def ceph_state_with_versions(osds=(TENTACLE,), mons=(TENTACLE,), required="squid", **values):
     """Return Ceph's state with these versions of OSDs and mons, and this required release."""
     versions = {"osd": dict.fromkeys(osds, 1), "mon": dict.fromkeys(mons, 1)}
     return facts.ceph_state(versions=versions, required_osd_release=required, **values)
@@ -26,18 +26,18 @@ def view(osds=(TENTACLE,), mons=(TENTACLE,), required="squid", **values):
 @pytest.mark.parametrize(
     ("cluster", "expected"),
     [
-        (view(), "tentacle"),
-        (view(osds=(TENTACLE, NEWER)), "tentacle"),
-        (view(osds=(SQUID, TENTACLE)), ""),
-        (view(mons=(SQUID, TENTACLE)), ""),
-        (view(required="tentacle"), ""),
-        (view(required="umbrella"), ""),
-        (view(required=""), ""),
-        (view(osds=()), ""),
-        (view(osds=("ceph version Development (no_version)",)), ""),
-        (replace(view(), versions={}), ""),
-        (replace(view(), versions={"osd": "odd", "mon": None}), ""),
-        (replace(view(), unanswered=("osds",)), ""),
+        (ceph_state_with_versions(), "tentacle"),
+        (ceph_state_with_versions(osds=(TENTACLE, NEWER)), "tentacle"),
+        (ceph_state_with_versions(osds=(SQUID, TENTACLE)), ""),
+        (ceph_state_with_versions(mons=(SQUID, TENTACLE)), ""),
+        (ceph_state_with_versions(required="tentacle"), ""),
+        (ceph_state_with_versions(required="umbrella"), ""),
+        (ceph_state_with_versions(required=""), ""),
+        (ceph_state_with_versions(osds=()), ""),
+        (ceph_state_with_versions(osds=("ceph version Development (no_version)",)), ""),
+        (replace(ceph_state_with_versions(), versions={}), ""),
+        (replace(ceph_state_with_versions(), versions={"osd": "odd", "mon": None}), ""),
+        (replace(ceph_state_with_versions(), unanswered=("osds",)), ""),
         (None, ""),
     ],
 )
@@ -52,12 +52,16 @@ def test_the_new_release_is_required_once_all_daemons_run_it(cluster, expected):
 def test_nothing_is_required_while_an_osd_with_data_is_down(up, in_, expected):
     first, *others = facts.ceph_state().osds
     osds = (replace(first, up=up, in_=in_), *others)
-    assert osd_release.release_to_require(replace(view(), osds=osds)) == expected
+    assert (
+        osd_release.release_to_require(replace(ceph_state_with_versions(), osds=osds)) == expected
+    )
 
 
 def test_the_change_is_listed_once_and_nothing_follows():
     spec = facts.make_spec(mgr={"count": 2})
-    plan = plan_for(spec, facts.with_changes(facts.healthy_cluster(), cluster=view()))
+    plan = plan_for(
+        spec, facts.with_changes(facts.healthy_cluster(), cluster=ceph_state_with_versions())
+    )
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
     assert step.osd_release == "tentacle"
@@ -67,6 +71,6 @@ def test_the_change_is_listed_once_and_nothing_follows():
         "releases can no longer start"
     )
     facts_afterwards = facts.with_changes(
-        facts.healthy_cluster(), cluster=view(required="tentacle")
+        facts.healthy_cluster(), cluster=ceph_state_with_versions(required="tentacle")
     )
     assert plan_for(spec, facts_afterwards).converged

@@ -23,37 +23,46 @@ HOOK = {"crush_location_hook": "/usr/local/bin/place"}
 SHORT = "root=default host=ceph-1"
 
 
-def wanted(osds, *, conf=None, config=(), name=FULL, **said):
+def wanted_crush_location(osds, *, conf=None, config=(), name=FULL, **said):
     """Return the desired `crush_location` of a host, or "" if ceph.conf stays as it is."""
     host = crush.host_with_osds(name, osds, conf=conf, **said)
     cluster_facts = crush.facts_with_crush_map(host, places={name: osds}, config=config)
     return crush_line.desired_location(facts.make_spec(), Buckets(facts=cluster_facts), host)
 
 
-def line(text):
+def sections_with_location(text):
     """Return the sections of a ceph.conf with this `crush_location` in [osd]."""
     return {"osd": {"crush_location": text}}
 
 
 def test_osds_stay_in_the_bucket_that_ceph_has_named():
-    assert wanted({0: "ceph-1"}) == "", "Ceph puts them there by itself"
-    assert wanted({0: "hall-7"}) == "root=default host=hall-7"
-    assert wanted({0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test")) == SHORT
+    assert wanted_crush_location({0: "ceph-1"}) == "", "Ceph puts them there by itself"
+    assert wanted_crush_location({0: "hall-7"}) == "root=default host=hall-7"
+    assert (
+        wanted_crush_location(
+            {0: "ceph-1"}, conf=sections_with_location("root=default host=ceph-1-example-test")
+        )
+        == SHORT
+    )
 
 
 def test_our_own_cluster_with_whole_names_is_not_changed():
     own = "root=default host=ceph-1-example-test"
 
-    assert wanted({0: "ceph-1-example-test"}, conf=line(own)) == own
+    assert (
+        wanted_crush_location({0: "ceph-1-example-test"}, conf=sections_with_location(own)) == own
+    )
 
 
 def test_a_line_that_somebody_has_written_is_not_changed():
-    assert wanted({0: "ceph-1"}, conf=line(OWN)) == OWN
-    assert wanted({}, conf=line(OWN)) == OWN, "before the first OSD, too"
+    assert wanted_crush_location({0: "ceph-1"}, conf=sections_with_location(OWN)) == OWN
+    assert wanted_crush_location({}, conf=sections_with_location(OWN)) == OWN, (
+        "before the first OSD, too"
+    )
 
 
 def test_a_line_copied_from_another_host_is_ignored():
-    assert wanted({}, conf=line("root=default host=ceph-2")) == (
+    assert wanted_crush_location({}, conf=sections_with_location("root=default host=ceph-2")) == (
         "root=default host=ceph-1-example-test"
     )
 
@@ -68,7 +77,7 @@ def test_a_line_copied_from_another_host_is_ignored():
     ids=["hook", "own-place", "no-update"],
 )
 def test_places_set_in_the_mons_are_respected(option):
-    assert wanted({0: "hall-7"}, config=(option,)) == ""
+    assert wanted_crush_location({0: "hall-7"}, config=(option,)) == ""
 
 
 @pytest.mark.parametrize(
@@ -77,7 +86,7 @@ def test_places_set_in_the_mons_are_respected(option):
     ids=["osd", "global", "one-osd"],
 )
 def test_places_set_elsewhere_in_the_file_are_respected(sections):
-    assert wanted({0: "hall-7"}, conf=sections) == ""
+    assert wanted_crush_location({0: "hall-7"}, conf=sections) == ""
 
 
 @pytest.mark.parametrize(
@@ -89,18 +98,21 @@ def test_places_set_elsewhere_in_the_file_are_respected(sections):
     ],
 )
 def test_options_of_other_daemons_or_about_other_things_do_not_count(option):
-    assert wanted({0: "hall-7"}, config=(option,)) == "root=default host=hall-7"
+    assert wanted_crush_location({0: "hall-7"}, config=(option,)) == "root=default host=hall-7"
 
 
 def test_no_line_is_written_if_the_osds_of_a_host_are_in_several_places():
-    assert wanted({0: "ceph-1-hdd", 1: "ceph-1-ssd"}) == ""
-    assert wanted({0: "ceph-1", 1: ""}) == "", "up, and in no host of the map"
+    assert wanted_crush_location({0: "ceph-1-hdd", 1: "ceph-1-ssd"}) == ""
+    assert wanted_crush_location({0: "ceph-1", 1: ""}) == "", "up, and in no host of the map"
 
 
 def test_a_pod_is_always_told_its_place():
     option = Setting(section="osd", name="crush_location_hook", value="x")
 
-    assert wanted({0: "x"}, config=(option,), pods=True) == "root=default host=ceph-1-example-test"
+    assert (
+        wanted_crush_location({0: "x"}, config=(option,), pods=True)
+        == "root=default host=ceph-1-example-test"
+    )
 
 
 def test_no_line_is_written_while_ceph_does_not_answer():
@@ -125,7 +137,7 @@ def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
         ]
 
 
-def leaving(places, **conf):
+def moving_osd_notices(places, **conf):
     """Return the notices about OSDs that move at their start. `conf` has ceph.conf's sections."""
     host = crush.host_with_osds("ceph-1", places, conf=conf)
     cluster_facts = crush.facts_with_crush_map(
@@ -145,8 +157,8 @@ def test_osds_that_will_move_at_their_start_are_named():
         "ceph.conf keeps an OSD where it is"
     )
 
-    assert leaving(places) == [("OsdMovesAtStart", text)]
-    assert leaving(places, osd={"crush_location": SHORT}) == [("OsdMovesAtStart", text)]
+    assert moving_osd_notices(places) == [("OsdMovesAtStart", text)]
+    assert moving_osd_notices(places, osd={"crush_location": SHORT}) == [("OsdMovesAtStart", text)]
 
 
 def test_the_data_of_a_disk_moves_with_it_to_another_host():
@@ -174,15 +186,15 @@ def test_the_data_of_a_disk_moves_with_it_to_another_host():
 def test_osds_that_keep_their_place_are_not_mentioned():
     places, own = {0: "ceph-1", 1: "ssd-1"}, {"crush_location": "root=default host=ssd-1"}
 
-    assert leaving({0: "ceph-1"}) == []
-    assert leaving(places, osd=HOOK) == []
-    assert leaving(places, **{"osd.1": own}) == []
-    assert leaving(places, osd={"osd_crush_update_on_start": "false"}) == []
+    assert moving_osd_notices({0: "ceph-1"}) == []
+    assert moving_osd_notices(places, osd=HOOK) == []
+    assert moving_osd_notices(places, **{"osd.1": own}) == []
+    assert moving_osd_notices(places, osd={"osd_crush_update_on_start": "false"}) == []
 
 
 def test_a_taken_over_host_with_a_full_name_keeps_its_place():
     host = crush.host_with_osds(
-        FULL, {0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test")
+        FULL, {0: "ceph-1"}, conf=sections_with_location("root=default host=ceph-1-example-test")
     )
     cluster_facts = crush.facts_with_crush_map(host, places={FULL: {0: "ceph-1"}})
 

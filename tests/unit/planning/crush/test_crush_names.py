@@ -93,7 +93,7 @@ def test_a_node_keeps_its_own_bucket_beside_those_of_osds_on_claims():
     assert (buckets.of(node), buckets.shared) == ("node-1-example-test", {})
 
 
-def shared(*hosts, places=None):
+def shared_bucket_messages(*hosts, places=None):
     """Return a message for each host whose next OSD would land in another host's bucket."""
     return Buckets(facts=crush.facts_with_crush_map(*hosts, places=places or {})).shared
 
@@ -103,24 +103,24 @@ def test_if_two_names_become_one_the_later_host_is_refused():
         "its OSDs would be in store-a of the CRUSH map, and that is the host store.a; "
         "give one of the two another name in the inventory"
     )
-    assert shared(facts.host("store.a"), facts.host("store-a")) == {"store-a": why}
-    assert list(shared(facts.host("store-a"), facts.host("STORE-A"))) == ["STORE-A"]
-    assert shared(facts.host("a.dc1"), facts.host("a.dc2")) == {}
+    assert shared_bucket_messages(facts.host("store.a"), facts.host("store-a")) == {"store-a": why}
+    assert list(shared_bucket_messages(facts.host("store-a"), facts.host("STORE-A"))) == ["STORE-A"]
+    assert shared_bucket_messages(facts.host("a.dc1"), facts.host("a.dc2")) == {}
 
 
 def test_a_host_in_the_map_keeps_its_name_even_if_it_comes_later():
     there = crush.host_with_osds("store-a", {0: "store-a"})
 
-    assert list(shared(facts.host("store.a"), there, places={"store-a": {0: "store-a"}})) == [
-        "store.a"
-    ]
+    assert list(
+        shared_bucket_messages(facts.host("store.a"), there, places={"store-a": {0: "store-a"}})
+    ) == ["store.a"]
 
 
 def test_two_hosts_in_one_bucket_are_told_how_to_separate():
     places = {"a.dc1": {0: "a"}, "a.dc2": {1: "a"}}
     hosts = [crush.host_with_osds(name, osds) for name, osds in places.items()]
 
-    assert shared(*hosts, places=places) == {
+    assert shared_bucket_messages(*hosts, places=places) == {
         "a.dc2": "its OSDs are in a of the CRUSH map, and that is the host a.dc1; "
         "`ceph osd crush set osd.N WEIGHT root=default host=a-dc2` gives each another place"
     }

@@ -17,7 +17,7 @@ def host(name, **labels):
     return facts.host(f"store-{name}", labels={keys[key]: value for key, value in labels.items()})
 
 
-def room(*given, **there):
+def make_buckets(*given, **there):
     """Return `Buckets` for these hosts. `a={"rack": "r9"}` puts store-a into the CRUSH map."""
     known = {f"store-{name}": {"root": "default", **place} for name, place in there.items()}
     cluster_facts = facts.with_changes(
@@ -29,7 +29,7 @@ def room(*given, **there):
 def test_a_new_host_is_placed_by_its_labels_in_rooks_order_and_names():
     labelled_host = host("a", zone="eu.1", rack="r1")
 
-    location = topology.location(facts.make_spec(), room(labelled_host), labelled_host)
+    location = topology.location(facts.make_spec(), make_buckets(labelled_host), labelled_host)
 
     assert location == "root=default host=store-a rack=r1 zone=eu-1"
 
@@ -45,7 +45,7 @@ def test_every_level_of_rook_is_known_widest_first():
 
 def test_a_known_host_keeps_its_place_and_the_command_to_move_it_is_named():
     labelled_host = host("a", zone="x", rack="r1")
-    buckets = room(labelled_host, a={"rack": "r9"})
+    buckets = make_buckets(labelled_host, a={"rack": "r9"})
 
     assert (
         topology.location(facts.make_spec(), buckets, labelled_host)
@@ -63,39 +63,44 @@ def test_a_known_host_keeps_its_place_and_the_command_to_move_it_is_named():
 
 def test_a_host_that_agrees_with_its_labels_or_has_none_needs_no_notice():
     hosts = (host("a", rack="r1"), host("b"))
-    buckets = room(*hosts, a={"rack": "r1"}, b={"rack": "r7"})
+    buckets = make_buckets(*hosts, a={"rack": "r1"}, b={"rack": "r7"})
 
     assert list(topology.notices(facts.make_spec(), buckets)) == []
 
 
-def conflicts(*given, **there):
-    """Return a message for each host whose labels conflict. The arguments are those of `room`."""
-    return topology.conflicts(facts.make_spec(), room(*given, **there))
+def conflict_messages(*given, **there):
+    """Return a message for each host whose labels conflict.
+
+    The arguments are those of `make_buckets`.
+    """
+    return topology.conflicts(facts.make_spec(), make_buckets(*given, **there))
 
 
 def test_racks_of_the_same_name_in_two_zones_are_refused_on_the_later_host():
     hosts = (host("a", zone="x", rack="r1"), host("b", zone="y", rack="r1"), host("c", zone="y"))
 
-    assert conflicts(*hosts) == {"store-b": "its labels put rack r1 into zone y, and others into x"}
+    assert conflict_messages(*hosts) == {
+        "store-b": "its labels put rack r1 into zone y, and others into x"
+    }
 
 
 def test_a_name_cannot_belong_to_two_levels():
-    assert conflicts(host("a", zone="x"), host("b", rack="x")) == {
+    assert conflict_messages(host("a", zone="x"), host("b", rack="x")) == {
         "store-b": "its labels call a rack x, and that is the name of a zone already"
     }
-    assert conflicts(host("a", rack="default")) == {
+    assert conflict_messages(host("a", rack="default")) == {
         "store-a": "its labels call a rack default, and that is the name of a root already"
     }
-    assert conflicts(host("a", rack="store-a")) == {
+    assert conflict_messages(host("a", rack="store-a")) == {
         "store-a": "its labels call a rack store-a, and that is the name of a host already"
     }
-    assert list(conflicts(host("a", zone="x", rack="x"))) == ["store-a"]
+    assert list(conflict_messages(host("a", zone="x", rack="x"))) == ["store-a"]
 
 
 def test_the_map_wins_over_labels_and_a_host_in_it_is_never_refused():
     hosts = (host("a", zone="x", rack="r1"), host("b", zone="x"))
 
-    assert conflicts(*hosts, b={"rack": "r1", "zone": "y"}) == {
+    assert conflict_messages(*hosts, b={"rack": "r1", "zone": "y"}) == {
         "store-a": "its labels put rack r1 into zone x, and others into y"
     }
 
@@ -115,10 +120,10 @@ def test_a_host_in_conflict_gets_no_osd():
 def test_the_message_names_the_two_levels_that_share_a_name():
     labelled_host = host("a", zone="x", rack="x")
     labels = {**labelled_host.labels, "topology.kubernetes.io/region": "r"}
-    assert conflicts(replace(labelled_host, labels=labels)) == {
+    assert conflict_messages(replace(labelled_host, labels=labels)) == {
         "store-a": "its labels call a zone x, and that is the name of a rack already"
     }
-    assert conflicts(host("a", zone="x"), host("b", zone="x", rack="x")) == {
+    assert conflict_messages(host("a", zone="x"), host("b", zone="x", rack="x")) == {
         "store-b": "its labels call a zone x, and that is the name of a rack already"
     }
 

@@ -62,7 +62,7 @@ def with_mon(*claims, **fields):
     return facts.with_changes(cluster_facts, replace(host, daemons=tuple(daemons)))
 
 
-def told(reasons, code):
+def messages_with_code(reasons, code):
     """Return the messages of the reasons with this code, joined into one text."""
     return " ".join(reason.message for reason in reasons if reason.code == code)
 
@@ -83,7 +83,7 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
         USED_CLAIM, name="db", role="metadata", osd=None, volume="pv-7", deleting=True
     )
 
-    assert told(with_osd(data, database).notices, "ClaimDeleted") == (
+    assert messages_with_code(with_osd(data, database).notices, "ClaimDeleted") == (
         "the PVC db of osd.3 was deleted, and goes when the pod ends. The volume pv-7 needs the "
         "reclaim policy Retain. Then bind it again as docs/osds-on-pvcs.md says, or move its "
         "data away with `orchestrator osd remove 3`"
@@ -91,7 +91,7 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
 
 
 def test_an_osd_whose_pod_cannot_start_is_not_called_running():
-    assert told(with_osd(USED_CLAIM).blocked, "OsdStarting").startswith(
+    assert messages_with_code(with_osd(USED_CLAIM).blocked, "OsdStarting").startswith(
         "these have no running pod yet"
     )
 
@@ -108,24 +108,28 @@ def test_an_osd_on_a_drained_node_waits_for_the_uncordon():
 
 def test_a_mon_whose_pod_cannot_start_is_not_called_active():
     plan = plan_for(SPEC, replace(with_mon(OF_MON, mon_state=""), cluster=None))
-    assert "mon.c on store-c is without a running pod" in told(plan.blocked, "NoQuorum")
+    assert "mon.c on store-c is without a running pod" in messages_with_code(
+        plan.blocked, "NoQuorum"
+    )
 
 
 def test_an_osd_without_its_claim_is_not_called_running():
     blocked = with_osd().blocked
-    assert f"osd.3 cannot start: its PVC {CLAIM_NAME} is gone" in told(blocked, "ClaimLost")
-    assert not told(blocked, "OsdStarting")
+    assert f"osd.3 cannot start: its PVC {CLAIM_NAME} is gone" in messages_with_code(
+        blocked, "ClaimLost"
+    )
+    assert not messages_with_code(blocked, "OsdStarting")
 
 
 @pytest.mark.parametrize("fields", [{}, NO_DEPLOYMENT])
 def test_a_mon_without_its_claim_is_made_anew_only_from_a_quorum(fields):
     plan = plan_for(SPEC, with_mon(**fields))
     assert mon_changes(plan) == ["create mon.c"]
-    assert OF_MON.name in told(plan.notices, "ClaimLost")
+    assert OF_MON.name in messages_with_code(plan.notices, "ClaimLost")
 
     plan = plan_for(SPEC, replace(with_mon(**fields), cluster=None))
     assert mon_changes(plan) == []
-    assert OF_MON.name in told(plan.blocked, "ClaimLost")
+    assert OF_MON.name in messages_with_code(plan.blocked, "ClaimLost")
 
 
 @pytest.mark.parametrize(("deleting", "expected"), [(False, ["update mon.c"]), (True, [])])
@@ -133,7 +137,7 @@ def test_a_mon_whose_claim_is_deleted_does_not_restart(deleting, expected):
     claim = replace(OF_MON, volume="pv", deleting=deleting)
     plan = plan_for(SPEC, with_mon(claim, record="old"))
     assert mon_changes(plan) == expected
-    assert bool(told(plan.notices, "ClaimDeleted")) is deleting
+    assert bool(messages_with_code(plan.notices, "ClaimDeleted")) is deleting
 
 
 @pytest.mark.parametrize(
@@ -143,7 +147,7 @@ def test_a_mons_claim_without_a_volume_is_named_and_follows_its_template(name, e
     claim = replace(OF_MON, storage_class=name, template={"storageClassName": name})
     plan = plan_for(SPEC, with_mon(claim))
     assert mon_changes(plan) == expected
-    assert f"storage class {name}" in told(plan.blocked, "ClaimPreparing")
+    assert f"storage class {name}" in messages_with_code(plan.blocked, "ClaimPreparing")
 
 
 def test_a_deleted_claim_holds_up_the_rotation_of_keys():

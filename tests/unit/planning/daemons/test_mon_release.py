@@ -12,7 +12,7 @@ NAME = "ms_osd_compress_mode"
 COMPRESSED = {"network": {"connections": {"compression": {"enabled": True}}}}
 
 
-def planned(version, found=None, **spec):
+def plan_compression(version, found=None, **spec):
     """Return the plan that enables compression, for the facts `found` with this Ceph version."""
     found = found or facts.healthy_cluster()
     hosts = {name: replace(host, ceph_version=version) for name, host in found.hosts.items()}
@@ -23,7 +23,7 @@ def planned(version, found=None, **spec):
     )
 
 
-def options(plan):
+def planned_options(plan):
     """Return the Ceph options that the plan sets, also in the parts of combined steps."""
     parts = (part for step in plan.steps for part in getattr(step, "parts", (step,)))
     steps = (part for part in parts if hasattr(part, "settings"))
@@ -44,20 +44,24 @@ def options(plan):
     ],
 )
 def test_compression_is_only_set_for_releases_that_have_it(version, value, found):
-    assert options(planned(version, found)).get(NAME) == value
+    assert planned_options(plan_compression(version, found)).get(NAME) == value
 
 
 def test_the_notice_names_the_field():
     (notice,) = (
-        notice for notice in planned("16.2.15").notices if notice.code == "CompressionNotKnown"
+        notice
+        for notice in plan_compression("16.2.15").notices
+        if notice.code == "CompressionNotKnown"
     )
     assert notice.message.startswith("spec.network.connections.compression.enabled: ")
     assert not [
-        notice for notice in planned("17.2.0").notices if notice.code == "CompressionNotKnown"
+        notice
+        for notice in plan_compression("17.2.0").notices
+        if notice.code == "CompressionNotKnown"
     ]
 
 
 def test_an_option_named_in_ceph_config_is_set_in_any_case():
-    plan = planned("16.2.15", cephConfig={"global": {NAME: "force"}})
+    plan = plan_compression("16.2.15", cephConfig={"global": {NAME: "force"}})
     (step,) = (step for step in plan.steps if isinstance(step, ConfigStep))
     assert NAME in {setting.name for setting in step.settings}

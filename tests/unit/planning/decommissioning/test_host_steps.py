@@ -38,7 +38,7 @@ def four_hosts():
     return facts.with_changes(with_store_c(three_host_facts(), boot_id="first"), spare)
 
 
-def after(command, found):
+def after_command(command, found):
     """Return the facts as they are after this host command was given for store-c."""
     return command(found, "store-c").predict_facts(found)
 
@@ -52,12 +52,12 @@ def switched_off(found):
 
 def test_the_mon_of_a_host_in_maintenance_is_not_replaced():
     assert "create mon.d" in planned_changes(switched_off(four_hosts()))
-    cluster_facts = switched_off(after(host_requests.maintenance, four_hosts()))
+    cluster_facts = switched_off(after_command(host_requests.maintenance, four_hosts()))
     assert (planned_changes(cluster_facts), make_plan(cluster_facts).blocked) == ([], ())
 
 
 def test_maintenance_ends_after_a_reboot_once_the_daemons_are_back():
-    cluster_facts = after(host_requests.maintenance, four_hosts())
+    cluster_facts = after_command(host_requests.maintenance, four_hosts())
     stopped = facts.with_daemon_fields(
         with_osd2(cluster_facts, up=False), "store-c", DaemonType.OSD, active=""
     )
@@ -78,14 +78,14 @@ def test_the_last_mgr_may_not_stop():
 
 @pytest.mark.parametrize("found", [four_hosts(), replace(switched_off(four_hosts()), outages={})])
 def test_a_drain_moves_the_mon_and_empties_the_osds(found):
-    found = after(host_requests.drain, found)
+    found = after_command(host_requests.drain, found)
     assert {"create mon.d", "set osd.2 out"} <= set(planned_changes(found))
     assert "mon.c, osd.2" in messages_by_code(found)["HostDraining"]
     assert "HostUnreachable" not in messages_by_code(found)
 
 
 def test_a_repeated_drain_does_not_announce_a_mon_that_has_left():
-    cluster_facts = after(host_requests.drain, four_hosts())
+    cluster_facts = after_command(host_requests.drain, four_hosts())
     assert "mon.c" in str(host_requests.drain(cluster_facts, "store-c").lines)
     cluster_facts = with_ceph_state(cluster_facts, mons=cluster_facts.cluster.mons[:2])
     assert "mon.c" not in str(host_requests.drain(cluster_facts, "store-c").lines)
@@ -98,7 +98,8 @@ def test_a_lost_host_does_not_take_its_group_away():
         cluster_facts, facts.host("store-d", devices=(facts.disk("sdx"),))
     )
     assert not any(
-        decision.wanted for decision in make_plan(after(host_requests.drain, cluster_facts)).devices
+        decision.wanted
+        for decision in make_plan(after_command(host_requests.drain, cluster_facts)).devices
     )
 
 
@@ -124,7 +125,7 @@ def test_an_active_mds_leaves_last_and_only_with_a_standby(standby_host, listed,
         )
     assert [
         change
-        for change in planned_changes(after(host_requests.drain, cluster_facts))
+        for change in planned_changes(after_command(host_requests.drain, cluster_facts))
         if "mds" in change
     ] == removed
 
@@ -135,12 +136,14 @@ def test_a_return_takes_back_only_what_the_drain_has_asked_for():
         (with_osd2_request("replace", four_hosts()), "keep"),
         (with_osd2_request("remove", four_hosts()), "remove"),
     ):
-        cluster_facts = after(host_requests.return_to_service, after(host_requests.drain, before))
+        cluster_facts = after_command(
+            host_requests.return_to_service, after_command(host_requests.drain, before)
+        )
         assert cluster_facts.cluster.intents[OSD2_REQUEST_KEY]["goal"] == goal
 
 
 def test_a_later_zap_wipes_the_disks_of_a_drained_host():
-    cluster_facts = with_osd2_purged(after(host_requests.drain, four_hosts()))
+    cluster_facts = with_osd2_purged(after_command(host_requests.drain, four_hosts()))
     cluster_facts = host_requests.drain(cluster_facts, "store-c", zap=True).predict_facts(
         cluster_facts
     )
@@ -148,7 +151,7 @@ def test_a_later_zap_wipes_the_disks_of_a_drained_host():
 
 
 def test_a_disk_that_died_in_the_reboot_does_not_keep_noout():
-    cluster_facts = with_osd2(after(host_requests.maintenance, four_hosts()), up=False)
+    cluster_facts = with_osd2(after_command(host_requests.maintenance, four_hosts()), up=False)
     assert planned_changes(with_store_c(cluster_facts, boot_id="second", devices=())) == [
         "release host store-c"
     ]
@@ -162,7 +165,7 @@ def test_other_osds_do_not_restart_while_a_host_may_stop():
         cluster_facts, ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),)
     )
     assert planned_changes(cluster_facts) == ["update osd.0"]
-    assert planned_changes(after(host_requests.maintenance, cluster_facts)) == []
+    assert planned_changes(after_command(host_requests.maintenance, cluster_facts)) == []
 
 
 def with_daemon(kind, **values):
@@ -220,7 +223,7 @@ def test_an_mds_that_does_not_serve_is_no_standby(not_serving, leaves):
         cluster_facts, replace(host, daemons=(*host.daemons, standby))
     )
     assert (
-        "remove mds.f-a" in planned_changes(after(host_requests.drain, cluster_facts))
+        "remove mds.f-a" in planned_changes(after_command(host_requests.drain, cluster_facts))
     ) is leaves
 
 

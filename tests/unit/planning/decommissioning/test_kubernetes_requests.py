@@ -26,7 +26,7 @@ from tests.fakes.retirement import (
 )
 
 
-def nodes():
+def node_facts():
     """Return the facts of the cluster with Kubernetes nodes as its hosts."""
     cluster_facts = three_host_facts()
     return facts.with_changes(
@@ -34,30 +34,34 @@ def nodes():
     )
 
 
-def annotated(found, **values):
+def with_replacement_annotations(found, **values):
     """Return the facts with Rook's replacement annotations on osd.2 set to `values`."""
     return facts.with_daemon_fields(found, "store-c", DaemonType.OSD, **values)
 
 
-def stored(found, **spec):
+def after_request_stored(found, **spec):
     """Return the facts after the plan's first step has stored its request in the mons."""
     (order,) = make_plan(found, **spec).first.roles["retirement"]["retirement_orders"]
     return with_ceph_state(found, intents={order["key"]: order["request"]})
 
 
-def replacing():
+def with_replacement_request():
     """Return the facts after the annotation has led to a stored request to replace osd.2."""
-    return stored(annotated(nodes(), replace_request="yes-really-replace-osd-2"))
+    return after_request_stored(
+        with_replacement_annotations(node_facts(), replace_request="yes-really-replace-osd-2")
+    )
 
 
 def test_the_annotation_leads_through_rooks_stages():
-    assert planned_changes(replacing()) == ["set osd.2 out", "set osd.2 in-progress"]
-    cluster_facts = with_osd2_out(annotated(replacing(), replace_stage="in-progress"))
+    assert planned_changes(with_replacement_request()) == ["set osd.2 out", "set osd.2 in-progress"]
+    cluster_facts = with_osd2_out(
+        with_replacement_annotations(with_replacement_request(), replace_stage="in-progress")
+    )
     stop = {"retirement_deployments": [{"id": "2", "stage": "stopped"}]}
     assert make_plan(cluster_facts).first.hosts == {"store-c": stop}
     cluster_facts = with_osd2(cluster_facts, up=False, uuid=DESTROYED)
     assert planned_changes(cluster_facts) == ["set osd.2 ready-for-swap"]
-    cluster_facts = annotated(cluster_facts, replace_stage="ready-for-swap")
+    cluster_facts = with_replacement_annotations(cluster_facts, replace_stage="ready-for-swap")
     assert (planned_changes(cluster_facts), make_plan(cluster_facts).blocked) == ([], ())
     swapped = with_store_c(cluster_facts, devices=(facts.disk("sdc"),))
     assert planned_changes(swapped) == [
@@ -67,7 +71,9 @@ def test_the_annotation_leads_through_rooks_stages():
 
 
 def test_the_annotation_must_name_the_osd():
-    cluster_facts = annotated(nodes(), replace_request="yes-really-replace-osd-1")
+    cluster_facts = with_replacement_annotations(
+        node_facts(), replace_request="yes-really-replace-osd-1"
+    )
     assert (
         planned_changes(cluster_facts),
         "ReplacementNotConfirmed" in messages_by_code(cluster_facts),
@@ -78,13 +84,15 @@ def test_the_annotation_must_name_the_osd():
 
 
 def test_removing_the_annotation_wins_over_the_destruction():
-    cluster_facts = annotated(with_osd2_out(replacing()), replace_request="")
+    cluster_facts = with_replacement_annotations(
+        with_osd2_out(with_replacement_request()), replace_request=""
+    )
     assert planned_changes(cluster_facts) == ["create request to keep osd.2"]
 
 
 def test_osds_are_removed_only_if_the_node_is_deleted_and_their_data_is_safe():
     """The Node store-c is deleted. Another node reports its OSD as `stranded`."""
-    cluster_facts = with_osd2(nodes(), up=False, in_=False)
+    cluster_facts = with_osd2(node_facts(), up=False, in_=False)
     first, second, lost = cluster_facts.hosts.values()
     first = replace(first, stranded=lost.daemons_of(DaemonType.OSD))
     cluster_facts = replace(cluster_facts, hosts=facts.hosts_by_name(first, second))
@@ -105,13 +113,15 @@ def test_osds_are_removed_only_if_the_node_is_deleted_and_their_data_is_safe():
     )
     assert planned_changes(cluster_facts) == []
     removal = {"retirement_units": [{"id": "2", "data": "delete"}]}
-    assert make_plan(with_osd2_out(stored(cluster_facts, **allowed))).first.hosts == {
+    assert make_plan(with_osd2_out(after_request_stored(cluster_facts, **allowed))).first.hosts == {
         "store-a": removal
     }
 
 
 def test_the_annotation_waits_for_room_and_for_a_node_that_may_get_the_new_osd():
-    cluster_facts = annotated(nodes(), replace_request="yes-really-replace-osd-2")
+    cluster_facts = with_replacement_annotations(
+        node_facts(), replace_request="yes-really-replace-osd-2"
+    )
     full = with_ceph_state(
         cluster_facts, forecast=Forecast(harms={OSD2_REQUEST_KEY: "osd.1 would be 95% full"})
     )

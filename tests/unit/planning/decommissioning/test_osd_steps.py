@@ -34,7 +34,7 @@ from tests.fakes.retirement import (
 )
 
 
-def orders(found):
+def first_step_tasks(found):
     """Return the tasks that the plan's first step gives to the role `retirement`."""
     return make_plan(found).first.roles["retirement"]["retirement_orders"]
 
@@ -42,7 +42,9 @@ def orders(found):
 @pytest.mark.parametrize(("goal", "more"), [("remove", {"weight": 0}), ("replace", {})])
 def test_it_goes_out_first(goal, more):
     assert planned_changes(with_osd2_request(goal)) == ["set osd.2 out"]
-    assert orders(with_osd2_request(goal)) == [{"key": OSD2_REQUEST_KEY, "action": "out", **more}]
+    assert first_step_tasks(with_osd2_request(goal)) == [
+        {"key": OSD2_REQUEST_KEY, "action": "out", **more}
+    ]
 
 
 def test_it_waits_with_an_estimate():
@@ -87,7 +89,7 @@ def test_a_failing_disk_is_not_started_while_it_drains():
     )
 
 
-def stopped(found):
+def with_osd2_stopped(found):
     """Return the facts with osd.2 down and its daemon stopped."""
     return facts.with_daemon_fields(
         with_osd2(found, up=False), "store-c", DaemonType.OSD, active="inactive"
@@ -95,17 +97,19 @@ def stopped(found):
 
 
 def test_an_osd_that_stops_while_it_drains_is_started_until_it_is_empty():
-    assert planned_changes(stopped(with_osd2_out(with_osd2_request("remove"), "not yet"))) == [
-        "start osd.2"
+    assert planned_changes(
+        with_osd2_stopped(with_osd2_out(with_osd2_request("remove"), "not yet"))
+    ) == ["start osd.2"]
+    assert planned_changes(with_osd2_stopped(with_osd2_out(with_osd2_request("remove")))) == [
+        "destroy osd.2"
     ]
-    assert planned_changes(stopped(with_osd2_out(with_osd2_request("remove")))) == ["destroy osd.2"]
-    assert planned_changes(stopped(with_osd2_out(with_osd2_request("drain")))) == []
+    assert planned_changes(with_osd2_stopped(with_osd2_out(with_osd2_request("drain")))) == []
 
 
 @pytest.mark.parametrize(
     "found",
     [
-        with_osd2_request("remove", stopped(three_host_facts())),
+        with_osd2_request("remove", with_osd2_stopped(three_host_facts())),
         with_osd2_request("remove", force=True),
     ],
 )
@@ -121,7 +125,9 @@ def test_an_osd_that_was_given_up_is_started_only_for_unavailable_data(found, st
     """Given up here means that its removal was forced, or requested when it was down already."""
     status = {"pgmap": {"pgs_by_state": [{"state_name": state, "count": 1}]}}
     assert (
-        planned_changes(with_ceph_state(stopped(with_osd2_out(found, "not yet")), status=status))
+        planned_changes(
+            with_ceph_state(with_osd2_stopped(with_osd2_out(found, "not yet")), status=status)
+        )
         == expected
     )
 
@@ -185,7 +191,9 @@ def test_a_later_osd_with_the_same_id_is_left_alone():
 def test_a_cancelled_removal_restores_the_weight():
     cluster_facts = with_osd2_out(with_osd2_request("remove"))
     cluster_facts = osd_requests.cancel(cluster_facts, [2]).predict_facts(cluster_facts)
-    assert orders(cluster_facts) == [{"key": OSD2_REQUEST_KEY, "action": "restore", "weight": 0.01}]
+    assert first_step_tasks(cluster_facts) == [
+        {"key": OSD2_REQUEST_KEY, "action": "restore", "weight": 0.01}
+    ]
 
 
 def test_the_unit_of_a_dead_disk_goes_only_after_the_purge():
@@ -213,4 +221,4 @@ def test_a_disk_that_was_away_is_noted_before_its_wipe():
         with_request_fields(with_osd2_request("remove", zap=True), disks={})
     )
     assert planned_changes(cluster_facts) == ["set disk of old osd.2"]
-    assert orders(cluster_facts)[0]["request"]["disks"] == {"/dev/disk/by-id/wwn-sdb": ""}
+    assert first_step_tasks(cluster_facts)[0]["request"]["disks"] == {"/dev/disk/by-id/wwn-sdb": ""}

@@ -1,8 +1,8 @@
 """Test that the room for a drain is looked for where CRUSH can put the data.
 
 `too_few_domains_message(ceph, {0})` says why a pool would lack failure domains without osd.0, or is
-empty. In `cluster`, upper-case hosts are in another CRUSH root. Hosts a to c are in one zone, and d
-to f in another.
+empty. In `make_ceph_state`, upper-case hosts are in another CRUSH root. Hosts a to c are in one
+zone, and d to f in another.
 """
 
 from dataclasses import replace
@@ -32,7 +32,7 @@ HYBRID = CrushRule(
 )
 
 
-def cluster(*groups, rules=(PLAIN,), size=3):
+def make_ceph_state(*groups, rules=(PLAIN,), size=3):
     """Return Ceph's state. The group ("aab", "ssd") is two SSD OSDs on host a and one on b."""
     disks = dict(enumerate((host, kind) for hosts, kind in groups for host in hosts))
     return facts.ceph_state(
@@ -56,10 +56,10 @@ def cluster(*groups, rules=(PLAIN,), size=3):
 @pytest.mark.parametrize(
     ("ceph", "found"),
     [
-        (cluster(("abc", "ssd"), ("abcd", "hdd"), rules=(SSD, HDD)), 2),
-        (cluster(("abc", "hdd"), ("ABC", "hdd")), 2),
-        (cluster(("abdef", "hdd"), rules=(STRETCHED,), size=4), 3),
-        (cluster(("a", "ssd"), ("def", "hdd"), rules=(HYBRID,)), 0),
+        (make_ceph_state(("abc", "ssd"), ("abcd", "hdd"), rules=(SSD, HDD)), 2),
+        (make_ceph_state(("abc", "hdd"), ("ABC", "hdd")), 2),
+        (make_ceph_state(("abdef", "hdd"), rules=(STRETCHED,), size=4), 3),
+        (make_ceph_state(("a", "ssd"), ("def", "hdd"), rules=(HYBRID,)), 0),
     ],
 )
 def test_domains_that_the_rule_cannot_reach_do_not_count(ceph, found):
@@ -69,7 +69,7 @@ def test_domains_that_the_rule_cannot_reach_do_not_count(ceph, found):
 
 def test_only_the_pools_of_the_osd_need_domains():
     assert not room.too_few_domains_message(
-        cluster(("abcd", "ssd"), ("a", "hdd"), rules=(SSD, HDD)), {0}
+        make_ceph_state(("abcd", "ssd"), ("a", "hdd"), rules=(SSD, HDD)), {0}
     )
 
 

@@ -50,7 +50,7 @@ def with_database(path, *, kind="lvm", dead=False):
     return with_store_c(three_host_facts(), devices=(facts.disk("sdb"), *others), osds_lvm=(osd,))
 
 
-def notes(found, node="store-c", **config):
+def replacement_notes(found, node="store-c", **config):
     """Return the notes that validating the replacement of osd.2 adds; `config` is for sdb."""
     nodes = [{"name": node, "devices": [{"name": "sdb", "config": config}]}]
     proposal = osd_requests.decommission(found, [2], OsdGoal.REPLACE)
@@ -63,13 +63,21 @@ def notes(found, node="store-c", **config):
 @pytest.mark.parametrize("dead", [False, True])
 def test_an_admins_volume_must_be_named_itself(dead):
     with pytest.raises(RefusedError, match=f"Name {OWN} as metadataDevice"):
-        notes(with_database(OWN, dead=dead), metadataDevice="sdc")
-    assert notes(with_database(OWN, dead=dead), metadataDevice=OWN, encryptedDevice="true") == ""
+        replacement_notes(with_database(OWN, dead=dead), metadataDevice="sdc")
+    assert (
+        replacement_notes(with_database(OWN, dead=dead), metadataDevice=OWN, encryptedDevice="true")
+        == ""
+    )
 
 
 def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
-    assert notes(with_database("/dev/sdc1", kind="part"), metadataDevice="/dev/sdc1") == ""
-    assert notes(with_database(GENERATED), metadataDevice="sdc", databaseSizeMB="10240") == ""
+    assert (
+        replacement_notes(with_database("/dev/sdc1", kind="part"), metadataDevice="/dev/sdc1") == ""
+    )
+    assert (
+        replacement_notes(with_database(GENERATED), metadataDevice="sdc", databaseSizeMB="10240")
+        == ""
+    )
 
 
 @pytest.mark.parametrize(
@@ -83,7 +91,7 @@ def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
 def test_what_no_new_disk_would_mend_is_refused(given, why):
     """The command is refused if no new OSD could be created even after the disk is swapped."""
     with pytest.raises(RefusedError, match=why):
-        notes(with_database(GENERATED), **given)
+        replacement_notes(with_database(GENERATED), **given)
 
 
 def test_a_link_that_the_wipe_deletes_is_not_relied_on():
@@ -95,15 +103,17 @@ def test_a_link_that_the_wipe_deletes_is_not_relied_on():
     osd = replace(host.osds_lvm[0], db_devices=(fast.path,))
     cluster_facts = with_store_c(three_host_facts(), devices=(data, fast, *others), osds_lvm=(osd,))
     with pytest.raises(RefusedError, match=f"Name {lasting} as metadataDevice"):
-        notes(cluster_facts, metadataDevice=link)
+        replacement_notes(cluster_facts, metadataDevice=link)
     (adopted,) = storage.build_storage(cluster_facts, cluster_facts.cluster)["nodes"][2]["devices"]
     assert adopted["config"]["metadataDevice"] == lasting
     assert list(retired_disks.identities([fast])) == ["/dev/sdc"]
 
 
 def test_what_can_end_well_gets_a_note():
-    assert "its database will be on its data device" in notes(with_database(OWN))
-    assert "waits for its metadataDevice sdx" in notes(with_database(OWN), metadataDevice="sdx")
+    assert "its database will be on its data device" in replacement_notes(with_database(OWN))
+    assert "waits for its metadataDevice sdx" in replacement_notes(
+        with_database(OWN), metadataDevice="sdx"
+    )
 
 
 @pytest.mark.parametrize(
@@ -116,7 +126,7 @@ def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(conte
     cluster_facts = with_store_c(
         cluster_facts, devices=(data, fast, replace(database, osd=None, filesystem=content))
     )
-    assert f"/dev/db {told}" in notes(cluster_facts, metadataDevice="/dev/sdc1")
+    assert f"/dev/db {told}" in replacement_notes(cluster_facts, metadataDevice="/dev/sdc1")
     cluster_facts = with_osd2_destroyed(
         osd_requests.decommission(cluster_facts, [2], OsdGoal.REPLACE).predict_facts(cluster_facts)
     )
@@ -129,7 +139,7 @@ def test_a_disk_is_replaced_during_the_maintenance_of_its_host():
     cluster_facts = host_requests.maintenance(three_host_facts(), "store-c").predict_facts(
         three_host_facts()
     )
-    assert notes(cluster_facts) == ""
+    assert replacement_notes(cluster_facts) == ""
 
 
 def test_the_new_osd_keeps_running_although_its_folder_shows_the_old_uuid():
@@ -166,5 +176,5 @@ def test_a_cancelled_drain_is_not_done_while_its_gentle_move_lasts():
 def test_a_release_that_would_give_the_new_osd_another_id_is_refused():
     cluster_facts = with_store_c(three_host_facts(), ceph_version="19.2.0")
     with pytest.raises(RefusedError, match=r"19\.2\.0 gives a new OSD without LVM another id"):
-        notes(cluster_facts)
-    assert notes(cluster_facts, encryptedDevice="true") == ""
+        replacement_notes(cluster_facts)
+    assert replacement_notes(cluster_facts, encryptedDevice="true") == ""

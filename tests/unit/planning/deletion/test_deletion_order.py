@@ -32,7 +32,7 @@ CONFIRMED = {"confirmation": "yes-really-destroy-data"}
 WORDS = {"cleanupPolicy": CONFIRMED}
 
 
-def healthy():
+def healthy_facts():
     """Return a healthy cluster as its hosts report it. The mgrs report no fsid."""
     cluster_facts = facts.healthy_cluster()
     for name in cluster_facts.hosts:
@@ -40,12 +40,12 @@ def healthy():
     return cluster_facts
 
 
-def plan(seen, **spec):
+def plan_deletion(seen, **spec):
     """Return the plan that deletes the cluster with the facts `seen`."""
     return plan_for(facts.make_spec(**spec), seen, deleting=True)
 
 
-def lines(found):
+def changes_by_step(found):
     """Return the changes of the plan `found` as texts, in one list for each step."""
     return [
         [f"{change.action} {change.subject} on {change.host}" for change in step.changes]
@@ -53,7 +53,7 @@ def lines(found):
     ]
 
 
-def stopped(seen):
+def without_daemons(seen):
     """Return the facts after the daemons were removed. ceph.conf still exists."""
     idle = {"active": "inactive", "enabled": False, "record": ""}
     for name in seen.hosts:
@@ -62,17 +62,17 @@ def stopped(seen):
     return replace(seen, cluster=None)
 
 
-def bare(seen):
+def without_daemons_and_conf(seen):
     """Return the facts after both the daemons and the configuration were removed."""
-    hosts = (replace(host, conf=Conf()) for host in stopped(seen).hosts.values())
-    return replace(facts.with_changes(stopped(seen), *hosts), identity=None)
+    hosts = (replace(host, conf=Conf()) for host in without_daemons(seen).hosts.values())
+    return replace(facts.with_changes(without_daemons(seen), *hosts), identity=None)
 
 
 def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
-    planned = plan(healthy())
+    planned = plan_deletion(healthy_facts())
 
     assert [type(step) for step in planned.steps] == [AbsentStep, AbsentStep, CleanupStep]
-    assert lines(planned) == [
+    assert changes_by_step(planned) == [
         [
             "remove mgr.a on store-a",
             "remove mgr.b on store-b",
@@ -88,7 +88,7 @@ def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
 
 
 def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
-    cluster_facts = stopped(facts.healthy_cluster())
+    cluster_facts = without_daemons(facts.healthy_cluster())
     hosts = [
         replace(host, conf=replace(host.conf, ours=ours))
         for host, ours in zip(
@@ -96,7 +96,7 @@ def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
         )
     ]
 
-    (step,) = plan(facts.with_changes(cluster_facts, *hosts)).steps
+    (step,) = plan_deletion(facts.with_changes(cluster_facts, *hosts)).steps
 
     assert [(change.subject, change.reason) for change in step.changes] == [
         ("/etc/ceph/ceph.conf", "the cluster is deleted"),
@@ -109,12 +109,12 @@ def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
 
 def test_the_plan_names_what_others_had_before_of_a_service():
     """A unit that existed before we set up the service stays, and the plan says so."""
-    cluster_facts = stopped(facts.healthy_cluster())
+    cluster_facts = without_daemons(facts.healthy_cluster())
     crash = Service(name="crash", record="r", stays=("ceph-crash.service",))
     rotation = Service(name="logrotate", record="r")
     host = replace(cluster_facts.hosts["store-a"], services=(crash, rotation))
 
-    (step,) = plan(facts.with_changes(cluster_facts, host)).steps
+    (step,) = plan_deletion(facts.with_changes(cluster_facts, host)).steps
 
     assert [(change.subject, change.reason) for change in step.changes[:2]] == [
         (
@@ -134,7 +134,7 @@ def test_daemons_of_others_that_lose_their_cluster_are_named():
         facts.healthy_cluster(), cluster=facts.ceph_state(status=status)
     )
 
-    assert [(reason.code, reason.message) for reason in plan(cluster_facts).notices] == [
+    assert [(reason.code, reason.message) for reason in plan_deletion(cluster_facts).notices] == [
         (
             "OthersStay",
             "mds.store-a, rgw: set up by others; they are not stopped, and lose their cluster",
@@ -143,7 +143,7 @@ def test_daemons_of_others_that_lose_their_cluster_are_named():
 
 
 def test_without_confirmation_no_data_is_deleted_and_ceph_is_told_nothing():
-    planned = plan(healthy())
+    planned = plan_deletion(healthy_facts())
 
     absent = [step for step in planned.steps if isinstance(step, AbsentStep)]
     assert {daemon.data for step in absent for daemon in step.daemons} == {DataPolicy.KEEP}
@@ -154,11 +154,11 @@ def test_without_confirmation_no_data_is_deleted_and_ceph_is_told_nothing():
 
 
 def test_with_confirmation_disks_data_and_keys_are_deleted_last():
-    cluster_facts = healthy()
+    cluster_facts = healthy_facts()
     host = replace(cluster_facts.hosts["store-a"], admin_keyring=True)
     disks = {"method": "complete", "dataSource": "random", "iteration": 3}
 
-    planned = plan(
+    planned = plan_deletion(
         facts.with_changes(cluster_facts, host), cleanupPolicy={**CONFIRMED, "sanitizeDisks": disks}
     )
 
@@ -166,7 +166,7 @@ def test_with_confirmation_disks_data_and_keys_are_deleted_last():
     assert last.destroy == Sanitizing(method="complete", data_source="random", iteration=3)
     assert last.hosts[0].devices == ("/dev/disk/by-id/wwn-sdb",)
     assert [f"{kind}.{name}" for kind, name in last.hosts[0].daemons] == ["mon.a", "osd.0", "mgr.a"]
-    assert lines(planned)[-1][:5] == [
+    assert changes_by_step(planned)[-1][:5] == [
         "destroy osd.0 on /dev/disk/by-id/wwn-sdb on store-a",
         "destroy data of mon.a on store-a",
         "destroy data of osd.0 on store-a",
@@ -180,11 +180,13 @@ def test_with_confirmation_disks_data_and_keys_are_deleted_last():
 
 def test_an_interrupted_deletion_continues():
     half = facts.with_daemon_fields(
-        healthy(), "store-a", DaemonType.OSD, active="inactive", enabled=False, record=""
+        healthy_facts(), "store-a", DaemonType.OSD, active="inactive", enabled=False, record=""
     )
 
-    assert "remove osd.0 on store-a" not in lines(plan(half))[0]
-    assert [type(step) for step in plan(stopped(healthy())).steps] == [CleanupStep]
+    assert "remove osd.0 on store-a" not in changes_by_step(plan_deletion(half))[0]
+    assert [type(step) for step in plan_deletion(without_daemons(healthy_facts())).steps] == [
+        CleanupStep
+    ]
 
 
 @pytest.mark.parametrize(
@@ -194,24 +196,26 @@ def test_an_interrupted_deletion_continues():
 )
 def test_a_daemon_is_removed_only_when_all_its_parts_are(left):
     """A daemon is still planned for removal while its unit or its config hash is left."""
-    cluster_facts = facts.with_daemon_fields(bare(healthy()), "store-a", DaemonType.MON, **left)
+    cluster_facts = facts.with_daemon_fields(
+        without_daemons_and_conf(healthy_facts()), "store-a", DaemonType.MON, **left
+    )
 
-    assert lines(plan(cluster_facts)) == [["remove mon.a on store-a"]]
+    assert changes_by_step(plan_deletion(cluster_facts)) == [["remove mon.a on store-a"]]
 
 
 def test_nothing_is_left_to_do_if_only_data_is_left():
-    assert plan(bare(healthy())).converged
+    assert plan_deletion(without_daemons_and_conf(healthy_facts())).converged
 
 
 def test_the_confirmation_may_come_later():
-    planned = plan(bare(healthy()), **WORDS)
+    planned = plan_deletion(without_daemons_and_conf(healthy_facts()), **WORDS)
 
     assert [type(step) for step in planned.steps] == [CleanupStep]
     assert {host.host for host in planned.steps[0].hosts} == {"store-a", "store-b", "store-c"}
 
 
 def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
-    planned = plan(facts.with_changes(healthy(), facts.unreachable_host("store-c")))
+    planned = plan_deletion(facts.with_changes(healthy_facts(), facts.unreachable_host("store-c")))
 
     assert [(reason.code, reason.host) for reason in planned.blocked] == [
         ("HostUnreachable", "store-c")
@@ -221,32 +225,36 @@ def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
         "when it is reachable, or leaves the inventory"
     )
     assert {change.host for change in planned.changes} == {"store-a", "store-b"}
-    assert not plan(
-        facts.with_changes(bare(healthy()), facts.unreachable_host("store-c"))
+    assert not plan_deletion(
+        facts.with_changes(
+            without_daemons_and_conf(healthy_facts()), facts.unreachable_host("store-c")
+        )
     ).converged
 
 
-def lost(**more):
+def unready_node(**more):
     """Return the facts of a Kubernetes node that is not ready."""
     return replace(facts.unreachable_host("store-c"), pods=True, **more)
 
 
 def test_a_lost_node_only_delays_a_deletion_that_clears_its_disks():
     """A node that is not ready blocks the deletion only if data is to be destroyed."""
-    cluster_facts = facts.with_changes(bare(healthy()), lost())
-    assert plan(cluster_facts).converged
-    assert [reason.host for reason in plan(cluster_facts, **WORDS).blocked] == ["store-c"]
-    going = plan(facts.with_changes(healthy(), lost()))
+    cluster_facts = facts.with_changes(without_daemons_and_conf(healthy_facts()), unready_node())
+    assert plan_deletion(cluster_facts).converged
+    assert [reason.host for reason in plan_deletion(cluster_facts, **WORDS).blocked] == ["store-c"]
+    going = plan_deletion(facts.with_changes(healthy_facts(), unready_node()))
     assert going.blocked == ()
     assert {change.host for change in going.changes} == {"store-a", "store-b"}
 
 
 def test_a_node_where_a_step_failed_delays_every_deletion():
-    cluster_facts = facts.with_changes(bare(healthy()), lost(refusal="HostFailed"))
-    assert [reason.code for reason in plan(cluster_facts).blocked] == ["HostFailed"]
+    cluster_facts = facts.with_changes(
+        without_daemons_and_conf(healthy_facts()), unready_node(refusal="HostFailed")
+    )
+    assert [reason.code for reason in plan_deletion(cluster_facts).blocked] == ["HostFailed"]
 
 
-def other(seen, name="store-b"):
+def with_foreign_cluster(seen, name="store-b"):
     """Return the facts with daemons and disks of another cluster added to the host `name`."""
     host = seen.hosts[name]
     theirs = (
@@ -266,27 +274,32 @@ def other(seen, name="store-b"):
 
 @pytest.mark.parametrize("spec", [{}, WORDS], ids=["kept", "destroyed"])
 def test_what_belongs_to_another_cluster_is_not_in_the_plan(spec):
-    assert plan(other(healthy()), **spec).steps == plan(healthy(), **spec).steps
+    assert (
+        plan_deletion(with_foreign_cluster(healthy_facts()), **spec).steps
+        == plan_deletion(healthy_facts(), **spec).steps
+    )
 
 
 def test_a_mgr_belongs_to_the_cluster_in_its_hosts_ceph_conf():
-    cluster_facts = healthy()
+    cluster_facts = healthy_facts()
     host = replace(cluster_facts.hosts["store-b"], conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
 
-    planned = plan(facts.with_changes(cluster_facts, facts.host("store-d"), host), **WORDS)
+    planned = plan_deletion(facts.with_changes(cluster_facts, facts.host("store-d"), host), **WORDS)
 
     assert "mgr.b" not in " ".join(change.subject for change in planned.changes)
-    assert "remove /etc/ceph/ceph.conf on store-b" not in lines(planned)[-1]
-    assert "destroy data of mon.b on store-b" in lines(planned)[-1]
+    assert "remove /etc/ceph/ceph.conf on store-b" not in changes_by_step(planned)[-1]
+    assert "destroy data of mon.b on store-b" in changes_by_step(planned)[-1]
 
 
 def test_without_a_ceph_conf_a_mgr_beside_another_cluster_is_left_alone():
-    cluster_facts = bare(healthy())
-    subjects = [change.subject for change in plan(cluster_facts, **WORDS).changes]
+    cluster_facts = without_daemons_and_conf(healthy_facts())
+    subjects = [change.subject for change in plan_deletion(cluster_facts, **WORDS).changes]
     stored = StoredIdentity(fsid=facts.OUR_FSID, established=True)
     beside = [
         change.subject
-        for change in plan(replace(other(cluster_facts), identity=stored), **WORDS).changes
+        for change in plan_deletion(
+            replace(with_foreign_cluster(cluster_facts), identity=stored), **WORDS
+        ).changes
     ]
 
     assert "data of mgr.b" in subjects
@@ -295,67 +308,73 @@ def test_without_a_ceph_conf_a_mgr_beside_another_cluster_is_left_alone():
 
 
 def test_services_are_removed_with_the_configuration():
-    cluster_facts = healthy()
+    cluster_facts = healthy_facts()
     service = Service(name="crash", record="r")
     host = replace(cluster_facts.hosts["store-c"], services=(service, Service(name="logrotate")))
 
-    cleanup = plan(facts.with_changes(cluster_facts, host)).steps[-1]
+    cleanup = plan_deletion(facts.with_changes(cluster_facts, host)).steps[-1]
 
     assert [host.services for host in cleanup.hosts] == [(), (), ("crash",)]
     assert "service crash" in [change.subject for change in cleanup.changes]
-    assert not plan(
-        facts.with_changes(bare(cluster_facts), replace(host, daemons=(), conf=Conf()))
+    assert not plan_deletion(
+        facts.with_changes(
+            without_daemons_and_conf(cluster_facts), replace(host, daemons=(), conf=Conf())
+        )
     ).converged
 
 
-def aside(kind, name, fsid=facts.OUR_FSID):
+def kept_data_folder(kind, name, fsid=facts.OUR_FSID):
     """Return the data folder of a removed daemon, which was renamed and kept."""
     return PutAside(type=kind, id=name, fsid=fsid)
 
 
 def test_a_host_that_only_has_data_of_removed_daemons_is_cleared_too():
-    stores = (aside(DaemonType.MON, "d"), aside(DaemonType.OSD, "7"))
-    cluster_facts = facts.with_changes(bare(healthy()), facts.host("store-d", put_aside=stores))
+    stores = (kept_data_folder(DaemonType.MON, "d"), kept_data_folder(DaemonType.OSD, "7"))
+    cluster_facts = facts.with_changes(
+        without_daemons_and_conf(healthy_facts()), facts.host("store-d", put_aside=stores)
+    )
 
-    assert lines(plan(cluster_facts, **WORDS))[-1][-2:] == [
+    assert changes_by_step(plan_deletion(cluster_facts, **WORDS))[-1][-2:] == [
         "destroy data of mon.d that was put aside on store-d",
         "destroy data of osd.7 that was put aside on store-d",
     ]
-    assert plan(cluster_facts).converged
+    assert plan_deletion(cluster_facts).converged
 
 
 @pytest.mark.parametrize("fsid", [facts.FOREIGN_FSID, NO_FSID], ids=["another", "unknown"])
 def test_data_of_removed_daemons_of_another_or_no_cluster_stays(fsid):
-    host = facts.host("store-d", put_aside=(aside(DaemonType.MON, "d", fsid),))
+    host = facts.host("store-d", put_aside=(kept_data_folder(DaemonType.MON, "d", fsid),))
 
-    planned = plan(facts.with_changes(healthy(), host), **WORDS)
+    planned = plan_deletion(facts.with_changes(healthy_facts(), host), **WORDS)
 
     assert "store-d" not in {change.host for change in planned.changes}
 
 
 def test_crash_dumps_are_only_deleted_with_the_data_of_their_host():
-    cluster_facts = healthy()
+    cluster_facts = healthy_facts()
     crashed = replace(cluster_facts.hosts["store-b"], crash_dumps=2)
     client = facts.host("store-d", crash_dumps=5)
     foreign = replace(crashed, conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
 
-    planned = plan(facts.with_changes(cluster_facts, crashed, client), **WORDS)
+    planned = plan_deletion(facts.with_changes(cluster_facts, crashed, client), **WORDS)
 
     dumps = [change for change in planned.changes if "dump" in change.subject]
     assert [(change.action, change.subject, change.host) for change in dumps] == [
         ("destroy", "2 dump(s) of crashes", "store-b")
     ]
-    assert "dump" not in str(plan(facts.with_changes(cluster_facts, crashed)).changes)
-    assert "dump" not in str(plan(facts.with_changes(cluster_facts, foreign), **WORDS).changes)
+    assert "dump" not in str(plan_deletion(facts.with_changes(cluster_facts, crashed)).changes)
+    assert "dump" not in str(
+        plan_deletion(facts.with_changes(cluster_facts, foreign), **WORDS).changes
+    )
 
 
 def test_osds_in_logical_volumes_are_deleted_by_their_uuid():
-    cluster_facts = healthy()
+    cluster_facts = healthy_facts()
     host = cluster_facts.hosts["store-a"]
     label = facts.osd_disk("dm-0", osd_id=0, fsid=facts.OUR_FSID)
     ours = LvmOsd(id=OsdId(0), uuid=facts.osd_uuid(0), fsid=facts.OUR_FSID, path="/dev/vg/lv")
 
-    cleanup = plan(
+    cleanup = plan_deletion(
         facts.with_changes(cluster_facts, replace(host, devices=(label,), osds_lvm=(ours,))),
         **WORDS,
     ).steps[-1]
@@ -365,20 +384,20 @@ def test_osds_in_logical_volumes_are_deleted_by_their_uuid():
 
 
 def test_unreadable_logical_volumes_only_delay_the_deletion_of_data():
-    cluster_facts = healthy()
+    cluster_facts = healthy_facts()
     cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], volumes_error="it gave no answer")
     )
-    (reason,) = plan(cluster_facts, **WORDS).blocked
+    (reason,) = plan_deletion(cluster_facts, **WORDS).blocked
     assert (reason.code, reason.host) == ("VolumesNotListed", "store-a")
     assert reason.message.endswith("on its logical volumes: it gave no answer")
-    assert plan(cluster_facts).blocked == ()
+    assert plan_deletion(cluster_facts).blocked == ()
 
 
 def test_if_hosts_have_two_clusters_and_nothing_decides_both_are_named_and_refused():
-    cluster_facts = replace(other(healthy()), cluster=None, identity=None)
+    cluster_facts = replace(with_foreign_cluster(healthy_facts()), cluster=None, identity=None)
 
-    planned = plan(cluster_facts, **WORDS)
+    planned = plan_deletion(cluster_facts, **WORDS)
 
     assert planned.steps == ()
     assert [reason.code for reason in planned.blocked] == ["FsidMismatch"]
@@ -387,30 +406,30 @@ def test_if_hosts_have_two_clusters_and_nothing_decides_both_are_named_and_refus
 
 
 def test_a_stored_identity_decides_between_two_clusters():
-    cluster_facts = replace(other(healthy()), cluster=None)
+    cluster_facts = replace(with_foreign_cluster(healthy_facts()), cluster=None)
 
-    assert {change.host for change in plan(cluster_facts).changes} == {
+    assert {change.host for change in plan_deletion(cluster_facts).changes} == {
         "store-a",
         "store-b",
         "store-c",
     }
     stored = StoredIdentity(fsid=facts.FOREIGN_FSID, established=True)
-    theirs = plan(replace(cluster_facts, identity=stored))
-    assert lines(theirs) == [["remove osd.7 on store-b"], ["remove mon.x on store-b"]]
+    theirs = plan_deletion(replace(cluster_facts, identity=stored))
+    assert changes_by_step(theirs) == [["remove osd.7 on store-b"], ["remove mon.x on store-b"]]
 
 
 def test_a_stored_identity_that_the_mons_contradict_is_refused():
     stored = StoredIdentity(fsid=facts.FOREIGN_FSID, established=True)
 
-    planned = plan(replace(healthy(), identity=stored))
+    planned = plan_deletion(replace(healthy_facts(), identity=stored))
 
     assert [reason.code for reason in planned.blocked] == ["FsidMismatch"]
     assert planned.steps == ()
 
 
 def test_hosts_without_anything_need_nothing():
-    assert plan(facts.empty_hosts("store-a")).converged
-    assert not plan(
+    assert plan_deletion(facts.empty_hosts("store-a")).converged
+    assert not plan_deletion(
         facts.with_changes(facts.empty_hosts("store-a"), facts.unreachable_host("store-b"))
     ).converged
 
@@ -419,7 +438,9 @@ POOLS = {"df": {"pools": {"rbd": 7, "cephfs": 12}}}
 
 
 def test_a_confirmed_deletion_waits_while_pools_have_data():
-    planned = plan(facts.with_changes(healthy(), cluster=facts.ceph_state(**POOLS)), **WORDS)
+    planned = plan_deletion(
+        facts.with_changes(healthy_facts(), cluster=facts.ceph_state(**POOLS)), **WORDS
+    )
 
     assert planned.steps == ()
     assert [reason.code for reason in planned.blocked] == ["VolumesExist"]
@@ -438,9 +459,9 @@ UNTOLD = {
 
 @pytest.mark.parametrize(("cluster", "why"), UNTOLD.values(), ids=UNTOLD)
 def test_pools_are_not_taken_for_empty_if_ceph_does_not_answer(cluster, why):
-    cluster_facts = replace(healthy(), cluster=cluster)
+    cluster_facts = replace(healthy_facts(), cluster=cluster)
 
-    planned = plan(cluster_facts, **WORDS)
+    planned = plan_deletion(cluster_facts, **WORDS)
 
     assert planned.steps == ()
     assert [(reason.code, reason.transient) for reason in planned.blocked] == [
@@ -451,16 +472,16 @@ def test_pools_are_not_taken_for_empty_if_ceph_does_not_answer(cluster, why):
         "destroyed: bring the mons back, or set spec.cleanupPolicy.allowUninstallWithVolumes"
     )
     allowed = {"cleanupPolicy": {**CONFIRMED, "allowUninstallWithVolumes": True}}
-    assert len(plan(cluster_facts, **allowed).steps) == 3
-    assert len(plan(cluster_facts).steps) == 3
+    assert len(plan_deletion(cluster_facts, **allowed).steps) == 3
+    assert len(plan_deletion(cluster_facts).steps) == 3
 
 
 def test_pools_are_not_asked_about_again_once_the_osds_have_stopped():
-    cluster_facts = stopped(healthy())
+    cluster_facts = without_daemons(healthy_facts())
     mon = facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.MON, enabled=True)
 
-    assert [type(step) for step in plan(cluster_facts, **WORDS).steps] == [CleanupStep]
-    assert [type(step) for step in plan(mon, **WORDS).steps] == [AbsentStep, CleanupStep]
+    assert [type(step) for step in plan_deletion(cluster_facts, **WORDS).steps] == [CleanupStep]
+    assert [type(step) for step in plan_deletion(mon, **WORDS).steps] == [AbsentStep, CleanupStep]
 
 
 def without_quorum(taken=(), *, silent=()):
@@ -469,7 +490,7 @@ def without_quorum(taken=(), *, silent=()):
     The mons on the hosts in `taken` were removed. The hosts in `silent` do not answer.
     """
     idle = {"active": "inactive", "enabled": False, "record": ""}
-    cluster_facts = replace(healthy(), cluster=None)
+    cluster_facts = replace(healthy_facts(), cluster=None)
     for name in taken:
         cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MON, **idle)
     return facts.with_changes(cluster_facts, *(facts.unreachable_host(name) for name in silent))
@@ -487,7 +508,7 @@ def without_quorum(taken=(), *, silent=()):
 )
 def test_the_deletion_waits_for_pools_while_a_quorum_may_come_back(seen, told):
     """`told` is whether the plan is blocked because the content of the pools is unknown."""
-    codes = [reason.code for reason in plan(seen, **WORDS).blocked]
+    codes = [reason.code for reason in plan_deletion(seen, **WORDS).blocked]
 
     assert ("VolumesUnknown" in codes) is told
 
@@ -499,44 +520,44 @@ def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
     cluster_facts = facts.with_changes(cluster_facts, replace(host, daemons=osds))
     alone = replace(cluster_facts, hosts={"store-a": cluster_facts.hosts["store-a"]})
 
-    assert [reason.code for reason in plan(cluster_facts, **WORDS).blocked][:1] == [
+    assert [reason.code for reason in plan_deletion(cluster_facts, **WORDS).blocked][:1] == [
         "VolumesUnknown"
     ]
-    assert [type(step) for step in plan(alone, **WORDS).steps] == [AbsentStep, CleanupStep]
+    assert [type(step) for step in plan_deletion(alone, **WORDS).steps] == [AbsentStep, CleanupStep]
 
 
 @pytest.mark.parametrize(
     "policy", [{}, {**CONFIRMED, "allowUninstallWithVolumes": True}], ids=["kept", "allowed"]
 )
 def test_pools_delay_no_deletion_that_keeps_them_or_may_destroy_them(policy):
-    cluster_facts = facts.with_changes(healthy(), cluster=facts.ceph_state(**POOLS))
+    cluster_facts = facts.with_changes(healthy_facts(), cluster=facts.ceph_state(**POOLS))
 
-    assert len(plan(cluster_facts, cleanupPolicy=policy).steps) == 3
+    assert len(plan_deletion(cluster_facts, cleanupPolicy=policy).steps) == 3
 
 
 def test_the_confirmation_alone_deletes_nothing():
     """The manifest has the confirmation, but the cluster is not being deleted."""
-    planned = plan_for(facts.make_spec(**WORDS), healthy())
+    planned = plan_for(facts.make_spec(**WORDS), healthy_facts())
 
     assert [reason.code for reason in planned.blocked] == ["CleanupConfirmed"]
 
 
 def test_a_confirmed_wipe_without_an_identity_names_what_stays():
-    cluster_facts = bare(healthy())
+    cluster_facts = without_daemons_and_conf(healthy_facts())
     cluster_facts = facts.with_changes(
         cluster_facts, *(replace(host, daemons=()) for host in cluster_facts.hosts.values())
     )
 
-    refused = plan(cluster_facts, **WORDS)
+    refused = plan_deletion(cluster_facts, **WORDS)
 
     assert refused.steps == ()
     (reason,) = refused.blocked
     assert reason.code == "WipeImpossible"
     assert f"Data of cluster {facts.OUR_FSID} is still in /dev/" in reason.message
-    assert plan(cluster_facts).converged
+    assert plan_deletion(cluster_facts).converged
 
     named = replace(cluster_facts.hosts["store-a"], conf=Conf(fsid=facts.OUR_FSID))
-    wiped = plan(facts.with_changes(cluster_facts, named), **WORDS).changes
+    wiped = plan_deletion(facts.with_changes(cluster_facts, named), **WORDS).changes
     assert {change.host for change in wiped if change.subject.startswith("osd.")} == set(
         cluster_facts.hosts
     )

@@ -27,7 +27,7 @@ DISKS = (disk("sdb"), disk("sdc"), NVME)
 TWO = {"metadataDevice": LINK, "osdsPerDevice": "2"}
 
 
-def node(config, *devices):
+def storage_with_node(config, *devices):
     """Return a storage section with one node, store-a, that has this config and these devices."""
     return {"nodes": [{"name": "store-a", "config": config, "devices": list(devices)}]}
 
@@ -50,7 +50,7 @@ def test_the_metadata_device_never_holds_data(name, choice):
 
 
 def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
-    storage = node({"metadataDevice": LINK}, {"name": "sdb"}, {"name": "nvme0n1"})
+    storage = storage_with_node({"metadataDevice": LINK}, {"name": "sdb"}, {"name": "nvme0n1"})
 
     decision_by_disk = {decision.disk.name: decision for decision in decide_disks(storage, *DISKS)}
 
@@ -64,7 +64,10 @@ def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
 def test_the_metadata_device_of_one_disk_never_holds_data_of_another():
     own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1"}}
 
-    assert selected_disk_names(node({}, own, {"name": LINK}, {"name": "sdc"}), *DISKS) == "sdb sdc"
+    assert (
+        selected_disk_names(storage_with_node({}, own, {"name": LINK}, {"name": "sdc"}), *DISKS)
+        == "sdb sdc"
+    )
 
 
 def test_two_ways_to_divide_one_metadata_device_are_refused():
@@ -73,7 +76,7 @@ def test_two_ways_to_divide_one_metadata_device_are_refused():
 
     refused = [
         decision
-        for decision in decide_disks(node(TWO, {"name": "sdb"}, other), *big)
+        for decision in decide_disks(storage_with_node(TWO, {"name": "sdb"}, other), *big)
         if decision.mistaken
     ]
 
@@ -91,7 +94,7 @@ def test_two_sizes_of_databases_on_one_metadata_device_are_refused():
     other = {"name": "sdc", "config": {"databaseSizeMB": "2048"}}
     config = {"metadataDevice": LINK, "databaseSizeMB": "1024"}
 
-    disk_decisions = decide_disks(node(config, {"name": "sdb"}, other), *DISKS)
+    disk_decisions = decide_disks(storage_with_node(config, {"name": "sdb"}, other), *DISKS)
 
     assert "databaseSizeMB 1024 and 2048" in disk_decisions[0].reason
 
@@ -101,7 +104,7 @@ PART = disk("nvme0n1p2", type="part", parent="nvme0n1", partition_table="gpt")
 
 def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
     disk_decisions = decide_disks(
-        node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART
+        storage_with_node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART
     )
 
     assert (disk_decisions[0].code, disk_decisions[0].mistaken) == ("MetadataPartition", True)
@@ -110,7 +113,7 @@ def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
 def test_a_partition_can_be_the_metadata_device_of_one_disk():
     own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1p2"}}
 
-    disk_decisions = decide_disks(node({}, own), *DISKS, PART)
+    disk_decisions = decide_disks(storage_with_node({}, own), *DISKS, PART)
 
     assert disk_decisions[0].wanted.metadata_device == PART.by_id
 
@@ -118,7 +121,7 @@ def test_a_partition_can_be_the_metadata_device_of_one_disk():
 def test_if_the_metadata_device_is_missing_nothing_is_prepared_on_the_host():
     entries = [{"name": "sdb"}, {"name": "sdc", "config": {"metadataDevice": "nvme9n9"}}]
 
-    disk_decisions = decide_disks(node({}, *entries), *DISKS)
+    disk_decisions = decide_disks(storage_with_node({}, *entries), *DISKS)
 
     assert [one.code for one in disk_decisions[:2]] == ["MetadataDeviceMissing"] * 2
     assert (
@@ -208,7 +211,7 @@ def test_a_wal_device_that_cannot_be_used(config, code, words):
 
     (decision,) = (
         decision
-        for decision in decide_disks(node(config, {"name": "sdb"}), *disks)
+        for decision in decide_disks(storage_with_node(config, {"name": "sdb"}), *disks)
         if decision.mistaken
     )
 

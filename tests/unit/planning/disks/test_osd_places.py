@@ -16,12 +16,12 @@ from tests.fakes.plans import plan_for
 SPEC = facts.make_spec(mgr={"count": 2})
 
 
-def part(found, **spec):
+def plan_osds(found, **spec):
     """Return the OSD planner's part of the plan for the facts `found`."""
     return osds.plan_osds(facts.planner_context(found, **spec))
 
 
-def lines(planned):
+def change_lines(planned):
     """Return each planned change as "ACTION SUBJECT on HOST"."""
     return [
         f"{change.action} {change.subject} on {change.host}"
@@ -82,9 +82,9 @@ def moved_disk(*, running=False, up=False, reported="store-a"):
 
 
 def test_an_osd_starts_on_the_new_host_of_its_disk_and_the_old_unit_is_mentioned():
-    planned = part(moved_disk())
+    planned = plan_osds(moved_disk())
 
-    assert lines(planned) == ["activate osd.0 on store-b"]
+    assert change_lines(planned) == ["activate osd.0 on store-b"]
     assert [(reason.code, reason.host) for reason in planned.notices] == [
         ("OsdMoved", "store-a"),
         ("NoDevices", "store-a"),
@@ -96,9 +96,9 @@ def test_an_osd_starts_on_the_new_host_of_its_disk_and_the_old_unit_is_mentioned
 
 
 def test_a_moved_osd_is_not_started_while_it_still_runs_on_the_old_host():
-    planned = part(moved_disk(running=True, up=True))
+    planned = plan_osds(moved_disk(running=True, up=True))
 
-    assert lines(planned) == []
+    assert change_lines(planned) == []
     assert [(reason.code, reason.host) for reason in planned.blocked] == [
         ("OsdMoved", "store-a"),
         ("OsdStillUp", "store-b"),
@@ -109,15 +109,15 @@ def test_a_moved_osd_waits_until_ceph_no_longer_sees_it_elsewhere():
     cluster_facts = moved_disk(up=True, reported="store-a")
     cluster_facts = facts.with_changes(cluster_facts, facts.unreachable_host("store-a"))
 
-    planned = part(cluster_facts)
+    planned = plan_osds(cluster_facts)
 
-    assert lines(planned) == []
+    assert change_lines(planned) == []
     assert [(reason.code, reason.host, reason.transient) for reason in planned.blocked] == [
         ("OsdStillUp", "store-b", True)
     ]
 
 
-def cloned():
+def with_cloned_disk():
     """Return the facts in which store-b has a copy of the disk of osd.0 from store-a."""
     cluster_facts = facts.healthy_cluster()
     host = cluster_facts.hosts["store-b"]
@@ -128,11 +128,11 @@ def cloned():
 
 
 def test_an_osd_that_two_hosts_show_starts_on_neither():
-    cluster_facts = facts.with_daemon_fields(cloned(), "store-a", "osd", active="failed")
+    cluster_facts = facts.with_daemon_fields(with_cloned_disk(), "store-a", "osd", active="failed")
 
-    planned = part(cluster_facts)
+    planned = plan_osds(cluster_facts)
 
-    assert lines(planned) == []
+    assert change_lines(planned) == []
     assert [(reason.code, reason.host) for reason in planned.blocked] == [("DuplicateOsd", None)]
     assert planned.blocked[0].message == (
         f"osd.0, uuid {facts.osd_uuid(0)}, is on /dev/disk/by-id/wwn-sdb on store-a and "
@@ -142,13 +142,13 @@ def test_an_osd_that_two_hosts_show_starts_on_neither():
 
 
 def test_the_step_of_a_host_is_told_which_osds_must_not_run():
-    cluster_facts = cloned()
+    cluster_facts = with_cloned_disk()
     host = cluster_facts.hosts["store-b"]
     orphan = facts.osd_disk("sdo", osd_id=9)
     disks = (*host.devices, orphan, facts.disk("sdn"))
     cluster_facts = facts.with_changes(cluster_facts, replace(host, devices=disks))
 
-    (step,) = part(cluster_facts).steps
+    (step,) = plan_osds(cluster_facts).steps
 
     assert [(host.host, host.ignored) for host in step.hosts] == [
         ("store-b", (facts.osd_uuid(0), facts.osd_uuid(9)))
@@ -162,7 +162,7 @@ def test_a_blocked_osd_is_not_started_by_a_step_for_other_work():
         cluster_facts, replace(host, devices=(*host.devices, facts.disk("sdn")))
     )
 
-    (step,) = part(cluster_facts).steps
+    (step,) = plan_osds(cluster_facts).steps
 
     assert step.hosts[0].ignored == (facts.osd_uuid(0),)
 

@@ -130,7 +130,7 @@ def test_an_impossible_name_is_only_a_mistake_of_its_own_entry():
     assert selected_disk_names(storage, *ODD_DEVICES) == "sdd"
 
 
-def c01(**sdg):
+def disks_with_partitions(**sdg):
     """Return an OSD disk with two false Atari partitions, and a disk with a real partition."""
     parent = replace(osd_disk("sdg", osd_id=1), children=("sdg2", "sdg3"), **sdg)
     scheme = {"type": "part", "udev_partition_scheme": "atari"}
@@ -145,9 +145,12 @@ def c01(**sdg):
 
 @pytest.mark.parametrize("filesystem", ["ceph_bluestore", ""], ids=["a", "b"])
 def test_false_partitions_on_an_osd_are_never_candidates(filesystem):
-    disks = [replace(device, udev_partition_scheme="") for device in c01(filesystem=filesystem)]
+    disks = [
+        replace(device, udev_partition_scheme="")
+        for device in disks_with_partitions(filesystem=filesystem)
+    ]
 
-    for devices in (disks, c01(filesystem=filesystem)):
+    for devices in (disks, disks_with_partitions(filesystem=filesystem)):
         assert reason_codes_by_disk(USE_ALL_DEVICES, *devices) == {
             "sdg": "ExistingOsd",
             "sdg2": "PartOfOsd",
@@ -158,7 +161,7 @@ def test_false_partitions_on_an_osd_are_never_candidates(filesystem):
 
 
 def test_the_partition_of_an_osd_names_its_disk_by_a_permanent_path():
-    parent, part, *_ = c01()
+    parent, part, *_ = disks_with_partitions()
 
     (decision,) = [
         decision

@@ -27,7 +27,7 @@ from tests.fakes.retirement import (
 )
 
 
-def verdicts(found, *disks):
+def decide_on_store_c(found, *disks):
     """Put `disks` into store-c. Return for each the OSD ids it reuses, or why it is not used.
 
     A disk that gets an OSD with a new id gives `()`. The first two decisions, which are left out,
@@ -42,35 +42,38 @@ def test_a_removed_disk_stays_unused_but_another_one_in_its_slot_does_not():
     cluster_facts = with_osd2_purged(
         with_osd2_request("remove", with_store_c(three_host_facts(), devices=(old,)))
     )
-    assert verdicts(cluster_facts, old) == ["RemovedOsd"]
-    assert verdicts(cluster_facts, facts.disk("sdb", serial="old")) == ["RemovedOsd"]
-    assert verdicts(cluster_facts, facts.disk("sdb", serial="new")) == [()]
+    assert decide_on_store_c(cluster_facts, old) == ["RemovedOsd"]
+    assert decide_on_store_c(cluster_facts, facts.disk("sdb", serial="old")) == ["RemovedOsd"]
+    assert decide_on_store_c(cluster_facts, facts.disk("sdb", serial="new")) == [()]
     forgotten = osd_requests.forget(cluster_facts, [2]).predict_facts(cluster_facts)
-    assert verdicts(forgotten, facts.disk("sdb", serial="old")) == [()]
+    assert decide_on_store_c(forgotten, facts.disk("sdb", serial="old")) == [()]
 
 
 def test_the_most_similar_disk_is_reserved_and_then_gets_the_id():
     disks = facts.disk("sdc", size=99 * facts.GIB), facts.disk("sdd")
-    assert verdicts(with_osd2_request("replace"), *disks) == [(), "ReservedForReplacement"]
-    assert verdicts(with_osd2_destroyed(with_osd2_request("replace")), *disks) == [(), (2,)]
+    assert decide_on_store_c(with_osd2_request("replace"), *disks) == [(), "ReservedForReplacement"]
+    assert decide_on_store_c(with_osd2_destroyed(with_osd2_request("replace")), *disks) == [
+        (),
+        (2,),
+    ]
 
 
 def test_an_interrupted_preparation_is_repeated_with_the_id():
     cluster_facts = with_osd2(
         with_osd2_destroyed(with_osd2_request("replace")), uuid=facts.osd_uuid(9)
     )
-    assert verdicts(cluster_facts, facts.disk("sdc")) == [()]
+    assert decide_on_store_c(cluster_facts, facts.disk("sdc")) == [()]
     cluster_facts = with_store_c(
         cluster_facts, unfinished=(Unfinished(by_id="/dev/disk/by-id/wwn-sdc"),)
     )
-    assert verdicts(cluster_facts, facts.disk("sdc", unfinished=True)) == [(2,)]
+    assert decide_on_store_c(cluster_facts, facts.disk("sdc", unfinished=True)) == [(2,)]
 
 
 def test_no_disk_is_used_while_the_requests_are_unknown():
     cluster_facts = with_ceph_state(
         three_host_facts(), intents=None, errors=("intents: not asked",)
     )
-    assert verdicts(cluster_facts, facts.disk("sdc")) == ["RemovalsUnknown"]
+    assert decide_on_store_c(cluster_facts, facts.disk("sdc")) == ["RemovalsUnknown"]
 
 
 def test_a_new_database_gets_the_size_of_the_old_one():

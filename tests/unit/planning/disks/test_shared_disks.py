@@ -22,7 +22,7 @@ LUN = disk("sdb", wwn="0x600a0b80", serial="600A0B80", model="LUN")
 SAME = replace(LUN, name="sdx", path="/dev/sdx")
 
 
-def survey(storage, **devices):
+def decide_shared_disks(storage, **devices):
     """Return the decisions about disks. The keyword `store_a` gives the disks of store-a."""
     hosts = [facts.host(name.replace("_", "-"), devices=disks) for name, disks in devices.items()]
     cluster_facts = Facts(hosts=MappingProxyType({host.name: host for host in hosts}))
@@ -31,17 +31,17 @@ def survey(storage, **devices):
     )
 
 
-def codes(storage, **devices):
+def decision_codes(storage, **devices):
     """Return (host, disk name, decision code) for each disk."""
     return [
         (decision.host, decision.disk.name, decision.code)
-        for decision in survey(storage, **devices).devices
+        for decision in decide_shared_disks(storage, **devices).devices
     ]
 
 
 def test_a_disk_that_two_hosts_would_use_is_used_by_neither():
     own = disk("sdc", wwn="0x5001", serial="S1")
-    disk_decisions = survey(ALL, store_a=(LUN, own), store_b=(SAME,)).devices
+    disk_decisions = decide_shared_disks(ALL, store_a=(LUN, own), store_b=(SAME,)).devices
 
     assert [
         (decision.disk.name, decision.code, decision.wanted is None) for decision in disk_decisions
@@ -60,7 +60,7 @@ def test_a_disk_that_two_hosts_would_use_is_used_by_neither():
 def test_the_host_that_the_manifest_names_uses_the_disk():
     storage = {"useAllNodes": False, "nodes": [{"name": "store-a", "devices": [{"name": "sdb"}]}]}
 
-    assert codes(storage, store_a=(LUN,), store_b=(SAME,)) == [
+    assert decision_codes(storage, store_a=(LUN,), store_b=(SAME,)) == [
         ("store-a", "sdb", "Selected"),
         ("store-b", "sdx", "HostNotSelected"),
     ]
@@ -72,7 +72,7 @@ def test_a_partition_or_multipath_device_counts_as_the_disk_below():
     path = replace(SAME, multipath_member=True, children=("dm-0",), holders=("dm-0",))
     multi = disk("dm-0", type="mpath", parent="sdx", wwn=LUN.wwn)
 
-    assert codes(ALL, store_a=(whole, part), store_b=(path, multi)) == [
+    assert decision_codes(ALL, store_a=(whole, part), store_b=(path, multi)) == [
         ("store-a", "sdb", "HasChildren"),
         ("store-a", "sdb1", "SharedDisk"),
         ("store-b", "sdx", "MultipathMember"),
@@ -89,7 +89,9 @@ def test_a_partition_or_multipath_device_counts_as_the_disk_below():
     ],
 )
 def test_disks_with_any_difference_are_two_disks(other):
-    assert {code for *_, code in codes(ALL, store_a=(LUN,), store_b=(other,))} == {"Selected"}
+    assert {code for *_, code in decision_codes(ALL, store_a=(LUN,), store_b=(other,))} == {
+        "Selected"
+    }
 
 
 @pytest.mark.parametrize(
@@ -103,13 +105,15 @@ def test_disks_with_any_difference_are_two_disks(other):
 def test_a_wwn_that_several_disks_may_share_proves_nothing(wwn):
     first, other = replace(LUN, wwn=wwn), replace(SAME, wwn=wwn)
 
-    assert {code for *_, code in codes(ALL, store_a=(first,), store_b=(other,))} == {"Selected"}
+    assert {code for *_, code in decision_codes(ALL, store_a=(first,), store_b=(other,))} == {
+        "Selected"
+    }
 
 
 def test_an_existing_osd_is_only_judged_by_its_label():
     osd = replace(osd_disk("sdb", osd_id=1), wwn=LUN.wwn, serial=LUN.serial, model=LUN.model)
 
-    assert codes(ALL, store_a=(osd,), store_b=(SAME,)) == [
+    assert decision_codes(ALL, store_a=(osd,), store_b=(SAME,)) == [
         ("store-a", "sdb", "ExistingOsd"),
         ("store-b", "sdx", "Selected"),
     ]

@@ -10,7 +10,7 @@ from orchestrator.planning.disks import storage_nodes
 from tests.fakes import facts
 
 
-def assigned(names, *hosts):
+def assign_nodes(names, *hosts):
     """Match the `names` in storage.nodes with the inventory's `hosts`."""
     spec = facts.make_spec(storage={"nodes": [{"name": name} for name in names]})
     return storage_nodes.assign(spec, [facts.host(name, addresses=()) for name in hosts])
@@ -32,14 +32,16 @@ def assigned(names, *hosts):
     ],
 )
 def test_a_node_is_found_by_its_short_or_full_name_in_any_case(node, name, same):
-    assignment = assigned([node], name)
+    assignment = assign_nodes([node], name)
 
     assert list(assignment.selectors) == ([name] if same else [])
     assert [reason.code for reason in assignment.unknown] == ([] if same else ["NodeNotFound"])
 
 
 def test_a_short_name_that_fits_two_hosts_is_refused():
-    assignment = assigned(["store-a", "store-b"], "store-a.x.net", "store-a.y.net", "store-b.x.net")
+    assignment = assign_nodes(
+        ["store-a", "store-b"], "store-a.x.net", "store-a.y.net", "store-b.x.net"
+    )
 
     assert list(assignment.selectors) == ["store-b.x.net"]
     (reason,) = assignment.refused
@@ -51,21 +53,23 @@ def test_a_short_name_that_fits_two_hosts_is_refused():
 
 
 def test_an_exact_name_is_not_ambiguous():
-    assignment = assigned(["store-a"], "store-a", "store-a.example.net")
+    assignment = assign_nodes(["store-a"], "store-a", "store-a.example.net")
 
     assert list(assignment.selectors) == ["store-a"]
     assert assignment.refused == ()
 
 
 def test_two_names_for_one_host_are_refused():
-    assignment = assigned(["store-a", "store-a.example.net"], "store-a", "store-b")
+    assignment = assign_nodes(["store-a", "store-a.example.net"], "store-a", "store-b")
 
     assert assignment.selectors == {}
     assert [reason.code for reason in assignment.refused] == ["AmbiguousNode"]
 
 
 def test_an_unknown_name_is_reported_with_the_known_ones():
-    (reason,) = assigned(["ip-10-0-0-7"], *(f"store-{letter}" for letter in "abcdefghij")).unknown
+    (reason,) = assign_nodes(
+        ["ip-10-0-0-7"], *(f"store-{letter}" for letter in "abcdefghij")
+    ).unknown
 
     assert reason.message == (
         "storage.nodes names ip-10-0-0-7, and the inventory has no such host for OSDs; it has "

@@ -18,7 +18,7 @@ BARE = facts.with_changes(
 )
 
 
-def found(seen, **storage):
+def unmatched_notices(seen, **storage):
     """Return (code, host, message) for everything in `storage` that matches nothing."""
     survey, _ = planning.survey(facts.make_spec(storage=storage), seen)
     return [(reason.code, reason.host, reason.message) for reason in planning.unmatched(survey)]
@@ -27,7 +27,7 @@ def found(seen, **storage):
 def test_a_node_name_that_fits_no_host_is_reported_with_the_known_ones():
     nodes = [{"name": "store-x"}, {"name": "store-a"}]
 
-    assert found(facts.healthy_cluster(), nodes=nodes, useAllDevices=True) == [
+    assert unmatched_notices(facts.healthy_cluster(), nodes=nodes, useAllDevices=True) == [
         (
             "NodeNotFound",
             None,
@@ -43,15 +43,15 @@ def test_a_node_name_that_fits_two_hosts_is_reported():
     twins = [facts.host(f"store-a.{zone}.net", devices=(facts.disk("sdb"),)) for zone in "xy"]
     cluster_facts = facts.with_changes(facts.empty_hosts(), *twins)
 
-    assert [code for code, _, _ in found(cluster_facts, nodes=[{"name": "store-a"}])] == [
-        "AmbiguousNode"
-    ]
+    assert [
+        code for code, _, _ in unmatched_notices(cluster_facts, nodes=[{"name": "store-a"}])
+    ] == ["AmbiguousNode"]
 
 
 def test_a_missing_device_is_reported_for_hosts_that_answered():
     nodes = [{"name": f"store-{name}", "devices": [{"name": "sdz"}]} for name in "abc"]
 
-    assert found(BARE, nodes=nodes) == [
+    assert unmatched_notices(BARE, nodes=nodes) == [
         ("DeviceNotFound", "store-a", "no device of this host is named sdz"),
         ("NoDevices", "store-b", "no device of this host is used: it has no block devices"),
         ("DeviceNotFound", "store-b", "no device of this host is named sdz"),
@@ -59,4 +59,7 @@ def test_a_missing_device_is_reported_for_hosts_that_answered():
 
 
 def test_nothing_is_reported_if_every_name_fits():
-    assert found(facts.healthy_cluster(), useAllNodes=True, devices=[{"name": "sdb"}]) == []
+    assert (
+        unmatched_notices(facts.healthy_cluster(), useAllNodes=True, devices=[{"name": "sdb"}])
+        == []
+    )

@@ -12,17 +12,19 @@ from orchestrator.planning.osds import osds
 from tests.fakes import facts
 
 
-def part(found, **spec):
+def plan_osds(found, **spec):
     """Return the OSD planner's part of the plan for the facts `found`."""
     return osds.plan_osds(facts.planner_context(found, **spec))
 
 
-def notices(found, **spec):
+def osd_notices(found, **spec):
     """Return (code, host, message) for each notice of the OSD planner."""
-    return [(reason.code, reason.host, reason.message) for reason in part(found, **spec).notices]
+    return [
+        (reason.code, reason.host, reason.message) for reason in plan_osds(found, **spec).notices
+    ]
 
 
-def on(name, *disks, kept=True):
+def facts_with_disks_on(name, *disks, kept=True):
     """Return healthy facts with `disks` added to a host. `kept=False` drops its OSD disk."""
     host = facts.healthy_cluster().hosts[name]
     own = host.devices if kept else ()
@@ -30,11 +32,11 @@ def on(name, *disks, kept=True):
 
 
 def test_a_disk_with_content_beside_the_osds_is_named():
-    cluster_facts = on(
+    cluster_facts = facts_with_disks_on(
         "store-a", facts.disk("sdc", filesystem="ext4"), facts.disk("sda", type="rom")
     )
 
-    assert notices(cluster_facts) == [
+    assert osd_notices(cluster_facts) == [
         ("DevicesSkipped", "store-a", "not used: /dev/disk/by-id/wwn-sdc: holds ext4")
     ]
 
@@ -48,11 +50,11 @@ def test_a_disk_with_content_beside_the_osds_is_named():
     ],
 )
 def test_a_filter_reports_more_unused_disks_than_use_all_devices(values, why):
-    cluster_facts = on("store-a", facts.disk("sdc", **values))
+    cluster_facts = facts_with_disks_on("store-a", facts.disk("sdc", **values))
     by_filter = {"useAllNodes": True, "deviceFilter": "^sd"}
 
-    assert notices(cluster_facts) == []
-    assert notices(cluster_facts, storage=by_filter) == [
+    assert osd_notices(cluster_facts) == []
+    assert osd_notices(cluster_facts, storage=by_filter) == [
         ("DevicesSkipped", "store-a", f"not used: /dev/disk/by-id/wwn-sdc: {why}")
     ]
 
@@ -62,7 +64,7 @@ def test_a_host_where_no_disk_is_used_reports_all_of_them():
     root = "/dev/disk/by-id/wwn-sda: is mounted on /"
     tiny = "/dev/disk/by-id/wwn-sdb: 1 bytes are less than the 5 GiB that an OSD needs"
 
-    assert notices(on("store-a", *disks, kept=False)) == [
+    assert osd_notices(facts_with_disks_on("store-a", *disks, kept=False)) == [
         ("NoDevices", "store-a", f"no device of this host is used: {root}; {tiny}")
     ]
 
@@ -71,7 +73,7 @@ def test_a_device_without_a_link_is_named_by_its_path():
     loop = facts.disk("loop1", type="loop", by_id="", filesystem="ext4")
     whole = "no device of this host is used: "
 
-    (notice,) = notices(on("store-a", loop, kept=False))
+    (notice,) = osd_notices(facts_with_disks_on("store-a", loop, kept=False))
 
     assert notice == ("NoDevices", "store-a", f"{whole}/dev/loop1: holds ext4")
 
@@ -81,13 +83,13 @@ def test_a_node_that_was_not_scanned_yet_is_not_called_diskless():
     nodes = (replace(host, pods=True, devices=()) for host in cluster_facts.hosts.values())
     assert not [
         note
-        for note in notices(facts.with_changes(cluster_facts, *nodes))
+        for note in osd_notices(facts.with_changes(cluster_facts, *nodes))
         if note[0] == "NoDevices"
     ]
 
 
 def test_a_host_without_any_disk_is_named():
-    assert notices(on("store-a", kept=False)) == [
+    assert osd_notices(facts_with_disks_on("store-a", kept=False)) == [
         (
             "NoDevices",
             "store-a",
@@ -99,7 +101,7 @@ def test_a_host_without_any_disk_is_named():
 def test_a_long_list_is_shortened():
     disks = tuple(facts.disk(f"sd{letter}", filesystem="ext4") for letter in "cdefghijkl")
 
-    (notice,) = notices(on("store-a", *disks))
+    (notice,) = osd_notices(facts_with_disks_on("store-a", *disks))
 
     assert notice[2].endswith("/dev/disk/by-id/wwn-sdj: holds ext4; and 2 more")
 
@@ -107,7 +109,7 @@ def test_a_long_list_is_shortened():
 def test_a_node_name_that_fits_no_host_is_named_with_the_known_ones():
     nodes = [{"name": "ip-10-0-0-7.example"}, {"name": "STORE-A.example.net"}]
 
-    reported = notices(facts.healthy_cluster(), storage={"nodes": nodes, "useAllDevices": True})
+    reported = osd_notices(facts.healthy_cluster(), storage={"nodes": nodes, "useAllDevices": True})
 
     assert [(code, host) for code, host, _ in reported] == [
         ("NodeNotFound", None),
@@ -121,13 +123,13 @@ def test_an_ambiguous_node_name_is_refused_and_other_hosts_continue():
         facts.host(f"store-a.{zone}.net", addresses=(), devices=(facts.disk("sdb"),))
         for zone in "xy"
     ]
-    cluster_facts = facts.with_changes(on("store-b", facts.disk("sdc")), *twins)
+    cluster_facts = facts.with_changes(facts_with_disks_on("store-b", facts.disk("sdc")), *twins)
     cluster_facts = replace(
         cluster_facts, hosts={n: h for n, h in cluster_facts.hosts.items() if n != "store-a"}
     )
     nodes = [{"name": "store-a"}, {"name": "store-b"}, {"name": "store-c"}]
 
-    planned = part(cluster_facts, storage={"nodes": nodes, "useAllDevices": True})
+    planned = plan_osds(cluster_facts, storage={"nodes": nodes, "useAllDevices": True})
 
     assert [reason.code for reason in planned.blocked] == ["AmbiguousNode"]
     assert [change.host for step in planned.steps for change in step.changes] == ["store-b"]
@@ -135,15 +137,17 @@ def test_an_ambiguous_node_name_is_refused_and_other_hosts_continue():
 
 def test_disks_of_hosts_that_are_not_in_the_manifest_are_not_mentioned():
     nodes = [{"name": name} for name in ("store-a", "store-c")]
-    cluster_facts = on("store-b", facts.disk("sdc", filesystem="ext4"), kept=False)
+    cluster_facts = facts_with_disks_on("store-b", facts.disk("sdc", filesystem="ext4"), kept=False)
 
-    assert notices(cluster_facts, storage={"nodes": nodes, "useAllDevices": True}) == []
+    assert osd_notices(cluster_facts, storage={"nodes": nodes, "useAllDevices": True}) == []
 
 
 def test_a_name_that_looks_like_a_pattern_is_explained():
     entries = [{"name": "^sd[b-h]"}, {"name": "sdb"}]
 
-    assert notices(on("store-a"), storage={"useAllNodes": True, "devices": entries})[0] == (
+    assert osd_notices(
+        facts_with_disks_on("store-a"), storage={"useAllNodes": True, "devices": entries}
+    )[0] == (
         "DeviceNotFound",
         "store-a",
         (
@@ -156,7 +160,9 @@ def test_a_name_that_looks_like_a_pattern_is_explained():
 def test_a_plain_name_that_fits_no_device_is_only_not_found():
     entries = [{"name": "sdb"}, {"name": "/dev/disk/by-id/gone"}]
 
-    reported = notices(on("store-a"), storage={"useAllNodes": True, "devices": entries})
+    reported = osd_notices(
+        facts_with_disks_on("store-a"), storage={"useAllNodes": True, "devices": entries}
+    )
 
     assert reported[0] == (
         "DeviceNotFound",
@@ -172,7 +178,8 @@ def test_a_plain_name_that_fits_no_device_is_only_not_found():
 def test_a_disk_of_few_hosts_is_not_missed_on_the_others(holders, off, noted):
     """The letters are hosts: `holders` have sdc, `off` are unreachable, `noted` get a notice."""
     hosts = [
-        on(f"store-{letter}", facts.disk("sdc")).hosts[f"store-{letter}"] for letter in holders
+        facts_with_disks_on(f"store-{letter}", facts.disk("sdc")).hosts[f"store-{letter}"]
+        for letter in holders
     ]
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(),
@@ -183,7 +190,7 @@ def test_a_disk_of_few_hosts_is_not_missed_on_the_others(holders, off, noted):
 
     reported_hosts = [
         host
-        for code, host, _ in notices(cluster_facts, storage=storage)
+        for code, host, _ in osd_notices(cluster_facts, storage=storage)
         if code == "DeviceNotFound"
     ]
 
@@ -192,9 +199,9 @@ def test_a_disk_of_few_hosts_is_not_missed_on_the_others(holders, off, noted):
 
 def test_an_impossible_entry_is_an_error_and_the_other_entries_are_prepared():
     entries = [{"name": "sr0"}, {"name": "sdb"}, {"name": "sdc"}]
-    cluster_facts = on("store-a", facts.disk("sr0", type="rom"), facts.disk("sdc"))
+    cluster_facts = facts_with_disks_on("store-a", facts.disk("sr0", type="rom"), facts.disk("sdc"))
 
-    planned = part(cluster_facts, storage={"useAllNodes": True, "devices": entries})
+    planned = plan_osds(cluster_facts, storage={"useAllNodes": True, "devices": entries})
 
     assert [(reason.code, reason.host, reason.message) for reason in planned.blocked] == [
         ("TypeNotSupported", "store-a", "devices entry sr0: type rom cannot hold an OSD")
@@ -207,12 +214,13 @@ def test_an_impossible_entry_is_an_error_and_the_other_entries_are_prepared():
 def test_a_missing_metadata_device_is_reported_once_and_only_stops_its_host():
     disks = (facts.disk("sdc"), facts.disk("sdd"))
     cluster_facts = facts.with_changes(
-        on("store-a", *disks), on("store-b", facts.disk("sdc")).hosts["store-b"]
+        facts_with_disks_on("store-a", *disks),
+        facts_with_disks_on("store-b", facts.disk("sdc")).hosts["store-b"],
     )
     node = {"name": "store-a", "config": {"metadataDevice": "nvme0n1"}}
     nodes = [node, {"name": "store-b"}, {"name": "store-c"}]
 
-    planned = part(cluster_facts, storage={"nodes": nodes, "useAllDevices": True})
+    planned = plan_osds(cluster_facts, storage={"nodes": nodes, "useAllDevices": True})
 
     assert [(reason.code, reason.host) for reason in planned.blocked] == [
         ("MetadataDeviceMissing", "store-a")
@@ -221,7 +229,9 @@ def test_a_missing_metadata_device_is_reported_once_and_only_stops_its_host():
 
 
 def test_osds_that_the_manifest_no_longer_names_stay_and_are_reported():
-    cluster_facts = on("store-a", facts.osd_disk("sdd", osd_id=3), facts.osd_disk("sde", osd_id=4))
+    cluster_facts = facts_with_disks_on(
+        "store-a", facts.osd_disk("sdd", osd_id=3), facts.osd_disk("sde", osd_id=4)
+    )
     known = (
         *facts.ceph_state().osds,
         *(replace(facts.ceph_state().osds[0], id=n, uuid=facts.osd_uuid(n)) for n in (3, 4)),
@@ -231,7 +241,7 @@ def test_osds_that_the_manifest_no_longer_names_stay_and_are_reported():
 
     assert [
         notice
-        for notice in notices(cluster_facts, storage=storage)
+        for notice in osd_notices(cluster_facts, storage=storage)
         if notice[0] == "OsdNotInManifest"
     ] == [
         (

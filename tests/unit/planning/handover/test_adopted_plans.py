@@ -31,18 +31,18 @@ NAME = "osd_max_scrubs"
 MOVED = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
 
 
-def plan(seen, value=""):
+def plan_with_option(seen, value=""):
     """Return the plan for a manifest that sets the option `NAME` to `value`, if one is given."""
     options = {"osd": {NAME: value}} if value else {}
     return plan_for(facts.make_spec(mgr={"count": 2}, cephConfig=options), seen)
 
 
-def stored(value):
+def facts_with_stored_option(value):
     """Return the facts of an adopted cluster whose mons store `value` for the option `NAME`."""
     return facts_after_adoption(config=(Setting(section="osd", name=NAME, value=value),))
 
 
-def released(seen):
+def plan_release(seen):
     """Return the plan that undoes the adoption."""
     return plan_for(
         facts.make_spec(mgr={"count": 2}), seen, memory=planner.Memory(mode=planner.Release())
@@ -51,17 +51,17 @@ def released(seen):
 
 def test_hosts_with_daemons_are_recorded_first_and_only_once():
     client = facts.host("store-d", conf=facts_before_adoption().hosts["store-a"].conf)
-    first = plan(facts.with_changes(facts_before_adoption(), client)).first
+    first = plan_with_option(facts.with_changes(facts_before_adoption(), client)).first
     assert [host.host for host in first.hosts] == ["store-a", "store-b", "store-c"]
     assert first.record["caps"] == {
         "client.admin": [{"mon": "allow *", "mds": "allow"}],
         "mgr.": [MGR_USERS[0].caps],
     }
-    assert plan(facts_after_adoption()).converged
+    assert plan_with_option(facts_after_adoption()).converged
 
 
 def test_a_mon_whose_host_was_forgotten_is_not_replaced_at_the_first_contact():
-    planned = plan(
+    planned = plan_with_option(
         with_host_fields(
             facts_before_adoption(), "c", daemons=(), devices=(), addresses=("192.0.2.9/24",)
         )
@@ -71,7 +71,7 @@ def test_a_mon_whose_host_was_forgotten_is_not_replaced_at_the_first_contact():
 
 @pytest.mark.parametrize("unknown", [{"auth": ()}, {"intents": None}])
 def test_nothing_is_adopted_without_the_answers_for_its_record(unknown):
-    planned = plan(facts_before_adoption(**unknown))
+    planned = plan_with_option(facts_before_adoption(**unknown))
     assert (planned.steps, planned.blocked[-1].code) == ((), "CephUnanswered")
 
 
@@ -80,7 +80,7 @@ def test_a_moved_option_that_leaves_the_manifest_is_named_until_the_restart():
         with_running_option(facts_after_adoption(), "a", NAME, "2"), "a", adoption=MOVED
     )
     assert ("OverruledInDaemon", "store-a") in [
-        (reason.code, reason.host) for reason in plan(cluster_facts).notices
+        (reason.code, reason.host) for reason in plan_with_option(cluster_facts).notices
     ]
 
 
@@ -88,11 +88,13 @@ def test_caps_that_change_after_the_adoption_are_repaired():
     cluster_facts = facts_after_adoption(
         auth=(replace(ADMIN_USER, caps={"mon": "allow r"}), *MGR_USERS)
     )
-    assert [change.subject for change in plan(cluster_facts).changes] == ["user client.admin"]
+    assert [change.subject for change in plan_with_option(cluster_facts).changes] == [
+        "user client.admin"
+    ]
 
 
 def test_a_line_leaves_the_file_after_the_mons_have_its_value():
-    setting, moving = plan(
+    setting, moving = plan_with_option(
         with_conf_line(facts_after_adoption(), "abc", "osd", NAME, "2"), "2"
     ).steps
     assert setting.settings == moving.settings
@@ -101,25 +103,37 @@ def test_a_line_leaves_the_file_after_the_mons_have_its_value():
 
 def test_a_cluster_that_was_not_adopted_keeps_its_lines():
     assert (
-        len(plan(with_conf_line(facts.healthy_cluster(), "abc", "osd", NAME, "2"), "2").steps) == 1
+        len(
+            plan_with_option(
+                with_conf_line(facts.healthy_cluster(), "abc", "osd", NAME, "2"), "2"
+            ).steps
+        )
+        == 1
     )
 
 
 def test_a_line_with_another_value_stays_and_blocks():
-    planned = plan(with_conf_line(stored("4"), "abc", "osd", NAME, "2"), "4")
+    planned = plan_with_option(
+        with_conf_line(facts_with_stored_option("4"), "abc", "osd", NAME, "2"), "4"
+    )
     assert (planned.steps, [reason.code for reason in planned.blocked]) == ((), ["OverruledByFile"])
 
 
 def test_a_line_that_was_removed_by_hand_blocks_until_the_daemon_restarts():
-    (reason,) = plan(with_running_option(stored("4"), "ab", NAME, "2"), "4").blocked
+    (reason,) = plan_with_option(
+        with_running_option(facts_with_stored_option("4"), "ab", NAME, "2"), "4"
+    ).blocked
     assert reason.message.startswith(
         "osd.0, osd.1: osd_max_scrubs is 2 instead of the manifest's 4"
     )
 
 
 def test_a_daemon_that_remembers_a_moved_line_is_told_the_new_value():
-    planned = plan(
-        with_host_fields(with_running_option(stored("4"), "a", NAME, "2"), "a", adoption=MOVED), "4"
+    planned = plan_with_option(
+        with_host_fields(
+            with_running_option(facts_with_stored_option("4"), "a", NAME, "2"), "a", adoption=MOVED
+        ),
+        "4",
     )
     assert [host.running for host in planned.first.hosts] == [{"osd.0": {NAME: "4"}}]
     assert planned.blocked == ()
@@ -127,20 +141,22 @@ def test_a_daemon_that_remembers_a_moved_line_is_told_the_new_value():
 
 @pytest.mark.parametrize(("value", "returning"), [("2", {NAME: "2"}), ("4", {})])
 def test_a_moved_option_returns_unless_it_has_changed(value, returning):
-    (step,) = released(with_host_fields(stored(value), "a", adoption=MOVED)).steps
+    (step,) = plan_release(
+        with_host_fields(facts_with_stored_option(value), "a", adoption=MOVED)
+    ).steps
     assert (step.hosts[0].options, step.mons_changed) == ({"osd": returning}, False)
 
 
 def test_a_release_keeps_the_addresses_of_mons_that_have_changed():
-    assert released(
+    assert plan_release(
         facts_after_adoption(mons=facts.ceph_state().mons[:1], quorum_names=("a",))
     ).first.mons_changed
 
 
 def test_an_interrupted_release_continues_and_a_finished_one_does_nothing():
     half = replace(facts_before_adoption(), cluster=facts_after_adoption().cluster)
-    assert [change.subject for change in released(half).changes] == ["records in the cluster"]
-    assert released(facts_before_adoption()).converged
+    assert [change.subject for change in plan_release(half).changes] == ["records in the cluster"]
+    assert plan_release(facts_before_adoption()).converged
 
 
 @pytest.mark.parametrize(
@@ -159,5 +175,5 @@ def test_an_interrupted_release_continues_and_a_finished_one_does_nothing():
     ],
 )
 def test_a_release_is_refused_as_a_whole(code, seen):
-    planned = released(seen)
+    planned = plan_release(seen)
     assert (planned.steps, planned.blocked[-1].code) == ((), code)

@@ -1,8 +1,8 @@
 """Test inventory hosts that are outside the cluster: workstations, switches, proxies.
 
-`OF_STORES` and `OF_LOCALHOST` are results of `places`: a cluster on the storage hosts, and one on
-localhost. `facts.unreachable_host` is an unreachable host. A plan is `converged` if nothing is left
-to do.
+`OF_STORES` and `OF_LOCALHOST` are results of `changes_by_host`: a cluster on the storage hosts, and
+one on localhost. `facts.unreachable_host` is an unreachable host. A plan is `converged` if nothing
+is left to do.
 """
 
 from dataclasses import replace
@@ -19,14 +19,14 @@ ALL = {"useAllNodes": True, "useAllDevices": True}
 SPEC = facts.make_spec(mon={"count": 1}, storage=ALL)
 
 
-def store(name, **values):
+def host_with_disk(name, **values):
     """Return a host with one blank disk."""
     return facts.host(name, devices=(facts.disk("sdb", wwn=name),), **values)
 
 
-def workstation(name="localhost", hostname="laptop", **values):
+def workstation_host(name="localhost", hostname="laptop", **values):
     """Return the machine that runs the orchestrator. It has a blank disk too."""
-    return store(name, hostname=hostname, addresses=("198.51.100.7/24",), **values)
+    return host_with_disk(name, hostname=hostname, addresses=("198.51.100.7/24",), **values)
 
 
 def inventory(*hosts, **values):
@@ -34,7 +34,7 @@ def inventory(*hosts, **values):
     return Facts(hosts=facts.hosts_by_name(*hosts), **values)
 
 
-def places(found, spec=SPEC):
+def changes_by_host(found, spec=SPEC):
     """Return (first word of the subject, host) for each planned change on a host."""
     plan = plan_for(spec, found)
     return {
@@ -49,19 +49,21 @@ OF_LOCALHOST = {("mon.a", "localhost"), ("mgr.a", "localhost"), ("osd", "localho
 @pytest.mark.parametrize(
     "local",
     [
-        workstation(),
-        workstation(hostname="localhost"),
-        workstation("localhost.localdomain"),
-        workstation("127.0.0.1"),
-        replace(workstation(), devices=(facts.osd_disk("sdb", osd_id=0, fsid=facts.FOREIGN_FSID),)),
+        workstation_host(),
+        workstation_host(hostname="localhost"),
+        workstation_host("localhost.localdomain"),
+        workstation_host("127.0.0.1"),
+        replace(
+            workstation_host(), devices=(facts.osd_disk("sdb", osd_id=0, fsid=facts.FOREIGN_FSID),)
+        ),
         Host(name="localhost", reachable=False, error="sudo: a password is required"),
         Host(name="localhost", reachable=False, refusal="HostnameMismatch"),
     ],
 )
 def test_localhost_beside_other_hosts_is_not_used_and_blocks_nothing(local):
-    cluster_facts = inventory(local, store("store-a"), store("store-b"))
+    cluster_facts = inventory(local, host_with_disk("store-a"), host_with_disk("store-b"))
 
-    assert places(cluster_facts) == OF_STORES
+    assert changes_by_host(cluster_facts) == OF_STORES
     assert plan_for(SPEC, cluster_facts).blocked == ()
 
 
@@ -69,7 +71,7 @@ def test_localhost_beside_other_hosts_is_not_used_and_blocks_nothing(local):
     ("binaries", "expected"), [(("ceph-osd",), ["localhost"]), (("ceph",), [])]
 )
 def test_a_workstation_that_looks_like_a_host_is_mentioned(binaries, expected):
-    cluster_facts = inventory(workstation(binaries=binaries), store("store-a"))
+    cluster_facts = inventory(workstation_host(binaries=binaries), host_with_disk("store-a"))
 
     notices = [
         reason for reason in plan_for(SPEC, cluster_facts).notices if reason.code == "HostExcluded"
@@ -80,28 +82,32 @@ def test_a_workstation_that_looks_like_a_host_is_mentioned(binaries, expected):
 
 @pytest.mark.parametrize("hostname", ["localhost", "laptop"])
 def test_localhost_alone_is_a_cluster_of_one_host(hostname):
-    assert places(inventory(workstation(hostname=hostname))) == OF_LOCALHOST
+    assert changes_by_host(inventory(workstation_host(hostname=hostname))) == OF_LOCALHOST
 
 
 def test_localhost_is_the_cluster_if_the_groups_only_name_it():
-    local = workstation(groups=("mons", "osds"))
+    local = workstation_host(groups=("mons", "osds"))
 
-    assert places(inventory(local, facts.unreachable_host("switch-a"), store("web-a"))) >= {
+    assert changes_by_host(
+        inventory(local, facts.unreachable_host("switch-a"), host_with_disk("web-a"))
+    ) >= {
         ("mon.a", "localhost"),
         ("osd", "localhost"),
     }
-    assert ("osd", "web-a") not in places(inventory(local, store("web-a")))
+    assert ("osd", "web-a") not in changes_by_host(inventory(local, host_with_disk("web-a")))
 
 
 def test_localhost_in_a_group_is_a_normal_host_if_the_machine_has_that_name():
-    local = workstation(hostname="localhost", groups=("osds",))
-    cluster_facts = inventory(local, store("store-a", groups=("osds",)))
+    local = workstation_host(hostname="localhost", groups=("osds",))
+    cluster_facts = inventory(local, host_with_disk("store-a", groups=("osds",)))
 
-    assert {("osd", "localhost"), ("osd", "store-a")} <= places(cluster_facts)
+    assert {("osd", "localhost"), ("osd", "store-a")} <= changes_by_host(cluster_facts)
 
 
 def test_localhost_among_others_is_refused_because_it_is_another_machine_elsewhere():
-    cluster_facts = inventory(workstation(groups=("osds",)), store("store-a", groups=("osds",)))
+    cluster_facts = inventory(
+        workstation_host(groups=("osds",)), host_with_disk("store-a", groups=("osds",))
+    )
 
     plan = plan_for(SPEC, cluster_facts)
 
@@ -125,16 +131,16 @@ def test_localhost_with_daemons_of_the_cluster_stays_in_it():
 
 
 def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
-    local = workstation(hostname="localhost", daemons=(facts.mon("a"),))
+    local = workstation_host(hostname="localhost", daemons=(facts.mon("a"),))
 
-    plan = plan_for(SPEC, inventory(local, store("store-a")))
+    plan = plan_for(SPEC, inventory(local, host_with_disk("store-a")))
 
     assert plan.steps == ()
     assert [reason.code for reason in plan.blocked] == ["NoQuorum"]
 
 
 def test_a_deletion_looks_at_a_workstation_that_may_have_been_a_host():
-    cluster_facts = inventory(workstation(hostname="localhost"), store("store-a"))
+    cluster_facts = inventory(workstation_host(hostname="localhost"), host_with_disk("store-a"))
 
     assert (
         cluster_hosts.drop_unrelated_hosts(cluster_facts, deleting=True).hosts
@@ -167,7 +173,7 @@ def test_a_silent_host_that_may_have_a_daemon_is_reported():
 
 
 def test_without_groups_a_silent_host_prevents_a_new_cluster():
-    plan = plan_for(SPEC, inventory(store("store-a"), facts.unreachable_host("switch-a")))
+    plan = plan_for(SPEC, inventory(host_with_disk("store-a"), facts.unreachable_host("switch-a")))
 
     assert [(reason.code, reason.host) for reason in plan.blocked] == [
         ("ClusterStateUnknown", "switch-a")
@@ -178,13 +184,13 @@ def test_without_groups_a_silent_host_prevents_a_new_cluster():
 def test_advice_about_groups_is_left_out_if_the_error_has_a_remedy():
     silent = replace(facts.unreachable_host("switch-a"), error="no sudo", error_has_remedy=True)
 
-    (reason,) = plan_for(SPEC, inventory(store("store-a"), silent)).blocked
+    (reason,) = plan_for(SPEC, inventory(host_with_disk("store-a"), silent)).blocked
 
     assert reason.message.endswith("before every mon host has answered")
 
 
 def test_the_explanation_says_why_the_workstation_is_left_out():
-    cluster_facts = inventory(workstation(), store("store-a"))
+    cluster_facts = inventory(workstation_host(), host_with_disk("store-a"))
 
     verdicts = [
         verdict

@@ -16,14 +16,14 @@ HOSTNAME = "kubernetes.io/hostname"
 CONTROL = "node-role.kubernetes.io/control-plane"
 
 
-def affinity(operator, *values, key=HOSTNAME):
+def placement_with_affinity(operator, *values, key=HOSTNAME):
     """Return a placement with a required node affinity of one expression."""
     term = {"matchExpressions": ({"key": key, "operator": operator, "values": values},)}
     required = {"nodeSelectorTerms": (term,)}
     return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
 
 
-def room(*names, **values):
+def facts_with_hosts(*names, **values):
     """Return the facts of hosts with these names, each with one blank disk."""
     hosts = [
         facts.host(name, addresses=(f"192.0.2.{at}/24",), devices=(facts.disk("sdb", wwn=name),))
@@ -32,10 +32,10 @@ def room(*names, **values):
     return Facts(hosts=facts.hosts_by_name(*(replace(host, **values) for host in hosts)))
 
 
-def resolved(names, found, operator="In"):
+def resolved_affinity_names(names, found, operator="In"):
     """Return the `names` of a mon affinity after they were matched with the hosts in `found`."""
     spec = host_names.resolve_in_spec(
-        facts.make_spec(placement={"mon": affinity(operator, *names)}), found
+        facts.make_spec(placement={"mon": placement_with_affinity(operator, *names)}), found
     )
     asked = spec.placement["mon"].node_affinity
     required = asked.required_during_scheduling_ignored_during_execution
@@ -54,13 +54,13 @@ def resolved(names, found, operator="In"):
     ],
 )
 def test_a_name_selects_the_host_that_storage_nodes_would_find(names, hosts, expected):
-    assert resolved(names, room(*hosts)) == expected
+    assert resolved_affinity_names(names, facts_with_hosts(*hosts)) == expected
 
 
 def test_a_name_that_excludes_daemons_excludes_every_host_that_it_fits():
-    cluster_facts = room("store-1.a.com", "store-1.b.com", "store-2")
+    cluster_facts = facts_with_hosts("store-1.a.com", "store-1.b.com", "store-2")
 
-    assert resolved(["store-1"], cluster_facts, "NotIn") == [
+    assert resolved_affinity_names(["store-1"], cluster_facts, "NotIn") == [
         "store-1",
         "store-1.a.com",
         "store-1.b.com",
@@ -69,18 +69,22 @@ def test_a_name_that_excludes_daemons_excludes_every_host_that_it_fits():
 
 def test_labels_of_hosts_must_match_exactly():
     """Names are not resolved for Kubernetes nodes, or hosts with their own hostname label."""
-    assert resolved(["store-1"], room("store-1.example.com", pods=True)) == ["store-1"]
-    assert resolved(["x"], room("x.example.com", labels={HOSTNAME: "y"})) == ["x"]
+    assert resolved_affinity_names(
+        ["store-1"], facts_with_hosts("store-1.example.com", pods=True)
+    ) == ["store-1"]
+    assert resolved_affinity_names(
+        ["x"], facts_with_hosts("x.example.com", labels={HOSTNAME: "y"})
+    ) == ["x"]
 
 
 def test_disks_of_a_host_excluded_by_its_short_name_are_left_alone():
     spec = facts.make_spec(
         mon={"count": 1},
-        placement={"osd": affinity("NotIn", "store-2")},
+        placement={"osd": placement_with_affinity("NotIn", "store-2")},
         storage={"useAllNodes": True, "useAllDevices": True},
     )
 
-    plan = plan_for(spec, room("store-1.example.com", "store-2.example.com"))
+    plan = plan_for(spec, facts_with_hosts("store-1.example.com", "store-2.example.com"))
 
     disks = {change.host for change in plan.changes if change.subject.startswith("osd on")}
     assert disks == {"store-1.example.com"}
@@ -92,7 +96,9 @@ def test_a_running_mon_stays_even_if_a_short_name_now_excludes_its_host():
         f"{name}.example.com": replace(host, name=f"{name}.example.com")
         for name, host in cluster_facts.hosts.items()
     }
-    spec = facts.make_spec(mgr={"count": 2}, placement={"all": affinity("NotIn", "store-a")})
+    spec = facts.make_spec(
+        mgr={"count": 2}, placement={"all": placement_with_affinity("NotIn", "store-a")}
+    )
 
     plan = plan_for(spec, replace(cluster_facts, hosts=full))
 
@@ -107,13 +113,13 @@ LABEL = (
 @pytest.mark.parametrize(
     ("asked", "label"),
     [
-        (affinity("In", "storage-node", key="role"), "role=storage-node"),
-        (affinity("In", "a", "b", key="role"), "role=a or b"),
-        (affinity("Exists", key=CONTROL), CONTROL),
+        (placement_with_affinity("In", "storage-node", key="role"), "role=storage-node"),
+        (placement_with_affinity("In", "a", "b", key="role"), "role=a or b"),
+        (placement_with_affinity("Exists", key=CONTROL), CONTROL),
     ],
 )
 def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
-    plan = plan_for(facts.make_spec(placement={"all": asked}), room("a", "b", "c"))
+    plan = plan_for(facts.make_spec(placement={"all": asked}), facts_with_hosts("a", "b", "c"))
 
     assert [(reason.code, reason.message) for reason in plan.blocked] == [
         ("HostExcluded", LABEL.format(label))
@@ -121,9 +127,11 @@ def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
 
 
 def test_in_kubernetes_the_message_says_how_to_label_a_node():
-    spec = facts.make_spec(placement={"mon": affinity("In", "x", key="role")})
+    spec = facts.make_spec(placement={"mon": placement_with_affinity("In", "x", key="role")})
 
-    (refused,) = plan_for(spec, room("a", "b", "c", pods=True, address="192.0.2.1")).blocked
+    (refused,) = plan_for(
+        spec, facts_with_hosts("a", "b", "c", pods=True, address="192.0.2.1")
+    ).blocked
 
     assert refused.message.startswith("no node has the label role=x; set it with `kubectl label")
 
@@ -131,10 +139,10 @@ def test_in_kubernetes_the_message_says_how_to_label_a_node():
 def test_a_missing_label_for_osds_alone_is_only_a_notice():
     spec = facts.make_spec(
         mon={"count": 1},
-        placement={"osd": affinity("In", "x", key="role")},
+        placement={"osd": placement_with_affinity("In", "x", key="role")},
         storage={"useAllNodes": True, "useAllDevices": True},
     )
 
-    plan = plan_for(spec, room("a"))
+    plan = plan_for(spec, facts_with_hosts("a"))
 
     assert LABEL.format("role=x") in [reason.message for reason in plan.notices]

@@ -13,7 +13,7 @@ from tests.fakes.plans import plan_for
 ALL = {"useAllNodes": True, "useAllDevices": True}
 
 
-def machine(number, **values):
+def two_names_of_one_machine(number, **values):
     """Return two hosts for one machine: under its short name, and under its full name."""
     known = {"hostname": f"pm{number}", "fqdn": f"pm{number}.example.com"}
     own = {"addresses": (f"192.0.2.{number}/24",), "devices": (facts.disk("vdb"),), **known}
@@ -27,7 +27,9 @@ def inventory(*hosts, **values):
 
 @pytest.mark.parametrize("address", ["", "192.0.2.1"])
 def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
-    cluster_facts = inventory(*machine(1, address=address), *machine(2))
+    cluster_facts = inventory(
+        *two_names_of_one_machine(1, address=address), *two_names_of_one_machine(2)
+    )
 
     plan = plan_for(facts.make_spec(storage=ALL), cluster_facts)
 
@@ -42,7 +44,7 @@ def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
     "other", [{"boot_id": "b"}, {"addresses": ("192.0.2.9/24",)}, {"hostname": "pm9"}]
 )
 def test_machines_with_any_difference_are_two(other):
-    first, second = machine(1, boot_id="a")
+    first, second = two_names_of_one_machine(1, boot_id="a")
 
     assert same_machine.find_duplicates(inventory(first, replace(second, **other))) == ()
 
@@ -66,7 +68,7 @@ def test_in_an_existing_cluster_the_first_name_stands_for_both():
 
 def test_its_disk_is_listed_once():
     survey, skipped_host_reasons = planning.survey(
-        facts.make_spec(storage=ALL), inventory(*machine(1))
+        facts.make_spec(storage=ALL), inventory(*two_names_of_one_machine(1))
     )
 
     assert [decision.host for decision in survey.devices] == ["pm1"]

@@ -11,7 +11,7 @@ from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
 
 
-def marked(*marks, hostname=None):
+def hosts_with_marks(*marks, hostname=None):
     """Return the facts of hosts n0, n1 and so on, one for each mark.
 
     A mark identifies the host's ceph.conf, so equal marks mean one file. An empty mark means that
@@ -27,8 +27,14 @@ def marked(*marks, hostname=None):
 @pytest.mark.parametrize(
     ("found", "begins"),
     [
-        (marked("nfs4:7", "", "nfs4:7"), "n0, n2: /etc/ceph/ceph.conf is one file for all of them"),
-        (marked("proxmox"), "n0: /etc/ceph/ceph.conf is one file for all nodes of Proxmox"),
+        (
+            hosts_with_marks("nfs4:7", "", "nfs4:7"),
+            "n0, n2: /etc/ceph/ceph.conf is one file for all of them",
+        ),
+        (
+            hosts_with_marks("proxmox"),
+            "n0: /etc/ceph/ceph.conf is one file for all nodes of Proxmox",
+        ),
     ],
 )
 def test_neither_a_run_nor_an_adoption_begins(found, begins):
@@ -39,7 +45,12 @@ def test_neither_a_run_nor_an_adoption_begins(found, begins):
 
 
 @pytest.mark.parametrize(
-    "found", [marked("", ""), marked("nfs4:7", "nfs4:8"), marked("b:1:2", "b:1:2", hostname="one")]
+    "found",
+    [
+        hosts_with_marks("", ""),
+        hosts_with_marks("nfs4:7", "nfs4:8"),
+        hosts_with_marks("b:1:2", "b:1:2", hostname="one"),
+    ],
 )
 def test_own_files_and_one_machine_with_two_names_are_no_shared_file(found):
     assert list(shared_conf.blocking_reasons(found)) == []
@@ -48,6 +59,6 @@ def test_own_files_and_one_machine_with_two_names_are_no_shared_file(found):
 def test_an_adoption_can_still_be_undone():
     memory = planner.Memory(mode=planner.Release())
     plan = planner.plan(
-        Objects(cluster=make_ceph_cluster(), children=()), marked("proxmox"), memory
+        Objects(cluster=make_ceph_cluster(), children=()), hosts_with_marks("proxmox"), memory
     )
     assert "SharedConf" not in [reason.code for reason in plan.blocked]

@@ -8,14 +8,14 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 
-def room(*folders):
+def facts_with_mon_folders(*folders):
     """Return healthy facts in which the mons' pods keep their data in these folders."""
     cluster_facts = facts.healthy_cluster()
     first = cluster_facts.hosts["store-a"]
     return facts.with_changes(cluster_facts, replace(first, data_dirs=folders))
 
 
-def codes(found, path, *, deleting=False):
+def blocker_codes(found, path, *, deleting=False):
     """Return the codes of the plan's blockers if dataDirHostPath is `path`."""
     spec = facts.make_spec(mgr={"count": 2}, dataDirHostPath=path)
     return [reason.code for reason in plan_for(spec, found, deleting=deleting).blocked]
@@ -26,12 +26,12 @@ def codes(found, path, *, deleting=False):
     [((), "/x"), (("/var/lib/rook",), "/var/lib/rook"), (("/var/lib/rook",), "/var/lib/rook/")],
 )
 def test_the_present_folder_is_accepted(folders, path):
-    assert codes(room(*folders), path) == []
+    assert blocker_codes(facts_with_mon_folders(*folders), path) == []
 
 
 def test_another_folder_is_refused_and_nothing_is_done():
     spec = facts.make_spec(mgr={"count": 1}, dataDirHostPath="/other")
-    plan = plan_for(spec, room("/var/lib/rook"))
+    plan = plan_for(spec, facts_with_mon_folders("/var/lib/rook"))
     (reason,) = plan.blocked
     assert (reason.code, plan.steps) == ("DataDirChanged", ())
     assert reason.message == (
@@ -42,9 +42,11 @@ def test_another_folder_is_refused_and_nothing_is_done():
 
 def test_leaving_it_out_means_rooks_folder():
     spec = facts.make_spec(mgr={"count": 2}, dataDirHostPath=None)
-    assert plan_for(spec, room("/var/lib/rook")).blocked == ()
-    assert plan_for(spec, room("/other")).blocked[0].code == "DataDirChanged"
+    assert plan_for(spec, facts_with_mon_folders("/var/lib/rook")).blocked == ()
+    assert plan_for(spec, facts_with_mon_folders("/other")).blocked[0].code == "DataDirChanged"
 
 
 def test_the_folder_does_not_matter_for_a_deletion():
-    assert "DataDirChanged" not in codes(room("/var/lib/rook"), "/other", deleting=True)
+    assert "DataDirChanged" not in blocker_codes(
+        facts_with_mon_folders("/var/lib/rook"), "/other", deleting=True
+    )

@@ -27,7 +27,7 @@ def old_host(name, **mon):
     return facts.host(name, conf=CONF, daemons=(facts.mon("a", **{**OLD_MON, **mon}),))
 
 
-def codes(plan):
+def blockers(plan):
     """Return (code, host) for each blocker of the plan."""
     return [(reason.code, reason.host) for reason in plan.blocked]
 
@@ -47,7 +47,7 @@ def test_an_existing_cluster_continues_without_the_host_of_another_one():
 
     plan = plan_for(SPEC, cluster_facts)
 
-    assert codes(plan) == [("FsidMismatch", "store-d")]
+    assert blockers(plan) == [("FsidMismatch", "store-d")]
     assert [change.subject for change in plan.changes] == ["osd.1"]
     assert plan.blocked[0].message == (
         f"holds the Ceph cluster {facts.FOREIGN_FSID} (store-d:/etc/ceph/ceph.conf, "
@@ -65,7 +65,7 @@ def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
 
     plan = plan_for(SPEC, cluster_facts)
 
-    assert codes(plan) == [("FsidMismatch", "store-a"), ("FsidMismatch", "store-b")]
+    assert blockers(plan) == [("FsidMismatch", "store-a"), ("FsidMismatch", "store-b")]
     mons = plan.first.parts[0]
     assert [target.host for target in mons.targets] == ["store-c", "store-d", "store-e"]
     assert plan.first.fsid == facts.OUR_FSID
@@ -76,7 +76,7 @@ def test_nothing_is_created_on_too_few_good_hosts():
 
     plan = plan_for(SPEC, facts.with_changes(begun, old_host("store-a")))
 
-    assert codes(plan) == [("FsidMismatch", "store-a"), ("MonPlacement", None)]
+    assert blockers(plan) == [("FsidMismatch", "store-a"), ("MonPlacement", None)]
     assert plan.steps == ()
 
 
@@ -87,7 +87,7 @@ def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
         begun, old_host("store-a"), facts.unreachable_host("store-b")
     )
 
-    assert codes(plan_for(SPEC, cluster_facts)) == [
+    assert blockers(plan_for(SPEC, cluster_facts)) == [
         ("FsidMismatch", "store-a"),
         ("ClusterStateUnknown", "store-b"),
     ]
@@ -115,7 +115,7 @@ def test_two_clusters_without_a_stored_identity_are_both_refused():
         facts.host("store-b", conf=replace(CONF, fsid=facts.OUR_FSID)),
     )
 
-    assert codes(plan_for(SPEC, cluster_facts)) == [("FsidMismatch", None)]
+    assert blockers(plan_for(SPEC, cluster_facts)) == [("FsidMismatch", None)]
 
 
 def test_our_mon_on_a_host_with_foreign_data_is_not_forgotten():
@@ -123,5 +123,5 @@ def test_our_mon_on_a_host_with_foreign_data_is_not_forgotten():
 
     plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), host))
 
-    assert codes(plan) == [("FsidMismatch", "store-c")]
+    assert blockers(plan) == [("FsidMismatch", "store-c")]
     assert plan.steps == ()

@@ -22,26 +22,26 @@ STORED = StoredIdentity(fsid=facts.OUR_FSID, established=False)
 NEVER_IN_QUORUM = {"monmap_epoch": 0}
 
 
-def asked(found):
+def identify_cluster(found):
     """Return which cluster the facts `found` show, if every host may hold a mon."""
     return identify(found, tuple(found.hosts.values()))
 
 
-def holding(name, *daemons, conf=None):
+def host_with_daemons(name, *daemons, conf=None):
     """Return a host with these daemons and this ceph.conf."""
     return facts.host(name, daemons=daemons, conf=conf or Conf())
 
 
-def reasons(found):
+def unknown_identity_reasons(found):
     """Assert that the identity is unknown, and return (code, host) for each reason."""
-    answer = asked(found)
+    answer = identify_cluster(found)
     assert isinstance(answer, Unknown)
     return [(reason.code, reason.host) for reason in answer.reasons]
 
 
-def message(found):
+def first_reason_message(found):
     """Return the message of the first reason why the identity is unknown."""
-    return asked(found).reasons[0].message
+    return identify_cluster(found).reasons[0].message
 
 
 @pytest.mark.parametrize(
@@ -50,12 +50,19 @@ def message(found):
         (EMPTY, Fresh(fsid=None)),
         (replace(EMPTY, identity=STORED), Fresh(fsid=facts.OUR_FSID)),
         (
-            facts.with_changes(EMPTY, holding("store-a", facts.mon("a", **NEVER_IN_QUORUM))),
+            facts.with_changes(
+                EMPTY, host_with_daemons("store-a", facts.mon("a", **NEVER_IN_QUORUM))
+            ),
             Fresh(fsid=facts.OUR_FSID),
         ),
-        (facts.with_changes(EMPTY, holding("store-a", facts.mon("a"))), Known(fsid=facts.OUR_FSID)),
         (
-            facts.with_changes(EMPTY, holding("store-a", facts.mon("a", monmap_epoch=-1))),
+            facts.with_changes(EMPTY, host_with_daemons("store-a", facts.mon("a"))),
+            Known(fsid=facts.OUR_FSID),
+        ),
+        (
+            facts.with_changes(
+                EMPTY, host_with_daemons("store-a", facts.mon("a", monmap_epoch=-1))
+            ),
             Known(fsid=facts.OUR_FSID),
         ),
         (facts.healthy_cluster(), Known(fsid=facts.OUR_FSID)),
@@ -65,7 +72,7 @@ def message(found):
     ids=["nothing", "stored", "begun", "mon", "unread epoch", "healthy", "new desk", "no quorum"],
 )
 def test_the_data_on_hosts_says_which_cluster_it_is(found, expected):
-    assert asked(found) == expected
+    assert identify_cluster(found) == expected
 
 
 @pytest.mark.parametrize("error", ["timed out", "error connecting", "no answer", "unreachable"])
@@ -73,51 +80,53 @@ def test_no_cluster_is_created_while_a_host_does_not_answer(error):
     quiet = replace(facts.unreachable_host("store-a"), error=error)
     cluster_facts = facts.with_changes(EMPTY, quiet)
 
-    assert reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
-    assert message(cluster_facts).startswith("cluster state unknown: ")
-    assert f"({error})" in message(cluster_facts)
+    assert unknown_identity_reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
+    assert first_reason_message(cluster_facts).startswith("cluster state unknown: ")
+    assert f"({error})" in first_reason_message(cluster_facts)
 
 
 def test_a_new_workstation_recognises_a_cluster_by_its_mon_data():
-    cluster_facts = facts.with_changes(EMPTY, holding("store-a", facts.mon("a", active="inactive")))
+    cluster_facts = facts.with_changes(
+        EMPTY, host_with_daemons("store-a", facts.mon("a", active="inactive"))
+    )
 
-    assert asked(cluster_facts) == Known(fsid=facts.OUR_FSID)
+    assert identify_cluster(cluster_facts) == Known(fsid=facts.OUR_FSID)
 
 
 def test_an_existing_cluster_is_recognised_although_a_host_is_silent():
-    assert asked(
+    assert identify_cluster(
         facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-c"))
     ) == Known(fsid=facts.OUR_FSID)
 
 
 def test_a_host_with_unreadable_data_is_not_taken_for_empty():
-    cluster_facts = facts.with_changes(EMPTY, holding("store-a", facts.mon("a", fsid="")))
+    cluster_facts = facts.with_changes(EMPTY, host_with_daemons("store-a", facts.mon("a", fsid="")))
 
-    assert reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
-    assert "/var/lib/ceph/mon/ceph-a" in message(cluster_facts)
+    assert unknown_identity_reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
+    assert "/var/lib/ceph/mon/ceph-a" in first_reason_message(cluster_facts)
 
 
 @pytest.mark.parametrize(
     "host",
     [
-        holding("store-b", conf=Conf(present=True, fsid=facts.OUR_FSID)),
-        holding("store-b", facts.daemon(DaemonType.OSD, "3")),
+        host_with_daemons("store-b", conf=Conf(present=True, fsid=facts.OUR_FSID)),
+        host_with_daemons("store-b", facts.daemon(DaemonType.OSD, "3")),
     ],
     ids=["ceph.conf", "a running OSD"],
 )
 def test_traces_of_a_cluster_with_mons_elsewhere_prevent_a_new_one(host):
     cluster_facts = facts.with_changes(EMPTY, host)
 
-    assert reasons(cluster_facts) == [("MonsLost", None)]
-    assert facts.OUR_FSID in message(cluster_facts)
-    assert "store-b" in message(cluster_facts)
+    assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
+    assert facts.OUR_FSID in first_reason_message(cluster_facts)
+    assert "store-b" in first_reason_message(cluster_facts)
 
 
 def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
     cluster_facts = replace(EMPTY, identity=replace(STORED, established=True))
 
-    assert reasons(cluster_facts) == [("MonsLost", None)]
-    assert message(cluster_facts) == (
+    assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
+    assert first_reason_message(cluster_facts) == (
         f"cluster {facts.OUR_FSID} had mons in quorum, yet no host holds any of its data now. "
         "Restore a mon, or add its host to the inventory. If it is "
         "gone and a new cluster is meant, say "
@@ -126,7 +135,9 @@ def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
     )
 
 
-@pytest.mark.parametrize("host", [facts.host("store-b"), holding("store-b", facts.mon("b"))])
+@pytest.mark.parametrize(
+    "host", [facts.host("store-b"), host_with_daemons("store-b", facts.mon("b"))]
+)
 def test_the_manifest_can_give_up_a_lost_cluster_but_not_a_running_one(host):
     cluster_facts = replace(
         facts.with_changes(EMPTY, host), identity=replace(STORED, established=True)
@@ -144,11 +155,14 @@ def test_a_lost_secret_does_not_lead_to_a_new_cluster_in_kubernetes():
         facts.with_changes(EMPTY, *nodes), identity=replace(STORED, established=True)
     )
 
-    assert reasons(cluster_facts) == [("MonsLost", None)]
-    assert "Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon" in message(
+    assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
+    assert (
+        "Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon"
+        in first_reason_message(cluster_facts)
+    )
+    assert f"ceph-orchestrator/new-cluster-despite: {facts.OUR_FSID}" in first_reason_message(
         cluster_facts
     )
-    assert f"ceph-orchestrator/new-cluster-despite: {facts.OUR_FSID}" in message(cluster_facts)
 
 
 OSD = facts.daemon(DaemonType.OSD, "3")
@@ -158,8 +172,8 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OUR_FSID, path="/dev/vg/lv")
 @pytest.mark.parametrize(
     "host",
     [
-        holding("store-b", OSD),
-        holding("store-b", replace(OSD, active="inactive")),
+        host_with_daemons("store-b", OSD),
+        host_with_daemons("store-b", replace(OSD, active="inactive")),
         facts.host("store-b", devices=(facts.osd_disk("sdb", osd_id=3),)),
         facts.host("store-b", osds_lvm=(LVM,)),
     ],
@@ -168,21 +182,23 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OUR_FSID, path="/dev/vg/lv")
 @pytest.mark.parametrize("begun", ["stored", "mon"])
 def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
     store = facts.mon("d", **NEVER_IN_QUORUM)
-    mon = holding("store-a", store) if begun == "mon" else facts.host("store-a")
+    mon = host_with_daemons("store-a", store) if begun == "mon" else facts.host("store-a")
     cluster_facts = facts.with_changes(EMPTY, host, mon)
     cluster_facts = replace(cluster_facts, identity=STORED if begun == "stored" else None)
 
-    assert reasons(cluster_facts) == [("MonsLost", None)]
-    assert "it has OSDs (osd.3 on store-b), yet no host holds" in message(cluster_facts)
+    assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
+    assert "it has OSDs (osd.3 on store-b), yet no host holds" in first_reason_message(
+        cluster_facts
+    )
 
 
 def test_lost_mons_beside_osds_are_not_called_lost_data():
     cluster_facts = facts.with_changes(
-        EMPTY, holding("store-b", OSD), identity=replace(STORED, established=True)
+        EMPTY, host_with_daemons("store-b", OSD), identity=replace(STORED, established=True)
     )
 
-    assert "the data is still on the OSDs" in message(cluster_facts)
-    assert "new-cluster-despite" not in message(cluster_facts)
+    assert "the data is still on the OSDs" in first_reason_message(cluster_facts)
+    assert "new-cluster-despite" not in first_reason_message(cluster_facts)
 
 
 def test_osds_of_others_do_not_prevent_a_creation():
@@ -192,27 +208,32 @@ def test_osds_of_others_do_not_prevent_a_creation():
     unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OUR_FSID))
     cluster_facts = facts.with_changes(EMPTY, theirs, facts.host("store-c", devices=(unfinished,)))
 
-    assert asked(replace(cluster_facts, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
+    assert identify_cluster(replace(cluster_facts, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
 
 
 @pytest.mark.parametrize(
     ("host", "place"),
     [
         (
-            holding("store-a", facts.mon("a", fsid=facts.FOREIGN_FSID)),
+            host_with_daemons("store-a", facts.mon("a", fsid=facts.FOREIGN_FSID)),
             "store-a:/var/lib/ceph/mon/ceph-a",
         ),
         (
-            holding("store-b", conf=Conf(present=True, fsid=facts.FOREIGN_FSID)),
+            host_with_daemons("store-b", conf=Conf(present=True, fsid=facts.FOREIGN_FSID)),
             "store-b:/etc/ceph/ceph.conf",
         ),
-        (holding("store-c", facts.daemon(DaemonType.OSD, "1", fsid=facts.FOREIGN_FSID)), "osd.1"),
+        (
+            host_with_daemons(
+                "store-c", facts.daemon(DaemonType.OSD, "1", fsid=facts.FOREIGN_FSID)
+            ),
+            "osd.1",
+        ),
     ],
 )
 def test_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(host, place):
     cluster_facts = replace(facts.with_changes(EMPTY, host), identity=STORED)
 
-    assert reasons(cluster_facts) == [("FsidMismatch", None)]
+    assert unknown_identity_reasons(cluster_facts) == [("FsidMismatch", None)]
     for part in (
         facts.OUR_FSID,
         facts.FOREIGN_FSID,
@@ -220,32 +241,36 @@ def test_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(hos
         "the stored identity",
         "nothing was changed",
     ):
-        assert part in message(cluster_facts)
+        assert part in first_reason_message(cluster_facts)
 
 
 def test_data_of_our_own_interrupted_creation_is_used_again():
-    begun = facts.with_changes(EMPTY, holding("store-a", facts.mon("a", **NEVER_IN_QUORUM)))
+    begun = facts.with_changes(
+        EMPTY, host_with_daemons("store-a", facts.mon("a", **NEVER_IN_QUORUM))
+    )
 
-    assert asked(replace(begun, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
+    assert identify_cluster(replace(begun, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
 
 
 def test_all_places_of_the_other_cluster_are_named_up_to_a_limit():
     others = [
-        holding(f"store-{letter}", conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
+        host_with_daemons(f"store-{letter}", conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
         for letter in "abcdefg"
     ]
     cluster_facts = replace(facts.with_changes(EMPTY, *others), identity=STORED)
 
-    assert "store-c:/etc/ceph/ceph.conf and 4 more places" in message(cluster_facts)
+    assert "store-c:/etc/ceph/ceph.conf and 4 more places" in first_reason_message(cluster_facts)
 
 
 def test_a_stopped_osd_of_another_cluster_does_not_count():
     leftover = facts.daemon(DaemonType.OSD, "3", fsid=facts.FOREIGN_FSID, active="inactive")
 
-    assert asked(facts.with_changes(EMPTY, holding("store-a", leftover))) == Fresh(fsid=None)
+    assert identify_cluster(
+        facts.with_changes(EMPTY, host_with_daemons("store-a", leftover))
+    ) == Fresh(fsid=None)
 
 
 def test_an_answer_of_the_mons_without_an_fsid_proves_nothing():
     cluster_facts = replace(facts.healthy_cluster(), cluster=facts.ceph_state(fsid=""))
 
-    assert asked(cluster_facts) == Known(fsid=facts.OUR_FSID)
+    assert identify_cluster(cluster_facts) == Known(fsid=facts.OUR_FSID)

@@ -18,7 +18,7 @@ NAMES = ("store-a", "store-b", "store-c", "store-d")
 WORDS = f"ceph-orchestrator/new-cluster-despite: {facts.FOREIGN_FSID}"
 
 
-def seen(**mons):
+def empty_node_facts(**mons):
     """Return the facts of four empty nodes. `b="x"` puts another cluster's mon.x on store-b."""
     hosts = []
     for name in NAMES:
@@ -29,7 +29,7 @@ def seen(**mons):
     return facts.with_changes(facts.empty_hosts(), *hosts)
 
 
-def blocked(found, despite=()):
+def blockers(found, despite=()):
     """Return (code, message) for each blocker. Assert that there are either steps or blockers."""
     plan = plan_for(SPEC, found, despite=despite)
     assert bool(plan.steps) is not bool(plan.blocked)
@@ -37,13 +37,13 @@ def blocked(found, despite=()):
 
 
 def test_the_first_mons_are_where_the_plan_puts_them():
-    (first, *_) = plan_for(SPEC, seen()).steps
-    assert planning.first_mons(SPEC, seen()) == tuple(mon.host for mon in first.mons)
-    assert planning.first_mons(facts.make_spec(external={"enable": True}), seen()) == ()
+    (first, *_) = plan_for(SPEC, empty_node_facts()).steps
+    assert planning.first_mons(SPEC, empty_node_facts()) == tuple(mon.host for mon in first.mons)
+    assert planning.first_mons(facts.make_spec(external={"enable": True}), empty_node_facts()) == ()
 
 
 def test_a_store_in_the_place_of_a_new_mon_has_to_go_whatever_the_manifest_allows():
-    ((code, text),) = blocked(seen(a="a", b="b"))
+    ((code, text),) = blockers(empty_node_facts(a="a", b="b"))
     assert code == "OtherCluster"
     assert text == (
         f"nodes hold mons of another Ceph cluster: {facts.FOREIGN_FSID} "
@@ -53,25 +53,25 @@ def test_a_store_in_the_place_of_a_new_mon_has_to_go_whatever_the_manifest_allow
         "gone, move these folders away. If a new cluster is meant beside it, make the CephCluster "
         "anew with another spec.dataDirHostPath"
     )
-    assert blocked(seen(a="a", b="b"), despite=[facts.FOREIGN_FSID]) == [(code, text)]
+    assert blockers(empty_node_facts(a="a", b="b"), despite=[facts.FOREIGN_FSID]) == [(code, text)]
 
 
 def test_a_cluster_beside_which_there_is_room_is_accepted_in_words():
     """If no new mon needs the other mon's folder, the annotation allows the new cluster."""
-    ((_, text),) = blocked(seen(b="x"))
+    ((_, text),) = blockers(empty_node_facts(b="x"))
     assert text.endswith(f"metadata.annotations {WORDS}")
-    assert blocked(seen(b="x"), despite=[facts.FOREIGN_FSID]) == []
+    assert blockers(empty_node_facts(b="x"), despite=[facts.FOREIGN_FSID]) == []
 
 
 @pytest.mark.parametrize("name", ["a", "d"])
 def test_a_store_whose_fsid_cannot_be_read_is_in_the_way_too(name):
-    cluster_facts = seen(a="a")
+    cluster_facts = empty_node_facts(a="a")
     (host,) = (host for host in cluster_facts.hosts.values() if host.other_mons)
     unread = tuple(replace(mon, fsid="", id=name) for mon in host.other_mons)
-    ((_, text),) = blocked(facts.with_changes(cluster_facts, replace(host, other_mons=unread)))
+    ((_, text),) = blockers(facts.with_changes(cluster_facts, replace(host, other_mons=unread)))
     assert "its fsid cannot be read (store-a:" in text
     assert text.endswith("another spec.dataDirHostPath")
 
 
 def test_a_node_without_a_new_mon_may_hold_what_it_likes():
-    assert blocked(seen(d="a")) == []
+    assert blockers(empty_node_facts(d="a")) == []

@@ -36,7 +36,7 @@ MON = Listener(address="192.0.2.2", port=3300, program="ceph-mon")
 LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.FOREIGN_FSID, path="/dev/vg/lv")
 
 
-def codes(plan):
+def blockers(plan):
     """Return (code, host) for each blocker of the plan."""
     return [(reason.code, reason.host) for reason in plan.blocked]
 
@@ -61,7 +61,7 @@ def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
     plan = plan_for(SPEC, facts.with_changes(EMPTY, facts.host("store-b", **found)))
 
     assert plan.steps == ()
-    assert codes(plan) == [("OtherCluster", None)]
+    assert blockers(plan) == [("OtherCluster", None)]
     assert words in plan.blocked[0].message
 
 
@@ -100,7 +100,7 @@ def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_us
 def test_naming_a_different_cluster_allows_nothing():
     cluster_facts = facts.with_changes(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
 
-    assert codes(plan_for(SPEC, cluster_facts, despite={facts.OUR_FSID})) == [
+    assert blockers(plan_for(SPEC, cluster_facts, despite={facts.OUR_FSID})) == [
         ("OtherCluster", None)
     ]
 
@@ -110,7 +110,7 @@ def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
 
     plan = plan_for(SPEC, facts.with_changes(EMPTY, host), despite={facts.FOREIGN_FSID})
 
-    assert codes(plan) == [("PortInUse", "store-b")]
+    assert blockers(plan) == [("PortInUse", "store-b")]
     assert plan.blocked[0].message.startswith(
         "ceph-mon listens on port 3300, which mon.b needs; stop it"
     )
@@ -146,7 +146,7 @@ def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_left
 
     plan = plan_for(SPEC, facts.with_changes(EMPTY, host, identity=BEGUN))
 
-    assert codes(plan) == [("OtherCluster", None)]
+    assert blockers(plan) == [("OtherCluster", None)]
     assert plan.blocked[0].message.endswith(
         ". mon.a on store-a would take its ports after a reboot"
     )
@@ -161,7 +161,7 @@ def test_a_cluster_that_cephadm_adopted_is_not_called_lost(identity):
 
     plan = plan_for(SPEC, facts.with_changes(EMPTY, host, identity=identity))
 
-    assert codes(plan) == [("OtherCluster", None)]
+    assert blockers(plan) == [("OtherCluster", None)]
     assert "this tool does not manage it" in plan.blocked[0].message
 
 
@@ -171,7 +171,7 @@ def test_a_host_that_cephadm_took_over_gets_no_second_mon():
 
     plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), host))
 
-    assert codes(plan) == [("OtherCluster", "store-c")]
+    assert blockers(plan) == [("OtherCluster", "store-c")]
     assert plan.steps == ()
 
 
@@ -183,8 +183,8 @@ def test_units_that_start_containers_are_not_mistaken_for_ours():
     running = plan_for(SPEC, facts.with_changes(cluster_facts, *hosts))
 
     expected = [("OtherCluster", f"store-{letter}") for letter in "abc"]
-    assert codes(stopped) == expected
-    assert [code for code in codes(running) if code[0] == "OtherCluster"] == expected
+    assert blockers(stopped) == expected
+    assert [code for code in blockers(running) if code[0] == "OtherCluster"] == expected
     assert (stopped.steps, running.steps) == ((), ())
 
 

@@ -34,7 +34,7 @@ def caps_of(user):
     }.get(user.partition(".")[0], {})
 
 
-def seen(*versions, users=USERS, **view):
+def facts_with_users(*versions, users=USERS, **view):
     """Return the facts of a healthy cluster that runs these Ceph versions and has these users."""
     usual = {
         "auth": tuple(
@@ -49,14 +49,14 @@ def seen(*versions, users=USERS, **view):
     return replace(facts.healthy_cluster(), cluster=facts.ceph_state(**{**usual, **view}))
 
 
-def planned(found, memory=None, count=2, **policy):
+def plan_rotation(found, memory=None, count=2, **policy):
     """Return the plan for a manifest that asks for `count` mgrs, and for keys of generation 2."""
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
     spec = facts.make_spec(mgr={"count": count}, security={"cephx": {"daemon": daemon}})
     return plan_for(spec, found, memory=memory)
 
 
-def subjects(plan):
+def change_subjects(plan):
     """Return the subjects of the planned changes, without "key of "."""
     return [change.subject.removeprefix("key of ") for change in plan.changes]
 
@@ -72,7 +72,7 @@ def done_except(*groups):
 
 
 def test_daemons_restart_one_at_a_time_and_the_active_mgr_last():
-    role_variables = [step.roles["keys"] for step in planned(seen()).steps]
+    role_variables = [step.roles["keys"] for step in plan_rotation(facts_with_users()).steps]
 
     assert [(step["keys_users"], step["keys_restarts"]) for step in role_variables] == [
         (["client.admin"], []),
@@ -90,58 +90,66 @@ def test_daemons_restart_one_at_a_time_and_the_active_mgr_last():
 
 @pytest.mark.parametrize("policy", [{"keyRotationPolicy": "Disabled"}, {"keyGeneration": 1}])
 def test_nothing_is_rotated_unless_asked(policy):
-    assert says_nothing(planned(seen("16.2.15"), **policy))
+    assert says_nothing(plan_rotation(facts_with_users("16.2.15"), **policy))
 
 
 def test_a_generation_is_reached_once():
-    assert says_nothing(planned(seen(intents=done_except())))
+    assert says_nothing(plan_rotation(facts_with_users(intents=done_except())))
     partly = {**done_except("osd"), "keys/osd/osd.1": DONE}
-    assert subjects(planned(seen(intents=partly))) == ["osd.0", "osd.2"]
-    assert subjects(planned(seen(intents=done_except("mds")))) == ["generation of keys"]
+    assert change_subjects(plan_rotation(facts_with_users(intents=partly))) == ["osd.0", "osd.2"]
+    assert change_subjects(plan_rotation(facts_with_users(intents=done_except("mds")))) == [
+        "generation of keys"
+    ]
 
 
 def test_keys_that_rook_rotated_are_not_rotated_again():
     status = dict.fromkeys(key_generations.STATUS_FIELDS.values(), DONE)
-    assert says_nothing(planned(replace(seen(), cephx_status=status)))
+    assert says_nothing(plan_rotation(replace(facts_with_users(), cephx_status=status)))
 
 
 @pytest.mark.parametrize(
     ("found", "text"),
     [
-        (seen("16.2.15"), "upgrade to Ceph 18 or later"),
-        (seen("18.2.7", "20.2.4"), "different versions"),
+        (facts_with_users("16.2.15"), "upgrade to Ceph 18 or later"),
+        (facts_with_users("18.2.7", "20.2.4"), "different versions"),
         (
-            seen(intents={"host/store-c": {"host": "store-c", "goal": "maintenance"}}),
+            facts_with_users(intents={"host/store-c": {"host": "store-c", "goal": "maintenance"}}),
             "store-c is in maintenance",
         ),
-        (seen(intents=None), "does not answer all questions"),
-        (seen(quorum_names=("a", "b")), "mon.c is out of quorum"),
+        (facts_with_users(intents=None), "does not answer all questions"),
+        (facts_with_users(quorum_names=("a", "b")), "mon.c is out of quorum"),
     ],
 )
 def test_no_rotation_begins_if_somebody_could_miss_it(found, text):
-    plan = planned(found)
+    plan = plan_rotation(found)
     assert plan.steps == ()
     assert text in plan.blocked[-1].message
 
 
 def test_mons_of_older_releases_keep_their_key():
-    plan = planned(seen("18.2.7", ciphers=()))
-    assert subjects(plan)[:2] == ["client.admin", "mgr.b"]
+    plan = plan_rotation(facts_with_users("18.2.7", ciphers=()))
+    assert change_subjects(plan)[:2] == ["client.admin", "mgr.b"]
     assert [reason.code for reason in plan.notices] == ["MonKeyStays"]
 
 
 def test_a_key_type_needs_the_consent_of_the_mons_and_a_rotation():
-    refused = planned(seen(ciphers=("aes",)), keyType="aes256k")
+    refused = plan_rotation(facts_with_users(ciphers=("aes",)), keyType="aes256k")
     assert "auth_allowed_ciphers aes,aes256k" in refused.blocked[0].message
-    assert planned(seen(), keyType="aes256k", keyGeneration=1).notices[0].code == "KeyTypeDiffers"
-    assert planned(seen(), keyType="aes256k").steps[0].roles["keys"]["keys_type"] == "aes256k"
+    assert (
+        plan_rotation(facts_with_users(), keyType="aes256k", keyGeneration=1).notices[0].code
+        == "KeyTypeDiffers"
+    )
+    assert (
+        plan_rotation(facts_with_users(), keyType="aes256k").steps[0].roles["keys"]["keys_type"]
+        == "aes256k"
+    )
 
 
 def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
-    cluster_facts = seen(intents=done_except("mgr", "osd"))
+    cluster_facts = facts_with_users(intents=done_except("mgr", "osd"))
     for kind in (DaemonType.MGR, DaemonType.OSD):
         cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", kind, active="failed")
-    plan = planned(cluster_facts)
+    plan = plan_rotation(cluster_facts)
     assert [f"{change.action} {change.subject}" for change in plan.changes] == [
         "start mgr.b",
         "start osd.1",
@@ -154,8 +162,8 @@ def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
 
 
 def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
-    cluster_facts = seen(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
-    plan = planned(
+    cluster_facts = facts_with_users(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
+    plan = plan_rotation(
         facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.OSD, active="failed")
     )
     assert [f"{change.action} {change.subject}" for change in plan.changes] == ["start osd.0"]
@@ -165,9 +173,9 @@ def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
 
 
 def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked():
-    cluster_facts = seen(intents={"keys/osd/osd.1": BEGUN})
+    cluster_facts = facts_with_users(intents={"keys/osd/osd.1": BEGUN})
     cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", DaemonType.MGR, record="old")
-    first, other = planned(cluster_facts, keyRotationPolicy="Disabled").steps
+    first, other = plan_rotation(cluster_facts, keyRotationPolicy="Disabled").steps
     assert (first.roles["keys"]["keys_generation"], other.changes[0].subject) == (2, "mgr.b")
 
 
@@ -178,12 +186,15 @@ def test_a_shared_key_stays_open_for_a_host_that_is_off():
         facts.unreachable_host("store-c"),
         ["store-a", "store-b"],
     )
-    step = planned(facts.with_changes(seen(intents={name: BEGUN}), off)).first
+    step = plan_rotation(facts.with_changes(facts_with_users(intents={name: BEGUN}), off)).first
     assert step.roles["keys"]["keys_only_hosts"] == hosts
-    served = seen(intents={name: {**BEGUN, "hosts": hosts}})
-    assert "client.admin" not in subjects(planned(facts.with_changes(served, off)))
-    assert subjects(planned(facts.with_changes(served, off), keyGeneration=3))[0] == "client.admin"
-    assert list(planned(served).steps[0].hosts) == [*hosts, "store-c"]
+    served = facts_with_users(intents={name: {**BEGUN, "hosts": hosts}})
+    assert "client.admin" not in change_subjects(plan_rotation(facts.with_changes(served, off)))
+    assert (
+        change_subjects(plan_rotation(facts.with_changes(served, off), keyGeneration=3))[0]
+        == "client.admin"
+    )
+    assert list(plan_rotation(served).steps[0].hosts) == [*hosts, "store-c"]
 
 
 @pytest.mark.parametrize(
@@ -195,57 +206,61 @@ def test_a_shared_key_stays_open_for_a_host_that_is_off():
     ],
 )
 def test_a_host_that_is_off_holds_up_only_the_keys_that_need_it(off, quorum, rotated):
-    cluster_facts = seen(quorum_names=tuple(quorum))
+    cluster_facts = facts_with_users(quorum_names=tuple(quorum))
     if off == "store-b":
         alone = replace(cluster_facts.cluster.mgr, standbys=())
-        cluster_facts = seen(quorum_names=tuple(quorum), mgr=alone)
-    plan = planned(
+        cluster_facts = facts_with_users(quorum_names=tuple(quorum), mgr=alone)
+    plan = plan_rotation(
         facts.with_changes(cluster_facts, facts.unreachable_host(off)), count=1 + (off != "store-b")
     )
-    assert subjects(plan) == rotated.split()
+    assert change_subjects(plan) == rotated.split()
     assert [reason.host for reason in plan.blocked if reason.spares_others] == [off, off]
 
 
 def test_the_keys_of_a_type_are_not_called_new_while_a_daemon_may_be_on_a_host_that_is_off():
-    plan = planned(
-        facts.with_changes(seen(users=(*USERS, "mds.files-a")), facts.unreachable_host("store-d"))
+    plan = plan_rotation(
+        facts.with_changes(
+            facts_with_users(users=(*USERS, "mds.files-a")), facts.unreachable_host("store-d")
+        )
     )
     assert plan.steps[-1].roles["keys"]["keys_groups"]["mds"] == ["mds.files-a"]
 
 
 def test_a_mon_that_missed_the_new_key_restarts_once():
     records, quorum = {"keys/mon/mon.": DONE}, ("a", "b")
-    assert subjects(planned(seen(intents=records, quorum_names=quorum))) == ["mon.c"]
+    assert change_subjects(
+        plan_rotation(facts_with_users(intents=records, quorum_names=quorum))
+    ) == ["mon.c"]
     restarted = {**records, "keys/mon/mon.c": DONE}
-    assert planned(seen(intents=restarted, quorum_names=quorum)).steps == ()
+    assert plan_rotation(facts_with_users(intents=restarted, quorum_names=quorum)).steps == ()
 
 
 def test_keys_of_daemons_that_others_manage_are_named():
-    (notice,) = planned(seen(users=(*USERS, "mds.other"))).notices
+    (notice,) = plan_rotation(facts_with_users(users=(*USERS, "mds.other"))).notices
     assert notice.message.endswith("that others manage: mds.other")
 
 
 def test_after_a_failed_step_no_other_key_is_rotated():
-    plan = planned(seen())
+    plan = plan_rotation(facts_with_users())
     failed = dict.fromkeys(skipped_steps.change_keys(plan.steps[0]), "no answer")
-    assert planned(seen(), planner.Memory(given_up=failed)).steps == ()
+    assert plan_rotation(facts_with_users(), planner.Memory(given_up=failed)).steps == ()
 
 
 def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():
-    cluster_facts = seen(intents=done_except("osd"))
+    cluster_facts = facts_with_users(intents=done_except("osd"))
     cluster_facts = facts.with_changes(
         cluster_facts, *(replace(host, pods=True) for host in cluster_facts.hosts.values())
     )
     cluster_facts = facts.with_daemon_fields(
         cluster_facts, "store-a", DaemonType.OSD, running_seconds=9.0
     )
-    role_variables = planned(cluster_facts).steps[0].roles["keys"]
+    role_variables = plan_rotation(cluster_facts).steps[0].roles["keys"]
     assert (role_variables["keys_awaited"], role_variables["keys_commit_first"]) == ("osd.0", True)
 
 
 def test_the_status_has_the_fields_of_rook():
     users = ("client.csi-rbd-node", "client.csi-rbd-node.3")
-    cluster_facts = seen(users=users, intents={"keys/crash": DONE, "keys/mds": DONE})
+    cluster_facts = facts_with_users(users=users, intents={"keys/crash": DONE, "keys/mds": DONE})
     status = key_generations.cluster_status(cluster_facts)["cephx"]
     assert (status["crashCollector"], status["osd"]) == (DONE, {"keyGeneration": 1})
     assert status["csi"] == {"keyGeneration": 3, "keyType": "aes", "priorKeyCount": 1}

@@ -34,7 +34,7 @@ def dashboard_facts(state, *, services=None, secrets=None, **view):
     return facts.with_changes(cluster_facts, host)
 
 
-def lines(found, **spec):
+def dashboard_change_lines(found, **spec):
     """Return the planned changes of the dashboard as texts. `spec` goes into spec.dashboard."""
     context = facts.planner_context(found, dashboard={**SSL_DASHBOARD, **spec})
     return [
@@ -43,13 +43,13 @@ def lines(found, **spec):
     ]
 
 
-def given(value):
+def password_secret(value):
     """Return the Secret that gives the dashboard this password."""
     return {"rook-ceph-dashboard-password": {"password": digest(value)}}
 
 
 def test_a_new_dashboard_gets_a_certificate_and_an_admin():
-    assert lines(dashboard_facts(Dashboard())) == [
+    assert dashboard_change_lines(dashboard_facts(Dashboard())) == [
         (
             "create dashboard certificate: spec.dashboard.ssl is on and there is none: "
             "a self-signed one is made"
@@ -62,31 +62,42 @@ def test_a_new_dashboard_gets_a_certificate_and_an_admin():
 
 
 def test_an_existing_certificate_is_kept():
-    assert lines(dashboard_facts(CONFIGURED_DASHBOARD)) == []
+    assert dashboard_change_lines(dashboard_facts(CONFIGURED_DASHBOARD)) == []
     files = (Setting(section="mgr", name="mgr/dashboard/crt_file", value="/etc/x.pem"),)
     assert (
-        lines(dashboard_facts(replace(CONFIGURED_DASHBOARD, certificate=False), config=files)) == []
+        dashboard_change_lines(
+            dashboard_facts(replace(CONFIGURED_DASHBOARD, certificate=False), config=files)
+        )
+        == []
     )
 
 
 def test_without_ssl_no_certificate_is_created():
-    assert lines(dashboard_facts(replace(CONFIGURED_DASHBOARD, certificate=False)), ssl=False) == []
+    assert (
+        dashboard_change_lines(
+            dashboard_facts(replace(CONFIGURED_DASHBOARD, certificate=False)), ssl=False
+        )
+        == []
+    )
 
 
 def test_another_password_is_planned_and_not_shown():
-    assert lines(dashboard_facts(CONFIGURED_DASHBOARD, secrets=given("x"))) == []
-    assert lines(dashboard_facts(CONFIGURED_DASHBOARD, secrets=given("y"))) == [
-        "update dashboard password: (secret) instead of (secret)"
-    ]
-    assert lines(
-        dashboard_facts(replace(CONFIGURED_DASHBOARD, password=""), secrets=given("y"))
+    assert (
+        dashboard_change_lines(dashboard_facts(CONFIGURED_DASHBOARD, secrets=password_secret("x")))
+        == []
+    )
+    assert dashboard_change_lines(
+        dashboard_facts(CONFIGURED_DASHBOARD, secrets=password_secret("y"))
+    ) == ["update dashboard password: (secret) instead of (secret)"]
+    assert dashboard_change_lines(
+        dashboard_facts(replace(CONFIGURED_DASHBOARD, password=""), secrets=password_secret("y"))
     ) == ["update dashboard password: (secret) instead of one that others set"]
 
 
 def test_nothing_is_planned_while_ceph_does_not_answer():
-    assert lines(dashboard_facts(None)) == []
+    assert dashboard_change_lines(dashboard_facts(None)) == []
     unknown = {"mgr_modules": MgrModules(), "unanswered": ("mgr_modules",)}
-    assert lines(dashboard_facts(None, **unknown)) == []
+    assert dashboard_change_lines(dashboard_facts(None, **unknown)) == []
 
 
 def test_the_dashboard_is_set_up_after_the_osds():
@@ -157,7 +168,7 @@ def test_the_named_secret_gives_the_certificate():
     served = dashboard_facts(
         replace(CONFIGURED_DASHBOARD, certificate_digest=digest("chain")), secrets={"web": pair}
     )
-    assert lines(served, sslCertificateRef="web") == []
+    assert dashboard_change_lines(served, sslCertificateRef="web") == []
 
 
 def test_only_a_named_secret_is_missed():
@@ -175,7 +186,9 @@ def test_only_a_named_secret_is_missed():
             "ceph_secrets of the inventory; add it, or remove the field"
         ),
     )
-    assert lines(dashboard_facts(CONFIGURED_DASHBOARD), sslCertificateRef="web") == []
+    assert (
+        dashboard_change_lines(dashboard_facts(CONFIGURED_DASHBOARD), sslCertificateRef="web") == []
+    )
     assert not list(
         dashboard.certificate_blockers(
             facts.planner_context(dashboard_facts(CONFIGURED_DASHBOARD), dashboard=SSL_DASHBOARD)

@@ -16,7 +16,7 @@ from orchestrator.planning.mgrs import mgr_removal
 from tests.fakes import facts
 
 
-def gone(found, **spec):
+def removed_mgrs(found, **spec):
     """Return (id, host, what happens to its data) for each mgr that the plan removes."""
     return [
         (daemon.id, daemon.host, daemon.data)
@@ -72,7 +72,7 @@ def test_a_standby_is_removed_with_its_key_and_its_user():
     ids=["the active one stays", "as Ceph says, not as the unit does", "one that runs stays"],
 )
 def test_the_least_useful_mgr_is_removed(found, expected):
-    assert [name for name, _, _ in gone(found, mgr={"count": 1})] == [expected]
+    assert [name for name, _, _ in removed_mgrs(found, mgr={"count": 1})] == [expected]
 
 
 def test_a_mgr_on_a_host_that_may_have_none_is_removed_first():
@@ -80,7 +80,9 @@ def test_a_mgr_on_a_host_that_may_have_none_is_removed_first():
         replace(host, groups=("mgrs",) if name == "store-b" else ())
         for name, host in facts.healthy_cluster().hosts.items()
     )
-    assert gone(facts.with_changes(facts.healthy_cluster(), *hosts), mgr={"count": 1})[0][:2] == (
+    assert removed_mgrs(facts.with_changes(facts.healthy_cluster(), *hosts), mgr={"count": 1})[0][
+        :2
+    ] == (
         "a",
         "store-a",
     )
@@ -100,7 +102,7 @@ def test_a_mgr_on_a_host_that_may_have_none_is_removed_first():
     ids=["no answer", "no quorum", "a silent host"],
 )
 def test_no_mgr_is_removed_while_some_may_be_unknown(found):
-    assert gone(found, mgr={"count": 1}) == []
+    assert removed_mgrs(found, mgr={"count": 1}) == []
 
 
 def test_a_mgr_that_must_leave_its_host_is_removed_first_even_if_it_is_active():

@@ -21,7 +21,7 @@ MODULES = MgrModules(
 )
 
 
-def lines(found, **spec):
+def mgr_changes_by_step(found, **spec):
     """Return the planned changes of mgrs as texts, in one list for each step."""
     return [
         [
@@ -37,8 +37,10 @@ def test_a_mgr_is_repaired_on_a_node_whose_disks_could_not_be_read():
     drifted = tuple(replace(daemon, active="failed") for daemon in host.daemons)
     refused = {"reachable": False, "refusal": "HostFailed", "daemons": drifted}
 
-    on_hosts = lines(facts.with_changes(facts.healthy_cluster(), replace(host, **refused)))
-    in_pods = lines(
+    on_hosts = mgr_changes_by_step(
+        facts.with_changes(facts.healthy_cluster(), replace(host, **refused))
+    )
+    in_pods = mgr_changes_by_step(
         facts.with_changes(facts.healthy_cluster(), replace(host, **refused, pods=True))
     )
 
@@ -46,7 +48,7 @@ def test_a_mgr_is_repaired_on_a_node_whose_disks_could_not_be_read():
     assert in_pods == [["start mgr.a on store-a: ceph-mgr@a is failed"]]
 
 
-def notices(found, **spec):
+def mgr_notices(found, **spec):
     """Return (code, host, message) for each notice about mgrs."""
     return [
         (reason.code, reason.host, reason.message)
@@ -54,7 +56,7 @@ def notices(found, **spec):
     ]
 
 
-def modules(known, **spec):
+def module_changes(known, **spec):
     """Return (name, enabled) for each planned module change if Ceph reports the state `known`."""
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=known)
@@ -64,8 +66,8 @@ def modules(known, **spec):
 
 
 def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
-    assert lines(facts.healthy_cluster()) == []
-    assert notices(facts.healthy_cluster()) == []
+    assert mgr_changes_by_step(facts.healthy_cluster()) == []
+    assert mgr_notices(facts.healthy_cluster()) == []
 
 
 @pytest.mark.parametrize(
@@ -85,7 +87,7 @@ def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
     ],
 )
 def test_new_mgrs_go_to_the_hosts_with_the_fewest_daemons(count, multiple, expected):
-    step_lines = lines(
+    step_lines = mgr_changes_by_step(
         facts.healthy_cluster(), mgr={"count": count, "allowMultiplePerNode": multiple}
     )
 
@@ -95,7 +97,7 @@ def test_new_mgrs_go_to_the_hosts_with_the_fewest_daemons(count, multiple, expec
 def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_package():
     bare = replace(facts.healthy_cluster().hosts["store-c"], binaries=("ceph-mon",))
 
-    reported = notices(facts.with_changes(facts.healthy_cluster(), bare), mgr={"count": 3})
+    reported = mgr_notices(facts.with_changes(facts.healthy_cluster(), bare), mgr={"count": 3})
 
     assert [(code, host) for code, host, _ in reported] == [
         ("MissingPackage", "store-c"),
@@ -110,7 +112,7 @@ def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_packag
 def test_hosts_without_the_package_are_not_mentioned_if_there_are_enough_mgrs():
     bare = replace(facts.healthy_cluster().hosts["store-c"], binaries=("ceph-osd", "ceph-volume"))
 
-    assert notices(facts.with_changes(facts.healthy_cluster(), bare)) == []
+    assert mgr_notices(facts.with_changes(facts.healthy_cluster(), bare)) == []
 
 
 KEYS = (AuthEntity(entity="mgr.a", caps={}), AuthEntity(entity="mgr.b", caps={}))
@@ -126,7 +128,7 @@ def test_a_mgr_on_a_silent_host_is_not_replaced_while_it_may_work(view):
         facts.healthy_cluster(), facts.unreachable_host("store-b"), cluster=view
     )
 
-    assert lines(cluster_facts) == []
+    assert mgr_changes_by_step(cluster_facts) == []
 
 
 def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
@@ -136,7 +138,7 @@ def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
     )
 
     reason = "2 wanted, 1 exists, Ceph does not hear mgr.b any more"
-    assert lines(cluster_facts) == [[f"create mgr.c on store-c: {reason}"]]
+    assert mgr_changes_by_step(cluster_facts) == [[f"create mgr.c on store-c: {reason}"]]
 
 
 def test_kubernetes_itself_moves_the_mgr_of_a_lost_node():
@@ -147,7 +149,7 @@ def test_kubernetes_itself_moves_the_mgr_of_a_lost_node():
         facts.with_changes(facts.healthy_cluster(), *nodes), lost, cluster=view
     )
 
-    assert lines(cluster_facts) == []
+    assert mgr_changes_by_step(cluster_facts) == []
 
 
 def test_the_only_mgr_is_replaced_when_its_host_is_dead():
@@ -157,7 +159,9 @@ def test_the_only_mgr_is_replaced_when_its_host_is_dead():
         facts.healthy_cluster(), free, facts.unreachable_host("store-a"), cluster=view
     )
 
-    created = next(line for step in lines(cluster_facts, mgr={"count": 1}) for line in step)
+    created = next(
+        line for step in mgr_changes_by_step(cluster_facts, mgr={"count": 1}) for line in step
+    )
     reason = "1 wanted, 0 exist, Ceph does not hear mgr.a any more"
     assert created == f"create mgr.b on store-b: {reason}"
 
@@ -173,7 +177,7 @@ def test_a_name_with_a_key_in_ceph_is_not_given_to_a_second_mgr():
     view = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=KEYS)
     cluster_facts = replace(facts.healthy_cluster(), hosts=hosts, cluster=view)
 
-    assert lines(cluster_facts) == [["create mgr.c on store-c: 2 wanted, 1 exists"]]
+    assert mgr_changes_by_step(cluster_facts) == [["create mgr.c on store-c: 2 wanted, 1 exists"]]
 
 
 def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists_it():
@@ -185,7 +189,7 @@ def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists
         facts.healthy_cluster(), hosts=hosts, cluster=facts.ceph_state(mgr=listed, auth=KEYS[:1])
     )
 
-    assert lines(cluster_facts) == [["create mgr.b on store-c: 2 wanted, 1 exists"]]
+    assert mgr_changes_by_step(cluster_facts) == [["create mgr.b on store-c: 2 wanted, 1 exists"]]
 
 
 def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
@@ -196,7 +200,7 @@ def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
         )
     view = facts.ceph_state(mgr=Mgr(), mgr_modules=replace(MODULES, enabled=()))
 
-    assert lines(replace(cluster_facts, cluster=view)) == [
+    assert mgr_changes_by_step(replace(cluster_facts, cluster=view)) == [
         [
             "start mgr.a on store-a: ceph-mgr@a is inactive",
             "start mgr.b on store-b: ceph-mgr@b is inactive",
@@ -210,7 +214,7 @@ def test_running_mgrs_are_restarted_one_after_the_other():
     for name in ("store-a", "store-b"):
         cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MGR, record="old")
 
-    assert lines(cluster_facts) == [
+    assert mgr_changes_by_step(cluster_facts) == [
         ["update mgr.a on store-a: default settings (earlier settings unknown)"],
         ["update mgr.b on store-b: default settings (earlier settings unknown)"],
     ]
@@ -222,7 +226,9 @@ def test_a_mgr_whose_keyring_was_deleted_is_repaired_on_its_host():
         facts.healthy_cluster(), "store-b", DaemonType.MGR, **lost
     )
 
-    assert lines(cluster_facts) == [["repair mgr.b on store-b: its keyring is missing"]]
+    assert mgr_changes_by_step(cluster_facts) == [
+        ["repair mgr.b on store-b: its keyring is missing"]
+    ]
 
 
 def test_a_leftover_unit_name_is_not_a_mgr():
@@ -232,7 +238,7 @@ def test_a_leftover_unit_name_is_not_a_mgr():
         facts.healthy_cluster(), "store-b", DaemonType.MGR, **lost
     )
 
-    assert lines(cluster_facts) == [["create mgr.b on store-b: 2 wanted, 1 exists"]]
+    assert mgr_changes_by_step(cluster_facts) == [["create mgr.b on store-b: 2 wanted, 1 exists"]]
 
 
 @pytest.mark.parametrize(
@@ -258,7 +264,7 @@ def test_a_leftover_unit_name_is_not_a_mgr():
     ],
 )
 def test_modules_follow_the_manifest(known, spec, expected):
-    assert modules(known, **spec) == expected
+    assert module_changes(known, **spec) == expected
 
 
 def test_modules_of_a_running_mgr_come_last_and_in_a_step_without_mgrs():
@@ -269,7 +275,9 @@ def test_modules_of_a_running_mgr_come_last_and_in_a_step_without_mgrs():
         cluster_facts, "store-b", DaemonType.MGR, active="inactive"
     )
 
-    assert lines(cluster_facts) == [["start mgr.b on store-b: ceph-mgr@b is inactive"]]
+    assert mgr_changes_by_step(cluster_facts) == [
+        ["start mgr.b on store-b: ceph-mgr@b is inactive"]
+    ]
     (last,) = mgrs.module_and_dashboard_steps(facts.planner_context(cluster_facts), ())
     assert [change.subject for change in last.changes] == ["mgr module prometheus"]
     assert last.targets == ()
@@ -280,13 +288,13 @@ def test_unknown_modules_are_not_touched():
         facts.healthy_cluster(), cluster=facts.ceph_state(unanswered=("mgr_modules",))
     )
 
-    assert lines(cluster_facts) == []
+    assert mgr_changes_by_step(cluster_facts) == []
 
 
 def test_a_new_cluster_gets_its_modules_with_the_mgrs():
     cluster_facts = facts.empty_hosts("store-a", "store-b")
 
-    assert lines(cluster_facts) == [
+    assert mgr_changes_by_step(cluster_facts) == [
         [
             "create mgr.a on store-a: 2 wanted, 0 exist",
             "create mgr.b on store-b: 2 wanted, 0 exist",
@@ -298,7 +306,7 @@ def test_a_new_cluster_gets_its_modules_with_the_mgrs():
 def test_a_module_that_the_mgrs_do_not_have_is_named():
     spec = {"mgr": {"count": 2, "modules": [{"name": "nfs", "enabled": True}]}}
 
-    assert notices(facts.healthy_cluster(), **spec) == [
+    assert mgr_notices(facts.healthy_cluster(), **spec) == [
         (
             "UnknownMgrModule",
             None,
@@ -307,7 +315,7 @@ def test_a_module_that_the_mgrs_do_not_have_is_named():
     ]
 
 
-def tainted(found, name, text="db:NoExecute"):
+def with_taint(found, name, text="db:NoExecute"):
     """Return the facts with the taint "KEY:EFFECT" on the host `name`."""
     key, effect = text.split(":")
     host = replace(found.hosts[name], taints=(Taint(key=key, effect=effect),))
@@ -315,23 +323,25 @@ def tainted(found, name, text="db:NoExecute"):
 
 
 def test_a_mgr_that_must_leave_is_replaced_first():
-    cluster_facts = tainted(facts.healthy_cluster(), "store-b")
+    cluster_facts = with_taint(facts.healthy_cluster(), "store-b")
 
     expected = "create mgr.c on store-c: 2 wanted, 2 exist, mgr.b leaves store-b"
-    assert lines(cluster_facts) == [[expected]]
-    assert lines(tainted(facts.healthy_cluster(), "store-b", "db:NoSchedule")) == []
+    assert mgr_changes_by_step(cluster_facts) == [[expected]]
+    assert (
+        mgr_changes_by_step(with_taint(facts.healthy_cluster(), "store-b", "db:NoSchedule")) == []
+    )
 
 
 def test_a_mgr_without_another_host_stays_and_each_host_is_explained():
-    cluster_facts = tainted(
-        tainted(facts.healthy_cluster(), "store-b"), "store-c", "gpu:NoSchedule"
+    cluster_facts = with_taint(
+        with_taint(facts.healthy_cluster(), "store-b"), "store-c", "gpu:NoSchedule"
     )
 
-    assert lines(cluster_facts) == []
+    assert mgr_changes_by_step(cluster_facts) == []
     text = "2 mgrs are wanted and 1 has a place, at most one on a host; "
     b = "no new mgr goes to store-b: nothing tolerates its taint db:NoExecute"
     c = "no new mgr goes to store-c: nothing tolerates its taint gpu:NoSchedule"
-    assert notices(cluster_facts) == [
+    assert mgr_notices(cluster_facts) == [
         ("MgrPlacement", None, f"{text}add hosts or lower spec.mgr.count"),
         ("HostExcluded", None, b),
         ("HostExcluded", None, c),
@@ -348,7 +358,7 @@ def test_a_mgr_with_new_limits_is_set_up_again():
     assert (allowed.memory_limit, allowed.cpu_limit) == (1024**3, 500)
 
 
-def grouped(**groups):
+def facts_with_groups(**groups):
     """Return the facts of four hosts. `mon=(...)` gives the inventory groups of mon-b and mon-c."""
     names = ("fs-a", "mon-b", "mon-c", "osd-d")
     hosts = (facts.host(name, groups=groups.get(name[:3], ())) for name in names)
@@ -366,7 +376,7 @@ def grouped(**groups):
     ],
 )
 def test_without_their_own_group_new_mgrs_go_to_the_hosts_of_mons(groups, count, expected):
-    context = facts.planner_context(grouped(**groups), mgr={"count": count})
+    context = facts.planner_context(facts_with_groups(**groups), mgr={"count": count})
 
     assert list(mgrs.hosts_by_mgr_id(context).values()) == expected
 
@@ -413,6 +423,8 @@ def test_a_deleted_deployment_comes_back_under_its_name():
     ]
     view = facts.ceph_state(mgr=Mgr(available=True, active="a", standbys=("b",)), auth=KEYS)
 
-    ((line,),) = lines(facts.with_changes(facts.healthy_cluster(), *nodes, cluster=view))
+    ((line,),) = mgr_changes_by_step(
+        facts.with_changes(facts.healthy_cluster(), *nodes, cluster=view)
+    )
 
     assert line.startswith("create mgr.b ")

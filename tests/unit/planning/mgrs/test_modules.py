@@ -14,14 +14,14 @@ DASHBOARD = {"enabled": True, "ssl": True}
 RUNNING = MgrModules(enabled=("dashboard", "prometheus"), available=("dashboard", "prometheus"))
 
 
-def seen(services, *config, **mgr):
+def facts_with_modules(services, *config, **mgr):
     """Return healthy facts with the modules' URLs (`services`) and the options in `config`."""
     serving = Mgr(available=True, active="a", services=services, **mgr)
     view = facts.ceph_state(mgr=serving, mgr_modules=RUNNING, config=config)
     return facts.with_changes(facts.healthy_cluster(), cluster=view)
 
 
-def planned(found, restarted=(), **spec):
+def module_changes(found, restarted=(), **spec):
     """Return (module, reason) for each change. An earlier step restarts those in `restarted`."""
     context = facts.planner_context(found, **spec)
     return [
@@ -146,14 +146,17 @@ def test_fields_of_the_manifest_set_options_of_modules(spec, options):
 def test_a_module_that_serves_at_another_place_is_restarted(spec, services, expected):
     on = {"dashboard": DASHBOARD, **spec}
 
-    assert planned(seen(services), **on) == expected
+    assert module_changes(facts_with_modules(services), **on) == expected
 
 
 def test_a_module_that_an_earlier_step_restarts_is_not_restarted_twice():
-    cluster_facts = seen({"prometheus": "http://10.0.0.1:9283/"})
+    cluster_facts = facts_with_modules({"prometheus": "http://10.0.0.1:9283/"})
 
     assert (
-        planned(cluster_facts, {"prometheus"}, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
+        module_changes(
+            cluster_facts, {"prometheus"}, dashboard=DASHBOARD, monitoring={"port": 9999}
+        )
+        == []
     )
 
 
@@ -165,16 +168,16 @@ def test_a_module_that_an_earlier_step_restarts_is_not_restarted_twice():
     ],
 )
 def test_a_mgr_with_its_own_port_is_not_restarted_again_and_again(own):
-    cluster_facts = seen({"prometheus": "http://10.0.0.1:9283/"}, own)
+    cluster_facts = facts_with_modules({"prometheus": "http://10.0.0.1:9283/"}, own)
 
-    assert planned(cluster_facts, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
+    assert module_changes(cluster_facts, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
 
 
 def test_the_field_of_the_dashboard_turns_it_off_and_the_list_of_modules_does_not():
-    cluster_facts = seen({})
+    cluster_facts = facts_with_modules({})
     listed = {"mgr": {"count": 2, "modules": [{"name": "dashboard", "enabled": True}]}}
 
-    assert planned(cluster_facts, **listed) == [
+    assert module_changes(cluster_facts, **listed) == [
         ("dashboard", "spec.dashboard has it off; all mgrs restart")
     ]
 
@@ -187,7 +190,7 @@ def test_a_module_that_is_turned_on_restarts_the_active_mgr_if_there_is_one():
     ):
         view = facts.ceph_state(mgr=Mgr(available=active), mgr_modules=none_on)
         cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=view)
-        assert planned(cluster_facts) == [("prometheus", expected)]
+        assert module_changes(cluster_facts) == [("prometheus", expected)]
 
 
 def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
@@ -246,7 +249,7 @@ def test_a_module_that_cannot_load_is_named_and_is_not_turned_on():
         facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=known)
     )
 
-    assert planned(broken, dashboard=DASHBOARD) == []
+    assert module_changes(broken, dashboard=DASHBOARD) == []
     (note,) = modules.notices(facts.planner_context(broken, dashboard=DASHBOARD))
     assert note.message.startswith(
         "the mgr cannot load dashboard, volumes (No module named 'yaml'). "

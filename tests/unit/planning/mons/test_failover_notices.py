@@ -26,7 +26,7 @@ SPARE = replace(
 OFF = replace(facts.unreachable_host("store-c"), address="192.0.2.3")
 
 
-def out(seconds, *hosts):
+def with_mon_c_out(seconds, *hosts):
     """Return facts with these hosts, in which mon.c has been out of quorum for `seconds`."""
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=seconds)
     cluster_facts = facts.with_changes(
@@ -35,17 +35,17 @@ def out(seconds, *hosts):
     return replace(cluster_facts, outages={"c": outage})
 
 
-def spec(timeout="10m"):
+def spec_with_timeout(timeout="10m"):
     """Return a spec that replaces a mon after it was out of quorum for `timeout`."""
     return facts.make_spec(healthCheck={"daemonHealth": {"mon": {"timeout": timeout}}})
 
 
-def announced(plan):
+def failover_announcements(plan):
     """Return the messages that announce the replacement of a mon."""
     return [reason.message for reason in plan.notices if reason.code == "MonFailoverPending"]
 
 
-def moves(plan):
+def mon_changes(plan):
     """Return (action, subject, host) for each planned change of a mon."""
     return [
         (change.action, change.subject, change.host)
@@ -54,7 +54,7 @@ def moves(plan):
     ]
 
 
-def pause(wanted, seen, usual=math.inf, run_seconds=0):
+def seconds_until_next_run(wanted, seen, usual=math.inf, run_seconds=0):
     """Return the seconds until the next run for the spec `wanted` and the facts `seen`.
 
     `usual` is the normal interval between runs, and `run_seconds` how long a run takes.
@@ -66,33 +66,40 @@ def pause(wanted, seen, usual=math.inf, run_seconds=0):
 
 def test_what_is_announced_is_planned_when_the_time_has_passed():
     """After 189 s, another 412 s bring the outage to 601 s, just beyond the timeout."""
-    early, late = (plan_for(spec(), out(age, OFF, SPARE)) for age in (189, 189 + 412))
+    early, late = (
+        plan_for(spec_with_timeout(), with_mon_c_out(age, OFF, SPARE)) for age in (189, 189 + 412)
+    )
 
-    assert announced(early) == [
+    assert failover_announcements(early) == [
         (
             "mon.c out of quorum; if that lasts for another 412 s, "
             "a run will create mon.d on store-d, then remove mon.c"
         )
     ]
-    assert moves(early) == announced(late) == []
-    assert moves(late) == [("create", "mon.d", "store-d"), ("remove", "mon.c", None)]
+    assert mon_changes(early) == failover_announcements(late) == []
+    assert mon_changes(late) == [("create", "mon.d", "store-d"), ("remove", "mon.c", None)]
 
 
 def test_a_missing_host_is_named_while_there_is_time_to_add_one():
-    (text,) = announced(plan_for(spec(), out(189, OFF)))
+    (text,) = failover_announcements(plan_for(spec_with_timeout(), with_mon_c_out(189, OFF)))
 
     assert text.endswith("a new mon is needed, but no other host may hold one; add a host")
 
 
 def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
-    stopped = facts.with_daemon_fields(out(5, SPARE), "store-c", DaemonType.MON, active="inactive")
+    stopped = facts.with_daemon_fields(
+        with_mon_c_out(5, SPARE), "store-c", DaemonType.MON, active="inactive"
+    )
 
-    assert announced(plan_for(spec(), stopped)) == []
-    assert announced(plan_for(spec("0"), out(5, OFF, SPARE))) == []
+    assert failover_announcements(plan_for(spec_with_timeout(), stopped)) == []
+    assert (
+        failover_announcements(plan_for(spec_with_timeout("0"), with_mon_c_out(5, OFF, SPARE)))
+        == []
+    )
 
 
 def test_a_single_mon_needs_no_look_before_the_interval():
-    assert pause(facts.make_spec(mon={"count": 1}), None) == math.inf
+    assert seconds_until_next_run(facts.make_spec(mon={"count": 1}), None) == math.inf
 
 
 @pytest.mark.parametrize(
@@ -101,14 +108,14 @@ def test_a_single_mon_needs_no_look_before_the_interval():
         ("10m", facts.healthy_cluster(), 300),
         ("10m", None, 300),
         ("1s", facts.healthy_cluster(), 10),
-        ("0", out(5, OFF), math.inf),
-        ("10m", out(5, OFF), 30),
-        ("10m", out(595.5, OFF), 5),
-        ("10m", out(601, OFF), 300),
+        ("0", with_mon_c_out(5, OFF), math.inf),
+        ("10m", with_mon_c_out(5, OFF), 30),
+        ("10m", with_mon_c_out(595.5, OFF), 5),
+        ("10m", with_mon_c_out(601, OFF), 300),
     ],
 )
 def test_the_next_look_comes_in_time(timeout, seen, seconds):
-    assert pause(spec(timeout), seen) == seconds
+    assert seconds_until_next_run(spec_with_timeout(timeout), seen) == seconds
 
 
 @pytest.mark.parametrize(
@@ -116,4 +123,9 @@ def test_the_next_look_comes_in_time(timeout, seen, seconds):
     [(500, 12, 10), (570, 12, 19), (585, 12, 4), (595, 12, 0), (500, 200, 10)],
 )
 def test_the_wait_for_a_dead_host_does_not_delay_the_run_at_the_timeout(age, run_seconds, seconds):
-    assert pause(spec(), out(age, OFF), usual=10, run_seconds=run_seconds) == seconds
+    assert (
+        seconds_until_next_run(
+            spec_with_timeout(), with_mon_c_out(age, OFF), usual=10, run_seconds=run_seconds
+        )
+        == seconds
+    )

@@ -18,7 +18,7 @@ HEALTHY = facts.healthy_cluster()
 NOW = datetime(2030, 1, 2, tzinfo=UTC)
 
 
-def faults(seen, **values):
+def replacement_reasons(seen, **values):
     """Return why each mon must be replaced, by its name. `values` are fields of the spec."""
     spec = facts.make_spec(**values)
     evicted = Places(spec=spec, facts=seen).evicted
@@ -26,7 +26,7 @@ def faults(seen, **values):
     return judge.faults(mon_members.members(seen))
 
 
-def out(seconds, name="c"):
+def with_mon_c_out(seconds, name="c"):
     """Return facts where mon.c is out of quorum and its host does not answer."""
     outage = Outage(since=NOW, seconds=seconds)
     cluster_facts = facts.with_changes(
@@ -40,19 +40,19 @@ def out(seconds, name="c"):
 
 def test_while_somebody_works_on_a_mon_none_is_replaced():
     """`left_alone` means that the mon has Rook's label do-not-reconcile."""
-    assert list(faults(out(601))) == ["c"]
-    held = facts.with_daemon_fields(out(601), "store-a", DaemonType.MON, left_alone=True)
-    assert faults(held) == {}
+    assert list(replacement_reasons(with_mon_c_out(601))) == ["c"]
+    held = facts.with_daemon_fields(with_mon_c_out(601), "store-a", DaemonType.MON, left_alone=True)
+    assert replacement_reasons(held) == {}
 
 
 def test_a_healthy_cluster_has_no_faults():
-    assert faults(HEALTHY) == {}
+    assert replacement_reasons(HEALTHY) == {}
 
 
 def test_a_mon_behind_a_translated_address_has_no_fault():
     inside = replace(HEALTHY.hosts["store-b"], addresses=("10.0.0.2/24",))
 
-    assert faults(facts.with_changes(HEALTHY, inside)) == {}
+    assert replacement_reasons(facts.with_changes(HEALTHY, inside)) == {}
 
 
 def test_a_host_outside_the_group_must_not_keep_its_mon():
@@ -61,7 +61,7 @@ def test_a_host_outside_the_group_must_not_keep_its_mon():
         for name, host in HEALTHY.hosts.items()
     ]
 
-    assert faults(facts.with_changes(HEALTHY, *grouped)) == {
+    assert replacement_reasons(facts.with_changes(HEALTHY, *grouped)) == {
         "c": "its host store-c may not keep it: it is not in the inventory's group mons"
     }
 
@@ -70,8 +70,8 @@ def test_a_host_outside_the_inventory_loses_its_mon_once_all_others_answered():
     hosts = {name: host for name, host in HEALTHY.hosts.items() if name != "store-c"}
     gone = replace(HEALTHY, hosts=hosts)
 
-    assert faults(gone) == {"c": "no host of the inventory has 192.0.2.3"}
-    assert faults(facts.with_changes(gone, facts.unreachable_host("store-d"))) == {}
+    assert replacement_reasons(gone) == {"c": "no host of the inventory has 192.0.2.3"}
+    assert replacement_reasons(facts.with_changes(gone, facts.unreachable_host("store-d"))) == {}
 
 
 @pytest.mark.parametrize(
@@ -85,11 +85,11 @@ def test_a_host_outside_the_inventory_loses_its_mon_once_all_others_answered():
     ],
 )
 def test_an_address_that_the_network_section_excludes_is_a_fault(network, text):
-    assert faults(HEALTHY, network=network)["a"] == text
+    assert replacement_reasons(HEALTHY, network=network)["a"] == text
 
 
 def test_dual_stack_allows_both_families():
-    assert faults(HEALTHY, network={"dualStack": True}) == {}
+    assert replacement_reasons(HEALTHY, network={"dualStack": True}) == {}
 
 
 def test_a_loopback_address_is_a_fault():
@@ -100,17 +100,19 @@ def test_a_loopback_address_is_a_fault():
     cluster_facts = facts.with_changes(HEALTHY, cluster=facts.ceph_state(mons=members))
 
     silent = facts.with_changes(cluster_facts, facts.unreachable_host("store-d"))
-    assert faults(silent) == {"a": "no other host can reach its address 127.0.0.1"}
-    assert faults(cluster_facts) == {"a": "no host of the inventory has 127.0.0.1"}
+    assert replacement_reasons(silent) == {"a": "no other host can reach its address 127.0.0.1"}
+    assert replacement_reasons(cluster_facts) == {"a": "no host of the inventory has 127.0.0.1"}
 
 
 def test_an_address_that_its_host_lost_is_only_a_fault_if_the_mon_is_out_of_quorum():
     moved = replace(HEALTHY.hosts["store-c"], addresses=("192.0.2.33/24",))
     cluster_facts = facts.with_changes(HEALTHY, moved)
 
-    assert faults(cluster_facts) == {}
+    assert replacement_reasons(cluster_facts) == {}
     cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(quorum_names=("a", "b")))
-    assert faults(cluster_facts) == {"c": "its host does not have the address 192.0.2.3 any more"}
+    assert replacement_reasons(cluster_facts) == {
+        "c": "its host does not have the address 192.0.2.3 any more"
+    }
 
 
 def test_the_later_of_two_mons_on_a_host_must_go_unless_two_are_allowed():
@@ -118,13 +120,13 @@ def test_the_later_of_two_mons_on_a_host_must_go_unless_two_are_allowed():
     other = replace(HEALTHY.hosts["store-b"], addresses=("192.0.2.22/24",), daemons=())
     cluster_facts = facts.with_changes(HEALTHY, both, other)
 
-    assert faults(cluster_facts) == {
+    assert replacement_reasons(cluster_facts) == {
         "b": "mon.b shares its host, and allowMultiplePerNode is false"
     }
-    assert faults(cluster_facts, mon={"allowMultiplePerNode": True}) == {}
+    assert replacement_reasons(cluster_facts, mon={"allowMultiplePerNode": True}) == {}
 
 
-def check(**values):
+def mon_health_check(**values):
     """Return the part of a spec with these settings for the mons' health check."""
     return {"healthCheck": {"daemonHealth": {"mon": values}}}
 
@@ -135,14 +137,14 @@ def check(**values):
         (599, {}, False),
         (600, {}, False),
         (601, {}, True),
-        (601, check(timeout=""), True),
-        (599, check(timeout="abc"), False),
-        (601, check(timeout="abc"), True),
-        (601, check(timeout="-1m"), True),
-        (61, check(timeout="1m"), True),
-        (86400, check(timeout="0"), False),
-        (86400, check(timeout="0s"), False),
-        (86400, check(disabled=True), False),
+        (601, mon_health_check(timeout=""), True),
+        (599, mon_health_check(timeout="abc"), False),
+        (601, mon_health_check(timeout="abc"), True),
+        (601, mon_health_check(timeout="-1m"), True),
+        (61, mon_health_check(timeout="1m"), True),
+        (86400, mon_health_check(timeout="0"), False),
+        (86400, mon_health_check(timeout="0s"), False),
+        (86400, mon_health_check(disabled=True), False),
     ],
 )
 def test_a_mon_is_replaced_after_the_timeout_and_never_with_a_timeout_of_zero(
@@ -150,14 +152,14 @@ def test_a_mon_is_replaced_after_the_timeout_and_never_with_a_timeout_of_zero(
 ):
     expected = {"c"} if replaced else set()
 
-    assert set(faults(out(seconds), **values)) == expected
+    assert set(replacement_reasons(with_mon_c_out(seconds), **values)) == expected
 
 
 def test_clock_skew_is_no_reason_to_replace_a_mon():
     skew = {"MON_CLOCK_SKEW": {"severity": "HEALTH_WARN", "summary": {"message": "skew"}}}
     status = {"health": {"status": "HEALTH_WARN", "checks": skew}}
 
-    assert faults(replace(HEALTHY, cluster=facts.ceph_state(status=status))) == {}
+    assert replacement_reasons(replace(HEALTHY, cluster=facts.ceph_state(status=status))) == {}
 
 
 @pytest.mark.parametrize(("active", "replaced"), [("inactive", set()), ("failed", {"b"})])
@@ -168,4 +170,4 @@ def test_a_stopped_mon_is_started_and_one_that_cannot_start_is_replaced(active, 
         cluster_facts, cluster=facts.ceph_state(quorum_names=("a", "c")), outages={"b": outage}
     )
 
-    assert set(faults(cluster_facts)) == replaced
+    assert set(replacement_reasons(cluster_facts)) == replaced

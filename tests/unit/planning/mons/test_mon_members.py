@@ -14,40 +14,40 @@ from tests.fakes import facts
 HEALTHY = facts.healthy_cluster()
 
 
-def homes(seen):
+def host_by_member(seen):
     """Return the host of each monmap member, or None if it is unknown."""
     return {mon.name: mon.host for mon in mon_members.members(seen)}
 
 
 def test_the_host_of_a_member_is_found_by_its_address():
-    assert homes(HEALTHY) == {"a": "store-a", "b": "store-b", "c": "store-c"}
+    assert host_by_member(HEALTHY) == {"a": "store-a", "b": "store-b", "c": "store-c"}
 
 
 def test_data_with_the_same_name_on_another_host_is_not_the_member():
     left = facts.host("store-d", daemons=(facts.mon("b"),))
 
-    assert homes(facts.with_changes(HEALTHY, left))["b"] == "store-b"
+    assert host_by_member(facts.with_changes(HEALTHY, left))["b"] == "store-b"
 
 
 def test_a_member_on_a_silent_host_is_not_searched_on_other_hosts():
     silent = replace(facts.unreachable_host("store-b"), address="192.0.2.2")
     left = facts.host("store-d", daemons=(facts.mon("b"),))
 
-    assert homes(facts.with_changes(HEALTHY, silent, left))["b"] is None
+    assert host_by_member(facts.with_changes(HEALTHY, silent, left))["b"] is None
 
 
 def test_a_mon_behind_a_translated_address_is_found_by_its_data():
     inside = replace(HEALTHY.hosts["store-b"], addresses=("10.0.0.2/24",))
 
-    assert homes(facts.with_changes(HEALTHY, inside))["b"] == "store-b"
+    assert host_by_member(facts.with_changes(HEALTHY, inside))["b"] == "store-b"
 
 
 def test_an_address_that_two_hosts_have_identifies_neither():
     twin = facts.host("store-d", addresses=("192.0.2.2/24",))
 
-    assert homes(facts.with_changes(HEALTHY, twin))["b"] == "store-b"
+    assert host_by_member(facts.with_changes(HEALTHY, twin))["b"] == "store-b"
     bare = replace(HEALTHY.hosts["store-b"], daemons=())
-    assert homes(facts.with_changes(HEALTHY, bare, twin))["b"] is None
+    assert host_by_member(facts.with_changes(HEALTHY, bare, twin))["b"] is None
 
 
 def test_ports_come_from_the_monmap_or_from_the_newest_store():

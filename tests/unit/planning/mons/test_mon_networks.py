@@ -16,7 +16,7 @@ from tests.fakes.plans import plan_for
 REMEDY = "name the mons' network in spec.network.addressRanges.public"
 
 
-def hosts(seen, address=(), reached=(), **values):
+def make_hosts(seen, address=(), reached=(), **values):
     """Return the facts of the hosts store-a, store-b and so on.
 
     For each host, `seen` gives its own addresses, `address` its address in the inventory,
@@ -38,7 +38,7 @@ def hosts(seen, address=(), reached=(), **values):
     )
 
 
-def mons(found, **spec):
+def new_mon_addresses(found, **spec):
     """Return the addresses of the new mons, or the reasons why no mon is planned."""
     plan = plan_for(facts.make_spec(**spec), found)
     made = [change.reason for change in plan.changes if change.subject.startswith("mon.")]
@@ -71,22 +71,22 @@ DUAL = with_lan(*((f"{address}/64",) for address in SIX))
     ],
 )
 def test_addresses_of_bridges_tunnels_and_services_are_not_used_for_mons(seen):
-    assert mons(hosts(seen)) == list(LAN)
+    assert new_mon_addresses(make_hosts(seen)) == list(LAN)
 
 
 def test_an_extra_address_is_not_used_even_if_ansible_uses_it():
     host_addresses = with_lan((), (), ("192.168.1.100/24",))
-    moving = hosts(
+    moving = make_hosts(
         host_addresses, reached=("", "", "192.168.1.100"), moving_addresses=("192.168.1.100/24",)
     )
 
-    assert mons(moving) == list(LAN)
+    assert new_mon_addresses(moving) == list(LAN)
 
 
 def test_an_address_that_the_host_does_not_have_belongs_to_a_gateway():
     outside = ("203.0.113.98", "203.0.113.90", "203.0.113.104")
 
-    assert mons(hosts(with_lan((), (), ()), address=outside)) == list(LAN)
+    assert new_mon_addresses(make_hosts(with_lan((), (), ()), address=outside)) == list(LAN)
 
 
 @pytest.mark.parametrize(
@@ -99,11 +99,11 @@ def test_an_address_that_the_host_does_not_have_belongs_to_a_gateway():
     ],
 )
 def test_of_several_networks_the_one_that_ansible_uses_is_chosen(known, expected):
-    assert mons(hosts(BOTH, **known)) == list(expected)
+    assert new_mon_addresses(make_hosts(BOTH, **known)) == list(expected)
 
 
 def test_if_several_networks_are_possible_the_message_names_the_field_that_decides():
-    planned = plan_for(facts.make_spec(), hosts(BOTH))
+    planned = plan_for(facts.make_spec(), make_hosts(BOTH))
 
     (refused,) = planned.blocked
     assert (refused.code, refused.host) == ("NoAddress", None)
@@ -112,12 +112,12 @@ def test_if_several_networks_are_possible_the_message_names_the_field_that_decid
         f"its address for life; {REMEDY}"
     )
     ranges = {"addressRanges": {"public": ["192.168.1.0/24"]}}
-    assert mons(hosts(BOTH), network=ranges) == list(LAN)
+    assert new_mon_addresses(make_hosts(BOTH), network=ranges) == list(LAN)
 
 
 def test_a_single_host_needs_no_decision():
-    assert mons(hosts(BOTH[:1], reached=LAN), mon={"count": 1}) == [LAN[0]]
-    assert mons(hosts(BOTH[:1]), mon={"count": 1}) == [VPN[0]]
+    assert new_mon_addresses(make_hosts(BOTH[:1], reached=LAN), mon={"count": 1}) == [LAN[0]]
+    assert new_mon_addresses(make_hosts(BOTH[:1]), mon={"count": 1}) == [VPN[0]]
 
 
 @pytest.mark.parametrize(
@@ -129,7 +129,7 @@ def test_a_single_host_needs_no_decision():
     ],
 )
 def test_a_host_with_both_families_uses_ipv4_by_default(known, spec, expected):
-    assert mons(hosts(DUAL, **known), **spec) == list(expected)
+    assert new_mon_addresses(make_hosts(DUAL, **known), **spec) == list(expected)
 
 
 ROUTED = ("10.1.1.5", "10.1.2.5", "10.1.3.5")
@@ -140,14 +140,16 @@ ROUTED = ("10.1.1.5", "10.1.2.5", "10.1.3.5")
 def test_hosts_without_a_common_network_use_their_only_addresses(length, count):
     host_addresses = [(f"{address}/{length}",) for address in ROUTED]
 
-    assert mons(hosts(host_addresses), mon={"count": count}) == list(ROUTED[:count])
+    assert new_mon_addresses(make_hosts(host_addresses), mon={"count": count}) == list(
+        ROUTED[:count]
+    )
 
 
 def test_hosts_without_a_common_network_use_the_address_by_which_they_are_reached():
     host_addresses = [(f"{address}/24", f"10.42.{at}.1/24") for at, address in enumerate(ROUTED)]
 
-    assert mons(hosts(host_addresses, reached=ROUTED)) == list(ROUTED)
-    refused = plan_for(facts.make_spec(), hosts(host_addresses)).blocked
+    assert new_mon_addresses(make_hosts(host_addresses, reached=ROUTED)) == list(ROUTED)
+    refused = plan_for(facts.make_spec(), make_hosts(host_addresses)).blocked
     assert [reason.code for reason in refused] == ["MonPlacement", *["NoAddress"] * 3]
     assert refused[1].message == (
         "has several addresses (10.1.1.5, 10.42.0.1) and no network in common with the other "
@@ -158,18 +160,21 @@ def test_hosts_without_a_common_network_use_the_address_by_which_they_are_reache
 def test_a_host_outside_the_network_gets_no_mon_if_others_are_enough():
     host_addresses = [("203.0.113.5/24",), *with_lan((), (), ())]
 
-    assert mons(hosts(host_addresses)) == list(LAN)
+    assert new_mon_addresses(make_hosts(host_addresses)) == list(LAN)
 
 
 def test_nodes_of_kubernetes_use_the_address_that_they_name():
-    assert mons(hosts(BOTH, address=VPN, pods=True)) == list(VPN)
-    assert mons(hosts(BOTH, address=(LAN[0], *VPN[1:]), pods=True)) == [LAN[0], *VPN[1:]]
+    assert new_mon_addresses(make_hosts(BOTH, address=VPN, pods=True)) == list(VPN)
+    assert new_mon_addresses(make_hosts(BOTH, address=(LAN[0], *VPN[1:]), pods=True)) == [
+        LAN[0],
+        *VPN[1:],
+    ]
 
 
-def racks(*letters):
+def hosts_in_racks(*letters):
     """Return the facts of one host for each rack number. Rack N has the network 10.1.N.0/24."""
     places = [(f"10.1.{letter}.{at}/24",) for at, letter in enumerate(letters, start=1)]
-    cluster_facts = hosts(places)
+    cluster_facts = make_hosts(places)
     zones = [{"topology.kubernetes.io/zone": str(letter)} for letter in letters]
     labelled = [
         replace(host, labels=zone)
@@ -188,7 +193,7 @@ def racks(*letters):
     ],
 )
 def test_mons_are_in_one_rack_if_its_hosts_are_enough(letters, count, expected):
-    assert mons(racks(*letters), mon={"count": count}) == expected
+    assert new_mon_addresses(hosts_in_racks(*letters), mon={"count": count}) == expected
 
 
 def test_placement_across_racks_wins_over_a_common_network():
@@ -199,7 +204,11 @@ def test_placement_across_racks_wins_over_a_common_network():
     required = {"requiredDuringSchedulingIgnoredDuringExecution": (apart,)}
     placement = {"mon": {"podAntiAffinity": required}}
 
-    assert mons(racks(1, 1, 1, 2, 3), placement=placement) == ["10.1.1.1", "10.1.2.4", "10.1.3.5"]
+    assert new_mon_addresses(hosts_in_racks(1, 1, 1, 2, 3), placement=placement) == [
+        "10.1.1.1",
+        "10.1.2.4",
+        "10.1.3.5",
+    ]
 
 
 def test_a_new_mon_joins_the_network_of_the_existing_ones():
@@ -210,7 +219,7 @@ def test_a_new_mon_joins_the_network_of_the_existing_ones():
     ]
     cluster_facts = facts.with_changes(facts.healthy_cluster(), grown, *others)
 
-    assert mons(cluster_facts, mon={"count": 4}, mgr={"count": 2}) == ["192.0.2.4"]
+    assert new_mon_addresses(cluster_facts, mon={"count": 4}, mgr={"count": 2}) == ["192.0.2.4"]
 
 
 def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
@@ -229,7 +238,7 @@ def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
     assert plan_for(facts.make_spec(mgr={"count": 2}), changed_facts).converged
 
 
-def begun(found, known):
+def after_interrupted_creation(found, known):
     """Return the facts after an interrupted creation left mon.a with the addresses `known`."""
     monmap = tuple(
         MonmapEntry(name=name, addr=addr) for name, addr in zip("abc", known, strict=True)
@@ -241,12 +250,16 @@ def begun(found, known):
 
 
 def test_an_interrupted_creation_keeps_its_addresses_wherever_it_is_continued_from():
-    assert mons(begun(hosts(BOTH, reached=VPN), LAN)) == list(LAN)
+    assert new_mon_addresses(
+        after_interrupted_creation(make_hosts(BOTH, reached=VPN), LAN)
+    ) == list(LAN)
 
 
 def test_a_creation_whose_mons_cannot_reach_each_other_is_refused_with_a_remedy():
     outside = ("203.0.113.98", "203.0.113.90", "203.0.113.104")
-    cluster_facts = begun(hosts(with_lan((), (), ()), address=outside), outside)
+    cluster_facts = after_interrupted_creation(
+        make_hosts(with_lan((), (), ()), address=outside), outside
+    )
 
     (refused,) = plan_for(facts.make_spec(), cluster_facts).blocked
 

@@ -4,7 +4,7 @@ Test which of these mons restart, and when.
 
 In `rejected_mon`, `age` is the seconds since the monmap changed, and `out` the seconds that mon.b
 has been out of quorum. `unreached` names the mons that its host cannot connect to. mon.a is the
-leader. A step's `restarts` are the mons that it restarts, and `readdressed` those that get new
+leader. A step's `restart_steps` are the mons that it restarts, and `readdressed` those that get new
 ports. A `transient` reason is expected to pass by itself.
 """
 
@@ -21,7 +21,7 @@ from tests.fakes.plans import plan_for
 SINCE = datetime(2030, 1, 2, tzinfo=UTC)
 
 
-def outage(seconds):
+def make_outage(seconds):
     """Return the record of a mon that has been out of quorum for `seconds`."""
     return Outage(since=SINCE, seconds=seconds)
 
@@ -43,21 +43,21 @@ def rejected_mon(*, age=60.0, out=50.0, state="probing", older="ac", **values):
     cluster_facts = facts.with_daemon_fields(
         cluster_facts, "store-b", DaemonType.MON, mon_state=state, **values
     )
-    return replace(cluster_facts, outages={"b": outage(out)})
+    return replace(cluster_facts, outages={"b": make_outage(out)})
 
 
-def plan(seen, **spec):
+def make_plan(seen, **spec):
     """Return the plan for the facts `seen`, with these fields in the spec."""
     return plan_for(facts.make_spec(mgr={"count": 2}, **spec), seen)
 
 
-def restarts(seen):
+def restart_steps(seen):
     """Return the planned steps that restart mons."""
-    return [step for step in plan(seen).steps if isinstance(step, MonStep) and step.restarts]
+    return [step for step in make_plan(seen).steps if isinstance(step, MonStep) and step.restarts]
 
 
 def test_a_mon_that_does_not_lead_restarts_first_and_alone():
-    (step,) = restarts(rejected_mon())
+    (step,) = restart_steps(rejected_mon())
 
     assert step.restarts == ("c",)
     assert (step.admin_host, [target.host for target in step.targets]) == ("store-c", ["store-c"])
@@ -74,7 +74,7 @@ def test_a_mon_that_does_not_lead_restarts_first_and_alone():
 
 
 def test_the_leader_restarts_if_the_others_did_not_help():
-    assert [step.restarts for step in restarts(rejected_mon(older="a"))] == [("a",)]
+    assert [step.restarts for step in restart_steps(rejected_mon(older="a"))] == [("a",)]
 
 
 @pytest.mark.parametrize(
@@ -90,11 +90,11 @@ def test_the_leader_restarts_if_the_others_did_not_help():
     ids=["all-are-younger", "copies", "was-in", "is-down", "went-out-later", "age-unknown"],
 )
 def test_no_mon_restarts_if_the_other_is_out_for_another_reason(values):
-    assert restarts(rejected_mon(**values)) == []
+    assert restart_steps(rejected_mon(**values)) == []
 
 
 def test_no_mon_restarts_if_the_network_of_the_other_is_cut():
-    planned = plan(rejected_mon(unreached=("a", "c")))
+    planned = make_plan(rejected_mon(unreached=("a", "c")))
 
     assert planned.steps == ()
     text = (
@@ -107,15 +107,17 @@ def test_no_mon_restarts_if_the_network_of_the_other_is_cut():
 
 
 def test_only_mons_that_the_other_one_reaches_restart():
-    assert [step.restarts for step in restarts(rejected_mon(unreached=("c",)))] == [("a",)]
+    assert [step.restarts for step in restart_steps(rejected_mon(unreached=("c",)))] == [("a",)]
 
 
 def test_a_mon_that_only_some_others_hear_calls_elections_in_vain():
-    assert [step.restarts for step in restarts(rejected_mon(state="electing", out=1.0))] == [("c",)]
+    assert [step.restarts for step in restart_steps(rejected_mon(state="electing", out=1.0))] == [
+        ("c",)
+    ]
 
 
 def test_a_mon_that_is_still_starting_is_awaited():
-    planned = plan(rejected_mon(age=10.0, out=8.0))
+    planned = make_plan(rejected_mon(age=10.0, out=8.0))
 
     assert planned.steps == ()
     assert [(reason.code, reason.transient, reason.host) for reason in planned.blocked] == [
@@ -131,7 +133,7 @@ def test_an_outdated_ceph_conf_waits_until_the_mon_is_back(age, restarted):
         behind = replace(host.conf, mon_host="[v2:192.0.2.1:3300]")
         cluster_facts = facts.with_changes(cluster_facts, replace(host, conf=behind))
 
-    steps = [step for step in plan(cluster_facts).steps if isinstance(step, MonStep)]
+    steps = [step for step in make_plan(cluster_facts).steps if isinstance(step, MonStep)]
 
     assert [step.restarts for step in steps] == restarted
 
@@ -142,13 +144,13 @@ def test_after_a_restart_the_mon_gets_time_to_join(name):
         rejected_mon(older="a"), name, DaemonType.MON, running_seconds=3.0
     )
 
-    assert restarts(cluster_facts) == []
-    assert [reason.code for reason in plan(cluster_facts).blocked] == ["MonOutOfQuorum"]
+    assert restart_steps(cluster_facts) == []
+    assert [reason.code for reason in make_plan(cluster_facts).blocked] == ["MonOutOfQuorum"]
 
 
 def test_no_mon_restarts_for_one_that_will_be_replaced():
     cluster_facts = rejected_mon()
-    planned = plan(cluster_facts, healthCheck={"daemonHealth": {"mon": {"timeout": "40s"}}})
+    planned = make_plan(cluster_facts, healthCheck={"daemonHealth": {"mon": {"timeout": "40s"}}})
 
     assert not [step for step in planned.steps if isinstance(step, MonStep) and step.restarts]
 
@@ -156,7 +158,7 @@ def test_no_mon_restarts_for_one_that_will_be_replaced():
 def test_other_changes_of_addresses_wait_for_a_mon_out_of_quorum():
     network = {"connections": {"requireMsgr2": True}}
 
-    planned = plan(rejected_mon(state="synchronizing"), network=network)
+    planned = make_plan(rejected_mon(state="synchronizing"), network=network)
 
     assert not any(isinstance(step, MonStep) and step.readdressed for step in planned.steps)
     (reason,) = planned.blocked
@@ -179,7 +181,7 @@ def without_quorum(**values):
 
 
 def test_without_a_quorum_all_probing_mons_restart_together_once():
-    (step,) = plan(without_quorum()).steps
+    (step,) = make_plan(without_quorum()).steps
 
     assert step.restarts == ("a", "b", "c")
     assert [(change.action, change.subject) for change in step.changes] == [
@@ -187,7 +189,7 @@ def test_without_a_quorum_all_probing_mons_restart_together_once():
         ("restart", "mon.b"),
         ("restart", "mon.c"),
     ]
-    assert plan(without_quorum(running_seconds=50.0)).steps == ()
+    assert make_plan(without_quorum(running_seconds=50.0)).steps == ()
 
 
 @pytest.mark.parametrize(
@@ -196,7 +198,7 @@ def test_without_a_quorum_all_probing_mons_restart_together_once():
     ids=["elects", "just-changed", "age-unknown"],
 )
 def test_without_a_quorum_mons_that_may_recover_by_themselves_are_awaited(values):
-    planned = plan(without_quorum(**values))
+    planned = make_plan(without_quorum(**values))
 
     assert planned.steps == ()
     assert [reason.code for reason in planned.blocked] == ["NoQuorum"]
@@ -207,7 +209,7 @@ def test_without_a_quorum_a_stopped_mon_is_started_and_no_other_restarts():
         without_quorum(), "store-b", DaemonType.MON, active="failed"
     )
 
-    steps = [step for step in plan(cluster_facts).steps if isinstance(step, MonStep)]
+    steps = [step for step in make_plan(cluster_facts).steps if isinstance(step, MonStep)]
     assert [(change.action, change.subject) for step in steps for change in step.changes] == [
         ("start", "mon.b")
     ]
@@ -218,7 +220,7 @@ def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
     cluster_facts = rejected_mon(age=100.0, out=out)
     hosts = (replace(host, pods=True) for host in cluster_facts.hosts.values())
 
-    planned_steps = restarts(facts.with_changes(cluster_facts, *hosts))
+    planned_steps = restart_steps(facts.with_changes(cluster_facts, *hosts))
 
     assert [step.restarts for step in planned_steps] == expected
 
@@ -230,5 +232,5 @@ def test_a_mon_is_not_restarted_on_a_cordoned_node_even_to_let_another_in():
         cluster_facts, replace(cluster_facts.hosts["store-c"], taints=(cordon,))
     )
 
-    assert restarts(cluster_facts) == []
-    assert "NodeCordoned" in {reason.code for reason in plan(cluster_facts).blocked}
+    assert restart_steps(cluster_facts) == []
+    assert "NodeCordoned" in {reason.code for reason in make_plan(cluster_facts).blocked}

@@ -21,21 +21,21 @@ KNOWN, FRESH = Known(fsid=facts.OUR_FSID), Fresh(fsid=None)
 EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
 
 
-def places(mons):
+def mon_tuples(mons):
     """Return (name, host, address) for each mon."""
     return [(mon.name, mon.host, mon.address) for mon in mons]
 
 
-def located(found, identity=KNOWN, **mon):
+def locate_mons(found, identity=KNOWN, **mon):
     """Return the existing and planned mons for the facts `found`. `mon` is spec.mon."""
     return locate(facts.make_spec(mon=mon), found, identity)
 
 
 def test_the_mons_of_a_new_cluster_are_placed_in_the_order_of_the_inventory():
-    mon_layout = located(EMPTY, FRESH, count=3)
+    mon_layout = locate_mons(EMPTY, FRESH, count=3)
 
     assert mon_layout.is_new_cluster
-    assert places(mon_layout.missing) == [
+    assert mon_tuples(mon_layout.missing) == [
         ("a", "store-a", "192.0.2.1"),
         ("b", "store-b", "192.0.2.2"),
         ("c", "store-c", "192.0.2.3"),
@@ -61,7 +61,7 @@ def test_mons_are_only_placed_in_the_public_network():
     ],
 )
 def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
-    mon_layout = located(EMPTY, FRESH, count=count, allowMultiplePerNode=multiple)
+    mon_layout = locate_mons(EMPTY, FRESH, count=count, allowMultiplePerNode=multiple)
 
     assert [reason.code for reason in mon_layout.blocked] == ["MonPlacement"]
     assert mon_layout.blocked[0].message.startswith(message)
@@ -78,7 +78,7 @@ def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
 def test_a_host_that_cannot_have_a_mon_is_named_with_the_reason(values, count, code, text):
     unfit = replace(EMPTY.hosts["store-b"], **values)
 
-    mon_layout = located(facts.with_changes(EMPTY, unfit), FRESH, count=count)
+    mon_layout = locate_mons(facts.with_changes(EMPTY, unfit), FRESH, count=count)
 
     assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
         ("MonPlacement", None),
@@ -92,7 +92,7 @@ def test_hosts_are_not_called_too_few_if_a_package_would_do():
         EMPTY.hosts["store-b"], binaries=("ceph-osd",), packages=Packages(manager="apt")
     )
 
-    (why,) = located(facts.with_changes(EMPTY, unfit), FRESH, count=3).blocked
+    (why,) = locate_mons(facts.with_changes(EMPTY, unfit), FRESH, count=3).blocked
 
     assert why.message == (
         "ceph-mon is not installed; install the package ceph-mon, or set ceph_packages: managed "
@@ -103,7 +103,7 @@ def test_hosts_are_not_called_too_few_if_a_package_would_do():
 def test_an_interrupted_creation_keeps_its_places():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
-    mon_layout = located(facts.with_changes(EMPTY, begun), FRESH, count=3)
+    mon_layout = locate_mons(facts.with_changes(EMPTY, begun), FRESH, count=3)
 
     assert mon_layout.is_new_cluster
     assert [mon.name for mon in mon_layout.placed] == ["b"]
@@ -113,7 +113,7 @@ def test_an_interrupted_creation_keeps_its_places():
 def test_a_creation_whose_places_changed_is_refused_with_a_remedy():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("a", monmap_epoch=0),))
 
-    mon_layout = located(facts.with_changes(EMPTY, begun), FRESH, count=3)
+    mon_layout = locate_mons(facts.with_changes(EMPTY, begun), FRESH, count=3)
 
     assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
         ("InterruptedCreation", "store-b")
@@ -123,11 +123,11 @@ def test_a_creation_whose_places_changed_is_refused_with_a_remedy():
 
 
 def test_members_of_the_monmap_stay_whatever_happens_to_their_hosts():
-    mon_layout = located(
+    mon_layout = locate_mons(
         facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-c")), count=3
     )
 
-    assert places(mon_layout.placed) == [
+    assert mon_tuples(mon_layout.placed) == [
         ("a", "store-a", "192.0.2.1"),
         ("b", "store-b", "192.0.2.2"),
         ("c", None, "192.0.2.3"),
@@ -140,29 +140,29 @@ def test_new_mons_go_to_hosts_without_one_and_get_new_letters():
         facts.healthy_cluster(), facts.host("store-d"), facts.host("store-e")
     )
 
-    mon_layout = located(grown, count=5)
+    mon_layout = locate_mons(grown, count=5)
 
-    assert places(mon_layout.missing) == [
+    assert mon_tuples(mon_layout.missing) == [
         ("d", "store-d", "192.0.2.4"),
         ("e", "store-e", "192.0.2.5"),
     ]
 
 
-def aside(*names):
+def kept_data_folders(*names):
     """Return the data folders of removed mons, which were renamed and kept."""
     return tuple(PutAside(type=DaemonType.MON, id=name, fsid=facts.OUR_FSID) for name in names)
 
 
 def test_the_id_of_a_removed_mon_is_not_used_again():
     grown = facts.with_changes(
-        facts.healthy_cluster(), facts.host("store-d", put_aside=aside("d", "g"))
+        facts.healthy_cluster(), facts.host("store-d", put_aside=kept_data_folders("d", "g"))
     )
 
-    assert places(located(grown, count=4).missing) == [("h", "store-d", "192.0.2.4")]
+    assert mon_tuples(locate_mons(grown, count=4).missing) == [("h", "store-d", "192.0.2.4")]
 
 
 def test_several_mons_on_a_host_have_different_ports():
-    mon_layout = located(
+    mon_layout = locate_mons(
         facts.empty_hosts("store-a", "store-b"), FRESH, count=5, allowMultiplePerNode=True
     )
 
@@ -187,11 +187,11 @@ def test_addresses_that_several_hosts_have_are_not_used_for_mons():
     bridge = "10.88.0.1/16"
     hosts = [replace(host, addresses=(bridge, *host.addresses)) for host in EMPTY.hosts.values()]
 
-    mon_layout = located(facts.with_changes(EMPTY, *hosts), FRESH, count=3)
+    mon_layout = locate_mons(facts.with_changes(EMPTY, *hosts), FRESH, count=3)
 
     assert [mon.address for mon in mon_layout.missing] == ["192.0.2.1", "192.0.2.2", "192.0.2.3"]
     twin = replace(EMPTY.hosts["store-b"], addresses=("192.0.2.1/24",))
-    mon_layout = located(facts.with_changes(EMPTY, twin), FRESH, count=2)
+    mon_layout = locate_mons(facts.with_changes(EMPTY, twin), FRESH, count=2)
     assert [(reason.code, reason.host) for reason in mon_layout.blocked[1:]] == [
         ("NoAddress", "store-a"),
         ("NoAddress", "store-b"),
@@ -202,7 +202,9 @@ def test_mons_of_both_families_are_refused_unless_both_are_wanted():
     six = replace(EMPTY.hosts["store-b"], addresses=("2001:db8::2/64",))
     cluster_facts = facts.with_changes(EMPTY, six)
 
-    assert [reason.code for reason in located(cluster_facts, FRESH).blocked] == ["MixedFamilies"]
+    assert [reason.code for reason in locate_mons(cluster_facts, FRESH).blocked] == [
+        "MixedFamilies"
+    ]
     dual = locate(facts.make_spec(network={"dualStack": True}), cluster_facts, FRESH)
     assert [mon.address for mon in dual.missing] == ["192.0.2.1", "2001:db8::2", "192.0.2.3"]
     single = locate(
@@ -214,14 +216,14 @@ def test_mons_of_both_families_are_refused_unless_both_are_wanted():
 
 
 def test_more_mons_than_hosts_are_refused_and_existing_ones_stay():
-    mon_layout = located(facts.healthy_cluster(), count=5)
+    mon_layout = locate_mons(facts.healthy_cluster(), count=5)
 
     assert len(mon_layout.placed) == 3
     assert [reason.code for reason in mon_layout.blocked] == ["MonPlacement"]
 
 
 def test_three_mons_can_become_two_but_not_one():
-    mon_layout = located(facts.healthy_cluster(), count=1)
+    mon_layout = locate_mons(facts.healthy_cluster(), count=1)
 
     assert [mon.name for mon in mon_layout.placed] == ["a", "b"]
     assert [mon.name for mon in mon_layout.removed] == ["c"]
@@ -231,9 +233,9 @@ def test_three_mons_can_become_two_but_not_one():
 def test_a_member_whose_host_has_no_data_is_created_again_there():
     wiped = replace(facts.healthy_cluster().hosts["store-b"], daemons=())
 
-    mon_layout = located(facts.with_changes(facts.healthy_cluster(), wiped), count=3)
+    mon_layout = locate_mons(facts.with_changes(facts.healthy_cluster(), wiped), count=3)
 
-    assert places(mon_layout.recreated) == [("b", "store-b", "192.0.2.2")]
+    assert mon_tuples(mon_layout.recreated) == [("b", "store-b", "192.0.2.2")]
     assert [mon.name for mon in mon_layout.placed] == ["a", "c"]
 
 
@@ -241,9 +243,9 @@ def test_a_member_without_an_address_is_on_no_host():
     members = (*facts.ceph_state().mons, MonMember(name="x", rank=3))
     view = facts.ceph_state(mons=members)
 
-    mon_layout = located(facts.with_changes(facts.healthy_cluster(), cluster=view), count=3)
+    mon_layout = locate_mons(facts.with_changes(facts.healthy_cluster(), cluster=view), count=3)
 
-    assert places(mon_layout.placed)[-1] == ("x", None, "")
+    assert mon_tuples(mon_layout.placed)[-1] == ("x", None, "")
     assert mon_layout.missing == ()
 
 
@@ -275,7 +277,7 @@ def test_without_a_quorum_the_newest_monmap_names_the_members():
         facts.healthy_cluster(), "store-a", DaemonType.MON, monmap=old, monmap_epoch=1
     )
 
-    mon_layout = located(replace(cluster_facts, cluster=None), count=3)
+    mon_layout = locate_mons(replace(cluster_facts, cluster=None), count=3)
 
     assert [mon.name for mon in mon_layout.placed] == ["a", "b", "c"]
 
@@ -293,7 +295,7 @@ def test_names_of_mons_that_others_have_created_are_kept():
     named = facts.ceph_state(mons=members, quorum_names=tuple(mon.name for mon in members))
     cluster_facts = facts.with_changes(cluster_facts, facts.host("store-d"), cluster=named)
 
-    mon_layout = located(cluster_facts, count=4)
+    mon_layout = locate_mons(cluster_facts, count=4)
 
     assert [mon.name for mon in mon_layout.placed] == ["store-a", "store-b", "store-c"]
-    assert places(mon_layout.missing) == [("a", "store-d", "192.0.2.4")]
+    assert mon_tuples(mon_layout.missing) == [("a", "store-d", "192.0.2.4")]

@@ -19,7 +19,7 @@ HEALTHY = facts.healthy_cluster()
 SPARE = facts.host("store-d")
 
 
-def plan(seen, count=3, **values):
+def make_plan(seen, count=3, **values):
     """Return the plan for the facts `seen` and a manifest with `count` mons."""
     return plan_for(facts.make_spec(mgr={"count": 2}, mon={"count": count}, **values), seen)
 
@@ -30,7 +30,7 @@ def mon_steps(found):
     return [step for step in found.steps if isinstance(step, kinds)]
 
 
-def shown(found):
+def mon_change_lines(found):
     """Return "ACTION SUBJECT HOST" for each change of a mon in the plan `found`."""
     changes = (change for step in mon_steps(found) for change in step.changes)
     return [
@@ -40,18 +40,18 @@ def shown(found):
     ]
 
 
-def gone():
+def with_store_c_replaced():
     """Return the facts after store-c has left the inventory and store-d has joined it."""
     hosts = {name: host for name, host in HEALTHY.hosts.items() if name != "store-c"}
     return facts.with_changes(replace(HEALTHY, hosts=hosts), SPARE)
 
 
 def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside():
-    planned = plan(HEALTHY, count=2)
+    planned = make_plan(HEALTHY, count=2)
     first = planned.steps[0]
 
     assert isinstance(first, AbsentStep)
-    assert shown(planned) == ["remove mon.c store-c"]
+    assert mon_change_lines(planned) == ["remove mon.c store-c"]
     assert first.changes[0].reason == "3 mons exist, 2 wanted"
     assert first.unmapped == ("c",)
     assert [(daemon.id, daemon.host, daemon.data) for daemon in first.daemons] == [
@@ -63,9 +63,9 @@ def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside(
 def test_two_mons_stay_with_a_notice_if_one_is_wanted_and_nothing_waits():
     two = facts.ceph_state(mons=facts.ceph_state().mons[:2], quorum_names=("a", "b"))
     bare = replace(HEALTHY.hosts["store-c"], daemons=())
-    planned = plan(facts.with_changes(HEALTHY, bare, cluster=two), count=1)
+    planned = make_plan(facts.with_changes(HEALTHY, bare, cluster=two), count=1)
 
-    assert shown(planned) == []
+    assert mon_change_lines(planned) == []
     assert "MonSurplus" in [reason.code for reason in planned.notices]
     assert not planned.blocked
 
@@ -81,16 +81,16 @@ def test_without_a_quorum_no_mon_is_removed_and_the_reason_is_given():
         cluster=None,
     )
 
-    planned = plan(cluster_facts, count=1)
+    planned = make_plan(cluster_facts, count=1)
 
     assert planned.steps == ()
     assert "NoQuorum" in [reason.code for reason in planned.blocked]
 
 
 def test_a_mon_whose_host_left_the_inventory_is_replaced_before_it_is_removed():
-    planned = plan(gone())
+    planned = make_plan(with_store_c_replaced())
 
-    assert shown(planned) == ["create mon.d store-d", "remove mon.c None"]
+    assert mon_change_lines(planned) == ["create mon.d store-d", "remove mon.c None"]
     remove = mon_steps(planned)[1]
     assert (remove.unmapped, remove.daemons) == (("c",), ())
     assert [mon.name for mon in planned.steps[0].mons] == ["a", "b", "d"]
@@ -98,9 +98,9 @@ def test_a_mon_whose_host_left_the_inventory_is_replaced_before_it_is_removed():
 
 def test_a_mon_that_should_move_but_has_no_other_host_stays():
     hosts = [replace(host, groups=("mons",)) for host in list(HEALTHY.hosts.values())[:2]]
-    planned = plan(facts.with_changes(HEALTHY, *hosts))
+    planned = make_plan(facts.with_changes(HEALTHY, *hosts))
 
-    assert shown(planned) == []
+    assert mon_change_lines(planned) == []
     assert "MonNotReplaced" in [reason.code for reason in planned.blocked]
 
 
@@ -110,9 +110,9 @@ def test_a_mon_with_a_changed_address_is_replaced_on_the_same_host():
         HEALTHY, moved, cluster=facts.ceph_state(quorum_names=("a", "b"))
     )
 
-    planned = plan(cluster_facts)
+    planned = make_plan(cluster_facts)
 
-    assert shown(planned)[:2] == ["create mon.d store-c", "remove mon.c store-c"]
+    assert mon_change_lines(planned)[:2] == ["create mon.d store-c", "remove mon.c store-c"]
     assert planned.steps[0].mons[-1].address == "192.0.2.33"
 
 
@@ -122,9 +122,12 @@ def test_a_mon_that_was_out_of_quorum_for_too_long_is_replaced_once():
     view = facts.ceph_state(quorum_names=("a", "b"))
     cluster_facts = facts.with_changes(HEALTHY, silent, SPARE, cluster=view, outages={"c": outage})
 
-    assert shown(plan(cluster_facts)) == ["create mon.d store-d", "remove mon.c None"]
+    assert mon_change_lines(make_plan(cluster_facts)) == [
+        "create mon.d store-d",
+        "remove mon.c None",
+    ]
     early = replace(cluster_facts, outages={"c": replace(outage, seconds=599)})
-    assert shown(plan(early)) == []
+    assert mon_change_lines(make_plan(early)) == []
 
 
 def test_a_single_mon_is_never_replaced():
@@ -136,16 +139,16 @@ def test_a_single_mon_is_never_replaced():
         HEALTHY, *bare, silent, SPARE, cluster=None, outages={"a": outage}
     )
 
-    assert plan(cluster_facts, count=1).steps == ()
+    assert make_plan(cluster_facts, count=1).steps == ()
     answering = facts.with_changes(HEALTHY, *bare, SPARE, cluster=single_mon, outages={"a": outage})
-    assert shown(plan(answering, count=1)) == []
+    assert mon_change_lines(make_plan(answering, count=1)) == []
 
 
 def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used_again():
     left = facts.host("store-d", daemons=(facts.mon("d", active="inactive"),))
-    planned = plan(facts.with_changes(HEALTHY, left, facts.host("store-e")), count=5)
+    planned = make_plan(facts.with_changes(HEALTHY, left, facts.host("store-e")), count=5)
 
-    assert shown(planned) == [
+    assert mon_change_lines(planned) == [
         "create mon.e store-d",
         "create mon.f store-e",
         "remove mon.d store-d",
@@ -156,9 +159,9 @@ def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used
 
 def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stays():
     left = facts.host("store-d", daemons=(facts.mon("b", active="inactive"),))
-    planned = plan(facts.with_changes(HEALTHY, left))
+    planned = make_plan(facts.with_changes(HEALTHY, left))
 
-    assert shown(planned) == ["remove mon.b store-d"]
+    assert mon_change_lines(planned) == ["remove mon.b store-d"]
     assert planned.steps[0].unmapped == ()
 
 
@@ -167,7 +170,7 @@ def test_data_of_a_member_whose_host_is_unknown_is_left_alone():
     old = (*facts.MONMAP[:1], MonmapEntry(name="b", addr="192.0.2.4"))
     left = facts.host("store-d", daemons=(facts.mon("b", active="inactive", monmap=old),))
 
-    assert shown(plan(facts.with_changes(HEALTHY, silent, left))) == []
+    assert mon_change_lines(make_plan(facts.with_changes(HEALTHY, silent, left))) == []
 
 
 def test_data_of_another_clusters_mon_is_never_moved():
@@ -175,34 +178,34 @@ def test_data_of_another_clusters_mon_is_never_moved():
         "store-d", daemons=(facts.mon("d", fsid=facts.FOREIGN_FSID, active="inactive"),)
     )
 
-    assert shown(plan(facts.with_changes(HEALTHY, left))) == []
+    assert mon_change_lines(make_plan(facts.with_changes(HEALTHY, left))) == []
 
 
 def test_a_mon_that_was_created_but_never_joined_is_used():
     begun = facts.host("store-d", daemons=(facts.mon("d", active="inactive", monmap_epoch=0),))
-    planned = plan(facts.with_changes(HEALTHY, begun, facts.host("store-e")), count=5)
+    planned = make_plan(facts.with_changes(HEALTHY, begun, facts.host("store-e")), count=5)
 
-    assert shown(planned) == ["create mon.d store-d", "create mon.e store-e"]
+    assert mon_change_lines(planned) == ["create mon.d store-d", "create mon.e store-e"]
 
 
 def test_a_mon_that_never_joined_keeps_its_host_even_if_another_would_be_first():
     begun = facts.host("store-e", daemons=(facts.mon("e", active="inactive", monmap_epoch=0),))
-    planned = plan(facts.with_changes(HEALTHY, facts.host("store-d"), begun), count=5)
+    planned = make_plan(facts.with_changes(HEALTHY, facts.host("store-d"), begun), count=5)
 
-    assert shown(planned) == ["create mon.e store-e", "create mon.f store-d"]
+    assert mon_change_lines(planned) == ["create mon.e store-e", "create mon.f store-d"]
 
 
 def test_a_mon_that_never_joined_is_replaced_if_its_host_may_have_none():
     begun = (facts.mon("d", active="inactive", monmap_epoch=0),)
     unfit = facts.host("store-d", daemons=begun, binaries=("ceph-osd",))
-    planned = plan(facts.with_changes(HEALTHY, unfit, facts.host("store-e")), count=4)
+    planned = make_plan(facts.with_changes(HEALTHY, unfit, facts.host("store-e")), count=4)
 
-    assert shown(planned) == ["create mon.e store-e", "remove mon.d store-d"]
+    assert mon_change_lines(planned) == ["create mon.e store-e", "remove mon.d store-d"]
 
 
 def test_the_old_messenger_is_turned_off_and_on_for_one_mon_at_a_time():
     network = {"connections": {"requireMsgr2": True}}
-    planned = plan(HEALTHY, network=network)
+    planned = make_plan(HEALTHY, network=network)
 
     assert [step.readdressed for step in planned.steps if isinstance(step, MonStep)][:3] == [
         ("a",),
@@ -211,7 +214,7 @@ def test_the_old_messenger_is_turned_off_and_on_for_one_mon_at_a_time():
     ]
     assert planned.steps[0].changes[0].reason == "its addresses become [v2:192.0.2.1:3300]"
     bare = tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.ceph_state().mons)
-    back = plan(replace(HEALTHY, cluster=facts.ceph_state(mons=bare)))
+    back = make_plan(replace(HEALTHY, cluster=facts.ceph_state(mons=bare)))
     assert back.steps[0].changes[0].reason == (
         "its addresses become [v2:192.0.2.1:3300,v1:192.0.2.1:6789]"
     )
@@ -224,7 +227,7 @@ def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
     """
     old = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.ceph_state().mons)
     cluster_facts = facts.with_daemon_fields(HEALTHY, "store-b", DaemonType.MON, record="")
-    planned_steps = mon_steps(plan(replace(cluster_facts, cluster=facts.ceph_state(mons=old))))
+    planned_steps = mon_steps(make_plan(replace(cluster_facts, cluster=facts.ceph_state(mons=old))))
 
     def listed(step):
         return {
@@ -251,4 +254,6 @@ def test_messengers_change_only_while_all_mons_are_in_quorum():
         cluster=facts.ceph_state(quorum_names=("a", "b")),
     )
 
-    assert not any(step.readdressed for step in mon_steps(plan(cluster_facts, network=network)))
+    assert not any(
+        step.readdressed for step in mon_steps(make_plan(cluster_facts, network=network))
+    )

@@ -35,7 +35,7 @@ STARTING = {**DAMAGED, "active": "activating", "store": Store.USUAL, "problem": 
 WITHOUT_C = facts.ceph_state(quorum_names=("a", "b"))
 
 
-def seen(mon, cluster=WITHOUT_C):
+def facts_with_mon_c(mon, cluster=WITHOUT_C):
     """Return facts where mon.c has the given state and an OSD on another host has failed."""
     cluster_facts = facts.with_daemon_fields(
         facts.healthy_cluster(), "store-c", DaemonType.MON, **mon
@@ -46,21 +46,21 @@ def seen(mon, cluster=WITHOUT_C):
     return replace(cluster_facts, cluster=cluster)
 
 
-def lines(plan):
+def change_tuples(plan):
     """Return (action, subject, host) for each planned change."""
     return [(str(change.action), change.subject, change.host) for change in plan.changes]
 
 
-def codes(plan):
+def blockers(plan):
     """Return (code, host) for each blocker of the plan."""
     return [(reason.code, reason.host) for reason in plan.blocked]
 
 
 def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
-    plan = plan_for(SPEC, seen(DAMAGED))
+    plan = plan_for(SPEC, facts_with_mon_c(DAMAGED))
 
-    assert codes(plan) == []
-    assert lines(plan) == [
+    assert blockers(plan) == []
+    assert change_tuples(plan) == [
         ("remove", "mon.c", "store-c"),
         ("create", "mon.c", "store-c"),
         ("start", "osd.1", "store-b"),
@@ -77,28 +77,28 @@ def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
 
 
 def test_a_full_disk_is_named_and_other_work_continues():
-    cluster_facts = seen(FULL)
+    cluster_facts = facts_with_mon_c(FULL)
     emptied = replace(cluster_facts.hosts["store-c"], conf=Conf(present=True))
 
     plan = plan_for(SPEC, facts.with_changes(cluster_facts, emptied))
 
-    assert codes(plan) == [("MonStoreUnusable", "store-c")]
+    assert blockers(plan) == [("MonStoreUnusable", "store-c")]
     assert plan.blocked[0].message == (
         "mon.c cannot start: no space left on /var/lib/ceph/mon/ceph-c (0 of 400 MB are free). "
         "All other work continues"
     )
-    assert lines(plan) == [
+    assert change_tuples(plan) == [
         ("start", "osd.1", "store-b"),
         ("repair", "/etc/ceph/ceph.conf", "store-c"),
     ]
 
 
 def test_a_starting_mon_is_awaited_and_other_work_continues():
-    plan = plan_for(SPEC, seen(STARTING))
+    plan = plan_for(SPEC, facts_with_mon_c(STARTING))
 
-    assert codes(plan) == [("MonSilent", "store-c")]
+    assert blockers(plan) == [("MonSilent", "store-c")]
     assert plan.blocked[0].transient
-    assert ("start", "osd.1", "store-b") in lines(plan)
+    assert ("start", "osd.1", "store-b") in change_tuples(plan)
 
 
 @pytest.mark.parametrize(
@@ -108,24 +108,24 @@ def test_a_starting_mon_is_awaited_and_other_work_continues():
 def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, repaired):
     silent = {**STARTING, "active": "active", "running_seconds": seconds, "record": ""}
 
-    plan = plan_for(SPEC, seen(silent, cluster))
+    plan = plan_for(SPEC, facts_with_mon_c(silent, cluster))
 
-    assert (("update", "mon.c", "store-c") in lines(plan)) is repaired
-    assert repaired or codes(plan) == [("MonSilent", "store-c")]
+    assert (("update", "mon.c", "store-c") in change_tuples(plan)) is repaired
+    assert repaired or blockers(plan) == [("MonSilent", "store-c")]
 
 
 def test_a_busy_mon_in_quorum_is_not_reported():
     busy = {**STARTING, "active": "active", "problem": "no answer within 10 s"}
 
-    plan = plan_for(SPEC, seen(busy, facts.ceph_state()))
+    plan = plan_for(SPEC, facts_with_mon_c(busy, facts.ceph_state()))
 
-    assert codes(plan) == []
-    assert lines(plan) == [("start", "osd.1", "store-b")]
+    assert blockers(plan) == []
+    assert change_tuples(plan) == [("start", "osd.1", "store-b")]
 
 
 @pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
 def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
-    cluster_facts = seen(mon, None)
+    cluster_facts = facts_with_mon_c(mon, None)
     for name in ("store-a", "store-b"):
         cluster_facts = facts.with_daemon_fields(
             cluster_facts, name, DaemonType.MON, active="inactive"
@@ -133,8 +133,8 @@ def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
 
     plan = plan_for(SPEC, cluster_facts)
 
-    assert lines(plan) == [("start", "mon.a", "store-a"), ("start", "mon.b", "store-b")]
-    assert codes(plan) == [("MonStoreUnusable", "store-c")]
+    assert change_tuples(plan) == [("start", "mon.a", "store-a"), ("start", "mon.b", "store-b")]
+    assert blockers(plan) == [("MonStoreUnusable", "store-c")]
 
 
 @pytest.mark.parametrize(("mon", "transient"), [(FULL, False), (STARTING, True)])
@@ -151,20 +151,24 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
 @pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
 def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
     early, later = (
-        plan_for(SPEC, seen(mon, cluster)) for cluster in (facts.ceph_state(), WITHOUT_C)
+        plan_for(SPEC, facts_with_mon_c(mon, cluster))
+        for cluster in (facts.ceph_state(), WITHOUT_C)
     )
 
-    assert (lines(early), codes(early)) == (lines(later), codes(later))
+    assert (change_tuples(early), blockers(early)) == (change_tuples(later), blockers(later))
 
 
 def test_no_data_is_moved_if_the_others_are_no_majority():
-    plan = plan_for(SPEC, seen(DAMAGED, facts.ceph_state(quorum_names=("a", "c"))))
+    plan = plan_for(SPEC, facts_with_mon_c(DAMAGED, facts.ceph_state(quorum_names=("a", "c"))))
 
-    assert ("remove", "mon.c", "store-c") not in lines(plan)
-    assert ("MonStoreUnusable", "store-c") in codes(plan)
+    assert ("remove", "mon.c", "store-c") not in change_tuples(plan)
+    assert ("MonStoreUnusable", "store-c") in blockers(plan)
 
 
 def test_without_a_quorum_no_other_work_is_promised():
     """The message does not end with "All other work continues"."""
-    messages = {reason.code: reason.message for reason in plan_for(SPEC, seen(FULL, None)).blocked}
+    messages = {
+        reason.code: reason.message
+        for reason in plan_for(SPEC, facts_with_mon_c(FULL, None)).blocked
+    }
     assert messages["MonStoreUnusable"].endswith("MB are free)")

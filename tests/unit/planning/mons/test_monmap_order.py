@@ -12,7 +12,7 @@ from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.planning.mons.monmap_order import Add, Monmap, Remove, transitions
 
 
-def mon(name, host=None):
+def make_mon(name, host=None):
     """Return a mon, by default on the host store-NAME."""
     return PlacedMon(name=name, host=HostName(host or f"store-{name}"), address="192.0.2.1")
 
@@ -24,7 +24,7 @@ def moves(names, quorum, count, faults="", spare="xyz"):
     mons for which there are hosts. `count` mons are wanted.
     """
     monmap = Monmap(
-        members=tuple(mon(name) for name in names),
+        members=tuple(make_mon(name) for name in names),
         quorum=frozenset(quorum),
         faults=dict.fromkeys(faults, "its host is gone"),
     )
@@ -32,12 +32,12 @@ def moves(names, quorum, count, faults="", spare="xyz"):
 
     def place(_seats):
         name = next(left, None)
-        return mon(name) if name else None
+        return make_mon(name) if name else None
 
     return list(transitions(monmap, count, place))
 
 
-def words(found):
+def changes_as_text(found):
     """Return the changes as text: "+x" adds mon.x, "-c" removes mon.c, a reason gives its code."""
     return " ".join(_word(move) for move in found)
 
@@ -86,7 +86,7 @@ def test_members_join_and_leave_one_at_a_time(case, expected):
     Each case lists the members, the members in quorum, the mon count, the mons to replace,
     and the free names.
     """
-    assert words(moves(*case)) == expected
+    assert changes_as_text(moves(*case)) == expected
 
 
 @pytest.mark.parametrize(
@@ -96,7 +96,7 @@ def test_members_join_and_leave_one_at_a_time(case, expected):
 def test_two_mons_are_never_reduced_to_one(names, quorum, expected):
     monmap_changes = moves(names, quorum, 1)
 
-    assert words(monmap_changes) == expected
+    assert changes_as_text(monmap_changes) == expected
     assert "2 mons are never reduced to 1" in monmap_changes[-1].message
 
 
@@ -108,7 +108,7 @@ def test_a_single_mon_is_never_replaced_and_the_remedy_is_named():
 
 
 def test_mons_that_share_a_host_are_removed_first():
-    members = (mon("a"), mon("b", "store-a"), mon("c"), mon("d"))
+    members = (make_mon("a"), make_mon("b", "store-a"), make_mon("c"), make_mon("d"))
     monmap = Monmap(members=members, quorum=frozenset("abcd"), faults={})
 
     first = next(transitions(monmap, 3, lambda _seats: None))

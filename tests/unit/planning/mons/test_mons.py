@@ -26,7 +26,7 @@ MUTING = mutes.plan_mutes(
 )
 
 
-def steps(found, identity=None, count=3):
+def mon_steps(found, identity=None, count=3):
     """Return the steps that the mon planner proposes for the facts `found`."""
     identity = identity or Known(fsid=facts.OUR_FSID)
     places = locate(facts.make_spec(mon={"count": count}), found, identity)
@@ -34,7 +34,7 @@ def steps(found, identity=None, count=3):
     return list(mons.steps(found, identity.fsid, places, beginning))
 
 
-def lines(step):
+def change_lines(step):
     """Return the changes of a step as texts."""
     return [
         f"{change.action} {change.subject} on {change.host}: {change.reason}"
@@ -42,18 +42,18 @@ def lines(step):
     ]
 
 
-def targets(step):
+def step_targets(step):
     """Return (id, host) for each mon that the step sets up."""
     return [(target.id, target.host) for target in step.targets]
 
 
 def test_the_mons_of_a_new_cluster_are_one_step_with_its_first_options():
-    (step,) = steps(EMPTY, Fresh(fsid=None))
+    (step,) = mon_steps(EMPTY, Fresh(fsid=None))
 
     assert step.new_cluster
     assert step.fsid is None
-    assert targets(step) == [("a", "store-a"), ("b", "store-b"), ("c", "store-c")]
-    assert lines(step) == [
+    assert step_targets(step) == [("a", "store-a"), ("b", "store-b"), ("c", "store-c")]
+    assert change_lines(step) == [
         "create mon.a on store-a: new cluster, 192.0.2.1",
         "create mon.b on store-b: new cluster, 192.0.2.2",
         "create mon.c on store-c: new cluster, 192.0.2.3",
@@ -67,10 +67,10 @@ def test_the_mons_of_a_new_cluster_are_one_step_with_its_first_options():
 def test_an_interrupted_creation_is_one_step_again_with_all_its_mons():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
-    (step,) = steps(facts.with_changes(EMPTY, begun), Fresh(fsid=facts.OUR_FSID))
+    (step,) = mon_steps(facts.with_changes(EMPTY, begun), Fresh(fsid=facts.OUR_FSID))
 
     assert step.fsid == facts.OUR_FSID
-    assert lines(step)[:3] == [
+    assert change_lines(step)[:3] == [
         "create mon.a on store-a: new cluster, 192.0.2.1",
         "create mon.b on store-b: begun earlier, never in quorum, 192.0.2.2",
         "create mon.c on store-c: new cluster, 192.0.2.3",
@@ -78,7 +78,7 @@ def test_an_interrupted_creation_is_one_step_again_with_all_its_mons():
 
 
 def test_a_healthy_cluster_needs_no_step():
-    assert steps(facts.healthy_cluster()) == []
+    assert mon_steps(facts.healthy_cluster()) == []
 
 
 def test_stopped_mons_are_started_together():
@@ -89,9 +89,9 @@ def test_stopped_mons_are_started_together():
         cluster_facts, "store-b", DaemonType.MON, active="inactive"
     )
 
-    (step,) = steps(replace(cluster_facts, cluster=None))
+    (step,) = mon_steps(replace(cluster_facts, cluster=None))
 
-    assert targets(step) == [("a", "store-a"), ("b", "store-b")]
+    assert step_targets(step) == [("a", "store-a"), ("b", "store-b")]
     assert not step.new_cluster
 
 
@@ -100,9 +100,9 @@ def test_running_mons_are_restarted_one_at_a_time():
     for name in ("store-a", "store-b", "store-c"):
         cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MON, record="old")
 
-    planned_steps = steps(cluster_facts)
+    planned_steps = mon_steps(cluster_facts)
 
-    assert [targets(step) for step in planned_steps] == [
+    assert [step_targets(step) for step in planned_steps] == [
         [("a", "store-a")],
         [("b", "store-b")],
         [("c", "store-c")],
@@ -115,9 +115,9 @@ def test_new_mons_come_one_at_a_time_after_repairs_and_before_ceph_conf():
     )
     cluster_facts = facts.with_changes(cluster_facts, facts.host("store-d"), facts.host("store-e"))
 
-    planned_steps = steps(cluster_facts, count=5)
+    planned_steps = mon_steps(cluster_facts, count=5)
 
-    assert [line for step in planned_steps for line in lines(step)] == [
+    assert [line for step in planned_steps for line in change_lines(step)] == [
         "start mon.c on store-c: ceph-mon@c is failed",
         "create mon.d on store-d: 3 of 5 mons exist, 192.0.2.4",
         "create mon.e on store-e: 4 of 5 mons exist, 192.0.2.5",
@@ -133,14 +133,15 @@ def test_no_mon_is_added_without_quorum():
 
     assert not any(
         change.action == "create"
-        for step in steps(cluster_facts, count=4)
+        for step in mon_steps(cluster_facts, count=4)
         for change in step.changes
     )
 
 
 def test_the_mon_of_a_silent_host_is_left_alone():
     assert (
-        steps(facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-b"))) == []
+        mon_steps(facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-b")))
+        == []
     )
 
 
@@ -180,7 +181,7 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
 
     assert not Gate(spec=facts.make_spec(), view=cluster_facts).blocker("mon.b")
     step_lines = [
-        lines(step)
+        change_lines(step)
         for step in mons.steps(cluster_facts, facts.OUR_FSID, places, mons.InitialSettings())
     ]
     assert step_lines == [["start mon.a on store-a: ceph-mon@a is failed"]]
@@ -223,6 +224,6 @@ def test_the_record_of_a_mon_only_has_its_name_and_address():
 def test_a_missing_ceph_conf_is_repaired_even_if_nothing_else_is_wrong():
     bare = replace(facts.healthy_cluster().hosts["store-b"], conf=Conf())
 
-    (step,) = steps(facts.with_changes(facts.healthy_cluster(), bare))
+    (step,) = mon_steps(facts.with_changes(facts.healthy_cluster(), bare))
 
-    assert lines(step) == ["repair /etc/ceph/ceph.conf on store-b: it is missing"]
+    assert change_lines(step) == ["repair /etc/ceph/ceph.conf on store-b: it is missing"]

@@ -14,28 +14,30 @@ from tests.fakes import facts
 from tests.fakes.retirement import three_host_facts, with_ceph_state, with_osd2, with_store_c
 
 
-def racked(racks="112"):
+def facts_with_racks(racks="112"):
     above = zip(three_host_facts().hosts, racks, strict=True)
     return with_ceph_state(
         three_host_facts(3), crush_hosts={x: {"root": "default", "rack": f"r{n}"} for x, n in above}
     )
 
 
-def verdict(found, name, **damage):
+def judge_loss(found, name, **damage):
     judge = LossEvaluator(found, found.cluster)
     return judge.verdict([judge.find(name)], Damage(**damage))
 
 
 def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
-    worst = LossEvaluator(racked(), racked().cluster).each("rack", Forecast())[0]
+    worst = LossEvaluator(facts_with_racks(), facts_with_racks().cluster).each("rack", Forecast())[
+        0
+    ]
     assert (str(*worst.lost), worst.has_quorum, worst.pools) == ("rack/r1", False, ("data",))
-    assert verdict(racked(), "rack/r2").survives
+    assert judge_loss(facts_with_racks(), "rack/r2").survives
 
 
 def test_a_mon_on_a_silent_host_is_lost_with_it():
     assert (
-        verdict(
-            facts.with_changes(racked(), facts.unreachable_host("store-c")), "store-c"
+        judge_loss(
+            facts.with_changes(facts_with_racks(), facts.unreachable_host("store-c")), "store-c"
         ).mons_left
         == 2
     )
@@ -43,24 +45,24 @@ def test_a_mon_on_a_silent_host_is_lost_with_it():
 
 def test_a_wrong_name_gets_examples():
     with pytest.raises(UnknownPartError, match="no rack/r9; name one such as rack/r1, rack/r2"):
-        verdict(racked(), "rack/r9")
+        judge_loss(facts_with_racks(), "rack/r9")
 
 
 def test_a_move_gets_no_root_that_ceph_would_not_give_it():
-    assert LossEvaluator(racked(), racked().cluster).move("store-a\track=r9")["location"] == {
-        "rack": "r9"
-    }
+    assert LossEvaluator(facts_with_racks(), facts_with_racks().cluster).move("store-a\track=r9")[
+        "location"
+    ] == {"rack": "r9"}
 
 
 def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
     files = Filesystem(name="files", metadata_pool="data", ranks=1, active=("files-a",))
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=9)
     found = with_store_c(
-        with_ceph_state(racked(), filesystems=(files,)), daemons=(facts.mon("c"), mds)
+        with_ceph_state(facts_with_racks(), filesystems=(files,)), daemons=(facts.mon("c"), mds)
     )
-    assert verdict(found, "host/store-c").filesystems == ("files",)
-    assert verdict(found, "osd.2").filesystems == ()
-    assert verdict(found, "osd.2", inactive_pgs={"data": 1}).filesystems == ("files",)
+    assert judge_loss(found, "host/store-c").filesystems == ("files",)
+    assert judge_loss(found, "osd.2").filesystems == ()
+    assert judge_loss(found, "osd.2", inactive_pgs={"data": 1}).filesystems == ("files",)
 
 
 @pytest.mark.parametrize(
@@ -74,7 +76,7 @@ def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
     ],
 )
 def test_healing_is_told(healing, said):
-    rows = dict(what_if_answers.rows(verdict(racked(), "osd.2", healing=healing), 0))
+    rows = dict(what_if_answers.rows(judge_loss(facts_with_racks(), "osd.2", healing=healing), 0))
     assert rows["healing"].startswith(said)
 
 
@@ -84,19 +86,24 @@ BY_RACK = (CrushRule(name="r", root="default", failure_domain="rack"),)
 @pytest.mark.parametrize(
     ("found", "level", "warning"),
     [
-        (racked(), "host", ""),
-        (racked("123"), "rack", ""),
-        (with_osd2(racked(), up=False), "", "host can stop the pools data"),
-        (with_osd2(racked(), in_=False), "", "host can stop the pools data"),
+        (facts_with_racks(), "host", ""),
+        (facts_with_racks("123"), "rack", ""),
+        (with_osd2(facts_with_racks(), up=False), "", "host can stop the pools data"),
+        (with_osd2(facts_with_racks(), in_=False), "", "host can stop the pools data"),
         (
-            with_ceph_state(racked(), quorum_names=("a", "b")),
+            with_ceph_state(facts_with_racks(), quorum_names=("a", "b")),
             "osd",
             "host can end the mons' quorum",
         ),
-        (with_ceph_state(racked(), crush_rules=BY_RACK), "", "rack can stop the pools data"),
+        (
+            with_ceph_state(facts_with_racks(), crush_rules=BY_RACK),
+            "",
+            "rack can stop the pools data",
+        ),
         (
             with_ceph_state(
-                racked(), pools=(replace(racked().cluster.pools[0], size=1, min_size=1),)
+                facts_with_racks(),
+                pools=(replace(facts_with_racks().cluster.pools[0], size=1, min_size=1),),
             ),
             "",
             "",
@@ -124,46 +131,46 @@ def with_two_osds(found):
     return with_ceph_state(found, osds=(*osds, *(replace(osd, id=osd.id + 10) for osd in osds)))
 
 
-def gateway(name):
+def running_gateway(name):
     return facts.daemon(DaemonType.RGW, name, running_seconds=9)
 
 
 def test_the_status_promises_no_host_that_has_the_only_gateway():
-    found = with_store_c(racked(), daemons=(facts.mon("c"), gateway("objects.a")))
+    found = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), running_gateway("objects.a")))
     told = survived.summary(found, found.cluster)
     assert (told["level"], told["warning"]) == ("osd", "the loss of one host can stop rgw.objects")
-    assert verdict(found, "store-c").gateways == ("rgw.objects",)
+    assert judge_loss(found, "store-c").gateways == ("rgw.objects",)
 
 
 def test_an_adopted_gateway_stands_in_for_an_added_one():
     daemons = {"7": {"metadata": {"id": "s3.store-a.xyzabc", "zone_name": "default"}}}
     found = with_ceph_state(
-        racked(), status={"servicemap": {"services": {"rgw": {"daemons": daemons}}}}
+        facts_with_racks(), status={"servicemap": {"services": {"rgw": {"daemons": daemons}}}}
     )
     adopted = Containers(services={"rgw.s3.store-a.xyzabc": "rgw.s3"})
     first = found.hosts["store-a"]
     first = replace(
-        first, daemons=(*first.daemons, gateway("s3.store-a.xyzabc")), containers=adopted
+        first, daemons=(*first.daemons, running_gateway("s3.store-a.xyzabc")), containers=adopted
     )
     found = with_store_c(
-        facts.with_changes(found, first), daemons=(facts.mon("c"), gateway("default.a"))
+        facts.with_changes(found, first), daemons=(facts.mon("c"), running_gateway("default.a"))
     )
-    assert verdict(found, "store-c").survives
-    assert verdict(found, "store-a").survives
+    assert judge_loss(found, "store-c").survives
+    assert judge_loss(found, "store-a").survives
 
 
 def test_the_nfs_server_of_cephadm_counts():
     name = "nfs.share.0.0.store-c.abcdef"
     server = OtherContainer(name=name, unit="", active="active")
     found = with_store_c(
-        racked(), containers=Containers(others=(server,), services={name: "nfs.share"})
+        facts_with_racks(), containers=Containers(others=(server,), services={name: "nfs.share"})
     )
-    assert verdict(found, "store-c").gateways == ("nfs.share",)
-    assert verdict(found, "store-a").survives
+    assert judge_loss(found, "store-c").gateways == ("nfs.share",)
+    assert judge_loss(found, "store-a").survives
 
 
 def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
-    found = replace(racked(), hosts={"store-a": racked().hosts["store-a"]})
+    found = replace(facts_with_racks(), hosts={"store-a": facts_with_racks().hosts["store-a"]})
     judge = LossEvaluator(found, found.cluster)
     told = judge.verdict([judge.find("store-b"), judge.find("store-c")], Damage())
     assert what_if_answers.headline(told).endswith("CANNOT TELL")
@@ -171,7 +178,7 @@ def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
 
 
 def test_a_mon_without_a_rack_may_be_in_the_one_that_is_lost():
-    found = racked("123")
+    found = facts_with_racks("123")
     osds = tuple(
         replace(x, host="store-b") if x.host == "store-c" else x for x in found.cluster.osds
     )
@@ -179,21 +186,23 @@ def test_a_mon_without_a_rack_may_be_in_the_one_that_is_lost():
     found = with_store_c(
         with_ceph_state(found, osds=osds, crush_hosts=above), daemons=(facts.mon("c"),)
     )
-    assert verdict(found, "rack/r1").unknown == ("where the mons c are",)
+    assert judge_loss(found, "rack/r1").unknown == ("where the mons c are",)
 
 
 def test_an_empty_pool_loses_no_data():
     found = with_ceph_state(
-        racked(), df={"pools": {}}, pools=(replace(racked().cluster.pools[0], stored=0),)
+        facts_with_racks(),
+        df={"pools": {}},
+        pools=(replace(facts_with_racks().cluster.pools[0], stored=0),),
     )
-    told = verdict(found, "osd.2", lost_pgs={"data": 1}, inactive_pgs={"data": 1})
+    told = judge_loss(found, "osd.2", lost_pgs={"data": 1}, inactive_pgs={"data": 1})
     assert what_if_answers.headline(told).endswith("CLIENTS STOP")
 
 
 def test_a_host_in_two_trees_serves_the_pools_of_both():
-    links = dict.fromkeys(racked().cluster.crush_hosts, ({"root": "fast"},))
+    links = dict.fromkeys(facts_with_racks().cluster.crush_hosts, ({"root": "fast"},))
     rule = CrushRule(name="r", root="fast", failure_domain="host")
-    found = with_ceph_state(racked(), crush_links=links, crush_rules=(rule,))
+    found = with_ceph_state(facts_with_racks(), crush_links=links, crush_rules=(rule,))
     assert survived.summary(found, found.cluster)["level"] == "host"
 
 

@@ -22,7 +22,7 @@ BOTH = {"ms_bind_ipv4": "true", "ms_bind_ipv6": "true"}
 SIX = (PlacedMon(name="a", host=None, address="fd00::1"),)
 
 
-def settings(mons=(), **values):
+def global_options(mons=(), **values):
     """Return the global options for the spec.network `values`, and check the other sections."""
     options_by_key = network_options.settings(facts.make_spec(network=values), mons)
     assert {key for key in options_by_key if key[0] != "global"} <= {("mgr", "ms_bind_ipv6")}
@@ -48,7 +48,7 @@ def settings(mons=(), **values):
 def test_connections_set_what_rook_sets(connections, expected, msgr2):
     spec = facts.make_spec(network={"connections": connections})
 
-    assert settings(connections=connections) == expected
+    assert global_options(connections=connections) == expected
     assert spec.network.connections.only_msgr2 == msgr2
 
 
@@ -65,13 +65,13 @@ def test_connections_set_what_rook_sets(connections, expected, msgr2):
     ],
 )
 def test_daemons_bind_to_the_family_of_the_manifest_or_of_the_mons(values, mons, expected):
-    assert settings(mons, **values) == expected
+    assert global_options(mons, **values) == expected
 
 
 def test_ranges_are_the_networks_of_all_daemons():
     ranges = {"public": ["192.0.2.0/24", "fd00::/64"], "cluster": ["198.51.100.0/24"]}
 
-    assert settings(addressRanges=ranges) == {
+    assert global_options(addressRanges=ranges) == {
         "public_network": "192.0.2.0/24,fd00::/64",
         "cluster_network": "198.51.100.0/24",
     }

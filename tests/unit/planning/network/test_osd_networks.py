@@ -24,7 +24,7 @@ LACKS = (
 STORAGE = {"useAllNodes": True, "useAllDevices": True}
 
 
-def missing(network, *more, **values):
+def missing_address(network, *more, **values):
     """Return which address a host lacks, or "". It has 192.0.2.1 and the addresses `more`."""
     host = facts.host("store-a", addresses=("192.0.2.1/24", *more), **values)
     return osd_networks.missing_address(facts.make_spec(network=network), facts.empty_hosts(), host)
@@ -48,17 +48,19 @@ def missing(network, *more, **values):
     ],
 )
 def test_the_missing_family_and_network_are_named(network, more, said):
-    assert said in missing(network, *more)
+    assert said in missing_address(network, *more)
 
 
 def test_one_address_in_one_of_the_ranges_is_enough():
     network = {"addressRanges": {"cluster": ["203.0.113.0/24", BACK]}}
-    assert missing(network, "198.51.100.1/24") == ""
+    assert missing_address(network, "198.51.100.1/24") == ""
 
 
 def test_pods_and_hosts_with_their_own_option_are_not_judged():
-    assert missing(APART, pods=True) == ""
-    assert missing(APART, conf=Conf(sections={"osd.0": {"cluster addr": "203.0.113.1"}})) == ""
+    assert missing_address(APART, pods=True) == ""
+    assert (
+        missing_address(APART, conf=Conf(sections={"osd.0": {"cluster addr": "203.0.113.1"}})) == ""
+    )
 
 
 def with_second_address(found, *names):

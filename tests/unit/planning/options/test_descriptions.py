@@ -24,7 +24,7 @@ from orchestrator.planning.options import config_hashes
 from tests.fakes import facts
 
 
-def reason(record, **seen):
+def update_reason(record, **seen):
     """Return why the plan updates an outdated MDS with the facts `seen` to the hash `record`."""
     daemon = facts.daemon(DaemonType.MDS, "a", record="old", **seen)
     host = facts.healthy_cluster().hosts["store-a"]
@@ -49,19 +49,19 @@ def test_each_value_is_named_with_its_earlier_one(old, new, text):
     """The earlier value of a secret, here "old", must not be stored in clear text."""
     stored = config_hashes.describe(id="a", **old).settings
     assert "old" not in stored.values()
-    assert reason(config_hashes.describe(id="a", **new), described=stored) == text
+    assert update_reason(config_hashes.describe(id="a", **new), described=stored) == text
 
 
 def test_a_daemon_of_an_earlier_release_has_the_same_hash_and_no_earlier_values():
     record = config_hashes.describe(id="a", port=80)
     assert record == config_hashes.config_hash(id="a", port=80)
-    assert reason(record) == "port 80 (earlier settings unknown)"
+    assert update_reason(record) == "port 80 (earlier settings unknown)"
 
 
 def test_a_pod_names_the_settings_of_the_cluster_that_differ():
     record, both = config_hashes.describe(id="a"), ({"priority": "high"}, {"priority": "low"})
-    assert reason(record, stale="it is old", pod_settings=both) == "priority high, was low"
-    assert reason(record, stale="it is old") == "it is old"
+    assert update_reason(record, stale="it is old", pod_settings=both) == "priority high, was low"
+    assert update_reason(record, stale="it is old") == "it is old"
 
 
 def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(

@@ -23,14 +23,14 @@ BACK = "set full ratio of OSDs: 0.95 instead of 0.98: the manifest no longer set
 STAYS = "the manifest no longer sets it, and it stays as it is"
 
 
-def planned(scope, record, **view):
+def plan_without_setting(scope, record, **view):
     """Return the plan for a manifest without the setting, if the mons store this `record`."""
     cluster = facts.ceph_state(intents={f"earlier/{scope}": record}, **view)
     spec = facts.make_spec(mgr={"count": 2}, storage={"useAllNodes": True})
     return plan_for(spec, facts.with_changes(facts.healthy_cluster(), cluster=cluster))
 
 
-def lines(plan):
+def change_lines(plan):
     """Return the planned changes as texts."""
     return [f"{change.action} {change.subject}: {change.reason}" for change in plan.changes]
 
@@ -52,15 +52,20 @@ def lines(plan):
     ],
 )
 def test_a_dropped_ratio(record, present, expected):
-    plan = planned("full-ratios", record, full_ratios=USUAL | {"full": present})
-    assert lines(plan) == expected
+    plan = plan_without_setting("full-ratios", record, full_ratios=USUAL | {"full": present})
+    assert change_lines(plan) == expected
     assert [step.released_ratios for step in plan.steps] == [("full",)] * len(expected)
 
 
 def test_the_full_ratio_does_not_go_back_while_that_would_stop_all_writes():
     usage = {0: OsdUsage(size=100, used=96)}
-    plan = planned("full-ratios", RAISED, full_ratios=USUAL | {"full": 0.98}, osd_usage=usage)
-    assert (lines(plan), [reason.code for reason in plan.blocked]) == ([], ["FullRatioTooLow"])
+    plan = plan_without_setting(
+        "full-ratios", RAISED, full_ratios=USUAL | {"full": 0.98}, osd_usage=usage
+    )
+    assert (change_lines(plan), [reason.code for reason in plan.blocked]) == (
+        [],
+        ["FullRatioTooLow"],
+    )
 
 
 @pytest.mark.parametrize(
@@ -77,8 +82,10 @@ def test_a_dropped_mgr_module(name, ours, present, action):
     known = facts.ceph_state().mgr_modules
     enabled = ("prometheus", *[name] * present)
     modules = replace(known, enabled=enabled, available=("prometheus", name))
-    plan = planned(
+    plan = plan_without_setting(
         "mgr-modules", record_before_change({}, {name: 1 - ours}, {name: ours}), mgr_modules=modules
     )
-    assert [line.partition(":")[0] for line in lines(plan)] == [f"{action} mgr module {name}"]
+    assert [line.partition(":")[0] for line in change_lines(plan)] == [
+        f"{action} mgr module {name}"
+    ]
     assert plan.first.modules[0].released

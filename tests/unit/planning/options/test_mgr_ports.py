@@ -18,7 +18,7 @@ from tests.fakes.plans import plan_for
 DASHBOARD = {"enabled": True, "ssl": True}
 
 
-def wanted(places, **spec):
+def wanted_port_options(places, **spec):
     """Return the port options of single mgrs, by their names without "mgr/"."""
     options_by_key = mgr_ports.port_options(facts.make_spec(**spec), places)
     assert {section for section, _ in options_by_key} <= {"mgr"}
@@ -53,10 +53,10 @@ def wanted(places, **spec):
     ids=["apart", "both", "three", "plain", "the-last-port"],
 )
 def test_each_further_mgr_of_a_host_gets_the_next_port(places, spec, expected):
-    assert wanted(places, **spec) == expected
+    assert wanted_port_options(places, **spec) == expected
 
 
-def alone(**spec):
+def both_mgrs_on_one_host(**spec):
     """Return the facts and the spec of a healthy cluster with both mgrs on store-a."""
     cluster_facts = facts.healthy_cluster()
     hosts = dict(cluster_facts.hosts)
@@ -71,7 +71,7 @@ def alone(**spec):
 
 
 def test_the_plan_sets_the_port_of_the_second_mgr_and_restarts_the_module():
-    cluster_facts, spec = alone()
+    cluster_facts, spec = both_mgrs_on_one_host()
 
     (step,) = plan_for(spec, cluster_facts).steps
 
@@ -117,7 +117,7 @@ def test_no_module_restarts_for_a_mgr_that_does_not_exist_yet():
 )
 def test_pods_share_an_address_only_if_they_use_that_of_their_host(network, own, shared):
     """`own` is the value of spec.mgr.hostNetwork."""
-    cluster_facts, _ = alone()
+    cluster_facts, _ = both_mgrs_on_one_host()
     on_nodes = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     places = {"a": "store-a", "b": "store-a"}
 
@@ -130,7 +130,7 @@ def test_pods_share_an_address_only_if_they_use_that_of_their_host(network, own,
 
 
 def test_an_active_mgr_with_its_own_port_serves_at_the_right_place():
-    cluster_facts, spec = alone()
+    cluster_facts, spec = both_mgrs_on_one_host()
     own = Setting(section="mgr", name="mgr/prometheus/b/server_port", value="9284")
     mgr = replace(facts.ceph_state().mgr, active="b", standbys=("a",))
     context = replace(

@@ -10,7 +10,7 @@ from orchestrator.planning.options import mutes
 from tests.fakes import facts
 
 
-def planned(policies, *present, owned=(), sticky=True):
+def plan_mutes(policies, *present, owned=(), sticky=True):
     """Plan the mutes. `policies` is from the manifest, and Ceph mutes the `present` codes now.
 
     `owned` has the codes that the orchestrator has muted. The result has the codes to mute (`on`)
@@ -58,14 +58,14 @@ def planned(policies, *present, owned=(), sticky=True):
     ],
 )
 def test_mutes_follow_the_manifest(policies, present, owned, on, off):
-    planned_mutes = planned(policies, *present, owned=owned)
+    planned_mutes = plan_mutes(policies, *present, owned=owned)
 
     assert (planned_mutes.on, planned_mutes.off) == (on, off)
     assert len(planned_mutes.changes) == len(on) + len(off)
 
 
 def test_a_mute_that_ends_by_itself_is_replaced_by_a_sticky_one():
-    assert planned({"OSD_DOWN": "mute"}, "OSD_DOWN", sticky=False).on == ("OSD_DOWN",)
+    assert plan_mutes({"OSD_DOWN": "mute"}, "OSD_DOWN", sticky=False).on == ("OSD_DOWN",)
 
 
 def test_a_new_cluster_gets_all_mutes():

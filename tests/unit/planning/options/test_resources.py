@@ -14,7 +14,7 @@ from tests.fakes import facts
 GIB = 1024**3
 
 
-def spec(**given):
+def spec_with_resources(**given):
     """Return a CephCluster spec with these entries in `resources`."""
     return facts.make_spec(resources=given)
 
@@ -29,7 +29,7 @@ def spec(**given):
     ],
 )
 def test_the_memory_request_equals_the_limit_unless_it_is_given(given, expected):
-    mon_resources = resources.for_daemon_type(spec(mon=given), DaemonType.MON)
+    mon_resources = resources.for_daemon_type(spec_with_resources(mon=given), DaemonType.MON)
 
     assert (
         mon_resources.memory_limit,
@@ -39,13 +39,15 @@ def test_the_memory_request_equals_the_limit_unless_it_is_given(given, expected)
 
 
 def test_without_resources_nothing_is_limited():
-    assert resources.for_daemon_type(spec(), DaemonType.MON) == UNLIMITED
+    assert resources.for_daemon_type(spec_with_resources(), DaemonType.MON) == UNLIMITED
     assert resources.config_hash_fields(UNLIMITED) == {}
     assert resources.environment(UNLIMITED) == {}
 
 
 def test_an_osd_gets_the_resources_of_its_class_or_else_the_common_ones():
-    given = spec(osd={"limits": {"memory": "4Gi"}}, **{"osd-ssd": {"limits": {"cpu": 2}}})
+    given = spec_with_resources(
+        osd={"limits": {"memory": "4Gi"}}, **{"osd-ssd": {"limits": {"cpu": 2}}}
+    )
 
     assert resources.for_osd(given, None, "hdd").memory_limit == 4 * GIB
     assert resources.for_osd(given, None, "").memory_limit == 4 * GIB
@@ -55,7 +57,9 @@ def test_an_osd_gets_the_resources_of_its_class_or_else_the_common_ones():
 
 def test_a_nodes_own_resources_win_and_the_common_ones_complete_them():
     node = Node.model_validate({"name": "a", "resources": {"limits": {"memory": "8Gi"}}})
-    given = spec(osd={"limits": {"memory": "4Gi", "cpu": 2}, "requests": {"memory": "3Gi"}})
+    given = spec_with_resources(
+        osd={"limits": {"memory": "4Gi", "cpu": 2}, "requests": {"memory": "3Gi"}}
+    )
 
     osd_resources = resources.for_osd(given, node, "")
 
@@ -73,7 +77,7 @@ def test_an_osd_learns_its_memory_from_the_same_variables_as_in_rook():
 
 
 def test_a_limit_below_rooks_minimum_is_reported():
-    given = spec(
+    given = spec_with_resources(
         osd={"limits": {"memory": "1536Mi"}},
         mon={"limits": {"memory": "1Gi"}},
         mgr={"requests": {"memory": "1Mi"}},

@@ -43,7 +43,7 @@ def plan_with(successes, losses, down_since=None, **of_the_lost):
     return osds.plan_osds(facts.planner_context(gathered))
 
 
-def outcome(plan):
+def restarts_and_codes(plan):
     """Return the IDs of the OSDs that restart, and the plan's codes about lost OSDs."""
     restarts = [osd for step in plan.steps for host in step.hosts for osd in host.restarts]
     codes = {reason.code for reason in (*plan.blocked, *plan.notices)}
@@ -66,7 +66,7 @@ GOES_ON, STOPS = ([0], {"OsdLossTolerated"}), ([], {"OsdNotBack"})
     ],
 )
 def test_few_losses_among_many_successes_are_tolerated(successes, losses, expected, lost):
-    assert outcome(plan_with(successes, losses, **lost)) == expected
+    assert restarts_and_codes(plan_with(successes, losses, **lost)) == expected
 
 
 def test_the_tolerated_osds_are_named():
@@ -86,4 +86,4 @@ def test_the_tolerated_osds_are_named():
 )
 def test_only_an_osd_that_ran_before_can_fail_the_trial(down_since, expected):
     """An OSD that was down long before its settings changed does not count as a loss."""
-    assert outcome(plan_with(0, 1, down_since, **TRIED)) == expected
+    assert restarts_and_codes(plan_with(0, 1, down_since, **TRIED)) == expected

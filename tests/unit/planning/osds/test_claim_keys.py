@@ -31,7 +31,7 @@ IN_VAULT = {"provider": "vault", "details": {"VAULT_ADDR": "https://vault"}, "se
 ENCRYPTED = replace(USED_CLAIM, osd=replace(CLAIMED_OSD, key_store=IN_VAULT))
 
 
-def planned(found, security, *, encrypted=True):
+def plan_with_security(found, security, *, encrypted=True):
     """Return the OSD part of the plan for these facts and this `spec.security`.
 
     Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
@@ -41,16 +41,18 @@ def planned(found, security, *, encrypted=True):
     return osds.plan_osds(facts.planner_context(found, **wanted))
 
 
-def orders(steps):
+def claim_tasks(steps):
     """Return the tasks that these steps give to the Ansible role `volume_claims`."""
     return [
         order for step in steps for order in step.roles["volume_claims"]["volume_claims_orders"]
     ]
 
 
-def running(rotation=None):
+def facts_with_vault_osd(rotation=None):
     """Return facts in which osd.3 runs with its key in Vault. `rotation` is its CronJob."""
-    (claimed_osd,) = planned(facts_with_claims(ENCRYPTED), VAULT).steps[0].hosts[0].claimed
+    (claimed_osd,) = (
+        plan_with_security(facts_with_claims(ENCRYPTED), VAULT).steps[0].hosts[0].claimed
+    )
     cluster_facts = facts_with_claims(replace(ENCRYPTED, rotation=rotation))
     daemon = facts.daemon(
         DaemonType.OSD, "3", osd_uuid=OSD_UUID, record=claimed_osd["record"], claim=CLAIM_NAME
@@ -59,7 +61,7 @@ def running(rotation=None):
     return facts.with_changes(cluster_facts, replace(host, daemons=(*host.daemons, daemon)))
 
 
-def messages(part):
+def notice_messages(part):
     """Return the notices about settings that an OSD does not follow, and about key rotation."""
     return [
         notice.message
@@ -69,26 +71,26 @@ def messages(part):
 
 
 def test_a_job_gets_only_the_known_settings_of_the_store():
-    (step,) = planned(facts_with_claims(known=False), VAULT).claims
+    (step,) = plan_with_security(facts_with_claims(known=False), VAULT).claims
 
-    assert orders([step])[0]["job"]["key_store"] == IN_VAULT
+    assert claim_tasks([step])[0]["job"]["key_store"] == IN_VAULT
     assert step.changes[-1].reason.endswith("; encrypted, with the key in Vault")
 
 
 def test_an_osd_keeps_the_store_into_which_its_job_has_put_the_key():
-    part = planned(
+    part = plan_with_security(
         facts_with_claims(replace(BLANK_CLAIM, job=replace(FINISHED_JOB, key_store=IN_VAULT))), {}
     )
 
-    assert orders(part.claims)[0]["osd"]["key_store"] == IN_VAULT
+    assert claim_tasks(part.claims)[0]["osd"]["key_store"] == IN_VAULT
     assert part.steps[0].hosts[0].claimed[0]["claim"]["key_store"] == IN_VAULT
 
 
 def test_another_provider_or_no_encryption_restarts_nothing():
-    part = planned(running(), {}, encrypted=False)
+    part = plan_with_security(facts_with_vault_osd(), {}, encrypted=False)
 
     assert (part.claims, part.steps, part.restarts.waiting) == ((), (), ())
-    assert messages(part) == [
+    assert notice_messages(part) == [
         "osd.3 stays encrypted: only new OSDs follow `encrypted`",
         "the key of osd.3 stays in Vault: only new OSDs follow security.kms",
     ]
@@ -96,25 +98,29 @@ def test_another_provider_or_no_encryption_restarts_nothing():
 
 def test_a_new_address_of_the_store_needs_a_restart():
     moved = {**VAULT["kms"], "connectionDetails": {**DETAILS, "VAULT_ADDR": "https://new"}}
-    assert planned(running(), {"kms": moved}).restarts.waiting == (3,)
+    assert plan_with_security(facts_with_vault_osd(), {"kms": moved}).restarts.waiting == (3,)
 
 
 def test_a_cron_job_is_written_once_and_removed_when_rotation_is_off():
-    (order,) = orders(planned(running(), ROTATED).claims)
-    cluster_facts = running(Rotation(name="cron", record=order["record"]))
+    (order,) = claim_tasks(plan_with_security(facts_with_vault_osd(), ROTATED).claims)
+    cluster_facts = facts_with_vault_osd(Rotation(name="cron", record=order["record"]))
 
     assert (order["action"], order["schedule"], order["id"]) == ("rotate", "@weekly", 3)
-    assert planned(cluster_facts, ROTATED).claims == ()
-    assert orders(planned(cluster_facts, VAULT).claims) == [
+    assert plan_with_security(cluster_facts, ROTATED).claims == ()
+    assert claim_tasks(plan_with_security(cluster_facts, VAULT).claims) == [
         {"action": "remove_rotation", "name": "cron"}
     ]
 
 
 def test_the_deletion_of_the_cluster_ends_the_rotation():
-    steps = pvcs.steps(running(Rotation(name="cron")), facts.OUR_FSID, destroy=False)
-    assert orders(steps) == [{"action": "remove_rotation", "name": "cron"}]
+    steps = pvcs.steps(facts_with_vault_osd(Rotation(name="cron")), facts.OUR_FSID, destroy=False)
+    assert claim_tasks(steps) == [{"action": "remove_rotation", "name": "cron"}]
 
 
 def test_a_failed_rotation_is_named():
-    (message,) = messages(planned(running(Rotation(name="cron", failed_job="cron-1")), ROTATED))
+    (message,) = notice_messages(
+        plan_with_security(
+            facts_with_vault_osd(Rotation(name="cron", failed_job="cron-1")), ROTATED
+        )
+    )
     assert message.endswith("key still works; see `kubectl -n rook-ceph logs job/cron-1`")

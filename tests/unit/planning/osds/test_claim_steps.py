@@ -68,7 +68,7 @@ def facts_with_claims(*claims, known=True, **view):
     )
 
 
-def planned(found, wanted):
+def plan_claims(found, wanted):
     """Return the OSD part of the plan for these facts and the `spec.storage` in `wanted`.
 
     Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
@@ -77,9 +77,9 @@ def planned(found, wanted):
     return osds.plan_osds(facts.planner_context(found, storage=wanted))
 
 
-def lines(found, wanted):
+def change_lines(found, wanted):
     """Return "ACTION SUBJECT" for each planned change, those of PVCs and Jobs first."""
-    part = planned(found, wanted)
+    part = plan_claims(found, wanted)
     return [
         f"{change.action} {change.subject}"
         for step in (*part.claims, *part.steps)
@@ -87,7 +87,7 @@ def lines(found, wanted):
     ]
 
 
-def notices(part):
+def claim_notice_codes(part):
     """Return the codes of the notices about PVCs."""
     return [notice.code for notice in part.notices if notice.code.startswith("Claim")]
 
@@ -95,7 +95,7 @@ def notices(part):
 def facts_with_running_osd(claim=USED_CLAIM, **view):
     """Return the facts after the Deployment of osd.3 was created for `device_set_storage()`."""
     (claimed_osd,) = (
-        planned(facts_with_claims(USED_CLAIM), device_set_storage()).steps[0].hosts[0].claimed
+        plan_claims(facts_with_claims(USED_CLAIM), device_set_storage()).steps[0].hosts[0].claimed
     )
     osd = replace(CLAIMED_OSD, settings=claimed_osd["claim"]["settings"])
     cluster_facts = facts_with_claims(replace(claim, osd=osd), **view)
@@ -107,7 +107,7 @@ def facts_with_running_osd(claim=USED_CLAIM, **view):
 
 
 def test_missing_osds_get_the_indexes_after_the_highest():
-    assert lines(
+    assert change_lines(
         facts_with_running_osd(replace(USED_CLAIM, index=4)), device_set_storage(count=2)
     ) == [
         "create data claim of set1/5",
@@ -121,25 +121,25 @@ def test_unknown_claims_are_not_missing_claims():
     cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], claims=None)
     )
-    assert lines(cluster_facts, device_set_storage()) == []
+    assert change_lines(cluster_facts, device_set_storage()) == []
 
 
 def test_a_finished_job_gives_a_note_and_a_deployment_on_its_node():
     """The new OSD is recorded on its PVC, and is activated on the node where the Job ran."""
     cluster_facts = facts_with_claims(replace(BLANK_CLAIM, job=FINISHED_JOB))
 
-    assert lines(cluster_facts, device_set_storage()) == [
+    assert change_lines(cluster_facts, device_set_storage()) == [
         f"update claim {CLAIM_NAME}",
         "remove Job job",
         "activate osd.3",
     ]
-    (host,) = planned(cluster_facts, device_set_storage()).steps[0].hosts
+    (host,) = plan_claims(cluster_facts, device_set_storage()).steps[0].hosts
     assert host.host == "store-b"
     assert host.claimed[0]["claim"]["location"] == "root=default host=store-b zone=z1"
 
 
 def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
-    (step,) = planned(
+    (step,) = plan_claims(
         facts_with_claims(replace(BLANK_CLAIM, job=FINISHED_JOB)), device_set_storage(portable=True)
     ).steps
 
@@ -151,27 +151,29 @@ def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
 
 
 def test_a_running_osd_needs_nothing():
-    part = planned(facts_with_running_osd(), device_set_storage())
-    assert (part.claims, part.steps, part.blocked, notices(part)) == ((), (), (), [])
+    part = plan_claims(facts_with_running_osd(), device_set_storage())
+    assert (part.claims, part.steps, part.blocked, claim_notice_codes(part)) == ((), (), (), [])
 
 
 def test_a_set_that_leaves_the_manifest_changes_nothing():
-    part = planned(facts_with_running_osd(), {})
+    part = plan_claims(facts_with_running_osd(), {})
     assert (part.claims, part.steps, part.restarts.waiting) == ((), (), ())
-    assert notices(part) == ["ClaimDiffers"]
+    assert claim_notice_codes(part) == ["ClaimDiffers"]
 
 
 def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
     tuned = device_set_storage(tuneDeviceClass=True)
-    assert lines(facts_with_running_osd(), tuned) == []
+    assert change_lines(facts_with_running_osd(), tuned) == []
 
-    (step,) = planned(facts_with_running_osd(ok_to_stop=(StopAnswer(osd=3, ok=True),)), tuned).steps
+    (step,) = plan_claims(
+        facts_with_running_osd(ok_to_stop=(StopAnswer(osd=3, ok=True),)), tuned
+    ).steps
     assert (step.need_consent, step.hosts[0].restarts) == (True, (3,))
     assert "--osd-delete-sleep=2" in step.hosts[0].claimed[0]["claim"]["settings"]["arguments"]
 
 
 def test_an_osd_whose_claim_is_deleted_does_not_restart():
-    part = planned(
+    part = plan_claims(
         facts_with_running_osd(replace(USED_CLAIM, deleting=True)),
         device_set_storage(tuneDeviceClass=True),
     )
@@ -180,18 +182,18 @@ def test_an_osd_whose_claim_is_deleted_does_not_restart():
 
 def test_an_osd_restarts_when_its_volume_has_grown_and_not_before():
     larger = device_set_storage("20Gi")
-    assert lines(facts_with_running_osd(), larger) == [f"set size of claim {CLAIM_NAME}"]
+    assert change_lines(facts_with_running_osd(), larger) == [f"set size of claim {CLAIM_NAME}"]
 
     asked = replace(USED_CLAIM, requested=20 * facts.GIB)
-    assert planned(facts_with_running_osd(asked), larger).restarts.waiting == ()
+    assert plan_claims(facts_with_running_osd(asked), larger).restarts.waiting == ()
     grown = replace(asked, capacity=20 * facts.GIB)
-    assert planned(facts_with_running_osd(grown), larger).restarts.waiting == (3,)
+    assert plan_claims(facts_with_running_osd(grown), larger).restarts.waiting == (3,)
 
 
 def test_the_claim_of_a_purged_osd_stays_unused():
     cluster_facts = facts_with_claims(USED_CLAIM, known=False)
-    assert lines(cluster_facts, device_set_storage()) == []
-    assert notices(planned(cluster_facts, device_set_storage())) == ["ClaimUnused"]
+    assert change_lines(cluster_facts, device_set_storage()) == []
+    assert claim_notice_codes(plan_claims(cluster_facts, device_set_storage())) == ["ClaimUnused"]
 
 
 @pytest.mark.parametrize(
@@ -202,9 +204,10 @@ def test_the_claim_of_a_purged_osd_stays_unused():
     ],
 )
 def test_claims_of_others_and_encrypted_osds_are_not_touched(claim, code):
-    assert lines(facts_with_claims(claim), device_set_storage()) == []
+    assert change_lines(facts_with_claims(claim), device_set_storage()) == []
     assert [
-        reason.code for reason in planned(facts_with_claims(claim), device_set_storage()).blocked
+        reason.code
+        for reason in plan_claims(facts_with_claims(claim), device_set_storage()).blocked
     ] == [code]
 
 
@@ -215,7 +218,7 @@ def test_a_node_that_sees_the_volume_does_not_take_the_osd_as_its_own():
         cluster_facts, replace(host, devices=(*host.devices, facts.osd_disk("sdc", osd_id=3)))
     )
 
-    part = planned(
+    part = plan_claims(
         cluster_facts, {**device_set_storage(), "useAllNodes": True, "useAllDevices": True}
     )
     assert (part.steps, part.blocked) == ((), ())
@@ -281,9 +284,9 @@ def test_new_mons_prefer_nodes_with_a_free_volume():
     assert change.reason.endswith("on a PVC for a volume from the storage class local")
 
 
-def waiting(index, **more):
+def pending_claim_and_job(index, **more):
     """Return a claim of `device_set_storage()` without a volume, with its Job."""
-    (step,) = planned(facts_with_claims(), device_set_storage()).claims
+    (step,) = plan_claims(facts_with_claims(), device_set_storage()).claims
     (order,) = step.roles["volume_claims"]["volume_claims_orders"]
     job = PrepareJob(
         name=f"job-{index}",
@@ -298,24 +301,31 @@ def waiting(index, **more):
 
 
 def test_a_lower_count_ends_the_job_of_the_claim_without_a_volume_for_good():
-    bound = waiting(1, volume="pv")
-    assert lines(facts_with_claims(waiting(0), bound), device_set_storage()) == ["remove Job job-0"]
+    bound = pending_claim_and_job(1, volume="pv")
+    assert change_lines(
+        facts_with_claims(pending_claim_and_job(0), bound), device_set_storage()
+    ) == ["remove Job job-0"]
 
-    after = planned(facts_with_claims(waiting(0, job=None), bound), device_set_storage())
-    assert (after.claims, notices(after)) == ((), ["ClaimUnused"])
+    after = plan_claims(
+        facts_with_claims(pending_claim_and_job(0, job=None), bound), device_set_storage()
+    )
+    assert (after.claims, claim_notice_codes(after)) == ((), ["ClaimUnused"])
     assert [reason.message for reason in after.blocked] == ["the Job job-1 waits: no node fits"]
 
 
 def test_a_lower_count_does_not_end_a_job_that_writes():
-    writing = waiting(1, volume="pv", job=replace(FINISHED_JOB, state=JobState.RUNNING))
-    assert lines(facts_with_claims(waiting(0, volume="pv0"), writing), device_set_storage()) == [
-        "remove Job job-0"
-    ]
+    writing = pending_claim_and_job(
+        1, volume="pv", job=replace(FINISHED_JOB, state=JobState.RUNNING)
+    )
+    assert change_lines(
+        facts_with_claims(pending_claim_and_job(0, volume="pv0"), writing), device_set_storage()
+    ) == ["remove Job job-0"]
 
 
 def test_claims_without_a_volume_are_named_once_with_class_and_size():
-    (reason,) = planned(
-        facts_with_claims(waiting(0), waiting(1, template=None)), device_set_storage(count=2)
+    (reason,) = plan_claims(
+        facts_with_claims(pending_claim_and_job(0), pending_claim_and_job(1, template=None)),
+        device_set_storage(count=2),
     ).blocked
     assert reason.message == (
         "no volume is bound to the PVC claim-0, claim-1 (10.0 GiB from the storage class "
@@ -334,11 +344,16 @@ def test_claims_without_a_volume_are_named_once_with_class_and_size():
     ],
 )
 def test_a_corrected_template_replaces_only_our_claim_without_a_volume(fields, expected):
-    assert lines(facts_with_claims(waiting(0, **fields)), device_set_storage("5Gi")) == expected
+    assert (
+        change_lines(
+            facts_with_claims(pending_claim_and_job(0, **fields)), device_set_storage("5Gi")
+        )
+        == expected
+    )
 
 
 def test_the_database_of_a_lost_osd_is_not_given_to_a_new_one():
-    part = planned(
+    part = plan_claims(
         facts_with_claims(replace(USED_CLAIM, role="metadata", osd=None)), device_set_storage()
     )
-    assert (part.claims, notices(part)) == ((), ["ClaimUnused"])
+    assert (part.claims, claim_notice_codes(part)) == ((), ["ClaimUnused"])

@@ -50,7 +50,7 @@ def three_osd_facts(*down, pgs=CLEAN_PGS, cordoned=(), out=(), **cluster):
     return facts.with_changes(cluster_facts, *hosts)
 
 
-def wanted(found, notes=None, **asked):
+def eviction_rules(found, notes=None, **asked):
     """Return the eviction rules for these facts. `asked` goes into `disruptionManagement`.
 
     In the result, `draining` is the failure domain that is being drained, and `level` is its type.
@@ -62,7 +62,7 @@ def wanted(found, notes=None, **asked):
     return drains.eviction_rules(facts.make_spec(**spec), found, notes or {})
 
 
-def noted(domain, seconds=0, noout="true"):
+def saved_drain(domain, seconds=0, noout="true"):
     """Return what an earlier pass saved about a drain of `domain` that has lasted `seconds`."""
     return {"draining": domain, "seconds": str(seconds), "noout": noout}
 
@@ -84,7 +84,7 @@ def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
         ),
     )
 
-    assert (wanted(degraded_facts).draining, wanted(degraded_facts).domains) == (
+    assert (eviction_rules(degraded_facts).draining, eviction_rules(degraded_facts).domains) == (
         "ceph-1",
         ("ceph-2",),
     )
@@ -93,14 +93,16 @@ def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
 @pytest.mark.parametrize(("level", "draining"), [("host", "store-c"), ("osd", "")])
 def test_no_osd_of_another_node_may_be_evicted_during_a_maintenance(level, draining):
     request = {"host": "store-c", "goal": "maintenance", "osds": [2]}
-    rules = wanted(three_osd_facts(intents={"host/store-c": request}, failure_domains=(level,)))
+    rules = eviction_rules(
+        three_osd_facts(intents={"host/store-c": request}, failure_domains=(level,))
+    )
 
     assert (rules.draining, rules.most, rules.noout) == (draining, 0, False)
     assert rules.domains == (("store-a", "store-b") if draining else ())
 
 
 def test_while_all_is_well_one_osd_may_be_evicted():
-    rules = wanted(three_osd_facts())
+    rules = eviction_rules(three_osd_facts())
 
     assert (rules.draining, rules.most, rules.domains, rules.noout) == ("", 1, (), False)
     assert rules.reason == "1 OSD(s) may be evicted at a time"
@@ -108,13 +110,13 @@ def test_while_all_is_well_one_osd_may_be_evicted():
 
 @pytest.mark.parametrize(("pgs", "most"), [(BACKFILLING_PGS, 1), (DEGRADED_PGS, 0)])
 def test_no_osd_may_be_evicted_while_copies_are_missing(pgs, most):
-    rules = wanted(three_osd_facts(pgs=pgs))
+    rules = eviction_rules(three_osd_facts(pgs=pgs))
 
     assert (rules.draining, rules.most) == ("", most)
 
 
 def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
-    rules = wanted(three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"]))
+    rules = eviction_rules(three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"]))
 
     assert (rules.draining, rules.noout, rules.most) == ("store-a", True, 0)
     assert rules.domains == ("store-b", "store-c")
@@ -125,7 +127,7 @@ def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
 
 
 def test_a_failed_osd_blocks_the_others_but_its_data_may_move():
-    rules = wanted(three_osd_facts(1, pgs=DEGRADED_PGS))
+    rules = eviction_rules(three_osd_facts(1, pgs=DEGRADED_PGS))
 
     assert (rules.draining, rules.noout) == ("store-b", False)
     assert rules.domains == ("store-a", "store-c")
@@ -133,68 +135,71 @@ def test_a_failed_osd_blocks_the_others_but_its_data_may_move():
 
 def test_a_drain_has_priority_over_a_failure_and_over_a_second_drain():
     assert (
-        wanted(three_osd_facts(0, 2, pgs=DEGRADED_PGS, cordoned=["store-c"])).draining == "store-c"
+        eviction_rules(three_osd_facts(0, 2, pgs=DEGRADED_PGS, cordoned=["store-c"])).draining
+        == "store-c"
     )
     both = three_osd_facts(0, 2, pgs=DEGRADED_PGS, cordoned=["store-a", "store-c"])
-    assert wanted(both, noted("store-c", 5)).draining == "store-c"
+    assert eviction_rules(both, saved_drain("store-c", 5)).draining == "store-c"
 
 
 @pytest.mark.parametrize(
     ("notes", "draining", "most"),
     [
         ({}, "store-a", 0),
-        (noted("store-a", 10), "store-a", 0),
-        (noted("store-a", 61), "", 2),
+        (saved_drain("store-a", 10), "store-a", 0),
+        (saved_drain("store-a", 61), "", 2),
     ],
 )
 def test_ceph_is_not_believed_right_after_an_eviction(notes, draining, most):
     """Clean PGs end a drain only after 60 seconds, because Ceph needs time to notice it."""
-    rules = wanted(three_osd_facts(0, cordoned=["store-a"], out=[0]), notes)
+    rules = eviction_rules(three_osd_facts(0, cordoned=["store-a"], out=[0]), notes)
 
     assert (rules.draining, rules.most) == (draining, most)
 
 
 def test_a_lost_node_blocks_other_evictions_until_its_data_is_copied():
     lost = facts.unreachable_host("store-b")
-    weak = wanted(facts.with_changes(three_osd_facts(1, pgs=DEGRADED_PGS), lost))
+    weak = eviction_rules(facts.with_changes(three_osd_facts(1, pgs=DEGRADED_PGS), lost))
     assert (weak.draining, weak.noout, weak.domains) == ("store-b", False, ("store-a", "store-c"))
-    stale = wanted(facts.with_changes(three_osd_facts(1), lost), noted("store-b", 3600, noout=""))
+    stale = eviction_rules(
+        facts.with_changes(three_osd_facts(1), lost), saved_drain("store-b", 3600, noout="")
+    )
     assert (stale.draining, stale.most) == ("store-b", 0)
-    whole = wanted(facts.with_changes(three_osd_facts(1, out=[1]), lost))
+    whole = eviction_rules(facts.with_changes(three_osd_facts(1, out=[1]), lost))
     assert (whole.draining, whole.most) == ("", 2)
 
 
 def test_an_osd_without_a_deployment_cannot_be_evicted():
     cluster_facts = three_osd_facts(1)
     bare = replace(cluster_facts.hosts["store-b"], daemons=())
-    assert wanted(facts.with_changes(cluster_facts, bare)).most == 1
+    assert eviction_rules(facts.with_changes(cluster_facts, bare)).most == 1
 
 
 def test_a_permanently_stopped_osd_blocks_nothing_once_its_data_is_copied():
-    rules = wanted(three_osd_facts(1, out=[1]))
+    rules = eviction_rules(three_osd_facts(1, out=[1]))
 
     assert (rules.draining, rules.most) == ("", 2)
 
 
 def test_after_a_drain_the_others_wait_until_the_data_is_whole():
     back = three_osd_facts(pgs=DEGRADED_PGS)
-    waiting = wanted(back, noted("store-a", 300))
+    waiting = eviction_rules(back, saved_drain("store-a", 300))
     assert (waiting.draining, waiting.noout, waiting.released) == ("store-a", False, ("store-a",))
-    over = wanted(back, noted("store-a", 301, noout=""), pgHealthCheckTimeout=5)
+    over = eviction_rules(back, saved_drain("store-a", 301, noout=""), pgHealthCheckTimeout=5)
     assert (over.draining, over.most, over.released) == ("", 0, ())
-    assert wanted(three_osd_facts(), noted("store-a", 300)).draining == ""
+    assert eviction_rules(three_osd_facts(), saved_drain("store-a", 300)).draining == ""
 
 
 def test_data_stays_in_its_place_as_long_as_the_manifest_says():
     drained = three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"])
-    assert wanted(drained, noted("store-a", 1799)).noout
-    late = wanted(drained, noted("store-a", 1800))
+    assert eviction_rules(drained, saved_drain("store-a", 1799)).noout
+    late = eviction_rules(drained, saved_drain("store-a", 1800))
     assert (late.draining, late.noout, late.released) == ("store-a", False, ("store-a",))
-    assert not wanted(drained, noted("store-a", 60), osdMaintenanceTimeout=1).noout
+    assert not eviction_rules(drained, saved_drain("store-a", 60), osdMaintenanceTimeout=1).noout
 
 
 def test_a_whole_rack_may_be_drained_if_every_pool_can_lose_it():
-    rules = wanted(
+    rules = eviction_rules(
         three_osd_facts(0, pgs=DEGRADED_PGS, failure_domains=("rack",), crush_hosts=RACKS)
     )
 
@@ -202,11 +207,11 @@ def test_a_whole_rack_may_be_drained_if_every_pool_can_lose_it():
     narrow = three_osd_facts(
         0, pgs=DEGRADED_PGS, failure_domains=("host", "rack"), crush_hosts=RACKS
     )
-    assert wanted(narrow).draining == "store-a"
+    assert eviction_rules(narrow).draining == "store-a"
 
 
 def test_if_a_pool_keeps_copies_on_one_host_one_osd_is_evicted_at_a_time():
-    rules = wanted(
+    rules = eviction_rules(
         three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"], failure_domains=("host", "osd"))
     )
 
@@ -215,42 +220,47 @@ def test_if_a_pool_keeps_copies_on_one_host_one_osd_is_evicted_at_a_time():
 
 @pytest.mark.parametrize(("pgs", "most"), [(CLEAN_PGS, 1), (DEGRADED_PGS, 0)])
 def test_the_next_osd_of_a_site_stays_until_the_last_one_has_its_copies(pgs, most):
-    assert wanted(three_osd_facts(pgs=pgs, failure_domains=("osd", "zone"))).most == most
+    assert eviction_rules(three_osd_facts(pgs=pgs, failure_domains=("osd", "zone"))).most == most
 
 
-def stretched(*down, out=()):
+def stretch_eviction_rules(*down, out=()):
     """Return the eviction rules of a cluster with two zones, while store-a is cordoned."""
     sites = {"store-a": {"zone": "x"}, "store-b": {"zone": "x"}, "store-c": {"zone": "y"}}
     view = {"failure_domains": ("host", "zone"), "crush_hosts": sites}
     cluster_facts = three_osd_facts(*down, pgs=DEGRADED_PGS, cordoned=["store-a"], **view)
     osds = tuple(replace(osd, in_=osd.id not in out) for osd in cluster_facts.cluster.osds)
-    return wanted(replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds)))
+    return eviction_rules(replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds)))
 
 
 def test_a_drain_in_a_stretch_cluster_protects_the_other_host_of_the_site():
-    assert (stretched(0).level, stretched(0).domains) == ("host", ("store-b", "store-c"))
+    assert (stretch_eviction_rules(0).level, stretch_eviction_rules(0).domains) == (
+        "host",
+        ("store-b", "store-c"),
+    )
 
 
 def test_a_drain_pauses_when_an_osd_fails_elsewhere():
-    rules = stretched(0, 1)
+    rules = stretch_eviction_rules(0, 1)
 
     assert (rules.domains, rules.noout) == (("store-a", "store-b", "store-c"), True)
     assert rules.reason == "OSDs are down in more than one host: no OSD may be evicted"
-    assert stretched(0, 1, out=[1]).domains == ("store-b", "store-c")
+    assert stretch_eviction_rules(0, 1, out=[1]).domains == ("store-b", "store-c")
 
 
 def test_the_manifests_pattern_decides_which_states_are_healthy():
-    rules = wanted(three_osd_facts(1, pgs=BACKFILLING_PGS, out=[1]), pgHealthyRegex="active")
+    rules = eviction_rules(
+        three_osd_facts(1, pgs=BACKFILLING_PGS, out=[1]), pgHealthyRegex="active"
+    )
 
     assert (rules.draining, rules.most) == ("", 2)
 
 
 @pytest.mark.parametrize("section", ["osds", "status", "failure_domains"])
 def test_nothing_is_planned_while_the_state_is_unknown(section):
-    assert wanted(three_osd_facts(unanswered=(section,))) is None
+    assert eviction_rules(three_osd_facts(unanswered=(section,))) is None
 
 
-def lines(found, **asked):
+def budget_changes(found, **asked):
     """Return a pair for each planned change of the budgets: its text, and the wanted service."""
     spec = facts.make_spec(**({"disruptionManagement": asked} if asked else {}))
     return [
@@ -270,13 +280,13 @@ ACTIVE_SERVICE = {"active": "active", "enabled": True}
 
 
 def test_budgets_are_planned_once_for_a_namespace():
-    ((line, service),) = lines(with_budgets(three_osd_facts()), managePodBudgets=True)
+    ((line, service),) = budget_changes(with_budgets(three_osd_facts()), managePodBudgets=True)
     assert line == "create budgets: as spec.disruptionManagement says"
     made = with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record=service.record)
-    assert lines(made, managePodBudgets=True) == []
+    assert budget_changes(made, managePodBudgets=True) == []
     drained = three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"])
     changed = with_budgets(drained, **ACTIVE_SERVICE, record=service.record)
-    ((line, service),) = lines(changed, managePodBudgets=True)
+    ((line, service),) = budget_changes(changed, managePodBudgets=True)
     why = "OSDs of host store-a are down or in maintenance: those elsewhere have to stay"
     assert line == f"update budgets: {why}"
     assert service.settings["domains"] == ["store-b", "store-c"]
@@ -284,31 +294,39 @@ def test_budgets_are_planned_once_for_a_namespace():
 
 
 def test_unwanted_budgets_are_removed():
-    assert lines(with_budgets(three_osd_facts())) == []
-    ((line, service),) = lines(with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record="r"))
+    assert budget_changes(with_budgets(three_osd_facts())) == []
+    ((line, service),) = budget_changes(
+        with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record="r")
+    )
     assert line == "remove budgets: the manifest does not ask for it here"
     assert not service.present
 
 
 def test_noout_goes_with_the_budgets():
     """When the budgets are removed, the drained host loses its `noout` flag too."""
-    drained = with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record="r", notes=noted("store-a"))
-    assert lines(drained)[0][1].settings == {"released": ["store-a"]}
+    drained = with_budgets(
+        three_osd_facts(), **ACTIVE_SERVICE, record="r", notes=saved_drain("store-a")
+    )
+    assert budget_changes(drained)[0][1].settings == {"released": ["store-a"]}
 
 
 def test_the_mon_of_a_host_in_maintenance_counts_as_evicted():
     request = {"host": "store-c", "goal": "maintenance", "mons": ["c"]}
-    assert wanted(three_osd_facts(intents={"host/store-c": request})).settings["mons_away"] == ["c"]
-    assert "mons_away" not in wanted(three_osd_facts()).settings
+    assert eviction_rules(three_osd_facts(intents={"host/store-c": request})).settings[
+        "mons_away"
+    ] == ["c"]
+    assert "mons_away" not in eviction_rules(three_osd_facts()).settings
 
 
 def test_a_changed_note_alone_is_no_change():
     drained = three_osd_facts(
         0, pgs=DEGRADED_PGS, cordoned=["store-a"], osd_flags={"store-a": ("noout",)}
     )
-    first = lines(with_budgets(drained), managePodBudgets=True)[0][1]
-    again = with_budgets(drained, **ACTIVE_SERVICE, record=first.record, notes=noted("store-a", 90))
-    assert lines(again, managePodBudgets=True) == []
+    first = budget_changes(with_budgets(drained), managePodBudgets=True)[0][1]
+    again = with_budgets(
+        drained, **ACTIVE_SERVICE, record=first.record, notes=saved_drain("store-a", 90)
+    )
+    assert budget_changes(again, managePodBudgets=True) == []
 
 
 @pytest.mark.parametrize(
@@ -316,9 +334,9 @@ def test_a_changed_note_alone_is_no_change():
     [
         (three_osd_facts(), {}, None),
         (three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"]), {}, 7.0),
-        (three_osd_facts(0, cordoned=["store-a"]), noted("store-a", 10), 7.0),
-        (three_osd_facts(0, cordoned=["store-a"], out=[0]), noted("store-a", 61), None),
-        (three_osd_facts(pgs=BACKFILLING_PGS), noted("store-a", 300), 7.0),
+        (three_osd_facts(0, cordoned=["store-a"]), saved_drain("store-a", 10), 7.0),
+        (three_osd_facts(0, cordoned=["store-a"], out=[0]), saved_drain("store-a", 61), None),
+        (three_osd_facts(pgs=BACKFILLING_PGS), saved_drain("store-a", 300), 7.0),
         (three_osd_facts(pgs=DEGRADED_PGS), {}, 7.0),
     ],
 )

@@ -13,7 +13,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 
-def planned(*, stoppable=True, **fields):
+def plan_and_facts(*, stoppable=True, **fields):
     """Return the plan and its facts. `fields` describe osd.0; `stoppable` is Ceph's answer."""
     cluster_facts = facts.with_daemon_fields(
         facts.healthy_cluster(), "store-a", DaemonType.OSD, **fields
@@ -27,7 +27,7 @@ def planned(*, stoppable=True, **fields):
 
 
 def test_the_role_is_told_to_restart_it():
-    plan, cluster_facts = planned(grown=True)
+    plan, cluster_facts = plan_and_facts(grown=True)
     (step,) = plan.steps
     role_variables = host_variables.variables_by_host(step, cluster_facts)[HostName("store-a")]
     assert [(change.action, change.subject) for change in step.changes] == [("restart", "osd.0")]
@@ -35,12 +35,12 @@ def test_the_role_is_told_to_restart_it():
 
 
 def test_it_waits_for_ceph():
-    plan, _ = planned(grown=True, stoppable=False)
+    plan, _ = plan_and_facts(grown=True, stoppable=False)
     assert (plan.steps, [reason.code for reason in plan.blocked]) == ((), ["NotOkToStop"])
 
 
 def test_a_failure_is_named_and_restarts_nothing():
-    plan, _ = planned(growth_error="lvextend: rc 5")
+    plan, _ = plan_and_facts(growth_error="lvextend: rc 5")
     (notice,) = (notice for notice in plan.notices if notice.code == "OsdNotGrown")
     assert plan.steps == ()
     assert "lvextend: rc 5" in notice.message

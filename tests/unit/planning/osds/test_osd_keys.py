@@ -17,7 +17,7 @@ REASON = "its key was changed in Ceph, and its disk remembers the old one"
 IN_POD = "its key was changed in Ceph, and its pod started with the old one"
 
 
-def seen(key, *, up=False, active="active"):
+def facts_with_osd_key(key, *, up=False, active="active"):
     """Return facts in which osd.0 has the key `OLD` on its host, and `key` in Ceph."""
     cluster_facts = facts.with_daemon_fields(
         facts.healthy_cluster(), "store-a", DaemonType.OSD, key_digest=OLD, active=active
@@ -28,7 +28,7 @@ def seen(key, *, up=False, active="active"):
     return replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds, auth=auth))
 
 
-def changes(found):
+def change_tuples(found):
     """Return the subject, host and reason of each planned change."""
     steps = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
     return [
@@ -36,38 +36,40 @@ def changes(found):
     ]
 
 
-def rekeyed(found):
+def rekeyed_osds(found):
     """Return the variable `osd_rekeyed` that the only step gives to store-a."""
     (step,) = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
     return host_variables.variables_by_host(step, found)[HostName("store-a")]["osd_rekeyed"]
 
 
 def test_the_plan_names_the_osd_and_the_step_only_has_its_id():
-    assert changes(seen(NEW)) == [("osd.0", "store-a", REASON)]
-    assert rekeyed(seen(NEW)) == [{"id": 0, "restart": True}]
+    assert change_tuples(facts_with_osd_key(NEW)) == [("osd.0", "store-a", REASON)]
+    assert rekeyed_osds(facts_with_osd_key(NEW)) == [{"id": 0, "restart": True}]
 
 
 def test_a_running_osd_gets_its_key_without_a_restart():
-    assert rekeyed(seen(NEW, up=True)) == [{"id": 0, "restart": False}]
+    assert rekeyed_osds(facts_with_osd_key(NEW, up=True)) == [{"id": 0, "restart": False}]
 
 
 def test_an_osd_that_could_not_connect_is_restarted_with_the_new_key():
-    assert changes(seen(NEW, active="failed")) == [("osd.0", "store-a", REASON)]
+    assert change_tuples(facts_with_osd_key(NEW, active="failed")) == [("osd.0", "store-a", REASON)]
 
 
 def test_an_osd_that_systemd_may_start_before_the_step_is_restarted_and_not_told():
     """An OSD whose unit is just stopping gets the new key with a restart."""
-    assert rekeyed(seen(NEW, active="deactivating")) == [{"id": 0, "restart": True}]
+    assert rekeyed_osds(facts_with_osd_key(NEW, active="deactivating")) == [
+        {"id": 0, "restart": True}
+    ]
 
 
 def test_an_equal_or_unknown_key_needs_nothing():
-    assert changes(seen(OLD)) == []
-    assert changes(seen("")) == []
+    assert change_tuples(facts_with_osd_key(OLD)) == []
+    assert change_tuples(facts_with_osd_key("")) == []
 
 
 def in_pods(key, *, up, stoppable=True):
     """Return facts where the OSD runs in a pod, with Ceph's answer to ok-to-stop."""
-    cluster_facts = seen(key, up=up)
+    cluster_facts = facts_with_osd_key(key, up=up)
     why = "" if stoppable else "3 PGs"
     answer = StopAnswer(osd=OsdId(0), ok=stoppable, osds=(OsdId(0),), reason=why)
     hosts = (replace(host, pods=True) for host in cluster_facts.hosts.values())
@@ -84,7 +86,7 @@ def step_in_pods(found):
 
 def test_a_pod_that_serves_data_starts_anew_for_its_key_once_ceph_allows_it():
     cluster_facts = in_pods(NEW, up=True)
-    assert changes(cluster_facts) == [("osd.0", "store-a", IN_POD)]
+    assert change_tuples(cluster_facts) == [("osd.0", "store-a", IN_POD)]
     consent, variables = step_in_pods(cluster_facts)
     assert (consent, variables["osd_restarts"], variables["osd_renewed"]) == (True, [0], [0])
     assert "osd_rekeyed" not in variables
@@ -107,5 +109,5 @@ def test_a_pod_that_runs_in_vain_starts_anew_at_once():
 
 def test_a_pod_with_the_key_of_ceph_and_one_that_tells_none_need_nothing():
     """Nothing changes if the key in Ceph equals that of the pod, or if its digest is unknown."""
-    assert changes(in_pods(OLD, up=True)) == []
-    assert changes(in_pods("", up=True)) == []
+    assert change_tuples(in_pods(OLD, up=True)) == []
+    assert change_tuples(in_pods("", up=True)) == []

@@ -11,7 +11,7 @@ from orchestrator.planning.osds import osd_moves
 from tests.fakes import facts
 
 
-def carried(*, old="failed", new="", up=False, error="", osds=None):
+def with_moved_disk(*, old="failed", new="", up=False, error="", osds=None):
     """Return the facts after the disk of osd.0 was moved from store-a to store-b.
 
     `old` is the state of the OSD's unit on store-a. `new` is its state on store-b, or "" if there
@@ -37,7 +37,7 @@ def carried(*, old="failed", new="", up=False, error="", osds=None):
     )
 
 
-def gone(found):
+def removed_daemons(found):
     """Return the daemons that the plan removes."""
     return [
         daemon for step in osd_moves.steps(facts.planner_context(found)) for daemon in step.daemons
@@ -48,39 +48,42 @@ LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=DataPolicy.ASIDE)
 
 
 def test_the_old_unit_is_removed_once_the_osd_runs_on_the_new_host():
-    assert gone(carried(new="active", up=True)) == [LEFT]
-    assert gone(carried(old="activating", new="active", up=True)) == [LEFT]
-    (step,) = osd_moves.steps(facts.planner_context(carried(new="active", up=True)))
+    assert removed_daemons(with_moved_disk(new="active", up=True)) == [LEFT]
+    assert removed_daemons(with_moved_disk(old="activating", new="active", up=True)) == [LEFT]
+    (step,) = osd_moves.steps(facts.planner_context(with_moved_disk(new="active", up=True)))
     assert [change.reason for change in step.changes] == [
         "its disk is /dev/disk/by-id/wwn-sdb on store-b now"
     ]
 
 
 def test_the_old_unit_stays_while_the_osd_does_not_run_on_the_new_host():
-    assert gone(carried()) == []
-    assert gone(carried(new="failed")) == []
+    assert removed_daemons(with_moved_disk()) == []
+    assert removed_daemons(with_moved_disk(new="failed")) == []
 
 
 def test_a_unit_that_runs_without_its_disk_is_stopped():
-    assert gone(carried(old="active")) == [LEFT]
+    assert removed_daemons(with_moved_disk(old="active")) == [LEFT]
 
 
 def test_a_unit_whose_osd_is_up_may_have_its_disk_and_stays():
-    assert gone(carried(old="active", up=True)) == []
+    assert removed_daemons(with_moved_disk(old="active", up=True)) == []
 
 
 def test_a_unit_stays_if_too_little_is_known():
-    assert gone(carried(old="active", error="cannot be read")) == []
-    assert gone(carried(old="active", osds=())) == []
+    assert removed_daemons(with_moved_disk(old="active", error="cannot be read")) == []
+    assert removed_daemons(with_moved_disk(old="active", osds=())) == []
     stranger = Osd(id=0, uuid=facts.osd_uuid(9), up=False)
-    assert gone(carried(old="active", osds=(stranger,))) == []
-    cluster_facts = carried(old="active")
-    assert gone(replace(cluster_facts, cluster=facts.ceph_state(unanswered=("osds",)))) == []
+    assert removed_daemons(with_moved_disk(old="active", osds=(stranger,))) == []
+    cluster_facts = with_moved_disk(old="active")
+    assert (
+        removed_daemons(replace(cluster_facts, cluster=facts.ceph_state(unanswered=("osds",))))
+        == []
+    )
 
 
 def test_no_unit_is_removed_if_the_disk_is_on_no_other_host():
-    assert gone(facts.healthy_cluster()) == []
+    assert removed_daemons(facts.healthy_cluster()) == []
     cluster_facts = facts.with_daemon_fields(
         facts.healthy_cluster(), "store-a", "osd", active="failed"
     )
-    assert gone(cluster_facts) == []
+    assert removed_daemons(cluster_facts) == []

@@ -20,7 +20,7 @@ WANTED = {"removeOSDsIfOutAndSafeToRemove": True}
 GONE = RemovedDaemon(type="osd", id="0", host="store-a")
 
 
-def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
+def facts_with_osd0(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
     """Return a healthy cluster where osd.0 is in the given state.
 
     The Deployment of osd.0 is `made` seconds old. `safe` has the OSDs that are safe to destroy, or
@@ -41,28 +41,28 @@ def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
     return replace(cluster_facts, cluster=view)
 
 
-def without(found):
+def without_deployment(found):
     """Return the facts after the Deployment of the OSD on store-a was removed."""
     here = found.hosts["store-a"]
     daemons = tuple(daemon for daemon in here.daemons if daemon.type != "osd")
     return facts.with_changes(found, replace(here, daemons=daemons))
 
 
-def gone(found, **spec):
+def removed_daemons(found, **spec):
     """Return the daemons that the plan removes."""
     context = facts.planner_context(found, **{**WANTED, **spec})
     return [daemon for step in osd_removal.steps(context) for daemon in step.daemons]
 
 
-def started(found, **spec):
+def started_osds(found, **spec):
     """Return the names of the OSDs that the plan starts or repairs."""
     context = facts.planner_context(found, **{**WANTED, **spec})
     return [change.subject for step in osds.plan_osds(context).steps for change in step.changes]
 
 
 def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_removed():
-    assert gone(spare()) == [GONE]
-    (step,) = osd_removal.steps(facts.planner_context(spare(), **WANTED))
+    assert removed_daemons(facts_with_osd0()) == [GONE]
+    (step,) = osd_removal.steps(facts.planner_context(facts_with_osd0(), **WANTED))
     (change,) = step.changes
     assert (change.action, change.subject, change.host) == ("remove", "osd.0", "store-a")
     assert change.reason == (
@@ -73,28 +73,28 @@ def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_remove
 @pytest.mark.parametrize(
     "found",
     [
-        spare(safe=()),
-        spare(safe=None),
-        spare(osd=replace(SPARE, in_=True)),
-        spare(osd=replace(SPARE, up=True)),
-        spare(made=HOUR - 1),
-        spare(made=-1.0),
-        spare(left_alone=True),
-        spare(osd_uuid=facts.osd_uuid(9)),
-        spare(pods=False),
+        facts_with_osd0(safe=()),
+        facts_with_osd0(safe=None),
+        facts_with_osd0(osd=replace(SPARE, in_=True)),
+        facts_with_osd0(osd=replace(SPARE, up=True)),
+        facts_with_osd0(made=HOUR - 1),
+        facts_with_osd0(made=-1.0),
+        facts_with_osd0(left_alone=True),
+        facts_with_osd0(osd_uuid=facts.osd_uuid(9)),
+        facts_with_osd0(pods=False),
     ],
     ids=["not safe", "not told", "in", "up", "young", "unknown age", "left alone", "other", "host"],
 )
 def test_any_other_deployment_stays(found):
-    assert gone(found) == []
+    assert removed_daemons(found) == []
 
 
 def test_without_the_field_no_deployment_is_removed():
-    assert gone(spare(), removeOSDsIfOutAndSafeToRemove=False) == []
+    assert removed_daemons(facts_with_osd0(), removeOSDsIfOutAndSafeToRemove=False) == []
 
 
 def test_the_deployment_on_a_lost_node_is_removed_too():
-    cluster_facts = spare()
+    cluster_facts = facts_with_osd0()
     (daemon,) = (
         candidate for candidate in cluster_facts.hosts["store-a"].daemons if candidate.type == "osd"
     )
@@ -109,15 +109,17 @@ def test_the_deployment_on_a_lost_node_is_removed_too():
 
 
 def test_the_osd_is_not_started_again_while_ceph_does_not_need_it():
-    cluster_facts = without(spare())
-    assert started(cluster_facts) == []
-    assert started(cluster_facts, removeOSDsIfOutAndSafeToRemove=False) == ["osd.0"]
-    assert started(without(spare(osd=replace(SPARE, in_=True)))) == ["osd.0"]
-    assert started(without(spare(safe=()))) == ["osd.0"]
+    cluster_facts = without_deployment(facts_with_osd0())
+    assert started_osds(cluster_facts) == []
+    assert started_osds(cluster_facts, removeOSDsIfOutAndSafeToRemove=False) == ["osd.0"]
+    assert started_osds(without_deployment(facts_with_osd0(osd=replace(SPARE, in_=True)))) == [
+        "osd.0"
+    ]
+    assert started_osds(without_deployment(facts_with_osd0(safe=()))) == ["osd.0"]
 
 
 def test_a_new_disk_on_its_host_does_not_start_the_osd():
-    cluster_facts = without(spare())
+    cluster_facts = without_deployment(facts_with_osd0())
     here = cluster_facts.hosts["store-a"]
     cluster_facts = facts.with_changes(
         cluster_facts, replace(here, devices=(*here.devices, facts.disk("sdc")))
@@ -130,30 +132,36 @@ def test_a_new_disk_on_its_host_does_not_start_the_osd():
 
 
 def test_the_osd_is_not_started_while_ceph_cannot_say_whether_it_is_needed():
-    assert started(without(spare(safe=None))) == []
-    silent = without(spare())
-    assert started(replace(silent, cluster=facts.ceph_state(osds=(), unanswered=("osds",)))) == []
+    assert started_osds(without_deployment(facts_with_osd0(safe=None))) == []
+    silent = without_deployment(facts_with_osd0())
+    assert (
+        started_osds(replace(silent, cluster=facts.ceph_state(osds=(), unanswered=("osds",)))) == []
+    )
 
 
 def test_an_osd_that_will_be_removed_is_not_repaired_before():
-    assert started(spare(drifted=("Deployment rook-ceph-osd-0 was edited",))) == []
-    young = spare(made=5.0, active="active", drifted=("Deployment rook-ceph-osd-0 was edited",))
-    assert started(young) == ["osd.0"]
+    assert started_osds(facts_with_osd0(drifted=("Deployment rook-ceph-osd-0 was edited",))) == []
+    young = facts_with_osd0(
+        made=5.0, active="active", drifted=("Deployment rook-ceph-osd-0 was edited",)
+    )
+    assert started_osds(young) == ["osd.0"]
 
 
 def test_the_notice_says_how_to_purge_the_osd_or_bring_it_back():
-    (notice,) = osd_removal.notices(facts.planner_context(without(spare()), **WANTED))
+    (notice,) = osd_removal.notices(
+        facts.planner_context(without_deployment(facts_with_osd0()), **WANTED)
+    )
     assert notice.code == "SpareOsd"
     assert (
         "`ceph osd purge 0` removes it for good, `ceph osd in 0` brings it back" in notice.message
     )
-    assert list(osd_removal.notices(facts.planner_context(spare(), **WANTED))) == []
+    assert list(osd_removal.notices(facts.planner_context(facts_with_osd0(), **WANTED))) == []
 
 
 def test_the_whole_plan_removes_the_osd_and_is_then_empty():
     spec = facts.make_spec(mgr={"count": 2}, **WANTED)
-    plan = plan_for(spec, spare())
+    plan = plan_for(spec, facts_with_osd0())
     assert [change.subject for change in plan.changes] == ["osd.0"]
-    after = plan_for(spec, without(spare()))
+    after = plan_for(spec, without_deployment(facts_with_osd0()))
     assert after.converged
     assert [notice.code for notice in after.notices] == ["SpareOsd"]

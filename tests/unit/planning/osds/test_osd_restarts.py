@@ -28,7 +28,7 @@ from tests.fakes.osds import (
 )
 
 
-def outdated(*names, **view):
+def with_outdated_osds(*names, **view):
     """Return facts where the OSDs of the named hosts run with outdated settings."""
     cluster_facts = facts.healthy_cluster()
     for name in names:
@@ -39,7 +39,7 @@ def outdated(*names, **view):
 
 
 def test_ceph_is_asked_before_any_osd_restarts():
-    part = osds.plan_osds(facts.planner_context(outdated("store-a", "store-b")))
+    part = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a", "store-b")))
 
     assert part.asks
     assert part.steps == ()
@@ -50,7 +50,7 @@ def test_ceph_is_asked_before_any_osd_restarts():
 @pytest.mark.parametrize("spec", [{}, {"continueUpgradeAfterChecksEvenIfNotHealthy": True}])
 def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
     timeout = StopAnswer(osd=0, ok=False, reason="no answer", answered=False)
-    cluster_facts = outdated("store-a", ok_to_stop=(timeout,))
+    cluster_facts = with_outdated_osds("store-a", ok_to_stop=(timeout,))
     late = replace(cluster_facts, restarts=Restarts(refused_seconds=3600))
 
     part = osds.plan_osds(facts.planner_context(late, **spec))
@@ -75,7 +75,9 @@ FOUR = tuple(Osd(id=number, uuid=facts.osd_uuid(number), up=True, in_=True) for 
 
 
 def test_one_osd_tries_a_new_description_before_others_restart_with_it():
-    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0, 2),))
+    cluster_facts = with_outdated_osds(
+        "store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0, 2),)
+    )
 
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
@@ -85,7 +87,7 @@ def test_one_osd_tries_a_new_description_before_others_restart_with_it():
 
 def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
     view = {"ok_to_stop": (ok_to_stop_answer(0, 2),), "osds": FOUR}
-    cluster_facts = with_one_that_tried(outdated("store-a", "store-b", "store-c", **view))
+    cluster_facts = with_one_that_tried(with_outdated_osds("store-a", "store-b", "store-c", **view))
 
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
@@ -109,7 +111,7 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
 def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
     view = {"ok_to_stop": (ok_to_stop_answer(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
     cluster_facts = with_one_that_tried(
-        outdated("store-a", "store-b", **view), active="failed", **left
+        with_outdated_osds("store-a", "store-b", **view), active="failed", **left
     )
     if failed:
         lost = replace(
@@ -136,7 +138,7 @@ def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
 def test_an_osd_that_was_down_before_the_change_blocks_nothing():
     view = {"ok_to_stop": (ok_to_stop_answer(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
     down = {"active": "failed", "record": "old.net"}
-    cluster_facts = with_one_that_tried(outdated("store-a", "store-b", **view), **down)
+    cluster_facts = with_one_that_tried(with_outdated_osds("store-a", "store-b", **view), **down)
 
     part = osds.plan_osds(facts.planner_context(cluster_facts))
 
@@ -145,7 +147,9 @@ def test_an_osd_that_was_down_before_the_change_blocks_nothing():
 
 def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    cluster_facts = outdated("store-a", "store-b", ok_to_stop=(refused, ok_to_stop_answer(1)))
+    cluster_facts = with_outdated_osds(
+        "store-a", "store-b", ok_to_stop=(refused, ok_to_stop_answer(1))
+    )
     begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
     part = osds.plan_osds(facts.planner_context(begun))
@@ -158,7 +162,7 @@ def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
 
 def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    cluster_facts = outdated("store-a", ok_to_stop=(refused,))
+    cluster_facts = with_outdated_osds("store-a", ok_to_stop=(refused,))
     cluster_facts = with_extra_disks(cluster_facts, "store-a", facts.disk("sdc"))
     begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
@@ -180,7 +184,7 @@ def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
 
 def test_after_the_waiting_time_no_consent_is_needed():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    cluster_facts = outdated("store-a", "store-b", ok_to_stop=(refused,))
+    cluster_facts = with_outdated_osds("store-a", "store-b", ok_to_stop=(refused,))
     long_enough = replace(cluster_facts, restarts=Restarts(refused=True, refused_seconds=600))
     context = facts.planner_context(long_enough, continueUpgradeAfterChecksEvenIfNotHealthy=True)
 
@@ -191,7 +195,7 @@ def test_after_the_waiting_time_no_consent_is_needed():
 
 def test_a_restart_without_consent_waits_first_and_says_how_long():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
-    cluster_facts = outdated("store-a", ok_to_stop=(refused,))
+    cluster_facts = with_outdated_osds("store-a", ok_to_stop=(refused,))
     waited = replace(cluster_facts, restarts=Restarts(refused=True, refused_seconds=130))
     spec = {
         "continueUpgradeAfterChecksEvenIfNotHealthy": True,
@@ -211,7 +215,7 @@ def test_a_restart_without_consent_waits_first_and_says_how_long():
 
 def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
     part = osds.plan_osds(
-        facts.planner_context(outdated("store-a", "store-b"), skipUpgradeChecks=True)
+        facts.planner_context(with_outdated_osds("store-a", "store-b"), skipUpgradeChecks=True)
     )
 
     (step,) = part.steps
@@ -220,7 +224,7 @@ def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
 
 
 def test_a_step_for_new_osds_does_not_touch_waiting_ones():
-    cluster_facts = outdated("store-a", ok_to_stop=(ok_to_stop_answer(0),))
+    cluster_facts = with_outdated_osds("store-a", ok_to_stop=(ok_to_stop_answer(0),))
     cluster_facts = with_extra_disks(cluster_facts, "store-a", facts.disk("sdc"))
 
     creation_step, restarts = osds.plan_osds(facts.planner_context(cluster_facts)).steps
@@ -235,7 +239,7 @@ def test_a_step_for_new_osds_does_not_touch_waiting_ones():
 
 
 def test_a_restart_does_not_touch_waiting_osds_of_the_same_host():
-    host = outdated("store-a").hosts["store-a"]
+    host = with_outdated_osds("store-a").hosts["store-a"]
     other = facts.osd(7, host, record="old.net")
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(),
@@ -271,7 +275,7 @@ def test_changes_without_a_restart_do_not_wait():
 
 def test_osds_of_hosts_that_left_the_manifest_are_not_restarted():
     storage = {"nodes": [{"name": "store-b", "useAllDevices": True}]}
-    part = osds.plan_osds(facts.planner_context(outdated("store-a"), storage=storage))
+    part = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a"), storage=storage))
 
     assert (part.steps, part.blocked, part.asks) == ((), (), False)
 
@@ -280,7 +284,7 @@ DIRTY = {"pgmap": {"num_pgs": 2, "pgs_by_state": [{"state_name": "active+clean",
 
 
 def test_restarts_wait_for_clean_placement_groups_if_wanted_and_new_osds_do_not():
-    cluster_facts = outdated("store-a", status=DIRTY, ok_to_stop=(ok_to_stop_answer(0),))
+    cluster_facts = with_outdated_osds("store-a", status=DIRTY, ok_to_stop=(ok_to_stop_answer(0),))
     cluster_facts = with_extra_disks(cluster_facts, "store-b", facts.disk("sdc"))
     wanted = {"upgradeOSDRequiresHealthyPGs": True}
 
@@ -294,7 +298,7 @@ def test_restarts_wait_for_clean_placement_groups_if_wanted_and_new_osds_do_not(
 
 
 def test_the_wait_for_clean_placement_groups_names_osds_and_states():
-    cluster_facts = outdated("store-a", "store-b", status={})
+    cluster_facts = with_outdated_osds("store-a", "store-b", status={})
 
     (reason,) = osds.plan_osds(
         facts.planner_context(cluster_facts, upgradeOSDRequiresHealthyPGs=True)
@@ -318,7 +322,9 @@ def test_stopped_osds_start_whatever_the_placement_groups_are():
 
 
 def test_the_plan_has_a_line_for_each_osd_that_waits():
-    cluster_facts = outdated("store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0),))
+    cluster_facts = with_outdated_osds(
+        "store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0),)
+    )
 
     later = osds.plan_osds(facts.planner_context(cluster_facts)).later
 
@@ -332,7 +338,8 @@ def test_an_osd_on_a_dead_host_is_not_counted_and_must_come_back_first():
     )
     refusal = StopAnswer(osd=0, ok=False, reason="PGs would stop")
     cluster_facts = facts.with_changes(
-        outdated("store-a", osds=known, ok_to_stop=(refusal,)), facts.unreachable_host("store-c")
+        with_outdated_osds("store-a", osds=known, ok_to_stop=(refusal,)),
+        facts.unreachable_host("store-c"),
     )
     part = osds.plan_osds(
         facts.planner_context(replace(cluster_facts, restarts=Restarts(begun=(0, 2))))

@@ -14,7 +14,7 @@ ALLOWED = "as storage.allowDeviceClassUpdate allows"
 GROWS = "as storage.allowOsdCrushWeightUpdate allows"
 
 
-def osds(*classes, **values):
+def osds_with_classes(*classes, **values):
     """Return osd.0, osd.1 and so on, one for each device class. `values` apply to all."""
     return tuple(
         Osd(
@@ -32,32 +32,35 @@ def osds(*classes, **values):
     )
 
 
-def found(*classes, **values):
+def facts_with_classes(*classes, **values):
     """Return the facts of a healthy cluster whose OSDs have these device classes."""
     return facts.with_changes(
-        facts.healthy_cluster(), cluster=facts.ceph_state(osds=osds(*classes, **values))
+        facts.healthy_cluster(),
+        cluster=facts.ceph_state(osds=osds_with_classes(*classes, **values)),
     )
 
 
-def spec(**storage):
+def spec_with_storage(**storage):
     """Return a spec that uses all nodes and devices, with these fields in `storage`."""
     return facts.make_spec(
         mgr={"count": 2}, storage={"useAllNodes": True, "useAllDevices": True, **storage}
     )
 
 
-def planned(*classes, **storage):
+def plan_for_classes(*classes, **storage):
     """Return the plan for OSDs with these device classes, and these fields in `storage`."""
-    return plan_for(spec(**storage), found(*classes))
+    return plan_for(spec_with_storage(**storage), facts_with_classes(*classes))
 
 
-def told(plan):
+def device_class_notices(plan):
     """Return the notices about device classes that differ from the manifest."""
     return [notice.message for notice in plan.notices if notice.code == "DeviceClassDiffers"]
 
 
 def test_another_class_is_set_if_the_manifest_allows_it():
-    plan = planned("hdd", "ssd", "", config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
+    plan = plan_for_classes(
+        "hdd", "ssd", "", config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True
+    )
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
     assert dict(step.device_classes) == {0: "ssd", 2: "ssd"}
@@ -68,18 +71,20 @@ def test_another_class_is_set_if_the_manifest_allows_it():
         f"set device class of osd.0 on store-a: ssd instead of hdd, {ALLOWED}",
         f"set device class of osd.2 on store-c: ssd and it has none, {ALLOWED}",
     ]
-    assert told(plan) == []
+    assert device_class_notices(plan) == []
 
 
 def test_nothing_is_left_to_do_after_the_change():
-    plan = planned("ssd", "ssd", "ssd", config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
+    plan = plan_for_classes(
+        "ssd", "ssd", "ssd", config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True
+    )
     assert plan.converged
 
 
 def test_without_permission_the_class_stays_with_a_notice():
-    plan = planned("hdd", "ssd", "hdd", config={"deviceClass": "ssd"})
+    plan = plan_for_classes("hdd", "ssd", "hdd", config={"deviceClass": "ssd"})
     assert plan.steps == ()
-    (text,) = told(plan)
+    (text,) = device_class_notices(plan)
     assert text == (
         "the manifest gives osd.0, osd.2 the device class ssd, and Ceph has hdd; it is not "
         "changed, because that may move data. Set spec.storage.allowDeviceClassUpdate to true to "
@@ -89,9 +94,9 @@ def test_without_permission_the_class_stays_with_a_notice():
 
 @pytest.mark.parametrize("allowed", [True, False])
 def test_a_manifest_without_a_class_changes_none(allowed):
-    plan = planned("hdd", "ssd", "nvme", allowDeviceClassUpdate=allowed)
+    plan = plan_for_classes("hdd", "ssd", "nvme", allowDeviceClassUpdate=allowed)
     assert plan.converged
-    assert told(plan) == []
+    assert device_class_notices(plan) == []
 
 
 def test_the_class_of_a_device_wins_over_that_of_its_node():
@@ -104,46 +109,48 @@ def test_the_class_of_a_device_wins_over_that_of_its_node():
         {"name": "store-b", "config": {"deviceClass": "ssd"}},
         {"name": "store-c"},
     ]
-    plan = planned("hdd", "hdd", "hdd", useAllNodes=False, nodes=nodes, allowDeviceClassUpdate=True)
+    plan = plan_for_classes(
+        "hdd", "hdd", "hdd", useAllNodes=False, nodes=nodes, allowDeviceClassUpdate=True
+    )
     assert dict(plan.steps[0].device_classes) == {0: "fast", 1: "ssd"}
 
 
 def test_the_class_of_an_osd_outside_the_crush_map_is_not_changed():
-    cluster_facts = found("", "", "", host="")
-    wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
+    cluster_facts = facts_with_classes("", "", "", host="")
+    wanted = spec_with_storage(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
     assert plan_for(wanted, cluster_facts).converged
 
 
 def test_an_id_that_now_belongs_to_another_osd_proves_nothing():
     """No class is set if the OSD in Ceph has another UUID than the one on the disk."""
-    other = found("hdd", "hdd", "hdd", uuid="22222222-0000-4000-8000-000000000000")
-    wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
+    other = facts_with_classes("hdd", "hdd", "hdd", uuid="22222222-0000-4000-8000-000000000000")
+    wanted = spec_with_storage(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
     assert not any(isinstance(step, ConfigStep) for step in plan_for(wanted, other).steps)
 
 
 def test_the_osd_on_a_volume_gets_the_class_of_its_disk():
-    cluster_facts = found("hdd", "hdd", "hdd")
+    cluster_facts = facts_with_classes("hdd", "hdd", "hdd")
     disk = facts.disk("sdb", filesystem="LVM2_member", children=("dm-0",))
     volume = replace(facts.osd_disk("dm-0", osd_id=0), type="lvm", parent="sdb")
     host = replace(cluster_facts.hosts[HostName("store-a")], devices=(disk, volume))
     devices = [{"name": "sdb", "config": {"deviceClass": "ssd"}}]
     nodes = [{"name": "store-a", "devices": devices}]
-    wanted = spec(useAllNodes=False, nodes=nodes, allowDeviceClassUpdate=True)
+    wanted = spec_with_storage(useAllNodes=False, nodes=nodes, allowDeviceClassUpdate=True)
     (step,) = plan_for(wanted, facts.with_changes(cluster_facts, host)).steps
     assert isinstance(step, ConfigStep)
     assert dict(step.device_classes) == {0: "ssd"}
 
 
-def grown(*, allowed):
+def plan_after_growth(*, allowed):
     """Return the plan after the size of osd.0 has grown to twice its CRUSH weight."""
     osd = GrownOsd(id=OsdId(0), weight=0.909, size=1.8189)
-    cluster_facts = found("hdd", "hdd", "hdd")
+    cluster_facts = facts_with_classes("hdd", "hdd", "hdd")
     grown_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, grown_osds=(osd,)))
-    return plan_for(spec(allowOsdCrushWeightUpdate=allowed), grown_facts)
+    return plan_for(spec_with_storage(allowOsdCrushWeightUpdate=allowed), grown_facts)
 
 
 def test_the_weight_of_an_osd_that_has_grown_follows_its_size_if_allowed():
-    (step,) = grown(allowed=True).steps
+    (step,) = plan_after_growth(allowed=True).steps
     assert isinstance(step, ConfigStep)
     assert dict(step.weights) == {0: 1.8189}
     assert [f"{change.action} {change.subject}: {change.reason}" for change in step.changes] == [
@@ -152,4 +159,4 @@ def test_the_weight_of_an_osd_that_has_grown_follows_its_size_if_allowed():
 
 
 def test_without_permission_no_weight_changes():
-    assert grown(allowed=False).converged
+    assert plan_after_growth(allowed=False).converged

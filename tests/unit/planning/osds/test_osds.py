@@ -253,7 +253,7 @@ AWAY = {
 WHY = "placement of osd: nodeAffinity asks for disk Exists (it has none)"
 
 
-def messages(found, **spec):
+def notice_tuples(found, **spec):
     """Return the code, host and message of each notice of the OSD plan."""
     planned = osds.plan_osds(facts.planner_context(found, **spec))
     return [(notice.code, notice.host, notice.message) for notice in planned.notices]
@@ -269,7 +269,7 @@ def test_a_host_excluded_by_the_placement_gets_no_osd_and_keeps_existing_ones():
         [f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices"]
     ]
     kept = f"this host keeps osd.0, but gets no new OSD: {WHY}"
-    assert ("OsdNotInManifest", "store-a", kept) in messages(
+    assert ("OsdNotInManifest", "store-a", kept) in notice_tuples(
         cluster_facts, placement=AWAY, storage=USE_ALL_DEVICES
     )
 
@@ -288,7 +288,7 @@ def test_a_named_host_that_the_placement_excludes_is_reported():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
 
     text = f"no OSD is made on store-a: {WHY}"
-    reported = messages(
+    reported = notice_tuples(
         facts.healthy_cluster(), placement=AWAY, storage=named, dataDirHostPath="/a"
     )
     assert ("HostExcluded", None, text) in reported
@@ -296,7 +296,7 @@ def test_a_named_host_that_the_placement_excludes_is_reported():
 
 def test_if_all_hosts_are_excluded_that_is_reported():
     text = f"no OSD is made on store-a, store-b, store-c: {WHY}"
-    reported = messages(facts.healthy_cluster(), placement=AWAY, storage=USE_ALL_DEVICES)
+    reported = notice_tuples(facts.healthy_cluster(), placement=AWAY, storage=USE_ALL_DEVICES)
 
     assert ("HostExcluded", None, text) in reported
 
@@ -333,7 +333,7 @@ def test_an_osd_reads_its_networks_only_when_it_starts():
     assert more.partition(".")[2]
 
 
-def limited(**resources):
+def spec_with_limits(**resources):
     """Return spec fields with these limits. The keyword `osd_ssd` stands for `osd-ssd`."""
     return {
         "resources": {
@@ -343,7 +343,7 @@ def limited(**resources):
 
 
 def test_a_cpu_limit_changes_osds_without_a_restart():
-    spec = limited(osd={"cpu": 2})
+    spec = spec_with_limits(osd={"cpu": 2})
     (step,) = osds.plan_osds(facts.planner_context(facts.healthy_cluster(), **spec)).steps
 
     assert "cpu_limit 2000m" in step.changes[0].reason
@@ -354,7 +354,7 @@ def test_a_cpu_limit_changes_osds_without_a_restart():
 
 def test_a_memory_limit_needs_a_restart_and_ceph_is_asked_first():
     planned = osds.plan_osds(
-        facts.planner_context(facts.healthy_cluster(), **limited(osd={"memory": "4Gi"}))
+        facts.planner_context(facts.healthy_cluster(), **spec_with_limits(osd={"memory": "4Gi"}))
     )
 
     assert planned.restarts.waiting == (0, 1, 2)
@@ -372,7 +372,7 @@ def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it()
     )
     cluster_facts = facts.with_changes(cluster_facts, cluster=ceph_state)
     (step,) = osds.plan_osds(
-        facts.planner_context(cluster_facts, **limited(osd_ssd={"cpu": 2}))
+        facts.planner_context(cluster_facts, **spec_with_limits(osd_ssd={"cpu": 2}))
     ).steps
 
     assert [change.subject for change in step.changes] == ["osd.1"]

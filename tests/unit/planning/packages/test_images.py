@@ -4,8 +4,9 @@ From `test_package_plan`: `ALL_HOSTS` names the three hosts, `OLD_VERSION` and `
 Ceph versions, `running_cluster_facts` returns a healthy cluster at `OLD_VERSION`,
 `host_without_ceph` returns a host without Ceph, and `with_host_fields` changes fields of one host.
 
-`plan.first` is the first step. A step's `renewed` has the daemons that it deploys again, for
-example as containers. `given_up` maps the changes that failed in this run to their errors.
+`plan_for_version.first` is the first step. A step's `renewed` has the daemons that it deploys
+again, for example as containers. `given_up` maps the changes that failed in this run to their
+errors.
 """
 
 from dataclasses import replace
@@ -44,7 +45,7 @@ from tests.unit.planning.packages.test_package_plan import (
 )
 
 
-def image(version, digest="1"):
+def ceph_image(version, digest="1"):
     """Return the image of a Ceph version. Another `digest` gives another build of it."""
     return Image(
         name=f"quay.io/ceph/ceph:v{version}",
@@ -53,17 +54,17 @@ def image(version, digest="1"):
     )
 
 
-USED = Containers(in_use=True, has_commands=True, image=image(OLD_VERSION))
+USED = Containers(in_use=True, has_commands=True, image=ceph_image(OLD_VERSION))
 
 
-def packaged(containers=USED):
+def facts_on_packages(containers=USED):
     """Return facts in which the hosts should run containers, but the daemons do not yet."""
     return running_cluster_facts(Packages(), runtime=Runtime.PODMAN, containers=containers)
 
 
-def contained(containers=USED):
+def facts_in_containers(containers=USED):
     """Return facts in which all daemons run in containers."""
-    facts = packaged(containers)
+    facts = facts_on_packages(containers)
     for host in facts.hosts.values():
         daemons = tuple(
             replace(daemon, unit=f"ceph-f@{daemon.name}.service", image="old")
@@ -74,9 +75,9 @@ def contained(containers=USED):
     return facts
 
 
-def of_cephadm(*obstacles, hosts=ALL_HOSTS):
+def facts_under_cephadm(*obstacles, hosts=ALL_HOSTS):
     """Return a cluster that cephadm manages on `hosts`. `obstacles` prevent a takeover."""
-    facts = contained(Containers(image=image(OLD_VERSION), own_confs=True))
+    facts = facts_in_containers(Containers(image=ceph_image(OLD_VERSION), own_confs=True))
     modules = replace(
         facts.cluster.mgr_modules, enabled=(*facts.cluster.mgr_modules.enabled, "cephadm")
     )
@@ -84,15 +85,15 @@ def of_cephadm(*obstacles, hosts=ALL_HOSTS):
     return replace(facts, cluster=replace(facts.cluster, mgr_modules=modules, cephadm=state))
 
 
-def plan(facts, version=OLD_VERSION, *, deleting=False, **memory):
+def plan_for_version(facts, version=OLD_VERSION, *, deleting=False, **memory):
     """Return the plan for a manifest with the image of `version`, or with none if it is ""."""
-    wanted = make_ceph_cluster(cephVersion={"image": version and image(version).name})
+    wanted = make_ceph_cluster(cephVersion={"image": version and ceph_image(version).name})
     return planner.plan(
         Objects(cluster=replace(wanted, deleting=deleting)), facts, planner.Memory(**memory)
     )
 
 
-def orders(step):
+def image_orders(step):
     """Return the wanted state ("pulled" or "used") and digest of the image, for each host."""
     assert isinstance(step, ImageStep)
     return {
@@ -102,49 +103,56 @@ def orders(step):
 
 
 def test_a_new_host_gets_the_digest_that_the_others_have():
-    facts = fake.with_changes(contained(), host_without_ceph("store-d", runtime=Runtime.PODMAN))
-    assert orders(plan(facts).first) == {"store-d": ("used", image(OLD_VERSION).digest)}
+    facts = fake.with_changes(
+        facts_in_containers(), host_without_ceph("store-d", runtime=Runtime.PODMAN)
+    )
+    assert image_orders(plan_for_version(facts).first) == {
+        "store-d": ("used", ceph_image(OLD_VERSION).digest)
+    }
 
 
 def test_no_host_uses_an_image_until_all_have_the_same():
-    assert orders(plan(contained(), NEW_VERSION).first) == dict.fromkeys(ALL_HOSTS, ("pulled", ""))
-    facts = contained(replace(USED, pulled=image(NEW_VERSION)))
-    assert orders(plan(facts, NEW_VERSION).first) == dict.fromkeys(
-        ALL_HOSTS, ("used", image(NEW_VERSION).digest)
+    assert image_orders(
+        plan_for_version(facts_in_containers(), NEW_VERSION).first
+    ) == dict.fromkeys(ALL_HOSTS, ("pulled", ""))
+    facts = facts_in_containers(replace(USED, pulled=ceph_image(NEW_VERSION)))
+    assert image_orders(plan_for_version(facts, NEW_VERSION).first) == dict.fromkeys(
+        ALL_HOSTS, ("used", ceph_image(NEW_VERSION).digest)
     )
     moved = with_host_fields(
-        facts, "store-c", containers=replace(USED, pulled=image(NEW_VERSION, "2"))
+        facts, "store-c", containers=replace(USED, pulled=ceph_image(NEW_VERSION, "2"))
     )
-    assert orders(plan(moved, NEW_VERSION).first) == {
-        "store-c": ("pulled", image(NEW_VERSION).digest)
+    assert image_orders(plan_for_version(moved, NEW_VERSION).first) == {
+        "store-c": ("pulled", ceph_image(NEW_VERSION).digest)
     }
 
 
 def test_an_older_release_is_not_even_pulled():
-    planned = plan(contained(), "16.2.15")
+    planned = plan_for_version(facts_in_containers(), "16.2.15")
     assert planned.blocked
     assert not planned.steps
 
 
 def test_after_a_failed_pull_nothing_is_awaited():
     failed = dict.fromkeys(
-        skipped_steps.change_keys(plan(contained(), NEW_VERSION).first), "no such image"
+        skipped_steps.change_keys(plan_for_version(facts_in_containers(), NEW_VERSION).first),
+        "no such image",
     )
-    planned = plan(contained(), NEW_VERSION, given_up=failed)
+    planned = plan_for_version(facts_in_containers(), NEW_VERSION, given_up=failed)
     assert [(reason.message, reason.transient) for reason in planned.blocked] == [
         ("no such image", False)
     ]
 
 
 def test_a_take_over_ends_where_its_image_cannot_be_used():
-    facts = contained(Containers(image=image(OLD_VERSION)))
-    failed = dict.fromkeys(skipped_steps.change_keys(plan(facts).first), "no engine")
-    planned = plan(facts, given_up=failed)
+    facts = facts_in_containers(Containers(image=ceph_image(OLD_VERSION)))
+    failed = dict.fromkeys(skipped_steps.change_keys(plan_for_version(facts).first), "no engine")
+    planned = plan_for_version(facts, given_up=failed)
     assert (planned.steps, [reason.message for reason in planned.blocked]) == ((), ["no engine"])
 
 
 def test_only_the_inventory_sends_a_daemon_out_of_its_container():
-    facts = contained(Containers(image=image(OLD_VERSION)))
+    facts = facts_in_containers(Containers(image=ceph_image(OLD_VERSION)))
     assert conversions.waiting_daemons(facts) == []
     assert "mon.a" in conversions.waiting_daemons(
         with_host_fields(facts, "store-a", runtime=Runtime.PACKAGES)
@@ -153,52 +161,54 @@ def test_only_the_inventory_sends_a_daemon_out_of_its_container():
 
 def test_without_an_image_the_version_stays():
     assert (
-        plan(packaged(Containers()), "").first.hosts["store-a"]["image_name"]
-        == image(OLD_VERSION).name
+        plan_for_version(facts_on_packages(Containers()), "").first.hosts["store-a"]["image_name"]
+        == ceph_image(OLD_VERSION).name
     )
 
 
 def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
-    planned = plan(packaged())
+    planned = plan_for_version(facts_on_packages())
     assert len(planned.first.renewed) == 1
     assert planned.first.changes[0].reason == "it restarts as a container"
     assert not [name for step in planned.steps for name in step.renewed if name.startswith("osd")]
 
 
 def test_no_daemon_leaves_for_packages_of_another_version():
-    planned = plan(
-        with_host_fields(contained(), "store-a", runtime=Runtime.PACKAGES, ceph_version="16.2.15")
+    planned = plan_for_version(
+        with_host_fields(
+            facts_in_containers(), "store-a", runtime=Runtime.PACKAGES, ceph_version="16.2.15"
+        )
     )
     assert "PackageUnavailable" in [reason.code for reason in planned.blocked]
     assert not [step for step in planned.steps if step.renewed or isinstance(step, ImageStep)]
 
 
 def test_nothing_comes_before_or_without_the_take_over():
-    first = plan(of_cephadm()).first
+    first = plan_for_version(facts_under_cephadm()).first
     assert isinstance(first, CephadmStep)
-    assert not plan(
-        of_cephadm(), given_up=dict.fromkeys(skipped_steps.change_keys(first), "no")
+    assert not plan_for_version(
+        facts_under_cephadm(), given_up=dict.fromkeys(skipped_steps.change_keys(first), "no")
     ).steps
 
 
 @pytest.mark.parametrize(
     ("facts", "more", "words"),
     [
-        (of_cephadm("an upgrade is under way"), {}, "an upgrade is under way"),
-        (of_cephadm(hosts=(*ALL_HOSTS, "store-d")), {}, "lacks store-d"),
-        (of_cephadm(), {"deleting": True}, "cephadm manages"),
-        (of_cephadm(), {"mode": planner.Restarts()}, "cephadm manages"),
+        (facts_under_cephadm("an upgrade is under way"), {}, "an upgrade is under way"),
+        (facts_under_cephadm(hosts=(*ALL_HOSTS, "store-d")), {}, "lacks store-d"),
+        (facts_under_cephadm(), {"deleting": True}, "cephadm manages"),
+        (facts_under_cephadm(), {"mode": planner.Restarts()}, "cephadm manages"),
     ],
 )
 def test_cephadm_keeps_its_cluster(facts, more, words):
     """In these cases no takeover is planned, and the plan says why."""
-    planned = plan(facts, **more)
+    planned = plan_for_version(facts, **more)
     assert not planned.steps
     assert words in planned.blocked[0].message
 
 
 def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
-    facts = contained()
+    facts = facts_in_containers()
     for host in ALL_HOSTS:
         gateway = replace(facts.hosts[host].daemons[0], type=DaemonType.RGW, id=f"s3.{host}.abcdef")
         nfs = OtherContainer(name=f"nfs.{host}", unit="unit", active="failed")
@@ -208,7 +218,9 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
         )
     assert {row.service for row in roster.rows(facts) if row.type == "rgw"} == {"rgw.s3"}
     assert [addon.serves for addon in roster.addons(facts)] == [False] * 3
-    condition = status.end_of_pass_condition(replace(plan(facts), steps=(), blocked=()), None)
+    condition = status.end_of_pass_condition(
+        replace(plan_for_version(facts), steps=(), blocked=()), None
+    )
     assert condition.cause == "DaemonsLeftDown"
     assert condition.lacking.startswith("nfs.store-a of cephadm is failed, and no run starts it")
     assert '_up{host="store-a",daemon="nfs.store-a"} 0\n' in findings.metrics({}, facts)
@@ -219,19 +231,19 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
 
 
 def test_a_new_tag_before_the_old_digest_is_refused():
-    (reason,) = plan(
-        contained(), f"{NEW_VERSION}@{image(OLD_VERSION).digest.partition('@')[2]}"
+    (reason,) = plan_for_version(
+        facts_in_containers(), f"{NEW_VERSION}@{ceph_image(OLD_VERSION).digest.partition('@')[2]}"
     ).blocked
     assert f"its digest is that of Ceph {OLD_VERSION}" in reason.message
 
 
 def test_an_osd_that_cephadm_left_stopped_is_named_and_not_started():
-    facts = of_cephadm()
+    facts = facts_under_cephadm()
     daemons = tuple(
         replace(daemon, active="failed", record="") if daemon.type is DaemonType.OSD else daemon
         for daemon in facts.hosts["store-a"].daemons
     )
-    planned = plan(with_host_fields(facts, "store-a", daemons=daemons))
+    planned = plan_for_version(with_host_fields(facts, "store-a", daemons=daemons))
     assert not [change for change in planned.changes if change.action == "start"]
     assert [notice.host for notice in planned.notices if notice.code == "UnmanagedDaemonDown"] == [
         "store-a"
@@ -239,8 +251,10 @@ def test_an_osd_that_cephadm_left_stopped_is_named_and_not_started():
 
 
 def test_docker_is_planned_as_podman_is_and_never_beside_it():
-    facts = contained(replace(USED, engine="podman"))
-    (reason,) = plan(with_host_fields(facts, "store-a", runtime=Runtime.DOCKER)).blocked
+    facts = facts_in_containers(replace(USED, engine="podman"))
+    (reason,) = plan_for_version(with_host_fields(facts, "store-a", runtime=Runtime.DOCKER)).blocked
     assert (reason.code, reason.host) == ("RuntimeDiffers", "store-a")
     facts = fake.with_changes(facts, host_without_ceph("store-d", runtime=Runtime.DOCKER))
-    assert orders(plan(facts).first) == {"store-d": ("used", image(OLD_VERSION).digest)}
+    assert image_orders(plan_for_version(facts).first) == {
+        "store-d": ("used", ceph_image(OLD_VERSION).digest)
+    }

@@ -1,8 +1,8 @@
 """Test which hosts get which packages, and when.
 
 `Packages.ours` means that the orchestrator has installed packages on the host before, and
-`unfinished` is the version of an interrupted installation. `plan.first` is the first step, and
-`plan.package_queries` has the hosts whose repositories must be queried first.
+`unfinished` is the version of an interrupted installation. `plan_for_tag.first` is the first step,
+and `plan_for_tag.package_queries` has the hosts whose repositories must be queried first.
 """
 
 from dataclasses import replace
@@ -26,7 +26,7 @@ ALL_HOSTS = ("store-a", "store-b", "store-c")
 OLD_VERSION, NEW_VERSION = "18.2.7", "20.2.4"
 
 
-def apt(*versions: str, **values: Any) -> Packages:
+def package_state(*versions: str, **values: Any) -> Packages:
     """Return a host's package state. Its repositories offer `versions`, or were not queried."""
     offers = Offers(
         versions={version: dict.fromkeys(NAMES, f"{version}-1") for version in versions}
@@ -36,7 +36,7 @@ def apt(*versions: str, **values: Any) -> Packages:
 
 def host_without_ceph(name: str, *versions: str, **values: Any) -> Host:
     """Return a host without Ceph, whose repositories offer these versions."""
-    return fake.host(name, binaries=(), packages=apt(*versions), **values)
+    return fake.host(name, binaries=(), packages=package_state(*versions), **values)
 
 
 def running_cluster_facts(packages: Packages, **values: Any) -> Facts:
@@ -66,7 +66,7 @@ def with_host_fields(facts: Facts, name: str, **values: Any) -> Facts:
     return fake.with_changes(facts, replace(facts.hosts[name], **values))
 
 
-def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
+def plan_for_tag(facts: Facts, tag: str = "", **spec: Any) -> Plan:
     """Return the plan for a manifest whose image has this tag, or that names no image."""
     wanted = make_ceph_cluster(
         cephVersion={"image": tag and f"quay.io/ceph/ceph:{tag}"},
@@ -77,13 +77,13 @@ def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
     return plan_for(wanted.spec, facts)
 
 
-def installs(found: Plan) -> dict[str, str]:
+def installed_versions(found: Plan) -> dict[str, str]:
     """Return the Ceph version that the plan's first step installs on each host."""
     orders = found.first.hosts if isinstance(found.first, PackageStep) else {}
     return {name: order.version for name, order in orders.items()}
 
 
-def told(found: Plan) -> dict[str, str]:
+def messages_by_code(found: Plan) -> dict[str, str]:
     """Return the messages of the plan's obstacles and notices, by their codes."""
     return {reason.code: reason.message for reason in (*found.blocked, *found.notices)}
 
@@ -107,7 +107,7 @@ def test_the_tag_names_the_version(image: str, tag: tuple[int, ...]) -> None:
     [("", "tentacle"), ("v18", "reef"), ("v21", "umbrella"), ("v18.2.7", OLD_VERSION)],
 )
 def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str) -> None:
-    planned = plan(Facts(hosts=fake.hosts_by_name(*map(host_without_ceph, ALL_HOSTS))), tag)
+    planned = plan_for_tag(Facts(hosts=fake.hosts_by_name(*map(host_without_ceph, ALL_HOSTS))), tag)
 
     assert [query.release for query in planned.package_queries.values()] == [release] * 3
     assert planned.steps == ()
@@ -117,7 +117,7 @@ def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str)
     ("tag", "version"), [("", NEW_VERSION), ("v18", "18.2.10"), ("v18.2.7", OLD_VERSION)]
 )
 def test_empty_hosts_get_packages_and_then_the_cluster(tag: str, version: str) -> None:
-    planned = plan(
+    planned = plan_for_tag(
         Facts(
             hosts=fake.hosts_by_name(
                 *(
@@ -129,20 +129,22 @@ def test_empty_hosts_get_packages_and_then_the_cluster(tag: str, version: str) -
         tag,
     )
 
-    assert installs(planned) == dict.fromkeys(ALL_HOSTS, version)
+    assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, version)
     assert isinstance(planned.steps[1], CreationStep)
 
 
 @pytest.mark.parametrize("tag", ["v16", "v20"])
 def test_no_cluster_begins_with_our_packages_of_another_release(tag: str) -> None:
     hosts = (
-        fake.host(host_name, ceph_version=OLD_VERSION, packages=apt(OLD_VERSION, ours=True))
+        fake.host(
+            host_name, ceph_version=OLD_VERSION, packages=package_state(OLD_VERSION, ours=True)
+        )
         for host_name in ALL_HOSTS
     )
-    planned = plan(Facts(hosts=fake.hosts_by_name(*hosts)), tag)
+    planned = plan_for_tag(Facts(hosts=fake.hosts_by_name(*hosts)), tag)
 
     assert planned.steps == ()
-    assert "PackageUnavailable" in told(planned)
+    assert "PackageUnavailable" in messages_by_code(planned)
 
 
 def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
@@ -157,7 +159,7 @@ def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
         host_without_ceph("localhost", NEW_VERSION),
     )
 
-    assert tuple(installs(plan(Facts(hosts=hosts)))) == ALL_HOSTS
+    assert tuple(installed_versions(plan_for_tag(Facts(hosts=hosts)))) == ALL_HOSTS
 
 
 @pytest.mark.parametrize("tag", ["v16", "v20", "v22.2.0", "latest"])
@@ -165,26 +167,28 @@ def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
 def test_the_image_changes_nothing_where_people_install(tag: str, policy: Policy) -> None:
     """If the orchestrator does not manage the packages, the image's tag only causes a notice."""
     facts = fake.with_changes(
-        running_cluster_facts(apt(OLD_VERSION, NEW_VERSION), package_policy=policy),
+        running_cluster_facts(package_state(OLD_VERSION, NEW_VERSION), package_policy=policy),
         host_without_ceph("store-d", OLD_VERSION),
     )
-    planned = plan(facts, tag)
+    planned = plan_for_tag(facts, tag)
 
-    assert (installs(planned), planned.upgrade, planned.blocked) == ({}, None, ())
-    assert "ImageNotFollowed" in told(planned)
+    assert (installed_versions(planned), planned.upgrade, planned.blocked) == ({}, None, ())
+    assert "ImageNotFollowed" in messages_by_code(planned)
 
 
 @pytest.mark.parametrize("tag", ["", "v18", "v18.2.7"])
 def test_a_cluster_at_its_version_asks_no_repository(tag: str) -> None:
-    planned = plan(running_cluster_facts(apt(ours=True)), tag)
+    planned = plan_for_tag(running_cluster_facts(package_state(ours=True)), tag)
 
-    assert (installs(planned), planned.package_queries, planned.upgrade) == ({}, {}, None)
+    assert (installed_versions(planned), planned.package_queries, planned.upgrade) == ({}, {}, None)
 
 
 def test_newer_packages_on_one_host_are_named() -> None:
-    planned = plan(with_host_fields(running_cluster_facts(apt()), "store-c", ceph_version="18.2.8"))
+    planned = plan_for_tag(
+        with_host_fields(running_cluster_facts(package_state()), "store-c", ceph_version="18.2.8")
+    )
 
-    assert told(planned)["VersionsDiffer"].startswith(
+    assert messages_by_code(planned)["VersionsDiffer"].startswith(
         "Ceph 18.2.8 is installed, but mon.c runs 18.2.7"
     )
     assert planned.upgrade is None
@@ -194,8 +198,9 @@ def test_newer_packages_on_one_host_are_named() -> None:
 def test_packages_upgraded_by_hand_restart_daemons_on_request(
     policy: Policy, *, restarts: bool
 ) -> None:
-    planned = plan(
-        running_cluster_facts(apt(), ceph_version=NEW_VERSION, package_policy=policy), "v20"
+    planned = plan_for_tag(
+        running_cluster_facts(package_state(), ceph_version=NEW_VERSION, package_policy=policy),
+        "v20",
     )
 
     assert any(change.action is Action.UPGRADE for change in planned.changes) == restarts
@@ -203,70 +208,84 @@ def test_packages_upgraded_by_hand_restart_daemons_on_request(
 
 def test_a_new_host_gets_the_version_of_the_mons() -> None:
     facts = fake.with_changes(
-        running_cluster_facts(apt(ours=True)),
+        running_cluster_facts(package_state(ours=True)),
         host_without_ceph("store-d", OLD_VERSION, "18.2.8", NEW_VERSION),
     )
 
-    assert installs(plan(facts, "v18")) == {"store-d": OLD_VERSION}
+    assert installed_versions(plan_for_tag(facts, "v18")) == {"store-d": OLD_VERSION}
 
 
 def test_the_dashboard_is_added_at_the_installed_version() -> None:
-    planned = plan(
-        running_cluster_facts(apt(OLD_VERSION, NEW_VERSION, ours=True)), dashboard={"enabled": True}
+    planned = plan_for_tag(
+        running_cluster_facts(package_state(OLD_VERSION, NEW_VERSION, ours=True)),
+        dashboard={"enabled": True},
     )
 
-    assert installs(planned) == dict.fromkeys(ALL_HOSTS, OLD_VERSION)
+    assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, OLD_VERSION)
     assert "ceph-mgr-dashboard" in {change.subject for change in planned.changes}
 
 
 def test_a_host_with_only_osds_gets_its_packages_after_the_mons() -> None:
-    facts = running_cluster_facts(apt(NEW_VERSION), package_policy=Policy.MANAGED)
+    facts = running_cluster_facts(package_state(NEW_VERSION), package_policy=Policy.MANAGED)
     osds = (fake.daemon(DaemonType.OSD, "7", version=OLD_VERSION, record="r"),)
     more = fake.host(
-        "store-d", ceph_version=OLD_VERSION, packages=apt(NEW_VERSION, ours=True), daemons=osds
+        "store-d",
+        ceph_version=OLD_VERSION,
+        packages=package_state(NEW_VERSION, ours=True),
+        daemons=osds,
     )
 
-    assert installs(plan(fake.with_changes(facts, more), "v20")) == dict.fromkeys(
+    assert installed_versions(plan_for_tag(fake.with_changes(facts, more), "v20")) == dict.fromkeys(
         ALL_HOSTS, NEW_VERSION
     )
 
 
 def test_no_upgrade_begins_if_one_host_cannot_get_the_packages() -> None:
     facts = with_host_fields(
-        running_cluster_facts(apt(NEW_VERSION, ours=True)),
+        running_cluster_facts(package_state(NEW_VERSION, ours=True)),
         "store-b",
-        packages=apt(OLD_VERSION, ours=True),
+        packages=package_state(OLD_VERSION, ours=True),
     )
-    planned = plan(facts, "v20")
+    planned = plan_for_tag(facts, "v20")
 
-    assert (installs(planned), planned.upgrade) == ({}, None)
-    assert "no repository has Ceph 20.2.4 (found: 18.2.7)" in told(planned)["PackageUnavailable"]
+    assert (installed_versions(planned), planned.upgrade) == ({}, None)
+    assert (
+        "no repository has Ceph 20.2.4 (found: 18.2.7)"
+        in messages_by_code(planned)["PackageUnavailable"]
+    )
 
 
 @pytest.mark.parametrize(("tag", "code"), [("v21", "UpgradeTooFar"), ("v16", "DowngradeRefused")])
 def test_a_refused_version_is_not_installed(tag: str, code: str) -> None:
-    planned = plan(running_cluster_facts(apt("16.2.15", "21.2.0", ours=True)), tag)
+    planned = plan_for_tag(
+        running_cluster_facts(package_state("16.2.15", "21.2.0", ours=True)), tag
+    )
 
-    assert (planned.steps, list(told(planned))) == ((), [code])
+    assert (planned.steps, list(messages_by_code(planned))) == ((), [code])
 
 
 @pytest.mark.parametrize("view", [{"intents": {"upgrade/pause": {}}}, {"status": {}}, None])
 def test_no_upgrade_in_a_pause_in_bad_health_or_without_a_quorum(
     view: dict[str, Any] | None,
 ) -> None:
-    facts = running_cluster_facts(apt(NEW_VERSION, ours=True))
+    facts = running_cluster_facts(package_state(NEW_VERSION, ours=True))
 
     assert (
-        installs(plan(replace(facts, cluster=view and replace(facts.cluster, **view)), "v20")) == {}
+        installed_versions(
+            plan_for_tag(replace(facts, cluster=view and replace(facts.cluster, **view)), "v20")
+        )
+        == {}
     )
 
 
 def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -> None:
-    facts = running_cluster_facts(apt(ours=True), ceph_version=NEW_VERSION)
-    half = apt(NEW_VERSION, ours=True, unfinished=NEW_VERSION)
-    planned = plan(with_host_fields(facts, "store-a", ceph_version="", packages=half), "v20")
+    facts = running_cluster_facts(package_state(ours=True), ceph_version=NEW_VERSION)
+    half = package_state(NEW_VERSION, ours=True, unfinished=NEW_VERSION)
+    planned = plan_for_tag(
+        with_host_fields(facts, "store-a", ceph_version="", packages=half), "v20"
+    )
 
-    assert installs(planned) == {"store-a": NEW_VERSION}
+    assert installed_versions(planned) == {"store-a": NEW_VERSION}
     assert "mon.a" not in {change.subject for change in planned.changes}
 
 
@@ -275,8 +294,8 @@ def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -
     [("v20", NEW_VERSION, "tentacle"), ("v20.2.5", "20.2.5", "20.2.5")],
 )
 def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, release: str) -> None:
-    half = apt(NEW_VERSION, "20.2.5", ours=True, unfinished=NEW_VERSION)
-    order = plan(running_cluster_facts(half, ceph_version=""), tag).first.hosts["store-a"]
+    half = package_state(NEW_VERSION, "20.2.5", ours=True, unfinished=NEW_VERSION)
+    order = plan_for_tag(running_cluster_facts(half, ceph_version=""), tag).first.hosts["store-a"]
 
     assert (order.version, order.release) == (version, release)
 
@@ -290,27 +309,29 @@ def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, rel
 )
 def test_no_mon_is_upgraded_if_another_would_stay_behind(state: dict[str, Any]) -> None:
     facts = with_host_fields(
-        running_cluster_facts(apt(NEW_VERSION, ours=True)), "store-a", ceph_version=NEW_VERSION
+        running_cluster_facts(package_state(NEW_VERSION, ours=True)),
+        "store-a",
+        ceph_version=NEW_VERSION,
     )
-    planned = plan(with_host_fields(facts, "store-c", **state), "v20")
+    planned = plan_for_tag(with_host_fields(facts, "store-c", **state), "v20")
 
     assert not {Action.UPGRADE, Action.INSTALL} & {change.action for change in planned.changes}
-    assert "lacks the new packages" in told(planned)["UpgradeRefused"]
+    assert "lacks the new packages" in messages_by_code(planned)["UpgradeRefused"]
 
 
 @pytest.mark.parametrize("version", [OLD_VERSION, "18.2.9"])
 def test_a_version_whose_mon_does_not_start_can_be_replaced(version: str) -> None:
-    facts = running_cluster_facts(apt(OLD_VERSION, "18.2.9", ours=True))
+    facts = running_cluster_facts(package_state(OLD_VERSION, "18.2.9", ours=True))
     facts = with_host_fields(
         facts, "store-a", ceph_version="18.2.8", daemons=(fake.mon("a", active="failed"),)
     )
 
-    assert installs(plan(facts, f"v{version}")) == {"store-a": version}
+    assert installed_versions(plan_for_tag(facts, f"v{version}")) == {"store-a": version}
 
 
 @pytest.mark.parametrize(("quorum", "installed"), [("abc", {}), ("ab", {"store-d": NEW_VERSION})])
 def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[str, str]) -> None:
-    facts = running_cluster_facts(apt(ours=True), ceph_version=NEW_VERSION)
+    facts = running_cluster_facts(package_state(ours=True), ceph_version=NEW_VERSION)
     for name in ALL_HOSTS:
         others = facts.hosts[name].daemons[1:]
         facts = with_host_fields(
@@ -320,9 +341,14 @@ def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[
     view = replace(
         facts.cluster, versions=versions, quorum_names=tuple(quorum), intents={"upgrade/pause": {}}
     )
-    spare = fake.host("store-d", ceph_version=OLD_VERSION, packages=apt(NEW_VERSION, ours=True))
+    spare = fake.host(
+        "store-d", ceph_version=OLD_VERSION, packages=package_state(NEW_VERSION, ours=True)
+    )
 
-    assert installs(plan(fake.with_changes(facts, spare, cluster=view), "v20")) == installed
+    assert (
+        installed_versions(plan_for_tag(fake.with_changes(facts, spare, cluster=view), "v20"))
+        == installed
+    )
 
 
 GANESHA = dict.fromkeys(("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-grace"), "4.3-2")
@@ -336,7 +362,7 @@ def for_kind(kind: str, facts: Facts) -> package_plan.PackagePlan:
     )
 
 
-def offering(*names: str, others: dict[str, str]) -> Packages:
+def packages_offering(*names: str, others: dict[str, str]) -> Packages:
     """Return packages at `OLD_VERSION`, with offers of `names` and of the non-Ceph `others`."""
     full = dict.fromkeys(NAMES, f"{OLD_VERSION}-1")
     versions = {OLD_VERSION: full | dict.fromkeys(names, f"{OLD_VERSION}-1")}
@@ -355,7 +381,8 @@ def offering(*names: str, others: dict[str, str]) -> Packages:
 )
 def test_packages_come_with_the_resource_that_needs_them(kind: str, names: list[str]) -> None:
     planned = for_kind(
-        kind, running_cluster_facts(offering("rbd-mirror", "cephfs-mirror", others=GANESHA))
+        kind,
+        running_cluster_facts(packages_offering("rbd-mirror", "cephfs-mirror", others=GANESHA)),
     )
 
     assert [change.subject for change in planned.changes if change.host == "store-a"] == names
@@ -363,7 +390,7 @@ def test_packages_come_with_the_resource_that_needs_them(kind: str, names: list[
 
 def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
     facts = with_host_fields(
-        running_cluster_facts(offering(others={})), "store-a", binaries=("ceph",)
+        running_cluster_facts(packages_offering(others={})), "store-a", binaries=("ceph",)
     )
 
     planned = for_kind("CephNFS", facts)
@@ -376,7 +403,7 @@ def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
 
 
 def test_without_a_tag_the_default_release_is_preferred() -> None:
-    planned = plan(
+    planned = plan_for_tag(
         Facts(
             hosts=fake.hosts_by_name(
                 *(host_without_ceph(host_name, NEW_VERSION, "21.2.0") for host_name in ALL_HOSTS)
@@ -384,11 +411,11 @@ def test_without_a_tag_the_default_release_is_preferred() -> None:
         )
     )
 
-    assert installs(planned) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
+    assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
 
 
 def test_a_bad_version_is_named_before_it_is_installed() -> None:
-    planned = plan(
+    planned = plan_for_tag(
         Facts(
             hosts=fake.hosts_by_name(
                 *(host_without_ceph(host_name, "19.2.1") for host_name in ALL_HOSTS)
@@ -397,13 +424,15 @@ def test_a_bad_version_is_named_before_it_is_installed() -> None:
         "v19",
     )
 
-    assert installs(planned) == dict.fromkeys(ALL_HOSTS, "19.2.1")
-    assert "copied onto itself; use 19.2.2 or later" in told(planned)["VersionNotAdvised"]
+    assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, "19.2.1")
+    assert (
+        "copied onto itself; use 19.2.2 or later" in messages_by_code(planned)["VersionNotAdvised"]
+    )
 
 
-def answering(**values: Any) -> Packages:
+def packages_with_offers(**values: Any) -> Packages:
     """Return a package state that offers `NEW_VERSION`, with these fields in the offers."""
-    packages = apt(NEW_VERSION, ours=True)
+    packages = package_state(NEW_VERSION, ours=True)
     return replace(packages, offers=replace(packages.offers, **values))
 
 
@@ -417,27 +446,27 @@ def answering(**values: Any) -> Packages:
 def test_no_mon_is_upgraded_if_a_host_with_only_osds_could_not_follow(answer, code) -> None:
     osds = (fake.daemon(DaemonType.OSD, "7", version=OLD_VERSION, record="r"),)
     last = fake.host(
-        "store-d", ceph_version=OLD_VERSION, packages=answering(**answer), daemons=osds
+        "store-d", ceph_version=OLD_VERSION, packages=packages_with_offers(**answer), daemons=osds
     )
-    planned = plan(
-        fake.with_changes(running_cluster_facts(apt(NEW_VERSION, ours=True)), last), "v20"
+    planned = plan_for_tag(
+        fake.with_changes(running_cluster_facts(package_state(NEW_VERSION, ours=True)), last), "v20"
     )
 
-    assert (installs(planned), planned.upgrade) == ({}, None)
-    assert "(the cause)" in told(planned)[code]
+    assert (installed_versions(planned), planned.upgrade) == ({}, None)
+    assert "(the cause)" in messages_by_code(planned)[code]
 
 
 def test_all_hosts_are_asked_for_a_dry_run_of_the_tag() -> None:
-    queries = plan(running_cluster_facts(apt(ours=True)), "v20").package_queries
+    queries = plan_for_tag(running_cluster_facts(package_state(ours=True)), "v20").package_queries
 
     assert {name: order.tag for name, order in queries.items()} == dict.fromkeys(ALL_HOSTS, "20")
 
 
 def test_a_failed_repository_of_the_host_is_named_and_stops_nothing() -> None:
-    planned = plan(running_cluster_facts(answering(error="404")), "v20")
+    planned = plan_for_tag(running_cluster_facts(packages_with_offers(error="404")), "v20")
 
-    assert installs(planned) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
-    assert told(planned)["RepositoryFailed"].endswith("404")
+    assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
+    assert messages_by_code(planned)["RepositoryFailed"].endswith("404")
 
 
 @pytest.mark.parametrize(("version", "is_needed"), [(NEW_VERSION, False), ("21.2.0", True)])
@@ -447,9 +476,9 @@ def test_the_mgrs_optional_modules_are_installed_where_they_are_apart(version, i
     offers = Offers(versions={version: dict.fromkeys((*NAMES, name), f"{version}-1")})
     packages = Packages(manager="apt", offers=offers)
     hosts = (fake.host(host_name, binaries=(), packages=packages) for host_name in ALL_HOSTS)
-    planned = plan(fake.with_changes(fake.empty_hosts(), *hosts))
+    planned = plan_for_tag(fake.with_changes(fake.empty_hosts(), *hosts))
     assert (name in planned.first.hosts["store-a"].names) is is_needed
-    asked = plan(
+    asked = plan_for_tag(
         fake.with_changes(fake.empty_hosts(), *map(host_without_ceph, ALL_HOSTS))
     ).package_queries
     assert name in asked["store-a"].names
@@ -469,26 +498,29 @@ def test_a_client_alone_is_an_empty_host_for_a_new_cluster(version: str, tag: st
         host_without_ceph("store-c", NEW_VERSION),
     )
 
-    planned = plan(Facts(hosts=fake.hosts_by_name(*hosts)), tag)
+    planned = plan_for_tag(Facts(hosts=fake.hosts_by_name(*hosts)), tag)
 
-    assert (installs(planned), planned.blocked) == (dict.fromkeys(ALL_HOSTS, NEW_VERSION), ())
+    assert (installed_versions(planned), planned.blocked) == (
+        dict.fromkeys(ALL_HOSTS, NEW_VERSION),
+        (),
+    )
     assert isinstance(planned.steps[1], CreationStep)
 
 
 def test_a_client_of_an_existing_cluster_gets_no_packages() -> None:
     facts = fake.with_changes(
-        running_cluster_facts(apt(OLD_VERSION, ours=True)),
+        running_cluster_facts(package_state(OLD_VERSION, ours=True)),
         client("store-d", OLD_VERSION, OLD_VERSION),
     )
 
-    assert installs(plan(facts)) == {}
+    assert installed_versions(plan_for_tag(facts)) == {}
 
 
 def test_a_distribution_without_ceph_gives_only_that_cause() -> None:
     nothing = Packages(manager="dnf", offers=Offers())
     hosts = (replace(host_without_ceph(name), packages=nothing) for name in ALL_HOSTS)
 
-    planned = plan(Facts(hosts=fake.hosts_by_name(*hosts)))
+    planned = plan_for_tag(Facts(hosts=fake.hosts_by_name(*hosts)))
 
     assert [(why.code, why.host) for why in planned.blocked] == [
         ("PackageUnavailable", name) for name in ALL_HOSTS

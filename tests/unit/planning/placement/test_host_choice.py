@@ -13,7 +13,7 @@ from tests.fakes import facts
 HOSTS = ("store-a", "store-b", "store-c")
 
 
-def rooms(**groups):
+def three_hosts(**groups):
     """Return the facts of three hosts. `b=["mons"]` puts store-b into that inventory group."""
     hosts = [facts.host(name, groups=tuple(groups.get(name[-1], ()))) for name in HOSTS]
     return Facts(hosts=facts.hosts_by_name(*hosts))
@@ -31,13 +31,13 @@ def rooms(**groups):
     ],
 )
 def test_a_group_restricts_its_daemons_to_its_members(groups, kind, expected):
-    eligible = host_choice.eligible_hosts(rooms(**groups), kind)
+    eligible = host_choice.eligible_hosts(three_hosts(**groups), kind)
 
     assert "".join(host.name[-1] for host in eligible) == expected
 
 
 def test_a_silent_host_is_eligible_but_never_chosen():
-    cluster_facts = facts.with_changes(rooms(), facts.unreachable_host("store-a"))
+    cluster_facts = facts.with_changes(three_hosts(), facts.unreachable_host("store-a"))
 
     eligible = host_choice.eligible_hosts(cluster_facts, DaemonType.MON)
 

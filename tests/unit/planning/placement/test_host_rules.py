@@ -18,7 +18,7 @@ ZONE, RACK = "topology.kubernetes.io/zone", "topology.rook.io/rack"
 MON = "app: rook-ceph-mon"
 
 
-def affinity(*expressions, fields=(), preferred=()):
+def node_affinity(*expressions, fields=(), preferred=()):
     """Return a node affinity with one required term, or with only preferred terms."""
     terms = [{"matchExpressions": tuple(expressions), "matchFields": tuple(fields)}]
     required = {"nodeSelectorTerms": tuple(terms)} if expressions or fields else None
@@ -34,36 +34,36 @@ def affinity(*expressions, fields=(), preferred=()):
     }
 
 
-def one(key, operator, *values):
+def match_expression(key, operator, *values):
     """Return one entry of `matchExpressions` or `matchFields`."""
     return {"key": key, "operator": operator, "values": values}
 
 
-def apart(key, app="rook-ceph-mon", side="podAntiAffinity"):
+def pod_anti_affinity(key, app="rook-ceph-mon", side="podAntiAffinity"):
     """Return a required anti-affinity to the pods of `app`, or an affinity if `side` says so."""
     term = {"topologyKey": key, "labelSelector": {"matchLabels": {"app": app}}}
     return {side: {"requiredDuringSchedulingIgnoredDuringExecution": (term,)}}
 
 
-def taint(text):
+def parse_taint(text):
     """Return the taint that is written as `key=value:effect` or `key:effect`."""
     pair, _, effect = text.partition(":")
     key, _, value = pair.partition("=")
     return Taint(key=key, value=value, effect=effect)
 
 
-def room(*given):
+def facts_with_hosts(*given):
     """Return facts with these hosts."""
     return Facts(hosts=facts.hosts_by_name(*given))
 
 
-def host(name, *taints, daemons=(), groups=(), **labels):
+def make_host(name, *taints, daemons=(), groups=(), **labels):
     """Return the host `store-NAME`. The labels `zone` and `rack` get their full names."""
     names = {"zone": ZONE, "rack": RACK}
     return facts.host(
         f"store-{name}",
         labels={names.get(key, key): value for key, value in labels.items()},
-        taints=tuple(taint(text) for text in taints),
+        taints=tuple(parse_taint(text) for text in taints),
         daemons=daemons,
         groups=groups,
     )
@@ -71,35 +71,40 @@ def host(name, *taints, daemons=(), groups=(), **labels):
 
 def rules(placements, *given, kind=DaemonType.MON, **more):
     """Return the rules for one type of daemon, from `spec.placement` and the `given` hosts."""
-    return Rules(spec=facts.make_spec(placement=placements), facts=room(*given), kind=kind, **more)
+    return Rules(
+        spec=facts.make_spec(placement=placements),
+        facts=facts_with_hosts(*given),
+        kind=kind,
+        **more,
+    )
 
 
 @pytest.mark.parametrize(
     ("asked", "expected"),
     [
-        (one("disk", "In", "ssd", "nvme"), "disk In [ssd, nvme] (it has hdd)"),
-        (one("gpu", "Exists"), "gpu Exists (it has none)"),
-        (one("disk", "DoesNotExist"), "disk DoesNotExist (it has hdd)"),
-        (one("disk", "NotIn", "hdd"), "disk NotIn [hdd] (it has hdd)"),
-        (one("slots", "Gt", "12"), "slots Gt [12] (it has 12)"),
+        (match_expression("disk", "In", "ssd", "nvme"), "disk In [ssd, nvme] (it has hdd)"),
+        (match_expression("gpu", "Exists"), "gpu Exists (it has none)"),
+        (match_expression("disk", "DoesNotExist"), "disk DoesNotExist (it has hdd)"),
+        (match_expression("disk", "NotIn", "hdd"), "disk NotIn [hdd] (it has hdd)"),
+        (match_expression("slots", "Gt", "12"), "slots Gt [12] (it has 12)"),
     ],
 )
 def test_an_unmet_requirement_is_named_with_what_the_host_has(asked, expected):
-    given = host("a", disk="hdd", slots="12")
+    given = make_host("a", disk="hdd", slots="12")
 
-    placement_rules = rules({"mon": affinity(asked)}, given)
+    placement_rules = rules({"mon": node_affinity(asked)}, given)
 
     assert placement_rules.refusal(given) == f"nodeAffinity asks for {expected}"
     assert placement_rules.eviction(given) == placement_rules.refusal(given)
 
 
 def test_a_host_can_be_selected_by_its_own_name():
-    name = one("metadata.name", "In", "store-b")
-    placement_rules = rules({"mon": affinity(fields=[name])}, host("a"), host("b"))
+    name = match_expression("metadata.name", "In", "store-b")
+    placement_rules = rules({"mon": node_affinity(fields=[name])}, make_host("a"), make_host("b"))
 
-    assert placement_rules.refusal(host("b")) == ""
+    assert placement_rules.refusal(make_host("b")) == ""
     assert (
-        placement_rules.refusal(host("a"))
+        placement_rules.refusal(make_host("a"))
         == "nodeAffinity asks for metadata.name In [store-b] (it is store-a)"
     )
 
@@ -111,7 +116,7 @@ def test_a_host_can_be_selected_by_its_own_name():
 def test_a_taint_keeps_new_daemons_away_and_only_no_execute_removes_running_ones(
     effect, refused, evicted
 ):
-    given = host("a", f"dedicated=db:{effect}")
+    given = make_host("a", f"dedicated=db:{effect}")
     placement_rules = rules({}, given)
 
     text = f"nothing tolerates its taint dedicated=db:{effect}"
@@ -120,31 +125,37 @@ def test_a_taint_keeps_new_daemons_away_and_only_no_execute_removes_running_ones
 
 
 def test_a_toleration_under_all_applies_to_each_kind():
-    every = {"all": {"tolerations": ({"operator": "Exists"},)}, "mon": affinity(one("a", "Exists"))}
-    given = host("a", "dedicated=db:NoExecute", a="1")
+    every = {
+        "all": {"tolerations": ({"operator": "Exists"},)},
+        "mon": node_affinity(match_expression("a", "Exists")),
+    }
+    given = make_host("a", "dedicated=db:NoExecute", a="1")
 
     assert rules(every, given).refusal(given) == ""
     assert rules(every, given, kind=DaemonType.MGR).refusal(given) == ""
 
 
 def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
-    given = host("a", mgr="yes")
-    every = {"all": affinity(one("mon", "Exists")), "mgr": affinity(one("mgr", "Exists"))}
+    given = make_host("a", mgr="yes")
+    every = {
+        "all": node_affinity(match_expression("mon", "Exists")),
+        "mgr": node_affinity(match_expression("mgr", "Exists")),
+    }
 
     assert rules(every, given, kind=DaemonType.MGR).refusal(given) == ""
     assert rules(every, given).refusal(given) == "nodeAffinity asks for mon Exists (it has none)"
 
 
 def test_a_host_outside_the_group_is_refused_with_that_reason():
-    placement_rules = rules({}, host("a", groups=("mons",)), host("b"))
+    placement_rules = rules({}, make_host("a", groups=("mons",)), make_host("b"))
 
-    assert placement_rules.eviction(host("b")) == "it is not in the inventory's group mons"
-    assert placement_rules.eviction(host("a", groups=("mons",))) == ""
+    assert placement_rules.eviction(make_host("b")) == "it is not in the inventory's group mons"
+    assert placement_rules.eviction(make_host("a", groups=("mons",))) == ""
 
 
 def test_mons_can_be_kept_in_different_zones():
-    hosts = [host(name, zone=zone) for name, zone in zip("abcd", "xxyz", strict=True)]
-    placement_rules = rules({"mon": apart(ZONE)}, *hosts)
+    hosts = [make_host(name, zone=zone) for name, zone in zip("abcd", "xxyz", strict=True)]
+    placement_rules = rules({"mon": pod_anti_affinity(ZONE)}, *hosts)
 
     places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
@@ -154,27 +165,29 @@ def test_mons_can_be_kept_in_different_zones():
 
 
 def test_a_daemon_with_anti_affinity_also_keeps_new_ones_away():
-    mon = host("a", zone="x", daemons=(facts.mon("a"),))
-    asked = {"mon": apart(ZONE, app="rook-ceph-mgr")}
-    placement_rules = rules(asked, mon, host("b", zone="x"), kind=DaemonType.MGR)
+    mon = make_host("a", zone="x", daemons=(facts.mon("a"),))
+    asked = {"mon": pod_anti_affinity(ZONE, app="rook-ceph-mgr")}
+    placement_rules = rules(asked, mon, make_host("b", zone="x"), kind=DaemonType.MGR)
 
     text = f"mon.a is in the same {ZONE} (x), and its podAntiAffinity keeps them apart"
-    assert placement_rules.refusal(host("b", zone="x")) == text
-    assert placement_rules.refusal(host("c", zone="y")) == ""
+    assert placement_rules.refusal(make_host("b", zone="x")) == text
+    assert placement_rules.refusal(make_host("c", zone="y")) == ""
 
 
 def test_a_daemon_that_will_leave_keeps_no_other_away():
-    mon = host("a", zone="x", daemons=(facts.mon("a"),))
-    other = host("b", zone="x")
+    mon = make_host("a", zone="x", daemons=(facts.mon("a"),))
+    other = make_host("b", zone="x")
 
-    assert rules({"mon": apart(ZONE)}, mon, other).refusal(other) != ""
-    placement_rules = rules({"mon": apart(ZONE)}, mon, other, leaving=frozenset({"mon.a"}))
+    assert rules({"mon": pod_anti_affinity(ZONE)}, mon, other).refusal(other) != ""
+    placement_rules = rules(
+        {"mon": pod_anti_affinity(ZONE)}, mon, other, leaving=frozenset({"mon.a"})
+    )
     assert placement_rules.refusal(other) == ""
 
 
 def test_mgrs_can_be_placed_near_mons():
-    hosts = [host("a"), host("b", daemons=(facts.mon("a"),)), host("c")]
-    asked = {"mgr": apart("kubernetes.io/hostname", side="podAffinity")}
+    hosts = [make_host("a"), make_host("b", daemons=(facts.mon("a"),)), make_host("c")]
+    asked = {"mgr": pod_anti_affinity("kubernetes.io/hostname", side="podAffinity")}
     placement_rules = rules(asked, *hosts, kind=DaemonType.MGR)
 
     places = host_choice.choose(2, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
@@ -185,8 +198,8 @@ def test_mgrs_can_be_placed_near_mons():
 
 
 def test_the_first_daemon_of_a_group_that_must_be_together_may_be_anywhere():
-    hosts = [host("a", zone="x"), host("b", zone="y"), host("c", zone="x")]
-    asked = {"mgr": apart(ZONE, app="rook-ceph-mgr", side="podAffinity")}
+    hosts = [make_host("a", zone="x"), make_host("b", zone="y"), make_host("c", zone="x")]
+    asked = {"mgr": pod_anti_affinity(ZONE, app="rook-ceph-mgr", side="podAffinity")}
     placement_rules = rules(asked, *hosts, kind=DaemonType.MGR)
 
     places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
@@ -195,7 +208,7 @@ def test_the_first_daemon_of_a_group_that_must_be_together_may_be_anywhere():
 
 
 def test_spreading_counts_the_daemons_of_each_zone():
-    hosts = [host(name, zone=zone) for name, zone in zip("abcde", "xxxyz", strict=True)]
+    hosts = [make_host(name, zone=zone) for name, zone in zip("abcde", "xxxyz", strict=True)]
     limit = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule"}
     selector = {"labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}}}
     asked = {"mon": {"topologySpreadConstraints": ({**limit, **selector},)}}
@@ -209,8 +222,17 @@ def test_spreading_counts_the_daemons_of_each_zone():
 
 
 def test_preferences_rank_hosts_and_exclude_none():
-    hosts = [host("a", "slow:PreferNoSchedule"), host("b"), host("c", disk="nvme", zone="x")]
-    liked = affinity(preferred=[(10, one("disk", "In", "nvme")), (90, one(ZONE, "Exists"))])
+    hosts = [
+        make_host("a", "slow:PreferNoSchedule"),
+        make_host("b"),
+        make_host("c", disk="nvme", zone="x"),
+    ]
+    liked = node_affinity(
+        preferred=[
+            (10, match_expression("disk", "In", "nvme")),
+            (90, match_expression(ZONE, "Exists")),
+        ]
+    )
     placement_rules = rules({"mon": liked}, *hosts)
 
     places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
@@ -222,24 +244,24 @@ def test_preferences_rank_hosts_and_exclude_none():
 def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
     spec = facts.make_spec(
         placement={
-            "all": affinity(one("storage", "Exists")),
-            "osd": affinity(one("disk", "In", "hdd")),
-            "prepareosd": affinity(one("ready", "Exists")),
+            "all": node_affinity(match_expression("storage", "Exists")),
+            "osd": node_affinity(match_expression("disk", "In", "hdd")),
+            "prepareosd": node_affinity(match_expression("ready", "Exists")),
         }
     )
-    right = host("a", storage="1", disk="hdd", ready="1")
+    right = make_host("a", storage="1", disk="hdd", ready="1")
 
     assert host_rules.osd_exclusion_reason(spec, right) == ""
-    assert host_rules.osd_exclusion_reason(spec, host("a", disk="hdd", ready="1")) == (
+    assert host_rules.osd_exclusion_reason(spec, make_host("a", disk="hdd", ready="1")) == (
         "placement of osd: nodeAffinity asks for storage Exists (it has none)"
     )
-    assert host_rules.osd_exclusion_reason(spec, host("a", storage="1", disk="hdd")) == (
+    assert host_rules.osd_exclusion_reason(spec, make_host("a", storage="1", disk="hdd")) == (
         "placement of prepareosd: nodeAffinity asks for ready Exists (it has none)"
     )
 
 
 def test_hosts_with_the_same_reason_are_named_together():
-    given = [host("a", "x:NoSchedule"), host("b"), host("c", "x:NoSchedule")]
+    given = [make_host("a", "x:NoSchedule"), make_host("b"), make_host("c", "x:NoSchedule")]
 
     reasons = list(host_rules.excluded_host_reasons(rules({}, *given), given))
 
@@ -263,24 +285,24 @@ def test_a_term_only_selects_daemons_in_its_namespaces(term, expected):
     selector = {"labelSelector": {"matchLabels": {"rook_cluster": "store"}}}
     one_term = {"topologyKey": ZONE, **selector, **term}
     asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (one_term,)}}
-    there = host("a", zone="x", daemons=(facts.mon("a"),))
-    cluster_facts = replace(room(there, host("b", zone="x")), namespace="store")
+    there = make_host("a", zone="x", daemons=(facts.mon("a"),))
+    cluster_facts = replace(facts_with_hosts(there, make_host("b", zone="x")), namespace="store")
 
     placement_rules = Rules(
         spec=facts.make_spec(placement={"mgr": asked}), facts=cluster_facts, kind=DaemonType.MGR
     )
 
-    assert bool(placement_rules.refusal(host("b", zone="x"))) is expected
+    assert bool(placement_rules.refusal(make_host("b", zone="x"))) is expected
 
 
 def test_labels_in_the_manifest_are_added_to_the_daemons():
     term = {"topologyKey": ZONE, "labelSelector": {"matchLabels": {"team": "a"}}}
     asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (term,)}}
-    there = host("a", zone="x", daemons=(facts.mon("a"),))
-    other = host("b", zone="x")
+    there = make_host("a", zone="x", daemons=(facts.mon("a"),))
+    other = make_host("b", zone="x")
     spec = facts.make_spec(placement={"mgr": asked}, labels={"mon": {"team": "a"}})
 
-    placement_rules = Rules(spec=spec, facts=room(there, other), kind=DaemonType.MGR)
+    placement_rules = Rules(spec=spec, facts=facts_with_hosts(there, other), kind=DaemonType.MGR)
 
     assert placement_rules.refusal(other) == (
         f"mon.a is in the same {ZONE} (x), and podAntiAffinity keeps them apart"

@@ -26,7 +26,7 @@ def running_service(spec, name, **more):
     return Service(**{"name": name, "keyring": name == "crash", **plain, **more})
 
 
-def room(*services):
+def facts_with_services(*services):
     """Return the facts of a healthy cluster in which every host has these services."""
     cluster_facts = facts.healthy_cluster()
     return facts.with_changes(
@@ -45,13 +45,13 @@ def service_change_lines(found, **spec):
 
 
 def test_every_host_with_a_daemon_has_a_crash_collector_and_no_unwanted_rotation():
-    assert service_change_lines(room(CRASH, ROTATE)) == [
+    assert service_change_lines(facts_with_services(CRASH, ROTATE)) == [
         f"create crash on store-{name}: as spec.crashCollector says" for name in "abc"
     ]
 
 
 def test_a_node_whose_disks_could_not_be_read_keeps_its_collector():
-    cluster_facts = room(running_service(facts.make_spec(), "crash"))
+    cluster_facts = facts_with_services(running_service(facts.make_spec(), "crash"))
     doubtful = {"reachable": False, "refusal": "HostFailed", "pods": True}
 
     assert (
@@ -63,7 +63,9 @@ def test_a_node_whose_disks_could_not_be_read_keeps_its_collector():
 
 
 def test_hosts_without_daemons_have_no_services():
-    cluster_facts = facts.with_changes(room(), facts.host("store-d", services=(CRASH, ROTATE)))
+    cluster_facts = facts.with_changes(
+        facts_with_services(), facts.host("store-d", services=(CRASH, ROTATE))
+    )
 
     assert service_change_lines(cluster_facts, **LOGS) == []
 
@@ -73,7 +75,8 @@ def test_services_in_the_right_state_need_nothing():
 
     assert (
         service_change_lines(
-            room(running_service(spec, "crash"), running_service(spec, "logrotate")), **LOGS
+            facts_with_services(running_service(spec, "crash"), running_service(spec, "logrotate")),
+            **LOGS,
         )
         == []
     )
@@ -94,7 +97,9 @@ def test_services_in_the_right_state_need_nothing():
     ],
 )
 def test_services_in_a_wrong_state_are_repaired(changed, expected):
-    changes = service_change_lines(room(running_service(facts.make_spec(), "crash", **changed)))
+    changes = service_change_lines(
+        facts_with_services(running_service(facts.make_spec(), "crash", **changed))
+    )
 
     assert changes[:1] == ([expected] if expected else [])
 
@@ -126,16 +131,16 @@ def test_an_image_without_a_program_is_reported_once():
 def test_a_disabled_collector_is_stopped_even_if_the_package_started_it():
     off = {"crashCollector": {"disable": True}}
 
-    assert service_change_lines(room(CRASH), **off)[0] == (
+    assert service_change_lines(facts_with_services(CRASH), **off)[0] == (
         "disable crash on store-a: spec.crashCollector.disable is true"
     )
     ours = running_service(facts.make_spec(), "crash")
-    assert service_change_lines(room(ours), **off)[0] == (
+    assert service_change_lines(facts_with_services(ours), **off)[0] == (
         "remove crash on store-a: the manifest does not ask for it here"
     )
     gone = replace(CRASH, active="inactive", enabled=False)
-    assert service_change_lines(room(gone), **off) == []
-    elsewhere = facts.with_changes(room(), facts.host("store-d", services=(CRASH,)))
+    assert service_change_lines(facts_with_services(gone), **off) == []
+    elsewhere = facts.with_changes(facts_with_services(), facts.host("store-d", services=(CRASH,)))
     assert service_change_lines(elsewhere, **off) == []
 
 
@@ -145,7 +150,7 @@ BEFORE = ("ceph-crash.service", KEYRING)
 
 def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it():
     ours = running_service(facts.make_spec(), "crash", stays=BEFORE)
-    idle = facts.with_changes(room(), facts.host("store-d", services=(ours,)))
+    idle = facts.with_changes(facts_with_services(), facts.host("store-d", services=(ours,)))
     (step,) = steps_of_planner(host_services.propose, facts.planner_context(idle))
 
     (change,) = step.changes
@@ -156,7 +161,8 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
     assert step.services[0].services[0].settings == {"as_found": True}
 
     (step,) = steps_of_planner(
-        host_services.propose, facts.planner_context(room(ours), crashCollector={"disable": True})
+        host_services.propose,
+        facts.planner_context(facts_with_services(ours), crashCollector={"disable": True}),
     )
 
     assert step.changes[0].reason == (
@@ -166,7 +172,7 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
 
 
 def test_a_rotation_that_is_no_longer_wanted_is_removed():
-    cluster_facts = room(running_service(facts.make_spec(**LOGS), "logrotate"))
+    cluster_facts = facts_with_services(running_service(facts.make_spec(**LOGS), "logrotate"))
 
     assert service_change_lines(cluster_facts)[0] == (
         "remove logrotate on store-a: the manifest does not ask for it here"
@@ -204,7 +210,7 @@ def test_limits_are_part_of_the_description():
 
 def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
     spec = facts.make_spec(storage={"useAllNodes": True, "useAllDevices": True}, mgr={"count": 2})
-    fresh = room(CRASH)
+    fresh = facts_with_services(CRASH)
     host = replace(fresh.hosts["store-a"], devices=(facts.disk("sdc"),))
 
     step = plan_for(spec, facts.with_changes(fresh, host)).steps[-1]
@@ -234,14 +240,14 @@ EXPORTER = Service(name="exporter", installed=True)
 
 
 def test_nodes_with_a_daemon_have_an_exporter_unless_metrics_are_off():
-    cluster_facts = room(running_service(facts.make_spec(), "crash"), EXPORTER)
+    cluster_facts = facts_with_services(running_service(facts.make_spec(), "crash"), EXPORTER)
     off = {"monitoring": {"metricsDisabled": True}}
 
     assert service_change_lines(cluster_facts) == [
         f"create exporter on store-{name}: as spec.monitoring says" for name in "abc"
     ]
     assert service_change_lines(cluster_facts, **off) == []
-    served = room(running_service(facts.make_spec(), "exporter", keyring=True))
+    served = facts_with_services(running_service(facts.make_spec(), "exporter", keyring=True))
     assert service_change_lines(served) == []
     assert service_change_lines(served, **off)[0] == (
         "remove exporter on store-a: the manifest does not ask for it here"
@@ -249,7 +255,7 @@ def test_nodes_with_a_daemon_have_an_exporter_unless_metrics_are_off():
 
 
 def test_an_exporter_without_its_key_is_repaired():
-    cluster_facts = room(running_service(facts.make_spec(), "exporter"))
+    cluster_facts = facts_with_services(running_service(facts.make_spec(), "exporter"))
 
     assert (
         service_change_lines(cluster_facts)[0]
@@ -266,9 +272,9 @@ def test_settings_for_csi_drivers_exist_once_whatever_runs_on_the_node():
 
 def test_users_for_csi_drivers_are_created_unless_the_manifest_skips_them():
     skipping = {"csi": {"skipUserCreation": True}}
-    made = room(running_service(facts.make_spec(), "csi", keyring=True))
-    lost = room(running_service(facts.make_spec(), "csi"))
-    without = room(running_service(facts.make_spec(**skipping), "csi"))
+    made = facts_with_services(running_service(facts.make_spec(), "csi", keyring=True))
+    lost = facts_with_services(running_service(facts.make_spec(), "csi"))
+    without = facts_with_services(running_service(facts.make_spec(**skipping), "csi"))
 
     assert service_change_lines(made) == []
     assert (
@@ -289,13 +295,15 @@ MONITORING = {"monitoring": {"enabled": True}}
 
 def test_service_monitors_are_created_if_wanted_and_available():
     served = Service(name="monitors", installed=True, keyring=True)
-    assert service_change_lines(room(served)) == []
-    assert service_change_lines(room(served), **MONITORING)[0] == (
+    assert service_change_lines(facts_with_services(served)) == []
+    assert service_change_lines(facts_with_services(served), **MONITORING)[0] == (
         "create monitors on store-a: as spec.monitoring says"
     )
     off = {"monitoring": {"enabled": True, "metricsDisabled": True}}
-    assert service_change_lines(room(served), **off) == []
-    made = room(running_service(facts.make_spec(**MONITORING), "monitors", keyring=True))
+    assert service_change_lines(facts_with_services(served), **off) == []
+    made = facts_with_services(
+        running_service(facts.make_spec(**MONITORING), "monitors", keyring=True)
+    )
     assert service_change_lines(made, **MONITORING) == []
     assert service_change_lines(made)[0] == (
         "remove monitors on store-a: the manifest does not ask for it here"
@@ -303,7 +311,7 @@ def test_service_monitors_are_created_if_wanted_and_available():
 
 
 def test_missing_service_monitors_are_reported_once_and_nothing_fails():
-    cluster_facts = room(Service(name="monitors"))
+    cluster_facts = facts_with_services(Service(name="monitors"))
     assert service_change_lines(cluster_facts, **MONITORING) == []
     plan = plan_for(facts.make_spec(mgr={"count": 2}, **MONITORING), cluster_facts)
     assert plan.converged
@@ -315,14 +323,14 @@ def test_missing_service_monitors_are_reported_once_and_nothing_fails():
 
 def test_old_crash_reports_are_deleted_after_the_days_in_the_manifest():
     kept = {"crashCollector": {"daysToRetain": 30}}
-    bare = room(Service(name="pruner", installed=True, keyring=True))
+    bare = facts_with_services(Service(name="pruner", installed=True, keyring=True))
     assert service_change_lines(bare) == []
     assert "create pruner on store-a: as spec.crashCollector says" in service_change_lines(
         bare, **kept
     )
     off = {"crashCollector": {"daysToRetain": 30, "disable": True}}
     assert not any("pruner" in line for line in service_change_lines(bare, **off))
-    made = room(running_service(facts.make_spec(**kept), "pruner", keyring=True))
+    made = facts_with_services(running_service(facts.make_spec(**kept), "pruner", keyring=True))
     assert not any("pruner" in line for line in service_change_lines(made, **kept))
     assert (
         service_change_lines(made)[0]

@@ -28,7 +28,7 @@ __all__ = ["upgrade_facts"]
 NOTE, FLAG = {"upgrade/autoscaler": {}}, {"": ("noautoscale",)}
 
 
-def states(plan):
+def autoscaler_actions(plan):
     """Return what the plan's steps do with the autoscaler: "held" or "released"."""
     steps = (step for step in plan.steps if isinstance(step, ConfigStep))
     step_states = (settings.config_variables(step).get("config_autoscaler") for step in steps)
@@ -38,7 +38,7 @@ def states(plan):
 @pytest.mark.parametrize("intents", [{}, NOTE], ids=["at first", "after a killed run"])
 def test_the_hold_comes_before_the_first_mon(upgrade_facts, intents):
     plan = plan_upgrade(with_upgraded(upgrade_facts, intents=intents, osd_flags={}))
-    assert states(plan) == ["held"]
+    assert autoscaler_actions(plan) == ["held"]
     assert [f"{change.action} {change.subject}" for change in plan.first.changes] == [
         "set noautoscale"
     ]
@@ -48,13 +48,18 @@ def test_the_hold_comes_before_the_first_mon(upgrade_facts, intents):
 @pytest.mark.parametrize("intents", [{}, NOTE], ids=["an admin's", "ours"])
 def test_a_flag_that_is_set_stays_during_the_upgrade(upgrade_facts, intents):
     assert (
-        states(plan_upgrade(with_upgraded(upgrade_facts, "mon", intents=intents, osd_flags=FLAG)))
+        autoscaler_actions(
+            plan_upgrade(with_upgraded(upgrade_facts, "mon", intents=intents, osd_flags=FLAG))
+        )
         == []
     )
 
 
 def test_a_paused_upgrade_sets_nothing(upgrade_facts):
-    assert states(plan_upgrade(with_upgraded(upgrade_facts, osd_flags={}), pause="true")) == []
+    assert (
+        autoscaler_actions(plan_upgrade(with_upgraded(upgrade_facts, osd_flags={}), pause="true"))
+        == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -63,7 +68,7 @@ def test_a_paused_upgrade_sets_nothing(upgrade_facts):
 def test_mons_that_lack_the_flag_are_upgraded_first(upgrade_facts, mons, expected):
     versions = {**with_upgraded(upgrade_facts).cluster.versions, "mon": {f"ceph version {mons}": 3}}
     plan = plan_upgrade(with_upgraded(upgrade_facts, versions=versions, osd_flags={}))
-    assert (states(plan), upgraded_names(plan.changes)[0]) == (expected, "mon.a")
+    assert (autoscaler_actions(plan), upgraded_names(plan.changes)[0]) == (expected, "mon.a")
 
 
 @pytest.mark.parametrize(
@@ -78,7 +83,10 @@ def test_mons_that_lack_the_flag_are_upgraded_first(upgrade_facts, mons, expecte
 )
 def test_the_end_gives_back_only_what_was_borrowed(upgrade_facts, view, expected):
     """After the upgrade, the flag is cleared only if the orchestrator has set it."""
-    assert states(plan_upgrade(with_upgraded(upgrade_facts, *CORE_TYPES, **view))) == expected
+    assert (
+        autoscaler_actions(plan_upgrade(with_upgraded(upgrade_facts, *CORE_TYPES, **view)))
+        == expected
+    )
 
 
 def test_the_hold_stays_while_the_version_of_the_image_is_unknown():
@@ -86,7 +94,7 @@ def test_the_hold_stays_while_the_version_of_the_image_is_unknown():
         facts.healthy_cluster(), *CORE_TYPES, intents=NOTE, osd_flags=FLAG
     )
     hosts = (replace(host, pods=True, ceph_version="") for host in cluster_facts.hosts.values())
-    assert states(plan_upgrade(facts.with_changes(cluster_facts, *hosts))) == []
+    assert autoscaler_actions(plan_upgrade(facts.with_changes(cluster_facts, *hosts))) == []
 
 
 def test_status_shows_the_hold_and_a_release_waits_for_it(upgrade_facts):

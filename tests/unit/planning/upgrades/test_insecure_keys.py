@@ -16,7 +16,7 @@ ASKED = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGenerat
 COMMAND = "run `ceph mon set auth_service_cipher aes256k`"
 
 
-def steps(old_key, policy, generation):
+def advice_for_old_key(old_key, policy, generation):
     """Return the advice in the note, if only the user `old_key` has a key of the old type.
 
     `policy` is the manifest's `cephx.daemon`, and `generation` is that of the OSDs' keys.
@@ -35,7 +35,7 @@ def steps(old_key, policy, generation):
 
 
 def test_after_the_rotation_only_the_command_is_left_although_the_health_lags():
-    assert steps("client.app", ASKED, 2) == COMMAND
+    assert advice_for_old_key("client.app", ASKED, 2) == COMMAND
 
 
 @pytest.mark.parametrize(
@@ -48,6 +48,6 @@ def test_after_the_rotation_only_the_command_is_left_although_the_health_lags():
     ],
 )
 def test_an_old_key_gets_the_step_that_replaces_it(old_key, policy, generation, words):
-    first, last = steps(old_key, policy, generation).split("; then ")
+    first, last = advice_for_old_key(old_key, policy, generation).split("; then ")
     assert words in first
     assert last == COMMAND

@@ -12,7 +12,7 @@ from tests.fakes.plans import plan_for
 
 
 @pytest.fixture(params=["hosts", "pods"])
-def planned(request):
+def plan_between_versions(request):
     """Return a function that plans an upgrade from `old` to `new`, on hosts or in pods."""
 
     def plan(old, new, **fields):
@@ -38,7 +38,7 @@ def planned(request):
     return plan
 
 
-def advice(plan):
+def advice_text(plan):
     """Return the text of the notices `VersionNotAdvised`, or "" if there is none."""
     return "".join(note.message for note in plan.notices if note.code == "VersionNotAdvised")
 
@@ -53,30 +53,33 @@ def advice(plan):
         ("22.2.0", "22.2.1", "newer than 21 (umbrella)"),
     ],
 )
-def test_what_is_unwise_gets_a_note_and_goes_on(planned, old, new, words):
-    plan = planned(old, new)
-    assert words in advice(plan)
+def test_what_is_unwise_gets_a_note_and_goes_on(plan_between_versions, old, new, words):
+    plan = plan_between_versions(old, new)
+    assert words in advice_text(plan)
     assert not [reason for reason in plan.blocked if reason.code.startswith("Upgrade")]
 
 
-def test_leaving_a_bad_version_gets_no_note(planned):
-    assert advice(planned("18.2.6", "18.2.7")) == ""
+def test_leaving_a_bad_version_gets_no_note(plan_between_versions):
+    assert advice_text(plan_between_versions("18.2.6", "18.2.7")) == ""
 
 
 @pytest.mark.parametrize("new", ["22.2.0", "22.0.0"])
-def test_an_upgrade_beyond_the_newest_release_needs_words(planned, new):
+def test_an_upgrade_beyond_the_newest_release_needs_words(plan_between_versions, new):
     """Such an upgrade needs `allowUnsupported` in the manifest."""
-    refused, allowed = planned("20.2.4", new), planned("20.2.4", new, allowUnsupported=True)
+    refused, allowed = (
+        plan_between_versions("20.2.4", new),
+        plan_between_versions("20.2.4", new, allowUnsupported=True),
+    )
     assert refused.steps == ()
     assert "set spec.cephVersion.allowUnsupported" in refused.blocked[0].message
-    assert (allowed.upgrade.target, advice(allowed)) == (new, "")
+    assert (allowed.upgrade.target, advice_text(allowed)) == (new, "")
 
 
 @pytest.mark.parametrize("old", ["19.2.7", "20.2.5"])
-def test_ceph_21_needs_no_words(planned, old):
+def test_ceph_21_needs_no_words(plan_between_versions, old):
     """An upgrade to Ceph 21 does not need `allowUnsupported`."""
-    plan = planned(old, "21.2.0")
-    assert (plan.upgrade.target, advice(plan)) == ("21.2.0", "")
+    plan = plan_between_versions(old, "21.2.0")
+    assert (plan.upgrade.target, advice_text(plan)) == ("21.2.0", "")
     assert not [reason for reason in plan.blocked if reason.code.startswith("Upgrade")]
 
 

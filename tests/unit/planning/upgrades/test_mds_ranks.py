@@ -31,7 +31,7 @@ WARNING, MUTED = (
 )
 
 
-def sent(plan, present, role="filesystems", variable="filesystems_wanted"):
+def max_mds_commands(plan, present, role="filesystems", variable="filesystems_wanted"):
     """Return the value and the confirmation of each `fs set max_mds`.
 
     `present` is the filesystem's current `max_mds`.
@@ -44,7 +44,7 @@ def sent(plan, present, role="filesystems", variable="filesystems_wanted"):
     ]
 
 
-def edited(present, wanted, status, version="20.2.4"):
+def plan_active_count_change(present, wanted, status, version="20.2.4"):
     """Return the filesystem's plan after `activeCount` changed from `present` to `wanted`."""
     cluster_facts = files.facts_with_filesystem(
         *files.BOTH_MDS,
@@ -59,13 +59,13 @@ def edited(present, wanted, status, version="20.2.4"):
 
 
 def test_more_ranks_are_confirmed_with_a_note():
-    plan = edited(1, 2, WARNING)
-    assert sent(plan, 1) == [("2", True)]
+    plan = plan_active_count_change(1, 2, WARNING)
+    assert max_mds_commands(plan, 1) == [("2", True)]
     assert "MdsUnhealthy" in [note.code for note in plan.notices]
 
 
 def test_fewer_ranks_wait_and_no_mds_is_removed():
-    plan = edited(2, 1, WARNING)
+    plan = plan_active_count_change(2, 1, WARNING)
     assert (plan.changes, blocker_codes(plan)) == ((), ["MdsUnhealthy"])
     assert "2 to 1 active MDS while Ceph reports MDS_CLIENT_RECALL (why)" in plan.blocked[0].message
 
@@ -79,10 +79,10 @@ def test_fewer_ranks_wait_and_no_mds_is_removed():
     ],
 )
 def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
-    assert sent(edited(2, 1, status, version), 2) == [("1", True)]
+    assert max_mds_commands(plan_active_count_change(2, 1, status, version), 2) == [("1", True)]
 
 
-def upgrading(seen, ranks, status, **fields):
+def plan_mds_upgrade(seen, ranks, status, **fields):
     """Return the codes of the upgrade's obstacles, and the plan, when the MDS are next."""
     seen = with_upgraded(
         with_filesystem(seen, max_mds=ranks, ranks=ranks), *CORE_TYPES, status=status
@@ -92,12 +92,12 @@ def upgrading(seen, ranks, status, **fields):
 
 
 def test_an_upgrade_waits_before_it_reduces_the_ranks(upgrade_facts):
-    obstacles, plan = upgrading(upgrade_facts, 2, WARNING)
+    obstacles, plan = plan_mds_upgrade(upgrade_facts, 2, WARNING)
     assert (obstacles, plan.changes) == (["MdsUnhealthy"], ())
 
 
 def test_an_upgrade_with_one_rank_goes_on(upgrade_facts):
-    assert upgraded_names(upgrading(upgrade_facts, 1, WARNING)[1].changes)
+    assert upgraded_names(plan_mds_upgrade(upgrade_facts, 1, WARNING)[1].changes)
 
 
 @pytest.mark.parametrize(
@@ -109,5 +109,5 @@ def test_an_upgrade_with_one_rank_goes_on(upgrade_facts):
     ],
 )
 def test_an_upgrade_confirms_what_the_user_has_accepted(upgrade_facts, status, fields):
-    obstacles, plan = upgrading(upgrade_facts, 2, status, **fields)
-    assert (obstacles, sent(plan.first, 2, "mds", "mds_alone")) == ([], [("1", True)])
+    obstacles, plan = plan_mds_upgrade(upgrade_facts, 2, status, **fields)
+    assert (obstacles, max_mds_commands(plan.first, 2, "mds", "mds_alone")) == ([], [("1", True)])

@@ -37,7 +37,7 @@ def site(upgrade_facts):
     return facts.with_changes(upgrade_facts, replace(host, daemons=(*host.daemons, gateway)))
 
 
-def stored(values):
+def stored_option(values):
     """Return `OPTION` as the mons store it, from a map of config sections to values."""
     return tuple(Setting(section=who, name=OPTION, value=value) for who, value in values.items())
 
@@ -60,7 +60,7 @@ def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_mani
     spec = ObjectStoreSpec.model_validate_json(json.dumps(fields))
     store = Child(key=ObjectKey("CephObjectStore", "rook-ceph", "s"), spec=spec)
     cluster_facts = with_upgraded(
-        site, *CORE_TYPES, gateways_with_peers=peers, config=stored(in_mons)
+        site, *CORE_TYPES, gateways_with_peers=peers, config=stored_option(in_mons)
     )
 
     marked = upgrading.mark_daemons(
@@ -81,13 +81,17 @@ def test_the_option_is_announced_before_and_recalled_afterwards(site):
     assert upgraded_names(first.changes)
     assert f"ceph config set client.rgw {OPTION} true" in note(first)
     assert "remove it" in note(
-        plan_upgrade(with_upgraded(site, *CORE_TYPES, "rgw", config=stored({"client": "true"})))
+        plan_upgrade(
+            with_upgraded(site, *CORE_TYPES, "rgw", config=stored_option({"client": "true"}))
+        )
     )
     assert note(plan_upgrade(with_upgraded(site, *CORE_TYPES, "rgw"))) == ""
 
 
 def test_the_option_stays_with_a_version_that_rejects_its_own_requests(site):
-    cluster_facts = with_upgraded(site, *CORE_TYPES, "rgw", config=stored({"client": "true"}))
+    cluster_facts = with_upgraded(
+        site, *CORE_TYPES, "rgw", config=stored_option({"client": "true"})
+    )
     cluster = replace(cluster_facts.cluster, versions={"rgw": {"ceph version 19.2.6": 1}})
     (note,) = multisite.notices(replace(cluster_facts, cluster=cluster))
     assert "upgraded to 19.2.7 or later, because 19.2.6 can reject" in note.message

@@ -10,7 +10,7 @@ from orchestrator.planning.upgrades import passing_causes
 from tests.fakes import gate_cases as cases
 
 
-def evicted(name):
+def eviction_edits(name):
     """Return the edits that cordon the node store-b and take away the pod of this daemon."""
     return [
         cases.run_as_pods,
@@ -29,10 +29,10 @@ def mds_in(state):
 @pytest.mark.parametrize(
     ("check", "edits", "cause"),
     [
-        ("MON_DOWN (1/3 mons down)", evicted("mon.b"), "store-b is drained"),
+        ("MON_DOWN (1/3 mons down)", eviction_edits("mon.b"), "store-b is drained"),
         ("MON_DOWN", [cases.start_maintenance("c")], "store-c is in maintenance"),
-        ("MON_DOWN", evicted("osd.1"), ""),
-        ("PG_AVAILABILITY", evicted("osd.1"), "store-b is drained"),
+        ("MON_DOWN", eviction_edits("osd.1"), ""),
+        ("PG_AVAILABILITY", eviction_edits("osd.1"), "store-b is drained"),
         (
             "PG_AVAILABILITY",
             [cases.set_pg_states("remapped+peering")],
@@ -41,7 +41,7 @@ def mds_in(state):
         ("PG_AVAILABILITY", [cases.set_pg_states("incomplete")], ""),
         ("FS_DEGRADED", mds_in("up:reconnect"), "mds.files-a takes over (up:reconnect)"),
         ("FS_DEGRADED", mds_in("up:standby-replay"), ""),
-        ("OSD_FULL", evicted("osd.1"), ""),
+        ("OSD_FULL", eviction_edits("osd.1"), ""),
     ],
 )
 def test_a_check_has_only_a_cause_that_explains_it(check, edits, cause):

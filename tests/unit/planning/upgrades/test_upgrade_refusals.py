@@ -11,7 +11,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 
-def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
+def facts_with_versions(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
     """Return facts in which daemons run these versions, and the image has the version `image`."""
     daemon_counts = {f"ceph version {version} (0123) tentacle (stable)": 3 for version in versions}
     cluster_facts = facts.with_changes(
@@ -24,7 +24,7 @@ def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
     return facts.with_changes(cluster_facts, *hosts)
 
 
-def codes(found, **spec):
+def refusal_codes(found, **spec):
     """Return the codes of the reasons why the image's version is refused."""
     return [
         reason.code for reason in version_checks.blocking_reasons(facts.make_spec(**spec), found)
@@ -41,7 +41,7 @@ def codes(found, **spec):
     ],
 )
 def test_a_cluster_in_error_is_not_upgraded(health, expected):
-    assert codes(running("19.2.3", health=health)) == expected
+    assert refusal_codes(facts_with_versions("19.2.3", health=health)) == expected
 
 
 @pytest.mark.parametrize(
@@ -55,7 +55,7 @@ def test_a_cluster_in_error_is_not_upgraded(health, expected):
 def test_another_build_of_the_release_is_an_upgrade_too(hosts, before, expected):
     """The mons on `hosts` still have the image and pull policy in `before`."""
     cluster_facts, settings = (
-        running("20.2.4", health="HEALTH_ERR"),
+        facts_with_versions("20.2.4", health="HEALTH_ERR"),
         {"image": ["ceph:v20.2.4-2", None]},
     )
     for host in hosts:
@@ -65,11 +65,14 @@ def test_another_build_of_the_release_is_an_upgrade_too(hosts, before, expected)
             DaemonType.MON,
             pod_settings=(settings, {"image": before}),
         )
-    assert codes(cluster_facts) == expected
+    assert refusal_codes(cluster_facts) == expected
 
 
 def test_the_manifest_may_skip_the_checks():
-    assert codes(running("19.2.3", health="HEALTH_ERR"), skipUpgradeChecks=True) == []
+    assert (
+        refusal_codes(facts_with_versions("19.2.3", health="HEALTH_ERR"), skipUpgradeChecks=True)
+        == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -81,38 +84,38 @@ def test_the_manifest_may_skip_the_checks():
     ],
 )
 def test_an_upgrade_is_refused_if_some_daemons_would_keep_the_old_release(image, spec, expected):
-    cluster_facts = running("19.2.3", image=image)
+    cluster_facts = facts_with_versions("19.2.3", image=image)
     one_old_daemon = {"ceph version 19.2.3 (0123) squid (stable)": 1}
     versions = {**cluster_facts.cluster.versions, "rbd-mirror": one_old_daemon, "tcmu-runner": {}}
     cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
     )
-    assert codes(cluster_facts, **spec) == expected
+    assert refusal_codes(cluster_facts, **spec) == expected
 
 
 def test_an_upgrade_that_has_begun_continues():
-    assert codes(running("19.2.3", "20.2.4", health="HEALTH_ERR")) == []
+    assert refusal_codes(facts_with_versions("19.2.3", "20.2.4", health="HEALTH_ERR")) == []
 
 
 @pytest.mark.parametrize(
     "found",
     [
-        running("20.2.4", health="HEALTH_ERR"),
-        running("19.2.3", health="HEALTH_ERR", pods=False),
-        running("19.2.3", health="HEALTH_ERR", image=""),
-        running(health="HEALTH_ERR"),
-        facts.with_changes(running("19.2.3"), cluster=None),
+        facts_with_versions("20.2.4", health="HEALTH_ERR"),
+        facts_with_versions("19.2.3", health="HEALTH_ERR", pods=False),
+        facts_with_versions("19.2.3", health="HEALTH_ERR", image=""),
+        facts_with_versions(health="HEALTH_ERR"),
+        facts.with_changes(facts_with_versions("19.2.3"), cluster=None),
     ],
 )
 def test_the_same_release_or_an_unknown_one_is_not_refused(found):
-    assert codes(found) == []
+    assert refusal_codes(found) == []
 
 
 @pytest.mark.parametrize("skip", [True, False])
 def test_a_downgrade_is_always_refused(skip):
-    cluster_facts = running("20.2.4", "19.2.3", image="19.2.3")
-    assert codes(cluster_facts, skipUpgradeChecks=skip) == ["DowngradeRefused"]
-    assert codes(running("20.2.4", image="20.2.1")) == []
+    cluster_facts = facts_with_versions("20.2.4", "19.2.3", image="19.2.3")
+    assert refusal_codes(cluster_facts, skipUpgradeChecks=skip) == ["DowngradeRefused"]
+    assert refusal_codes(facts_with_versions("20.2.4", image="20.2.1")) == []
 
 
 @pytest.mark.parametrize(
@@ -126,7 +129,7 @@ def test_a_downgrade_is_always_refused(skip):
     ],
 )
 def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, words):
-    cluster_facts = running(*versions)
+    cluster_facts = facts_with_versions(*versions)
     cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, required_osd_release=required)
     )
@@ -137,23 +140,23 @@ def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, wo
 
 
 def test_a_gateway_that_is_ahead_does_not_allow_a_jump():
-    cluster_facts = running("16.2.15", "20.2.4")
+    cluster_facts = facts_with_versions("16.2.15", "20.2.4")
     versions = {**cluster_facts.cluster.versions, "mon": {"ceph version 16.2.15": 3}}
     cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, versions=versions)
     )
-    assert codes(cluster_facts) == ["UpgradeTooFar"]
+    assert refusal_codes(cluster_facts) == ["UpgradeTooFar"]
 
 
 def test_a_jump_is_refused_without_a_quorum_too():
     cluster_facts = facts.with_daemon_fields(
-        running(), "store-a", facts.DaemonType.MON, version="16.2.15"
+        facts_with_versions(), "store-a", facts.DaemonType.MON, version="16.2.15"
     )
-    assert codes(facts.with_changes(cluster_facts, cluster=None)) == ["UpgradeTooFar"]
+    assert refusal_codes(facts.with_changes(cluster_facts, cluster=None)) == ["UpgradeTooFar"]
 
 
 def test_a_refused_upgrade_changes_nothing():
-    plan = plan_for(facts.make_spec(), running("19.2.3", health="HEALTH_ERR"))
+    plan = plan_for(facts.make_spec(), facts_with_versions("19.2.3", health="HEALTH_ERR"))
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeRefused", True)
@@ -162,7 +165,9 @@ def test_a_refused_upgrade_changes_nothing():
 
 
 def test_a_deletion_is_not_refused_as_an_upgrade():
-    plan = plan_for(facts.make_spec(), running("19.2.3", health="HEALTH_ERR"), deleting=True)
+    plan = plan_for(
+        facts.make_spec(), facts_with_versions("19.2.3", health="HEALTH_ERR"), deleting=True
+    )
 
     assert "UpgradeRefused" not in [reason.code for reason in plan.blocked]
 
@@ -172,7 +177,7 @@ def test_a_deletion_is_not_refused_as_an_upgrade():
     [("20.2.4", "20.2.4", False), ("20.2.4", "19.2.3", True), ("", "19.2.3", False)],
 )
 def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds, expected):
-    cluster_facts = running("20.2.4", image=image)
+    cluster_facts = facts_with_versions("20.2.4", image=image)
     versions = {
         "mon": {"ceph version 20.2.4 (0123) tentacle (stable)": 3},
         "osd": {f"ceph version {osds} (0123) (stable)": 1},
@@ -185,7 +190,7 @@ def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds
 
 
 def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
-    cluster_facts = running("19.2.3", image="20.2.4", pods=False)
+    cluster_facts = facts_with_versions("19.2.3", image="20.2.4", pods=False)
     spec = {"cephVersion": {"image": "ceph:v20.2.4"}}
     managed = (
         replace(node, package_policy=Policy.MANAGED) for node in cluster_facts.hosts.values()
@@ -199,8 +204,8 @@ def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
     host = next(iter(cluster_facts.hosts.values()))
     ours = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
     host = replace(host, daemons=(*host.daemons, ours))
-    assert codes(facts.with_changes(cluster_facts, host, cluster=cluster), **spec) == []
+    assert refusal_codes(facts.with_changes(cluster_facts, host, cluster=cluster), **spec) == []
 
     two = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one_old_daemon, 2)}
     beside_another = facts.with_changes(cluster_facts, host, cluster=replace(cluster, versions=two))
-    assert codes(beside_another, **spec) == ["UpgradeRefused"]
+    assert refusal_codes(beside_another, **spec) == ["UpgradeRefused"]

@@ -11,7 +11,7 @@ from orchestrator.planning.users import caps
 from tests.fakes import facts
 
 
-def drifted(*found):
+def facts_with_users(*found):
     """Return a healthy cluster with these Ceph users, given as pairs of name and caps."""
     auth = tuple(AuthEntity(entity=entity, caps=user_caps) for entity, user_caps in found)
     return facts.with_changes(facts.healthy_cluster(), cluster=facts.ceph_state(auth=auth))
@@ -21,7 +21,7 @@ OSD = {"mon": "allow profile osd", "osd": "allow *"}
 
 
 def test_a_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
-    (step,) = config.steps(facts.planner_context(drifted(("osd.1", OSD))))
+    (step,) = config.steps(facts.planner_context(facts_with_users(("osd.1", OSD))))
 
     (user,) = step.users
     assert user.entity == "osd.1"
@@ -39,13 +39,13 @@ def test_a_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
 def test_all_our_users_and_daemons_are_checked(entity):
     kind = entity if entity == caps.ADMIN else entity.split(".")[0]
 
-    assert list(caps.plan_repairs(drifted((entity, {"mon": "allow r"}))))
-    assert not list(caps.plan_repairs(drifted((entity, caps.CAPS[kind]))))
+    assert list(caps.plan_repairs(facts_with_users((entity, {"mon": "allow r"}))))
+    assert not list(caps.plan_repairs(facts_with_users((entity, caps.CAPS[kind]))))
 
 
 def test_a_surplus_cap_is_removed():
     ((change, user),) = caps.plan_repairs(
-        drifted(("mgr.a", {**caps.CAPS["mgr"], "mgr": "allow *"}))
+        facts_with_users(("mgr.a", {**caps.CAPS["mgr"], "mgr": "allow *"}))
     )
 
     assert "mgr" not in user.caps
@@ -54,7 +54,7 @@ def test_a_surplus_cap_is_removed():
 
 @pytest.mark.parametrize("entity", ["client.rbd", "mgr.z", "osd.77", "mds.a", "client.crash"])
 def test_users_of_others_are_left_alone(entity):
-    assert not list(caps.plan_repairs(drifted((entity, {"mon": "allow r"}))))
+    assert not list(caps.plan_repairs(facts_with_users((entity, {"mon": "allow r"}))))
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_the_user_of_a_service_is_ours_if_a_host_runs_the_service(service, entit
 def test_cephs_two_ways_to_write_a_profile_are_equal():
     own = {"mds": "allow *", "mon": "profile mgr", "osd": "allow *"}
 
-    assert not list(caps.plan_repairs(drifted(("mgr.a", own))))
+    assert not list(caps.plan_repairs(facts_with_users(("mgr.a", own))))
 
 
 @pytest.mark.parametrize(
@@ -102,7 +102,7 @@ def test_cephs_two_ways_to_write_a_profile_are_equal():
 def test_caps_that_somebody_gave_the_crash_collector_stay_or_the_first_plan_names_them(
     found, count
 ):
-    steps = list(config.steps(facts.planner_context(drifted(("client.crash", found)))))
+    steps = list(config.steps(facts.planner_context(facts_with_users(("client.crash", found)))))
 
     assert [change.subject for step in steps for change in step.changes] == [
         "user client.crash"

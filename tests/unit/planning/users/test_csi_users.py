@@ -22,7 +22,7 @@ NEWEST = ("aes256k",)
 BOTH = ("aes", "aes256k")
 
 
-def users(key_type, generation=""):
+def csi_user_entities(key_type, generation=""):
     """Return the CSI users with keys of this type. `generation` is the suffix of their names."""
     return tuple(
         AuthEntity(entity=f"{entity}{generation}", caps=caps.CAPS[entity], key_type=key_type)
@@ -30,7 +30,7 @@ def users(key_type, generation=""):
     )
 
 
-def seen(auth=(), ciphers=NEWEST, **view):
+def facts_with_csi_users(auth=(), ciphers=NEWEST, **view):
     """Return the facts of a cluster in Kubernetes that already has the CSI users."""
     record = host_services.service_from_spec(facts.make_spec(), "csi", present=True).record
     kept = Service(
@@ -46,7 +46,7 @@ def seen(auth=(), ciphers=NEWEST, **view):
     return facts.with_changes(cluster_facts, *hosts, cluster=ceph)
 
 
-def work(found, **spec):
+def service_changes(found, **spec):
     """Return the reason and the service's settings for each planned change of a service."""
     steps = steps_of_planner(host_services.propose, facts.planner_context(found, **spec))
     return [(change.reason, service.settings) for step in steps for change, service in _each(step)]
@@ -59,7 +59,9 @@ def _each(step):
 
 
 def test_another_type_of_keys_is_only_used_for_new_users():
-    ((reason, settings),) = work(seen(users("aes256k")), **ASKED)
+    ((reason, settings),) = service_changes(
+        facts_with_csi_users(csi_user_entities("aes256k")), **ASKED
+    )
 
     assert reason == (
         "spec.security.cephx.csi.keyType is aes, and client.csi-rbd-provisioner and 3 more have "
@@ -77,15 +79,19 @@ def test_another_type_of_keys_is_only_used_for_new_users():
 @pytest.mark.parametrize(
     ("auth", "ciphers", "spec"),
     [
-        ((*users("aes256k"), *users("aes", ".1")), BOTH, ASKED),
-        (users("aes256k"), NEWEST, {}),  # a manifest that says nothing changes no key
-        (users("aes"), (), ASKED),  # an older Ceph
-        (users("aes256k"), NEWEST, {**ASKED, "csi": {"skipUserCreation": False}, "security": {}}),
+        ((*csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")), BOTH, ASKED),
+        (csi_user_entities("aes256k"), NEWEST, {}),  # a manifest that says nothing changes no key
+        (csi_user_entities("aes"), (), ASKED),  # an older Ceph
+        (
+            csi_user_entities("aes256k"),
+            NEWEST,
+            {**ASKED, "csi": {"skipUserCreation": False}, "security": {}},
+        ),
     ],
     ids=["renewed", "unsaid", "older", "none"],
 )
 def test_keys_of_the_right_type_need_nothing(auth, ciphers, spec):
-    assert work(seen(auth, ciphers), **spec) == []
+    assert service_changes(facts_with_csi_users(auth, ciphers), **spec) == []
 
 
 @pytest.mark.parametrize(
@@ -104,23 +110,31 @@ def test_new_keys_work_with_any_kernel_unless_the_manifest_says_otherwise(cephx,
 def test_mons_accept_a_type_from_the_first_key_that_needs_it():
     spec = facts.make_spec()
     assert csi_users.settings(spec, None)["ciphers"] == ["aes", "aes256k"]
-    assert csi_users.settings(spec, seen().cluster)["ciphers"] == ["aes", "aes256k"]
-    assert csi_users.settings(spec, seen(users("aes256k")).cluster)["ciphers"] == []
+    assert csi_users.settings(spec, facts_with_csi_users().cluster)["ciphers"] == ["aes", "aes256k"]
+    assert (
+        csi_users.settings(spec, facts_with_csi_users(csi_user_entities("aes256k")).cluster)[
+            "ciphers"
+        ]
+        == []
+    )
 
 
 def test_a_listed_type_that_the_mons_refuse_is_accepted_from_then_on():
     listed = {"security": {"cephx": {"allowedCiphers": ["aes", "aes256k"]}}}
-    ((reason, settings),) = work(seen(users("aes256k")), **listed)
+    ((reason, settings),) = service_changes(
+        facts_with_csi_users(csi_user_entities("aes256k")), **listed
+    )
     assert reason == ("spec.security.cephx.allowedCiphers has aes, and the mons refuse such keys")
     assert settings["ciphers"] == ["aes", "aes256k"]
 
 
 def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
     listed = {"security": {"cephx": {"allowedCiphers": ["aes256k"]}}}
-    cluster_facts = seen(
-        (*users("aes256k"), AuthEntity(entity="client.x", caps={}, key_type="aes")), BOTH
+    cluster_facts = facts_with_csi_users(
+        (*csi_user_entities("aes256k"), AuthEntity(entity="client.x", caps={}, key_type="aes")),
+        BOTH,
     )
-    assert work(cluster_facts, **listed) == []
+    assert service_changes(cluster_facts, **listed) == []
     (notice,) = csi_users.notices(facts.make_spec(**listed), cluster_facts)
     assert notice.code == "CipherStillAccepted"
     assert notice.message == (
@@ -140,12 +154,18 @@ OURS = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
 @pytest.mark.parametrize(
     ("found", "spec", "expected"),
     [
-        (seen(users("aes256k")), ASKED, csi_users.WARNINGS),
-        (seen((*users("aes256k"), *users("aes", ".1")), BOTH, **OURS), ASKED, csi_users.WARNINGS),
-        (seen(users("aes", ".1"), BOTH), ASKED, ()),  # as Rook left it
-        (seen(users("aes256k")), {}, ()),
+        (facts_with_csi_users(csi_user_entities("aes256k")), ASKED, csi_users.WARNINGS),
+        (
+            facts_with_csi_users(
+                (*csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")), BOTH, **OURS
+            ),
+            ASKED,
+            csi_users.WARNINGS,
+        ),
+        (facts_with_csi_users(csi_user_entities("aes", ".1"), BOTH), ASKED, ()),  # as Rook left it
+        (facts_with_csi_users(csi_user_entities("aes256k")), {}, ()),
         (facts.healthy_cluster(), ASKED, ()),  # hosts have no drivers
-        (replace(seen(), cluster=None), {}, csi_users.WARNINGS),
+        (replace(facts_with_csi_users(), cluster=None), {}, csi_users.WARNINGS),
     ],
     ids=["beginning", "since", "rooks", "unsaid", "hosts", "new"],
 )
@@ -156,7 +176,9 @@ def test_warnings_about_keys_that_the_manifest_needs_are_muted(found, spec, expe
 def test_the_manifest_may_unmute_them():
     shown = {"AUTH_INSECURE_KEYS_ALLOWED": {"policy": "unmute"}}
     spec = {**ASKED, "healthCheck": {"muteHealthWarning": shown}}
-    (step,) = config.steps(facts.planner_context(seen(users("aes256k")), **spec))
+    (step,) = config.steps(
+        facts.planner_context(facts_with_csi_users(csi_user_entities("aes256k")), **spec)
+    )
     assert step.mutes == ("AUTH_INSECURE_CLIENT_KEY_TYPE", "AUTH_INSECURE_KEYS_CREATABLE")
     assert step.changes[0].reason == (
         "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
@@ -164,8 +186,8 @@ def test_the_manifest_may_unmute_them():
 
 
 def test_caps_of_the_newest_generation_are_kept():
-    (old, *_), (new, *rest) = users("aes256k"), users("aes", ".1")
-    cluster_facts = seen(
+    (old, *_), (new, *rest) = csi_user_entities("aes256k"), csi_user_entities("aes", ".1")
+    cluster_facts = facts_with_csi_users(
         (replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH
     )
     ((_, user),) = caps.plan_repairs(cluster_facts)
@@ -173,11 +195,13 @@ def test_caps_of_the_newest_generation_are_kept():
 
 
 def test_a_converged_cluster_has_an_empty_plan():
-    cluster_facts = seen((*MGR_USERS, *users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
+    cluster_facts = facts_with_csi_users(
+        (*MGR_USERS, *csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")), BOTH, **OURS
+    )
     assert plan_for(facts.make_spec(mgr={"count": 2}, **ASKED), cluster_facts).steps == ()
 
 
-def rotated(generation, **more):
+def rotation_spec(generation, **more):
     """Return spec fields that ask for this generation of CSI keys."""
     policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation, **more}
     return {"security": {"cephx": {"csi": policy}}}
@@ -194,9 +218,11 @@ def rotated(generation, **more):
     ],
 )
 def test_a_rotation_makes_new_users_and_removes_old_ones_only_if_asked(limit, suffixes):
-    cluster_facts = seen((*users("aes"), *users("aes", ".2")), BOTH)
+    cluster_facts = facts_with_csi_users(
+        (*csi_user_entities("aes"), *csi_user_entities("aes", ".2")), BOTH
+    )
 
-    ((reason, settings),) = work(cluster_facts, **rotated(10, **limit))
+    ((reason, settings),) = service_changes(cluster_facts, **rotation_spec(10, **limit))
 
     assert reason.startswith("the drivers get users of generation 10")
     assert settings["generation"] == 10
@@ -205,7 +231,10 @@ def test_a_rotation_makes_new_users_and_removes_old_ones_only_if_asked(limit, su
 
 
 def test_a_rotation_that_was_cut_off_before_the_secrets_goes_on_and_spares_the_newest_users():
-    ((_, settings),) = work(seen(users("aes", ".3"), BOTH), **rotated(2, keepPriorKeyCountMax=0))
+    ((_, settings),) = service_changes(
+        facts_with_csi_users(csi_user_entities("aes", ".3"), BOTH),
+        **rotation_spec(2, keepPriorKeyCountMax=0),
+    )
 
     assert "retired" not in settings
 
@@ -215,11 +244,15 @@ def test_a_rotation_that_was_cut_off_before_the_secrets_goes_on_and_spares_the_n
     [("aes256k", "and client.csi-rbd-node have keys"), ("none", "has a key")],
 )
 def test_only_users_with_the_named_key_type_are_listed(second_type, text):
-    auth = (users("aes256k")[0], users(second_type)[1], *users("aes")[2:])
-    ((reason, _),) = work(seen(auth), **ASKED)
+    auth = (
+        csi_user_entities("aes256k")[0],
+        csi_user_entities(second_type)[1],
+        *csi_user_entities("aes")[2:],
+    )
+    ((reason, _),) = service_changes(facts_with_csi_users(auth), **ASKED)
     assert f"client.csi-rbd-provisioner {text} of the type aes256k" in reason
 
 
 def test_a_removed_user_comes_back():
-    ((reason, _),) = work(seen(users("aes256k")[1:]))
+    ((reason, _),) = service_changes(facts_with_csi_users(csi_user_entities("aes256k")[1:]))
     assert reason == "Ceph no longer has its user client.csi-rbd-provisioner, so it gets a new key"

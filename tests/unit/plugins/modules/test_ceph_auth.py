@@ -25,7 +25,7 @@ KEY = "AQAAexamplekeyosd3AAAAAAAAAAAAAAAAAAAA=="
 WANTED = {"mon": "allow profile osd", "mgr": "allow profile osd", "osd": "allow *"}
 
 
-def known(users: dict[str, dict[str, str]]) -> Callable[..., Any]:
+def fake_auth_get(users: dict[str, dict[str, str]]) -> Callable[..., Any]:
     """Return a fake `auth get` for these users, which are given as caps by name."""
 
     def get(entity: str) -> Any:
@@ -37,7 +37,9 @@ def known(users: dict[str, dict[str, str]]) -> Callable[..., Any]:
 
 
 def test_changed_caps_are_corrected_and_the_key_stays(run_module, ceph) -> None:
-    ceph.answers["auth get"] = known({"osd.3": {"mon": "allow profile osd", "osd": "allow *"}})
+    ceph.answers["auth get"] = fake_auth_get(
+        {"osd.3": {"mon": "allow profile osd", "osd": "allow *"}}
+    )
     result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["changed"]
     assert result["keys"] == {"osd.3": KEY}
@@ -46,7 +48,7 @@ def test_changed_caps_are_corrected_and_the_key_stays(run_module, ceph) -> None:
 
 
 def test_the_order_of_caps_does_not_count(run_module, ceph) -> None:
-    ceph.answers["auth get"] = known({"osd.3": dict(reversed(WANTED.items()))})
+    ceph.answers["auth get"] = fake_auth_get({"osd.3": dict(reversed(WANTED.items()))})
     result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert not result["changed"]
     assert ceph.changes() == []
@@ -54,7 +56,7 @@ def test_the_order_of_caps_does_not_count(run_module, ceph) -> None:
 
 def test_a_missing_user_is_created(run_module, ceph) -> None:
     users: dict[str, dict[str, str]] = {}
-    ceph.answers["auth get"] = known(users)
+    ceph.answers["auth get"] = fake_auth_get(users)
     ceph.answers["auth get-or-create"] = lambda entity, caps: users.update(
         {entity: dict(zip(caps[::2], caps[1::2], strict=True))}
     )
@@ -69,7 +71,7 @@ def test_a_missing_user_is_created(run_module, ceph) -> None:
 
 
 def test_only_an_existing_user_is_removed(run_module, ceph) -> None:
-    ceph.answers["auth get"] = known({"client.x": {}})
+    ceph.answers["auth get"] = fake_auth_get({"client.x": {}})
     users = [{"entity": name, "state": "absent"} for name in ("client.x", "client.y")]
     assert run_module(ceph_auth, users=users)["changed"]
     assert ceph.changes() == [("auth del", {"entity": "client.x"})]
@@ -112,7 +114,7 @@ def test_a_user_that_existed_before_gets_its_caps_back(run_module, ceph) -> None
 
 
 def test_keep_caps_keeps_the_present_caps(run_module, ceph) -> None:
-    ceph.answers["auth get"] = known({"client.crash": {"mon": "allow r"}})
+    ceph.answers["auth get"] = fake_auth_get({"client.crash": {"mon": "allow r"}})
     result = run_module(
         ceph_auth, users=[{"entity": "client.crash", "caps": WANTED, "keep_caps": True}]
     )
@@ -120,7 +122,7 @@ def test_keep_caps_keeps_the_present_caps(run_module, ceph) -> None:
 
 
 def test_a_failure_names_the_user_and_ends_the_work(run_module, ceph) -> None:
-    ceph.answers["auth get"] = known({"osd.3": {}})
+    ceph.answers["auth get"] = fake_auth_get({"osd.3": {}})
     ceph.answers["auth caps"] = CephError(errno.EINVAL, "bad cap")
     result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["failed"]
@@ -135,7 +137,7 @@ class ClusterWithRecord:
         self.users: dict[str, dict[str, str]] = {"client.old": {"mon": "allow r"}}
         self.note: Any = None
         ceph.answers |= {
-            "auth get": known(self.users),
+            "auth get": fake_auth_get(self.users),
             "auth get-or-create": self.change,
             "auth caps": self.change,
             "auth del": lambda entity: self.users.pop(entity) and None,
@@ -168,7 +170,7 @@ def test_a_refused_user_is_named_and_the_others_are_made_and_noted(run_module, c
 
 
 def test_check_mode_changes_nothing_and_the_diff_has_no_key(run_module, ceph) -> None:
-    ceph.answers["auth get"] = known({"osd.3": {}})
+    ceph.answers["auth get"] = fake_auth_get({"osd.3": {}})
     result = run_module(ceph_auth, check=True, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["changed"]
     assert ceph.changes() == []
@@ -181,16 +183,16 @@ def test_check_mode_without_a_cluster(run_module, ceph, monkeypatch: pytest.Monk
     assert (result["changed"], result["fsid"], ceph.sent) == (True, "", [])
 
 
-def typed(number: int) -> str:
+def key_of_type(number: int) -> str:
     """Return a cephx key whose header has this key type: 1 is aes, 2 is aes256k."""
     return base64.b64encode(bytes([number, 0]) + bytes(26)).decode()
 
 
-AES, AES256K = typed(1), typed(2)
+AES, AES256K = key_of_type(1), key_of_type(2)
 
 
 @pytest.fixture
-def held(ceph) -> dict[str, str]:
+def keys_by_user(ceph) -> dict[str, str]:
     """Simulate the users of a Ceph 20.2.4 cluster, and return their keys by user name.
 
     A new cluster accepts only one key type.
@@ -211,11 +213,11 @@ def held(ceph) -> dict[str, str]:
     ceph.answers["auth ls"] = lambda: {
         "auth_dump": [{"entity": name, "key": key} for name, key in users.items() if name != "mon."]
     }
-    ceph.answers["quorum_status"] = accepting("aes256k")
+    ceph.answers["quorum_status"] = quorum_status_accepting("aes256k")
     return users
 
 
-def accepting(*names: str) -> dict[str, Any]:
+def quorum_status_accepting(*names: str) -> dict[str, Any]:
     """Return a `quorum_status` that allows these key types. Without any, it is an older Ceph's."""
     cipher = {"name": "aes256k", "value": 2}
     listed = [{"name": name} for name in names]
@@ -226,24 +228,26 @@ def accepting(*names: str) -> dict[str, Any]:
 CSI = {"entity": "client.csi-rbd-node", "caps": {"mon": "allow r"}, "generations": True}
 
 
-def writes(ceph) -> list[tuple[str, dict[str, Any]]]:
+def write_commands(ceph) -> list[tuple[str, dict[str, Any]]]:
     """Return the commands that changed something."""
     return [command for command in ceph.changes() if command[0] not in ("auth ls", "quorum_status")]
 
 
-def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run_module, ceph, held) -> None:
+def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run_module, ceph, keys_by_user) -> None:
     user = {**CSI, "key_type": "aes"}
     result = run_module(ceph_auth, users=[user], ciphers=["aes", "aes256k"])
 
     assert result["keys"] == {"client.csi-rbd-node": AES}
     made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"], "key_type": "aes"}
-    assert writes(ceph) == [
+    assert write_commands(ceph) == [
         ("mon set", {"name": "auth_allowed_ciphers", "value": "aes,aes256k"}),
         ("auth get-or-create", made),
     ]
 
 
-def test_a_key_is_requested_again_if_the_mon_is_not_ready(run_module, ceph, held, monkeypatch):
+def test_a_key_is_requested_again_if_the_mon_is_not_ready(
+    run_module, ceph, keys_by_user, monkeypatch
+):
     monkeypatch.setattr(cephx_keys, "_PAUSE", 0.0)
     text = 'creating key with insecure key type ("aes") not allowed'
     make = ceph.answers["auth get-or-create"]
@@ -283,34 +287,36 @@ def test_a_rotation_waits_too_until_the_mon_takes_the_type(monkeypatch):
     ids=["next", "by-number", "as-it-is", "rooks", "another-user"],
 )
 def test_a_key_of_another_type_belongs_to_a_new_user(
-    run_module, held, there, renewed, name
+    run_module, keys_by_user, there, renewed, name
 ) -> None:
-    held |= there
+    keys_by_user |= there
     user = {**CSI, "key_type": "aes", "renewed": renewed}
 
     (entity,) = run_module(ceph_auth, users=[user], ciphers=["aes", "aes256k"])["keys"]
 
     assert entity.endswith(name)
-    assert there.items() <= held.items()
+    assert there.items() <= keys_by_user.items()
 
 
-def test_types_in_use_stay_accepted(run_module, ceph, held) -> None:
-    ceph.answers["quorum_status"] = accepting("aes", "aes256k")
+def test_types_in_use_stay_accepted(run_module, ceph, keys_by_user) -> None:
+    ceph.answers["quorum_status"] = quorum_status_accepting("aes", "aes256k")
     assert not run_module(ceph_auth, users=[], ciphers=["aes"])[
         "changed"
     ]  # the admin would be locked out
-    held["client.old"] = AES
+    keys_by_user["client.old"] = AES
     assert not run_module(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
-    del held["client.old"]
+    del keys_by_user["client.old"]
     assert run_module(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
-    assert writes(ceph) == [("mon set", {"name": "auth_allowed_ciphers", "value": "aes256k"})]
+    assert write_commands(ceph) == [
+        ("mon set", {"name": "auth_allowed_ciphers", "value": "aes256k"})
+    ]
 
 
-def test_an_older_ceph_gets_no_types(run_module, ceph, held) -> None:
-    ceph.answers["quorum_status"] = accepting()
+def test_an_older_ceph_gets_no_types(run_module, ceph, keys_by_user) -> None:
+    ceph.answers["quorum_status"] = quorum_status_accepting()
     run_module(ceph_auth, users=[{**CSI, "key_type": "aes", "renewed": True}], ciphers=["aes"])
     made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"]}
-    assert writes(ceph) == [("auth get-or-create", made)]
+    assert write_commands(ceph) == [("auth get-or-create", made)]
 
 
 def test_a_user_is_noted_before_it_is_created(run_module, ceph) -> None:
@@ -321,7 +327,7 @@ def test_a_user_is_noted_before_it_is_created(run_module, ceph) -> None:
 
 
 def test_a_takeover_is_recorded_without_the_key(run_module, ceph) -> None:
-    ceph.answers["auth get"] = known({"client.old": WANTED})
+    ceph.answers["auth get"] = fake_auth_get({"client.old": WANTED})
     run_module(ceph_auth, users=[{"entity": "client.old", "caps": WANTED, "taken_over": True}])
     ((_, given),) = ceph.changes()
     assert given["key"] == "ceph-orchestrator/made/CephClient/client.old"

@@ -12,13 +12,13 @@ HOLD = [("config-key set", NOTE), ("osd set", "noautoscale")]
 RELEASE = [("osd unset", "noautoscale"), ("config-key rm", NOTE)]
 
 
-def prepare(ceph, *, flag, note):
+def set_cluster_state(ceph, *, flag, note):
     """Set whether the fake cluster has the flag `noautoscale` and the entry `NOTE`."""
     ceph.answers["osd dump"] = {"flags_set": ["sortbitwise", *["noautoscale"] * flag]}
     ceph.answers["config-key dump"] = {NOTE: "{}"} if note else {}
 
 
-def changes(ceph):
+def write_commands(ceph):
     """Return (command, key or flag) for each command that changed something."""
     return [(prefix, given["key"]) for prefix, given in ceph.changes() if "dump" not in prefix]
 
@@ -38,14 +38,14 @@ def changes(ceph):
 )
 def test_the_note_comes_first_and_goes_last(run_module, ceph, found, state, sent):
     """`found` says whether (the flag, the note) exist before the run."""
-    prepare(ceph, flag=found[0], note=found[1])
+    set_cluster_state(ceph, flag=found[0], note=found[1])
     result = run_module(ceph_autoscaler, state=state)
-    assert changes(ceph) == sent
+    assert write_commands(ceph) == sent
     assert result["changed"] is bool(sent)
     assert result["noautoscale"] is (state == "held" or found == (True, False))
 
 
 def test_check_mode(run_module, ceph):
-    prepare(ceph, flag=False, note=False)
+    set_cluster_state(ceph, flag=False, note=False)
     assert run_module(ceph_autoscaler, check=True, state="held")["changed"] is True
-    assert changes(ceph) == []
+    assert write_commands(ceph) == []

@@ -17,7 +17,7 @@ OURS = "rgw-admin-ops-user"
 
 
 @pytest.fixture
-def changes(monkeypatch):
+def is_topic_changed(monkeypatch):
     """Return a function that tells whether an existing topic is changed, or removed."""
 
     def run(state, namespace, owner, record, *, take_over=False):
@@ -45,21 +45,23 @@ def changes(monkeypatch):
 @pytest.mark.parametrize("state", ["present", "absent"])
 class TestOwners:
     @pytest.mark.parametrize("record", ["", "new-7", "abc:s-7", "taken-abc:s-7"])
-    def test_a_tenant_never_changes_the_topic_of_another_user(self, changes, state, record):
-        assert not changes(state, "team", "alice", record, take_over=True)
+    def test_a_tenant_never_changes_the_topic_of_another_user(
+        self, is_topic_changed, state, record
+    ):
+        assert not is_topic_changed(state, "team", "alice", record, take_over=True)
 
     @pytest.mark.parametrize("owner", ["alice", ""])
-    def test_a_failed_creation_reserves_no_name(self, changes, state, owner):
-        assert not changes(state, "rook-ceph", owner, "new-7")
+    def test_a_failed_creation_reserves_no_name(self, is_topic_changed, state, owner):
+        assert not is_topic_changed(state, "rook-ceph", owner, "new-7")
 
     @pytest.mark.parametrize("owner", [OURS, ""])
-    def test_a_tenant_changes_its_own_topic(self, changes, state, owner):
-        assert changes(state, "team", owner, "abc:s-7")
+    def test_a_tenant_changes_its_own_topic(self, is_topic_changed, state, owner):
+        assert is_topic_changed(state, "team", owner, "abc:s-7")
 
-    def test_an_admin_takes_a_topic_over(self, changes, state):
-        assert changes(state, "rook-ceph", "alice", "", take_over=True)
-        assert changes(state, "rook-ceph", "alice", "taken-abc:s-7")
+    def test_an_admin_takes_a_topic_over(self, is_topic_changed, state):
+        assert is_topic_changed(state, "rook-ceph", "alice", "", take_over=True)
+        assert is_topic_changed(state, "rook-ceph", "alice", "taken-abc:s-7")
 
 
-def test_the_annotation_of_a_tenant_is_ignored(changes):
-    assert not changes("present", "team", OURS, "", take_over=True)
+def test_the_annotation_of_a_tenant_is_ignored(is_topic_changed):
+    assert not is_topic_changed("present", "team", OURS, "", take_over=True)

@@ -14,14 +14,14 @@ DUMP = [
 ]
 
 
-def settings(*entries: tuple[str, str, object]) -> list[dict[str, object]]:
-    """Return the module's `settings` for entries of (section, name, value)."""
+def module_settings(*entries: tuple[str, str, object]) -> list[dict[str, object]]:
+    """Return the module's `module_settings` for entries of (section, name, value)."""
     return [{"section": section, "name": name, "value": value} for section, name, value in entries]
 
 
 def test_equal_values_in_another_form_change_nothing(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
-    wanted = settings(
+    wanted = module_settings(
         ("global", "mon_cluster_log_file", ""),
         ("mon", "mon allow pool delete", True),
         ("osd/class:hdd", "osd_max_backfills", 2),
@@ -34,7 +34,7 @@ def test_equal_values_in_another_form_change_nothing(run_module, ceph) -> None:
 def test_settings_are_made_and_removed(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     wanted = [
-        *settings(("mon", "mon_allow_pool_delete", False), ("global", "log_to_file", "")),
+        *module_settings(("mon", "mon_allow_pool_delete", False), ("global", "log_to_file", "")),
         {"section": "osd", "name": "osd_memory_target", "state": "absent"},
         {"section": "osd", "name": "never_there", "state": "absent"},
     ]
@@ -50,14 +50,14 @@ def test_settings_are_made_and_removed(run_module, ceph) -> None:
 
 def test_the_last_of_two_equal_settings_counts(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
-    wanted = settings(("mon", "x", "1"), ("mon", "x", "2"))
+    wanted = module_settings(("mon", "x", "1"), ("mon", "x", "2"))
     run_module(ceph_config, settings=wanted)
     assert ceph.changes() == [("config set", {"who": "mon", "name": "x", "value": "2"})]
 
 
 def test_check_mode_only_shows_the_changes(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
-    result = run_module(ceph_config, check=True, settings=settings(("mon", "x", "1")))
+    result = run_module(ceph_config, check=True, settings=module_settings(("mon", "x", "1")))
     assert result["diff"] == {"before": {}, "after": {"mon x": "1"}}
     assert ceph.changes() == []
 
@@ -70,7 +70,7 @@ def test_nothing_is_asked_without_settings(run_module, ceph) -> None:
 def test_a_refused_setting_is_named(run_module, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     ceph.answers["config set"] = CephError(errno.EINVAL, "unrecognized config option 'x'")
-    result = run_module(ceph_config, settings=settings(("mon", "x", "1")))
+    result = run_module(ceph_config, settings=module_settings(("mon", "x", "1")))
     assert result["msg"] == "x of mon: unrecognized config option 'x'"
     assert (result["errno"], result["failures"][0]["object"]) == (errno.EINVAL, "config mon/x")
 
@@ -82,7 +82,7 @@ def test_a_value_is_required(run_module, ceph) -> None:
 
 def test_check_mode_hides_a_password_before_the_cluster_exists(run_module, monkeypatch) -> None:
     monkeypatch.setattr(ceph_config.cluster, "lacks_connection_files", lambda: True)
-    wanted = settings(("client", "rgw_keystone_admin_password", "sesame"))
+    wanted = module_settings(("client", "rgw_keystone_admin_password", "sesame"))
     result = run_module(ceph_config, check=True, settings=wanted)
     assert result["changed"]
     assert "sesame" not in str((result["diff"], result["set"]))

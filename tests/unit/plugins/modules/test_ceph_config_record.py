@@ -61,14 +61,16 @@ class Store:
         self.record = json.loads(inbuf)
 
 
-def wanted(name, value, **more):
+def osd_setting(name, value, **more):
     """Return one of the module's `settings`, in the section `osd`."""
     return {"section": "osd", "name": name, "value": value, **more}
 
 
 def test_a_setting_is_recorded_before_it_is_made(run_module, ceph) -> None:
     store = Store(ceph)
-    result = run_module(ceph_config, record=True, settings=[wanted("osd_memory_target", "4Gi")])
+    result = run_module(
+        ceph_config, record=True, settings=[osd_setting("osd_memory_target", "4Gi")]
+    )
     assert result["changed"]
     assert store.told == ["record", "set osd_memory_target"]
     assert store.record["settings"] == {"osd": {"osd_memory_target": "4Gi"}}
@@ -76,13 +78,15 @@ def test_a_setting_is_recorded_before_it_is_made(run_module, ceph) -> None:
 
 def test_an_equal_setting_of_others_does_not_become_ours(run_module, ceph) -> None:
     store = Store(ceph, {("osd", "x"): "1"})
-    assert run_module(ceph_config, record=True, settings=[wanted("x", "1")])["changed"] is False
+    assert (
+        run_module(ceph_config, record=True, settings=[osd_setting("x", "1")])["changed"] is False
+    )
     assert (store.told, store.record) == ([], None)
 
 
 def test_a_default_of_a_new_cluster_is_not_ours(run_module, ceph) -> None:
     store = Store(ceph)
-    run_module(ceph_config, record=True, settings=[wanted("x", "1", owned=False)])
+    run_module(ceph_config, record=True, settings=[osd_setting("x", "1", owned=False)])
     assert (store.told, store.record) == (["set x"], None)
 
 
@@ -98,17 +102,17 @@ def test_a_setting_is_removed_before_its_record(run_module, ceph) -> None:
 def test_the_former_value_is_recorded_until_it_is_restored(run_module, ceph) -> None:
     store = Store(ceph, {("osd", "x"): "8443"})
     for value in ("7000", "7001"):
-        run_module(ceph_config, record=True, settings=[wanted("x", value)])
+        run_module(ceph_config, record=True, settings=[osd_setting("x", value)])
         assert store.record["settings"] == {"osd": {"x": value}}
         assert store.record["replaced"] == {"osd": {"x": "8443"}}
-    run_module(ceph_config, record=True, settings=[wanted("x", "8443", owned=False)])
+    run_module(ceph_config, record=True, settings=[osd_setting("x", "8443", owned=False)])
     assert store.values == {("osd", "x"): "8443"}
     assert store.record == {"mutes": [], "secrets": {}, "settings": {}}
 
 
 def test_a_former_secret_is_not_recorded(run_module, ceph) -> None:
     store = Store(ceph, {("osd", "x_password"): MARKER})
-    run_module(ceph_config, record=True, settings=[wanted("x_password", "new")])
+    run_module(ceph_config, record=True, settings=[osd_setting("x_password", "new")])
     assert MARKER not in json.dumps(store.record)
 
 
@@ -122,7 +126,7 @@ def test_a_released_setting_stays(run_module, ceph) -> None:
 
 def test_a_secret_is_only_in_the_cluster(run_module, ceph) -> None:
     store = Store(ceph)
-    result = run_module(ceph_config, record=True, settings=[wanted("x", MARKER, secret=True)])
+    result = run_module(ceph_config, record=True, settings=[osd_setting("x", MARKER, secret=True)])
     assert store.values == {("osd", "x"): MARKER}
     assert MARKER not in json.dumps([result, store.record])
     digest = owned.digest(MARKER)
@@ -160,22 +164,22 @@ def test_a_former_secret_is_not_shown(run_module, ceph, check, case) -> None:
 
 def test_the_record_has_the_digest_of_the_stored_secret(run_module, ceph) -> None:
     store = Store(ceph)
-    run_module(ceph_config, record=True, settings=[wanted("x", "4Gi", secret=True)])
+    run_module(ceph_config, record=True, settings=[osd_setting("x", "4Gi", secret=True)])
     digests = {"given": owned.digest("4Gi"), "stored": owned.digest("4294967296")}
     assert store.record["secrets"] == {"osd": {"x": digests}}
     writes_before = len(store.told)
-    assert run_module(ceph_config, record=True, settings=[wanted("x", "4Gi", secret=True)])
+    assert run_module(ceph_config, record=True, settings=[osd_setting("x", "4Gi", secret=True)])
     assert [write for write in store.told[writes_before:] if write != "record"] == []
 
 
 def test_a_refused_secret_is_not_in_the_message(run_module, ceph) -> None:
     Store(ceph)
     ceph.answers["config set"] = CephError(errno.EINVAL, f"cannot parse '{MARKER}'")
-    result = run_module(ceph_config, record=True, settings=[wanted("x", MARKER, secret=True)])
+    result = run_module(ceph_config, record=True, settings=[osd_setting("x", MARKER, secret=True)])
     assert result["msg"] == "x of osd: cannot parse '********'"
 
 
-def failing(store, number=errno.EINVAL, text="unrecognized config option 'x'"):
+def reject_setting_x(store, number=errno.EINVAL, text="unrecognized config option 'x'"):
     """Make the fake cluster accept every setting except x."""
 
     def set_all_but_x(who, name, value):
@@ -188,25 +192,27 @@ def failing(store, number=errno.EINVAL, text="unrecognized config option 'x'"):
 
 
 def test_a_refused_setting_does_not_stop_the_others(run_module, ceph) -> None:
-    store = failing(Store(ceph))
-    result = run_module(ceph_config, record=True, settings=[wanted("x", "1"), wanted("y", "2")])
+    store = reject_setting_x(Store(ceph))
+    result = run_module(
+        ceph_config, record=True, settings=[osd_setting("x", "1"), osd_setting("y", "2")]
+    )
     assert result["msg"] == "x of osd: unrecognized config option 'x'"
     assert store.values == {("osd", "y"): "2"}
 
 
 @pytest.mark.parametrize("secret", [False, True])
 def test_a_refused_setting_is_not_ours(run_module, ceph, secret) -> None:
-    store = failing(Store(ceph))
-    refused = wanted("x", "1", secret=secret)
-    run_module(ceph_config, record=True, settings=[refused, wanted("y", "2")])
+    store = reject_setting_x(Store(ceph))
+    refused = osd_setting("x", "1", secret=secret)
+    run_module(ceph_config, record=True, settings=[refused, osd_setting("y", "2")])
     assert store.told == ["record", "set y", "record"]
     assert store.record == {"mutes": [], "secrets": {}, "settings": {"osd": {"y": "2"}}}
 
 
 @pytest.mark.parametrize("secret", [False, True])
 def test_after_a_refusal_a_value_of_others_is_still_theirs(run_module, ceph, secret) -> None:
-    store = failing(Store(ceph, {("osd", "x"): "7"}))
-    run_module(ceph_config, record=True, settings=[wanted("x", "1", secret=secret)])
+    store = reject_setting_x(Store(ceph, {("osd", "x"): "7"}))
+    run_module(ceph_config, record=True, settings=[osd_setting("x", "1", secret=secret)])
     assert store.record == {"mutes": [], "secrets": {}, "settings": {}}
 
 
@@ -215,21 +221,21 @@ def test_after_a_refusal_our_former_value_is_still_ours(run_module, ceph, kind) 
     digest = owned.digest("7")
     recorded_value = "7" if kind == "settings" else {"given": digest, "stored": digest}
     record = {"mutes": [], "secrets": {}, "settings": {}, kind: {"osd": {"x": recorded_value}}}
-    store = failing(Store(ceph, {("osd", "x"): "7"}, record))
-    refused = wanted("x", "1", secret=kind == "secrets")
+    store = reject_setting_x(Store(ceph, {("osd", "x"): "7"}, record))
+    refused = osd_setting("x", "1", secret=kind == "secrets")
     run_module(ceph_config, record=True, settings=[refused])
     assert store.record == record
 
 
 def test_a_refusal_also_removes_the_record_of_an_interrupted_run(run_module, ceph) -> None:
-    store = failing(Store(ceph, {}, {"settings": {"osd": {"x": "1"}}}))
-    run_module(ceph_config, record=True, settings=[wanted("x", "1")])
+    store = reject_setting_x(Store(ceph, {}, {"settings": {"osd": {"x": "1"}}}))
+    run_module(ceph_config, record=True, settings=[osd_setting("x", "1")])
     assert store.record["settings"] == {}
 
 
 def test_a_setting_that_may_have_been_made_stays_recorded(run_module, ceph) -> None:
-    store = failing(Store(ceph), errno.ETIMEDOUT, "the cluster did not answer in time")
-    run_module(ceph_config, record=True, settings=[wanted("x", "1")])
+    store = reject_setting_x(Store(ceph), errno.ETIMEDOUT, "the cluster did not answer in time")
+    run_module(ceph_config, record=True, settings=[osd_setting("x", "1")])
     assert store.record["settings"] == {"osd": {"x": "1"}}
 
 
@@ -250,9 +256,9 @@ def test_an_unknown_option_of_a_mgr_module_is_forced(run_module, ceph) -> None:
 def test_check_mode_writes_no_record(run_module, ceph) -> None:
     store = Store(ceph, {}, {"settings": {"osd": {"y": "1"}}})
     released = {"section": "osd", "name": "y", "state": "released"}
-    assert run_module(ceph_config, check=True, record=True, settings=[wanted("x", "1"), released])[
-        "changed"
-    ]
+    assert run_module(
+        ceph_config, check=True, record=True, settings=[osd_setting("x", "1"), released]
+    )["changed"]
     assert store.told == []
 
 

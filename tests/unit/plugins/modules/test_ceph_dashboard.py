@@ -24,7 +24,7 @@ MARKER = "hunter2-4711"
 
 
 @pytest.fixture
-def dashboard(ceph):
+def set_dashboard_state(ceph):
     """Return a function that puts the fake cluster's dashboard in the given state."""
 
     def make(*, certificate=False, users=(), password=""):
@@ -44,112 +44,120 @@ def dashboard(ceph):
     return make
 
 
-def told(ceph):
+def write_prefixes(ceph):
     """Return the prefixes of the commands that changed something."""
     return [prefix for prefix, _ in ceph.changes()]
 
 
-def password(ceph, prefix):
+def sent_password(ceph, prefix):
     """Return the input data of the first command with this prefix: a password or a JSON login."""
     return next(arguments["inbuf"].decode() for name, arguments in ceph.sent if name == prefix)
 
 
 @pytest.mark.parametrize("first", [UNKNOWN, SILENT], ids=["unknown", "hanging"])
-def test_an_unknown_command_is_repeated(run_module, ceph, dashboard, first) -> None:
-    dashboard(users=["admin"])
+def test_an_unknown_command_is_repeated(run_module, ceph, set_dashboard_state, first) -> None:
+    set_dashboard_state(users=["admin"])
     ceph.answers[CERTIFICATE] = [Answer(first), Answer(first), Answer("")]
     assert run_module(ceph_dashboard, pause=0)["changes"] == ["certificate"]
-    assert told(ceph) == [CERTIFICATE] * 3
+    assert write_prefixes(ceph) == [CERTIFICATE] * 3
 
 
-def test_another_error_is_final(run_module, ceph, dashboard) -> None:
-    dashboard(users=["admin"])
+def test_another_error_is_final(run_module, ceph, set_dashboard_state) -> None:
+    set_dashboard_state(users=["admin"])
     ceph.answers[CERTIFICATE] = CephError(errno.EACCES, "access denied")
     assert run_module(ceph_dashboard, pause=0)["msg"] == "access denied"
-    assert told(ceph) == [CERTIFICATE]
+    assert write_prefixes(ceph) == [CERTIFICATE]
 
 
-def test_the_number_of_attempts_is_limited(run_module, ceph, dashboard) -> None:
-    dashboard(users=["admin"])
+def test_the_number_of_attempts_is_limited(run_module, ceph, set_dashboard_state) -> None:
+    set_dashboard_state(users=["admin"])
     ceph.answers[CERTIFICATE] = UNKNOWN
     result = run_module(ceph_dashboard, pause=0, attempts=5)
     assert result["msg"] == ("the dashboard is not ready: asked 5 times; no valid command found")
-    assert told(ceph) == [CERTIFICATE] * 5
+    assert write_prefixes(ceph) == [CERTIFICATE] * 5
 
 
-def test_an_existing_certificate_is_never_replaced(run_module, ceph, dashboard) -> None:
-    dashboard(certificate=True, users=["admin"])
+def test_an_existing_certificate_is_never_replaced(run_module, ceph, set_dashboard_state) -> None:
+    set_dashboard_state(certificate=True, users=["admin"])
     assert run_module(ceph_dashboard)["changed"] is False
-    assert told(ceph) == []
+    assert write_prefixes(ceph) == []
 
 
-def test_without_ssl_no_certificate_is_made(run_module, ceph, dashboard) -> None:
-    dashboard(users=["admin"])
+def test_without_ssl_no_certificate_is_made(run_module, ceph, set_dashboard_state) -> None:
+    set_dashboard_state(users=["admin"])
     assert run_module(ceph_dashboard, certificate=False)["changed"] is False
-    assert told(ceph) == []
+    assert write_prefixes(ceph) == []
 
 
-def test_a_random_password_is_stored_before_the_user_gets_it(run_module, ceph, dashboard) -> None:
-    dashboard(certificate=True)
+def test_a_random_password_is_stored_before_the_user_gets_it(
+    run_module, ceph, set_dashboard_state
+) -> None:
+    set_dashboard_state(certificate=True)
     result = run_module(ceph_dashboard)
-    assert told(ceph) == ["config-key set", CREATE]
-    generated_password = password(ceph, CREATE)
+    assert write_prefixes(ceph) == ["config-key set", CREATE]
+    generated_password = sent_password(ceph, CREATE)
     assert len(generated_password) == 20
-    assert json.loads(password(ceph, "config-key set")) == {
+    assert json.loads(sent_password(ceph, "config-key set")) == {
         "username": "admin",
         "password": generated_password,
     }
     assert generated_password not in json.dumps(result)
 
 
-def test_after_a_failure_the_new_user_gets_the_stored_password(run_module, ceph, dashboard) -> None:
-    dashboard(certificate=True, password=MARKER)
+def test_after_a_failure_the_new_user_gets_the_stored_password(
+    run_module, ceph, set_dashboard_state
+) -> None:
+    set_dashboard_state(certificate=True, password=MARKER)
     run_module(ceph_dashboard)
-    assert password(ceph, CREATE) == MARKER
+    assert sent_password(ceph, CREATE) == MARKER
 
 
-def test_a_given_password_is_stored_after_the_user_got_it(run_module, ceph, dashboard) -> None:
-    dashboard(certificate=True)
+def test_a_given_password_is_stored_after_the_user_got_it(
+    run_module, ceph, set_dashboard_state
+) -> None:
+    set_dashboard_state(certificate=True)
     run_module(ceph_dashboard, password=MARKER)
-    assert told(ceph) == [CREATE, "config-key set"]
-    assert password(ceph, CREATE) == MARKER
+    assert write_prefixes(ceph) == [CREATE, "config-key set"]
+    assert sent_password(ceph, CREATE) == MARKER
 
 
 @pytest.mark.parametrize("ending", ["", "\n", "\r\n", "\n\n"])
 def test_the_stored_password_is_the_one_that_the_dashboard_takes(
-    run_module, ceph, dashboard, ending
+    run_module, ceph, set_dashboard_state, ending
 ):
-    dashboard(certificate=True)
+    set_dashboard_state(certificate=True)
     run_module(ceph_dashboard, password=MARKER + ending)
-    stored = json.loads(password(ceph, "config-key set"))
+    stored = json.loads(sent_password(ceph, "config-key set"))
     assert stored["password"] == MARKER
     state = {"certificate": True, "accounts": {}, "login": stored}
     assert config_view.describe_dashboard(state)["password"] == owned.digest(MARKER + ending)
 
 
 def test_a_password_that_was_stored_with_its_line_break_is_stored_again(
-    run_module, ceph, dashboard
+    run_module, ceph, set_dashboard_state
 ):
-    dashboard(certificate=True, users=["admin"], password=f"{MARKER}\n")
+    set_dashboard_state(certificate=True, users=["admin"], password=f"{MARKER}\n")
     assert run_module(ceph_dashboard, password=f"{MARKER}\n")["changes"] == ["password"]
-    assert json.loads(password(ceph, "config-key set"))["password"] == MARKER
+    assert json.loads(sent_password(ceph, "config-key set"))["password"] == MARKER
 
 
-def test_only_a_different_password_is_set(run_module, ceph, dashboard) -> None:
-    dashboard(certificate=True, users=["admin"], password=f"{MARKER}-old")
+def test_only_a_different_password_is_set(run_module, ceph, set_dashboard_state) -> None:
+    set_dashboard_state(certificate=True, users=["admin"], password=f"{MARKER}-old")
     assert run_module(ceph_dashboard, password=MARKER)["changes"] == ["password"]
-    assert told(ceph) == [CHANGE, "config-key set"]
-    dashboard(certificate=True, users=["admin"], password=MARKER)
+    assert write_prefixes(ceph) == [CHANGE, "config-key set"]
+    set_dashboard_state(certificate=True, users=["admin"], password=MARKER)
     assert run_module(ceph_dashboard, password=MARKER)["changed"] is False
 
 
-def test_an_existing_admin_keeps_the_password(run_module, ceph, dashboard) -> None:
-    dashboard(certificate=True, users=["admin"])
+def test_an_existing_admin_keeps_the_password(run_module, ceph, set_dashboard_state) -> None:
+    set_dashboard_state(certificate=True, users=["admin"])
     assert run_module(ceph_dashboard)["changed"] is False
 
 
-def test_commands_and_messages_do_not_show_the_password(run_module, ceph, dashboard) -> None:
-    dashboard(certificate=True)
+def test_commands_and_messages_do_not_show_the_password(
+    run_module, ceph, set_dashboard_state
+) -> None:
+    set_dashboard_state(certificate=True)
     ceph.answers[CREATE] = CephError(errno.EPERM, f"'{MARKER}' will not do")
     result = run_module(ceph_dashboard, password=MARKER)
     assert result["msg"] == "'********' will not do"
@@ -157,7 +165,7 @@ def test_commands_and_messages_do_not_show_the_password(run_module, ceph, dashbo
         assert MARKER not in str({**arguments, "inbuf": ""})
 
 
-def test_check_mode(run_module, ceph, dashboard) -> None:
-    dashboard()
+def test_check_mode(run_module, ceph, set_dashboard_state) -> None:
+    set_dashboard_state()
     assert run_module(ceph_dashboard, check=True)["changes"] == ["certificate", "user"]
-    assert told(ceph) == []
+    assert write_prefixes(ceph) == []

@@ -26,7 +26,7 @@ def fs_map(name="files", **values):
 
 
 @pytest.fixture(autouse=True)
-def dumps(ceph):
+def cluster_with_filesystem(ceph):
     """Give the fake cluster three pools and the filesystem `files` with an active MDS."""
     pools = [{**REPLICATED_POOL, "pool": at, "pool_name": name} for at, name in enumerate(POOLS, 1)]
     ceph.answers["osd dump"] = {"pools": pools}
@@ -36,7 +36,7 @@ def dumps(ceph):
     ceph.answers["mgr dump"] = {}
 
 
-def sent(ceph):
+def write_commands(ceph):
     """Return the commands that changed something, except those for subvolume groups."""
     return [
         command
@@ -47,7 +47,7 @@ def sent(ceph):
 
 def test_a_filesystem_as_described_is_left_alone(run_module, ceph):
     assert run_module(ceph_filesystem, filesystems=[FILES])["changed"] is False
-    assert sent(ceph) == []
+    assert write_commands(ceph) == []
 
 
 def test_a_lost_answer_does_not_end_the_wait_for_an_mds(run_module, ceph):
@@ -71,7 +71,7 @@ def test_only_a_mgr_that_was_evicted_is_replaced(run_module, ceph, code, fails_o
     result = run_module(ceph_filesystem, filesystems=[FILES])
 
     assert ("failed" not in result) is fails_over
-    assert sent(ceph) == [("mgr fail", {})] * fails_over
+    assert write_commands(ceph) == [("mgr fail", {})] * fails_over
 
 
 def test_a_new_filesystem_is_made_on_its_pools(run_module, ceph):
@@ -84,7 +84,7 @@ def test_a_new_filesystem_is_made_on_its_pools(run_module, ceph):
     wanted = {**FILES, "data_pools": ["files-data0", "files-wide"], "standbys_wanted": 0}
     assert run_module(ceph_filesystem, filesystems=[wanted])["changed"] is True
     flag = {"flag_name": "enable_multiple", "val": "true", "yes_i_really_mean_it": True}
-    assert sent(ceph) == [
+    assert write_commands(ceph) == [
         ("fs flag set", flag),
         ("fs new", {"fs_name": "files", "metadata": "files-metadata", "data": "files-data0"}),
         ("fs add_data_pool", {"fs_name": "files", "pool": "files-wide"}),
@@ -98,7 +98,7 @@ def test_what_differs_is_set(run_module, ceph):
     info = {rank: {"name": str(rank), "state": "up:active"} for rank in range(2)}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(**{"in": [0, 1], "info": info})]}
     run_module(ceph_filesystem, filesystems=[{**FILES, "max_mds": 2, "standby_replay": True}])
-    assert [arguments["var"] for _, arguments in sent(ceph)] == [
+    assert [arguments["var"] for _, arguments in write_commands(ceph)] == [
         "allow_standby_replay",
         "max_mds",
         "standby_count_wanted",
@@ -124,20 +124,20 @@ def test_one_broken_filesystem_does_not_hold_up_the_others(run_module, ceph):
     wanted = [{**FILES, "name": "bad"}, {**FILES, "max_mds": 2}]
     result = run_module(ceph_filesystem, filesystems=wanted, wait=0)
     assert "filesystem bad: pool is in use" in result["msg"]
-    assert ("fs set", {"fs_name": "files", "var": "max_mds", "val": "2"}) in sent(ceph)
+    assert ("fs set", {"fs_name": "files", "var": "max_mds", "val": "2"}) in write_commands(ceph)
 
 
 def test_check_mode_only_names_the_commands(run_module, ceph):
     result = run_module(ceph_filesystem, check=True, filesystems=[{**FILES, "max_mds": 2}])
     assert result["commands"] == ["fs set fs_name=files var=max_mds val=2"]
-    assert sent(ceph) == []
+    assert write_commands(ceph) == []
 
 
 GONE = {"name": "files", "pools": ["files-metadata", "files-data0"]}
 
 
 @pytest.fixture
-def holding(ceph):
+def add_subvolumes(ceph):
     """Return a function that gives the filesystem a group with the named subvolumes."""
 
     def hold(*names):
@@ -154,8 +154,8 @@ def holding(ceph):
     return hold
 
 
-def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run_module, ceph, holding):
-    holding("csi-vol-1", "csi-vol-2")
+def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run_module, ceph, add_subvolumes):
+    add_subvolumes("csi-vol-1", "csi-vol-2")
     result = run_module(ceph_filesystem, removed=[GONE])
     assert result["msg"] == (
         "filesystem files: it is not empty: 2 subvolumes in group csi (csi-vol-1 csi-vol-2)"
@@ -163,8 +163,8 @@ def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run_module, ceph,
     assert result["commands"] == []
 
 
-def test_an_empty_filesystem_goes_before_its_pools(run_module, ceph, holding):
-    holding()
+def test_an_empty_filesystem_goes_before_its_pools(run_module, ceph, add_subvolumes):
+    add_subvolumes()
     commands = run_module(ceph_filesystem, removed=[GONE])["commands"]
     assert [
         command.split(" yes")[0] for command in commands if command.startswith(("fs ", "osd pool "))
@@ -176,9 +176,9 @@ def test_an_empty_filesystem_goes_before_its_pools(run_module, ceph, holding):
     ]
 
 
-def test_without_an_mds_nobody_knows_what_is_in_it(run_module, ceph, holding):
+def test_without_an_mds_nobody_knows_what_is_in_it(run_module, ceph, add_subvolumes):
     """Without an active MDS, a filesystem is removed only if no MDS has ever served it."""
-    holding()
+    add_subvolumes()
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}
     result = run_module(ceph_filesystem, removed=[GONE], wait=0)
     assert "no MDS is active" in result["msg"]
@@ -186,12 +186,12 @@ def test_without_an_mds_nobody_knows_what_is_in_it(run_module, ceph, holding):
     assert run_module(ceph_filesystem, removed=[GONE])["changed"]
 
 
-def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run_module, ceph, holding):
+def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run_module, ceph, add_subvolumes):
     """A filesystem that is down must not be removed, because it may still have subvolumes.
 
     The test simulates the state after `ceph fs set files down true`.
     """
-    holding()
+    add_subvolumes()
     down = fs_map(info={}, stopped=[0], **{"in": []})
     ceph.answers["fs dump"] = {"filesystems": [down]}
     result = run_module(ceph_filesystem, removed=[GONE], wait=0)
@@ -199,11 +199,13 @@ def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run_module, cep
     assert [name for name, _ in ceph.changes() if name in ("fs rm", "osd pool delete")] == []
 
 
-def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(run_module, ceph, holding):
-    holding()
+def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(
+    run_module, ceph, add_subvolumes
+):
+    add_subvolumes()
     stays = {"name": "files", "preserve": True}
     assert run_module(ceph_filesystem, removed=[stays])["commands"] == []
-    holding("csi-vol-1")
+    add_subvolumes("csi-vol-1")
     assert "it is not empty: 1 subvolume" in run_module(ceph_filesystem, removed=[stays])["msg"]
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}  # nobody is served any more
     assert run_module(ceph_filesystem, removed=[stays])["changed"] is False
@@ -215,7 +217,7 @@ def test_a_filesystem_is_made_although_the_mgr_cannot_load_volumes(run_module, c
     assert "fs subvolumegroup create" not in dict(ceph.sent)
 
 
-def test_an_existing_group_csi_keeps_its_owner(run_module, ceph, holding):
-    holding()
+def test_an_existing_group_csi_keeps_its_owner(run_module, ceph, add_subvolumes):
+    add_subvolumes()
     run_module(ceph_filesystem, filesystems=[FILES])
     assert "fs subvolumegroup create" not in dict(ceph.sent)

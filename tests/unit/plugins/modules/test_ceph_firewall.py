@@ -5,7 +5,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_fire
 
 
 @pytest.fixture
-def opened(monkeypatch):
+def opened_ports(monkeypatch):
     """Report all ports as closed, and return a list that collects the opened ports."""
     opened_ports = []
     monkeypatch.setattr(ceph_firewall.firewall, "closed_ports", lambda _errors, ports: list(ports))
@@ -22,18 +22,18 @@ def opened(monkeypatch):
         ([], []),
     ],
 )
-def test_a_daemon_gets_its_own_ports(run_module, opened, daemons, ports):
+def test_a_daemon_gets_its_own_ports(run_module, opened_ports, daemons, ports):
     result = run_module(ceph_firewall, daemons=daemons)
-    assert result["opened"] == opened == ports
+    assert result["opened"] == opened_ports == ports
     assert result["changed"] == bool(ports)
 
 
-def test_check_mode_only_shows_the_ports(run_module, opened):
+def test_check_mode_only_shows_the_ports(run_module, opened_ports):
     result = run_module(ceph_firewall, daemons=["osd"], check=True)
     assert result["diff"]["after"] == "open 6800-7568/tcp\n"
-    assert opened == []
+    assert opened_ports == []
 
 
-def test_further_ports_are_opened_once(run_module, opened):
+def test_further_ports_are_opened_once(run_module, opened_ports):
     run_module(ceph_firewall, daemons=["mon"], ports=["3300/tcp", "3301/tcp"])
-    assert opened == ["3300/tcp", "6789/tcp", "3301/tcp"]
+    assert opened_ports == ["3300/tcp", "6789/tcp", "3301/tcp"]

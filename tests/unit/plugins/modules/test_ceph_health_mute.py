@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_health_mute
 
 
-def muted(ceph, *codes, record=None, sticky=True):
+def set_mutes(ceph, *codes, record=None, sticky=True):
     """Give the fake cluster mutes for these codes, and this record."""
     ceph.answers["status"] = {
         "health": {"status": "HEALTH_OK", "mutes": [{"code": c, "sticky": sticky} for c in codes]}
@@ -21,7 +21,7 @@ def muted(ceph, *codes, record=None, sticky=True):
     ceph.answers["config-key get"] = record or CephError(errno.ENOENT, "no such key")
 
 
-def told(ceph):
+def ordered_changes(ceph):
     """Return the changes in order: a list of codes for a write of the record, or the command."""
     return [
         json.loads(arguments["inbuf"])["mutes"] if "inbuf" in arguments else (prefix, arguments)
@@ -30,44 +30,47 @@ def told(ceph):
 
 
 def test_a_mute_is_sticky_and_recorded_before_it_is_made(run_module, ceph) -> None:
-    muted(ceph)
+    set_mutes(ceph)
     assert run_module(ceph_health_mute, muted=["OSD_DOWN"])["muted"] == ["OSD_DOWN"]
-    assert told(ceph) == [["OSD_DOWN"], ("health mute", {"code": "OSD_DOWN", "sticky": True})]
+    assert ordered_changes(ceph) == [
+        ["OSD_DOWN"],
+        ("health mute", {"code": "OSD_DOWN", "sticky": True}),
+    ]
 
 
 def test_a_permanent_mute_of_others_stays_theirs(run_module, ceph) -> None:
-    muted(ceph, "OSD_DOWN")
+    set_mutes(ceph, "OSD_DOWN")
     assert run_module(ceph_health_mute, muted=["OSD_DOWN"])["changed"] is False
-    assert told(ceph) == []
+    assert ordered_changes(ceph) == []
 
 
 def test_a_temporary_mute_becomes_permanent(run_module, ceph) -> None:
-    muted(ceph, "OSD_DOWN", sticky=False)
+    set_mutes(ceph, "OSD_DOWN", sticky=False)
     assert run_module(ceph_health_mute, muted=["OSD_DOWN"])["muted"] == ["OSD_DOWN"]
 
 
 def test_an_unmuted_code_is_removed_from_the_record(run_module, ceph) -> None:
-    muted(ceph, "OSD_DOWN", "OSDMAP_FLAGS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
+    set_mutes(ceph, "OSD_DOWN", "OSDMAP_FLAGS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
     result = run_module(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])
     assert result["unmuted"] == ["OSD_DOWN"]
-    assert told(ceph) == [("health unmute", {"code": "OSD_DOWN"}), []]
+    assert ordered_changes(ceph) == [("health unmute", {"code": "OSD_DOWN"}), []]
 
 
 def test_the_rest_of_the_record_stays(run_module, ceph) -> None:
-    muted(ceph, record={"settings": {"osd": {"x": "1"}}, "secrets": {}, "mutes": []})
+    set_mutes(ceph, record={"settings": {"osd": {"x": "1"}}, "secrets": {}, "mutes": []})
     run_module(ceph_health_mute, muted=["OSD_DOWN"])
     (written,) = [json.loads(a["inbuf"]) for _, a in ceph.changes() if "inbuf" in a]
     assert written["settings"] == {"osd": {"x": "1"}}
 
 
 def test_check_mode(run_module, ceph) -> None:
-    muted(ceph)
+    set_mutes(ceph)
     assert run_module(ceph_health_mute, check=True, muted=["OSD_DOWN"])["changed"]
     assert ceph.changes() == []
 
 
 def test_a_refusal_is_reported(run_module, ceph) -> None:
-    muted(ceph)
+    set_mutes(ceph)
     ceph.answers["health mute"] = CephError(errno.EACCES, "access denied")
     assert (
         run_module(ceph_health_mute, muted=["OSD_DOWN"])["msg"] == "health OSD_DOWN: access denied"
@@ -82,20 +85,22 @@ def test_only_mutes_that_were_made_are_ours(run_module, ceph) -> None:
             raise CephError(errno.EINVAL, "no such check")
         active_mutes.append({"code": code, "sticky": sticky})
 
-    muted(ceph, record={"mutes": ["OSDMAP_FLAGS"]})
+    set_mutes(ceph, record={"mutes": ["OSDMAP_FLAGS"]})
     ceph.answers["health mute"] = mute
     ceph.answers["status"] = lambda: {"health": {"mutes": active_mutes}}
     result = run_module(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])
     assert (result["msg"], result["muted"]) == ("health SLOW_OPS: no such check", ["OSD_DOWN"])
-    records = [change for change in told(ceph) if isinstance(change, list)]
+    records = [change for change in ordered_changes(ceph) if isinstance(change, list)]
     assert records == [["OSDMAP_FLAGS", "OSD_DOWN", "SLOW_OPS"], ["OSDMAP_FLAGS", "OSD_DOWN"]]
 
 
 def test_a_mute_that_may_have_been_made_stays_recorded(run_module, ceph) -> None:
-    muted(ceph)
+    set_mutes(ceph)
     ceph.answers["health mute"] = CephError(errno.ETIMEDOUT, "no answer")
     run_module(ceph_health_mute, muted=["OSD_DOWN"])
-    assert [change for change in told(ceph) if isinstance(change, list)] == [["OSD_DOWN"]]
+    assert [change for change in ordered_changes(ceph) if isinstance(change, list)] == [
+        ["OSD_DOWN"]
+    ]
 
 
 def test_a_refusal_does_not_hide_a_lost_answer(run_module, ceph) -> None:
@@ -104,22 +109,22 @@ def test_a_refusal_does_not_hide_a_lost_answer(run_module, ceph) -> None:
     def mute(code, **_):
         raise CephError(errno.EINVAL if code == "OSD_DOWN" else errno.ETIMEDOUT, code)
 
-    muted(ceph)
+    set_mutes(ceph)
     ceph.answers["health mute"] = mute
     assert len(run_module(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])["failures"]) == 2
-    assert told(ceph)[-1] == ["SLOW_OPS"]
+    assert ordered_changes(ceph)[-1] == ["SLOW_OPS"]
 
 
 def test_a_refused_unmute_stays_recorded_and_the_others_do_not(run_module, ceph) -> None:
-    muted(ceph, "OSD_DOWN", "SLOW_OPS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
+    set_mutes(ceph, "OSD_DOWN", "SLOW_OPS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
     ceph.answers["health unmute"] = lambda code: code == "OSD_DOWN" and CephError(errno.EPERM, "no")
     assert run_module(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])["unmuted"] == ["SLOW_OPS"]
-    assert told(ceph)[-1] == ["OSD_DOWN"]
+    assert ordered_changes(ceph)[-1] == ["OSD_DOWN"]
 
 
 def test_all_mutes_and_unmutes_are_sent_together(run_module, ceph, monkeypatch) -> None:
     batches = []
     monkeypatch.setattr(ceph, "together", lambda commands: batches.append(len(commands)) or [])
-    muted(ceph, "OSDMAP_FLAGS")
+    set_mutes(ceph, "OSDMAP_FLAGS")
     run_module(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"], unmuted=["OSDMAP_FLAGS"])
     assert batches == [3]

@@ -28,7 +28,7 @@ DAEMONS = [{"type": "mon", "id": "a"}, {"type": "osd", "id": "0"}]
 
 
 @pytest.fixture
-def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def host_root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Set up a fake host with a mon, an OSD, a removed mon's data and another cluster's OSD."""
     texts = {
         "etc/ceph.conf": f"[global]\nfsid = {FSID}\n",
@@ -62,15 +62,17 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def left(root: Path) -> list[str]:
-    """Return the files that still exist under `root`, as relative paths."""
-    return sorted(str(path.relative_to(root)) for path in root.rglob("*") if path.is_file())
+def remaining_files(host_root: Path) -> list[str]:
+    """Return the files that still exist under `host_root`, as relative paths."""
+    return sorted(
+        str(path.relative_to(host_root)) for path in host_root.rglob("*") if path.is_file()
+    )
 
 
-def test_only_the_configuration_is_removed_by_default(run_module, root) -> None:
+def test_only_the_configuration_is_removed_by_default(run_module, host_root) -> None:
     result = run_module(ceph_host_files, fsid=FSID, daemons=DAEMONS)
     assert result["changed"]
-    assert left(root) == [
+    assert remaining_files(host_root) == [
         "data/crash/2030-01-02T03:04:05_x/meta",
         "data/crash/posted/2030-01-02T03:04:06_y/meta",
         "data/mon/ceph-a/store.db/x",
@@ -81,70 +83,74 @@ def test_only_the_configuration_is_removed_by_default(run_module, root) -> None:
         "etc/admin.keyring",
         "etc/mon.keyring",
     ]
-    assert not (root / "records").exists()
+    assert not (host_root / "records").exists()
     assert not run_module(ceph_host_files, fsid=FSID)["changed"]
 
 
-def test_data_and_keys_are_removed_on_request(run_module, root) -> None:
+def test_data_and_keys_are_removed_on_request(run_module, host_root) -> None:
     result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
-    assert result["removed"][-1] == str(root / "etc" / "ceph.conf")
-    assert left(root) == [
+    assert result["removed"][-1] == str(host_root / "etc" / "ceph.conf")
+    assert remaining_files(host_root) == [
         f"data/mon/removed-ceph-c-{OTHER}-1/x",
         "data/osd/ceph-7/ceph_fsid",
     ]
-    assert (root / "data" / "crash" / "posted").is_dir()
+    assert (host_root / "data" / "crash" / "posted").is_dir()
 
 
 def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(
-    run_module, root
+    run_module, host_root
 ) -> None:
-    single_user, two_users = root / "etc" / "one.keyring", root / "etc" / "two.keyring"
+    single_user, two_users = host_root / "etc" / "one.keyring", host_root / "etc" / "two.keyring"
     single_user.write_text("[client.a]\nkey = k\n")
     two_users.write_text("[client.a]\nkey = k\n[client.b]\nkey = k\n")
     client_keyrings.RECORD.write_text(json.dumps([str(single_user), str(two_users)]))
     run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     assert (single_user.exists(), two_users.exists()) == (False, True)
-    assert not (root / "records").exists()
+    assert not (host_root / "records").exists()
 
 
 def test_without_conf_keys_and_crashes_stay_beside_data_of_another_cluster(
-    run_module, root
+    run_module, host_root
 ) -> None:
-    (root / "etc" / "ceph.conf").unlink()
+    (host_root / "etc" / "ceph.conf").unlink()
     run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     kept = {
         "etc/admin.keyring",
         "data/crash/2030-01-02T03:04:05_x/meta",
         "data/osd/ceph-7/ceph_fsid",
     }
-    assert kept <= set(left(root))
-    assert "data/mon/ceph-a/store.db/x" not in left(root)
+    assert kept <= set(remaining_files(host_root))
+    assert "data/mon/ceph-a/store.db/x" not in remaining_files(host_root)
 
 
-def test_check_mode_removes_nothing(run_module, root) -> None:
-    before = left(root)
+def test_check_mode_removes_nothing(run_module, host_root) -> None:
+    before = remaining_files(host_root)
     assert run_module(ceph_host_files, check=True, fsid=FSID, data=True, daemons=DAEMONS)["changed"]
-    assert left(root) == before
+    assert remaining_files(host_root) == before
 
 
-def test_keys_and_conf_of_another_cluster_stay(run_module, root) -> None:
-    conf = root / "etc" / "ceph.conf"
+def test_keys_and_conf_of_another_cluster_stay(run_module, host_root) -> None:
+    conf = host_root / "etc" / "ceph.conf"
     conf.write_text(f"[global]\nfsid = {OTHER}\n")
     result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
-    assert {"etc/admin.keyring", "etc/ceph.conf", "etc/mon.keyring"} <= set(left(root))
+    assert {"etc/admin.keyring", "etc/ceph.conf", "etc/mon.keyring"} <= set(
+        remaining_files(host_root)
+    )
     assert result["kept"] == [f"{conf} of the cluster {OTHER}"]
 
 
-def test_data_of_another_cluster_is_refused_before_anything_is_removed(run_module, root) -> None:
-    before = left(root)
+def test_data_of_another_cluster_is_refused_before_anything_is_removed(
+    run_module, host_root
+) -> None:
+    before = remaining_files(host_root)
     result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=[{"type": "osd", "id": "7"}])
     assert result["failed"]
     assert OTHER in result["msg"]
-    assert left(root) == before
+    assert remaining_files(host_root) == before
 
 
-def test_a_conf_of_others_stays_after_several_runs(run_module, root, record) -> None:
-    conf = root / "etc" / "ceph.conf"
+def test_a_conf_of_others_stays_after_several_runs(run_module, host_root, record) -> None:
+    conf = host_root / "etc" / "ceph.conf"
     theirs = f"[global]\nfsid = {FSID}\nmon_host = v2:192.0.2.1:3300\n"
     conf.write_text(theirs)
     record.write_text("{}")
@@ -154,37 +160,41 @@ def test_a_conf_of_others_stays_after_several_runs(run_module, root, record) -> 
 
 
 @needs_root
-def test_the_record_of_our_lines_is_removed_with_the_last_one(run_module, root, record) -> None:
-    conf = str(root / "etc" / "ceph.conf")
+def test_the_record_of_our_lines_is_removed_with_the_last_one(
+    run_module, host_root, record
+) -> None:
+    conf = str(host_root / "etc" / "ceph.conf")
     managed_file.write(managed_file.conf_file(conf, {"osd": {"crush_location": "host=a"}}))
     assert record.exists()
     run_module(ceph_host_files, fsid=FSID)
     assert (Path(conf).exists(), record.exists()) == (False, False)
 
 
-def test_a_tool_stays_while_a_daemon_uses_it(run_module, root) -> None:
-    drop_in = root / "systemd" / "ceph-osd@7.service.d" / "orchestrator.conf"
+def test_a_tool_stays_while_a_daemon_uses_it(run_module, host_root) -> None:
+    drop_in = host_root / "systemd" / "ceph-osd@7.service.d" / "orchestrator.conf"
     drop_in.parent.mkdir(parents=True)
     drop_in.touch()
     run_module(ceph_host_files, fsid=FSID)
-    assert "tools/activate" in left(root)
+    assert "tools/activate" in remaining_files(host_root)
 
 
 @needs_root
-def test_records_of_interrupted_preparations_stay_with_the_data(run_module, root) -> None:
+def test_records_of_interrupted_preparations_stay_with_the_data(run_module, host_root) -> None:
     prepare_records.write("/dev/disk/by-id/x", "/dev/sdb", 1, FSID, "raw")
     run_module(ceph_host_files, fsid=FSID)
     assert len(prepare_records.all_records()) == 1
     run_module(ceph_host_files, fsid=FSID, data=True)
-    assert not (root / "records").exists()
+    assert not (host_root / "records").exists()
 
 
 @pytest.mark.parametrize("owner", [FSID, OTHER])
-def test_crashes_of_containers_go_only_with_their_own_cluster(run_module, root, monkeypatch, owner):
+def test_crashes_of_containers_go_only_with_their_own_cluster(
+    run_module, host_root, monkeypatch, owner
+):
     monkeypatch.setattr(layout, "container_cluster_fsid", lambda: owner)
-    (root / "etc/ceph.conf").unlink()
-    (root / "data/osd/ceph-7/ceph_fsid").unlink()
-    dump, daemon = root / "data" / owner / "crash/2030_z", root / "data" / owner / "mgr.x"
+    (host_root / "etc/ceph.conf").unlink()
+    (host_root / "data/osd/ceph-7/ceph_fsid").unlink()
+    dump, daemon = host_root / "data" / owner / "crash/2030_z", host_root / "data" / owner / "mgr.x"
     dump.mkdir(parents=True)
     daemon.mkdir()
     (daemon / "unit.run").touch()
@@ -192,4 +202,4 @@ def test_crashes_of_containers_go_only_with_their_own_cluster(run_module, root, 
 
     run_module(ceph_host_files, fsid=FSID, data=True)
 
-    assert dump.exists() == (root / "etc/admin.keyring").exists() == (owner == OTHER)
+    assert dump.exists() == (host_root / "etc/admin.keyring").exists() == (owner == OTHER)

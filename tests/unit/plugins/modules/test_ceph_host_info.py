@@ -47,7 +47,7 @@ DISK = devices.Device(
 
 
 @pytest.fixture
-def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
+def mon_states(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
     """Set up a fake host with one mon and one disk. Return the mons' states by id, to be filled.
 
     Every file that could contain a key does contain one.
@@ -81,7 +81,7 @@ class Client:
         raise ceph_client.CephError(22, f"{prefix}: refused for key {KEY}")
 
 
-def test_the_result_has_every_documented_field(machine: dict[str, monmap.MonView]) -> None:
+def test_the_result_has_every_documented_field(mon_states: dict[str, monmap.MonView]) -> None:
     documented = yaml.safe_load(ceph_host_info.RETURN)
     facts = ceph_host_info.observe(1.0, 1.0)
     assert set(facts) == set(documented)
@@ -101,13 +101,13 @@ def test_the_sample_of_the_cluster_has_every_section() -> None:
 
 @pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, False), (None, False)])
 def test_only_the_leaders_host_describes_the_cluster(
-    machine: dict[str, monmap.MonView],
+    mon_states: dict[str, monmap.MonView],
     monkeypatch: pytest.MonkeyPatch,
     view: monmap.MonView | None,
     asks: bool,  # noqa: FBT001
 ) -> None:
     if view:
-        machine["a"] = view
+        mon_states["a"] = view
     monkeypatch.setattr(ceph_client, "CephClient", Client)
     facts = ceph_host_info.observe(1.0, 1.0)
     assert (facts["cluster"] is not None) is asks
@@ -115,20 +115,20 @@ def test_only_the_leaders_host_describes_the_cluster(
 
 @pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, True), (LOST, False)])
 def test_a_follower_describes_the_cluster_on_request(
-    machine: dict[str, monmap.MonView],
+    mon_states: dict[str, monmap.MonView],
     monkeypatch: pytest.MonkeyPatch,
     view: monmap.MonView,
     asks: bool,  # noqa: FBT001
 ) -> None:
-    machine["a"] = view
+    mon_states["a"] = view
     monkeypatch.setattr(ceph_client, "CephClient", Client)
     assert (ceph_host_info.observe(1.0, 1.0, speaks=True)["cluster"] is not None) is asks
 
 
 def test_the_result_has_no_keys(
-    machine: dict[str, monmap.MonView], monkeypatch: pytest.MonkeyPatch
+    mon_states: dict[str, monmap.MonView], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    machine["a"] = LEADER
+    mon_states["a"] = LEADER
     monkeypatch.setattr(ceph_client, "CephClient", Client)
     text = json.dumps(ceph_host_info.observe(1.0, 1.0))
     assert KEY not in text
@@ -137,7 +137,7 @@ def test_the_result_has_no_keys(
 
 
 def test_the_mons_own_keyring_replaces_a_lost_one(
-    machine: dict[str, monmap.MonView], tmp_path: Path
+    mon_states: dict[str, monmap.MonView], tmp_path: Path
 ) -> None:
     (tmp_path / "mon" / "ceph-a").mkdir(parents=True)
     (tmp_path / "mon" / "ceph-a" / "keyring").touch()
@@ -172,7 +172,7 @@ def test_options_and_their_documentation_agree() -> None:
     ("programs", "error"), [(["ceph-volume"], "ceph-volume lvm list: it gave no answer"), ([], "")]
 )
 def test_volumes_that_ceph_volume_could_not_list_are_unknown(
-    machine: dict[str, monmap.MonView],
+    mon_states: dict[str, monmap.MonView],
     monkeypatch: pytest.MonkeyPatch,
     programs: list[str],
     error: str,

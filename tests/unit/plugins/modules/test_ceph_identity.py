@@ -15,7 +15,7 @@ GIVEN = {"fsid": OURS, "mon_key": MON, "admin_key": ADMIN}
 
 
 @pytest.fixture(autouse=True)
-def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def conf_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Move ceph.conf and both keyrings to a temporary folder, and return the folder."""
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(cluster, "ADMIN_KEYRING", str(tmp_path / "admin"))
@@ -25,13 +25,13 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_only_the_owner_can_read_the_keyrings(run_module, host: Path) -> None:
+def test_only_the_owner_can_read_the_keyrings(run_module, conf_dir: Path) -> None:
     result = run_module(ceph_identity, **GIVEN)
-    assert result["written"] == [str(host / name) for name in ("ceph.conf", "admin", "mon")]
-    assert keyring.key_of((host / "admin").read_text(), "client.admin") == ADMIN
-    mon = (host / "mon").read_text()
+    assert result["written"] == [str(conf_dir / name) for name in ("ceph.conf", "admin", "mon")]
+    assert keyring.key_of((conf_dir / "admin").read_text(), "client.admin") == ADMIN
+    mon = (conf_dir / "mon").read_text()
     assert (keyring.key_of(mon, "mon."), keyring.key_of(mon, "client.admin")) == (MON, ADMIN)
-    assert {(host / name).stat().st_mode & 0o777 for name in ("admin", "mon")} == {0o600}
+    assert {(conf_dir / name).stat().st_mode & 0o777 for name in ("admin", "mon")} == {0o600}
 
 
 def test_a_second_time_nothing_changes(run_module) -> None:
@@ -46,15 +46,15 @@ def test_keys_are_not_shown(run_module) -> None:
     assert MON not in str(result)
 
 
-def test_check_mode_writes_nothing(run_module, host: Path) -> None:
+def test_check_mode_writes_nothing(run_module, conf_dir: Path) -> None:
     run_module(ceph_identity, check=True, **GIVEN)
-    assert list(host.iterdir()) == []
+    assert list(conf_dir.iterdir()) == []
 
 
-def test_other_lines_of_ceph_conf_stay(run_module, host: Path) -> None:
-    (host / "ceph.conf").write_text("# mine\n[global]\nms_bind_ipv6 = true\n")
+def test_other_lines_of_ceph_conf_stay(run_module, conf_dir: Path) -> None:
+    (conf_dir / "ceph.conf").write_text("# mine\n[global]\nms_bind_ipv6 = true\n")
     run_module(ceph_identity, **GIVEN)
-    text = (host / "ceph.conf").read_text()
+    text = (conf_dir / "ceph.conf").read_text()
     assert text == f"# mine\n[global]\nms_bind_ipv6 = true\nfsid = {OURS}\n"
 
 
@@ -67,11 +67,11 @@ def test_other_lines_of_ceph_conf_stay(run_module, host: Path) -> None:
     ],
 )
 def test_an_identity_of_another_cluster_is_never_replaced(
-    run_module, host: Path, name: str, text: str
+    run_module, conf_dir: Path, name: str, text: str
 ) -> None:
-    (host / name).write_text(text)
+    (conf_dir / name).write_text(text)
     result = run_module(ceph_identity, **GIVEN)
     assert "refused" in result["msg"]
     assert MON not in result["msg"]
-    assert [path.name for path in host.iterdir()] == [name]
-    assert (host / name).read_text() == text
+    assert [path.name for path in conf_dir.iterdir()] == [name]
+    assert (conf_dir / name).read_text() == text

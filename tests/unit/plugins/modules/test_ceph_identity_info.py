@@ -23,7 +23,7 @@ KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 
 
 @pytest.fixture(autouse=True)
-def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def conf_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Simulate a host without mons and disks, and return the folder of its conf and keyrings."""
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(cluster, "ADMIN_KEYRING", str(tmp_path / "admin"))
@@ -35,7 +35,9 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def a_mon(monkeypatch: pytest.MonkeyPatch, fsid: str = OURS, epoch: int = 1, **more: str) -> None:
+def add_mon_data(
+    monkeypatch: pytest.MonkeyPatch, fsid: str = OURS, epoch: int = 1, **more: str
+) -> None:
     """Give the host the data directory of mon.a, with this fsid and monmap epoch."""
     mon = mon_store.MonStore("a", "/var/lib/ceph/mon/ceph-a", fsid, epoch, ("a",), **more)
     monkeypatch.setattr(mon_store, "observe", lambda: [mon])
@@ -49,10 +51,10 @@ def test_an_empty_host_offers_a_new_identity(run_module) -> None:
     assert len(result["offer"]["fsid"]) == len(OURS)
 
 
-def test_the_identity_of_an_interrupted_creation_is_found(run_module, host: Path) -> None:
-    (host / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
-    (host / "admin").write_text(keyring.render("client.admin", KEY))
-    (host / "mon").write_text(keyring.render("mon.", KEY))
+def test_the_identity_of_an_interrupted_creation_is_found(run_module, conf_dir: Path) -> None:
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
+    (conf_dir / "admin").write_text(keyring.render("client.admin", KEY))
+    (conf_dir / "mon").write_text(keyring.render("mon.", KEY))
     result = run_module(ceph_identity_info)
     assert (result["fsid"], result["mon_key"], result["admin_key"]) == (OURS, KEY, KEY)
     assert result["offer"]["mon_key"] == ""
@@ -62,44 +64,44 @@ def test_the_identity_of_an_interrupted_creation_is_found(run_module, host: Path
 def test_a_cluster_counts_as_formed_unless_no_mon_had_a_quorum(
     run_module, monkeypatch: pytest.MonkeyPatch, epoch: int, formed: object
 ) -> None:
-    a_mon(monkeypatch, epoch=epoch)
+    add_mon_data(monkeypatch, epoch=epoch)
     assert run_module(ceph_identity_info, fsid=OURS)["formed"] is formed
 
 
-def test_a_conf_of_another_cluster_is_refused_with_advice(run_module, host: Path) -> None:
-    (host / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
+def test_a_conf_of_another_cluster_is_refused_with_advice(run_module, conf_dir: Path) -> None:
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
     message = run_module(ceph_identity_info, fsid=OURS)["msg"]
     assert OURS in message
     assert OTHER in message
-    assert f"remove {host}/ceph.conf by hand" in message
+    assert f"remove {conf_dir}/ceph.conf by hand" in message
 
 
 def test_old_data_of_another_cluster_is_refused(
     run_module, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    a_mon(monkeypatch, fsid=OTHER)
+    add_mon_data(monkeypatch, fsid=OTHER)
     message = run_module(ceph_identity_info, fsid=OURS)["msg"]
     assert "/var/lib/ceph/mon/ceph-a belongs to" in message
 
 
 def test_two_clusters_on_one_host_are_refused_without_a_wanted_one(
-    run_module, host: Path, monkeypatch: pytest.MonkeyPatch
+    run_module, conf_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    a_mon(monkeypatch)
-    (host / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
+    add_mon_data(monkeypatch)
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
     assert run_module(ceph_identity_info)["failed"]
 
 
 def test_an_unreadable_mon_is_an_error(run_module, monkeypatch: pytest.MonkeyPatch) -> None:
-    a_mon(monkeypatch, fsid="", epoch=-1, problem="timeout")
+    add_mon_data(monkeypatch, fsid="", epoch=-1, problem="timeout")
     assert run_module(ceph_identity_info)["msg"].startswith("cluster state unknown")
 
 
 def test_an_unreadable_mon_is_accepted_if_the_conf_names_the_cluster(
-    run_module, monkeypatch: pytest.MonkeyPatch, host: Path
+    run_module, monkeypatch: pytest.MonkeyPatch, conf_dir: Path
 ) -> None:
-    a_mon(monkeypatch, fsid="", epoch=-1, problem="no space left")
-    (host / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
+    add_mon_data(monkeypatch, fsid="", epoch=-1, problem="no space left")
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
     result = run_module(ceph_identity_info, fsid=OURS)
     assert (result["fsid"], result["formed"]) == (OURS, True)
     assert run_module(ceph_identity_info, fsid=OTHER)["msg"].startswith("cluster state unknown")

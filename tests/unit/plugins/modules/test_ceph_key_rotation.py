@@ -24,47 +24,47 @@ GIVEN = {"generation": 2, "group": "osd", "users": ["osd.0"]}
 
 
 @pytest.fixture
-def store():
+def config_keys():
     """Return the fake cluster's config-key store."""
     return {}
 
 
 @pytest.fixture
-def user(ceph, store):
+def user_keys(ceph, config_keys):
     """Simulate a Ceph user, and return its keys. A new key is the old one with "+" appended."""
     keys = {"key": "k"}
     ceph.answers |= {
         "auth get": [keys],
         "auth get-or-create-pending": lambda **_: keys.setdefault("pending_key", keys["key"] + "+"),
         "auth commit-pending": lambda **_: keys.update(key=keys.pop("pending_key", keys["key"])),
-        "config-key dump": store,
-        "config-key set": lambda key, inbuf: store.update({key: inbuf.decode()}),
-        "config-key rm": lambda key: store.pop(key),  # noqa: PLW0108 - called with a keyword
+        "config-key dump": config_keys,
+        "config-key set": lambda key, inbuf: config_keys.update({key: inbuf.decode()}),
+        "config-key rm": lambda key: config_keys.pop(key),  # noqa: PLW0108 - called with a keyword
         "version": {"version": "ceph version 20.2.4 (abc)"},
     }
     return keys
 
 
-def test_a_key_that_ceph_has_committed_by_itself_is_not_replaced_again(run_module, user):
+def test_a_key_that_ceph_has_committed_by_itself_is_not_replaced_again(run_module, user_keys):
     assert run_module(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
-    user["key"] = user.pop("pending_key")
+    user_keys["key"] = user_keys.pop("pending_key")
     assert run_module(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
-    assert user == {"key": "k+"}
+    assert user_keys == {"key": "k+"}
 
 
-@pytest.mark.usefixtures("user")
-def test_a_group_gets_its_generation_with_its_last_member(run_module, store):
+@pytest.mark.usefixtures("user_keys")
+def test_a_group_gets_its_generation_with_its_last_member(run_module, config_keys):
     run_module(ceph_key_rotation, state="begun", **GIVEN)
     run_module(ceph_key_rotation, state="finished", groups={"osd": ["osd.0", "osd.1"]}, **GIVEN)
-    assert list(store) == ["ceph-orchestrator/intents/keys/osd/osd.0"]
+    assert list(config_keys) == ["ceph-orchestrator/intents/keys/osd/osd.0"]
     run_module(ceph_key_rotation, state="finished", groups={"osd": ["osd.0"]}, **GIVEN)
-    assert {name: json.loads(text) for name, text in store.items()} == {
+    assert {name: json.loads(text) for name, text in config_keys.items()} == {
         "ceph-orchestrator/intents/keys/osd": {"keyGeneration": 2, "keyCephVersion": "20.2.4-0"}
     }
 
 
 def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(
-    run_module, user, monkeypatch
+    run_module, user_keys, monkeypatch
 ):
     def refuse(*_):
         raise CephError(errno.EIO, "no answer")
@@ -72,10 +72,10 @@ def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(
     monkeypatch.setattr(key_rotation, "_tell", refuse)
     run_module(ceph_key_rotation, state="begun", **GIVEN)
     assert run_module(ceph_key_rotation, state="finished", live=["osd.0"], **GIVEN)["failed"]
-    assert user == {"key": "k", "pending_key": "k+"}
+    assert user_keys == {"key": "k", "pending_key": "k+"}
 
 
-def test_a_key_type_that_was_just_allowed_is_waited_for(run_module, ceph, user):
+def test_a_key_type_that_was_just_allowed_is_waited_for(run_module, ceph, user_keys):
     create = ceph.answers["auth get-or-create-pending"]
 
     def refuse_once(**_):
@@ -84,20 +84,20 @@ def test_a_key_type_that_was_just_allowed_is_waited_for(run_module, ceph, user):
 
     ceph.answers["auth get-or-create-pending"] = refuse_once
     run_module(ceph_key_rotation, state="begun", **GIVEN)
-    assert user == {"key": "k", "pending_key": "k+"}
+    assert user_keys == {"key": "k", "pending_key": "k+"}
 
 
-def test_the_mons_keep_their_key_while_a_host_is_off(run_module, user):
+def test_the_mons_keep_their_key_while_a_host_is_off(run_module, user_keys):
     given = {"generation": 2, "group": "mon", "users": ["mon."]}
     assert run_module(ceph_key_rotation, state="begun", only_hosts=["a"], **given)["new_keys"] == {
         "mon.": "k"
     }
     run_module(ceph_key_rotation, state="finished", only_hosts=["a"], **given)
-    assert user["key"] == "k"
+    assert user_keys["key"] == "k"
     assert run_module(ceph_key_rotation, state="begun", **given)["new_keys"] == {"mon.": "k+"}
 
 
-@pytest.mark.usefixtures("user")
+@pytest.mark.usefixtures("user_keys")
 @pytest.mark.parametrize(("release", "message"), [(18, "osd.0; osd.1"), (16, None)])
 def test_each_osd_that_does_not_take_its_key_is_named(
     run_module, ceph, monkeypatch, release, message
@@ -112,14 +112,14 @@ def test_each_osd_that_does_not_take_its_key_is_named(
     )
 
 
-def test_an_osd_that_may_not_restart_keeps_its_key(run_module, user, ceph):
+def test_an_osd_that_may_not_restart_keeps_its_key(run_module, user_keys, ceph):
     ceph.answers |= maps_with_pgs([0, 1]).answers
     result = run_module(ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **GIVEN)
     assert result["msg"] == "osd.0 may not restart: pg 1.0 would become inactive"
-    assert user == {"key": "k"}
+    assert user_keys == {"key": "k"}
 
 
-@pytest.mark.usefixtures("user")
+@pytest.mark.usefixtures("user_keys")
 def test_the_process_from_before_a_restart_does_not_count(run_module, ceph):
     ceph.answers["osd dump"] = {"osds": [{"osd": 0, "up": 1, "up_from": 7}]}
     given = {**GIVEN, "state": "finished", "restarted": "osd.0", "wait": 0}

@@ -27,19 +27,19 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (status.st_uid, status.st_gid))
 
 
-def entry(folder: Path, **more: str) -> dict[str, str]:
+def keyring_entry(folder: Path, **more: str) -> dict[str, str]:
     """Return one of the module's `keyrings`: that of mgr.a under `folder`."""
     return {"path": str(folder / "ceph-a" / "keyring"), "entity": "mgr.a", "key": KEY, **more}
 
 
 def test_the_second_run_changes_nothing(run_module, tmp_path: Path) -> None:
-    result = run_module(ceph_keyring, keyrings=[entry(tmp_path)])
+    result = run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])
     path = tmp_path / "ceph-a" / "keyring"
     assert result["written"] == [str(path)]
     assert keyring.key_of(path.read_text(), "mgr.a") == KEY
     assert path.stat().st_mode & 0o777 == 0o600
     assert path.parent.stat().st_mode & 0o777 == 0o750
-    assert run_module(ceph_keyring, keyrings=[entry(tmp_path)])["changed"] is False
+    assert run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])["changed"] is False
 
 
 @pytest.fixture
@@ -107,10 +107,10 @@ def test_a_damaged_record_counts_as_empty(record) -> None:
 
 
 def test_a_mode_that_others_can_read_is_repaired(run_module, tmp_path: Path) -> None:
-    run_module(ceph_keyring, keyrings=[entry(tmp_path)])
+    run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])
     path = tmp_path / "ceph-a" / "keyring"
     path.chmod(0o644)
-    assert run_module(ceph_keyring, keyrings=[entry(tmp_path)])["changed"]
+    assert run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])["changed"]
     assert path.stat().st_mode & 0o777 == 0o600
 
 
@@ -118,15 +118,15 @@ def test_diff_and_result_have_no_keys(run_module, tmp_path: Path) -> None:
     path = tmp_path / "ceph-a" / "keyring"
     path.parent.mkdir()
     path.write_text(keyring.render("mgr.a", KEY.replace("MARKER", "BEFORE")))
-    result = run_module(ceph_keyring, keyrings=[entry(tmp_path)])
+    result = run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])
     assert result["changed"]
     assert "SYNTHETIC" not in str(result)
 
 
 def test_an_absent_file_is_removed(run_module, tmp_path: Path) -> None:
-    run_module(ceph_keyring, keyrings=[entry(tmp_path)])
-    absent = [entry(tmp_path, state="absent", key="")]
-    assert run_module(ceph_keyring, keyrings=absent)["removed"] == [entry(tmp_path)["path"]]
+    run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])
+    absent = [keyring_entry(tmp_path, state="absent", key="")]
+    assert run_module(ceph_keyring, keyrings=absent)["removed"] == [keyring_entry(tmp_path)["path"]]
     assert run_module(ceph_keyring, keyrings=absent)["changed"] is False
 
 
@@ -134,7 +134,7 @@ OTHER = KEY.replace("MARKER", "BEFORE")
 
 
 @pytest.fixture
-def crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
+def crash_keyring_arguments(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
     """Return the module arguments for the keyring of the crash service.
 
     The host's state files go to a temporary folder.
@@ -145,12 +145,15 @@ def crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
 
 @pytest.mark.parametrize("key", [KEY, OTHER], ids=["the right key", "another key"])
 def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
-    run_module, crash: dict[str, str], key: str
+    run_module, crash_keyring_arguments: dict[str, str], key: str
 ) -> None:
     theirs = "# mine\n" + keyring.render("client.crash", key)
-    path = Path(crash["path"])
+    path = Path(crash_keyring_arguments["path"])
     path.write_text(theirs)
-    present, absent = {**crash, "key": KEY}, {**crash, "state": "absent"}
+    present, absent = (
+        {**crash_keyring_arguments, "key": KEY},
+        {**crash_keyring_arguments, "state": "absent"},
+    )
 
     assert "SYNTHETIC" not in str(run_module(ceph_keyring, keyrings=[present]))
     assert keyring.key_of(path.read_text(), "client.crash") == KEY
@@ -167,12 +170,15 @@ def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
 
 
 def test_a_keyring_of_ours_goes_and_one_that_was_changed_since_stays(
-    run_module, crash: dict[str, str]
+    run_module, crash_keyring_arguments: dict[str, str]
 ) -> None:
-    path = Path(crash["path"])
-    present, absent = {**crash, "key": KEY}, {**crash, "state": "absent"}
+    path = Path(crash_keyring_arguments["path"])
+    present, absent = (
+        {**crash_keyring_arguments, "key": KEY},
+        {**crash_keyring_arguments, "state": "absent"},
+    )
     run_module(ceph_keyring, keyrings=[present])
-    assert crash["path"] in run_module(ceph_keyring, keyrings=[absent])["removed"]
+    assert crash_keyring_arguments["path"] in run_module(ceph_keyring, keyrings=[absent])["removed"]
     assert not path.exists()
 
     run_module(ceph_keyring, keyrings=[present])
@@ -182,46 +188,58 @@ def test_a_keyring_of_ours_goes_and_one_that_was_changed_since_stays(
 
 
 def test_a_keyring_of_a_service_that_was_set_up_without_a_record_goes(
-    run_module, crash: dict[str, str]
+    run_module, crash_keyring_arguments: dict[str, str]
 ) -> None:
-    path = Path(crash["path"])
+    path = Path(crash_keyring_arguments["path"])
     path.write_text(keyring.render("client.crash", KEY))
     path.chmod(0o600)
     records.FOLDER.mkdir()
     records.state_file_path("service", "crash").write_text('{"record": "r", "files": {}}')
 
-    assert run_module(ceph_keyring, keyrings=[{**crash, "key": KEY}])["changed"] is False
-    assert run_module(ceph_keyring, keyrings=[{**crash, "state": "absent"}])["removed"] == [
-        str(path)
-    ]
+    assert (
+        run_module(ceph_keyring, keyrings=[{**crash_keyring_arguments, "key": KEY}])["changed"]
+        is False
+    )
+    assert run_module(ceph_keyring, keyrings=[{**crash_keyring_arguments, "state": "absent"}])[
+        "removed"
+    ] == [str(path)]
 
 
-def test_a_keyring_stays_where_its_record_cannot_be_read(run_module, crash: dict[str, str]) -> None:
-    run_module(ceph_keyring, keyrings=[{**crash, "key": KEY}])
+def test_a_keyring_stays_where_its_record_cannot_be_read(
+    run_module, crash_keyring_arguments: dict[str, str]
+) -> None:
+    run_module(ceph_keyring, keyrings=[{**crash_keyring_arguments, "key": KEY}])
     (records.FOLDER / "keyring.crash.json").write_text("{")
-    run_module(ceph_keyring, keyrings=[{**crash, "state": "absent"}])
-    assert Path(crash["path"]).exists()
+    run_module(ceph_keyring, keyrings=[{**crash_keyring_arguments, "state": "absent"}])
+    assert Path(crash_keyring_arguments["path"]).exists()
 
 
 def test_check_mode_accepts_an_empty_key(run_module, tmp_path: Path) -> None:
-    assert run_module(ceph_keyring, check=True, keyrings=[entry(tmp_path, key="")])["changed"]
+    assert run_module(ceph_keyring, check=True, keyrings=[keyring_entry(tmp_path, key="")])[
+        "changed"
+    ]
     assert list(tmp_path.iterdir()) == []
 
 
 def test_without_a_key_nothing_is_written(run_module, tmp_path: Path) -> None:
-    assert "no key given" in run_module(ceph_keyring, keyrings=[entry(tmp_path, key="")])["msg"]
+    assert (
+        "no key given"
+        in run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path, key="")])["msg"]
+    )
 
 
 def test_a_missing_program_is_an_error(
     run_module, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(program, "_PATH", str(tmp_path))
-    result = run_module(ceph_keyring, keyrings=[entry(tmp_path)], programs=["ceph-mgr"])
+    result = run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)], programs=["ceph-mgr"])
     assert "install ceph-mgr" in result["msg"]
     assert list(tmp_path.iterdir()) == []
 
 
 def test_only_a_daemon_whose_key_is_replaced_must_restart(run_module, tmp_path: Path) -> None:
     keys = (KEY, KEY, KEY.replace("AQAA", "AQAB"))
-    results = [run_module(ceph_keyring, keyrings=[entry(tmp_path, key=key)]) for key in keys]
+    results = [
+        run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path, key=key)]) for key in keys
+    ]
     assert [result["rekeyed"] for result in results] == [[], [], ["mgr.a"]]

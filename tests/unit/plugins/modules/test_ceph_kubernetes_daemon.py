@@ -43,7 +43,7 @@ def server(monkeypatch):
 
 
 @pytest.fixture
-def kept(run_module, server):
+def apply_daemons(run_module, server):
     """Return a function that runs the module for daemons, with more cluster spec fields."""
 
     def call(*daemons, **spec):
@@ -54,10 +54,12 @@ def kept(run_module, server):
     return call
 
 
-def test_settings_are_noted_only_with_a_new_hash_and_restart_nothing(kept, run_module, server):
+def test_settings_are_noted_only_with_a_new_hash_and_restart_nothing(
+    apply_daemons, run_module, server
+):
     given = {"cluster": RAW, "node": "node-1", "fsid": FSID, "wait": 0}
     given["descriptions"] = {"r1": {"port": "80"}, "r2": {"port": "8080"}}
-    kept(MON)
+    apply_daemons(MON)
     assert not run_module(ceph_kubernetes_daemon, daemons=[MON], **given)["changed"]
 
     (mon,) = run_module(ceph_kubernetes_daemon, daemons=[{**MON, "record": "r2"}], **given)[
@@ -65,12 +67,12 @@ def test_settings_are_noted_only_with_a_new_hash_and_restart_nothing(kept, run_m
     ]
 
     assert not mon["restarted"]
-    assert not kept({**MON, "record": "r2"})["changed"]
+    assert not apply_daemons({**MON, "record": "r2"})["changed"]
     live = server.find("Deployment", "rook-ceph-mon-a")
     assert kubernetes_cluster.described(live, "own") == {"port": "8080"}
 
 
-def maintain(server, name):
+def start_maintenance(server, name):
     """Do what `kubectl rook-ceph maintenance start` does."""
     deployment = server.find("Deployment", name)
     maintenance_copy = copy.deepcopy(deployment)
@@ -83,19 +85,19 @@ def maintain(server, name):
 
 
 @pytest.mark.parametrize(("daemon", "name"), [(MON, "rook-ceph-mon-a"), (OSD, "rook-ceph-osd-3")])
-def test_a_daemon_under_maintenance_is_not_started(kept, server, daemon, name):
-    kept(daemon)
-    maintain(server, name)
+def test_a_daemon_under_maintenance_is_not_started(apply_daemons, server, daemon, name):
+    apply_daemons(daemon)
+    start_maintenance(server, name)
 
-    result = kept({**daemon, "record": "r2"})
+    result = apply_daemons({**daemon, "record": "r2"})
 
     assert (result["changed"], result["actions"]) == (False, [])
     assert server.find("Deployment", name)["spec"]["replicas"] == 0
 
 
-def test_a_restart_spares_a_daemon_under_maintenance(kept, run_module, server):
-    kept(MON)
-    maintain(server, "rook-ceph-mon-a")
+def test_a_restart_spares_a_daemon_under_maintenance(apply_daemons, run_module, server):
+    apply_daemons(MON)
+    start_maintenance(server, "rook-ceph-mon-a")
     labels = server.find("Deployment", "rook-ceph-mon-a")["spec"]["selector"]["matchLabels"]
     server.put({"kind": "Pod", "metadata": {"name": "rook-ceph-mon-a-x", "labels": labels}})
 
@@ -107,21 +109,21 @@ def test_a_restart_spares_a_daemon_under_maintenance(kept, run_module, server):
     assert ("Pod", "rook-ceph-mon-a-x") in server.objects
 
 
-def test_deployments_have_version_labels_and_pods_do_not(kept, server):
+def test_deployments_have_version_labels_and_pods_do_not(apply_daemons, server):
     detected_version = {
         "image": "quay.io/ceph/ceph:v20.2.4",
         "stdout": "ceph version 20.2.4 (7f79) tentacle",
     }
     metadata = {"name": "rook-ceph-detect-version"}
     server.put({"kind": "ConfigMap", "metadata": metadata, "data": detected_version})
-    kept(MON)
+    apply_daemons(MON)
     deployment = server.find("Deployment", "rook-ceph-mon-a")
     labels = deployment["metadata"]["labels"]
     assert (labels["ceph-version"], labels["rook-version"]) == ("20.2.4-0", "v0.3.0")
     assert not {"ceph-version", "rook-version"} & set(
         deployment["spec"]["template"]["metadata"]["labels"]
     )
-    kept(MON, cephVersion={"image": "quay.io/ceph/ceph:v21"})  # which nobody has asked yet
+    apply_daemons(MON, cephVersion={"image": "quay.io/ceph/ceph:v21"})  # which nobody has asked yet
     assert "ceph-version" not in server.find("Deployment", "rook-ceph-mon-a")["metadata"]["labels"]
 
 
@@ -132,7 +134,7 @@ FILES = [
 
 
 @pytest.fixture
-def upgraded(run_module, monkeypatch):
+def server_of_earlier_release(run_module, monkeypatch):
     """Store the Deployments of an earlier orchestrator release in a fake API server.
 
     Return the server and a function that runs the current module.
@@ -148,7 +150,7 @@ def upgraded(run_module, monkeypatch):
     return server, call
 
 
-def templates(server):
+def pod_templates(server):
     """Return a copy of each Deployment's pod template, by the Deployment's name."""
     return {
         name: copy.deepcopy(stored["spec"]["template"])
@@ -157,9 +159,9 @@ def templates(server):
     }
 
 
-def test_a_newer_release_alone_restarts_no_daemon(upgraded):
-    server, call = upgraded
-    before = templates(server)
+def test_a_newer_release_alone_restarts_no_daemon(server_of_earlier_release):
+    server, call = server_of_earlier_release
+    before = pod_templates(server)
     server.find("Deployment", "rook-ceph-mon-a")["spec"]["template"]["metadata"]["annotations"] = {
         "kubectl.kubernetes.io/restartedAt": "2030-01-02T03:04:05Z"
     }
@@ -171,13 +173,13 @@ def test_a_newer_release_alone_restarts_no_daemon(upgraded):
 
     assert result["waiting"] == []
     assert [daemon["restarted"] for daemon in result["daemons"]] == [False, False, False]
-    assert templates(server) == before
+    assert pod_templates(server) == before
     annotations = server.find("Deployment", "rook-ceph-osd-3")["metadata"]["annotations"]
     assert annotations[kubernetes_cluster.RECORD] == "r2"
 
 
-def test_the_next_new_pod_also_gets_the_changes_of_the_release(upgraded):
-    server, call = upgraded
+def test_the_next_new_pod_also_gets_the_changes_of_the_release(server_of_earlier_release):
+    server, call = server_of_earlier_release
 
     result = call(*released.DAEMONS, cephVersion={"image": "quay.io/ceph/ceph:v20.3.0"})
 
@@ -187,16 +189,16 @@ def test_the_next_new_pod_also_gets_the_changes_of_the_release(upgraded):
     assert mgr["containers"][1]["command"][2] == FILES[1]["content"]
 
 
-def test_an_equal_amount_in_another_form_restarts_no_daemon(upgraded):
-    server, call = upgraded
-    before = templates(server)
+def test_an_equal_amount_in_another_form_restarts_no_daemon(server_of_earlier_release):
+    server, call = server_of_earlier_release
+    before = pod_templates(server)
     amounts = {"limits": {"memory": "2048Mi"}, "requests": {"cpu": "0.5"}}
 
     result = call(*released.DAEMONS, resources=dict.fromkeys(("mon", "mgr", "osd"), amounts))
 
     assert result["waiting"] == []
     assert [daemon["restarted"] for daemon in result["daemons"]] == [False, False, False]
-    assert templates(server) == before
+    assert pod_templates(server) == before
 
 
 MDS = {
@@ -208,18 +210,21 @@ MDS = {
 BUDGET = "rook-ceph-mds-files"
 
 
-def test_the_budget_of_a_filesystem_comes_and_goes_without_a_new_pod(kept, server):
-    kept(MDS, disruptionManagement={"managePodBudgets": True})
+def test_the_budget_of_a_filesystem_comes_and_goes_without_a_new_pod(apply_daemons, server):
+    apply_daemons(MDS, disruptionManagement={"managePodBudgets": True})
     budget = server.find("PodDisruptionBudget", BUDGET)
     assert budget["metadata"]["ownerReferences"][0]["uid"] == "u-7"
-    before = templates(server)
+    before = pod_templates(server)
 
-    result = kept({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})
+    result = apply_daemons({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})
 
     assert ("PodDisruptionBudget", BUDGET) not in server.objects
-    assert templates(server) == before
+    assert pod_templates(server) == before
     assert [daemon["restarted"] for daemon in result["daemons"]] == [False]
-    assert kept({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})["actions"] == []
+    assert (
+        apply_daemons({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})["actions"]
+        == []
+    )
 
 
 GATEWAYS = {
@@ -236,93 +241,98 @@ GATEWAYS = {
 STORE = "rook-ceph-rgw-my-store"
 
 
-def scaled(instances):
+def scaled_gateways(instances):
     """Return `GATEWAYS` with this number of instances and a new config hash."""
     gateway = {**GATEWAYS["object"]["gateway"], "instances": instances}
     return {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
 
 
-def test_gateways_are_made_once_and_scaled_without_a_restart(kept, server):
-    assert kept(GATEWAYS)["actions"] == [
+def test_gateways_are_made_once_and_scaled_without_a_restart(apply_daemons, server):
+    assert apply_daemons(GATEWAYS)["actions"] == [
         f"create Service {STORE}",
         f"create ConfigMap {STORE}-mime-types",
         f"create Deployment {STORE}-a",
     ]
-    assert kept(GATEWAYS)["actions"] == []
-    before = templates(server)
-    result = kept(scaled(3))
+    assert apply_daemons(GATEWAYS)["actions"] == []
+    before = pod_templates(server)
+    result = apply_daemons(scaled_gateways(3))
     assert result["actions"] == [f"change Deployment {STORE}-a"]
     assert server.find("Deployment", f"{STORE}-a")["spec"]["replicas"] == 3
-    assert (templates(server), result["daemons"][0]["restarted"]) == (before, False)
+    assert (pod_templates(server), result["daemons"][0]["restarted"]) == (before, False)
 
 
-def test_a_lost_service_comes_back_and_the_mime_types_are_the_users(kept, server):
-    kept(GATEWAYS)
+def test_a_lost_service_comes_back_and_the_mime_types_are_the_users(apply_daemons, server):
+    apply_daemons(GATEWAYS)
     server.find("ConfigMap", f"{STORE}-mime-types")["data"]["mime.types"] = "text/mine mine"
     del server.objects["Service", STORE]
-    assert kept(GATEWAYS)["actions"] == [f"create Service {STORE}"]
+    assert apply_daemons(GATEWAYS)["actions"] == [f"create Service {STORE}"]
     assert server.find("ConfigMap", f"{STORE}-mime-types")["data"] == {
         "mime.types": "text/mine mine"
     }
 
 
-def test_gateways_without_their_certificate_are_not_made(kept, server):
+def test_gateways_without_their_certificate_are_not_made(apply_daemons, server):
     gateway = {**GATEWAYS["object"]["gateway"], "secure_port": 443, "certificate": "web"}
-    result = kept({**GATEWAYS, "object": {**GATEWAYS["object"], "gateway": gateway}})
+    result = apply_daemons({**GATEWAYS, "object": {**GATEWAYS["object"], "gateway": gateway}})
     assert "the Secret web of spec.gateway.sslCertificateRef is not there" in result["msg"]
     assert ("Deployment", f"{STORE}-a") not in server.objects
 
 
-def test_the_next_mds_keeps_running_until_the_last_one_is_back(kept, server):
+def test_the_next_mds_keeps_running_until_the_last_one_is_back(apply_daemons, server):
     both = (MDS, {**MDS, "id": "files-b"})
-    kept(*both)
+    apply_daemons(*both)
     image = {"cephVersion": {"image": "quay.io/ceph/ceph:v20.3.0"}}
 
-    result = kept(*both, **image)  # the new pod of the first never runs here
+    result = apply_daemons(*both, **image)  # the new pod of the first never runs here
 
     assert [daemon["restarted"] for daemon in result["daemons"]] == [True, False]
     assert result["waiting"] == ["mds.files-b"]
     first = server.find("Deployment", "rook-ceph-mds-files-a")
     first["status"] = {"observedGeneration": 9, "updatedReplicas": 1, "replicas": 1}
     first["status"]["availableReplicas"] = 1
-    assert [daemon["restarted"] for daemon in kept(*both, **image)["daemons"]] == [False, True]
+    assert [daemon["restarted"] for daemon in apply_daemons(*both, **image)["daemons"]] == [
+        False,
+        True,
+    ]
 
 
 @pytest.fixture(params=[MON, OSD, MDS, GATEWAYS], ids=lambda one: one["type"])
-def adopted(request, kept, server):
+def adopted_daemon(request, apply_daemons, server):
     """Adopt a daemon from Rook, and return its description and its Deployment's name."""
-    kept(request.param)
-    (name,) = templates(server)
+    apply_daemons(request.param)
+    (name,) = pod_templates(server)
     live = server.find("Deployment", name)
     live["metadata"]["annotations"] = {}
     live["spec"]["template"]["metadata"]["annotations"] = {"cephx-key-identifier": "941"}
-    assert kept(request.param)["actions"] == [f"adopt Deployment {name}"]
+    assert apply_daemons(request.param)["actions"] == [f"adopt Deployment {name}"]
     return request.param, name
 
 
-def test_a_repair_keeps_rooks_pod(kept, server, adopted):
-    daemon, name = adopted
-    before = templates(server)
+def test_a_repair_keeps_rooks_pod(apply_daemons, server, adopted_daemon):
+    daemon, name = adopted_daemon
+    before = pod_templates(server)
     server.find("Deployment", name)["spec"]["replicas"] = 0
 
-    assert kept(daemon)["daemons"][0]["restarted"] is False
+    assert apply_daemons(daemon)["daemons"][0]["restarted"] is False
     assert server.find("Deployment", name)["spec"]["replicas"] > 0
-    assert kept(daemon)["actions"] == []
-    assert templates(server) == before
+    assert apply_daemons(daemon)["actions"] == []
+    assert pod_templates(server) == before
 
 
-def test_an_edit_of_rooks_pod_is_undone_with_rooks_template(kept, server, adopted):
-    daemon, name = adopted
-    before = templates(server)
+def test_an_edit_of_rooks_pod_is_undone_with_rooks_template(apply_daemons, server, adopted_daemon):
+    daemon, name = adopted_daemon
+    before = pod_templates(server)
     server.find("Deployment", name)["spec"]["template"]["spec"]["serviceAccountName"] = "other"
 
-    assert kept(daemon)["daemons"][0]["restarted"] is True
-    assert templates(server) == before
+    assert apply_daemons(daemon)["daemons"][0]["restarted"] is True
+    assert pod_templates(server) == before
 
 
-def test_a_new_image_replaces_rooks_pod_for_good(kept, server, adopted):
-    daemon, name = adopted
+def test_a_new_image_replaces_rooks_pod_for_good(apply_daemons, server, adopted_daemon):
+    daemon, name = adopted_daemon
     for image in ("quay.io/ceph/ceph:v20.3.0", "quay.io/ceph/ceph:v20.2.4"):
-        assert kept(daemon, cephVersion={"image": image})["daemons"][0]["restarted"] is True
-        assert templates(server)[name]["spec"]["containers"][0]["image"] == image
-        assert "cephx-key-identifier" not in str(templates(server))
+        assert (
+            apply_daemons(daemon, cephVersion={"image": image})["daemons"][0]["restarted"] is True
+        )
+        assert pod_templates(server)[name]["spec"]["containers"][0]["image"] == image
+        assert "cephx-key-identifier" not in str(pod_templates(server))

@@ -30,7 +30,7 @@ MONS = [{"name": "a", "host": "node-1", "address": "192.0.2.1"}]
 
 
 @pytest.fixture
-def written(run_module, monkeypatch):
+def write_identity(run_module, monkeypatch):
     """Return a function that runs the module and returns the names of the objects that it wrote."""
     monkeypatch.delenv("CEPH_CONF", raising=False)
     keys = {"mon_key": "bW9u", "admin_key": "YWRtaW4="}
@@ -50,7 +50,7 @@ def as_rook(server):
             del stored["metadata"]["labels"]
 
 
-def versions(server, kind):
+def resource_versions(server, kind):
     """Return the resourceVersion of each object of this kind, by name."""
     return {
         name: stored["metadata"]["resourceVersion"]
@@ -59,22 +59,22 @@ def versions(server, kind):
     }
 
 
-def test_rooks_secrets_stay_because_a_change_would_restart_its_mons(written, monkeypatch):
+def test_rooks_secrets_stay_because_a_change_would_restart_its_mons(write_identity, monkeypatch):
     server = api_server.connect(monkeypatch)
-    written()
+    write_identity()
     as_rook(server)
-    before = versions(server, "Secret")
+    before = resource_versions(server, "Secret")
 
-    assert written() == [f"ConfigMap {MON_ENDPOINTS}"]
-    assert versions(server, "Secret") == before
+    assert write_identity() == [f"ConfigMap {MON_ENDPOINTS}"]
+    assert resource_versions(server, "Secret") == before
 
 
-def test_a_secret_without_an_owner_becomes_the_clusters(written, monkeypatch):
+def test_a_secret_without_an_owner_becomes_the_clusters(write_identity, monkeypatch):
     server = api_server.connect(monkeypatch)
-    written()
+    write_identity()
     del server.find("Secret", MON_SECRET)["metadata"]["ownerReferences"]
 
-    assert written() == [f"Secret {MON_SECRET}"]
+    assert write_identity() == [f"Secret {MON_SECRET}"]
     metadata = server.find("Secret", MON_SECRET)["metadata"]
     assert metadata["ownerReferences"] == [kubernetes_cluster.parse(RAW).owner()]
 
@@ -85,15 +85,15 @@ def connection(mons):
     return {"kind": "CephConnection", "metadata": metadata, "spec": {"monitors": mons}}
 
 
-def test_csi_drivers_learn_at_once_of_another_mon(written, run_module, monkeypatch):
+def test_csi_drivers_learn_at_once_of_another_mon(write_identity, run_module, monkeypatch):
     monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
     server = api_server.connect(monkeypatch)
     server.served = frozenset({"CephConnection", "ClientProfile"})
-    written()
+    write_identity()
     assert ("CephConnection", "rook-ceph") not in server.objects  # made with the other services
 
     server.put(connection(["192.0.2.1:6789"]))
-    written([*MONS, {"name": "b", "host": "node-2", "address": "192.0.2.2"}])
+    write_identity([*MONS, {"name": "b", "host": "node-2", "address": "192.0.2.2"}])
     spec = server.find("CephConnection", "rook-ceph")["spec"]
     assert spec["monitors"] == ["192.0.2.1:6789", "192.0.2.2:6789"]
 
@@ -104,7 +104,7 @@ def test_csi_drivers_learn_at_once_of_another_mon(written, run_module, monkeypat
     assert spec["monitors"] == ["192.0.2.2:6789"]
 
 
-def test_a_server_that_refuses_the_drivers_news_does_not_stop_the_mons(written, monkeypatch):
+def test_a_server_that_refuses_the_drivers_news_does_not_stop_the_mons(write_identity, monkeypatch):
     """The mons' endpoints are written even if the update of the CephConnection is forbidden."""
     monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
     server = api_server.connect(monkeypatch)
@@ -116,17 +116,17 @@ def test_a_server_that_refuses_the_drivers_news_does_not_stop_the_mons(written, 
         raise refused if body["kind"] == "CephConnection" else AssertionError(body["kind"])
 
     monkeypatch.setattr(kubernetes_api.Api, "replace", refuse)
-    assert f"ConfigMap {MON_ENDPOINTS}" in written()
+    assert f"ConfigMap {MON_ENDPOINTS}" in write_identity()
 
 
-def test_check_mode_names_what_a_real_run_writes(written, monkeypatch):
+def test_check_mode_names_what_a_real_run_writes(write_identity, monkeypatch):
     server = api_server.connect(monkeypatch)
     for mons in (MONS, [*MONS, {"name": "b", "host": "node-2", "address": "192.0.2.2"}]):
         before = repr(server.objects)
-        foreseen = written(mons, check=True)
+        foreseen = write_identity(mons, check=True)
         assert repr(server.objects) == before
-        assert foreseen == written(mons)
-        assert written(mons, check=True) == []
+        assert foreseen == write_identity(mons)
+        assert write_identity(mons, check=True) == []
 
 
 def test_check_mode_names_the_objects_beside_a_daemon(run_module, monkeypatch):

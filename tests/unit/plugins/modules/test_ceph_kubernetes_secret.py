@@ -19,7 +19,7 @@ WANTED = {
 
 
 @pytest.fixture
-def kept(run_module):
+def apply_secrets(run_module):
     """Return a function that runs the module for the given Secrets and returns its result."""
     return lambda *secrets: run_module(ceph_kubernetes_secret, cluster=RAW, secrets=list(secrets))
 
@@ -29,7 +29,7 @@ def server(monkeypatch):
     return api_server.connect(monkeypatch)
 
 
-def theirs(**owner):
+def foreign_secret(**owner):
     """Return a Secret that the module did not write. `owner` overrides its owner reference."""
     references = [{"apiVersion": "ceph.rook.io/v1", "controller": True, **OWNER, **owner}]
     metadata = {"name": NAME, "labels": {"team": "a"}, "ownerReferences": references}
@@ -37,8 +37,8 @@ def theirs(**owner):
     return {"kind": "Secret", "type": "kubernetes.io/rook", "metadata": metadata, "data": data}
 
 
-def test_a_secret_is_the_same_as_rook_s_and_is_written_once(kept, server):
-    assert kept(WANTED)["written"] == [NAME]
+def test_a_secret_is_the_same_as_rook_s_and_is_written_once(apply_secrets, server):
+    assert apply_secrets(WANTED)["written"] == [NAME]
     secret = server.find("Secret", NAME)
     values = {key: base64.b64decode(value).decode() for key, value in secret["data"].items()}
     assert values == {"glance": "AQ==", "userID": "glance", "userKey": "AQ=="}
@@ -47,30 +47,30 @@ def test_a_secret_is_the_same_as_rook_s_and_is_written_once(kept, server):
     assert owner == {"apiVersion": "ceph.rook.io/v1", "controller": True, **OWNER}
     assert secret["metadata"]["annotations"]["cephx-keyring"] == ""
 
-    assert kept(WANTED)["changed"] is False
+    assert apply_secrets(WANTED)["changed"] is False
 
 
-def test_an_edited_secret_gets_our_values_alone_and_keeps_its_labels(kept, server):
-    server.put(theirs())
-    assert kept(WANTED)["written"] == [NAME]
+def test_an_edited_secret_gets_our_values_alone_and_keeps_its_labels(apply_secrets, server):
+    server.put(foreign_secret())
+    assert apply_secrets(WANTED)["written"] == [NAME]
     secret = server.find("Secret", NAME)
     assert set(secret["data"]) == {"glance", "userID", "userKey"}
     assert secret["metadata"]["labels"] == {"team": "a", "rook_cluster": "rook-ceph"}
 
 
-def test_a_secret_of_somebody_else_stays_and_the_others_are_written(kept, server):
-    before = server.put(theirs(uid="u-3"))
-    result = kept(WANTED, {**WANTED, "name": "other"})
+def test_a_secret_of_somebody_else_stays_and_the_others_are_written(apply_secrets, server):
+    before = server.put(foreign_secret(uid="u-3"))
+    result = apply_secrets(WANTED, {**WANTED, "name": "other"})
     assert result["msg"] == (
         f"Secret {NAME}: it does not belong to CephClient glance, so it stays as it is. "
         "Delete it, or choose another name"
     )
-    kept({"name": NAME, "owner": OWNER, "state": "absent"})
+    apply_secrets({"name": NAME, "owner": OWNER, "state": "absent"})
     assert server.find("Secret", NAME) == before
     assert server.find("Secret", "other")
 
 
-def test_an_unwanted_secret_is_removed(kept, server):
-    server.put(theirs())
-    assert kept({"name": NAME, "owner": OWNER, "state": "absent"})["removed"] == [NAME]
+def test_an_unwanted_secret_is_removed(apply_secrets, server):
+    server.put(foreign_secret())
+    assert apply_secrets({"name": NAME, "owner": OWNER, "state": "absent"})["removed"] == [NAME]
     assert server.objects == {}

@@ -27,7 +27,7 @@ MONS = ROOKS["CephConnection"]["monitors"]
 RAW = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
 
 
-def endpoints(mons):
+def endpoints_config_map(mons):
     """Return the ConfigMap that gives these addresses to the mons a, b and c."""
     named = ",".join(f"{name}={address}" for name, address in zip("abc", mons, strict=False))
     metadata = {"name": "rook-ceph-mon-endpoints"}
@@ -38,13 +38,13 @@ def endpoints(mons):
 def server(monkeypatch):
     """Return a fake API server with the mons' endpoints and the CRDs of the CSI operator."""
     monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
-    fake_server = api_server.connect(monkeypatch, endpoints(MONS))
+    fake_server = api_server.connect(monkeypatch, endpoints_config_map(MONS))
     fake_server.served = frozenset(ROOKS)
     return fake_server
 
 
 @pytest.fixture
-def kept(run_module):
+def apply_csi_service(run_module):
     """Return a function that sets up the service `csi` for a spec and returns the actions."""
 
     def call(**spec):
@@ -57,24 +57,24 @@ def kept(run_module):
     return call
 
 
-def test_drivers_get_the_same_objects_as_from_rook(kept, server):
-    actions = kept()
+def test_drivers_get_the_same_objects_as_from_rook(apply_csi_service, server):
+    actions = apply_csi_service()
     assert {"create CephConnection rook-ceph", "create ClientProfile rook-ceph"} <= set(actions)
     profile = server.find("ClientProfile", "rook-ceph")["spec"]
     of_newer_rook = profile["rbd"]["cephCsiSecrets"].pop("nodePublishSecret")
     assert (profile, of_newer_rook["name"]) == (ROOKS["ClientProfile"], "rook-csi-rbd-node")
     assert server.find("CephConnection", "rook-ceph")["spec"] == {"monitors": MONS}
-    assert kept() == []
+    assert apply_csi_service() == []
 
 
-def test_only_the_address_of_a_replaced_mon_changes(kept, server):
+def test_only_the_address_of_a_replaced_mon_changes(apply_csi_service, server):
     for kind, spec in ROOKS.items():
         metadata = {"name": "rook-ceph", "namespace": "rook-ceph"}
         server.put({"kind": kind, "metadata": metadata, "spec": spec})
-    kept()
+    apply_csi_service()
     assert ("replace", "CephConnection", "rook-ceph") not in server.writes()
 
-    server.put(endpoints([*MONS[:2], "100.112.252.9:6789"]))
+    server.put(endpoints_config_map([*MONS[:2], "100.112.252.9:6789"]))
     cluster = kubernetes_cluster.parse(RAW)
     api = kubernetes_api.Api("rook-ceph")
     new_addresses = [*MONS[:2], "100.112.252.9:6789"]
@@ -82,17 +82,17 @@ def test_only_the_address_of_a_replaced_mon_changes(kept, server):
     assert kubernetes_csi_objects.drift_messages(cluster, new_addresses, existing) == [
         "CephConnection rook-ceph: differs: spec.monitors[2]"
     ]
-    assert "change CephConnection rook-ceph" in kept()
+    assert "change CephConnection rook-ceph" in apply_csi_service()
     assert server.find("CephConnection", "rook-ceph")["spec"] == {
         "monitors": new_addresses,
         "rbdMirrorDaemonCount": 1,
     }
 
 
-def test_mount_options_come_from_the_manifest(kept, server):
+def test_mount_options_come_from_the_manifest(apply_csi_service, server):
     cephfs = {"kernelMountOptions": "ms_mode=secure, noatime,recover_session=clean"}
     affinity = {"enabled": True, "crushLocationLabels": ["topology.kubernetes.io/zone"]}
-    kept(csi={"cephfs": cephfs, "readAffinity": affinity})
+    apply_csi_service(csi={"cephfs": cephfs, "readAffinity": affinity})
     profile = server.find("ClientProfile", "rook-ceph")["spec"]
     assert profile["cephFs"]["kernelMountOptions"] == {
         "ms_mode": "secure",
@@ -100,22 +100,24 @@ def test_mount_options_come_from_the_manifest(kept, server):
     }
     connection = server.find("CephConnection", "rook-ceph")["spec"]
     assert connection["readAffinity"] == {"crushLocationLabels": ["topology.kubernetes.io/zone"]}
-    kept()
+    apply_csi_service()
     assert "readAffinity" not in server.find("CephConnection", "rook-ceph")["spec"]
 
 
-def test_nothing_is_written_without_that_operator(kept, server):
+def test_nothing_is_written_without_that_operator(apply_csi_service, server):
     server.served = frozenset()
     assert not [
-        action for action in kept() if "CephConnection" in action or "ClientProfile" in action
+        action
+        for action in apply_csi_service()
+        if "CephConnection" in action or "ClientProfile" in action
     ]
 
 
-def test_drivers_know_how_many_daemons_mirror_images(kept, server):
+def test_drivers_know_how_many_daemons_mirror_images(apply_csi_service, server):
     server.served = frozenset({*ROOKS, "CephRBDMirror"})
     mirror = {"metadata": {"name": "mirror"}, "spec": {"count": 2}}
     server.put({"kind": "CephRBDMirror", **mirror})
-    kept()
+    apply_csi_service()
     assert server.find("CephConnection", "rook-ceph")["spec"]["rbdMirrorDaemonCount"] == 2
 
 

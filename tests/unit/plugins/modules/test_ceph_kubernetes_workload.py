@@ -42,7 +42,7 @@ class Objects(dict):
 
 
 @pytest.fixture
-def objects(monkeypatch):
+def fake_api(monkeypatch):
     """Make the module use an empty fake API, and return it."""
     fake_api = Objects()
     identity = SimpleNamespace(fsid="fsid", user="client.admin")
@@ -54,7 +54,7 @@ def objects(monkeypatch):
     return fake_api
 
 
-def apply(document, state="present", **spec):
+def apply_workload(document, state="present", **spec):
     """Plan the manifest with these spec fields, and run the module for the first workload."""
     plan = planned.plan_workloads(
         planned.with_spec_fields(document, image="image", **spec), on=planned.facts_with_workloads()
@@ -63,36 +63,38 @@ def apply(document, state="present", **spec):
     return module._reconcile({"cluster": CLUSTER, "workloads": [entry]}, check=False)
 
 
-def test_an_object_of_somebody_else_is_neither_changed_nor_removed(objects):
-    theirs = objects["Service", A] = {"metadata": {"name": A}}
+def test_an_object_of_somebody_else_is_neither_changed_nor_removed(fake_api):
+    theirs = fake_api["Service", A] = {"metadata": {"name": A}}
     with pytest.raises(api.KubernetesError, match=f"Service {A} was made for something else"):
-        apply(GATEWAYS)
-    assert not apply(GATEWAYS, "absent")["changed"]
-    assert list(objects.values()) == [theirs]
+        apply_workload(GATEWAYS)
+    assert not apply_workload(GATEWAYS, "absent")["changed"]
+    assert list(fake_api.values()) == [theirs]
 
 
-def test_a_driver_outside_the_namespace_of_the_operator_is_refused(objects, monkeypatch):
+def test_a_driver_outside_the_namespace_of_the_operator_is_refused(fake_api, monkeypatch):
     monkeypatch.setenv("POD_NAMESPACE", "operators")
     with pytest.raises(api.KubernetesError, match="Create it in operators"):
-        apply(DRIVER)
+        apply_workload(DRIVER)
 
 
-def test_no_gateway_is_replaced_for_a_configmap_that_is_missing(objects):
-    apply(GATEWAYS)
-    before = copy.deepcopy(objects)
+def test_no_gateway_is_replaced_for_a_configmap_that_is_missing(fake_api):
+    apply_workload(GATEWAYS)
+    before = copy.deepcopy(fake_api)
     with pytest.raises(api.KubernetesError, match="without ConfigMap own"):
-        apply(GATEWAYS, configMapRef="own")
-    assert objects == before
+        apply_workload(GATEWAYS, configMapRef="own")
+    assert fake_api == before
 
 
-def test_the_settings_of_the_pod_reach_the_deployment(objects):
-    objects["ConfigMap", "own"] = {"metadata": {"name": "own"}}
+def test_the_settings_of_the_pod_reach_the_deployment(fake_api):
+    fake_api["ConfigMap", "own"] = {"metadata": {"name": "own"}}
     probe = {"probe": {"periodSeconds": 7}}
     marks = {"labels": {"team": "a", "app": "other"}, "annotations": {"note": "b"}}
-    apply(GATEWAYS, configMapRef="own", livenessProbe=probe, priorityClassName="high", **marks)
-    template = objects["Deployment", A]["spec"]["template"]
+    apply_workload(
+        GATEWAYS, configMapRef="own", livenessProbe=probe, priorityClassName="high", **marks
+    )
+    template = fake_api["Deployment", A]["spec"]["template"]
     metadata, pod = template["metadata"], template["spec"]
-    assert sorted(objects) == [("ConfigMap", "own"), ("Deployment", A), ("Service", A)]
+    assert sorted(fake_api) == [("ConfigMap", "own"), ("Deployment", A), ("Service", A)]
     assert (metadata["labels"]["team"], metadata["labels"]["app"]) == ("a", "rook-ceph-nvmeof")
     assert (metadata["annotations"]["note"], pod["priorityClassName"]) == ("b", "high")
     assert pod["volumes"][-1]["configMap"]["name"] == "own"
@@ -100,12 +102,12 @@ def test_the_settings_of_the_pod_reach_the_deployment(objects):
     assert (liveness_probe["tcpSocket"], liveness_probe["periodSeconds"]) == ({"port": 4420}, 7)
 
 
-def test_a_lost_object_and_a_new_key_of_the_admin_are_reported(objects):
+def test_a_lost_object_and_a_new_key_of_the_admin_are_reported(fake_api):
     def drifted():
-        return workloads.report(objects, [objects["Deployment", A]], [])[0]["drifted"]
+        return workloads.report(fake_api, [fake_api["Deployment", A]], [])[0]["drifted"]
 
-    apply(GATEWAYS)
+    apply_workload(GATEWAYS)
     assert drifted() == []
-    del objects["ConfigMap", f"{A}-config"]
-    objects["Secret", "rook-ceph-admin-keyring"] = {"data": {"keyring": base64.b64encode(b"new")}}
+    del fake_api["ConfigMap", f"{A}-config"]
+    fake_api["Secret", "rook-ceph-admin-keyring"] = {"data": {"keyring": base64.b64encode(b"new")}}
     assert drifted() == [f"ConfigMap {A}-config: missing", "the admin's key has changed"]

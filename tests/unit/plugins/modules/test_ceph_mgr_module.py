@@ -93,7 +93,7 @@ def test_check_mode(run_module, ceph) -> None:
 
 
 @pytest.fixture
-def impatient(monkeypatch: pytest.MonkeyPatch) -> None:
+def no_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
     """Do not wait for a mgr module to move to its new address by itself."""
     monkeypatch.setattr(ceph_mgr_module, "_MOVING_SECONDS", 0)
 
@@ -115,7 +115,7 @@ SERVING = {"available": True, "active_gid": 1, "services": {"iostat": "http://10
         ("http://10.0.0.1:9283/", {}, False),
     ],
 )
-@pytest.mark.usefixtures("impatient")
+@pytest.mark.usefixtures("no_waiting")
 def test_a_module_with_another_address_is_restarted(run_module, ceph, url, place, restarts) -> None:
     ceph.answers["mgr dump"] = {**SERVING, "services": {"iostat": url} if url else {}}
     result = run_module(ceph_mgr_module, modules=[{"name": "iostat", "serves": place}])

@@ -72,7 +72,7 @@ def rbd(ceph, monkeypatch):
 
 
 @pytest.fixture(autouse=True)
-def records(monkeypatch):
+def stored_records(monkeypatch):
     """Replace the stored records with a dict, and return it."""
     stored = {}
     monkeypatch.setattr(intents, "read_all", lambda _client: dict(stored))
@@ -81,7 +81,7 @@ def records(monkeypatch):
     return stored
 
 
-def token(**fields):
+def bootstrap_token(**fields):
     """Return a bootstrap token of the peer `west`, with these fields changed."""
     usual = {"fsid": "west", "client_id": "peer", "key": "k", "mon_host": "mon.example"}
     return base64.b64encode(json.dumps(usual | fields).encode()).decode()
@@ -99,28 +99,30 @@ def test_nothing_is_turned_off_without_a_record(run_module, rbd):
 
 
 @pytest.mark.parametrize("entry", [{"state": "absent"}, {"mode": "init-only"}])
-def test_mirrored_images_keep_the_mirroring_and_its_peer(run_module, rbd, records, entry):
-    records[f"mirroring/{IMAGES}"], rbd.states = OURS, {"replaying": 1}
+def test_mirrored_images_keep_the_mirroring_and_its_peer(run_module, rbd, stored_records, entry):
+    stored_records[f"mirroring/{IMAGES}"], rbd.states = OURS, {"replaying": 1}
     result = run_module(ceph_mirroring, mirrored=[{"name": IMAGES, **entry}])
     assert result["msg"].startswith("mirroring of pool images: 1 image is still mirrored")
-    assert (rbd.changes, records) == ([], {f"mirroring/{IMAGES}": OURS})
+    assert (rbd.changes, stored_records) == ([], {f"mirroring/{IMAGES}": OURS})
 
 
 @pytest.mark.parametrize("check", [False, True])
-def test_without_images_the_peers_go_first_and_the_record_last(run_module, rbd, records, check):
-    records[f"mirroring/{IMAGES}"] = OURS
+def test_without_images_the_peers_go_first_and_the_record_last(
+    run_module, rbd, stored_records, check
+):
+    stored_records[f"mirroring/{IMAGES}"] = OURS
     result = run_module(ceph_mirroring, check=check, mirrored=[{"name": IMAGES, "state": "absent"}])
     words = ["mirror pool peer remove images u", "mirror pool disable images"]
     assert result["commands"] == [f"rbd {command}" for command in words]
-    assert (rbd.changes, bool(records)) == ([] if check else words, check)
+    assert (rbd.changes, bool(stored_records)) == ([] if check else words, check)
 
 
-def test_a_run_that_is_cut_off_has_claimed_its_schedules(run_module, ceph, rbd, records):
+def test_a_run_that_is_cut_off_has_claimed_its_schedules(run_module, ceph, rbd, stored_records):
     """Schedules are recorded before they are added, so they stay ours if the run fails."""
     rbd.info, hourly = {"mode": "disabled"}, {"interval": "1h", "start": "", "path": ""}
     ceph.answers["rbd mirror snapshot schedule list"] = ceph_error(errno.EPIPE, "gone")
     assert run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])["failed"]
-    record = records[f"mirroring/{IMAGES}"]
+    record = stored_records[f"mirroring/{IMAGES}"]
     assert (record["unfinished"], record["taken"], record["schedules"]) == (True, False, [hourly])
 
 
@@ -132,57 +134,64 @@ def test_a_command_that_hangs_while_the_mgr_restarts_is_sent_on_a_new_connection
     assert result["commands"] == ["rbd mirror snapshot schedule add level_spec=images/ interval=1h"]
 
 
-def test_no_peer_is_removed_while_a_token_is_missing(run_module, rbd, records):
-    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
+def test_no_peer_is_removed_while_a_token_is_missing(run_module, rbd, stored_records):
+    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
     run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "peers": [{"secret": "renamed"}]}])
-    assert (rbd.changes, records[f"mirroring/{IMAGES}"]["peers"]) == ([], [PEER])
+    assert (rbd.changes, stored_records[f"mirroring/{IMAGES}"]["peers"]) == ([], [PEER])
 
 
 @pytest.mark.parametrize(("kept", "removed"), [(False, 1), (True, 0)])
-def test_a_peer_that_leaves_is_removed_unless_it_is_kept(run_module, rbd, records, kept, removed):
-    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "kept": kept}]}
+def test_a_peer_that_leaves_is_removed_unless_it_is_kept(
+    run_module, rbd, stored_records, kept, removed
+):
+    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "kept": kept}]}
     run_module(ceph_mirroring, mirrored=[{"name": IMAGES}])
-    assert (len(rbd.changes), records[f"mirroring/{IMAGES}"]["peers"]) == (removed, [])
+    assert (len(rbd.changes), stored_records[f"mirroring/{IMAGES}"]["peers"]) == (removed, [])
 
 
 @pytest.mark.parametrize(
     ("given", "words"),
     [
         ({"token": "not base64!"}, "has no token of a pool"),
-        ({"token": token(key="")}, "has no token of a pool"),
-        ({"token": token(fsid=FSID)}, "this cluster's own token"),
-        ({"token": token(), "direction": "up"}, "must be rx-only or rx-tx"),
+        ({"token": bootstrap_token(key="")}, "has no token of a pool"),
+        ({"token": bootstrap_token(fsid=FSID)}, "this cluster's own token"),
+        ({"token": bootstrap_token(), "direction": "up"}, "must be rx-only or rx-tx"),
     ],
 )
 def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(
-    run_module, rbd, records, given, words
+    run_module, rbd, stored_records, given, words
 ):
-    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
     message = with_peer(run_module, **given)["msg"]
     assert (words in message, given["token"] in message, rbd.changes) == (True, False, [])
 
 
 @pytest.mark.parametrize("listed", [[], [{"uuid": "rebuilt", "direction": "tx-only"}]])
-def test_copies_are_not_given_to_another_peer(run_module, rbd, records, listed):
+def test_copies_are_not_given_to_another_peer(run_module, rbd, stored_records, listed):
     rbd.info["peers"] += listed
-    records[f"mirroring/{IMAGES}"], rbd.images = {**OURS, "peers": [PEER]}, [{"name": "disk"}]
-    message = with_peer(run_module, token=token(fsid="rebuilt"))["msg"]
+    stored_records[f"mirroring/{IMAGES}"], rbd.images = (
+        {**OURS, "peers": [PEER]},
+        [{"name": "disk"}],
+    )
+    message = with_peer(run_module, token=bootstrap_token(fsid="rebuilt"))["msg"]
     assert ("would delete copies such as images/disk" in message, rbd.changes) == (True, [])
 
 
-def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(run_module, rbd, records):
-    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "site": "north"}]}
+def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(
+    run_module, rbd, stored_records
+):
+    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "site": "north"}]}
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         mons = f"[v2:127.0.0.1:{silent.getsockname()[1]}]"
-        message = with_peer(run_module, token=token(mon_host=mons))["msg"]
+        message = with_peer(run_module, token=bootstrap_token(mon_host=mons))["msg"]
     assert f"no mon of the peer answers at {mons}" in message
     assert rbd.changes == []
 
 
-def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run_module, ceph, records):
+def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run_module, ceph, stored_records):
     good, bad = ({"interval": "1h", "start": start, "path": ""} for start in ("", "25:00"))
-    records[f"mirroring/{IMAGES}"] = {**OURS, "schedules": [good]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "schedules": [good]}
     prefix = "rbd mirror snapshot schedule"
 
     def answer(start_time="", **_others):
@@ -195,12 +204,12 @@ def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run_module, cep
     assert "failed" not in run_module(
         ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [good]}]
     )
-    assert records[f"mirroring/{IMAGES}"]["schedules"] == [good]
+    assert stored_records[f"mirroring/{IMAGES}"]["schedules"] == [good]
 
 
-def test_a_refused_retention_puts_the_old_one_back(run_module, ceph, records):
+def test_a_refused_retention_puts_the_old_one_back(run_module, ceph, stored_records):
     rule = {"path": "/", "period": "h", "count": 24}
-    records[f"mirroring/{FILES}"] = {"id": 1, "retention": [rule]}
+    stored_records[f"mirroring/{FILES}"] = {"id": 1, "retention": [rule]}
     ceph.answers["fs snap-schedule status"] = [{"retention": {"h": 24}}]
     ceph.answers["fs snap-schedule retention add"] = [
         Answer(ceph_error(errno.EINVAL, "no")),
@@ -213,17 +222,19 @@ def test_a_refused_retention_puts_the_old_one_back(run_module, ceph, records):
     assert (result["failed"], added["retention_spec_or_period"]) == (True, "24h")
 
 
-def test_the_key_of_another_user_with_the_same_name_is_not_given_away(run_module, ceph, records):
+def test_the_key_of_another_user_with_the_same_name_is_not_given_away(
+    run_module, ceph, stored_records
+):
     ceph.answers["auth get"] = [{"key": "k", "caps": {"mds": "allow *"}}]
     message = run_module(ceph_mirroring, mirrored=[{"name": FILES}])["msg"]
-    assert (f"{FS_MIRROR_USER} exists for another" in message, records) == (True, {})
+    assert (f"{FS_MIRROR_USER} exists for another" in message, stored_records) == (True, {})
 
 
-def test_a_retention_of_somebody_else_is_not_shortened(run_module, ceph, records):
+def test_a_retention_of_somebody_else_is_not_shortened(run_module, ceph, stored_records):
     ceph.answers["fs snap-schedule status"] = [{"retention": {"h": 48}}]
     entry = {"name": FILES, "retention": [{"path": "/", "period": "h", "count": 24}]}
     message = run_module(ceph_mirroring, mirrored=[entry])["msg"]
-    assert ("the retention 48h" in message, records) == (True, {})
+    assert ("the retention 48h" in message, stored_records) == (True, {})
 
 
 def test_a_look_at_a_cluster_without_records_asks_nothing(ceph):

@@ -117,17 +117,17 @@ def test_check_mode(run_module, admin, monkeypatch):
     assert admin.changes == []
 
 
-def pool(number, name):
+def rgw_pool(number, name):
     """Return a replicated RGW pool, as `osd dump` lists it."""
     settings = {"type": 1, "size": 3, "min_size": 2, "pg_num": 8, "crush_rule": number}
     return {"pool": number, "pool_name": name, "application_metadata": {"rgw": {}}, **settings}
 
 
 @pytest.fixture
-def stores(ceph, admin) -> list[dict]:
+def store_pools(ceph, admin) -> list[dict]:
     """Set up two complete object stores in the fake cluster, and return their pools."""
     names = [".rgw.root", "objects.rgw.meta", "objects.rgw.buckets.data", "other.rgw.meta"]
-    pools = [pool(number, name) for number, name in enumerate(names, start=1)]
+    pools = [rgw_pool(number, name) for number, name in enumerate(names, start=1)]
     ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["osd crush rule dump"] = []
     admin.names = {noun: ["objects", "other"] for noun in admin.names}
@@ -137,64 +137,66 @@ def stores(ceph, admin) -> list[dict]:
 GONE = {"name": "objects", "pools": ["objects.rgw.meta", "objects.rgw.buckets.data"]}
 
 
-def deleted(ceph) -> list[str]:
+def deleted_pools(ceph) -> list[str]:
     """Return the names of the pools that the module deleted."""
     return [given["pool"] for prefix, given in ceph.sent if prefix == "osd pool delete"]
 
 
-def test_a_store_with_buckets_stays_and_some_of_them_are_named(run_module, ceph, stores, admin):
+def test_a_store_with_buckets_stays_and_some_of_them_are_named(
+    run_module, ceph, store_pools, admin
+):
     admin.buckets = [f"photos-{number}" for number in range(10_000)]
     result = run_module(ceph_object_store, removed=[GONE])
     named = " ".join(admin.buckets[:5])
     assert result["msg"] == f"object store objects: it is not empty: buckets: [{named} …]"
-    assert (admin.changes, deleted(ceph)) == ([], [])
+    assert (admin.changes, deleted_pools(ceph)) == ([], [])
 
 
-def test_an_empty_store_goes_with_its_realm_and_its_pools(run_module, ceph, stores, admin):
+def test_an_empty_store_goes_with_its_realm_and_its_pools(run_module, ceph, store_pools, admin):
     assert run_module(ceph_object_store, check=True, removed=[GONE])["changed"]
-    assert (admin.changes, deleted(ceph)) == ([], [])
+    assert (admin.changes, deleted_pools(ceph)) == ([], [])
     run_module(ceph_object_store, removed=[GONE])
     steps = ("zone delete", "zonegroup delete", "realm rm")
     assert admin.changes == [step + FLAGS for step in steps]
-    assert deleted(ceph) == GONE["pools"]
+    assert deleted_pools(ceph) == GONE["pools"]
 
 
-def test_an_interrupted_removal_goes_on_without_the_zone(run_module, ceph, stores, admin):
+def test_an_interrupted_removal_goes_on_without_the_zone(run_module, ceph, store_pools, admin):
     admin.names["zone"] = ["other"]
     admin.buckets = ["photos"]
     assert "buckets: [photos]" in run_module(ceph_object_store, removed=[GONE])["msg"]
     admin.buckets = []
     run_module(ceph_object_store, removed=[GONE])
     assert admin.changes == [f"zonegroup delete{FLAGS}", f"realm rm{FLAGS}"]
-    assert deleted(ceph) == GONE["pools"]
+    assert deleted_pools(ceph) == GONE["pools"]
 
 
-def test_the_pool_that_stores_share_goes_with_the_last_store(run_module, ceph, stores, admin):
-    del stores[-1]
+def test_the_pool_that_stores_share_goes_with_the_last_store(run_module, ceph, store_pools, admin):
+    del store_pools[-1]
     admin.names = {noun: ["objects"] for noun in admin.names}
     run_module(ceph_object_store, removed=[GONE])
-    assert deleted(ceph) == [*GONE["pools"], ".rgw.root"]
+    assert deleted_pools(ceph) == [*GONE["pools"], ".rgw.root"]
 
 
 def test_the_realm_of_another_store_stays_whatever_its_pools_are_for(
-    run_module, ceph, stores, admin
+    run_module, ceph, store_pools, admin
 ):
-    del stores[-1]
+    del store_pools[-1]
     assert "other" in admin.names["realm"]
     run_module(ceph_object_store, removed=[GONE])
-    assert deleted(ceph) == GONE["pools"]
+    assert deleted_pools(ceph) == GONE["pools"]
 
 
-def test_pools_that_are_to_stay_stay(run_module, ceph, stores, admin):
-    del stores[-1]
+def test_pools_that_are_to_stay_stay(run_module, ceph, store_pools, admin):
+    del store_pools[-1]
     run_module(ceph_object_store, removed=[{**GONE, "pools": []}])
-    assert (len(admin.changes), deleted(ceph)) == (3, [])
+    assert (len(admin.changes), deleted_pools(ceph)) == (3, [])
 
 
 def test_without_its_pools_no_program_runs_that_would_make_them_again(
-    run_module, ceph, stores, admin
+    run_module, ceph, store_pools, admin
 ):
     """`radosgw-admin` creates missing pools, so it must not run after they were deleted."""
-    stores.clear()
+    store_pools.clear()
     run_module(ceph_object_store, removed=[GONE])
-    assert (admin.changes, deleted(ceph)) == ([], [])
+    assert (admin.changes, deleted_pools(ceph)) == ([], [])

@@ -30,13 +30,13 @@ FOUND = {
 
 
 @pytest.fixture
-def there() -> dict[str, dict]:
+def existing_users() -> dict[str, dict]:
     """Return the existing users of the object store by name. The dict starts empty."""
     return {}
 
 
 @pytest.fixture(autouse=True)
-def sent(ceph, there, monkeypatch) -> list[str]:
+def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
     """Return a list that collects the `radosgw-admin` calls that change something."""
     ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta", "pool": 3}]}
     changes: list[str] = []
@@ -45,12 +45,12 @@ def sent(ceph, there, monkeypatch) -> list[str]:
         words = " ".join(argv[1:-3])
         if words.startswith("bucket list"):
             assert "--max-entries=6" in words
-            return json.dumps(there[words.rpartition("=")[2]].get("buckets", []))
+            return json.dumps(existing_users[words.rpartition("=")[2]].get("buckets", []))
         if words.startswith("user info --uid="):
             name = words.partition("=")[2]
-            if name not in there:
+            if name not in existing_users:
                 raise HostError("rc 22: could not fetch user info: no user info saved")
-            return json.dumps(there[name])
+            return json.dumps(existing_users[name])
         changes.append(words)
         if "--uid=bad" in words:
             raise HostError(f"rc 5: {json.dumps({'keys': KEYS})}")
@@ -60,12 +60,12 @@ def sent(ceph, there, monkeypatch) -> list[str]:
     return changes
 
 
-def test_a_new_user_gets_caps_and_limits(run_module, ceph, sent):
+def test_a_new_user_gets_caps_and_limits(run_module, ceph, write_calls):
     wanted = {**ALICE, "caps": {"users": "read, write"}, "max_size": 1024}
     result = run_module(ceph_object_user, users=[wanted])
     limits = "--quota-scope=user"
     plain = "--display-name=alice --max-buckets=1000 --op-mask=read, write, delete"
-    assert sent == [
+    assert write_calls == [
         f"user create --uid=alice {plain}",
         "caps add --uid=alice --caps=users=*",
         f"quota set --uid=alice {limits} --max-size=1024 --max-objects=-1",
@@ -76,19 +76,22 @@ def test_a_new_user_gets_caps_and_limits(run_module, ceph, sent):
     assert ceph.changes()[-1] == ("config-key set", {"key": key, "inbuf": b'"5e-3"'})
 
 
-def test_a_user_as_described_is_left_alone(run_module, there, sent):
-    there["alice"] = FOUND
+def test_a_user_as_described_is_left_alone(run_module, existing_users, write_calls):
+    existing_users["alice"] = FOUND
     assert (
         run_module(ceph_object_user, users=[{**ALICE, "caps": {"users": "*"}}])["changed"] is False
     )
-    assert sent == []
+    assert write_calls == []
 
 
-def test_only_what_differs_is_changed(run_module, ceph, there, sent):
+def test_only_what_differs_is_changed(run_module, ceph, existing_users, write_calls):
     ceph.answers["config-key get"] = "4d-3"
-    there["alice"] = {**FOUND, "user_quota": {"enabled": True, "max_size": 5, "max_objects": -1}}
+    existing_users["alice"] = {
+        **FOUND,
+        "user_quota": {"enabled": True, "max_size": 5, "max_objects": -1},
+    }
     run_module(ceph_object_user, users=[{**ALICE, "max_buckets": 5, "caps": {"usage": "read"}}])
-    assert sent == [
+    assert write_calls == [
         "caps add --uid=alice --caps=usage=read",
         "user modify --uid=alice --max-buckets=5",
         "caps rm --uid=alice --caps=users=*",
@@ -96,86 +99,93 @@ def test_only_what_differs_is_changed(run_module, ceph, there, sent):
     ]
 
 
-def test_a_failure_names_the_user_and_no_key_and_the_others_are_made(run_module, sent):
+def test_a_failure_names_the_user_and_no_key_and_the_others_are_made(run_module, write_calls):
     result = run_module(ceph_object_user, users=[{**ALICE, "name": "bad"}, ALICE])
     assert result["failed"] is True
     assert result["msg"].startswith("user bad of object store objects: rc 5")
     assert "SECRET" not in json.dumps(result)
-    assert sent[-1].startswith("user create --uid=alice")
+    assert write_calls[-1].startswith("user create --uid=alice")
 
 
-def test_a_user_needs_a_store(run_module, sent):
+def test_a_user_needs_a_store(run_module, write_calls):
     result = run_module(ceph_object_user, users=[{**ALICE, "store": "other"}])
     failure = {"object": "user alice of object store other", "code": "Failed"}
     assert result["failures"] == [{**failure, "message": "there is no object store other"}]
-    assert not sent
+    assert not write_calls
 
 
-def test_check_mode(run_module, sent):
+def test_check_mode(run_module, write_calls):
     assert len(run_module(ceph_object_user, check=True, users=[ALICE])["commands"]) == 1
-    assert sent == []
+    assert write_calls == []
 
 
-def test_a_removed_user_goes_with_our_record(run_module, ceph, there, sent):
-    there["alice"] = FOUND
+def test_a_removed_user_goes_with_our_record(run_module, ceph, existing_users, write_calls):
+    existing_users["alice"] = FOUND
     gone = {"name": "alice", "store": "objects"}
     assert run_module(ceph_object_user, check=True, removed=[gone])["changed"]
-    assert sent == []
+    assert write_calls == []
     assert run_module(ceph_object_user, removed=[gone])["changed"]
-    assert sent == ["user rm --uid=alice"]
+    assert write_calls == ["user rm --uid=alice"]
     key = "ceph-orchestrator/made/CephObjectStoreUser/objects/alice"
     assert ceph.changes()[-1] == ("config-key rm", {"key": key})
 
 
-def test_a_user_with_buckets_stays_and_they_are_named(run_module, there, sent):
-    there["alice"] = {**FOUND, "buckets": ["photos", "films"]}
+def test_a_user_with_buckets_stays_and_they_are_named(run_module, existing_users, write_calls):
+    existing_users["alice"] = {**FOUND, "buckets": ["photos", "films"]}
     result = run_module(ceph_object_user, removed=[{"name": "alice", "store": "objects"}])
     why = "it is not empty: buckets: photos films"
-    assert (result["msg"], sent) == (f"user alice of object store objects: {why}", [])
+    assert (result["msg"], write_calls) == (f"user alice of object store objects: {why}", [])
 
 
 @pytest.mark.parametrize("store", ["objects", "other"])
-def test_a_user_who_is_gone_needs_no_command(run_module, sent, store):
+def test_a_user_who_is_gone_needs_no_command(run_module, write_calls, store):
     assert (
         run_module(ceph_object_user, removed=[{"name": "alice", "store": store}])["changed"]
         is False
     )
-    assert sent == []
+    assert write_calls == []
 
 
-def test_a_user_of_others_is_changed_only_with_consent(run_module, ceph, there, sent):
-    there["alice"] = FOUND
+def test_a_user_of_others_is_changed_only_with_consent(
+    run_module, ceph, existing_users, write_calls
+):
+    existing_users["alice"] = FOUND
     result = run_module(ceph_object_user, users=[ALICE])
     assert "caps rm --caps=users=*" in result["msg"]
-    assert (sent, result["foreign"]) == ([], [{"name": "alice", "store": "objects"}])
+    assert (write_calls, result["foreign"]) == ([], [{"name": "alice", "store": "objects"}])
     run_module(ceph_object_user, users=[{**ALICE, "take_over": True}])
-    assert (len(sent), ceph.changes()[-1][1]["inbuf"]) == (1, b'"taken-5e-3"')
+    assert (len(write_calls), ceph.changes()[-1][1]["inbuf"]) == (1, b'"taken-5e-3"')
 
 
-def test_an_interrupted_creation_is_ours(run_module, ceph, there):
+def test_an_interrupted_creation_is_ours(run_module, ceph, existing_users):
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad"}])
     assert ceph.changes()[-1][1]["inbuf"] == b'"new-3"'
-    there["alice"], ceph.answers["config-key get"] = FOUND, "new-3"
+    existing_users["alice"], ceph.answers["config-key get"] = FOUND, "new-3"
     run_module(ceph_object_user, users=[ALICE])
     assert ceph.changes()[-1][1]["inbuf"] == b'"5e-3"'
 
 
-def test_a_right_that_stays_is_never_taken_away(run_module, ceph, there, sent):
-    ceph.answers["config-key get"], there["alice"] = "4d-3", FOUND
+def test_a_right_that_stays_is_never_taken_away(run_module, ceph, existing_users, write_calls):
+    ceph.answers["config-key get"], existing_users["alice"] = "4d-3", FOUND
     run_module(ceph_object_user, users=[{**ALICE, "caps": {"users": "read"}}])
-    assert sent == ["caps rm --uid=alice --caps=users=write"]
+    assert write_calls == ["caps rm --uid=alice --caps=users=write"]
 
 
-def test_a_refused_edit_takes_nothing_away_and_voids_the_record(run_module, ceph, there, sent):
-    ceph.answers["config-key get"], there["bad"] = "4d-3", FOUND
+def test_a_refused_edit_takes_nothing_away_and_voids_the_record(
+    run_module, ceph, existing_users, write_calls
+):
+    ceph.answers["config-key get"], existing_users["bad"] = "4d-3", FOUND
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad", "caps": {"accounts": "*"}}])
-    assert sent == ["caps add --uid=bad --caps=accounts=*"]
+    assert write_calls == ["caps add --uid=bad --caps=accounts=*"]
     assert ceph.changes()[-1][1]["inbuf"] == b'"unfinished-3"'
 
 
 @pytest.mark.parametrize(("record", "made"), [("5e-3", 1), ("taken-5e-3", 0)])
-def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, there, record, made):
-    ceph.answers["config-key get"], there["alice"] = record, {**FOUND, "keys": [], "caps": []}
+def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, existing_users, record, made):
+    ceph.answers["config-key get"], existing_users["alice"] = (
+        record,
+        {**FOUND, "keys": [], "caps": []},
+    )
     assert str(run_module(ceph_object_user, users=[ALICE])["commands"]).count("key create") == made
 
 
@@ -190,11 +200,11 @@ def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, there, record, mad
     ],
 )
 def test_a_tenant_takes_over_only_an_ordinary_user_whose_keys_it_has(
-    run_module, ceph, there, monkeypatch, *, secret_key, present, record, taken
+    run_module, ceph, existing_users, monkeypatch, *, secret_key, present, record, taken
 ):
     """A tenant is a namespace other than the cluster's. `proof` names its Secret with the keys."""
     secret_values = {"AccessKey": "ACCESS", "SecretKey": secret_key}
     monkeypatch.setattr(ceph_object_user.given_keys, "read_secret", lambda *_: secret_values)
-    there["alice"], ceph.answers["config-key get"] = FOUND | {"caps": []} | present, record
+    existing_users["alice"], ceph.answers["config-key get"] = FOUND | {"caps": []} | present, record
     result = run_module(ceph_object_user, users=[ALICE | {"tenant": "shop", "proof": "keys"}])
     assert (not result.get("failed"), bool(ceph.changes())) == (taken, taken)

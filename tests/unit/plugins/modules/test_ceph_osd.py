@@ -29,33 +29,35 @@ OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 UUID = "11111111-0000-4000-8000-000000000001"
 
 
-def look(device: str, **fields: Any) -> blank.Inspection:
+def make_inspection(device: str, **fields: Any) -> blank.Inspection:
     """Return the inspection of a device, by default a blank disk of 100 GiB."""
     return blank.Inspection(device, device, **{"type": "disk", "size": 100 << 30, **fields})
 
 
-def label(fsid: str = FSID, **meta: str) -> bluestore_label.Label:
+def osd_label(fsid: str = FSID, **meta: str) -> bluestore_label.Label:
     """Return the BlueStore label of osd.0. `ready=""` makes it an unfinished OSD."""
     whole = {"ceph_fsid": fsid, "whoami": "0", "ready": "ready", **meta}
     return bluestore_label.Label(UUID, 1, "main", whole)
 
 
-def entry(path: str, **more: Any) -> dict[str, Any]:
+def device_entry(path: str, **more: Any) -> dict[str, Any]:
     """Return one of the module's `devices`."""
     return {"path": path, "device_class": "", **more}
 
 
-def plan(
+def plan_devices(
     looks: list[blank.Inspection], *entries: dict[str, Any], osds: tuple[lvm_list.LvmOsd, ...] = ()
 ) -> ceph_osd.Plan:
     """Return which devices the module would prepare or refuse. Without `entries` all are wanted."""
-    wanted = list(entries) or [entry(inspection.path) for inspection in looks]
+    wanted = list(entries) or [device_entry(inspection.path) for inspection in looks]
     inspections = {inspection.path: inspection for inspection in looks}
     return ceph_osd.difference(inspections, wanted, FSID, allow_loop=False, on_volumes=osds)
 
 
 def test_blank_devices_are_prepared_and_ours_are_left_alone() -> None:
-    planned = plan([look("/dev/sdb"), look("/dev/sdc", label=label())])
+    planned = plan_devices(
+        [make_inspection("/dev/sdb"), make_inspection("/dev/sdc", label=osd_label())]
+    )
     assert [device["path"] for device in planned.prepare] == ["/dev/sdb"]
     assert planned.refused == ()
 
@@ -63,8 +65,11 @@ def test_blank_devices_are_prepared_and_ours_are_left_alone() -> None:
 @pytest.mark.parametrize(
     ("fields", "words"),
     [
-        ({"label": label(OTHER)}, f"of the cluster {OTHER}"),
-        ({"label": label(ready="")}, f"of the cluster {FSID}"),  # unfinished, and not made by us
+        ({"label": osd_label(OTHER)}, f"of the cluster {OTHER}"),
+        (
+            {"label": osd_label(ready="")},
+            f"of the cluster {FSID}",
+        ),  # unfinished, and not made by us
         ({"signatures": ("ext4",)}, "it holds ext4"),
         ({"problem": "it cannot be read"}, "it cannot be read"),
     ],
@@ -73,7 +78,7 @@ def test_all_other_devices_are_refused(
     monkeypatch: pytest.MonkeyPatch, fields: dict[str, Any], words: str
 ) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
-    planned = plan([look("/dev/sdb", **fields)])
+    planned = plan_devices([make_inspection("/dev/sdb", **fields)])
     assert planned.prepare == ()
     assert words in planned.refused[0][1]
 
@@ -83,24 +88,24 @@ def test_another_device_with_the_same_name_is_refused() -> None:
 
     The disk sdb had 100 GiB when it was chosen, and it has no stable name.
     """
-    wanted = entry("/dev/sdb", size=100 << 30)
-    assert len(plan([look("/dev/sdb")], wanted).prepare) == 1
-    planned = plan([look("/dev/sdb", size=200 << 30)], wanted)
+    wanted = device_entry("/dev/sdb", size=100 << 30)
+    assert len(plan_devices([make_inspection("/dev/sdb")], wanted).prepare) == 1
+    planned = plan_devices([make_inspection("/dev/sdb", size=200 << 30)], wanted)
     assert planned.prepare == ()
     assert "another device has its name now" in planned.refused[0][1]
 
 
 def test_a_device_with_two_names_is_prepared_once() -> None:
     link = blank.Inspection("/dev/link", "/dev/sdb", type="disk", size=1)
-    assert len(plan([look("/dev/sdb"), link]).prepare) == 1
+    assert len(plan_devices([make_inspection("/dev/sdb"), link]).prepare) == 1
 
 
 def test_our_unfinished_osd_is_made_again(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(osd_prepare, "is_unfinished", lambda _look: True)
-    assert len(plan([look("/dev/sdb", label=label(ready=""))]).prepare) == 1
+    assert len(plan_devices([make_inspection("/dev/sdb", label=osd_label(ready=""))]).prepare) == 1
 
 
-def osd(number: int, fsid: str = FSID) -> lvm_list.LvmOsd:
+def lvm_osd(number: int, fsid: str = FSID) -> lvm_list.LvmOsd:
     """Return an OSD on an LVM volume on /dev/sdb."""
     return lvm_list.LvmOsd(
         id=number, uuid=f"{UUID[:-1]}{number}", fsid=fsid, path="/dev/x", devices=("/dev/sdb",)
@@ -111,9 +116,9 @@ def osd(number: int, fsid: str = FSID) -> lvm_list.LvmOsd:
     ("osds", "prepared", "refused"),
     [
         ((), 0, 1),  # LVM volumes that are not ours
-        ((osd(1, OTHER),), 0, 1),
-        ((osd(1),), 1, 0),
-        ((osd(1), osd(2)), 0, 0),
+        ((lvm_osd(1, OTHER),), 0, 1),
+        ((lvm_osd(1),), 1, 0),
+        ((lvm_osd(1), lvm_osd(2)), 0, 0),
     ],
 )
 def test_missing_osds_on_a_shared_device_are_made(
@@ -123,14 +128,16 @@ def test_missing_osds_on_a_shared_device_are_made(
     refused: int,
 ) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
-    lvm_disk = look("/dev/sdb", signatures=("LVM2_member",), children=("dm-1",))
-    planned = plan([lvm_disk], entry("/dev/sdb", osds_per_device=2), osds=osds)
+    lvm_disk = make_inspection("/dev/sdb", signatures=("LVM2_member",), children=("dm-1",))
+    planned = plan_devices([lvm_disk], device_entry("/dev/sdb", osds_per_device=2), osds=osds)
     assert (len(planned.prepare), len(planned.refused)) == (prepared, refused)
 
 
 def test_impossible_wishes_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
-    planned = plan([look("/dev/sdb")], entry("/dev/sdb", mode="raw", encrypted=True))
+    planned = plan_devices(
+        [make_inspection("/dev/sdb")], device_entry("/dev/sdb", mode="raw", encrypted=True)
+    )
     assert "mode raw does not go with" in planned.refused[0][1]
 
 
@@ -138,7 +145,10 @@ class Host:
     """A fake host with a blank sdb and an sdc of size 0. `failure` makes preparations fail."""
 
     def __init__(self) -> None:
-        self.looks = {"/dev/sdb": look("/dev/sdb"), "/dev/sdc": look("/dev/sdc", size=0)}
+        self.looks = {
+            "/dev/sdb": make_inspection("/dev/sdb"),
+            "/dev/sdc": make_inspection("/dev/sdc", size=0),
+        }
         self.records: list[prepare_records.PrepareRecord] = []
         self.prepared: list[str] = []
         self.failure = ""
@@ -231,6 +241,6 @@ def test_volumes_are_listed_only_if_there_are_any(
     monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: asked.append(True) or [])
     run_module(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert asked == []
-    host.looks["/dev/sdb"] = look("/dev/sdb", signatures=("LVM2_member",))
+    host.looks["/dev/sdb"] = make_inspection("/dev/sdb", signatures=("LVM2_member",))
     run_module(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert asked == [True]

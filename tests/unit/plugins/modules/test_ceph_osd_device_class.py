@@ -10,14 +10,14 @@ TREE = {
 }
 
 
-def wanted(*classes: str) -> list[dict[str, object]]:
+def osds_with_classes(*classes: str) -> list[dict[str, object]]:
     """Return the module's `osds` that give osd.0, osd.1 and so on these classes."""
     return [{"id": osd_id, "device_class": name} for osd_id, name in enumerate(classes)]
 
 
 def test_only_osds_with_another_class_are_changed(run_module, ceph) -> None:
     ceph.answers["osd tree"] = TREE
-    result = run_module(ceph_osd_device_class, osds=wanted("hdd", "nvme", "nvme", "hdd"))
+    result = run_module(ceph_osd_device_class, osds=osds_with_classes("hdd", "nvme", "nvme", "hdd"))
     assert result["classes"] == {"1": "nvme", "2": "nvme"}
     assert ceph.changes() == [
         ("osd crush rm-device-class", {"ids": ["osd.1"]}),
@@ -28,12 +28,14 @@ def test_only_osds_with_another_class_are_changed(run_module, ceph) -> None:
 
 def test_nothing_to_do(run_module, ceph) -> None:
     ceph.answers["osd tree"] = TREE
-    assert run_module(ceph_osd_device_class, osds=wanted("hdd", "ssd"))["changed"] is False
+    assert (
+        run_module(ceph_osd_device_class, osds=osds_with_classes("hdd", "ssd"))["changed"] is False
+    )
     assert ceph.changes() == []
 
 
 def test_check_mode(run_module, ceph) -> None:
     ceph.answers["osd tree"] = TREE
-    result = run_module(ceph_osd_device_class, check=True, osds=wanted("ssd"))
+    result = run_module(ceph_osd_device_class, check=True, osds=osds_with_classes("ssd"))
     assert result["diff"] == {"before": {"osd.0": "hdd"}, "after": {"osd.0": "ssd"}}
     assert ceph.changes() == []

@@ -3,12 +3,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_
 PLACE = "root=default host=ceph-1"
 
 
-def osd(osd_id: int, weight: str = "", affinity: str = "") -> dict[str, object]:
+def osd_entry(osd_id: int, weight: str = "", affinity: str = "") -> dict[str, object]:
     """Return one of the module's `osds`, with an initial weight and a primary affinity."""
     return {"id": osd_id, "initial_weight": weight, "primary_affinity": affinity}
 
 
-def cluster(ceph) -> None:
+def set_up_cluster(ceph) -> None:
     """Give the fake cluster osd.0 with weight 0.5, and osd.1, which is not in the CRUSH map yet."""
     ceph.answers["osd tree"] = {
         "nodes": [{"id": -1, "type": "root"}, {"id": 0, "type": "osd", "crush_weight": 0.5}]
@@ -19,8 +19,8 @@ def cluster(ceph) -> None:
 
 
 def test_only_a_new_osd_gets_the_initial_weight(run_module, ceph) -> None:
-    cluster(ceph)
-    osds = [osd(0, "0.1"), osd(1, "0.25"), osd(7, "1", "1")]
+    set_up_cluster(ceph)
+    osds = [osd_entry(0, "0.1"), osd_entry(1, "0.25"), osd_entry(7, "1", "1")]
     result = run_module(ceph_osd_weight, osds=osds, crush_location=PLACE)
     assert result["weights"] == {"1": 0.25}
     assert ceph.changes() == [
@@ -32,8 +32,8 @@ def test_only_a_new_osd_gets_the_initial_weight(run_module, ceph) -> None:
 
 
 def test_only_a_different_affinity_is_set(run_module, ceph) -> None:
-    cluster(ceph)
-    osds = [osd(0, affinity="0.5"), osd(1, affinity="0.5")]
+    set_up_cluster(ceph)
+    osds = [osd_entry(0, affinity="0.5"), osd_entry(1, affinity="0.5")]
     result = run_module(ceph_osd_weight, osds=osds, crush_location=PLACE)
     assert result["affinities"] == {"0": 0.5}
     assert result["diff"]["before"]["primary_affinity"] == {"osd.0": 1.0}
@@ -41,22 +41,27 @@ def test_only_a_different_affinity_is_set(run_module, ceph) -> None:
 
 
 def test_empty_values_change_nothing(run_module, ceph) -> None:
-    cluster(ceph)
+    set_up_cluster(ceph)
     assert (
-        run_module(ceph_osd_weight, osds=[osd(0), osd(1)], crush_location=PLACE)["changed"] is False
+        run_module(ceph_osd_weight, osds=[osd_entry(0), osd_entry(1)], crush_location=PLACE)[
+            "changed"
+        ]
+        is False
     )
     assert ceph.changes() == []
 
 
 def test_check_mode(run_module, ceph) -> None:
-    cluster(ceph)
-    result = run_module(ceph_osd_weight, check=True, osds=[osd(1, "2", "0")], crush_location=PLACE)
+    set_up_cluster(ceph)
+    result = run_module(
+        ceph_osd_weight, check=True, osds=[osd_entry(1, "2", "0")], crush_location=PLACE
+    )
     assert (result["weights"], result["affinities"]) == ({"1": 2.0}, {"1": 0.0})
     assert ceph.changes() == []
 
 
 def test_an_existing_weight_changes_only_if_a_weight_is_given(run_module, ceph) -> None:
-    cluster(ceph)
+    set_up_cluster(ceph)
     osds = [{"id": 0, "weight": "1.8"}, {"id": 1, "weight": "1"}, {"id": 7, "weight": "1"}]
     result = run_module(ceph_osd_weight, osds=osds)
     assert result["weights"] == {"0": 1.8}
@@ -65,11 +70,11 @@ def test_an_existing_weight_changes_only_if_a_weight_is_given(run_module, ceph) 
 
 
 def test_an_equal_weight_changes_nothing(run_module, ceph) -> None:
-    cluster(ceph)
+    set_up_cluster(ceph)
     assert run_module(ceph_osd_weight, osds=[{"id": 0, "weight": "0.5"}])["changed"] is False
 
 
 def test_without_a_crush_location_no_osd_is_added(run_module, ceph) -> None:
-    cluster(ceph)
-    assert run_module(ceph_osd_weight, osds=[osd(1, "0.25")])["changed"] is False
+    set_up_cluster(ceph)
+    assert run_module(ceph_osd_weight, osds=[osd_entry(1, "0.25")])["changed"] is False
     assert ceph.changes() == []

@@ -17,7 +17,7 @@ LINK = "/dev/disk/by-partuuid/0a1b2c3d-01"
 OUR_HEADER = "--subsystem=ceph_fsid=a"
 
 
-def tags(cluster, osd, kind):
+def lvm_tags(cluster, osd, kind):
     """Return the LVM tags that ceph-volume gives a volume of an OSD."""
     return [f"ceph.cluster_fsid={cluster}", f"ceph.osd_fsid={osd}", f"ceph.type={kind}"]
 
@@ -25,10 +25,10 @@ def tags(cluster, osd, kind):
 @pytest.mark.parametrize(("data", "more"), [(False, []), (True, ["/dev/slow/a"])])
 def test_other_osds_and_clusters_keep_their_volumes(data, more):
     volumes = {
-        "slow/a": tags("ours", "a", "block"),
-        "fast/a": tags("ours", "a", "db"),
-        "fast/b": tags("ours", "b", "db"),
-        "fast/c": tags("theirs", "a", "db"),
+        "slow/a": lvm_tags("ours", "a", "block"),
+        "fast/a": lvm_tags("ours", "a", "db"),
+        "fast/b": lvm_tags("ours", "b", "db"),
+        "fast/c": lvm_tags("theirs", "a", "db"),
     }
     given = {"fsid": "ours", "uuid": "a", "data": data}
     assert ceph_osd_wipe.volumes_to_wipe(volumes, given) == ["/dev/fast/a", *more]
@@ -62,7 +62,7 @@ def partition(tmp_path, monkeypatch):
     device = devices.Device("sdc1", str(path), "part", 1, links=(LINK,), filesystem="crypto_LUKS")
     encrypt(device, OUR_HEADER)
     data = devices.Device("dm-0", str(tmp_path / "data"), "lvm", 1, filesystem="crypto_LUKS")
-    volumes = {"slow/a": [*tags("ours", "a", "block"), "ceph.db_uuid=0a1b2c3d-01"]}
+    volumes = {"slow/a": [*lvm_tags("ours", "a", "block"), "ceph.db_uuid=0a1b2c3d-01"]}
     monkeypatch.setattr(devices, "collect", lambda _seconds: [data, device])
     monkeypatch.setattr(ceph_osd_wipe.prepare_volumes, "read_volume_tags", lambda: volumes)
     monkeypatch.setattr(ceph_osd_wipe.osd_prepare, "hold_host_lock", contextlib.nullcontext)

@@ -28,7 +28,7 @@ READS = ("osd crush rule dump", "config-key dump")
 
 
 @pytest.fixture(autouse=True)
-def programs(ceph, monkeypatch) -> list[str]:
+def rbd_calls(ceph, monkeypatch) -> list[str]:
     """Return a list that collects the calls of the `rbd` program."""
     ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED_POOL]}
     ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
@@ -37,19 +37,19 @@ def programs(ceph, monkeypatch) -> list[str]:
     return called
 
 
-def sent(ceph):
+def write_commands(ceph):
     """Return the commands that changed something, as (prefix, arguments)."""
     return [command for command in ceph.changes() if command[0] not in READS]
 
 
-def test_a_pool_as_described_is_left_alone(run_module, ceph, programs):
+def test_a_pool_as_described_is_left_alone(run_module, ceph, rbd_calls):
     result = run_module(
         ceph_pool, pools=[{**IMAGES, "parameters": {"pg_num": "64"}, "max_bytes": 4096}]
     )
-    assert (result["changed"], sent(ceph), programs) == (False, [], [])
+    assert (result["changed"], write_commands(ceph), rbd_calls) == (False, [], [])
 
 
-def test_a_new_pool_has_its_own_rule_and_is_made_ready_for_images(run_module, ceph, programs):
+def test_a_new_pool_has_its_own_rule_and_is_made_ready_for_images(run_module, ceph, rbd_calls):
     new = {
         **IMAGES,
         "name": "new",
@@ -60,19 +60,19 @@ def test_a_new_pool_has_its_own_rule_and_is_made_ready_for_images(run_module, ce
     assert result["changed"] is True
     rule = {"name": "new", "root": "default", "type": "host", "class": "ssd"}
     made = {"pool": "new", "pg_num_min": 8}
-    assert sent(ceph) == [
+    assert write_commands(ceph) == [
         ("osd crush rule create-replicated", rule),
         ("osd pool create", {**made, "pool_type": "replicated", "rule": "new", "size": 3}),
         ("osd pool set", {"pool": "new", "var": "compression_mode", "val": "force"}),
         ("osd pool set-quota", {"pool": "new", "field": "max_bytes", "val": "5"}),
     ]
-    assert programs == ["rbd pool init new"]
+    assert rbd_calls == ["rbd pool init new"]
 
 
 def test_the_autoscaler_never_sees_a_new_pool_that_is_not_for_it(run_module, ceph):
     fixed = {"pg_num": "1", "pg_autoscale_mode": "off"}
     run_module(ceph_pool, pools=[{"name": "new", "parameters": fixed}])
-    made = next(given for command, given in sent(ceph) if command == "osd pool create")
+    made = next(given for command, given in write_commands(ceph) if command == "osd pool create")
     assert (made["pg_num"], made["autoscale_mode"]) == (1, "off")
 
 
@@ -81,14 +81,14 @@ def test_an_erasure_coded_pool_has_its_profile(run_module, ceph):
     run_module(ceph_pool, pools=[{**new, "application": "cephfs"}])
     profile = ["k=4", "m=2", "crush-failure-domain=osd", "crush-root=default"]
     values = {"name": "new_ecprofile", "profile": profile, "force": True}
-    assert [command for command, _ in sent(ceph)] == [
+    assert [command for command, _ in write_commands(ceph)] == [
         "osd erasure-code-profile set",
         "osd pool create",
         "osd pool set",
         "osd pool application enable",
     ]
-    assert sent(ceph)[0][1] == values
-    assert sent(ceph)[1][1]["erasure_code_profile"] == "new_ecprofile"
+    assert write_commands(ceph)[0][1] == values
+    assert write_commands(ceph)[1][1]["erasure_code_profile"] == "new_ecprofile"
 
 
 def test_what_differs_is_set_and_a_limit_that_nobody_names_stays(run_module, ceph):
@@ -97,7 +97,7 @@ def test_what_differs_is_set_and_a_limit_that_nobody_names_stays(run_module, cep
     )
     rule = {"name": "images_osd", "root": "default", "type": "osd"}
     size = {"pool": "images", "var": "size", "val": "1", "yes_i_really_mean_it": True}
-    assert sent(ceph) == [
+    assert write_commands(ceph) == [
         ("osd pool set", size),
         ("osd crush rule create-replicated", rule),
         ("osd pool set", {"pool": "images", "var": "crush_rule", "val": "images_osd"}),
@@ -132,13 +132,13 @@ def test_commands_for_several_pools_are_sent_together(run_module, ceph, monkeypa
     ]
 
 
-def test_check_mode(run_module, ceph, programs, monkeypatch):
+def test_check_mode(run_module, ceph, rbd_calls, monkeypatch):
     assert run_module(ceph_pool, check=True, pools=[{**IMAGES, "size": 2}])["commands"] == [
         "osd pool set pool=images var=size val=2"
     ]
     monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
     assert len(run_module(ceph_pool, check=True, pools=[IMAGES])["commands"]) == 3
-    assert (sent(ceph), programs) == ([], [])
+    assert (write_commands(ceph), rbd_calls) == ([], [])
 
 
 def test_an_erasure_coded_pool_never_gets_a_rule_for_copies(run_module, ceph):
@@ -157,7 +157,7 @@ def test_a_new_pool_is_noted_as_ours_and_an_existing_one_never(run_module, ceph)
         "key": "ceph-orchestrator",
         "value": owner_option["owner"],
     }
-    assert sent(ceph)[-2] == ("osd pool application set", owner_tag)
+    assert write_commands(ceph)[-2] == ("osd pool application set", owner_tag)
     ceph.answers["osd dump"]["pools"] = [{**REPLICATED_POOL, "application_metadata": {"rbd": {}}}]
     assert run_module(ceph_pool, pools=[{**IMAGES, **owner_option}])["changed"] is False
 
@@ -174,28 +174,28 @@ def test_a_rule_with_steps_of_its_own_needs_crushtool_before_the_pool_is_made(
             ceph_pool, check=check, pools=[{**IMAGES, "name": "new", "steps": ["emit"]}]
         )
         assert result["msg"] == "pool new: crushtool not found on ceph-1: install ceph-base"
-    assert sent(ceph) == []
+    assert write_commands(ceph) == []
 
 
 def test_statistics_are_turned_on(run_module, ceph):
     run_module(ceph_pool, pools=[{**IMAGES, "statistics": True}])
     option = {"who": "mgr", "name": "mgr/prometheus/rbd_stats_pools", "value": "images"}
-    assert sent(ceph)[-1] == ("config set", option)
+    assert write_commands(ceph)[-1] == ("config set", option)
 
 
 def test_a_creation_is_recorded_first_and_finished_by_the_next_run(run_module, ceph):
     key, owner = "ceph-orchestrator/made/NewPool/new", "CephBlockPool=new"
     new = {**IMAGES, "name": "new", "data_chunks": 2, "coding_chunks": 1, "owner": owner}
     run_module(ceph_pool, pools=[new])
-    _, record, creation, *rest = sent(ceph)
+    _, record, creation, *rest = write_commands(ceph)
     assert record == ("config-key set", {"key": key, "val": owner})
     assert (creation[0], rest[-1]) == ("osd pool create", ("config-key rm", {"key": key}))
     bare = {"pool_name": "new", "type": 3, "erasure_code_profile": "new_ecprofile"}
     ceph.answers["osd dump"] = {"pools": [{**REPLICATED_POOL, **bare, "application_metadata": {}}]}
     ceph.answers["config-key dump"] = {key: owner}
-    before = len(sent(ceph))
+    before = len(write_commands(ceph))
     run_module(ceph_pool, pools=[new])
-    assert sent(ceph)[before:] == rest
+    assert write_commands(ceph)[before:] == rest
 
 
 def test_a_pool_of_others_is_only_ever_noted_as_taken_over(run_module, ceph):
@@ -208,14 +208,17 @@ def test_a_pool_of_others_is_only_ever_noted_as_taken_over(run_module, ceph):
 def test_min_size_is_set_again_after_a_new_size_has_reset_it(run_module, ceph):
     ceph.answers["osd dump"] = {"pools": [{**REPLICATED_POOL, "size": 3, "min_size": 2}]}
     run_module(ceph_pool, pools=[{**IMAGES, "size": 2, "parameters": {"min_size": "2"}}])
-    assert [given["var"] for _, given in sent(ceph) if "var" in given] == ["size", "min_size"]
+    assert [given["var"] for _, given in write_commands(ceph) if "var" in given] == [
+        "size",
+        "min_size",
+    ]
 
 
 def test_a_flag_that_forbids_a_change_is_cleared_before_it_and_set_after_it(run_module, ceph):
     ceph.answers["osd dump"]["pools"] = [{**REPLICATED_POOL, "flags_names": "nosizechange"}]
     parameters = {"nopgchange": "true", "nosizechange": "false", "pg_num": "128"}
     run_module(ceph_pool, pools=[{**IMAGES, "size": 4, "parameters": parameters}])
-    order = [given["var"] for _, given in sent(ceph)]
+    order = [given["var"] for _, given in write_commands(ceph)]
     assert order == ["nosizechange", "size", "pg_num", "nopgchange"]
 
 

@@ -21,7 +21,7 @@ READS = ("osd crush rule dump",)
 
 
 @pytest.fixture
-def answers(ceph, monkeypatch):
+def rbd_answers(ceph, monkeypatch):
     """Replace the `rbd` program, and return its prepared answers by command line.
 
     An entry with only a pool's name has the objects that `rados` lists in that pool.
@@ -48,16 +48,16 @@ def answers(ceph, monkeypatch):
     return prepared
 
 
-def sent(ceph):
+def write_commands(ceph):
     """Return the commands that changed something, as (prefix, arguments)."""
     return [command for command in ceph.changes() if command[0] not in READS]
 
 
-def test_an_empty_pool_goes_with_its_profile_and_its_rule(run_module, ceph, answers):
+def test_an_empty_pool_goes_with_its_profile_and_its_rule(run_module, ceph, rbd_answers):
     result = run_module(ceph_pool, removed=["images"])
     sure = {"yes_i_really_really_mean_it": True}
     assert result["changed"] is True
-    assert sent(ceph) == [
+    assert write_commands(ceph) == [
         ("osd pool delete", {"pool": "images", "pool2": "images", **sure}),
         ("config-key rm", {"key": "ceph-orchestrator/intents/earlier/pool/images"}),
         ("osd erasure-code-profile rm", {"name": "images_ecprofile"}),
@@ -65,9 +65,9 @@ def test_an_empty_pool_goes_with_its_profile_and_its_rule(run_module, ceph, answ
     ]
 
 
-def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run_module, ceph, answers):
+def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run_module, ceph, rbd_answers):
     run_module(ceph_pool, removed=["old", "replicated_rule"])
-    assert [name for name, _ in sent(ceph)] == [
+    assert [name for name, _ in write_commands(ceph)] == [
         "config-key rm",
         "osd erasure-code-profile rm",
         "osd crush rule rm",
@@ -76,9 +76,9 @@ def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run_module, ceph, answ
     ]
 
 
-def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run_module, ceph, answers):
+def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run_module, ceph, rbd_answers):
     inside = {"images": {"count": 1, "snap_count": 2}, "trash": {"count": 1, "snap_count": 0}}
-    answers |= {
+    rbd_answers |= {
         "namespace ls --pool images": [{"name": "blue"}],
         "pool stats --pool images --namespace blue": inside,
         "ls --pool images --namespace blue": ["disk"],
@@ -90,53 +90,53 @@ def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run_module, ceph
         "namespace blue (old), 2 snapshots in namespace blue; "
         "pool chunks: it is not empty: 2 objects of images that are listed in other pools"
     )
-    assert sent(ceph) == []
+    assert write_commands(ceph) == []
 
 
-def test_objects_of_other_applications_keep_their_pool(run_module, ceph, answers):
-    answers["images"] = ["csi.volumes.default", "photos.of.s3"]
+def test_objects_of_other_applications_keep_their_pool(run_module, ceph, rbd_answers):
+    rbd_answers["images"] = ["csi.volumes.default", "photos.of.s3"]
     result = run_module(ceph_pool, removed=["images"])
     assert result["msg"] == (
         "pool images: it is not empty: 1 object that is not part of images. No forced deletion "
         "removes such data; if nobody needs it: "
         "`orchestrator rados -- purge images --yes-i-really-really-mean-it`"
     )
-    assert sent(ceph) == []
+    assert write_commands(ceph) == []
 
 
-def test_the_images_of_a_mirrored_pool_are_not_deleted(run_module, ceph, answers):
-    answers["mirror pool info images"] = {"mode": "image"}
-    answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 0}}
-    answers["ls --pool images"] = ["disk"]
+def test_the_images_of_a_mirrored_pool_are_not_deleted(run_module, ceph, rbd_answers):
+    rbd_answers["mirror pool info images"] = {"mode": "image"}
+    rbd_answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 0}}
+    rbd_answers["ls --pool images"] = ["disk"]
     result = run_module(ceph_pool, removed=["images"], emptied=["images"])
     assert "images is mirrored" in result["msg"]
-    assert sent(ceph) == []
+    assert write_commands(ceph) == []
 
 
-def test_images_are_deleted_first_if_that_is_wanted(run_module, ceph, answers):
+def test_images_are_deleted_first_if_that_is_wanted(run_module, ceph, rbd_answers):
     changes = ("snap unprotect images/disk@old", "snap rm --no-progress images/disk@old")
-    answers |= dict.fromkeys((*changes, "trash mv images/disk"), "")
-    answers |= {
+    rbd_answers |= dict.fromkeys((*changes, "trash mv images/disk"), "")
+    rbd_answers |= {
         "ls images": ["disk"],
         "status images/disk": {"watchers": [{"address": "10.0.0.7:0/1"}]},
         "snap ls images/disk": [{"name": "old", "protected": "true"}],
         "trash ls images": [{"id": "5e", "name": "disk"}],
     }
     assert run_module(ceph_pool, removed=["images"], emptied=["images"])["changed"]
-    first, second, third, *_ = sent(ceph)
+    first, second, third, *_ = write_commands(ceph)
     assert (first[0], first[1]["addr"]) == ("osd blocklist", "10.0.0.7:0/1")
     assert second == ("rbd task add trash remove", {"target": "mgr", "image_id_spec": "images/5e"})
     assert third[0] == "osd pool delete"
 
 
-def test_a_snapshot_with_a_clone_keeps_its_image(run_module, ceph, answers):
-    answers |= {"ls images": ["disk"], "status images/disk": {}}
-    answers["snap ls images/disk"] = HostError("rbd: has children")
-    answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 1}}
-    answers["ls --pool images"] = ["disk"]
+def test_a_snapshot_with_a_clone_keeps_its_image(run_module, ceph, rbd_answers):
+    rbd_answers |= {"ls images": ["disk"], "status images/disk": {}}
+    rbd_answers["snap ls images/disk"] = HostError("rbd: has children")
+    rbd_answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 1}}
+    rbd_answers["ls --pool images"] = ["disk"]
     result = run_module(ceph_pool, removed=["images"], emptied=["images"])
     assert "pool images: rbd: has children; pool images: it is not empty" in result["msg"]
-    assert sent(ceph) == []
+    assert write_commands(ceph) == []
 
 
 def test_the_operator_knows_this_code():

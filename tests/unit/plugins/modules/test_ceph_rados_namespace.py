@@ -44,7 +44,7 @@ def rbd(ceph, monkeypatch):
 
 
 @pytest.fixture(autouse=True)
-def kept(monkeypatch):
+def stored_records(monkeypatch):
     """Return the module's records by namespace: the pool's id, after `taken-` if it was adopted."""
     records = {}
     monkeypatch.setattr(
@@ -56,9 +56,12 @@ def kept(monkeypatch):
     return records
 
 
-def test_a_namespace_is_made_once_and_noted(run_module, rbd, kept):
+def test_a_namespace_is_made_once_and_noted(run_module, rbd, stored_records):
     assert run_module(ceph_rados_namespace, namespaces=[TEAM])["changed"] is True
-    assert (rbd.changes, kept) == ([f"rbd namespace create {PLACE}"], {"images/team-a": "7"})
+    assert (rbd.changes, stored_records) == (
+        [f"rbd namespace create {PLACE}"],
+        {"images/team-a": "7"},
+    )
     rbd.names = ["team-a"]
     assert run_module(ceph_rados_namespace, namespaces=[TEAM])["changed"] is False
 
@@ -69,24 +72,24 @@ def test_one_without_its_pool_is_named_and_the_others_are_made(run_module, rbd):
     assert rbd.changes == [f"rbd namespace create {PLACE}"]
 
 
-def test_a_namespace_with_images_stays(run_module, rbd, kept):
-    rbd.names, rbd.images, kept["images/team-a"] = ["team-a"], 1, "7"
+def test_a_namespace_with_images_stays(run_module, rbd, stored_records):
+    rbd.names, rbd.images, stored_records["images/team-a"] = ["team-a"], 1, "7"
     result = run_module(ceph_rados_namespace, removed=[TEAM])
     text = "it is not empty: 1 image in namespace team-a (disk)"
     assert result["msg"] == f"namespace team-a of pool images: {text}"
-    assert (rbd.changes, kept) == ([], {"images/team-a": "7"})
+    assert (rbd.changes, stored_records) == ([], {"images/team-a": "7"})
 
 
-def test_an_empty_namespace_goes_with_its_record(run_module, rbd, kept):
-    rbd.names, kept["images/team-a"] = ["team-a"], "7"
+def test_an_empty_namespace_goes_with_its_record(run_module, rbd, stored_records):
+    rbd.names, stored_records["images/team-a"] = ["team-a"], "7"
     run_module(ceph_rados_namespace, removed=[TEAM])
-    assert (rbd.changes, kept) == ([f"rbd namespace remove {PLACE}"], {})
+    assert (rbd.changes, stored_records) == ([f"rbd namespace remove {PLACE}"], {})
 
 
-def test_check_mode_changes_nothing(run_module, rbd, kept):
+def test_check_mode_changes_nothing(run_module, rbd, stored_records):
     result = run_module(ceph_rados_namespace, check=True, namespaces=[TEAM])
     assert result["commands"] == [f"rbd namespace create {PLACE}"]
-    assert (rbd.changes, kept) == ([], {})
+    assert (rbd.changes, stored_records) == ([], {})
 
 
 def test_images_are_deleted_first_if_that_is_wanted(run_module, rbd, monkeypatch):
@@ -102,7 +105,7 @@ def test_images_are_deleted_first_if_that_is_wanted(run_module, rbd, monkeypatch
         assert emptied == expected
 
 
-def test_a_namespace_of_others_is_noted_as_taken_over(run_module, rbd, kept):
+def test_a_namespace_of_others_is_noted_as_taken_over(run_module, rbd, stored_records):
     rbd.names = ["team-a"]
     run_module(ceph_rados_namespace, namespaces=[TEAM])
-    assert kept == {"images/team-a": "taken-7"}
+    assert stored_records == {"images/team-a": "taken-7"}

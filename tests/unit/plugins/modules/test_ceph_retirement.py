@@ -18,7 +18,7 @@ REQUEST = {"id": 2, "uuid": "old", "goal": "remove", "source": "command", "done"
 
 
 @pytest.fixture
-def maps(ceph):
+def stretch_maps(ceph):
     """Simulate a stretched pool with one PG: OSDs 0 and 2 in one site, 1 and 3 in the other."""
     stretched = maps_with_pgs([0, 2, 1, 3], stretched=True)
     ceph.answers |= stretched.answers
@@ -26,14 +26,16 @@ def maps(ceph):
 
 
 @pytest.fixture
-def order(run_module, ceph, maps):
+def run_action(run_module, ceph, stretch_maps):
     """Return a function that runs an action for osd.2, with changes to `REQUEST` and `OSD`."""
 
     def send(action, request=(), osd=(), *, check=False):
         stored = json.dumps(REQUEST | dict(request))
         ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/osd/2/old": stored}
-        maps.osds[2] = OSD | dict(osd)
-        ceph.answers["osd dump"] = maps.command("osd dump") | {"crush_node_flags": {"c": ["noout"]}}
+        stretch_maps.osds[2] = OSD | dict(osd)
+        ceph.answers["osd dump"] = stretch_maps.command("osd dump") | {
+            "crush_node_flags": {"c": ["noout"]}
+        }
         return run_module(
             ceph_retirement, check=check, orders=[{"key": "osd/2/old", "action": action}]
         )
@@ -52,8 +54,8 @@ def order(run_module, ceph, maps):
         ({"request": {"done": True}, "osd": {"state": ["destroyed"]}}, 0),
     ],
 )
-def test_only_the_osd_of_an_open_request_is_purged(order, ceph, given, purges):
-    order("destroy", **given)
+def test_only_the_osd_of_an_open_request_is_purged(run_action, ceph, given, purges):
+    run_action("destroy", **given)
     assert [sent[0] for sent in ceph.sent].count("osd purge-actual") == purges
 
 
@@ -67,11 +69,11 @@ def test_only_the_osd_of_an_open_request_is_purged(order, ceph, given, purges):
         ("down", True, 1),
     ],
 )
-def test_force_never_gives_up_the_last_copy(order, ceph, state, may_stop, objections):
+def test_force_never_gives_up_the_last_copy(run_action, ceph, state, may_stop, objections):
     ceph.answers["osd safe-to-destroy"] = {"safe_to_destroy": []}
     ceph.answers["osd ok-to-stop"] = {"ok_to_stop": may_stop, "osds": [2]}
     ceph.answers["status"] = {"pgmap": {"pgs_by_state": [{"state_name": state}]}}
-    assert len(order("check", {"force": True})["objections"]) == objections
+    assert len(run_action("check", {"force": True})["objections"]) == objections
 
 
 @pytest.mark.parametrize(
@@ -88,20 +90,20 @@ def test_force_never_gives_up_the_last_copy(order, ceph, state, may_stop, object
     ],
 )
 def test_safe_to_destroy_is_not_enough_while_copies_are_missing(
-    order, ceph, state, force, objections
+    run_action, ceph, state, force, objections
 ):
     ceph.answers["osd safe-to-destroy"] = {"safe_to_destroy": [2]}
     ceph.answers["osd ok-to-stop"] = {"ok_to_stop": True, "osds": [2]}
     ceph.answers["status"] = {"pgmap": {"pgs_by_state": [{"state_name": "active+clean"}]}}
     ceph.answers["pg stat"] = {"pg_summary": {"num_pg_by_state": [{"name": state, "num": 1}]}}
-    assert len(order("check", {"force": force}, {"up": 1})["objections"]) == objections
+    assert len(run_action("check", {"force": force}, {"up": 1})["objections"]) == objections
 
 
-def test_force_counts_the_copies_itself(order, ceph, maps):
-    maps.osds[0]["up"] = 0
+def test_force_counts_the_copies_itself(run_action, ceph, stretch_maps):
+    stretch_maps.osds[0]["up"] = 0
     ceph.answers["osd safe-to-destroy"] = {"safe_to_destroy": []}
     ceph.answers["status"] = {"pgmap": {}}
-    assert order("check", {"force": True}, {"up": 1})["objections"] == [
+    assert run_action("check", {"force": True}, {"up": 1})["objections"] == [
         "osd.2: pg 1.0 would become inactive without a replica in each site"
     ]
 
@@ -113,7 +115,7 @@ def begin_maintenance(run_module, osd):
     return run_module(ceph_retirement, orders=orders).get("msg", "")
 
 
-@pytest.mark.usefixtures("maps")
+@pytest.mark.usefixtures("stretch_maps")
 def test_a_second_host_of_a_site_is_refused_while_the_first_still_runs(run_module, ceph):
     first = json.dumps({"goal": "maintenance", "host": "a", "osds": [0]})
     ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/host/a": first}
@@ -122,7 +124,7 @@ def test_a_second_host_of_a_site_is_refused_while_the_first_still_runs(run_modul
     assert begin_maintenance(run_module, 1) == ""
 
 
-@pytest.mark.usefixtures("maps")
+@pytest.mark.usefixtures("stretch_maps")
 def test_a_timeout_does_not_advise_force(run_module, ceph):
     ceph.answers["osd ok-to-stop"] = [timeout_answer()]
     expected = "it is not known whether the OSDs may stop: timed out. Try again"
@@ -130,6 +132,6 @@ def test_a_timeout_does_not_advise_force(run_module, ceph):
 
 
 @pytest.mark.parametrize("ours", [True, False])
-def test_only_our_own_noout_is_unset(order, ceph, ours):
-    order("return", {"goal": "maintenance", "bucket": "c", "noout": ours})
+def test_only_our_own_noout_is_unset(run_action, ceph, ours):
+    run_action("return", {"goal": "maintenance", "bucket": "c", "noout": ours})
     assert ("osd unset-group" in [sent[0] for sent in ceph.sent]) is ours

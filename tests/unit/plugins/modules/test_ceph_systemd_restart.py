@@ -10,7 +10,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
 
 
 @pytest.fixture
-def commands(monkeypatch):
+def systemctl_calls(monkeypatch):
     """Return a list that collects the systemctl calls, shortened as in "restart 0".
 
     osd.0 runs, the unit of osd.1 is not loaded, and osd.2 cannot start.
@@ -30,27 +30,29 @@ def commands(monkeypatch):
     return calls
 
 
-def osds(numbers):
+def osd_daemons(numbers):
     """Return the module's `daemons`, with one OSD for each digit of `numbers`."""
     return [{"type": "osd", "id": number} for number in numbers]
 
 
-def test_the_count_of_starts_is_reset_before_each_restart(run_module, commands):
-    assert run_module(ceph_systemd_restart, daemons=osds("01"))["changed"]
-    assert commands == ["reset-failed 0", "restart 0", "reset-failed 1", "restart 1"]
+def test_the_count_of_starts_is_reset_before_each_restart(run_module, systemctl_calls):
+    assert run_module(ceph_systemd_restart, daemons=osd_daemons("01"))["changed"]
+    assert systemctl_calls == ["reset-failed 0", "restart 0", "reset-failed 1", "restart 1"]
 
 
-def test_no_daemon_stops_after_one_has_failed(run_module, commands):
+def test_no_daemon_stops_after_one_has_failed(run_module, systemctl_calls):
     assert (
-        run_module(ceph_systemd_restart, daemons=osds("20"))["msg"] == commands[-1] == "restart 2"
+        run_module(ceph_systemd_restart, daemons=osd_daemons("20"))["msg"]
+        == systemctl_calls[-1]
+        == "restart 2"
     )
 
 
-def test_check_mode_restarts_nothing(run_module, commands):
-    assert run_module(ceph_systemd_restart, check=True, daemons=osds("0"))["changed"]
-    assert commands == []
+def test_check_mode_restarts_nothing(run_module, systemctl_calls):
+    assert run_module(ceph_systemd_restart, check=True, daemons=osd_daemons("0"))["changed"]
+    assert systemctl_calls == []
 
 
-def test_a_new_key_starts_no_stopped_daemon(run_module, commands):
+def test_a_new_key_starts_no_stopped_daemon(run_module, systemctl_calls):
     run_module(ceph_systemd_key, restarts=["osd.0", "osd.1"])
-    assert commands == ["reset-failed 0", "restart 0"]
+    assert systemctl_calls == ["reset-failed 0", "restart 0"]

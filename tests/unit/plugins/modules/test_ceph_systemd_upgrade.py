@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_syst
 
 
 @pytest.fixture
-def calls(monkeypatch):
+def systemctl_calls(monkeypatch):
     """Return a list that collects the systemctl calls.
 
     osd.0 is already upgraded. osd.2 does not come back after its restart.
@@ -35,29 +35,29 @@ def calls(monkeypatch):
     return recorded_calls
 
 
-def test_only_an_old_daemon_restarts_and_only_once(run_module, calls):
+def test_only_an_old_daemon_restarts_and_only_once(run_module, systemctl_calls):
     assert run_module(ceph_systemd_upgrade, daemons=["osd.0", "osd.1"])["changed"]
     assert not run_module(ceph_systemd_upgrade, daemons=["osd.0", "osd.1"])["changed"]
-    assert calls == ["reset-failed ceph-osd@1.service", "restart ceph-osd@1.service"]
+    assert systemctl_calls == ["reset-failed ceph-osd@1.service", "restart ceph-osd@1.service"]
 
 
 @pytest.mark.parametrize("state", ["auto-restart", "running", "dead"])
 def test_only_ended_starts_nothing_that_systemd_would_not_start(
-    run_module, calls, monkeypatch, state
+    run_module, systemctl_calls, monkeypatch, state
 ):
     """With `only_ended`, the module starts only a unit that waits for its automatic restart."""
     unit = systemctl.Unit("ceph-mgr@a.service", sub=state)
     monkeypatch.setattr(systemctl, "show", lambda _units: {unit.name: unit})
     result = run_module(ceph_systemd_upgrade, daemons=["mgr.a"], only_ended=True, wait=0)
-    assert result["changed"] is bool(calls) is (state == "auto-restart")
+    assert result["changed"] is bool(systemctl_calls) is (state == "auto-restart")
 
 
-def test_check_mode_restarts_nothing(run_module, calls):
+def test_check_mode_restarts_nothing(run_module, systemctl_calls):
     assert run_module(ceph_systemd_upgrade, check=True, daemons=["osd.1"])["changed"]
-    assert calls == []
+    assert systemctl_calls == []
 
 
-@pytest.mark.usefixtures("calls")
+@pytest.mark.usefixtures("systemctl_calls")
 def test_a_daemon_that_does_not_start_is_named_with_its_journal(run_module):
     result = run_module(ceph_systemd_upgrade, daemons=["osd.2"], wait=0)
     assert result["msg"] == "ceph-osd@2.service does not run the installed version: bad label"

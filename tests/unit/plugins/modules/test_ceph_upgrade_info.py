@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_upgr
 from tests.fakes.pg_maps import maps_with_pgs
 
 
-def answers(version="20.2.4", *, joined=True):
+def ceph_answers(version="20.2.4", *, joined=True):
     """Return Ceph's answers if mon.a, mgr.a and osd.0 have this version and are up (`joined`)."""
     metadata = {"name": "a", "ceph_version_short": version}
     other = {"name": "b", "ceph_version_short": "20.2.4"}
@@ -36,14 +36,14 @@ def answers(version="20.2.4", *, joined=True):
     [("20.2.4-1.el9", True, True), ("20.2.4", False, False), ("18.2.7", True, False)],
 )
 def test_only_a_working_new_process_counts(run_module, ceph, daemon, *, version, joined, back):
-    ceph.answers.update(answers(version, joined=joined))
+    ceph.answers.update(ceph_answers(version, joined=joined))
     result = run_module(ceph_upgrade_info, daemons=[daemon], version="20.2.4", wait=0)
     assert ("waited" in result) is back
     assert back or f"{daemon} has not joined" in result["msg"]
 
 
 def test_each_round_of_a_wait_reads_the_osd_map_once(ceph):
-    ceph.answers |= answers() | maps_with_pgs(osds_per_host=12).answers
+    ceph.answers |= ceph_answers() | maps_with_pgs(osds_per_host=12).answers
     restarted = [f"osd.{osd}" for osd in range(12)]
     assert upgrade_checks.why_not_rejoined(ceph, restarted, "20.2.4") == ""
     assert upgrade_checks.why_next_osds_wait(ceph, restarted, [12]) == ""
@@ -69,7 +69,7 @@ def test_the_next_osd_waits_for_consent_from_fresh_reports(run_module, ceph, epo
     """osd.0 came up in epoch 30. `ok-to-stop` counts only after its PGs have reported since."""
     maps = maps_with_pgs([4, 0, 1])
     maps.osds[0]["up_from"], maps.pgs[0]["reported_epoch"] = 30, epoch
-    ceph.answers |= answers() | maps.answers
+    ceph.answers |= ceph_answers() | maps.answers
     ceph.answers["osd ok-to-stop"] = {"ok_to_stop": ok, "osds": [1]}
     assert upgrade_checks.why_next_osds_wait(ceph, ["osd.0"], [1]) == expected
     result = run_module(

@@ -27,43 +27,43 @@ ERRORS = [ValueError("NUL"), OSError(errno.E2BIG, "too long"), KeyError("id"), R
 POOLS = [".nfs", ".rgw.root", "images", "s3.rgw.meta"]
 
 
-def named(**more):
+def bad_and_good(**more):
     """Return two objects with these fields: `bad`, which the tests make fail, and `good`."""
     return [{"name": name, **more} for name in ("bad", "good")]
 
 
 LISTS = {
-    "users": ("ceph_object_user", {"users": named(store="s3")}),
-    "deleted users": ("ceph_object_user", {"removed": named(store="s3")}),
+    "users": ("ceph_object_user", {"users": bad_and_good(store="s3")}),
+    "deleted users": ("ceph_object_user", {"removed": bad_and_good(store="s3")}),
     "a user and a deleted one": (
         "ceph_object_user",
-        {"users": named(store="s3")[:1], "removed": named(store="s3")[1:]},
+        {"users": bad_and_good(store="s3")[:1], "removed": bad_and_good(store="s3")[1:]},
     ),
     "accounts": (
         "ceph_object_user",
         {
             "accounts": [
                 {**account, "id": account["name"], "root_user": "r"}
-                for account in named(store="s3")
+                for account in bad_and_good(store="s3")
             ]
         },
     ),
-    "stores": ("ceph_object_store", {"stores": named(pools=[])}),
+    "stores": ("ceph_object_store", {"stores": bad_and_good(pools=[])}),
     "forgotten stores": ("ceph_object_store", {"forgotten": ["bad", "good"]}),
-    "realms": ("ceph_object_zone", {"realms": named()}),
+    "realms": ("ceph_object_zone", {"realms": bad_and_good()}),
     "filesystems": (
         "ceph_filesystem",
-        {"filesystems": named(metadata_pool="m", data_pools=["d"]), "wait": 0},
+        {"filesystems": bad_and_good(metadata_pool="m", data_pools=["d"]), "wait": 0},
     ),
-    "groups": ("ceph_subvolume_group", {"groups": named(filesystem="files")}),
-    "deleted groups": ("ceph_subvolume_group", {"removed": named(filesystem="files")}),
-    "namespaces": ("ceph_rados_namespace", {"namespaces": named(pool="images")}),
-    "deleted namespaces": ("ceph_rados_namespace", {"removed": named(pool="images")}),
-    "NFS clusters": ("ceph_nfs", {"clusters": named()}),
+    "groups": ("ceph_subvolume_group", {"groups": bad_and_good(filesystem="files")}),
+    "deleted groups": ("ceph_subvolume_group", {"removed": bad_and_good(filesystem="files")}),
+    "namespaces": ("ceph_rados_namespace", {"namespaces": bad_and_good(pool="images")}),
+    "deleted namespaces": ("ceph_rados_namespace", {"removed": bad_and_good(pool="images")}),
+    "NFS clusters": ("ceph_nfs", {"clusters": bad_and_good()}),
     "deleted NFS clusters": ("ceph_nfs", {"former_clusters": ["bad", "good"]}),
-    "options": ("ceph_config", {"settings": named(section="global", value="1")}),
-    "mgr modules": ("ceph_mgr_module", {"modules": named()}),
-    "restarted mgr modules": ("ceph_mgr_module", {"modules": named(restart=True)}),
+    "options": ("ceph_config", {"settings": bad_and_good(section="global", value="1")}),
+    "mgr modules": ("ceph_mgr_module", {"modules": bad_and_good()}),
+    "restarted mgr modules": ("ceph_mgr_module", {"modules": bad_and_good(restart=True)}),
 }
 
 
@@ -100,7 +100,7 @@ def test_the_next_object_has_its_turn(case, error, ceph, run_module, monkeypatch
     assert any("good" in words for words in calls)
 
 
-def recorder(calls, name, failing, answer=None):
+def recording_fake(calls, name, failing, answer=None):
     """Return a fake that notes its calls, and fails for a bad object if its name is `failing`."""
 
     def call(*words, **_arguments):
@@ -117,11 +117,11 @@ def recorder(calls, name, failing, answer=None):
 def test_the_next_addon_has_its_turn(failing, run_module, monkeypatch):
     module, calls = importlib.import_module(f"{MODULES}.ceph_addon"), []
     monkeypatch.setattr(module.found_addons, "names", lambda: ["bad-old", "good-old"])
-    monkeypatch.setattr(module.addon_setup, "remove", recorder(calls, "remove", failing))
+    monkeypatch.setattr(module.addon_setup, "remove", recording_fake(calls, "remove", failing))
     for name in ("is_current", "set_up"):
-        monkeypatch.setattr(module.addon_setup.Addon, name, recorder(calls, name, failing))
+        monkeypatch.setattr(module.addon_setup.Addon, name, recording_fake(calls, name, failing))
 
-    result = run_module(module, addons=named(), removed=["*"])
+    result = run_module(module, addons=bad_and_good(), removed=["*"])
 
     (cause,) = result["failures"]
     assert cause["object"] == ("bad-old" if failing == "remove" else "bad")
@@ -161,7 +161,7 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run_module,
     monkeypatch.setattr(setup, "difference", lambda *_given, **_named: setup.Changes())
     owners = (module.secret_files, setup, setup, setup, module.serving_setup)
     for owner, name in zip(owners, STEPS, strict=True):
-        monkeypatch.setattr(owner, name, recorder(calls, name, failing, []))
+        monkeypatch.setattr(owner, name, recording_fake(calls, name, failing, []))
 
     daemons = [make_description(kind, name) for name in (*failed, *healthy)]
     result = run_module(module, daemons=daemons, serve_wait=1, fsid="f")

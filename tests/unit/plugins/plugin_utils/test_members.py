@@ -15,23 +15,25 @@ OFF = {"item": "one", "unreachable": True}
 BOTH = [{"id": "a"}, {"id": "b"}]
 
 
-def placed(*answers, **options):
+def run_placed_mons(*answers, **options):
     """Return the result of the filter `placed_mons` for these hosts."""
     return members.placed_mons(answers, {answer["item"]: "" for answer in answers}, **options)
 
 
-def mons(*answers, **options):
+def mons_as_text(*answers, **options):
     """Return the mons and their hosts as text, such as "a:one b:two". An unknown host is empty."""
-    return " ".join(f"{mon['name']}:{mon['host']}" for mon in placed(*answers, **options)["mons"])
+    return " ".join(
+        f"{mon['name']}:{mon['host']}" for mon in run_placed_mons(*answers, **options)["mons"]
+    )
 
 
-def mgrs(*answers):
+def mgrs_as_text(*answers):
     """Return the mgrs and their hosts as text, such as "a:one b:two"."""
     named = members.placed_mgrs(answers, [answer["item"] for answer in answers])
     return " ".join(sorted(f"{mgr['id']}:{host}" for host in named for mgr in named[host]))
 
 
-def blank(answer):
+def without_ceph(answer):
     """Return the answer of the same host without any trace of Ceph."""
     return {"item": answer["item"], "addresses": answer["addresses"]}
 
@@ -45,7 +47,7 @@ def without_quorum(answer):
     ("answers", "expected_mons", "expected_mgrs"),
     [
         pytest.param(
-            (blank(SECOND_MEMBER), blank(FIRST_MEMBER)),
+            (without_ceph(SECOND_MEMBER), without_ceph(FIRST_MEMBER)),
             "a:two b:one",
             "a:two b:one",
             id="new cluster",
@@ -62,54 +64,65 @@ def without_quorum(answer):
             (OFF, NEW_HOST, SECOND_MEMBER), "a: b:two c:new", "b:two c:new", id="unreachable"
         ),
         pytest.param(
-            (SECOND_MEMBER, blank(FIRST_MEMBER)), "a:one b:two", "b:two c:one", id="installed again"
+            (SECOND_MEMBER, without_ceph(FIRST_MEMBER)),
+            "a:one b:two",
+            "b:two c:one",
+            id="installed again",
         ),
     ],
 )
 def test_a_host_keeps_its_names(answers, expected_mons, expected_mgrs):
-    assert (mons(*answers), mgrs(*answers)) == (expected_mons, expected_mgrs)
+    assert (mons_as_text(*answers), mgrs_as_text(*answers)) == (expected_mons, expected_mgrs)
 
 
 def test_an_interrupted_run_goes_on_with_its_names():
     assert (
-        mons(blank(SECOND_MEMBER), {**FIRST_MEMBER, "monmap": {**MONMAP, "epoch": 0}})
+        mons_as_text(
+            without_ceph(SECOND_MEMBER), {**FIRST_MEMBER, "monmap": {**MONMAP, "epoch": 0}}
+        )
         == "a:one b:two"
     )
     assert (
-        mons({**NEW_HOST, "mons": [{"id": "e"}]}, FIRST_MEMBER, SECOND_MEMBER)
+        mons_as_text({**NEW_HOST, "mons": [{"id": "e"}]}, FIRST_MEMBER, SECOND_MEMBER)
         == "a:one b:two e:new"
     )
 
 
 def test_commands_run_on_a_host_in_quorum():
-    assert placed(NEW_HOST, without_quorum(FIRST_MEMBER), SECOND_MEMBER)["admin_host"] == "two"
-    assert placed(NEW_HOST, without_quorum(FIRST_MEMBER))["admin_host"] == "one"
+    assert (
+        run_placed_mons(NEW_HOST, without_quorum(FIRST_MEMBER), SECOND_MEMBER)["admin_host"]
+        == "two"
+    )
+    assert run_placed_mons(NEW_HOST, without_quorum(FIRST_MEMBER))["admin_host"] == "one"
 
 
 def test_doubled_mons_are_told_apart_by_their_addresses():
-    assert mons({**SECOND_MEMBER, "mons": BOTH}, {**FIRST_MEMBER, "mons": BOTH}) == "a:one b:two"
+    assert (
+        mons_as_text({**SECOND_MEMBER, "mons": BOTH}, {**FIRST_MEMBER, "mons": BOTH})
+        == "a:one b:two"
+    )
 
 
 def test_a_host_of_another_cluster_does_not_name_the_mons():
     foreign = {**NEW_HOST, "monmap": {"fsid": "theirs", "epoch": 9, "mons": []}}
     with pytest.raises(AnsibleFilterError, match="several clusters: new to theirs"):
-        mons(foreign, FIRST_MEMBER)
-    assert placed(foreign, FIRST_MEMBER, fsid=MONMAP["fsid"])["admin_host"] == "one"
+        mons_as_text(foreign, FIRST_MEMBER)
+    assert run_placed_mons(foreign, FIRST_MEMBER, fsid=MONMAP["fsid"])["admin_host"] == "one"
 
 
 @pytest.mark.parametrize(
     ("name", "answers", "why"),
     [
-        (mons, (), "fill the group mons"),
-        (mons, (NEW_HOST, OFF), "these gave none: one"),
+        (mons_as_text, (), "fill the group mons"),
+        (mons_as_text, (NEW_HOST, OFF), "these gave none: one"),
         (
-            mons,
+            mons_as_text,
             ({**NEW_HOST, "mons": [{"id": "a"}]}, SECOND_MEMBER),
             "mon.a, but not its address 192.0.2.1",
         ),
-        (mons, ({**NEW_HOST, "addresses": []},), "new has no address"),
-        (mgrs, (FIRST_MEMBER, {**SECOND_MEMBER, "mgrs": BOTH}), "mgr.a is on one and two"),
-        (mgrs, (NEW_HOST, without_quorum(SECOND_MEMBER)), "no host reaches a quorum"),
+        (mons_as_text, ({**NEW_HOST, "addresses": []},), "new has no address"),
+        (mgrs_as_text, (FIRST_MEMBER, {**SECOND_MEMBER, "mgrs": BOTH}), "mgr.a is on one and two"),
+        (mgrs_as_text, (NEW_HOST, without_quorum(SECOND_MEMBER)), "no host reaches a quorum"),
     ],
 )
 def test_names_are_never_guessed(name, answers, why):

@@ -30,7 +30,7 @@ REFUSED = (
 FORMED = {"fsid": OTHER, "formed": True, "mon_key": "mon", "admin_key": "admin"}
 
 
-def identity(report, given=None, hosts="ab", **options):
+def run_identity_filter(report, given=None, hosts="ab", **options):
     """Run the filter for mons on `hosts`. Host a is blank, b has the report, c is unreachable."""
     answers = [("a", REPORT), ("b", REPORT | report), ("c", {"unreachable": True})]
     return mon_identity(answers, [{"host": host} for host in hosts], given or {}, **options)
@@ -49,7 +49,7 @@ def identity(report, given=None, hosts="ab", **options):
     ],
 )
 def test_a_playbook_run_by_hand_makes_no_second_cluster(report, despite, problems):
-    assert identity(report, despite=despite)["problems"] == problems
+    assert run_identity_filter(report, despite=despite)["problems"] == problems
 
 
 @pytest.mark.parametrize(
@@ -63,13 +63,17 @@ def test_a_playbook_run_by_hand_makes_no_second_cluster(report, despite, problem
     ],
 )
 def test_refusals(report, options, words):
-    (problem,) = identity(report, **options)["problems"]
+    (problem,) = run_identity_filter(report, **options)["problems"]
     assert words in problem
 
 
 def test_keys_come_from_the_hosts_then_from_the_user_then_from_the_offer():
     given = {"mon_key": "given"}
-    chosen = [identity(FORMED, given), identity({}, given), identity({})]
+    chosen = [
+        run_identity_filter(FORMED, given),
+        run_identity_filter({}, given),
+        run_identity_filter({}),
+    ]
     assert [choice["mon_key"] for choice in chosen] == ["mon", "given", "k"]
 
 

@@ -27,13 +27,13 @@ CLUSTER = f"{UP_TO_SPEC}  storage: {{useAllNodes: true}}\n"
 NAME = "rook-config-override"
 
 
-def told(name=NAME, namespace="default", cluster=CLUSTER):
+def override_warnings(name=NAME, namespace="default", cluster=CLUSTER):
     """Return the warnings for a file with the ConfigMap of this name, followed by `cluster`."""
     return warning_messages(CONFIG_MAP % (name, namespace) + cluster)
 
 
 def test_each_option_is_named_with_its_place_in_the_manifest():
-    assert told() == [
+    assert override_warnings() == [
         (
             f"f.yaml:5: {NAME} has osd_pool_default_size, mon_warn_on_pool_no_redundancy: not used "
             "on hosts; remedy: write them under spec.cephConfig.global"
@@ -51,7 +51,8 @@ def test_an_option_that_the_manifest_has_too_needs_no_warning():
     )
 
     assert [
-        line.partition(" has ")[2].partition(":")[0] for line in told(cluster=CLUSTER + options)
+        line.partition(" has ")[2].partition(":")[0]
+        for line in override_warnings(cluster=CLUSTER + options)
     ] == [
         "mon_warn_on_pool_no_redundancy",
         "debug_rgw",
@@ -59,12 +60,12 @@ def test_an_option_that_the_manifest_has_too_needs_no_warning():
 
 
 def test_options_for_one_node_apply_to_its_osds():
-    assert told(f"{NAME}-store-1")[0].endswith('spec.cephConfig["osd/host:store-1"]')
+    assert override_warnings(f"{NAME}-store-1")[0].endswith('spec.cephConfig["osd/host:store-1"]')
 
 
 @pytest.mark.parametrize(("name", "namespace"), [(NAME, "other"), ("something", "default")])
 def test_other_config_maps_are_ignored(name, namespace):
-    assert told(name, namespace) == [
+    assert override_warnings(name, namespace) == [
         "f.yaml:1: objects of other kinds are ignored: ConfigMap (line 1)"
     ]
 

@@ -13,7 +13,7 @@ from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
-def limited(kind, limits, requests="{}"):
+def manifest_with_limits(kind, limits, requests="{}"):
     """Return a manifest with these limits and requests for one kind of daemon."""
     return (
         f"{UP_TO_SPEC}  resources: {{{kind}: {{limits: {limits}, requests: {requests}}}}}\n{USED}"
@@ -31,7 +31,9 @@ def limited(kind, limits, requests="{}"):
     ],
 )
 def test_a_limit_that_would_stop_the_daemon_is_refused(kind, memory, name, enough, platform):
-    assert error_messages(limited(kind, f"{{memory: {memory}}}"), platform=platform) == [
+    assert error_messages(
+        manifest_with_limits(kind, f"{{memory: {memory}}}"), platform=platform
+    ) == [
         (
             f'f.yaml:5: spec.resources.{kind}.limits.memory: "{memory}": is less than {name} '
             f"needs; remedy: use {enough} or more, or remove the limit"
@@ -44,7 +46,7 @@ def test_a_limit_that_would_stop_the_daemon_is_refused(kind, memory, name, enoug
     [("osd", "1120Mi"), ("mon", "64Mi"), ("mgr", "128Mi"), ("mgr-sidecar", "40Mi"), ("osd", "0")],
 )
 def test_a_limit_that_may_be_enough_is_accepted(kind, memory):
-    parse_text(limited(kind, f"{{memory: {memory}}}"))
+    parse_text(manifest_with_limits(kind, f"{{memory: {memory}}}"))
 
 
 def test_the_minimum_also_applies_to_the_resources_of_a_node():
@@ -67,7 +69,7 @@ def test_the_minimum_also_applies_to_the_resources_of_a_node():
     ],
 )
 def test_a_limit_below_the_request_is_refused(limits, requests, name, limit, asked, platform):  # noqa: PLR0917
-    assert error_messages(limited("osd", limits, requests), platform=platform) == [
+    assert error_messages(manifest_with_limits("osd", limits, requests), platform=platform) == [
         (
             f'f.yaml:5: spec.resources.osd.limits.{name}: "{limit}": is below the request, which '
             f"is {asked}; remedy: raise the limit, or lower the request"
@@ -88,5 +90,5 @@ def test_a_node_inherits_missing_resources_from_all_osds():
 
 
 def test_the_unit_of_docker_is_explained():
-    (text,) = error_messages(limited("mgr", "{memory: 1024m}"))
+    (text,) = error_messages(manifest_with_limits("mgr", "{memory: 1024m}"))
     assert "because m means a thousandth of a byte" in text

@@ -6,36 +6,36 @@ from hypothesis import strategies as st
 from orchestrator.model.manifest.text import nodes, scalars, tree
 
 
-def values(text):
+def parse_values(text):
     """Return the documents of a valid YAML text as Python values."""
     reading = tree.read(text, "f.yaml")
     assert reading.problems == ()
     return [nodes.to_python(document) for document in reading.documents]
 
 
-def problems(text):
+def error_messages(text):
     """Return the error messages for a file f.yaml with this text."""
     return [str(problem) for problem in tree.read(text, "f.yaml").problems]
 
 
 def test_null_values_are_removed_and_lists_become_tuples():
-    assert values("a: null\nb: [1, ~]\nc:\n  d:\n") == [{"b": (1, None), "c": {}}]
+    assert parse_values("a: null\nb: [1, ~]\nc:\n  d:\n") == [{"b": (1, None), "c": {}}]
 
 
 def test_quoted_and_tagged_words_are_text():
-    assert values("""{a: "1", b: '~', c: !!str 3, d: ! 4, e: !!int 5}""") == [
+    assert parse_values("""{a: "1", b: '~', c: !!str 3, d: ! 4, e: !!int 5}""") == [
         {"a": "1", "b": "~", "c": "3", "d": "4", "e": 5}
     ]
 
 
 def test_keys_are_text_whatever_they_look_like():
-    assert values("on: 1\n3: 2\n~: 3\n") == [{"on": 1, "3": 2, "~": 3}]
+    assert parse_values("on: 1\n3: 2\n~: 3\n") == [{"on": 1, "3": 2, "~": 3}]
 
 
 def test_aliases_and_merges_are_followed():
     text = "a: &a {x: 1, y: 2}\nb: *a\nc: {<<: *a, y: 3}\nd: {<<: [*a, {z: 4}]}\n"
 
-    assert values(text) == [
+    assert parse_values(text) == [
         {
             "a": {"x": 1, "y": 2},
             "b": {"x": 1, "y": 2},
@@ -46,7 +46,7 @@ def test_aliases_and_merges_are_followed():
 
 
 def test_every_document_is_read_and_a_byte_order_mark_is_ignored():
-    assert values("\ufeffa: 1\n---\nb: 2\n---\n") == [{"a": 1}, {"b": 2}, None]
+    assert parse_values("\ufeffa: 1\n---\nb: 2\n---\n") == [{"a": 1}, {"b": 2}, None]
 
 
 def test_the_place_of_a_field_is_that_of_its_key():
@@ -92,30 +92,30 @@ LAUGHS = "a: &a [x,x,x,x,x,x,x,x,x,x]\n" + "".join(
     ],
 )
 def test_invalid_yaml_is_reported_with_its_line(text, problem):
-    (message,) = problems(text)
+    (message,) = error_messages(text)
 
     assert message.startswith(problem)
     assert "; remedy: " in message
 
 
 def test_all_repeated_keys_are_named():
-    assert len(problems("a: 1\na: 2\na: 3\nb: {c: 1, c: 2}\n")) == 3
+    assert len(error_messages("a: 1\na: 2\na: 3\nb: {c: 1, c: 2}\n")) == 3
 
 
 class Writer(yaml.SafeDumper):
     """A YAML writer that quotes the strings that Kubernetes tools would read as another type."""
 
 
-def quoted(writer: Writer, text: str) -> yaml.ScalarNode:
+def represent_string(writer: Writer, text: str) -> yaml.ScalarNode:
     style = None if isinstance(scalars.resolve(text), str) else '"'
     return writer.represent_scalar("tag:yaml.org,2002:str", text, style=style)
 
 
-Writer.add_representer(str, quoted)
+Writer.add_representer(str, represent_string)
 
 
 def test_text_that_kubernetes_reads_as_a_number_is_a_number() -> None:
-    assert values("a: 0E0\nb: 1e3\nc: '0E0'\n") == [{"a": 0.0, "b": 1000.0, "c": "0E0"}]
+    assert parse_values("a: 0E0\nb: 1e3\nc: '0E0'\n") == [{"a": 0.0, "b": 1000.0, "c": "0E0"}]
 
 
 @given(
@@ -131,4 +131,4 @@ def test_values_written_as_yaml_are_read_back_unchanged(value):
             return {key: tupled(inner) for key, inner in item.items()}
         return tuple(map(tupled, item)) if isinstance(item, list) else item
 
-    assert values(yaml.dump(value, Dumper=Writer)) == [tupled(value)]
+    assert parse_values(yaml.dump(value, Dumper=Writer)) == [tupled(value)]

@@ -17,7 +17,7 @@ USER, CLIENT, STORE = "CephObjectStoreUser", "CephClient", "CephObjectStore"
 USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
-def errors(kind, spec, **metadata):
+def resource_errors(kind, spec, **metadata):
     """Return the error messages for a resource of this kind, without the resource's name."""
     raw = {"apiVersion": KINDS[kind].api_version, "kind": kind, "spec": spec}
     raw["metadata"] = {"name": "x", "namespace": "rook-ceph", **metadata}
@@ -48,13 +48,15 @@ def errors(kind, spec, **metadata):
     ids=ascii,
 )
 def test_the_error_names_field_value_character_and_remedy(name, error):
-    assert errors(USER, {"store": "s", "displayName": name}) == [f"spec.displayName: {error}"]
+    assert resource_errors(USER, {"store": "s", "displayName": name}) == [
+        f"spec.displayName: {error}"
+    ]
 
 
 def test_the_value_of_an_option_is_not_shown_because_it_may_be_a_password():
     gateway = {"port": 80, "rgwConfig": {"rgw_ldap_secret": "hunter2\n[global]"}}
 
-    assert errors(STORE, {"gateway": gateway}) == [
+    assert resource_errors(STORE, {"gateway": gateway}) == [
         (
             "spec.gateway.rgwConfig.rgw_ldap_secret: holds a line break at position 8; "
             "remedy: write it on one line"
@@ -77,8 +79,8 @@ def test_a_key_is_one_line_also_where_the_value_is_a_document():
     [("store", 253, "a name in Kubernetes"), ("clusterNamespace", 63, "a namespace")],
 )
 def test_a_reference_has_the_limit_of_kubernetes(field, longest, noun):
-    assert errors(USER, {"store": "s", field: "a" * longest}) == []
-    (error,) = errors(USER, {"store": "s", field: "a" * (longest + 1)})
+    assert resource_errors(USER, {"store": "s", field: "a" * longest}) == []
+    (error,) = resource_errors(USER, {"store": "s", field: "a" * (longest + 1)})
     assert error.startswith(f"spec.{field}: ")
     assert f"has {longest + 1} characters, but {noun} has at most {longest}" in error
 
@@ -89,8 +91,11 @@ def test_documents_block_scalars_and_text_for_others_stay_allowed():
     notes = {"example.com/note": "\x1b[1m\0", "ceph-orchestrator/keyring-hosts": "a\nb\n"}
     options = "  cephConfig:\n    global:\n      motd: |\n        a\n        b\n"
 
-    assert errors(CLIENT, {"caps": caps}, annotations=notes) == []
-    assert errors(USER, {"store": "s", "displayName": "Jo\n", "later": {"field": "a\nb"}}) == []
+    assert resource_errors(CLIENT, {"caps": caps}, annotations=notes) == []
+    assert (
+        resource_errors(USER, {"store": "s", "displayName": "Jo\n", "later": {"field": "a\nb"}})
+        == []
+    )
     assert parse_text(UP_TO_SPEC + USED + options).cluster.spec.ceph_config == {
         "global": {"motd": "a\nb\n"}
     }

@@ -22,7 +22,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 BINDING = {"bucket": "b", "user": "u", "granted": False, "own_user": True, "retain": False}
 
 
-def store(owner, user=None):
+def mock_store(owner, user=None):
     """Return a mock store that reports this bucket owner and S3 user. None means missing."""
     answers = {"owner": owner, "user": user, "has_object_lock": False}
     return Mock(**{f"{name}.return_value": value for name, value in answers.items()})
@@ -39,7 +39,7 @@ def store(owner, user=None):
     ],
 )
 def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
-    object_store, binding_records = store(owner, user), Mock()
+    object_store, binding_records = mock_store(owner, user), Mock()
     entry = {"binding": BINDING | binding, "known": False}
     with pytest.raises(HostError, match=expected):
         provisioning.Provisioning(object_store, binding_records, entry).apply()
@@ -60,7 +60,7 @@ def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
     ],
 )
 def test_only_its_own_bucket_goes_with_a_claim(binding, owner, expected):
-    object_store = store(owner)
+    object_store = mock_store(owner)
     reclaiming.reclaim(object_store, Mock(), BINDING | binding)
     assert [call.args for call in object_store.change.mock_calls] == expected
 

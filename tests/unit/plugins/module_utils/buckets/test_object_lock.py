@@ -26,13 +26,13 @@ ON = (
 )
 
 
-def store(*, locked=False):
+def mock_store(*, locked=False):
     """Return a mock object store whose bucket has object lock if `locked` is set."""
     return Mock(**{"has_object_lock.return_value": locked})
 
 
 def test_a_plain_claim_sends_one_plain_request():
-    plain = store()
+    plain = mock_store()
     permanent_settings.check_placement(plain, "b", {})
     permanent_settings.set_versioning_and_lock(plain, {}, "b", {}, ["maxSize"])
     assert plain.mock_calls == []
@@ -41,7 +41,7 @@ def test_a_plain_claim_sends_one_plain_request():
 
 
 def test_a_bucket_is_made_with_its_placement_and_its_lock():
-    object_store = store()
+    object_store = mock_store()
     config = {"bucketPlacement": "archive", "bucketStorageClass": "COLD", LOCK: "Enabled"}
     permanent_settings.create(object_store, {}, "b", config)
     assert object_store.s3().bucket.call_args.kwargs == {
@@ -64,14 +64,14 @@ def test_a_bucket_is_made_with_its_placement_and_its_lock():
 )
 def test_the_lock_is_written_only_when_it_is_asked_for(locked, config, changed, rule):
     """`rule` is the retention XML in the expected request. None means that none is sent."""
-    object_store = store(locked=locked)
+    object_store = mock_store(locked=locked)
     permanent_settings.set_versioning_and_lock(object_store, {}, "b", config, changed)
     sent = [] if rule is None else [call("PUT", "b", {"object-lock": ""}, ON.format(rule).encode())]
     assert object_store.s3().bucket.mock_calls == sent
 
 
 def test_a_refused_lock_has_a_remedy():
-    object_store = store()
+    object_store = mock_store()
     object_store.s3().bucket.side_effect = S3Error("409", 409, "InvalidBucketState")
     with pytest.raises(
         HostError, match=r"Versioning: Enabled, and Ceph 18\.2\.8, 19\.2\.3 or newer"
@@ -99,7 +99,7 @@ def test_a_bucket_in_another_class_is_refused():
 )
 def test_a_locked_bucket_is_never_purged(refusal, owner_after, kept):
     """If the bucket still has an owner after `bucket rm`, it is recorded as retained (`kept`)."""
-    locked, records = store(locked=True), Mock()
+    locked, records = mock_store(locked=True), Mock()
     locked.owner.side_effect, locked.change.side_effect = ["u", owner_after], refusal
     reclaiming.reclaim(locked, records, BINDING)
     assert locked.change.mock_calls == [call("bucket", "rm", "--bucket=b")]

@@ -15,7 +15,7 @@ Serve = Callable[[bytes], str]
 
 
 @pytest.fixture
-def serve(tmp_path: Path) -> Iterator[Serve]:
+def serve_once(tmp_path: Path) -> Iterator[Serve]:
     """Answer one connection with the given bytes, after reading the command."""
     path = tmp_path / "x.asok"
     listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
@@ -41,33 +41,35 @@ def serve(tmp_path: Path) -> Iterator[Serve]:
     listener.close()
 
 
-def framed(payload: bytes) -> bytes:
+def with_length_prefix(payload: bytes) -> bytes:
     """Prefix the payload with its length, as an admin socket does."""
     return struct.pack(">I", len(payload)) + payload
 
 
-def test_json_is_decoded(serve: Serve) -> None:
-    path = serve(framed(b'{"state": "leader"}'))
+def test_json_is_decoded(serve_once: Serve) -> None:
+    path = serve_once(with_length_prefix(b'{"state": "leader"}'))
     assert admin_socket.send_command(path, {"prefix": "mon_status"}) == {"state": "leader"}
 
 
-def test_text_stays_text(serve: Serve) -> None:
+def test_text_stays_text(serve_once: Serve) -> None:
     assert (
-        admin_socket.send_command(serve(framed(b"ok \xff")), {"prefix": "mon_status"})
+        admin_socket.send_command(
+            serve_once(with_length_prefix(b"ok \xff")), {"prefix": "mon_status"}
+        )
         == "ok \ufffd"
     )
 
 
-def test_a_refusal_is_an_error_in_ceph_s_words(serve: Serve) -> None:
-    path = serve(framed(b"ERROR: (22) Invalid argument\nno such thing\n"))
+def test_a_refusal_is_an_error_in_ceph_s_words(serve_once: Serve) -> None:
+    path = serve_once(with_length_prefix(b"ERROR: (22) Invalid argument\nno such thing\n"))
     with pytest.raises(CephError, match="no such thing"):
         admin_socket.send_command(path, {"prefix": "mon_status"})
 
 
-def test_an_incomplete_answer_is_an_error(serve: Serve) -> None:
+def test_an_incomplete_answer_is_an_error(serve_once: Serve) -> None:
     with pytest.raises(CephError, match="closed the connection"):
         admin_socket.send_command(
-            serve(struct.pack(">I", 100) + b"short"), {"prefix": "mon_status"}
+            serve_once(struct.pack(">I", 100) + b"short"), {"prefix": "mon_status"}
         )
 
 

@@ -7,12 +7,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
 MARKER = "hunter2-4711"
 
 
-def line(name, value, section="osd", mask=""):
+def config_dump_entry(name, value, section="osd", mask=""):
     """Return one entry of `ceph config dump`."""
     return {"section": section, "mask": mask, "name": name, "value": value}
 
 
-def shown(one, record=None, secrets=()):
+def value_in_facts(one, record=None, secrets=()):
     """Return the value that the facts show for the entry `one`.
 
     `record` lists the options that the orchestrator set. `secrets` has digests of secret values.
@@ -21,16 +21,16 @@ def shown(one, record=None, secrets=()):
 
 
 def test_a_plain_value_is_shown():
-    assert shown(line("osd_max_backfills", "3")) == "3"
+    assert value_in_facts(config_dump_entry("osd_max_backfills", "3")) == "3"
 
 
 def test_a_secret_is_hidden_by_its_name_by_our_record_or_by_its_value():
     digest = owned.digest(MARKER)
     record = {"secrets": {"osd/class:ssd": {"x": {"given": digest, "stored": digest}}}}
-    assert shown(line("smtp_password", MARKER)) == digest
-    assert shown(line("x", MARKER, mask="class:ssd"), record) == digest
-    assert shown(line("x", MARKER), None, {digest}) == digest
-    assert shown(line("x", "9", mask="class:hdd"), record) == "9"
+    assert value_in_facts(config_dump_entry("smtp_password", MARKER)) == digest
+    assert value_in_facts(config_dump_entry("x", MARKER, mask="class:ssd"), record) == digest
+    assert value_in_facts(config_dump_entry("x", MARKER), None, {digest}) == digest
+    assert value_in_facts(config_dump_entry("x", "9", mask="class:hdd"), record) == "9"
 
 
 def test_the_dashboards_users_are_shown_without_passwords():

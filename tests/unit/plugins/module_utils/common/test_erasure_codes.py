@@ -10,7 +10,7 @@ LAYERED = {"plugin": "lrc", "k": "-1", "mapping": "__DD__DD"} | {
 SHEC = {"plugin": "shec", "k": "4", "m": "3", "c": "2"}
 
 
-def code(profile, size):
+def erasure_code(profile, size):
     """Return the code of a pool with this profile and `size` shards. `{}` means replication."""
     pool = {"size": size, "erasure_code_profile": "p"}
     return erasure_codes.code_of_pool(pool, {"erasure_code_profiles": {"p": profile}})
@@ -34,8 +34,8 @@ def code(profile, size):
 )
 def test_the_code_decides_what_is_lost(profile, size, lost, is_readable):
     """`lost` has the positions of the lost shards. None means that the result is unknown."""
-    assert code(profile, size).is_readable({*range(size)} - lost) is is_readable
+    assert erasure_code(profile, size).is_readable({*range(size)} - lost) is is_readable
 
 
 def test_a_profile_with_layers_has_its_data_chunks_in_the_mapping():
-    assert code(LAYERED, 8).data == 4
+    assert erasure_code(LAYERED, 8).data == 4

@@ -5,7 +5,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import redact
 
 
-def key(kind: int, secret: bytes) -> str:
+def encode_key(kind: int, secret: bytes) -> str:
     """Encode a key as Ceph does: type, time, length, secret."""
     return base64.b64encode(
         struct.pack("<HIIH", kind, 1_790_000_000, 7, len(secret)) + secret
@@ -13,10 +13,10 @@ def key(kind: int, secret: bytes) -> str:
 
 
 KEYS = [
-    key(1, bytes(range(16))),
-    key(1, b"\xff" * 16),
-    key(2, bytes(range(32))),
-    key(2, b"\xff" * 32),
+    encode_key(1, bytes(range(16))),
+    encode_key(1, b"\xff" * 16),
+    encode_key(2, bytes(range(32))),
+    encode_key(2, b"\xff" * 32),
     "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA==",
 ]
 

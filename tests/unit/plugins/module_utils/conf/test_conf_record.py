@@ -42,7 +42,7 @@ OURS = {
 }
 
 
-def written(path: Path, settings: dict[str, dict[str, str]]) -> str:
+def write_settings(path: Path, settings: dict[str, dict[str, str]]) -> str:
     """Write the settings into this ceph.conf and into the record. Return the new text."""
     managed_file.write(managed_file.conf_file(str(path), settings))
     return path.read_text()
@@ -53,21 +53,21 @@ def test_a_file_that_existed_before_is_restored(tmp_path: Path) -> None:
     path = tmp_path / "ceph.conf"
     path.write_text(SOMEBODYS)
     for mon_host in ("[v2:192.0.2.1:3300]", "[v2:192.0.2.1:3300],[v2:192.0.2.2:3300]"):
-        text = written(path, {**OURS, "global": {**OURS["global"], "mon_host": mon_host}})
+        text = write_settings(path, {**OURS, "global": {**OURS["global"], "mon_host": mon_host}})
         assert f"mon_host = {mon_host}\n" in text
     assert conf_record.revert_our_lines(text) == SOMEBODYS
 
 
 @needs_root
 def test_a_file_that_we_made_keeps_only_lines_of_others(tmp_path: Path) -> None:
-    text = written(tmp_path / "ceph.conf", OURS)
+    text = write_settings(tmp_path / "ceph.conf", OURS)
     assert conf_record.revert_our_lines(text) == ""
     assert conf_record.revert_our_lines(f"{text}note = 1\n") == "[mon.a]\nnote = 1\n"
 
 
 @needs_root
 def test_a_line_that_somebody_changed_stays(tmp_path: Path) -> None:
-    text = written(tmp_path / "ceph.conf", OURS).replace("host=a", "host=b")
+    text = write_settings(tmp_path / "ceph.conf", OURS).replace("host=a", "host=b")
     assert conf_record.revert_our_lines(text) == "[osd]\ncrush_location = root=default host=b\n"
 
 
@@ -91,7 +91,7 @@ def test_without_a_record_only_a_file_with_our_heading_is_ours(text: str, left: 
 
 @needs_root
 def test_a_mon_address_that_others_wrote_stays(tmp_path: Path, record: Path) -> None:
-    text = written(tmp_path / "ceph.conf", OURS)
+    text = write_settings(tmp_path / "ceph.conf", OURS)
     theirs = text.replace("mon.a", "mon.b")
     gone = {"mon.a": ["public_addrv"], "mon.b": ["public_addrv"]}
     assert "mon.a" not in conf_record.remove_daemon_options(text, gone)

@@ -32,7 +32,7 @@ SCRIPT = "set -e\npodman run --name activate image\npodman run --cpus=2 image -n
 
 
 @pytest.fixture
-def osd(tmp_path, monkeypatch):
+def osd_place(tmp_path, monkeypatch):
     """Create a host with three containers of cephadm, and return the Place of osd.1."""
     for name in ("DATA", "RUN", "UNITS", "CONF"):
         monkeypatch.setattr(layout, name, tmp_path / name)
@@ -45,41 +45,44 @@ def osd(tmp_path, monkeypatch):
     return layout.Place("osd", "1", FSID)
 
 
-def test_a_host_has_daemons_of_both_runtimes(osd):
+def test_a_host_has_daemons_of_both_runtimes(osd_place):
     (layout.DATA / "osd/ceph-3").mkdir(parents=True)
-    units = [osd.unit, f"ceph-{FSID}@osd.2.service", "ceph-osd@3.service"]
+    units = [osd_place.unit, f"ceph-{FSID}@osd.2.service", "ceph-osd@3.service"]
     assert [place.unit for place in layout.daemons_with_data_folder()] == units
-    assert layout.to_host_path(f"{osd.folder_in_container}/keyring") == f"{osd.folder}/keyring"
+    assert (
+        layout.to_host_path(f"{osd_place.folder_in_container}/keyring")
+        == f"{osd_place.folder}/keyring"
+    )
 
 
-def test_containers_of_another_cluster_are_not_ours(osd):
+def test_containers_of_another_cluster_are_not_ours(osd_place):
     layout.CONF.write_text(CONF.replace("0a1b", "ffff"))
-    assert (layout.daemons_with_data_folder(), layout.parse_unit_name(osd.unit)) == ([], None)
+    assert (layout.daemons_with_data_folder(), layout.parse_unit_name(osd_place.unit)) == ([], None)
 
 
 @needs_root
-def test_an_option_of_one_container_stays_its_own(osd):
+def test_an_option_of_one_container_stays_its_own(osd_place):
     """`join` merges the containers' config files into one ceph.conf."""
-    (osd.folder / "config").write_text(f"{CONF}[osd]\ncrush location = host=fast\n")
+    (osd_place.folder / "config").write_text(f"{CONF}[osd]\ncrush location = host=fast\n")
     container_confs.merge_and_link()
-    text = (osd.folder / "config").read_text()
+    text = (osd_place.folder / "config").read_text()
     assert text == layout.CONF.read_text()
     assert container_confs.effective_options("osd.1", text) == {"crush_location": "host=fast"}
     assert container_confs.effective_options("osd.2", text) == {}
 
 
-@pytest.mark.usefixtures("osd")
+@pytest.mark.usefixtures("osd_place")
 def test_an_option_that_only_the_host_has_is_refused():
     layout.CONF.write_text(f"{CONF}[osd.2]\ncrush location = root=other\n")
     assert [why[:31] for why in container_confs.conflicts()] == ["osd.2 would get crush_location "]
 
 
 @pytest.fixture
-def in_docker(osd):
+def in_docker(osd_place):
     """Make all containers start with Docker, and return the Place of osd.1."""
     for place in layout.containers():
         (place.folder / "unit.run").write_text(SCRIPT.replace("podman", "/usr/bin/docker"))
-    return osd
+    return osd_place
 
 
 def test_the_containers_that_exist_decide_on_the_engine(in_docker):
@@ -110,20 +113,24 @@ def test_the_layers_of_an_image_in_docker(root, layers):
     assert image_view.layers_in(f"{root}\nproc /proc proc rw 0 0") == layers
 
 
-def test_cephadms_script_gets_additions_as_plain_text_and_comes_back(osd):
+def test_cephadms_script_gets_additions_as_plain_text_and_comes_back(osd_place):
     hooked = container_unit.add_hook(SCRIPT)
     assert container_unit.remove_hook(hooked) == SCRIPT
-    (osd.folder / "unit.run").write_text('podman() { printf "%s|" "$@"; echo; }\n' + hooked)
-    more = container_unit.unit_more_file(osd, ["--env=A=$(b) 'c"], ["/usr", "/no/such file"], ())
-    (osd.folder / "unit.more").write_text(more.content)
-    assert subprocess.check_output(["bash", osd.folder / "unit.run"], text=True).splitlines() == [
+    (osd_place.folder / "unit.run").write_text('podman() { printf "%s|" "$@"; echo; }\n' + hooked)
+    more = container_unit.unit_more_file(
+        osd_place, ["--env=A=$(b) 'c"], ["/usr", "/no/such file"], ()
+    )
+    (osd_place.folder / "unit.more").write_text(more.content)
+    assert subprocess.check_output(
+        ["bash", osd_place.folder / "unit.run"], text=True
+    ).splitlines() == [
         "run|--name|activate|image|",
         "run|--env=A=$(b) 'c|--volume=/usr:/usr:ro|--cpus=2|image|-n|osd.1|",
     ]
 
 
-def test_what_a_container_writes_is_labelled_for_selinux(osd):
-    script = container_unit.daemon_files(osd, "image", (167, 167))[-1].content
+def test_what_a_container_writes_is_labelled_for_selinux(osd_place):
+    script = container_unit.daemon_files(osd_place, "image", (167, 167))[-1].content
     volumes = [word for word in script.split() if word.startswith("--volume") and FSID in word]
     assert [volume[-2:] for volume in volumes] == [":z"] * 5
 
@@ -146,17 +153,17 @@ def test_unfinished_work_of_cephadm_is_named(keys, words):
     assert words in why
 
 
-def test_no_container_stops_for_a_package_that_is_missing(osd, monkeypatch):
+def test_no_container_stops_for_a_package_that_is_missing(osd_place, monkeypatch):
     unknown = {"ceph-osd@1.service": conversion.systemctl.Unit("ceph-osd@1.service")}
     monkeypatch.setattr(conversion.systemctl, "show", lambda _units: unknown)
     with pytest.raises(conversion.HostError, match="left as it is: systemd knows no ceph-osd@1"):
         conversion.check(daemon_description.Daemon("osd", "1", "", "", "", fsid=""))
 
 
-def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, monkeypatch):
+def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd_place, monkeypatch):
     extra = ["-e TZ=UTC", {"argument": "--label=a b"}]
     meta = {"service_name": "osd.fast", "extra_container_args": extra}
-    (osd.folder / "unit.meta").write_text(json.dumps(meta))
+    (osd_place.folder / "unit.meta").write_text(json.dumps(meta))
     monkeypatch.setattr(
         conversion.systemctl,
         "show",
@@ -166,14 +173,14 @@ def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, m
     for fsid in ("", FSID):
         conversion.move(daemon_description.Daemon("osd", "1", "", "", "", fsid=fsid))
         assert layout.find_daemon("osd", "1").fsid == fsid
-    assert container_facts.cephadm_service_name(osd) == "osd.fast"
+    assert container_facts.cephadm_service_name(osd_place) == "osd.fast"
     assert (
         " -e TZ=UTC '--label=a b' image "
-        in container_unit.daemon_files(osd, "image", (1, 1))[-1].content
+        in container_unit.daemon_files(osd_place, "image", (1, 1))[-1].content
     )
 
 
-@pytest.mark.usefixtures("osd")
+@pytest.mark.usefixtures("osd_place")
 def test_a_container_of_ceph_ansible_keeps_its_user_after_the_mon_has_moved(monkeypatch):
     """The user ceph has the uid 167 in the image, and 64045 on the host."""
     layout.UNITS.mkdir()

@@ -20,13 +20,15 @@ from tests.fakes.descriptions import make_description
 ENTRY = make_description("mgr", "a")
 
 
-def described(record: str) -> daemon_description.Daemon:
+def mgr_description(record: str) -> daemon_description.Daemon:
     """Return the description of mgr.a with this configuration hash."""
     return daemon_description.parse({**ENTRY, "record": record})
 
 
 @pytest.fixture
-def limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> daemon_description.Daemon:
+def daemon_with_limits(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> daemon_description.Daemon:
     """Return a daemon with resource limits, and store it as already set up on this host."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     limits = {"memory_limit": 3 << 30, "cpu_limit": 0}
@@ -51,18 +53,18 @@ def limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> daemon_descripti
 def test_a_record_is_kept_if_none_is_given(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, given: str, noted: object, expected: str
 ) -> None:
-    """`noted` is the content of the state file, or None if there is no file."""
+    """`store_outdated_settings` is the content of the state file, or None if there is no file."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     if noted is not None:
         (tmp_path / "mgr.a.json").write_text(json.dumps(noted))
-    assert daemon_setup.fill_from_state_file(described(given)).config_hash == expected
+    assert daemon_setup.fill_from_state_file(mgr_description(given)).config_hash == expected
 
 
 def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
-    daemon = dataclasses.replace(described("r.n"), restart_on="public=192.0.2.0/24")
+    daemon = dataclasses.replace(mgr_description("r.n"), restart_on="public=192.0.2.0/24")
     (tmp_path / "mgr.a.json").write_text(daemon.state_file().content)
-    assert daemon_setup.fill_from_state_file(described("")) == daemon
+    assert daemon_setup.fill_from_state_file(mgr_description("")) == daemon
 
 
 @pytest.mark.parametrize(
@@ -71,26 +73,26 @@ def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.Monk
     ids=["nothing", "the-same"],
 )
 def test_a_run_by_hand_keeps_limits_and_environment(
-    limited: daemon_description.Daemon, given: dict[str, int], record: str, limit: str
+    daemon_with_limits: daemon_description.Daemon, given: dict[str, int], record: str, limit: str
 ) -> None:
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 0, "cpu_limit": 0, **given}}
     )
     filled = daemon_setup.fill_from_state_file(by_hand)
     assert (filled.config_hash, dict(filled.resources)["memory_limit"]) == (record, limit)
-    assert filled.restart_hash == limited.restart_hash
-    assert filled.drop_in() == limited.drop_in()
+    assert filled.restart_hash == daemon_with_limits.restart_hash
+    assert filled.drop_in() == daemon_with_limits.drop_in()
 
 
 def test_other_limits_drop_the_record(
-    limited: daemon_description.Daemon,
+    daemon_with_limits: daemon_description.Daemon,
 ) -> None:
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 1 << 30, "cpu_limit": 0}}
     )
     filled = daemon_setup.fill_from_state_file(by_hand)
     assert (filled.config_hash, dict(filled.resources)) == ("", {"memory_limit": str(1 << 30)})
-    assert filled.environment == limited.environment
+    assert filled.environment == daemon_with_limits.environment
 
 
 def test_settings_made_by_hand_can_be_removed_by_hand(
@@ -99,10 +101,10 @@ def test_settings_made_by_hand_can_be_removed_by_hand(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     limited = daemon_description.parse({**ENTRY, "resources": {"memory_limit": 1 << 30}})
     (tmp_path / "mgr.a.json").write_text(limited.state_file().content)
-    assert daemon_setup.fill_from_state_file(described("")).resources == ()
+    assert daemon_setup.fill_from_state_file(mgr_description("")).resources == ()
 
 
-def unit(active: str = "active") -> daemon_setup.systemctl.Unit:
+def make_unit(active: str = "active") -> daemon_setup.systemctl.Unit:
     """Return an installed and enabled unit in this state."""
     return daemon_setup.systemctl.Unit(
         name="", loaded=True, active=active, sub="running", enabled=True
@@ -115,7 +117,7 @@ def state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.Sta
     `files` and `records` are the files that must be written, and `missing` the absent paths.
     """
     values: dict[str, object] = {
-        "units": {one.unit: unit(), one.target: unit(), "ceph.target": unit()},
+        "units": {one.unit: make_unit(), one.target: make_unit(), "ceph.target": make_unit()},
         "files_to_write": [],
         "state_files_to_write": [],
         "saved_restart_hashes": {one.name: one.restart_hash},
@@ -125,13 +127,17 @@ def state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.Sta
 
 
 def test_nothing_is_done_for_a_daemon_that_runs_as_described() -> None:
-    daemon = described("5f1d0c2a")
+    daemon = mgr_description("5f1d0c2a")
     assert daemon_setup.difference(state(daemon), [daemon]).actions() == []
 
 
 def test_a_stopped_daemon_is_started_and_a_failed_one_also_reset() -> None:
-    daemon = described("5f1d0c2a")
-    units = {daemon.unit: unit(active="failed"), daemon.target: unit(), "ceph.target": unit()}
+    daemon = mgr_description("5f1d0c2a")
+    units = {
+        daemon.unit: make_unit(active="failed"),
+        daemon.target: make_unit(),
+        "ceph.target": make_unit(),
+    }
     changes = daemon_setup.difference(state(daemon, units=units), [daemon])
     assert (changes.reset_failed, changes.start, changes.restart) == (
         [daemon.unit],
@@ -152,23 +158,24 @@ def test_a_stopped_daemon_is_started_and_a_failed_one_also_reset() -> None:
 def test_whether_a_daemon_starts_with_its_host(
     *, enabled: bool, wanted: bool, expected: tuple[list[str], list[str]]
 ) -> None:
-    daemon = described("5f1d0c2a")
-    current_unit = dataclasses.replace(unit(), enabled=enabled)
+    daemon = mgr_description("5f1d0c2a")
+    current_unit = dataclasses.replace(make_unit(), enabled=enabled)
     host_state = state(
-        daemon, units={daemon.unit: current_unit, daemon.target: unit(), "ceph.target": unit()}
+        daemon,
+        units={daemon.unit: current_unit, daemon.target: make_unit(), "ceph.target": make_unit()},
     )
     changes = daemon_setup.difference(host_state, [daemon], enabled=wanted)
     assert (changes.enable, changes.disable) == expected
 
 
 def test_a_written_file_alone_restarts_nothing() -> None:
-    daemon = described("5f1d0c2a")
+    daemon = mgr_description("5f1d0c2a")
     changes = daemon_setup.difference(state(daemon, files_to_write=[daemon.drop_in()]), [daemon])
     assert (changes.reload, changes.restart, changes.start) == (True, [], [])
 
 
 def test_only_a_change_that_needs_a_restart_restarts() -> None:
-    daemon = described("5f1d0c2a")
+    daemon = mgr_description("5f1d0c2a")
     changes = daemon_setup.difference(
         state(daemon, saved_restart_hashes={daemon.name: "another"}), [daemon]
     )
@@ -180,7 +187,7 @@ def with_init(folder: Path, script: str) -> daemon_description.Daemon:
     step = daemon_description.SetupCommand(
         ("sh", "-c", script), str(folder / "store.db"), str(folder / ".mkfs")
     )
-    return dataclasses.replace(described(""), data_dir=str(folder), init_commands=(step,))
+    return dataclasses.replace(mgr_description(""), data_dir=str(folder), init_commands=(step,))
 
 
 @pytest.fixture
@@ -192,7 +199,7 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(daemon_setup, "_apply_unit_changes", lambda _changes: None)
 
 
-def made(one: daemon_description.Daemon) -> daemon_setup.Changes:
+def set_up_new_daemon(one: daemon_description.Daemon) -> daemon_setup.Changes:
     """Set up the daemon `one` as if it had no data yet, and return the changes."""
     missing = frozenset({step.creates for step in one.init_commands})
     changes = daemon_setup.difference(state(one, missing_paths=missing), [one])
@@ -203,7 +210,9 @@ def made(one: daemon_description.Daemon) -> daemon_setup.Changes:
 
 @pytest.mark.usefixtures("any_owner")
 def test_staged_data_is_moved_into_its_place(tmp_path: Path) -> None:
-    made(with_init(tmp_path, f"cd {tmp_path}/.mkfs && mkdir store.db && echo k > keyring"))
+    set_up_new_daemon(
+        with_init(tmp_path, f"cd {tmp_path}/.mkfs && mkdir store.db && echo k > keyring")
+    )
     assert sorted(path.name for path in tmp_path.iterdir()) == ["keyring", "store.db"]
 
 
@@ -212,19 +221,23 @@ def test_an_interrupted_step_runs_again(tmp_path: Path) -> None:
     (tmp_path / ".mkfs").mkdir()
     (tmp_path / ".mkfs" / "half").touch()
     with pytest.raises(daemon_setup.HostError, match="rc 1"):
-        made(with_init(tmp_path, f"touch {tmp_path}/.mkfs/store.db; exit 1"))
+        set_up_new_daemon(with_init(tmp_path, f"touch {tmp_path}/.mkfs/store.db; exit 1"))
     assert not (tmp_path / "store.db").exists()
-    made(with_init(tmp_path, f"touch {tmp_path}/.mkfs/store.db"))
+    set_up_new_daemon(with_init(tmp_path, f"touch {tmp_path}/.mkfs/store.db"))
     assert [path.name for path in tmp_path.iterdir()] == ["store.db"]
 
 
 def test_commands_before_a_start_run_at_once_for_a_running_daemon(tmp_path: Path) -> None:
     step = daemon_description.SetupCommand(("true",), str(tmp_path / "keyring"))
-    daemon = dataclasses.replace(described(""), before_start_commands=(step,))
+    daemon = dataclasses.replace(mgr_description(""), before_start_commands=(step,))
     missing = frozenset({step.creates})
     running = daemon_setup.difference(state(daemon, missing_paths=missing), [daemon])
     assert running.steps == [(daemon, step)]
-    units = {daemon.unit: unit(active="inactive"), daemon.target: unit(), "ceph.target": unit()}
+    units = {
+        daemon.unit: make_unit(active="inactive"),
+        daemon.target: make_unit(),
+        "ceph.target": make_unit(),
+    }
     stopped = daemon_setup.difference(state(daemon, missing_paths=missing, units=units), [daemon])
     assert stopped.steps == []
 
@@ -233,17 +246,17 @@ def test_a_unit_that_is_not_installed_is_refused(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(daemon_setup.program, "require", lambda _programs: None)
-    daemon = described("")
-    units = {daemon.unit: dataclasses.replace(unit(), loaded=False)}
+    daemon = mgr_description("")
+    units = {daemon.unit: dataclasses.replace(make_unit(), loaded=False)}
     with pytest.raises(daemon_setup.HostError, match=r"ceph-mgr@a\.service"):
         daemon_setup.check(state(daemon, units=units), [daemon])
 
 
-def noted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, active: str) -> None:
+def store_outdated_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, active: str) -> None:
     """Store outdated settings for mgr.a, and give its unit the state `active`."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     (tmp_path / "mgr.a.json").write_text('{"record": "old", "process": "old"}')
-    shown = {described("").unit: unit(active)}
+    shown = {mgr_description("").unit: make_unit(active)}
     monkeypatch.setattr(daemon_setup.systemctl, "show", lambda names: shown if names else {})
 
 
@@ -258,8 +271,8 @@ def test_a_running_daemon_that_must_not_be_restarted_waits(
     restart: bool,  # noqa: FBT001
     waits: bool,  # noqa: FBT001
 ) -> None:
-    noted(tmp_path, monkeypatch, active)
-    daemon = dataclasses.replace(described("new"), may_restart=restart)
+    store_outdated_settings(tmp_path, monkeypatch, active)
+    daemon = dataclasses.replace(mgr_description("new"), may_restart=restart)
     assert daemon_setup.daemons_with_postponed_restart([daemon]) == ([daemon] if waits else [])
 
 
@@ -269,7 +282,7 @@ def test_a_daemon_without_a_record_does_not_wait(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     assert (
         daemon_setup.daemons_with_postponed_restart(
-            [dataclasses.replace(described("new"), may_restart=False)]
+            [dataclasses.replace(mgr_description("new"), may_restart=False)]
         )
         == []
     )

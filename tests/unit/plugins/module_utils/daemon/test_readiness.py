@@ -16,13 +16,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import 
 A, B = (monmap.Member(name=name, rank=rank, addrs=()) for rank, name in enumerate("ab"))
 
 
-def view(state: str, *quorum: int, fsid: str = "f") -> monmap.MonView:
+def mon_report(state: str, *quorum: int, fsid: str = "f") -> monmap.MonView:
     """Return what a mon in this state reports. `quorum` has the ranks of the mons in quorum."""
     return monmap.MonView(fsid=fsid, epoch=1, members=(A, B), state=state, quorum=quorum)
 
 
 @pytest.fixture
-def mons(monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
+def mon_reports(monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
     """Return a dict for the views of the local mons. A mon in the state `gone` has no socket."""
     views: dict[str, monmap.MonView] = {}
 
@@ -36,19 +36,19 @@ def mons(monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
     return views
 
 
-def test_a_local_mon_names_the_quorum(mons) -> None:
-    mons["a"] = view("leader", 0)
+def test_a_local_mon_names_the_quorum(mon_reports) -> None:
+    mon_reports["a"] = mon_report("leader", 0)
     assert readiness.check_local_quorum(["a"], "f").missing == []
     assert readiness.check_local_quorum(["a", "b"], "f").missing == ["mon.b"]
 
 
-def test_a_mon_of_another_cluster_is_ignored(mons) -> None:
-    mons["a"] = view("leader", 0, 1, fsid="other")
+def test_a_mon_of_another_cluster_is_ignored(mon_reports) -> None:
+    mon_reports["a"] = mon_report("leader", 0, 1, fsid="other")
     assert readiness.check_local_quorum(["a"], "f").missing == ["an answer of a mon on this host"]
 
 
-def test_a_mon_that_is_down_is_not_ready(mons) -> None:
-    mons["a"] = view("gone")
+def test_a_mon_that_is_down_is_not_ready(mon_reports) -> None:
+    mon_reports["a"] = mon_report("gone")
     assert readiness.check_local_quorum(["a"], "").missing
 
 
@@ -82,20 +82,20 @@ def test_waiting_ends_when_the_time_is_up() -> None:
 
 
 def test_a_hanging_election_is_restarted_at_intervals(
-    mons, monkeypatch: pytest.MonkeyPatch
+    mon_reports, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
     now = iter([0.0, 0.3, 0.7, 0.9, 5.0, 5.1])
     monkeypatch.setattr(admin_socket, "send_command", lambda path, *_rest: asked.append(path))
     monkeypatch.setattr(readiness.time, "monotonic", lambda: next(now))
-    mons["a"] = view("electing")
+    mon_reports["a"] = mon_report("electing")
     restarter = readiness.ElectionRestarter()
     for _ in range(4):
         restarter.restart_if_stuck()
     assert asked == ["/run/ceph/ceph-mon.a.asok"]
-    mons["a"] = view("leader", 0)
+    mon_reports["a"] = mon_report("leader", 0)
     restarter.restart_if_stuck()
-    mons["a"] = view("electing")
+    mon_reports["a"] = mon_report("electing")
     restarter.restart_if_stuck()
     assert len(asked) == 1
 
@@ -108,10 +108,12 @@ def test_a_restarted_osd_is_ready_after_its_next_boot(epoch: int, missing: list[
 
 
 @pytest.mark.parametrize(("state", "calls"), [("electing", 1), ("synchronizing", 0), ("peon", 0)])
-def test_only_a_stuck_election_of_a_restarted_mon_is_called_again(mons, monkeypatch, state, calls):
+def test_only_a_stuck_election_of_a_restarted_mon_is_called_again(
+    mon_reports, monkeypatch, state, calls
+):
     asked = []
     monkeypatch.setattr(admin_socket, "send_command", lambda _path, words, _s: asked.append(words))
     monkeypatch.setattr(readiness, "_ELECTION_SECONDS", 0.2)
-    mons["a"] = view(state)
+    mon_reports["a"] = mon_report(state)
     readiness.restart_stuck_election_once("a")
     assert asked == [{"prefix": "quorum enter"}] * calls

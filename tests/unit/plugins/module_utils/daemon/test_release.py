@@ -49,7 +49,7 @@ def write(files):
         Path(name).write_text(text)
 
 
-def files():
+def file_contents():
     """Return the text of each file of the fake host, by path."""
     return {str(path): path.read_text() for path in Path().rglob("*") if path.is_file()}
 
@@ -60,7 +60,7 @@ def give_back():
 
 
 @pytest.fixture(autouse=True)
-def told(tmp_path, monkeypatch):
+def systemctl_calls(tmp_path, monkeypatch):
     """Set up an adopted host in a temporary folder, and return the list of systemctl calls."""
     calls, owner = [], tmp_path.stat()
     monkeypatch.chdir(tmp_path)
@@ -88,10 +88,10 @@ def told(tmp_path, monkeypatch):
     return calls
 
 
-def test_everything_is_as_it_was_found(told):
+def test_everything_is_as_it_was_found(systemctl_calls):
     give_back()
-    assert files() == FOUND
-    assert ("disable", ["ceph-crash.service"], "--now") in told
+    assert file_contents() == FOUND
+    assert ("disable", ["ceph-crash.service"], "--now") in systemctl_calls
 
 
 @pytest.mark.parametrize("removals", range(8))
@@ -108,7 +108,7 @@ def test_an_interrupted_release_continues(removals, monkeypatch):
         give_back()
     assert adoption.facts([])["recorded"], "or else the next release would skip this host"
     give_back()
-    assert files() == FOUND
+    assert file_contents() == FOUND
 
 
 @pytest.mark.parametrize("name", ["fsid", "keyring.first"])
@@ -118,7 +118,7 @@ def test_an_osd_that_was_replaced_or_got_a_new_key_can_still_start(name):
     for file in adoption.original_state_files():  # a second adoption must not count it as found
         managed_file.write(file)
     give_back()
-    assert files().keys() >= {path for path in ADDED if path.startswith(("units", "tools"))}
+    assert file_contents().keys() >= {path for path in ADDED if path.startswith(("units", "tools"))}
 
 
 def test_a_damaged_record_stops_the_release():
@@ -130,4 +130,6 @@ def test_a_damaged_record_stops_the_release():
 def test_without_the_copy_our_lines_are_still_taken_back():
     as_found.conf_copy_path().unlink()
     give_back()
-    assert files()["etc/ceph.conf"] == "[global]\nmon host = a\n\n[osd]\nosd_max_scrubs = 2\n"
+    assert (
+        file_contents()["etc/ceph.conf"] == "[global]\nmon host = a\n\n[osd]\nosd_max_scrubs = 2\n"
+    )

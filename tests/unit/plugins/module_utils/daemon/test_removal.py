@@ -24,30 +24,30 @@ OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 Unit = removal.systemctl.Unit
 
 
-def described(kind: str = "mon", **values: Any) -> daemon_description.Daemon:
+def description_of(kind: str = "mon", **values: Any) -> daemon_description.Daemon:
     """Return the description of the daemon `a` of this type."""
     plain = {"type": kind, "id": "a", "record": "", "program": "", "data_dir": f"/x/{kind}/ceph-a"}
     plain |= {"owner": "ceph", "init": [], "before_start": [], "environment": {}, "settings": {}}
     return daemon_description.parse({**plain, "data": "keep", **values})
 
 
-def unit(active: str = "active", *, enabled: bool = True) -> Unit:
+def make_unit(active: str = "active", *, enabled: bool = True) -> Unit:
     """Return an installed unit in this state."""
     return Unit(name="", loaded=True, active=active, enabled=enabled)
 
 
-def state(
+def host_state(
     one: daemon_description.Daemon, found: Unit | None = None, **values: Any
 ) -> removal.State:
     """Return a host that has all files of the daemon `one`, and its unit in the state `found`."""
     everything = frozenset([one.drop_in().path, one.data_dir, one.state_file_path])
-    plain = {"units": {one.unit: found or unit()}, "existing_paths": everything}
+    plain = {"units": {one.unit: found or make_unit()}, "existing_paths": everything}
     return removal.State(**{**plain, **values})
 
 
 def test_a_running_daemon_is_stopped_first_and_its_record_removed_last() -> None:
-    daemon = described()
-    assert removal.difference(state(daemon), [daemon]).actions() == [
+    daemon = description_of()
+    assert removal.difference(host_state(daemon), [daemon]).actions() == [
         "stop ceph-mon@a.service",
         "disable ceph-mon@a.service",
         "remove /etc/systemd/system/ceph-mon@a.service.d/orchestrator.conf",
@@ -69,15 +69,15 @@ def test_systemd_gets_only_the_commands_that_are_needed(
     enabled: bool,  # noqa: FBT001
     expected: tuple[list[str], list[str], list[str]],
 ) -> None:
-    daemon = described()
-    current_unit = unit(active, enabled=enabled)
-    changes = removal.difference(state(daemon, current_unit), [daemon])
+    daemon = description_of()
+    current_unit = make_unit(active, enabled=enabled)
+    changes = removal.difference(host_state(daemon, current_unit), [daemon])
     assert (changes.stop, changes.reset_failed, changes.disable) == expected
 
 
 def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
-    daemon = described(data="delete")
-    gone = state(daemon, unit("inactive", enabled=False), existing_paths=frozenset())
+    daemon = description_of(data="delete")
+    gone = host_state(daemon, make_unit("inactive", enabled=False), existing_paths=frozenset())
     assert removal.difference(gone, [daemon]).actions() == []
 
 
@@ -93,12 +93,12 @@ def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
 )
 def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected: list[str]) -> None:  # noqa: FBT001
     """`temporary` means that the data folder is a tmpfs."""
-    daemon = described("osd", data=data)
+    daemon = description_of("osd", data=data)
     tmpfs_folders = frozenset([daemon.data_dir] if temporary else [])
     changes = removal.difference(
-        state(
+        host_state(
             daemon,
-            unit("inactive", enabled=False),
+            make_unit("inactive", enabled=False),
             existing_paths=frozenset([daemon.data_dir]),
             tmpfs_folders=tmpfs_folders,
         ),
@@ -108,19 +108,19 @@ def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected:
 
 
 @pytest.fixture
-def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def fake_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Set up a fake host in a temporary folder. Its systemd accepts every command."""
     systemctl_calls: list[tuple[str, ...]] = []
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path / "records"))
     monkeypatch.setattr(daemon_description, "_UNITS", str(tmp_path / "units"))
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
-    states = {"ceph-mon@a.service": unit("active")}
+    states = {"ceph-mon@a.service": make_unit("active")}
 
     def tell(verb: str, units: Any = (), *_options: str, seconds: float = 0) -> None:
         del seconds
         systemctl_calls.append((verb, *units))
         if verb == "stop" and units:
-            states.update(dict.fromkeys(units, unit("inactive")))
+            states.update(dict.fromkeys(units, make_unit("inactive")))
 
     monkeypatch.setattr(
         removal.systemctl, "show", lambda names: {name: states[name] for name in names}
@@ -129,15 +129,15 @@ def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def placed(room: Path, **values: Any) -> daemon_description.Daemon:
+def create_mon_files(fake_host: Path, **values: Any) -> daemon_description.Daemon:
     """Create the files of mon.a on the fake host, and return its description."""
-    daemon = described(
-        data_dir=str(room / "mon" / "ceph-a"), settings={"public_addr": ""}, **values
+    daemon = description_of(
+        data_dir=str(fake_host / "mon" / "ceph-a"), settings={"public_addr": ""}, **values
     )
     for path in (daemon.drop_in().path, daemon.state_file_path, f"{daemon.data_dir}/store.db/x"):
         Path(path).parent.mkdir(parents=True, exist_ok=True)
         Path(path).write_text("x")
-    (room / "ceph.conf").write_text("[global]\nfsid = x\n[mon.a]\npublic_addr = y\n")
+    (fake_host / "ceph.conf").write_text("[global]\nfsid = x\n[mon.a]\npublic_addr = y\n")
     return daemon
 
 
@@ -146,37 +146,39 @@ def take_away(one: daemon_description.Daemon, fsid: str = "") -> None:
     removal.apply(removal.difference(removal.observe([one]), [one]), 1, fsid)
 
 
-def test_only_the_store_of_a_removed_mon_is_left(room: Path) -> None:
-    daemon = placed(room)
+def test_only_the_store_of_a_removed_mon_is_left(fake_host: Path) -> None:
+    daemon = create_mon_files(fake_host)
     take_away(daemon)
-    left = sorted(str(path.relative_to(room)) for path in room.rglob("*") if path.is_file())
+    left = sorted(
+        str(path.relative_to(fake_host)) for path in fake_host.rglob("*") if path.is_file()
+    )
     assert left == ["ceph.conf", "mon/ceph-a/store.db/x"]
     assert not Path(daemon.drop_in().path).parent.exists()
-    assert (room / "ceph.conf").read_text() == "[global]\nfsid = x\n"
+    assert (fake_host / "ceph.conf").read_text() == "[global]\nfsid = x\n"
 
 
-def test_data_put_aside_is_complete_and_overwrites_nothing(room: Path) -> None:
+def test_data_put_aside_is_complete_and_overwrites_nothing(fake_host: Path) -> None:
     for number in (1, 2):
-        take_away(placed(room, data="aside"), OURS)
-        aside = room / "mon" / f"removed-ceph-a-{OURS}-{number}"
+        take_away(create_mon_files(fake_host, data="aside"), OURS)
+        aside = fake_host / "mon" / f"removed-ceph-a-{OURS}-{number}"
         assert (aside / "store.db" / "x").read_text() == "x"
-    assert not (room / "mon" / "ceph-a").exists()
+    assert not (fake_host / "mon" / "ceph-a").exists()
 
 
-def test_deleted_data_includes_the_target_of_a_link(room: Path) -> None:
-    take_away(placed(room, data="delete"))
-    assert not (room / "mon" / "ceph-a").exists()
-    (room / "big").mkdir()
-    (room / "mon" / "ceph-a").symlink_to(room / "big")
-    take_away(placed(room, data="delete"))
-    assert not (room / "big").exists()
-    assert not (room / "mon" / "ceph-a").is_symlink()
+def test_deleted_data_includes_the_target_of_a_link(fake_host: Path) -> None:
+    take_away(create_mon_files(fake_host, data="delete"))
+    assert not (fake_host / "mon" / "ceph-a").exists()
+    (fake_host / "big").mkdir()
+    (fake_host / "mon" / "ceph-a").symlink_to(fake_host / "big")
+    take_away(create_mon_files(fake_host, data="delete"))
+    assert not (fake_host / "big").exists()
+    assert not (fake_host / "mon" / "ceph-a").is_symlink()
 
 
 def test_data_with_a_mount_inside_is_left_alone(
-    room: Path, monkeypatch: pytest.MonkeyPatch
+    fake_host: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    daemon = placed(room, data="delete")
+    daemon = create_mon_files(fake_host, data="delete")
     monkeypatch.setattr(removal.mounts, "mount_points_in", lambda folder: [f"{folder}/store.db"])
     with pytest.raises(removal.HostError, match=r"store.db is mounted there"):
         take_away(daemon)
@@ -185,11 +187,11 @@ def test_data_with_a_mount_inside_is_left_alone(
 
 
 def test_nothing_is_removed_if_the_daemon_does_not_stop(
-    room: Path, monkeypatch: pytest.MonkeyPatch
+    fake_host: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    daemon = placed(room, data="delete")
+    daemon = create_mon_files(fake_host, data="delete")
     monkeypatch.setattr(
-        removal.systemctl, "show", lambda names: dict.fromkeys(names, unit("active"))
+        removal.systemctl, "show", lambda names: dict.fromkeys(names, make_unit("active"))
     )
     with pytest.raises(removal.HostError, match=r"ceph-mon@a.service: still there"):
         take_away(daemon)
@@ -197,7 +199,7 @@ def test_nothing_is_removed_if_the_daemon_does_not_stop(
     assert Path(daemon.data_dir).exists()
 
 
-def stores(monkeypatch: pytest.MonkeyPatch, **values: Any) -> None:
+def report_mon_store(monkeypatch: pytest.MonkeyPatch, **values: Any) -> None:
     """Make the host report one mon store with these fields."""
     store = mon_store.MonStore("a", "/x/mon/ceph-a", **values)
     monkeypatch.setattr(mon_store, "observe", lambda: [store])
@@ -206,21 +208,21 @@ def stores(monkeypatch: pytest.MonkeyPatch, **values: Any) -> None:
 def test_a_mon_of_another_cluster_is_refused_with_both_fsids(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    stores(monkeypatch, fsid=OTHER)
+    report_mon_store(monkeypatch, fsid=OTHER)
     with pytest.raises(
         removal.HostError, match=f"mon.a belongs to the cluster {OTHER}, not to {OURS}"
     ):
-        removal.check([described()], OURS)
+        removal.check([description_of()], OURS)
 
 
 def test_a_mon_with_unreadable_data_is_stopped_only_if_its_data_is_kept(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    stores(monkeypatch, problem="no answer")
-    removal.check([described()], OURS)
+    report_mon_store(monkeypatch, problem="no answer")
+    removal.check([description_of()], OURS)
     for data in ("aside", "delete"):
         with pytest.raises(removal.HostError, match=r"its fsid cannot be read \(no answer\)"):
-            removal.check([described(data=data)], OURS)
+            removal.check([description_of(data=data)], OURS)
 
 
 @pytest.mark.parametrize(
@@ -252,16 +254,16 @@ def test_a_damaged_store_is_put_aside_if_other_files_prove_that_it_is_ours(
         (tmp_path / name).write_text(text)
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "ceph.mon.keyring"))
-    stores(monkeypatch, problem="Corruption")
+    report_mon_store(monkeypatch, problem="Corruption")
     with contextlib.nullcontext() if ours else pytest.raises(removal.HostError):
-        removal.check([described(data="aside", data_dir=str(tmp_path / "store"))], OURS)
+        removal.check([description_of(data="aside", data_dir=str(tmp_path / "store"))], OURS)
     with pytest.raises(removal.HostError):
-        removal.check([described(data="delete", data_dir=str(tmp_path / "store"))], OURS)
+        removal.check([description_of(data="delete", data_dir=str(tmp_path / "store"))], OURS)
 
 
 def test_an_osd_of_another_cluster_is_refused(tmp_path: Path) -> None:
     (tmp_path / "ceph_fsid").write_text(f"{OTHER}\n")
-    daemon = dataclasses.replace(described("osd"), data_dir=str(tmp_path))
+    daemon = dataclasses.replace(description_of("osd"), data_dir=str(tmp_path))
     with pytest.raises(removal.HostError, match=r"osd\.a belongs to the cluster"):
         removal.check([daemon], OURS)
     removal.check([daemon], OTHER)
@@ -283,7 +285,7 @@ def test_ceph_volume_no_longer_starts_a_removed_osd(tmp_path, monkeypatch, uuid_
     for name in (own, f"ceph-volume@lvm-11-{OTHER}.service"):
         (tmp_path / name).touch()
     (tmp_path / "fsid").write_text(uuid_in_folder)
-    osd = described("osd", id="1", data_dir=str(tmp_path))
+    osd = description_of("osd", id="1", data_dir=str(tmp_path))
     monkeypatch.setattr(removal, "BOOT_UNITS", tmp_path)
-    monkeypatch.setattr(removal.systemctl, "show", lambda _units: {osd.unit: unit()})
+    monkeypatch.setattr(removal.systemctl, "show", lambda _units: {osd.unit: make_unit()})
     assert removal.difference(removal.observe([osd]), [osd]).disable == [own, "ceph-osd@1.service"]

@@ -34,7 +34,7 @@ DROP_IN = "/etc/systemd/system/ceph-crash.service.d/orchestrator.conf"
 TIMER = "ceph-orchestrator-logrotate.timer"
 
 
-def running(*names: str) -> dict[str, systemctl.Unit]:
+def active_units(*names: str) -> dict[str, systemctl.Unit]:
     """Return these units as active and enabled."""
     return {
         name: systemctl.Unit(name, loaded=True, active="active", sub="waiting", enabled=True)
@@ -42,13 +42,15 @@ def running(*names: str) -> dict[str, systemctl.Unit]:
     }
 
 
-def changes(entry: dict[str, Any], **state: Any) -> service_setup.Changes:
+def service_changes(entry: dict[str, Any], **state: Any) -> service_setup.Changes:
     """Return the changes for the service `entry` on a host whose units run, except for `state`.
 
     `files` are the outdated files, `present` the state files and unwanted files that exist, and
     `foreign` the folders that are missing or not owned by ceph.
     """
-    host_state = service_setup.State(**{"units": running("ceph-crash.service", TIMER), **state})
+    host_state = service_setup.State(
+        **{"units": active_units("ceph-crash.service", TIMER), **state}
+    )
     return service_setup.difference(host_state, [service_setup.parse(entry)])
 
 
@@ -71,7 +73,9 @@ def test_a_command_becomes_a_service_and_its_timer() -> None:
 
 def test_a_new_service_is_written_enabled_and_started() -> None:
     service = service_setup.parse(LOGS)
-    planned = changes(LOGS, units={TIMER: systemctl.Unit(TIMER)}, files=service.wanted_files())
+    planned = service_changes(
+        LOGS, units={TIMER: systemctl.Unit(TIMER)}, files=service.wanted_files()
+    )
     assert planned.files == list(service.wanted_files())
     assert (planned.enable, planned.restart, planned.reload) == ([TIMER], [TIMER], True)
     assert [file.path for file in planned.state_files] == [
@@ -81,31 +85,31 @@ def test_a_new_service_is_written_enabled_and_started() -> None:
 
 def test_only_a_changed_timer_is_restarted() -> None:
     rules, _, timer = service_setup.parse(LOGS).wanted_files()
-    assert changes(LOGS, files=[timer]).restart == [TIMER]
-    planned = changes(LOGS, files=[rules])
+    assert service_changes(LOGS, files=[timer]).restart == [TIMER]
+    planned = service_changes(LOGS, files=[rules])
     assert (planned.restart, planned.reload) == ([], False)
 
 
 def test_the_drop_in_of_removed_limits_is_removed_without_a_restart() -> None:
-    planned = changes(CRASH, existing_paths=frozenset({DROP_IN}))
+    planned = service_changes(CRASH, existing_paths=frozenset({DROP_IN}))
     assert (planned.remove, planned.reload, planned.restart) == ([DROP_IN], True, [])
 
 
 def test_a_folder_with_another_owner_is_given_to_ceph() -> None:
     posted = "/var/lib/ceph/crash/posted"
     entry = {**CRASH, "folders": [posted]}
-    assert changes(entry, folders_to_own=frozenset({posted})).folders == [posted]
-    assert changes(entry).folders == []
+    assert service_changes(entry, folders_to_own=frozenset({posted})).folders == [posted]
+    assert service_changes(entry).folders == []
 
 
 def test_an_absent_service_is_removed_completely() -> None:
     service = service_setup.parse({**LOGS, "state": "absent"})
     paths = {*service.paths_to_remove(), service.state_file_path}
-    planned = changes({**LOGS, "state": "absent"}, existing_paths=frozenset(paths))
+    planned = service_changes({**LOGS, "state": "absent"}, existing_paths=frozenset(paths))
     assert planned.stop == [TIMER]
     assert {*planned.remove, *planned.state_files_to_delete} == paths
     assert planned.reload
-    again = changes({**LOGS, "state": "absent"}, units={TIMER: systemctl.Unit(TIMER)})
+    again = service_changes({**LOGS, "state": "absent"}, units={TIMER: systemctl.Unit(TIMER)})
     assert again.actions() == []
 
 
@@ -129,7 +133,9 @@ def test_a_unit_that_was_on_before_goes_on_when_it_is_left_as_found(
         service.state_file_path,
         "/var/lib/ceph-orchestrator/keyring.crash.json",
     ]
-    planned = changes(gone, was_on={"crash": was_on}, existing_paths=frozenset(existing_paths))
+    planned = service_changes(
+        gone, was_on={"crash": was_on}, existing_paths=frozenset(existing_paths)
+    )
     assert planned.stop == stopped
     assert [*planned.remove, *planned.state_files_to_delete] == existing_paths
 
@@ -139,8 +145,8 @@ def test_how_a_packaged_unit_was_found_is_noted_before_it_is_changed(
     *, on: bool, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.setattr(records, "FOLDER", tmp_path)
-    units = running("ceph-crash.service") if on else {}
-    (note,) = changes(CRASH, units=units).first_state_files
+    units = active_units("ceph-crash.service") if on else {}
+    (note,) = service_changes(CRASH, units=units).first_state_files
     assert json.loads(note.content)["was_on"] is on
     Path(note.path).write_text(note.content)
     assert records.read("service", "crash").was_on_before_setup is on
@@ -149,8 +155,10 @@ def test_how_a_packaged_unit_was_found_is_noted_before_it_is_changed(
 def test_a_record_keeps_how_the_unit_was_found_or_that_nobody_noted_it() -> None:
     service = service_setup.parse(CRASH)
     existing_paths = frozenset({service.state_file_path})
-    (known,) = changes(CRASH, was_on={"crash": False}, existing_paths=existing_paths).state_files
-    (unknown,) = changes(CRASH, existing_paths=existing_paths).state_files
+    (known,) = service_changes(
+        CRASH, was_on={"crash": False}, existing_paths=existing_paths
+    ).state_files
+    (unknown,) = service_changes(CRASH, existing_paths=existing_paths).state_files
     assert json.loads(known.content)["was_on"] is False
     assert "was_on" not in json.loads(unknown.content)
 
@@ -164,6 +172,6 @@ def test_a_unit_that_is_not_installed_is_refused_before_anything_is_done() -> No
 
 def test_the_diff_shows_the_changes() -> None:
     shown = service_setup.diff(
-        changes({**LOGS, "state": "absent"}, existing_paths=frozenset({"/x"}))
+        service_changes({**LOGS, "state": "absent"}, existing_paths=frozenset({"/x"}))
     )
     assert shown == [{"before": {TIMER: "running"}, "after": {TIMER: "stopped"}}]

@@ -29,7 +29,7 @@ from orchestrator.kinds.object_stores.rgw import frontends
 
 
 @contextmanager
-def answering(reply):
+def one_shot_server(reply):
     """Yield the address of a local server that answers one request with `reply`."""
 
     def answer():
@@ -54,14 +54,14 @@ def answering(reply):
     ],
 )
 def test_only_the_answer_of_a_gateway_counts(reply, serves):
-    with answering(reply) as address:
+    with one_shot_server(reply) as address:
         assert (probes.gateway_problem(*address, tls=False) == "") is serves
 
 
 @pytest.mark.parametrize(("accept_state", "serves"), [("00000000", True), ("00000001", False)])
 def test_only_the_answer_of_an_nfs_server_counts(accept_state, serves):
     reply = bytes.fromhex(f"80000018 00000001 00000001 00000000 00000000 00000000 {accept_state}")
-    with answering(reply) as address:
+    with one_shot_server(reply) as address:
         assert (probes.nfs_problem(*address) == "") is serves
 
 
@@ -114,7 +114,7 @@ def test_an_edit_for_the_next_start_does_not_make_a_gateway_stuck(monkeypatch, c
 
 
 def test_a_gateway_is_asked_at_the_address_that_it_has_bound(conf):
-    with answering(b"HTTP/1.1 200 OK\r\nx-amz-request-id: tx1\r\n\r\n") as (address, port):
+    with one_shot_server(b"HTTP/1.1 200 OK\r\nx-amz-request-id: tx1\r\n\r\n") as (address, port):
         conf.write_text(f"[client.rgw.a]\nrgw frontends = civetweb port=localhost:{port}\n")
         own = HeldPort(port, address, "radosgw", "rgw.a")
         assert (

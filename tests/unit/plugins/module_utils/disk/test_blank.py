@@ -61,7 +61,7 @@ class Machine:
         return blank.refusal_reason(blank.inspect_device(str(self.path)), allow_loop=allow_loop)
 
 
-def here(
+def inspect_in_process(
     paths: Iterable[str], look: Callable[[str], blank.Inspection], _seconds: float, _at_once: int
 ) -> dict[str, blank.Inspection]:
     """Inspect the devices in this process, not in child processes, so that mocks apply."""
@@ -69,20 +69,20 @@ def here(
 
 
 @pytest.fixture
-def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
+def blank_device(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     """Return a blank device that nobody uses. Its file counts as a block device."""
     machine = Machine(tmp_path / "sdb")
     monkeypatch.setattr(program, "run", machine.run)
-    monkeypatch.setattr(child, "call_for_each", here)
+    monkeypatch.setattr(child, "call_for_each", inspect_in_process)
     monkeypatch.setattr(stat, "S_ISBLK", stat.S_ISREG)
     monkeypatch.setattr(blank, "_is_in_use", lambda _device: False)
     return machine
 
 
 @pytest.mark.parametrize("kind", ["disk", "part", "mpath", "crypt", "linear", "lvm"])
-def test_a_blank_device(machine: Machine, kind: str) -> None:
-    machine.node["type"] = kind
-    assert machine.reason() == ""
+def test_a_blank_device(blank_device: Machine, kind: str) -> None:
+    blank_device.node["type"] = kind
+    assert blank_device.reason() == ""
 
 
 @pytest.mark.parametrize(
@@ -101,33 +101,35 @@ def test_a_blank_device(machine: Machine, kind: str) -> None:
         ({"type": "part", "pttype": "atari"}, r"it holds a partition table \(atari\)"),
     ],
 )
-def test_reasons_that_lsblk_reports(machine: Machine, fields: dict[str, Any], words: str) -> None:
-    machine.node.update(fields)
-    assert re.search(words, machine.reason())
+def test_reasons_that_lsblk_reports(
+    blank_device: Machine, fields: dict[str, Any], words: str
+) -> None:
+    blank_device.node.update(fields)
+    assert re.search(words, blank_device.reason())
 
 
-def test_a_partition_may_be_blank_on_a_disk_with_a_table(machine: Machine) -> None:
-    machine.node.update(type="part", pttype="gpt")
-    assert machine.reason() == ""
-    machine.signatures = ["gpt"]
-    assert machine.reason() == "it holds gpt"
+def test_a_partition_may_be_blank_on_a_disk_with_a_table(blank_device: Machine) -> None:
+    blank_device.node.update(type="part", pttype="gpt")
+    assert blank_device.reason() == ""
+    blank_device.signatures = ["gpt"]
+    assert blank_device.reason() == "it holds gpt"
 
 
 @pytest.mark.parametrize(
     "signature", ["linux_raid_member", "zfs_member", "crypto_LUKS", "LVM2_member", "dos", None]
 )
-def test_reasons_in_the_content(machine: Machine, signature: str | None) -> None:
-    machine.signatures = [signature]
-    assert machine.reason() == f"it holds {signature or 'an unknown signature'}"
+def test_reasons_in_the_content(blank_device: Machine, signature: str | None) -> None:
+    blank_device.signatures = [signature]
+    assert blank_device.reason() == f"it holds {signature or 'an unknown signature'}"
 
 
-def test_data_without_a_signature_is_not_blank(machine: Machine) -> None:
-    machine.write(128 << 10, b"a database on a raw disk")
-    assert machine.reason() == "it holds data of no known kind in its first 4 MiB"
+def test_data_without_a_signature_is_not_blank(blank_device: Machine) -> None:
+    blank_device.write(128 << 10, b"a database on a raw disk")
+    assert blank_device.reason() == "it holds data of no known kind in its first 4 MiB"
 
 
 def test_an_end_that_cannot_be_read_is_not_blank(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A device is not blank if its end cannot be read.
 
@@ -139,57 +141,59 @@ def test_an_end_that_cannot_be_read_is_not_blank(
         raise OSError(5, "Input/output error")
 
     monkeypatch.setattr(device_head, "check_end_readable", fail)
-    assert machine.reason() == "it cannot be read: [Errno 5] Input/output error"
+    assert blank_device.reason() == "it cannot be read: [Errno 5] Input/output error"
 
 
-def test_loop_devices_only_when_allowed(machine: Machine) -> None:
-    machine.node["type"] = "loop"
-    assert machine.reason(allow_loop=True) == ""
+def test_loop_devices_only_when_allowed(blank_device: Machine) -> None:
+    blank_device.node["type"] = "loop"
+    assert blank_device.reason(allow_loop=True) == ""
 
 
-def test_an_osd(machine: Machine) -> None:
-    machine.write(0, encode_label())
-    assert machine.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
-    machine.write(0, encode_label({}))
-    assert "of no cluster" in machine.reason()
+def test_an_osd(blank_device: Machine) -> None:
+    blank_device.write(0, encode_label())
+    assert blank_device.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
+    blank_device.write(0, encode_label({}))
+    assert "of no cluster" in blank_device.reason()
 
 
-def test_a_damaged_label_is_not_blank(machine: Machine) -> None:
-    machine.write(0, encode_label()[:100])
-    assert "cannot be read: the BlueStore label is damaged" in machine.reason()
+def test_a_damaged_label_is_not_blank(blank_device: Machine) -> None:
+    blank_device.write(0, encode_label()[:100])
+    assert "cannot be read: the BlueStore label is damaged" in blank_device.reason()
 
 
-def test_an_osd_whose_first_label_is_overwritten(machine: Machine) -> None:
-    machine.write(GIB, encode_label())
-    assert "holds an OSD whose head is damaged" in machine.reason()
+def test_an_osd_whose_first_label_is_overwritten(blank_device: Machine) -> None:
+    blank_device.write(GIB, encode_label())
+    assert "holds an OSD whose head is damaged" in blank_device.reason()
 
 
 def test_a_device_that_another_program_uses(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(blank, "_is_in_use", lambda _device: True)
-    assert "another program uses it" in machine.reason()
+    assert "another program uses it" in blank_device.reason()
 
 
-def test_a_false_partition_inside_an_osd(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
-    disk = machine.path.parent / "whole"
+def test_a_false_partition_inside_an_osd(
+    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    disk = blank_device.path.parent / "whole"
     disk.write_bytes(encode_label())
     monkeypatch.setattr(
         blank, "_label_of_disk", lambda _device: blank.bluestore_label.read(str(disk))
     )
-    machine.node["type"] = "part"
-    assert machine.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
+    blank_device.node["type"] = "part"
+    assert blank_device.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
 
 
-def partition(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def make_sdb_a_partition(blank_device: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     """Make sdb a partition of sda, as sysfs shows it."""
-    sysfs = machine.path.parent / "sys"
+    sysfs = blank_device.path.parent / "sys"
     (sysfs / "devices" / "sda" / "sdb").mkdir(parents=True)
     (sysfs / "devices" / "sda" / "sdb" / "partition").write_text("2\n")
     (sysfs / "sdb").symlink_to(sysfs / "devices" / "sda" / "sdb")
     monkeypatch.setattr(blank, "_SYS", sysfs)
     monkeypatch.setattr(blank, "_label_of_disk", lambda _device: None)
-    machine.node["type"] = "part"
+    blank_device.node["type"] = "part"
 
 
 @pytest.mark.parametrize(
@@ -203,51 +207,51 @@ def partition(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     ],
 )
 def test_a_blank_partition_of_a_disk_that_is_in_use_as_a_whole(
-    machine: Machine,
+    blank_device: Machine,
     monkeypatch: pytest.MonkeyPatch,
     on_the_disk: list[str | None],
     reason: str,
 ) -> None:
-    partition(machine, monkeypatch)
-    machine.around = on_the_disk
-    assert machine.reason() == reason
+    make_sdb_a_partition(blank_device, monkeypatch)
+    blank_device.around = on_the_disk
+    assert blank_device.reason() == reason
 
 
 def test_a_partition_of_a_disk_that_cannot_be_read(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    partition(machine, monkeypatch)
+    make_sdb_a_partition(blank_device, monkeypatch)
 
     def run(argv: list[str], seconds: float) -> str:
         if argv[-1] == "/dev/sda":
             raise HostError("wipefs: rc 1")
-        return machine.run(argv, seconds)
+        return blank_device.run(argv, seconds)
 
     monkeypatch.setattr(program, "run", run)
-    assert machine.reason() == "it cannot be read: wipefs: rc 1"
+    assert blank_device.reason() == "it cannot be read: wipefs: rc 1"
 
 
 def test_an_unreadable_device_is_not_blank(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(_argv: list[str], _seconds: float) -> str:
         raise HostError("wipefs: rc 1")
 
     monkeypatch.setattr(program, "run", fail)
-    assert machine.reason() == "it cannot be read: wipefs: rc 1"
+    assert blank_device.reason() == "it cannot be read: wipefs: rc 1"
 
 
-def test_a_missing_device(machine: Machine) -> None:
-    machine.path.unlink()
-    assert machine.reason() == "it does not exist"
+def test_a_missing_device(blank_device: Machine) -> None:
+    blank_device.path.unlink()
+    assert blank_device.reason() == "it does not exist"
 
 
-def test_a_device_that_hangs(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_device_that_hangs(blank_device: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     def hang(paths: Iterable[str], *_how: object) -> dict[str, TimeoutError]:
         return dict.fromkeys(paths, TimeoutError("no answer within 60 s"))
 
     monkeypatch.setattr(child, "call_for_each", hang)
-    assert machine.reason() == "it cannot be read: no answer within 60 s"
+    assert blank_device.reason() == "it cannot be read: no answer within 60 s"
 
 
 def test_devices_are_examined_at_the_same_time(
@@ -271,7 +275,7 @@ def test_each_device_that_hangs_names_the_time_limit(monkeypatch: pytest.MonkeyP
 
 
 def test_the_disk_is_read_and_not_the_cache(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The check must read the disk itself, not the kernel's cache.
 
@@ -281,11 +285,11 @@ def test_the_disk_is_read_and_not_the_cache(
 
     def forget(descriptor: int) -> None:
         calls.append(os.path.realpath(f"/proc/self/fd/{descriptor}"))
-        machine.write(0, encode_label())
+        blank_device.write(0, encode_label())
 
     monkeypatch.setattr(device_head, "drop_cache", forget)
-    assert machine.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
-    assert calls == [str(machine.path)]
+    assert blank_device.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
+    assert calls == [str(blank_device.path)]
 
 
 def test_a_file_is_no_device(tmp_path: Path) -> None:

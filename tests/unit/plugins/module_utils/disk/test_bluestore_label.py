@@ -13,7 +13,7 @@ META = {
 }
 
 
-def text(value: str) -> bytes:
+def encode_string(value: str) -> bytes:
     """Encode a string as Ceph does: its length, then its bytes."""
     raw = value.encode("utf-8", "surrogateescape")
     return struct.pack("<I", len(raw)) + raw
@@ -29,8 +29,10 @@ def encode_label(
     """Encode bluestore_bdev_label_t in its block, as BlueStore does."""
     pairs = META if meta is None else meta
     body = bytes.fromhex(uuid.replace("-", "")) + struct.pack("<QII", 6442450944, 1, 2)
-    body += text(description) + struct.pack("<I", len(pairs))
-    body += b"".join(text(key) + text(value) for key, value in pairs.items()) + more
+    body += encode_string(description) + struct.pack("<I", len(pairs))
+    body += (
+        b"".join(encode_string(key) + encode_string(value) for key, value in pairs.items()) + more
+    )
     head = bluestore_label.MAGIC + uuid.encode() + b"\n"
     whole = head + struct.pack("<BBI", 2, compat, len(body)) + body
     crc = bluestore_label._crc32c(whole)

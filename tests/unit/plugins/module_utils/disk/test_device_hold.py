@@ -34,11 +34,11 @@ class Machine:
 
     def looks(self, paths: Iterable[str]) -> dict[str, blank.Inspection]:
         """Stand in for `inspect_devices`, and note in `open_then` which files are open."""
-        self.open_then = held()
+        self.open_then = open_paths()
         return {path: self.now[path] for path in paths}
 
 
-def held() -> set[str]:
+def open_paths() -> set[str]:
     """Return the paths of the files that this process has open."""
     return {os.path.realpath(descriptor) for descriptor in Path("/proc/self/fd").iterdir()}
 
@@ -56,8 +56,8 @@ def test_devices_stay_open_from_the_last_check_until_they_are_written(
     both = {str(machine.disk), str(machine.fast)}
     with device_hold.verify_and_keep_open(machine.seen):
         assert both <= machine.open_then
-        assert both <= held()
-    assert not both & held()
+        assert both <= open_paths()
+    assert not both & open_paths()
 
 
 @pytest.mark.parametrize("which", [0, 1])
@@ -85,7 +85,7 @@ def test_a_changed_device_is_left_alone(
         device_hold.verify_and_keep_open(machine.seen),
     ):
         pytest.fail("it would be written")
-    assert str(machine.disk) not in held()
+    assert str(machine.disk) not in open_paths()
 
 
 def test_a_missing_device_is_an_error(machine: Machine) -> None:
@@ -95,4 +95,4 @@ def test_a_missing_device_is_an_error(machine: Machine) -> None:
         device_hold.verify_and_keep_open(machine.seen),
     ):
         pytest.fail("it would be written")
-    assert str(machine.disk) not in held()
+    assert str(machine.disk) not in open_paths()

@@ -14,16 +14,16 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 
 
 @pytest.fixture
-def disk(tmp_path: Path) -> Path:
+def disk_file(tmp_path: Path) -> Path:
     """Return a file that stands for a disk."""
     (tmp_path / "sdb").write_bytes(b"data")
     return tmp_path / "sdb"
 
 
 @pytest.fixture(params=["OFD", "flock"])
-def osd(request: pytest.FixtureRequest, disk: Path) -> Iterator[int]:
+def osd_lock(request: pytest.FixtureRequest, disk_file: Path) -> Iterator[int]:
     """Take the lock that Ceph's KernelDevice::_lock takes, in new and old releases."""
-    descriptor = os.open(disk, os.O_RDWR)
+    descriptor = os.open(disk_file, os.O_RDWR)
     if request.param == "OFD":
         whole = struct.pack("hhqqi4x", fcntl.F_WRLCK, os.SEEK_SET, 0, 0, 0)
         fcntl.fcntl(descriptor, fcntl.F_OFD_SETLK, whole)
@@ -33,28 +33,28 @@ def osd(request: pytest.FixtureRequest, disk: Path) -> Iterator[int]:
     os.close(descriptor)
 
 
-def test_a_free_device_is_opened(disk: Path) -> None:
-    assert not device_lock.has_running_osd(str(disk))
-    descriptor = device_lock.open_exclusively(str(disk))
-    assert device_lock.has_running_osd(str(disk))
+def test_a_free_device_is_opened(disk_file: Path) -> None:
+    assert not device_lock.has_running_osd(str(disk_file))
+    descriptor = device_lock.open_exclusively(str(disk_file))
+    assert device_lock.has_running_osd(str(disk_file))
     os.close(descriptor)
-    assert not device_lock.has_running_osd(str(disk))
+    assert not device_lock.has_running_osd(str(disk_file))
 
 
-@pytest.mark.usefixtures("osd")
-def test_a_device_with_a_running_osd_is_refused(disk: Path) -> None:
-    assert device_lock.has_running_osd(str(disk))
+@pytest.mark.usefixtures("osd_lock")
+def test_a_device_with_a_running_osd_is_refused(disk_file: Path) -> None:
+    assert device_lock.has_running_osd(str(disk_file))
     before = len(list(Path("/proc/self/fd").iterdir()))
     with pytest.raises(HostError, match="sdb: an OSD runs on it, so it is left alone"):
-        device_lock.open_exclusively(str(disk))
+        device_lock.open_exclusively(str(disk_file))
     assert len(list(Path("/proc/self/fd").iterdir())) == before
 
 
-def test_udevs_lock_is_not_taken_for_an_osd(disk: Path) -> None:
-    udev = os.open(disk, os.O_RDONLY)
+def test_udevs_lock_is_not_taken_for_an_osd(disk_file: Path) -> None:
+    udev = os.open(disk_file, os.O_RDONLY)
     fcntl.flock(udev, fcntl.LOCK_SH)
-    assert not device_lock.has_running_osd(str(disk))
-    os.close(device_lock.open_exclusively(str(disk)))
+    assert not device_lock.has_running_osd(str(disk_file))
+    os.close(device_lock.open_exclusively(str(disk_file)))
     os.close(udev)
 
 
@@ -81,16 +81,16 @@ def test_errors_of_the_kernel(monkeypatch: pytest.MonkeyPatch, number: int, word
 
 
 def test_a_device_that_cannot_be_locked_is_refused(
-    disk: Path, monkeypatch: pytest.MonkeyPatch
+    disk_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def refuse(*_arguments: object) -> bytes:
         raise OSError(22, "Invalid argument")
 
     monkeypatch.setattr(fcntl, "fcntl", refuse)
     with pytest.raises(HostError, match="cannot be locked: Invalid argument"):
-        device_lock.open_exclusively(str(disk))
+        device_lock.open_exclusively(str(disk_file))
     with pytest.raises(OSError, match="Invalid argument"):
-        device_lock.has_running_osd(str(disk))
+        device_lock.has_running_osd(str(disk_file))
 
 
 def test_an_encrypted_osd_runs_above_its_volume(tmp_path, monkeypatch):

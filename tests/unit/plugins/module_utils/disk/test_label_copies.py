@@ -15,7 +15,7 @@ from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_
 GIB = 1 << 30
 
 
-def disk(folder: Path, blocks: dict[int, bytes], size: int = 11 * GIB) -> str:
+def create_disk_file(folder: Path, blocks: dict[int, bytes], size: int = 11 * GIB) -> str:
     """Create a sparse file with these blocks at their byte offsets, and return its path."""
     path = folder / "disk"
     with path.open("wb") as stream:
@@ -27,16 +27,18 @@ def disk(folder: Path, blocks: dict[int, bytes], size: int = 11 * GIB) -> str:
 
 
 def test_a_blank_disk_has_none(tmp_path: Path) -> None:
-    assert list(label_copies.find(disk(tmp_path, {}))) == []
+    assert list(label_copies.find(create_disk_file(tmp_path, {}))) == []
 
 
 def test_a_disk_that_is_too_small_for_copies(tmp_path: Path) -> None:
-    assert list(label_copies.find(disk(tmp_path, {0: encode_label()}, GIB))) == []
+    assert list(label_copies.find(create_disk_file(tmp_path, {0: encode_label()}, GIB))) == []
 
 
 def test_each_position_is_checked(tmp_path: Path) -> None:
     copies = list(
-        label_copies.find(disk(tmp_path, {GIB: encode_label(), 10 * GIB: encode_label({})}))
+        label_copies.find(
+            create_disk_file(tmp_path, {GIB: encode_label(), 10 * GIB: encode_label({})})
+        )
     )
     first, second = (str(copy) for copy in copies)
     assert first == (
@@ -47,5 +49,5 @@ def test_each_position_is_checked(tmp_path: Path) -> None:
 
 def test_a_damaged_copy_still_shows_an_osd(tmp_path: Path) -> None:
     torn = encode_label()[:100].ljust(4096, b"\0")
-    (copy,) = label_copies.find(disk(tmp_path, {GIB: torn}))
+    (copy,) = label_copies.find(create_disk_file(tmp_path, {GIB: torn}))
     assert str(copy) == "a copy of BlueStore's label at 1 GiB, which is damaged too"

@@ -14,7 +14,7 @@ OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 OUR_OSD = "11111111-0000-4000-8000-000000000001"
 
 
-def volume(
+def listed_volume(
     path: str, disk: str, fsid: str, uuid: str, kind: str = "block", **tags: str
 ) -> dict[str, Any]:
     """Return one volume of osd.0 as ceph-volume lists it."""
@@ -33,8 +33,8 @@ def volume(
     }
 
 
-OUR_VOLUME = volume("/dev/ceph-aa11/osd-block-1", "/dev/sdb", OURS, OUR_OSD)
-THEIR_VOLUME = volume(
+OUR_VOLUME = listed_volume("/dev/ceph-aa11/osd-block-1", "/dev/sdb", OURS, OUR_OSD)
+THEIR_VOLUME = listed_volume(
     "/dev/ceph-zz99/osd-block-9", "/dev/sdc", OTHER, "99999999-0000-4000-8000-000000000009"
 )
 
@@ -92,10 +92,10 @@ def test_a_list_from_a_real_host() -> None:
 
 
 def test_an_encrypted_osd_with_a_db() -> None:
-    block = volume(
+    block = listed_volume(
         "/dev/vg/block", "/dev/sdb", OURS, OUR_OSD, encrypted="1", crush_device_class="ssd"
     )
-    db = volume("/dev/vg2/db", "/dev/nvme0n1", OURS, OUR_OSD, kind="db")
+    db = listed_volume("/dev/vg2/db", "/dev/nvme0n1", OURS, OUR_OSD, kind="db")
     for volumes in ([block, db], [db, block]):
         ((osd,), messages) = lvm_list.parse(json.dumps({"0": volumes}))
         assert messages == []
@@ -119,7 +119,7 @@ def test_an_encrypted_osd_with_a_db() -> None:
             "must have exactly one data volume",
         ),
         (
-            {"0": [volume("/dev/a", "/dev/b", OURS, OUR_OSD, osd_id="x")]},
+            {"0": [listed_volume("/dev/a", "/dev/b", OURS, OUR_OSD, osd_id="x")]},
             "must have exactly one data volume",
         ),
     ],
@@ -136,7 +136,7 @@ def test_other_output_is_reported(text: str) -> None:
     assert (osds, len(messages)) == ([], 1)
 
 
-def device(kind: str, path: str = "/dev/x", **fields: Any) -> lsblk.Device:
+def parsed_device(kind: str, path: str = "/dev/x", **fields: Any) -> lsblk.Device:
     """Return a parsed lsblk device of this type."""
     return lsblk.Device(name="x", path=path, type=kind, size=1, **fields)
 
@@ -144,13 +144,13 @@ def device(kind: str, path: str = "/dev/x", **fields: Any) -> lsblk.Device:
 @pytest.mark.parametrize(
     ("one", "asked"),
     [
-        (device("disk"), False),
-        (device("disk", filesystem="LVM2_member"), True),
-        (device("disk", filesystem="LVM2_member", children=("dm-0",)), False),
-        (device("lvm", "/dev/mapper/debian-root", filesystem="ext4"), False),
-        (device("lvm", osd={"id": 0}), True),
-        (device("lvm", filesystem="crypto_LUKS"), True),
-        (device("lvm", "/dev/mapper/ceph--aa-osd--db--1"), True),
+        (parsed_device("disk"), False),
+        (parsed_device("disk", filesystem="LVM2_member"), True),
+        (parsed_device("disk", filesystem="LVM2_member", children=("dm-0",)), False),
+        (parsed_device("lvm", "/dev/mapper/debian-root", filesystem="ext4"), False),
+        (parsed_device("lvm", osd={"id": 0}), True),
+        (parsed_device("lvm", filesystem="crypto_LUKS"), True),
+        (parsed_device("lvm", "/dev/mapper/ceph--aa-osd--db--1"), True),
     ],
 )
 def test_ceph_volume_is_asked_only_if_it_may_know_more(one: lsblk.Device, asked: bool) -> None:  # noqa: FBT001

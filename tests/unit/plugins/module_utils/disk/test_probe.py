@@ -20,12 +20,12 @@ from tests.e2e import contents
 Answer = tuple[int, str, str]
 
 
-def answers(monkeypatch: pytest.MonkeyPatch, blkid: Answer, wipefs: Answer) -> None:
+def stub_blkid_and_wipefs(monkeypatch: pytest.MonkeyPatch, blkid: Answer, wipefs: Answer) -> None:
     """Make blkid and wipefs give these answers."""
     monkeypatch.setattr(child, "run", lambda command: blkid if command[0] == "blkid" else wipefs)
 
 
-def listed(*types: str | None) -> Answer:
+def wipefs_output(*types: str | None) -> Answer:
     """Return the output of wipefs for these signatures, as util-linux 2.38 prints it."""
     entries = [{"device": "sdb", "offset": "0x218", "type": name, "uuid": None} for name in types]
     return 0, json.dumps({"signatures": entries}), ""
@@ -35,28 +35,36 @@ def listed(*types: str | None) -> Answer:
     ("blkid", "wipefs", "expected"),
     [
         ((2, "", ""), (0, "", ""), probe.Content()),
-        ((2, "", ""), listed(), probe.Content()),
-        ((0, "DEVNAME=/dev/x\nTYPE=xfs\n", ""), listed("xfs"), probe.Content("xfs", "", ("xfs",))),
+        ((2, "", ""), wipefs_output(), probe.Content()),
+        (
+            (0, "DEVNAME=/dev/x\nTYPE=xfs\n", ""),
+            wipefs_output("xfs"),
+            probe.Content("xfs", "", ("xfs",)),
+        ),
         (
             (0, "PTTYPE=gpt\n", ""),
-            listed("gpt", "gpt", "PMBR"),
+            wipefs_output("gpt", "gpt", "PMBR"),
             probe.Content("", "gpt", ("PMBR", "gpt")),
         ),
         (
             (0, "TYPE=zfs_member\n", ""),
-            listed("zfs_member", "zfs_member"),
+            wipefs_output("zfs_member", "zfs_member"),
             probe.Content("zfs_member", "", ("zfs_member",)),
         ),
         (
             (8, "", "ambivalent result"),
-            listed("ext4", "linux_raid_member"),
+            wipefs_output("ext4", "linux_raid_member"),
             probe.Content("ambivalent", "", ("ambivalent", "ext4", "linux_raid_member")),
         ),
-        ((2, "", ""), listed("LVM2_member"), probe.Content("LVM2_member", "", ("LVM2_member",))),
-        ((0, "PTTYPE=atari\n", ""), listed(), probe.Content("", "atari", ("atari",))),
         (
             (2, "", ""),
-            listed(None),
+            wipefs_output("LVM2_member"),
+            probe.Content("LVM2_member", "", ("LVM2_member",)),
+        ),
+        ((0, "PTTYPE=atari\n", ""), wipefs_output(), probe.Content("", "atari", ("atari",))),
+        (
+            (2, "", ""),
+            wipefs_output(None),
             probe.Content("an unknown signature", "", ("an unknown signature",)),
         ),
         (
@@ -73,11 +81,11 @@ def test_known_signatures(
     wipefs: Answer,
     expected: probe.Content,
 ) -> None:
-    answers(monkeypatch, blkid, wipefs)
-    assert probe.read_signatures(str(disk(tmp_path))) == expected
+    stub_blkid_and_wipefs(monkeypatch, blkid, wipefs)
+    assert probe.read_signatures(str(create_disk_file(tmp_path))) == expected
 
 
-def disk(folder: Path, *written: tuple[int, bytes]) -> Path:
+def create_disk_file(folder: Path, *written: tuple[int, bytes]) -> Path:
     """Create a file of 8 MiB with each (offset, data) written into it."""
     path = folder / "sdb"
     with path.open("wb") as stream:
@@ -100,18 +108,21 @@ def disk(folder: Path, *written: tuple[int, bytes]) -> Path:
 def test_data_that_no_program_knows_is_not_blank(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, position: int, expected: str
 ) -> None:
-    answers(monkeypatch, (2, "", ""), listed())
-    assert probe.read_signatures(str(disk(tmp_path, (position, b"x")))).filesystem == expected
+    stub_blkid_and_wipefs(monkeypatch, (2, "", ""), wipefs_output())
+    assert (
+        probe.read_signatures(str(create_disk_file(tmp_path, (position, b"x")))).filesystem
+        == expected
+    )
 
 
 @pytest.mark.parametrize(
     ("blkid", "wipefs"),
-    [((4, "", "cannot open"), listed()), ((2, "", ""), (1, "", "cannot open"))],
+    [((4, "", "cannot open"), wipefs_output()), ((2, "", ""), (1, "", "cannot open"))],
 )
 def test_a_program_that_fails_is_not_a_blank_device(
     monkeypatch: pytest.MonkeyPatch, blkid: Answer, wipefs: Answer
 ) -> None:
-    answers(monkeypatch, blkid, wipefs)
+    stub_blkid_and_wipefs(monkeypatch, blkid, wipefs)
     with pytest.raises(OSError, match="cannot open"):
         probe.read_signatures("/dev/sdb")
 
@@ -123,13 +134,13 @@ def test_an_end_that_cannot_be_read_is_not_blank(
 
     In this case wipefs 2.38 and blkid report that nothing is there. They exit with 0 and 2.
     """
-    answers(monkeypatch, (2, "", ""), listed())
-    monkeypatch.setattr(device_head, "check_end_readable", broken)
+    stub_blkid_and_wipefs(monkeypatch, (2, "", ""), wipefs_output())
+    monkeypatch.setattr(device_head, "check_end_readable", fail_with_io_error)
     with pytest.raises(OSError, match="Input/output error"):
-        probe.read_signatures(str(disk(tmp_path)))
+        probe.read_signatures(str(create_disk_file(tmp_path)))
 
 
-def broken(_path: str) -> None:
+def fail_with_io_error(_path: str) -> None:
     """Fail as a read from a bad sector does."""
     raise OSError(5, "Input/output error")
 

@@ -27,20 +27,20 @@ OURS = sanitize.Owner(FSID)
 QUICK = sanitize.WipeOptions()
 
 
-def seen(**values: Any) -> blank.Inspection:
+def inspection_of_our_osd(**values: Any) -> blank.Inspection:
     """Return the inspection of a disk that holds our OSD, except for `values`."""
     plain = {"type": "disk", "size": SIZE, "label": bluestore_label.parse(encode_label())}
     return blank.Inspection("/dev/by/link", "/dev/sdb", **{**plain, **values})
 
 
 def test_an_osd_of_the_cluster_is_cleared() -> None:
-    assert sanitize.decide_wipe(seen(), OURS) == sanitize.WipeDecision(
+    assert sanitize.decide_wipe(inspection_of_our_osd(), OURS) == sanitize.WipeDecision(
         "/dev/by/link", "/dev/sdb", clear=True
     )
 
 
 def test_a_blank_device_needs_no_clearing() -> None:
-    decision = sanitize.decide_wipe(seen(label=None), OURS)
+    decision = sanitize.decide_wipe(inspection_of_our_osd(label=None), OURS)
     assert (decision.clear, decision.refusal) == (False, "")
 
 
@@ -62,13 +62,13 @@ def test_a_blank_device_needs_no_clearing() -> None:
     ],
 )
 def test_any_other_device_is_refused_with_the_reason(values: dict[str, Any], text: str) -> None:
-    decision = sanitize.decide_wipe(seen(**values), OURS)
+    decision = sanitize.decide_wipe(inspection_of_our_osd(**values), OURS)
     assert not decision.clear
     assert decision.refusal.startswith(text.format(FSID))
 
 
 def test_another_clusters_osd_is_refused_with_both_fsids() -> None:
-    decision = sanitize.decide_wipe(seen(), sanitize.Owner(OTHER_FSID))
+    decision = sanitize.decide_wipe(inspection_of_our_osd(), sanitize.Owner(OTHER_FSID))
     assert (
         decision.refusal
         == f"it holds the OSD {OSD_UUID} of the cluster {FSID}, not of {OTHER_FSID}"
@@ -77,9 +77,9 @@ def test_another_clusters_osd_is_refused_with_both_fsids() -> None:
 
 def test_an_unfinished_osd_is_ours_if_we_created_its_uuid() -> None:
     nameless = bluestore_label.Label(osd_uuid=OSD_UUID, size=SIZE, description="main")
-    assert not sanitize.decide_wipe(seen(label=nameless), OURS).clear
+    assert not sanitize.decide_wipe(inspection_of_our_osd(label=nameless), OURS).clear
     assert sanitize.decide_wipe(
-        seen(label=nameless), sanitize.Owner(FSID, frozenset([OSD_UUID]))
+        inspection_of_our_osd(label=nameless), sanitize.Owner(FSID, frozenset([OSD_UUID]))
     ).clear
 
 
@@ -89,13 +89,13 @@ def test_a_label_without_fsid_does_not_match_an_empty_fsid() -> None:
     The label of a DB device never names a cluster, so it does not show the owner.
     """
     nameless = bluestore_label.Label(osd_uuid=OSD_UUID, size=SIZE, description="bluefs db")
-    decision = sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(""))
+    decision = sanitize.decide_wipe(inspection_of_our_osd(label=nameless), sanitize.Owner(""))
     assert not decision.clear
     assert "of no cluster" in decision.refusal
 
 
 @pytest.fixture
-def disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def used_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Make a small disk full of data, with a label, a copy of it and a signature at the end."""
     monkeypatch.setattr(label_copies, "POSITIONS", (16 << 20, 1 << 40))
     path = tmp_path / "sdb"
@@ -107,9 +107,9 @@ def disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return path
 
 
-def test_quick_clears_only_labels_and_signatures(disk: Path) -> None:
-    sanitize.clear(str(disk), OURS, QUICK)
-    data = disk.read_bytes()
+def test_quick_clears_only_labels_and_signatures(used_disk: Path) -> None:
+    sanitize.clear(str(used_disk), OURS, QUICK)
+    data = used_disk.read_bytes()
     assert not any(data[: 10 << 20])
     assert not any(data[16 << 20 : (16 << 20) + 4096])
     assert not any(data[-(1 << 20) :])
@@ -118,32 +118,32 @@ def test_quick_clears_only_labels_and_signatures(disk: Path) -> None:
 
 
 @pytest.mark.parametrize("source", ["zero", "random"])
-def test_complete_leaves_a_blank_disk(disk: Path, source: str) -> None:
-    sanitize.clear(str(disk), OURS, sanitize.WipeOptions("complete", source, 2))
-    data = disk.read_bytes()
+def test_complete_leaves_a_blank_disk(used_disk: Path, source: str) -> None:
+    sanitize.clear(str(used_disk), OURS, sanitize.WipeOptions("complete", source, 2))
+    data = used_disk.read_bytes()
     assert b"\xaa" * 64 not in data
     assert not any(data[: 10 << 20])
     assert any(data) is (source == "random")
 
 
 def test_the_label_is_cleared_last_so_that_interrupted_work_can_go_on(
-    disk: Path, monkeypatch: pytest.MonkeyPatch
+    used_disk: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     calls = []
 
     def fill(descriptor: int, start: int, end: int, source: str) -> None:
         del descriptor, end, source
         calls.append(start)
-        assert bluestore_label.read(str(disk)) is not None
+        assert bluestore_label.read(str(used_disk)) is not None
         if len(calls) == 3:
             raise OSError(5, "Input/output error")
 
     monkeypatch.setattr(sanitize, "_fill", fill)
     with pytest.raises(sanitize.HostError, match="cannot be cleared: Input/output error"):
-        sanitize.clear(str(disk), OURS, sanitize.WipeOptions("complete", "zero", 1))
+        sanitize.clear(str(used_disk), OURS, sanitize.WipeOptions("complete", "zero", 1))
     monkeypatch.undo()
-    sanitize.clear(str(disk), OURS, QUICK)
-    assert bluestore_label.read(str(disk)) is None
+    sanitize.clear(str(used_disk), OURS, QUICK)
+    assert bluestore_label.read(str(used_disk)) is None
 
 
 @pytest.mark.parametrize(
@@ -157,31 +157,31 @@ def test_the_label_is_cleared_last_so_that_interrupted_work_can_go_on(
     ],
 )
 def test_a_disk_that_changed_since_it_was_judged_is_left_alone(
-    disk: Path, owner: sanitize.Owner, text: str
+    used_disk: Path, owner: sanitize.Owner, text: str
 ) -> None:
     if owner is OURS:
-        disk.write_bytes(b"\xaa" * SIZE)
-    before = disk.read_bytes()
+        used_disk.write_bytes(b"\xaa" * SIZE)
+    before = used_disk.read_bytes()
     with pytest.raises(sanitize.HostError, match=text):
-        sanitize.clear(str(disk), owner, QUICK)
-    assert disk.read_bytes() == before
+        sanitize.clear(str(used_disk), owner, QUICK)
+    assert used_disk.read_bytes() == before
 
 
 def test_a_disk_that_another_program_uses_is_left_alone(
-    disk: Path, monkeypatch: pytest.MonkeyPatch
+    used_disk: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def busy(*_arguments: Any) -> int:
         raise OSError(16, "Device or resource busy")
 
     monkeypatch.setattr(device_lock.os, "open", busy)
     with pytest.raises(sanitize.HostError, match="another program uses it, so it is left alone"):
-        sanitize.clear(str(disk), OURS, QUICK)
+        sanitize.clear(str(used_disk), OURS, QUICK)
 
 
-def test_a_disk_with_a_running_osd_is_left_alone(disk: Path) -> None:
-    before = disk.read_bytes()
-    running = device_lock.open_exclusively(str(disk))  # as the OSD would
+def test_a_disk_with_a_running_osd_is_left_alone(used_disk: Path) -> None:
+    before = used_disk.read_bytes()
+    running = device_lock.open_exclusively(str(used_disk))  # as the OSD would
     with pytest.raises(sanitize.HostError, match="an OSD runs on it, so it is left alone"):
-        sanitize.clear(str(disk), OURS, QUICK)
+        sanitize.clear(str(used_disk), OURS, QUICK)
     os.close(running)
-    assert disk.read_bytes() == before
+    assert used_disk.read_bytes() == before

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import addresses
 
 
-def message(scope: int, prefix: int, flags: int = 0, **attributes: str) -> bytes:
+def netlink_message(scope: int, prefix: int, flags: int = 0, **attributes: str) -> bytes:
     """Return the body of a netlink message about an address. The scope 0 is global."""
     kinds = {"address": 1, "local": 2, "label": 3}
     body = struct.pack("=BBBBI", 2, prefix, flags, scope, 1)
@@ -23,12 +23,18 @@ def message(scope: int, prefix: int, flags: int = 0, **attributes: str) -> bytes
 @pytest.mark.parametrize(
     ("raw", "expected"),
     [
-        (message(0, 24, address="10.1.2.3", local="10.1.2.3", label="eth0"), ["10.1.2.3/24"]),
-        (message(0, 32, label="ppp", address="10.9.9.9", local="10.1.2.3"), ["10.1.2.3/32"]),
-        (message(0, 64, address="fd00::5"), ["fd00::5/64"]),
-        (message(253, 64, address="fe80::1"), []),
-        (message(254, 8, address="127.0.0.1", local="127.0.0.1"), []),
-        (message(0, 24), []),
+        (
+            netlink_message(0, 24, address="10.1.2.3", local="10.1.2.3", label="eth0"),
+            ["10.1.2.3/24"],
+        ),
+        (
+            netlink_message(0, 32, label="ppp", address="10.9.9.9", local="10.1.2.3"),
+            ["10.1.2.3/32"],
+        ),
+        (netlink_message(0, 64, address="fd00::5"), ["fd00::5/64"]),
+        (netlink_message(253, 64, address="fe80::1"), []),
+        (netlink_message(254, 8, address="127.0.0.1", local="127.0.0.1"), []),
+        (netlink_message(0, 24), []),
     ],
 )
 def test_an_address_from_the_kernel(raw: bytes, expected: list[str]) -> None:
@@ -40,7 +46,7 @@ def test_an_address_from_the_kernel(raw: bytes, expected: list[str]) -> None:
 )
 def test_a_secondary_or_deprecated_address_may_move(flags: int, moves: str) -> None:
     """The flags are 0x01 secondary, 0x08 duplicate, 0x20 deprecated, 0x80 permanent."""
-    (address,) = addresses._address(message(0, 24, flags, local="10.1.2.3"))
+    (address,) = addresses._address(netlink_message(0, 24, flags, local="10.1.2.3"))
     assert address == ("10.1.2.3/24", moves == "yes", 1)
 
 
@@ -58,7 +64,7 @@ ROUTE = "Iface Destination Gateway Flags RefCnt Use Metric Mask MTU Window IRTT\
 
 
 @pytest.fixture
-def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def fake_proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Create a fake /proc where this process runs under sudo, in a shell that sshd started."""
     for process, parent in ((50, 40), (40, 30), (30, 1)):
         folder = tmp_path / str(process)
@@ -85,26 +91,28 @@ def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         ("", "10.1.2.3"),
     ],
 )
-def test_the_connection_is_found_above_sudo(proc: Path, connection: str, expected: str) -> None:
+def test_the_connection_is_found_above_sudo(
+    fake_proc: Path, connection: str, expected: str
+) -> None:
     """An ancestor process has SSH_CONNECTION. If that is of no use, the default route decides."""
-    (proc / "30" / "environ").write_bytes(f"LANG=C\0SSH_CONNECTION={connection}\0".encode())
+    (fake_proc / "30" / "environ").write_bytes(f"LANG=C\0SSH_CONNECTION={connection}\0".encode())
     lines = (
         "eth0 0002010A 00000000 1 0 0 0 00FFFFFF 0 0 0\neth0 00000000 0102010A 3 0 0 9 00000000\n"
     )
-    (proc / "net" / "route").write_text(ROUTE + "wg0 00000000 0 3 0 0 50 00000000\n" + lines)
+    (fake_proc / "net" / "route").write_text(ROUTE + "wg0 00000000 0 3 0 0 50 00000000\n" + lines)
 
     assert addresses.connection_address(KNOWN) == expected
 
 
-def test_a_host_without_ipv4_is_reached_at_its_ipv6_address(proc: Path) -> None:
+def test_a_host_without_ipv4_is_reached_at_its_ipv6_address(fake_proc: Path) -> None:
     zero = "0" * 32
-    (proc / "net" / "ipv6_route").write_text(
+    (fake_proc / "net" / "ipv6_route").write_text(
         f"{zero} 00 {zero} 00 {zero} ffffffff 00000001 00000000 00200200 lo\n"
         f"{zero} 00 {zero} 00 fe80{zero[4:]} 00000400 00000001 00000000 00450003 eth0\n"
     )
 
     assert addresses.connection_address(KNOWN[3:]) == "2001:db8::7"
-    (proc / "net" / "ipv6_route").unlink()
+    (fake_proc / "net" / "ipv6_route").unlink()
     assert addresses.connection_address(KNOWN[3:]) == ""
 
 

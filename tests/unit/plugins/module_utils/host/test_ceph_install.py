@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd imp
 
 
 @pytest.fixture
-def programs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def programs_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return an empty folder that is the only place where programs are searched."""
     monkeypatch.setattr(supervisor, "_PATH", str(tmp_path))
     return tmp_path
@@ -25,9 +25,9 @@ def put(folder: Path, name: str, text: str) -> None:
     (folder / name).chmod(0o755)
 
 
-def test_the_ceph_script_has_the_release(programs: Path) -> None:
+def test_the_ceph_script_has_the_release(programs_dir: Path) -> None:
     put(
-        programs,
+        programs_dir,
         "ceph",
         '#!/usr/bin/python3\nCEPH_GIT_VER = "7f79"\nCEPH_GIT_NICE_VER = "20.2.4"\n',
     )
@@ -36,10 +36,10 @@ def test_the_ceph_script_has_the_release(programs: Path) -> None:
 
 
 def test_without_it_a_daemons_program_gives_the_release(
-    programs: Path, monkeypatch: pytest.MonkeyPatch
+    programs_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    put(programs, "ceph", 'CEPH_GIT_NICE_VER = "Development"\n')
-    put(programs, "ceph-mon", "")
+    put(programs_dir, "ceph", 'CEPH_GIT_NICE_VER = "Development"\n')
+    put(programs_dir, "ceph-mon", "")
     version_output = "ceph version 16.2.15 (618f) pacific (stable)\n"
     monkeypatch.setattr(
         child, "run_with_timeout", lambda _command, _seconds: (0, version_output, "")
@@ -47,7 +47,7 @@ def test_without_it_a_daemons_program_gives_the_release(
     assert supervisor.SUPERVISOR.version([]) == "16.2.15"
 
 
-def test_nothing_installed(programs: Path) -> None:
+def test_nothing_installed(programs_dir: Path) -> None:
     assert (supervisor.SUPERVISOR.version([]), ceph_install.programs(supervisor.Programs())) == (
         "",
         [],
@@ -114,12 +114,12 @@ def test_an_unreadable_conf_is_not_a_missing_one(
     assert errors == [f"{tmp_path}: Is a directory"]
 
 
-def test_a_program_that_hangs_is_named(programs: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_program_that_hangs_is_named(programs_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def output(_command: list[str], _seconds: float) -> tuple[int, str, str]:
         raise TimeoutError("no answer within 5 s")
 
     errors: list[str] = []
-    put(programs, "ceph-osd", "")
+    put(programs_dir, "ceph-osd", "")
     monkeypatch.setattr(child, "run_with_timeout", output)
     assert supervisor.SUPERVISOR.version(errors) == ""
     assert errors == ["version of Ceph: no answer within 5 s"]

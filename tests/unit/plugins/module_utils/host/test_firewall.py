@@ -174,7 +174,7 @@ def test_the_first_rule_of_ufw_for_everybody_decides(status, allowed):
 
 
 @pytest.fixture
-def ufw(monkeypatch, tmp_path):
+def ufw_rules(monkeypatch, tmp_path):
     """Return the rules that an ufw without VRRP is given."""
     rules = []
 
@@ -194,15 +194,15 @@ def ufw(monkeypatch, tmp_path):
     return rules
 
 
-def test_ufw_gets_a_rule_for_each_closed_port(ufw):
+def test_ufw_gets_a_rule_for_each_closed_port(ufw_rules):
     asked = ["80/tcp", "3300/tcp", "6800-6900/tcp"]
     assert (firewall.running_firewalls(), firewall.closed_ports([], asked)) == (["ufw"], asked[1:])
     firewall.open_ports(asked)
     firewall.allow_protocol("vrrp", ["192.0.2.2"])
-    assert ufw == ["3300/tcp", "6800:6900/tcp", "from 192.0.2.2"]
+    assert ufw_rules == ["3300/tcp", "6800:6900/tcp", "from 192.0.2.2"]
 
 
-@pytest.mark.usefixtures("ufw")
+@pytest.mark.usefixtures("ufw_rules")
 def test_a_rule_of_ufw_that_denies_a_port_is_named():
     with pytest.raises(firewall.managed_file.HostError, match="ufw denies 6800-7568/tcp; find it"):
         firewall.open_ports(["6800-7568/tcp"])

@@ -24,7 +24,7 @@ UnitFileState=
 
 
 @pytest.fixture
-def answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, str, str]]:
+def systemctl_answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, str, str]]:
     """Return a list whose one item is the exit code, stdout and stderr of `systemctl show`."""
     given = [(0, SHOWN, "")]
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: given[0])
@@ -34,7 +34,9 @@ def answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, s
     return given
 
 
-def test_both_services_are_found(answer: list[tuple[int, str, str]], tmp_path: Path) -> None:
+def test_both_services_are_found(
+    systemctl_answer: list[tuple[int, str, str]], tmp_path: Path
+) -> None:
     (tmp_path / "service.crash.json").write_text('{"record": "r", "files": {"/nowhere": "x"}}')
     (tmp_path / "keyring").touch()
     errors: list[str] = []
@@ -57,7 +59,7 @@ def test_both_services_are_found(answer: list[tuple[int, str, str]], tmp_path: P
     assert errors == []
 
 
-@pytest.mark.usefixtures("answer")
+@pytest.mark.usefixtures("systemctl_answer")
 def test_what_others_had_before_is_told(tmp_path: Path) -> None:
     """`stays` lists the unit and the keyring that were there before our setup."""
     keyring = tmp_path / "keyring"
@@ -71,8 +73,8 @@ def test_what_others_had_before_is_told(tmp_path: Path) -> None:
     assert crash["stays"] == ["ceph-crash.service", str(keyring)]
 
 
-def test_a_failure_of_systemd_is_reported(answer: list[tuple[int, str, str]]) -> None:
-    answer[0] = (1, "", "no bus\n")
+def test_a_failure_of_systemd_is_reported(systemctl_answer: list[tuple[int, str, str]]) -> None:
+    systemctl_answer[0] = (1, "", "no bus\n")
     errors: list[str] = []
     assert found_services.collect(errors) == []
     assert errors == ["systemctl show failed (1): no bus"]

@@ -17,7 +17,7 @@ NET = {
 
 
 @pytest.fixture
-def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def fake_proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Create a fake /proc where a mon listens on its two ports and has one connection."""
     monkeypatch.setattr(listeners, "PROC", tmp_path)
     monkeypatch.setattr(listeners.sys, "byteorder", "little")
@@ -28,13 +28,13 @@ def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
             for at, row in enumerate(sockets)
         ]
         (tmp_path / "net" / name).write_text(HEAD + "".join(lines))
-    process(tmp_path, 41, "sshd", "/system.slice/ssh.service", "7")
+    add_process(tmp_path, 41, "sshd", "/system.slice/ssh.service", "7")
     return tmp_path
 
 
-def process(proc: Path, number: int, name: str, cgroup: str, *sockets: str) -> None:
+def add_process(fake_proc: Path, number: int, name: str, cgroup: str, *sockets: str) -> None:
     """Add the process with the pid `number`, which owns the sockets with these inodes."""
-    folder = proc / str(number)
+    folder = fake_proc / str(number)
     (folder / "fd").mkdir(parents=True)
     (folder / "comm").write_text(f"{name}\n")
     (folder / "cgroup").write_text(f"0::{cgroup}\n")
@@ -42,23 +42,27 @@ def process(proc: Path, number: int, name: str, cgroup: str, *sockets: str) -> N
         (folder / "fd" / str(at)).symlink_to(f"socket:[{inode}]")
 
 
-def test_a_mon_in_a_container_is_named(proc: Path) -> None:
-    process(proc, 42, "ceph-mon", "/machine.slice/libpod-0a1b.scope", "00", "10")
+def test_a_mon_in_a_container_is_named(fake_proc: Path) -> None:
+    add_process(fake_proc, 42, "ceph-mon", "/machine.slice/libpod-0a1b.scope", "00", "10")
     assert listeners.collect() == [
         {"address": "192.1.2.3", "port": 3300, "program": "ceph-mon"},
         {"address": "fe80::5054:ff:fe1d:f4b6", "port": 6789, "program": "ceph-mon"},
     ]
 
 
-def test_a_packaged_mon_is_left_out(proc: Path) -> None:
-    process(
-        proc, 42, "ceph-mon", r"/system.slice/system-ceph\x2dmon.slice/ceph-mon@a.service", "00"
+def test_a_packaged_mon_is_left_out(fake_proc: Path) -> None:
+    add_process(
+        fake_proc,
+        42,
+        "ceph-mon",
+        r"/system.slice/system-ceph\x2dmon.slice/ceph-mon@a.service",
+        "00",
     )
     assert [listener["port"] for listener in listeners.collect()] == [6789]
 
 
-def test_a_listener_of_an_unknown_program_counts(proc: Path) -> None:
-    assert proc.is_dir()
+def test_a_listener_of_an_unknown_program_counts(fake_proc: Path) -> None:
+    assert fake_proc.is_dir()
     assert [listener["program"] for listener in listeners.collect()] == ["", ""]
 
 
@@ -70,10 +74,10 @@ def test_processes_are_not_read_without_a_listener(
     assert listeners.collect() == []
 
 
-def test_a_daemon_in_docker_owns_its_port(proc: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_daemon_in_docker_owns_its_port(fake_proc: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     fsid = "0a1b2c3d-1111-4222-8333-444455556666"
     unit = f"ceph-{fsid}@rgw.s3.a.service"
     monkeypatch.setattr(listeners.layout, "container_cluster_fsid", lambda: fsid)
     monkeypatch.setattr(listeners.unit_states, "docker_pids_by_unit", lambda: {unit: ["49", "50"]})
-    process(proc, 50, "radosgw", "/system.slice/docker-f459.scope", "00")
+    add_process(fake_proc, 50, "radosgw", "/system.slice/docker-f459.scope", "00")
     assert [held.daemon for held in listeners.held_ports()] == ["rgw.s3.a", ""]

@@ -15,7 +15,7 @@ tmpfs /var/lib/ceph/osd/ceph-4\\040x tmpfs rw 0 0
 
 
 @pytest.fixture(autouse=True)
-def table(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def mount_table(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Use TEXT as the kernel's list of mounts."""
     path = tmp_path / "mounts"
     path.write_text(TEXT)

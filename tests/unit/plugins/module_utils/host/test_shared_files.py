@@ -7,7 +7,7 @@ from orchestrator.shared.well_known import PROXMOX
 
 
 @pytest.fixture
-def link(tmp_path):
+def symlinked_conf(tmp_path):
     """Return a ceph.conf that is a symlink into the folder `there`."""
     (tmp_path / "there").mkdir()
     (tmp_path / "there/ceph.conf").touch()
@@ -28,20 +28,23 @@ def mount(tmp_path, monkeypatch):
     return write
 
 
-def test_the_mark_follows_links_and_names_the_machine_only_for_a_local_file(link, mount):
-    state = link.stat()
+def test_the_mark_follows_links_and_names_the_machine_only_for_a_local_file(symlinked_conf, mount):
+    state = symlinked_conf.stat()
     mount()
-    assert shared_files.shared_file_id(link) == ""
+    assert shared_files.shared_file_id(symlinked_conf) == ""
     mount("nfs4")
-    assert shared_files.shared_file_id(link) == f"nfs4:{state.st_ino}"
+    assert shared_files.shared_file_id(symlinked_conf) == f"nfs4:{state.st_ino}"
     mount("xfs")
-    assert shared_files.shared_file_id(link) == f"boot:{state.st_dev}:{state.st_ino}"
+    assert shared_files.shared_file_id(symlinked_conf) == f"boot:{state.st_dev}:{state.st_ino}"
 
 
-def test_a_file_that_a_run_would_create_has_the_mark_of_its_folder(link, mount):
+def test_a_file_that_a_run_would_create_has_the_mark_of_its_folder(symlinked_conf, mount):
     mount("nfs")
-    link.resolve().unlink()
-    assert shared_files.shared_file_id(link) == f"nfs:{link.with_name('there').stat().st_ino}"
+    symlinked_conf.resolve().unlink()
+    assert (
+        shared_files.shared_file_id(symlinked_conf)
+        == f"nfs:{symlinked_conf.with_name('there').stat().st_ino}"
+    )
 
 
 def test_a_link_into_the_folder_of_proxmox_is_always_shared(tmp_path):

@@ -68,13 +68,16 @@ def test_a_budget_has_a_valid_name_for_any_domain():
     assert [selector["topology-location-rack"] for selector in selectors] == drain["domains"]
 
 
-def state(asked, live=None, now=NOON):
-    """Return the drain's ConfigMap for the settings `asked`. `live` is the existing one."""
+def drain_config_map(asked, live=None, now=NOON):
+    """Return the drain's ConfigMap for the settings `asked`.
+
+    `applied_budgets` is the existing one.
+    """
     return kubernetes_budgets.drain_config_map(CLUSTER, asked, "r1", live, now)
 
 
 def test_the_start_of_a_drain_stays():
-    first = state(DRAINED)
+    first = drain_config_map(DRAINED)
     assert first["metadata"]["name"] == "rook-ceph-pdbstatemap"
     assert first["data"] == {
         "draining-failure-domain": "node-1",
@@ -83,12 +86,12 @@ def test_the_start_of_a_drain_stays():
         "budgets": "rook-ceph-osd-host-node-2,rook-ceph-osd-host-node-3",
     }
     since = "draining-failure-domain-duration"
-    assert state({**DRAINED, "noout": False}, first, LATER)["data"][since] == NOON
-    assert state({**DRAINED, "draining": "node-2"}, first, LATER)["data"][since] == LATER
-    assert state(USUAL, first, LATER)["data"][since] == ""
+    assert drain_config_map({**DRAINED, "noout": False}, first, LATER)["data"][since] == NOON
+    assert drain_config_map({**DRAINED, "draining": "node-2"}, first, LATER)["data"][since] == LATER
+    assert drain_config_map(USUAL, first, LATER)["data"][since] == ""
 
 
-def live(asked):
+def applied_budgets(asked):
     """Return the budgets for these drain settings as they are after we applied them, by name."""
     budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", asked)
     return {
@@ -97,20 +100,24 @@ def live(asked):
 
 
 def test_the_state_of_budgets_is_reported():
-    report = kubernetes_budgets.report_state(state(DRAINED), live(DRAINED), NOON_SECONDS + 90)
+    report = kubernetes_budgets.report_state(
+        drain_config_map(DRAINED), applied_budgets(DRAINED), NOON_SECONDS + 90
+    )
     assert (report["name"], report["record"], report["drifted"]) == ("budgets", "r1", [])
     assert report["notes"] == {"draining": "node-1", "seconds": "90", "noout": "true"}
-    usual = kubernetes_budgets.report_state(state(USUAL), live(USUAL), NOON_SECONDS)
+    usual = kubernetes_budgets.report_state(
+        drain_config_map(USUAL), applied_budgets(USUAL), NOON_SECONDS
+    )
     assert usual["notes"] == {"draining": "", "seconds": "0", "noout": ""}
     none = kubernetes_budgets.report_state(None, {}, NOON_SECONDS)
     assert (none["record"], none["active"], none["drifted"]) == ("", "", [])
 
 
 def test_missing_or_edited_budgets_are_reported():
-    live_budgets = live(DRAINED)
+    live_budgets = applied_budgets(DRAINED)
     live_budgets["rook-ceph-osd-host-node-2"]["spec"]["maxUnavailable"] = 5
     del live_budgets["rook-ceph-osd-host-node-3"]
-    assert kubernetes_budgets.report_state(state(DRAINED), live_budgets, NOON_SECONDS)[
+    assert kubernetes_budgets.report_state(drain_config_map(DRAINED), live_budgets, NOON_SECONDS)[
         "drifted"
     ] == [
         "PodDisruptionBudget rook-ceph-osd-host-node-2 was edited: spec.maxUnavailable",

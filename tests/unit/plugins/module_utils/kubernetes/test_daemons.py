@@ -75,7 +75,7 @@ KEYRINGS = frozenset(
 )
 
 
-def mon(name, node):
+def applied_mon(name, node):
     """Return a mon's Deployment as it is after we have applied it."""
     daemon = {"type": "mon", "id": name, "record": "r1"}
     built = kubernetes_mon.deployment(CLUSTER, daemon, FSID, "10.96.0.1", node)
@@ -96,7 +96,7 @@ def osd_deployment(number, node, made=""):
     return {**built, "metadata": {**built["metadata"], "creationTimestamp": made}}
 
 
-def service(name):
+def applied_service(name):
     """Return a mon's Service as it is after we have applied it."""
     return kubernetes_drift.with_last_applied(kubernetes_mon.service(CLUSTER, name, "10.96.0.1"))
 
@@ -108,22 +108,22 @@ def make_snapshot(**given):
             "cluster": CLUSTER,
             "identity": kubernetes_identity.Identity(fsid=FSID),
             "mons": MAP,
-            "deployments": [mon("a", "node-1")],
-            "services": {f"rook-ceph-mon-{name}": service(name) for name in "abc"},
+            "deployments": [applied_mon("a", "node-1")],
+            "services": {f"rook-ceph-mon-{name}": applied_service(name) for name in "abc"},
             "keyrings": KEYRINGS,
             **given,
         }
     )
 
 
-def only(found):
+def only_item(found):
     """Return the item of a list that must have exactly one."""
     (item,) = found
     return item
 
 
 def test_a_mon_as_we_made_it_needs_nothing():
-    report = only(kubernetes_daemons.list_on_node(make_snapshot(), "node-1", first=False))
+    report = only_item(kubernetes_daemons.list_on_node(make_snapshot(), "node-1", first=False))
     assert (report["type"], report["id"], report["active"], report["enabled"]) == (
         "mon",
         "a",
@@ -136,7 +136,7 @@ def test_a_mon_as_we_made_it_needs_nothing():
 
 
 def test_a_mon_without_its_deployment_is_still_listed():
-    report = only(kubernetes_daemons.list_on_node(make_snapshot(), "node-2", first=False))
+    report = only_item(kubernetes_daemons.list_on_node(make_snapshot(), "node-2", first=False))
     assert (report["id"], report["data"], report["active"], report["record"]) == (
         "b",
         True,
@@ -153,15 +153,15 @@ def test_planned_mons_are_not_listed():
 
 def test_a_mon_that_never_joined_has_epoch_0():
     snapshot = make_snapshot(
-        deployments=[mon("a", "node-1"), mon("b", "node-2")],
+        deployments=[applied_mon("a", "node-1"), applied_mon("b", "node-2")],
         mons=replace(MAP, highest=0),
-        members=(member("a"),),
+        members=(monmap_entry("a"),),
     )
-    report = only(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
+    report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
     assert (report["id"], report["monmap_epoch"]) == ("b", 0)
 
 
-def member(name):
+def monmap_entry(name):
     """Return a mon's entry in Ceph's monmap."""
     return {"name": name, "addrs": ["v2:10.96.0.1:3300/0"]}
 
@@ -180,9 +180,9 @@ def member(name):
 def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, members, found):
     mgr = kubernetes_mgr.deployment(CLUSTER, {"type": "mgr", "id": "a"}, FSID, "node-1")
     snapshot = make_snapshot(
-        deployments=[mon("a", "node-1"), mon("b", "node-2"), mgr],
+        deployments=[applied_mon("a", "node-1"), applied_mon("b", "node-2"), mgr],
         mons=replace(MAP, highest=highest),
-        members=tuple(map(member, members)),
+        members=tuple(map(monmap_entry, members)),
     )
     assert [
         report["id"] for report in kubernetes_daemons.list_on_node(snapshot, "node-3", first=False)
@@ -199,24 +199,27 @@ def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, mem
 )
 def test_an_unrecorded_quorum_is_reported(highest, members, told):
     snapshot = make_snapshot(
-        mons=replace(MAP, highest=highest), members=tuple(map(member, members))
+        mons=replace(MAP, highest=highest), members=tuple(map(monmap_entry, members))
     )
-    assert only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["drifted"] == told
+    assert (
+        only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["drifted"]
+        == told
+    )
 
 
 def test_planned_mons_of_a_deleted_cluster_are_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
     going = {**RAW, "metadata": {**RAW["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}}
     snapshot = make_snapshot(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
-    report = only(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
+    report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
     assert (report["id"], report["data"], report["active"]) == ("b", True, "inactive")
     assert (report["fsid"], report["monmap_epoch"]) == (FSID, 0)
 
 
 def test_an_edit_by_hand_and_a_missing_service_are_reported():
-    edited = mon("a", "node-1")
+    edited = applied_mon("a", "node-1")
     edited["spec"]["replicas"] = 0
-    report = only(
+    report = only_item(
         kubernetes_daemons.list_on_node(
             make_snapshot(deployments=[edited], services={}), "node-1", first=False
         )
@@ -230,7 +233,7 @@ def test_an_edit_by_hand_and_a_missing_service_are_reported():
 def test_another_image_in_the_manifest_is_a_change_of_the_description():
     """With another image, the daemon's applied settings are stale, so it needs a new pod."""
     newer = {**RAW, "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v21"}}}
-    report = only(
+    report = only_item(
         kubernetes_daemons.list_on_node(
             make_snapshot(cluster=kubernetes_cluster.parse(newer)), "node-1", first=False
         )
@@ -339,16 +342,16 @@ MANAGED = kubernetes_cluster.parse(
 )
 
 
-def budget(kind):
+def applied_budget(kind):
     """Return the PodDisruptionBudget of a daemon type as it is after we have applied it."""
     return kubernetes_drift.with_last_applied(
         kubernetes_mon.disruption_budget(MANAGED, "policy/v1", kind, 1)
     )
 
 
-def drifts(**given):
+def drift_messages(**given):
     """Return the drift messages of mon.a and mon.b together, for a snapshot with these fields."""
-    deployments = [mon("a", "node-1"), mon("b", "node-2")]
+    deployments = [applied_mon("a", "node-1"), applied_mon("b", "node-2")]
     snapshot = make_snapshot(deployments=deployments, **given)
     return [
         text
@@ -359,28 +362,28 @@ def drifts(**given):
 
 
 def test_a_missing_or_edited_budget_is_reported_once():
-    budgets = {"rook-ceph-mon-pdb": budget("mon")}
-    assert drifts(cluster=MANAGED, budgets=budgets) == []
-    assert drifts(cluster=MANAGED) == ["PodDisruptionBudget rook-ceph-mon-pdb: missing"]
+    budgets = {"rook-ceph-mon-pdb": applied_budget("mon")}
+    assert drift_messages(cluster=MANAGED, budgets=budgets) == []
+    assert drift_messages(cluster=MANAGED) == ["PodDisruptionBudget rook-ceph-mon-pdb: missing"]
     budgets["rook-ceph-mon-pdb"]["spec"]["maxUnavailable"] = 3
-    assert drifts(cluster=MANAGED, budgets=budgets) == [
+    assert drift_messages(cluster=MANAGED, budgets=budgets) == [
         "PodDisruptionBudget rook-ceph-mon-pdb was edited: spec.maxUnavailable"
     ]
-    assert drifts() == []
+    assert drift_messages() == []
 
 
 def test_a_missing_configmap_is_reported_once():
-    assert drifts(maps=frozenset({"rook-ceph-mon-endpoints"})) == [
+    assert drift_messages(maps=frozenset({"rook-ceph-mon-endpoints"})) == [
         "ConfigMap rook-config-override: missing"
     ]
 
 
 def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
-    alone = mon("a", "node-1")
+    alone = applied_mon("a", "node-1")
     alone["metadata"]["labels"][DO_NOT_RECONCILE] = ""
-    snapshot = make_snapshot(deployments=[alone, mon("b", "node-2")], maps=frozenset())
+    snapshot = make_snapshot(deployments=[alone, applied_mon("b", "node-2")], maps=frozenset())
     first, second = (
-        only(kubernetes_daemons.list_on_node(snapshot, node, first=False))
+        only_item(kubernetes_daemons.list_on_node(snapshot, node, first=False))
         for node in ("node-1", "node-2")
     )
     assert (first["left_alone"], first["drifted"]) == (True, [])
@@ -406,7 +409,7 @@ def test_daemons_of_an_earlier_release_need_nothing():
     ]
 
 
-def maintained(own):
+def maintenance_deployments(own):
     """Return the two Deployments of a daemon under maintenance.
 
     The first is the daemon's own stopped Deployment. The second is the copy that Rook's
@@ -421,36 +424,36 @@ def maintained(own):
 
 
 @pytest.mark.parametrize("turned", [False, True])
-@pytest.mark.parametrize("own", [mon("a", "node-1"), osd_deployment(7, "node-4")])
+@pytest.mark.parametrize("own", [applied_mon("a", "node-1"), osd_deployment(7, "node-4")])
 def test_a_daemon_under_maintenance_is_left_alone(own, turned):
     """`turned` reverses the order in which the two Deployments are listed."""
-    deployments = maintained(own)
+    deployments = maintenance_deployments(own)
     node = kubernetes_cluster.pinned_node(own["spec"]["template"]["spec"])
     snapshot = make_snapshot(deployments=deployments[::-1] if turned else deployments)
-    report = only(kubernetes_daemons.list_on_node(snapshot, node, first=False))
+    report = only_item(kubernetes_daemons.list_on_node(snapshot, node, first=False))
     assert (report["left_alone"], report["record"]) == (True, "r1")
     assert report["running_seconds"] == -1.0
 
 
 def test_the_second_deployment_counts_if_the_first_is_missing():
-    twin = maintained(mon("a", "node-1"))[1]
-    report = only(
+    twin = maintenance_deployments(applied_mon("a", "node-1"))[1]
+    report = only_item(
         kubernetes_daemons.list_on_node(make_snapshot(deployments=[twin]), "node-1", first=False)
     )
     assert (report["id"], report["left_alone"]) == ("a", True)
 
 
 def test_a_canary_of_rook_is_no_mon():
-    canary = mon("d", "node-1")
+    canary = applied_mon("d", "node-1")
     canary["metadata"] |= {"name": "rook-ceph-mon-d-canary"}
     canary["metadata"]["labels"]["mon_canary"] = "true"
-    snapshot = make_snapshot(deployments=[mon("a", "node-1"), canary])
-    assert only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["id"] == "a"
+    snapshot = make_snapshot(deployments=[applied_mon("a", "node-1"), canary])
+    assert only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["id"] == "a"
 
 
-def running(began, container="mon", **metadata):
+def mon_pod(began, container="mon", **metadata):
     """Return a pod of mon.a whose container started at `began`, or still waits if that is ""."""
-    labels = mon("a", "node-1")["spec"]["template"]["metadata"]["labels"]
+    labels = applied_mon("a", "node-1")["spec"]["template"]["metadata"]["labels"]
     state = {"running": {"startedAt": began}} if began else {"waiting": {}}
     return {
         "metadata": {"labels": labels, **metadata},
@@ -465,17 +468,17 @@ LATER = 1893553450.0  # 2030-01-02T03:04:10Z
 @pytest.mark.parametrize(
     ("pods", "seconds"),
     [
-        ([running("2030-01-02T03:04:05Z")], 5.0),
-        ([running("2030-01-02T03:05:05Z")], 0.0),
-        ([running("")], -1.0),
-        ([running("2030-01-02T03:04:05Z", container="log-collector")], -1.0),
-        ([running("2030-01-02T03:04:05Z", deletionTimestamp="2030-01-02T03:04:06Z")], -1.0),
+        ([mon_pod("2030-01-02T03:04:05Z")], 5.0),
+        ([mon_pod("2030-01-02T03:05:05Z")], 0.0),
+        ([mon_pod("")], -1.0),
+        ([mon_pod("2030-01-02T03:04:05Z", container="log-collector")], -1.0),
+        ([mon_pod("2030-01-02T03:04:05Z", deletionTimestamp="2030-01-02T03:04:06Z")], -1.0),
         ([], -1.0),
     ],
 )
 def test_the_running_time_comes_from_the_container(pods, seconds):
     snapshot = make_snapshot(pods=pods, now=LATER, monmap_age=7.0)
-    report = only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
+    report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
     assert (report["running_seconds"], report["monmap_age"]) == (seconds, 7.0)
 
 
@@ -490,8 +493,8 @@ def test_the_running_time_comes_from_the_container(pods, seconds):
     ],
 )
 def test_a_running_mon_outside_the_quorum_is_probing(quorum, began, state):
-    snapshot = make_snapshot(pods=[running(began)], now=LATER, quorum=quorum)
-    report = only(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
+    snapshot = make_snapshot(pods=[mon_pod(began)], now=LATER, quorum=quorum)
+    report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
     assert report["mon_state"] == state
 
 
@@ -500,11 +503,11 @@ def test_the_age_of_a_deployment_is_reported():
     snapshot = make_snapshot(
         deployments=[osd_deployment(7, "node-4", "2030-01-02T03:04:05Z")], now=when + 90
     )
-    report = only(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))
+    report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))
     assert (report["id"], report["osd_uuid"], report["made_seconds"]) == ("7", "u-1", 90)
     without_timestamp = make_snapshot(deployments=[osd_deployment(7, "node-4")], now=when)
     assert (
-        only(kubernetes_daemons.list_on_node(without_timestamp, "node-4", first=False))[
+        only_item(kubernetes_daemons.list_on_node(without_timestamp, "node-4", first=False))[
             "made_seconds"
         ]
         == -1
@@ -513,7 +516,11 @@ def test_the_age_of_a_deployment_is_reported():
 
 def test_osds_on_unreported_nodes_are_listed_separately():
     snapshot = make_snapshot(
-        deployments=[mon("a", "node-9"), osd_deployment(7, "node-1"), osd_deployment(8, "node-9")]
+        deployments=[
+            applied_mon("a", "node-9"),
+            osd_deployment(7, "node-1"),
+            osd_deployment(8, "node-9"),
+        ]
     )
     assert [
         report["id"] for report in kubernetes_daemons.osds_outside_nodes(snapshot, {"node-1"})
@@ -522,13 +529,15 @@ def test_osds_on_unreported_nodes_are_listed_separately():
 
 
 def test_the_mons_folders_are_listed():
-    rooks = mon("b", "node-2")
+    rooks = applied_mon("b", "node-2")
     volumes = rooks["spec"]["template"]["spec"]["volumes"]
     for volume in volumes:
         path = (volume.get("hostPath") or {}).get("path", "")
         if path.endswith("/mon-b/data"):
             volume["hostPath"]["path"] = "/data/rook/mon-b/data"
-    snapshot = make_snapshot(deployments=[mon("a", "node-1"), rooks, osd_deployment(7, "node-4")])
+    snapshot = make_snapshot(
+        deployments=[applied_mon("a", "node-1"), rooks, osd_deployment(7, "node-4")]
+    )
     assert kubernetes_daemons.data_dirs(snapshot) == ["/data/rook", "/var/lib/rook"]
     assert (
         kubernetes_daemons.data_dirs(make_snapshot(deployments=[osd_deployment(7, "node-4")])) == []
@@ -548,7 +557,8 @@ def test_an_osd_needs_a_restart_when_its_node_gets_its_own_conf(override, record
         deployments=[osd_deployment(7, "node-4")], overrides=frozenset({override})
     )
     assert (
-        only(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))["record"] == record
+        only_item(kubernetes_daemons.list_on_node(snapshot, "node-4", first=False))["record"]
+        == record
     )
 
 
@@ -585,7 +595,7 @@ def test_the_hash_of_an_earlier_release_stays_valid(memory, released):
 KEY = f"sha256:{'ab' * 32}"
 
 
-def activated(message, growth=f"sha256:{'cd' * 32}", **metadata):
+def osd_pod_after_init(message, growth=f"sha256:{'cd' * 32}", **metadata):
     """Return a pod of osd.3 whose init containers ended with the given messages."""
     labels = osd_deployment(3, "node-1")["spec"]["template"]["metadata"]["labels"]
     steps = {"activate": message, "expand-bluefs": growth}
@@ -603,11 +613,11 @@ def activated(message, growth=f"sha256:{'cd' * 32}", **metadata):
 @pytest.mark.parametrize(
     ("pods", "digest"),
     [
-        ([activated(KEY)], KEY),
-        ([activated(KEY), activated("sha256:old", deletionTimestamp="x")], KEY),
-        ([activated("")], ""),
-        ([activated("no device holds the OSD")], ""),
-        ([running("2030-01-02T03:04:05Z")], ""),
+        ([osd_pod_after_init(KEY)], KEY),
+        ([osd_pod_after_init(KEY), osd_pod_after_init("sha256:old", deletionTimestamp="x")], KEY),
+        ([osd_pod_after_init("")], ""),
+        ([osd_pod_after_init("no device holds the OSD")], ""),
+        ([mon_pod("2030-01-02T03:04:05Z")], ""),
         ([], ""),
     ],
 )
@@ -620,7 +630,9 @@ def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
 @pytest.mark.parametrize("told", ["", "it has data in the new room already"])
 def test_an_osd_tells_why_it_did_not_grow(told):
     """`told` is the termination message of the init container expand-bluefs."""
-    snapshot = make_snapshot(deployments=[osd_deployment(3, "node-1")], pods=[activated(KEY, told)])
+    snapshot = make_snapshot(
+        deployments=[osd_deployment(3, "node-1")], pods=[osd_pod_after_init(KEY, told)]
+    )
     *_, report = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert report["growth_error"] == told
 
@@ -649,13 +661,16 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     assert kubernetes_daemons.list_on_node(without_budget, "node-2", first=False) == []
     with_ready_node = make_snapshot(**given, nodes=["lost"])
     assert (
-        only(kubernetes_daemons.list_on_node(with_ready_node, "lost", first=False))["id"]
+        only_item(kubernetes_daemons.list_on_node(with_ready_node, "lost", first=False))["id"]
         == "files-a"
     )
-    report = only(kubernetes_daemons.list_on_node(without_budget, "node-1", first=True))
+    report = only_item(kubernetes_daemons.list_on_node(without_budget, "node-1", first=True))
     assert (report["type"], report["id"], report["record"]) == ("mds", "files-a", "r1")
     assert report["drifted"] == ["PodDisruptionBudget rook-ceph-mds-files: missing"]
-    assert only(kubernetes_daemons.list_on_node(with_budget, "node-1", first=True))["drifted"] == []
+    assert (
+        only_item(kubernetes_daemons.list_on_node(with_budget, "node-1", first=True))["drifted"]
+        == []
+    )
 
 
 @pytest.mark.parametrize(
@@ -671,7 +686,7 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
 )
 def test_stale_endpoints_are_reported(listed, wrong):
     snapshot = make_snapshot(
-        deployments=[mon("a", "node-1")],
+        deployments=[applied_mon("a", "node-1")],
         mons=kubernetes_identity.parse_mon_map({"maxMonId": "3", **listed}),
         members=({"name": "a", "addrs": ["v2:10.96.0.1:3300"]},),
         quorum=("a",),
@@ -688,6 +703,6 @@ def test_stale_endpoints_are_reported(listed, wrong):
     ],
 )
 def test_a_lost_secret_is_named(loss, secret):
-    snapshot = make_snapshot(deployments=[mon("a", "node-1")], **loss)
+    snapshot = make_snapshot(deployments=[applied_mon("a", "node-1")], **loss)
     (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert report["lost_secrets"] == [secret]

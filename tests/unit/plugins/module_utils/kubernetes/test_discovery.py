@@ -56,7 +56,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
 
 
 @pytest.fixture
-def told(monkeypatch: pytest.MonkeyPatch) -> list:
+def written_config_maps(monkeypatch: pytest.MonkeyPatch) -> list:
     """Return a list that collects the ConfigMaps that the discovery writes."""
     config_maps: list = []
 
@@ -119,7 +119,7 @@ def test_disks_are_read_at_first_and_after_a_change(machine: Machine) -> None:
     assert not discovery.is_scan_due()
 
 
-def test_disks_are_also_read_at_intervals(machine: Machine, told: list) -> None:
+def test_disks_are_also_read_at_intervals(machine: Machine, written_config_maps: list) -> None:
     seconds = 3 * kubernetes_discovery.LOOK_SECONDS
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph", seconds)
     discovery.is_scan_due()
@@ -127,13 +127,13 @@ def test_disks_are_also_read_at_intervals(machine: Machine, told: list) -> None:
     assert [discovery.is_scan_due() for _ in range(4)] == [False, False, True, True]
 
 
-def test_an_unchanged_list_is_written_once(machine: Machine, told: list) -> None:
+def test_an_unchanged_list_is_written_once(machine: Machine, written_config_maps: list) -> None:
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
     assert [discovery.scan_and_publish(), discovery.scan_and_publish()] == ["", ""]
-    assert len(told) == 1
+    assert len(written_config_maps) == 1
     machine.plug("sdb", "8:16")
     discovery.scan_and_publish()
-    assert len(json.loads(told[1]["data"]["devices"])) == 2
+    assert len(json.loads(written_config_maps[1]["data"]["devices"])) == 2
 
 
 def test_a_failed_write_is_tried_again(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -147,12 +147,12 @@ def test_a_failed_write_is_tried_again(machine: Machine, monkeypatch: pytest.Mon
     assert not discovery.is_scan_due()
 
 
-def test_it_runs_until_it_is_stopped(machine: Machine, told: list) -> None:
+def test_it_runs_until_it_is_stopped(machine: Machine, written_config_maps: list) -> None:
     stopped = threading.Event()
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
     thread = threading.Thread(target=discovery.run, args=(stopped,))
     thread.start()
-    while not told:
+    while not written_config_maps:
         assert thread.is_alive()
     stopped.set()
     thread.join(5)

@@ -71,7 +71,7 @@ ROOKS_MAP = {
 }
 
 
-def imported(**more):
+def imported_secret(**more):
     """Return the Secret rook-ceph-mon as an older import script wrote it.
 
     That script stored the Ceph user in a separate Secret.
@@ -88,7 +88,7 @@ def test_an_older_import_has_the_user_in_another_secret(monkeypatch, tmp_path, u
     )
     stored = kubernetes_client_conf.Stored(
         {
-            "Secret/rook-ceph-mon": imported(),
+            "Secret/rook-ceph-mon": imported_secret(),
             "Secret/rook-ceph-operator-creds": creds,
             "ConfigMap/rook-ceph-mon-endpoints": {"data": {"data": "a=10.9.0.1:3300"}},
         }
@@ -104,13 +104,13 @@ def test_an_older_import_has_the_user_in_another_secret(monkeypatch, tmp_path, u
 
 @pytest.mark.parametrize("creds", [None, {"data": {"userID": "eA=="}}, {"data": None}])
 def test_a_user_without_a_key_is_ignored(creds):
-    identity = kubernetes_identity.read_identity(imported())
+    identity = kubernetes_identity.read_identity(imported_secret())
     assert kubernetes_identity.with_credentials(identity, creds) == identity
 
 
 def test_the_key_in_the_first_secret_comes_first():
     """A key in the Secret rook-ceph-mon wins over credentials in a separate Secret."""
-    identity = kubernetes_identity.read_identity(imported(**{"ceph-secret": "K"}))
+    identity = kubernetes_identity.read_identity(imported_secret(**{"ceph-secret": "K"}))
     other = kubernetes_identity.secret(
         parsed_cluster(), "x", {"userID": "client.x", "userKey": "L"}
     )

@@ -49,7 +49,7 @@ if [ -f "$source" ]; then cp "$source" "$last"; else mkdir -p "$last"; fi""",
 
 
 @pytest.fixture
-def path(tmp_path: Path) -> Path:
+def programs_dir(tmp_path: Path) -> Path:
     """Return a folder with the fake programs, to be put first in PATH."""
     folder = tmp_path / "programs"
     folder.mkdir()
@@ -60,7 +60,7 @@ def path(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def data(tmp_path: Path) -> Path:
+def data_dir(tmp_path: Path) -> Path:
     """Return the mon's empty data folder. The cluster's keyring ("our key") lies next to it."""
     folder = tmp_path / "data"
     folder.mkdir()
@@ -68,16 +68,16 @@ def data(tmp_path: Path) -> Path:
     return folder
 
 
-def store(data: Path, key: str, fsid: str) -> None:
-    """Put an existing store into `data`. With an empty `fsid`, it has no monmap."""
-    (data / "store.db").mkdir()
-    (data / "keyring").write_text(key)
-    (data / "kv_backend").write_text("rocksdb")
+def create_store(data_dir: Path, key: str, fsid: str) -> None:
+    """Put an existing store into `data_dir`. With an empty `fsid`, it has no monmap."""
+    (data_dir / "store.db").mkdir()
+    (data_dir / "keyring").write_text(key)
+    (data_dir / "kv_backend").write_text("rocksdb")
     if fsid:
-        (data / "store.db" / "fsid").write_text(fsid)
+        (data_dir / "store.db" / "fsid").write_text(fsid)
 
 
-def contents(folder: Path) -> dict[str, str]:
+def file_contents(folder: Path) -> dict[str, str]:
     """Return the text of each file below the folder, by relative path."""
     files = (path for path in folder.rglob("*") if path.is_file())
     return {str(path.relative_to(folder)): path.read_text() for path in files}
@@ -86,8 +86,8 @@ def contents(folder: Path) -> dict[str, str]:
 ADDRESSES = "[v2:10.96.0.11:3300,v1:10.96.0.11:6789],[v2:[fd00::1]:3300]"
 
 
-def run(
-    path: Path, data: Path, members: str = "a,b", addresses: str = ADDRESSES
+def run_init_container(
+    programs_dir: Path, data_dir: Path, members: str = "a,b", addresses: str = ADDRESSES
 ) -> subprocess.CompletedProcess[str]:
     """Run mon.a's init container here, with the test's data folder and keyring as arguments."""
     raw = {
@@ -100,28 +100,28 @@ def run(
     argv = [*step["command"], *step["args"]]
     script_name_index = argv.index("init-mon-fs")
     argv[script_name_index + 1], argv[script_name_index + 4] = (
-        str(data),
-        str(data.parent / "keyring"),
+        str(data_dir),
+        str(data_dir.parent / "keyring"),
     )
     environment = {
-        "PATH": f"{path}:{os.environ['PATH']}",
+        "PATH": f"{programs_dir}:{os.environ['PATH']}",
         "ROOK_CEPH_MON_INITIAL_MEMBERS": members,
         "ROOK_CEPH_MON_HOST": addresses,
-        "TMPDIR": str(data.parent),
+        "TMPDIR": str(data_dir.parent),
     }
     return subprocess.run(argv, env=environment, capture_output=True, text=True, check=False)
 
 
-def test_a_missing_store_is_made(path: Path, data: Path) -> None:
-    assert run(path, data).returncode == 0
-    assert (data / "store.db").is_dir()
-    assert (data / "keyring").read_text() == "new\n"
-    assert not (data / ".mkfs").exists()
+def test_a_missing_store_is_made(programs_dir: Path, data_dir: Path) -> None:
+    assert run_init_container(programs_dir, data_dir).returncode == 0
+    assert (data_dir / "store.db").is_dir()
+    assert (data_dir / "keyring").read_text() == "new\n"
+    assert not (data_dir / ".mkfs").exists()
 
 
-def test_a_new_store_knows_all_mons_by_name(path: Path, data: Path) -> None:
-    assert run(path, data).returncode == 0
-    words = (data / "store.db" / "map").read_text().split()[:-1]
+def test_a_new_store_knows_all_mons_by_name(programs_dir: Path, data_dir: Path) -> None:
+    assert run_init_container(programs_dir, data_dir).returncode == 0
+    words = (data_dir / "store.db" / "map").read_text().split()[:-1]
     assert words == [
         *("--create", "--fsid", OURS),
         *("--addv", "a", "[v2:10.96.0.11:3300,v1:10.96.0.11:6789]"),
@@ -140,38 +140,40 @@ def test_a_new_store_knows_all_mons_by_name(path: Path, data: Path) -> None:
     ],
 )
 def test_without_all_addresses_no_map_is_made(
-    path: Path, data: Path, members: str, addresses: str
+    programs_dir: Path, data_dir: Path, members: str, addresses: str
 ) -> None:
-    assert run(path, data, members, addresses).returncode == 0
-    assert (data / "store.db").is_dir()
-    assert not (data / "store.db" / "map").exists()
+    assert run_init_container(programs_dir, data_dir, members, addresses).returncode == 0
+    assert (data_dir / "store.db").is_dir()
+    assert not (data_dir / "store.db" / "map").exists()
 
 
 @pytest.mark.parametrize(("key", "fsid"), [("our key", THEIRS), ("a rotated key", OURS)])
-def test_a_store_of_this_cluster_is_used(path: Path, data: Path, key: str, fsid: str) -> None:
-    store(data, key, fsid)
-    before = contents(data)
-    assert run(path, data).returncode == 0
-    assert contents(data) == {**before, "keyring": "our key"}
+def test_a_store_of_this_cluster_is_used(
+    programs_dir: Path, data_dir: Path, key: str, fsid: str
+) -> None:
+    create_store(data_dir, key, fsid)
+    before = file_contents(data_dir)
+    assert run_init_container(programs_dir, data_dir).returncode == 0
+    assert file_contents(data_dir) == {**before, "keyring": "our key"}
 
 
 @pytest.mark.parametrize(("fsid", "whose"), [(THEIRS, THEIRS), ("", "which never had a quorum")])
 def test_a_store_of_another_cluster_is_refused_and_not_changed(
-    path: Path, data: Path, fsid: str, whose: str
+    programs_dir: Path, data_dir: Path, fsid: str, whose: str
 ) -> None:
-    store(data, "their key", fsid)
-    before = contents(data)
-    result = run(path, data)
+    create_store(data_dir, "their key", fsid)
+    before = file_contents(data_dir)
+    result = run_init_container(programs_dir, data_dir)
     assert result.returncode == kubernetes_mon.REFUSED
     assert result.stdout.startswith(
         "/var/lib/rook/mon-a of this node holds the store of a mon of another Ceph cluster, "
         f"{whose};"
     )
     assert "key" not in result.stdout
-    assert contents(data) == before
+    assert file_contents(data_dir) == before
 
 
-def pod(**state) -> dict:
+def pod_with_init_status(**state) -> dict:
     """Return a pod whose init container init-mon-fs has these status fields."""
     statuses = [{"name": "init-mon-fs", **state}]
     return {"metadata": {"name": "pod"}, "status": {"initContainerStatuses": statuses}}
@@ -181,13 +183,19 @@ def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
     ended = {"terminated": {"exitCode": kubernetes_mon.REFUSED, "message": "why\n"}}
     failed = {"terminated": {"exitCode": 1, "message": "a passing fault"}}
     again = {"waiting": {"reason": "CrashLoopBackOff"}}
-    assert kubernetes_desired.permanent_init_errors([pod(state=ended)]) == ["pod: why"]
-    assert kubernetes_desired.permanent_init_errors([pod(state=again, lastState=ended)]) == [
+    assert kubernetes_desired.permanent_init_errors([pod_with_init_status(state=ended)]) == [
         "pod: why"
     ]
+    assert kubernetes_desired.permanent_init_errors(
+        [pod_with_init_status(state=again, lastState=ended)]
+    ) == ["pod: why"]
     assert (
         kubernetes_desired.permanent_init_errors(
-            [pod(state=failed), pod(state=again), {"metadata": {}}]
+            [
+                pod_with_init_status(state=failed),
+                pod_with_init_status(state=again),
+                {"metadata": {}},
+            ]
         )
         == []
     )
@@ -200,8 +208,13 @@ def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
         ({"conditions": [{"type": "Initialized", "status": "False"}]}, False),
         ({"conditions": [{"type": "Ready", "status": "True"}]}, False),
         ({"conditions": [{"type": "Initialized", "status": "True"}]}, True),
-        (pod(state={"terminated": {"exitCode": kubernetes_mon.REFUSED}})["status"], True),
-        (pod(state={"terminated": {"exitCode": 1}})["status"], False),
+        (
+            pod_with_init_status(state={"terminated": {"exitCode": kubernetes_mon.REFUSED}})[
+                "status"
+            ],
+            True,
+        ),
+        (pod_with_init_status(state={"terminated": {"exitCode": 1}})["status"], False),
     ],
 )
 def test_the_wait_for_a_new_mon_ends_after_its_steps_or_a_refusal(status, begun) -> None:

@@ -24,24 +24,26 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 )
 
 
-def cluster(**spec):
+def parse_cluster(**spec):
     raw = {"metadata": {"name": "c", "namespace": "ns", "uid": "u-1"}, "spec": spec}
     return kubernetes_cluster.parse(raw)
 
 
-def made(record="r", **spec):
+def applied_monitors(record="r", **spec):
     """Return the ServiceMonitors as they are after we have applied them, by name."""
-    applied = [kubernetes_drift.with_last_applied(monitor) for monitor in monitors(record, **spec)]
+    applied = [
+        kubernetes_drift.with_last_applied(monitor) for monitor in desired_monitors(record, **spec)
+    ]
     return {monitor["metadata"]["name"]: monitor for monitor in applied}
 
 
-def monitors(record="r", **spec):
+def desired_monitors(record="r", **spec):
     """Return the desired ServiceMonitors for a CephCluster with this spec."""
-    return kubernetes_monitors.monitors(cluster(**spec), record)
+    return kubernetes_monitors.monitors(parse_cluster(**spec), record)
 
 
 def test_mgrs_and_exporters_have_their_own_monitors_as_in_rook():
-    mgr, exporter = monitors()
+    mgr, exporter = desired_monitors()
     assert mgr["apiVersion"] == "monitoring.coreos.com/v1"
     assert mgr["metadata"]["name"] == "rook-ceph-mgr"
     assert mgr["metadata"]["labels"] == {"rook_cluster": "ns", "team": "rook"}
@@ -65,8 +67,8 @@ def test_mgrs_and_exporters_have_their_own_monitors_as_in_rook():
 
 def test_they_lead_to_existing_services():
     services = [
-        *kubernetes_mgr.services(cluster()),
-        *kubernetes_services.services(cluster(), "exporter"),
+        *kubernetes_mgr.services(parse_cluster()),
+        *kubernetes_services.services(parse_cluster(), "exporter"),
     ]
     ports = {
         tuple(sorted(service["metadata"]["labels"].items())): {
@@ -75,14 +77,14 @@ def test_they_lead_to_existing_services():
         for service in services
         for spec in [service["spec"]]
     }
-    for monitor in monitors():
+    for monitor in desired_monitors():
         selector = tuple(sorted(monitor["spec"]["selector"]["matchLabels"].items()))
         assert monitor["spec"]["endpoints"][0]["port"] in ports[selector]
 
 
 def test_the_manifest_sets_interval_and_labels():
     labels = {"monitoring": {"team": "storage", "rook.io/managedBy": "ours"}}
-    mgr, _exporter = monitors(monitoring={"interval": "25s"}, labels=labels)
+    mgr, _exporter = desired_monitors(monitoring={"interval": "25s"}, labels=labels)
     assert mgr["metadata"]["labels"]["team"] == "storage"
     (endpoint,) = mgr["spec"]["endpoints"]
     assert endpoint["interval"] == "25s"
@@ -92,23 +94,23 @@ def test_the_manifest_sets_interval_and_labels():
     ]
 
 
-def told(live, **spec):
+def reported_state(live, **spec):
     """Return the state reported for the live ServiceMonitors. None: the kind does not exist."""
-    return kubernetes_monitors.report_state(cluster(**spec), live)
+    return kubernetes_monitors.report_state(parse_cluster(**spec), live)
 
 
 def test_without_this_kind_the_service_is_not_installed():
-    state = told(None)
+    state = reported_state(None)
     assert (state["installed"], state["record"], state["active"]) == (False, "", "")
 
 
 def test_missing_monitors_are_not_active():
-    state = told([])
+    state = reported_state([])
     assert (state["installed"], state["record"], state["enabled"]) == (True, "", False)
 
 
 def test_matching_monitors_have_no_drift():
-    state = told(list(made().values()))
+    state = reported_state(list(applied_monitors().values()))
     assert (state["active"], state["record"], state["drifted"]) == ("active", "r", [])
 
 
@@ -135,11 +137,13 @@ def test_matching_monitors_have_no_drift():
     ],
 )
 def test_an_edit_by_hand_is_reported_unless_the_object_is_left_alone(change, drifted):
-    live = made()
+    live = applied_monitors()
     change(live)
-    assert told(list(live.values()))["drifted"] == drifted
+    assert reported_state(list(live.values()))["drifted"] == drifted
 
 
 def test_a_monitor_that_rook_made_has_no_record():
-    rooks = [{**monitor, "metadata": {"name": name}} for name, monitor in made().items()]
-    assert told(rooks)["record"] == ""
+    rooks = [
+        {**monitor, "metadata": {"name": name}} for name, monitor in applied_monitors().items()
+    ]
+    assert reported_state(rooks)["record"] == ""

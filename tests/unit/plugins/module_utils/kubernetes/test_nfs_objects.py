@@ -23,12 +23,12 @@ def server(settings=None, **values):
     return {"type": "nfs", "id": "my-nfs.a", "object": owner}
 
 
-def pod(**values):
+def server_pod_spec(**values):
     """Return the pod spec of the server with these settings."""
     return DAEMONS.deployment(server(**values))["spec"]["template"]["spec"]
 
 
-def paths(container):
+def mount_paths(container):
     """Return the container's mount paths."""
     return {mount["mountPath"] for mount in container["volumeMounts"]}
 
@@ -48,17 +48,17 @@ def test_names_and_selector_are_rooks():
         "nfs": "my-nfs-a",
         "rook_cluster": "rook-ceph",
     }
-    assert [container["name"] for container in pod()["containers"]] == [
+    assert [container["name"] for container in server_pod_spec()["containers"]] == [
         "nfs-ganesha",
         "dbus-daemon",
     ]
-    assert pod()["hostname"] == "rook-ceph-my-nfs"
+    assert server_pod_spec()["hostname"] == "rook-ceph-my-nfs"
 
 
 def test_another_port_on_the_hosts_network_is_used_everywhere():
     """The probe has the port as an RPC universal address: ".8.2" is 8 * 256 + 2 = 2050."""
     service, config = DAEMONS.beside(server(port=2050, host_network=True))
-    ganesha = pod(port=2050)["containers"][0]
+    ganesha = server_pod_spec(port=2050)["containers"][0]
 
     assert (service["spec"]["clusterIP"], service["spec"]["ports"][0]["port"]) == ("None", 2050)
     assert "NFS_Port = 2050;" in config["data"]["config"]
@@ -66,7 +66,7 @@ def test_another_port_on_the_hosts_network_is_used_everywhere():
 
 
 def test_only_ganesha_and_dbus_get_the_servers_image():
-    pod_spec = pod(image="ganesha", settings={"livenessProbe": {"disabled": True}})
+    pod_spec = server_pod_spec(image="ganesha", settings={"livenessProbe": {"disabled": True}})
 
     assert [container["image"] for container in pod_spec["initContainers"]] == ["ceph"]
     assert [container["image"] for container in pod_spec["containers"]] == ["ganesha", "ganesha"]
@@ -76,21 +76,23 @@ def test_only_ganesha_and_dbus_get_the_servers_image():
 def test_sssd_and_ganesha_share_sockets_and_kerberos():
     more = [{"subPath": "certs", **SECRET}]
     sidecar = {"image": "sssd", "sssdConfigFile": SECRET, "additionalFiles": more, "debugLevel": 6}
-    pod_spec = pod(security={"kerberos": {"keytabFile": SECRET}, "sssd": {"sidecar": sidecar}})
+    pod_spec = server_pod_spec(
+        security={"kerberos": {"keytabFile": SECRET}, "sssd": {"sidecar": sidecar}}
+    )
     ganesha, _, sssd = pod_spec["containers"]
 
-    assert paths(ganesha) & paths(sssd) == {
+    assert mount_paths(ganesha) & mount_paths(sssd) == {
         "/etc/krb5.conf",
         "/etc/krb5.conf.rook/",
         "/etc/krb5.keytab",
         "/var/lib/sss/mc",
         "/var/lib/sss/pipes",
     }
-    assert paths(sssd) - paths(ganesha) == {
+    assert mount_paths(sssd) - mount_paths(ganesha) == {
         "/etc/sssd/sssd.conf",
         "/etc/sssd/rook-additional/certs",
     }
-    assert "/etc/nsswitch.conf" in paths(ganesha)
+    assert "/etc/nsswitch.conf" in mount_paths(ganesha)
     assert sssd["args"][-1] == "--debug-level=6"
     containers = (*pod_spec["initContainers"], *pod_spec["containers"])
     mounted = {mount["name"] for container in containers for mount in container["volumeMounts"]}

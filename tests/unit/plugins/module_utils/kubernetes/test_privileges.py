@@ -24,19 +24,21 @@ TOLD = operator_settings.read({"ROOK_HOSTPATH_REQUIRES_PRIVILEGED": "true"}).tol
 SELINUX = replace(parsed_cluster(), operator=TOLD)
 
 
-def flags(deployment):
+def privileged_flags(deployment):
     """Return whether each init container and container of the Deployment is privileged."""
     containers = (*pod_spec(deployment)["initContainers"], *pod_spec(deployment)["containers"])
     return [container["securityContext"]["privileged"] for container in containers]
 
 
 def test_a_new_pod_is_privileged_only_with_the_setting():
-    assert flags(privileges.with_privileges_if_needed(SELINUX, None, mon_deployment())) == [
+    assert privileged_flags(
+        privileges.with_privileges_if_needed(SELINUX, None, mon_deployment())
+    ) == [
         True,
         True,
         True,
     ]
-    assert flags(
+    assert privileged_flags(
         privileges.with_privileges_if_needed(parsed_cluster(), None, mon_deployment())
     ) == [
         False,

@@ -77,7 +77,7 @@ MON, OSD = (ROOKS["deployments"][f"rook-ceph-{name}"] for name in ("mon-a", "osd
 DETECTED = {"data": {"image": IMAGE, "stdout": "ceph version 20.2.4 (7f79) tentacle (stable)"}}
 
 
-def flag(kind: dict[str, Any], name: str) -> str:
+def argument_value(kind: dict[str, Any], name: str) -> str:
     """Return the value of the argument `--NAME=` in the excerpt of one of Rook's Deployments."""
     return next(
         argument.partition("=")[2]
@@ -86,14 +86,14 @@ def flag(kind: dict[str, Any], name: str) -> str:
     )
 
 
-def ours(name: str) -> dict[str, Any]:
+def our_deployment(name: str) -> dict[str, Any]:
     """Build our counterpart of Rook's Deployment with this name."""
     builder = kubernetes_desired.Daemons(
         cluster=CLUSTER,
-        fsid=flag(MON, "fsid"),
+        fsid=argument_value(MON, "fsid"),
         node="node-2",
-        mons={"a": flag(MON, "public-addr")},
-        conf={"osd": {"crush_location": flag(OSD, "crush-location")}},
+        mons={"a": argument_value(MON, "public-addr")},
+        conf={"osd": {"crush_location": argument_value(OSD, "crush-location")}},
         programs={"activate": "print()", "watch-active": "print()"},
     )
     variables = OSD["variables"]
@@ -113,13 +113,13 @@ def ours(name: str) -> dict[str, Any]:
 
 
 @pytest.fixture(params=list(ROOKS["deployments"]))
-def both(request: pytest.FixtureRequest) -> tuple[dict[str, Any], dict[str, Any]]:
+def ours_and_rooks(request: pytest.FixtureRequest) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return our Deployment and the excerpt of Rook's, once for each of Rook's Deployments."""
-    return ours(request.param), ROOKS["deployments"][request.param]
+    return our_deployment(request.param), ROOKS["deployments"][request.param]
 
 
-def test_tools_that_look_for_rooks_labels_find_ours(both) -> None:
-    built, rooks = both
+def test_tools_that_look_for_rooks_labels_find_ours(ours_and_rooks) -> None:
+    built, rooks = ours_and_rooks
     pod_labels = built["spec"]["template"]["metadata"]["labels"]
     assert without_own(built["metadata"]["labels"]) == without_own(rooks["labels"])
     assert without_own(pod_labels) == without_own(rooks["pod_labels"])
@@ -134,8 +134,8 @@ def without_own(labels: dict[str, str]) -> dict[str, str]:
     return {key: value for key, value in labels.items() if key not in {"rook-version", "mgr_role"}}
 
 
-def test_both_operators_can_use_each_others_deployments(both) -> None:
-    built, rooks = both
+def test_both_operators_can_use_each_others_deployments(ours_and_rooks) -> None:
+    built, rooks = ours_and_rooks
     spec = built["spec"]["template"]["spec"]
     assert built["spec"]["selector"]["matchLabels"] == rooks["selector"]
     assert built["spec"]["strategy"] == rooks["strategy"]
@@ -151,8 +151,8 @@ def test_both_operators_can_use_each_others_deployments(both) -> None:
     assert folders == {name: rooks["folders"][name] for name in folders}
 
 
-def test_a_daemon_gets_the_same_arguments(both) -> None:
-    built, rooks = both
+def test_a_daemon_gets_the_same_arguments(ours_and_rooks) -> None:
+    built, rooks = ours_and_rooks
     container = built["spec"]["template"]["spec"]["containers"][0]
     # A mgr finds its address by itself, because the pod network has only one.
     assert set(rooks["flags"]) - set(container["args"]) <= {"--public-addr=$(ROOK_POD_IP)"}
@@ -162,7 +162,7 @@ def test_a_daemon_gets_the_same_arguments(both) -> None:
 
 def test_rook_reads_the_same_of_an_osd() -> None:
     """The environment variables that Rook reads from an OSD's Deployment have Rook's values."""
-    container = ours("rook-ceph-osd-0")["spec"]["template"]["spec"]["containers"][0]
+    container = our_deployment("rook-ceph-osd-0")["spec"]["template"]["spec"]["containers"][0]
     variables = {
         variable["name"]: variable["value"] for variable in container["env"] if "value" in variable
     }
@@ -276,8 +276,8 @@ The containers have an image and resources.
 @pytest.mark.parametrize("name", LIVE)
 def test_rooks_pods_are_adopted_without_a_restart_and_rook_finds_its_deployment_again(name):
     live, kind = LIVE[name], name.split("-")[2]
-    assert kubernetes_adoption.differences(live, ours(name), kind) == []
-    adopted = kubernetes_adoption.build_adopted_deployment(live, ours(name), kind)
+    assert kubernetes_adoption.differences(live, our_deployment(name), kind) == []
+    adopted = kubernetes_adoption.build_adopted_deployment(live, our_deployment(name), kind)
     assert adopted["spec"] == live["spec"]
     assert adopted["metadata"]["labels"] == live["metadata"]["labels"]
     assert adopted["metadata"]["annotations"].items() > live["metadata"]["annotations"].items()

@@ -14,7 +14,7 @@ SERVICES = {"rook-ceph-rgw-s3": {"spec": {"ports": PORTS}}}
 PLAIN, SECURE = "beast port=8080", "beast port=8080 ssl_port=443"
 
 
-def pod(frontends, ready="True", **metadata):
+def make_pod(frontends, ready="True", **metadata):
     return {
         "metadata": metadata,
         "spec": {"containers": [{"args": ["--foreground", f"--rgw-frontends={frontends}"]}]},
@@ -25,13 +25,17 @@ def pod(frontends, ready="True", **metadata):
 @pytest.mark.parametrize(
     ("pods", "services", "ports"),
     [
-        ([pod(SECURE), pod(SECURE)], SERVICES, {"http": 80, "https": 443}),
-        ([pod(PLAIN), pod(SECURE)], SERVICES, {"http": 80}),
-        ([pod(PLAIN), pod(SECURE, ready="False")], SERVICES, {"http": 80}),
-        ([pod(PLAIN, deletionTimestamp="now"), pod(SECURE)], SERVICES, {"http": 80, "https": 443}),
-        ([pod("beast port=81")], SERVICES, {}),
-        ([pod(SECURE, ready="False")], SERVICES, {}),
-        ([pod(SECURE)], {}, {}),
+        ([make_pod(SECURE), make_pod(SECURE)], SERVICES, {"http": 80, "https": 443}),
+        ([make_pod(PLAIN), make_pod(SECURE)], SERVICES, {"http": 80}),
+        ([make_pod(PLAIN), make_pod(SECURE, ready="False")], SERVICES, {"http": 80}),
+        (
+            [make_pod(PLAIN, deletionTimestamp="now"), make_pod(SECURE)],
+            SERVICES,
+            {"http": 80, "https": 443},
+        ),
+        ([make_pod("beast port=81")], SERVICES, {}),
+        ([make_pod(SECURE, ready="False")], SERVICES, {}),
+        ([make_pod(SECURE)], {}, {}),
     ],
 )
 def test_which_ports_are_served(pods, services, ports):

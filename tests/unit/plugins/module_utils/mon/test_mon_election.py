@@ -30,18 +30,18 @@ OTHERS = {
 PATIENCE_SECONDS = 60.0
 
 
-def listening() -> socket.socket:
+def listening_socket() -> socket.socket:
     """Return a socket that listens on a free local port."""
     return socket.create_server(("127.0.0.1", 0))
 
 
-def at(port: int) -> str:
+def addresses_at_port(port: int) -> str:
     """Return a mon's addresses as monmaptool prints them, with this local port for msgr2."""
     return f"[v2:127.0.0.1:{port}/0,v1:127.0.0.1:6789/0]"
 
 
 @pytest.fixture
-def started(tmp_path):
+def start_script(tmp_path):
     """Return a function that starts the wait script of a mon.
 
     Its `programs` arguments are shell scripts that replace other programs.
@@ -61,43 +61,52 @@ def started(tmp_path):
     return start
 
 
-def told(process) -> str:
+def wait_for_output(process) -> str:
     """Wait for the script to succeed, and return its output."""
     out, _ = process.communicate(timeout=PATIENCE_SECONDS)
     assert process.returncode == 0
     return out
 
 
-def test_the_lowest_rank_waits_for_all_others_at_their_addresses(started):
-    waiting = started("b", PRINTED.format(**OTHERS), timeout="cat")
-    assert told(waiting) == "10.0.0.12 3300\nfd00::13 3301\n"
+def test_the_lowest_rank_waits_for_all_others_at_their_addresses(start_script):
+    waiting = start_script("b", PRINTED.format(**OTHERS), timeout="cat")
+    assert wait_for_output(waiting) == "10.0.0.12 3300\nfd00::13 3301\n"
 
 
 @pytest.mark.parametrize("mon", ["a", "c", "d", "xb"])
-def test_any_other_mon_starts_at_once(started, mon):
-    assert told(started(mon, PRINTED.format(**OTHERS), timeout="cat")) == ""
+def test_any_other_mon_starts_at_once(start_script, mon):
+    assert wait_for_output(start_script(mon, PRINTED.format(**OTHERS), timeout="cat")) == ""
 
 
 @pytest.mark.parametrize("printed", ["", "0: [v2:10.0.0.11:3300/0] mon.b\n"])
-def test_a_mon_that_is_alone_starts_at_once(started, printed):
-    assert told(started("b", printed)) == ""
+def test_a_mon_that_is_alone_starts_at_once(start_script, printed):
+    assert wait_for_output(start_script("b", printed)) == ""
 
 
-def test_it_starts_when_all_others_listen(started):
-    with listening() as first_peer, listening() as second_peer:
+def test_it_starts_when_all_others_listen(start_script):
+    with listening_socket() as first_peer, listening_socket() as second_peer:
         ports = first_peer.getsockname()[1], second_peer.getsockname()[1]
         second_peer.close()
-        waiting = started("b", PRINTED.format(first=at(ports[0]), second=at(ports[1])))
+        waiting = start_script(
+            "b",
+            PRINTED.format(first=addresses_at_port(ports[0]), second=addresses_at_port(ports[1])),
+        )
         first_peer.accept()[0].close()
         assert waiting.poll() is None
         with socket.create_server(("127.0.0.1", ports[1])):
-            told(waiting)
+            wait_for_output(waiting)
 
 
-def test_the_wait_is_limited_and_never_fails(started):
-    with listening() as free:
+def test_the_wait_is_limited_and_never_fails(start_script):
+    with listening_socket() as free:
         port = free.getsockname()[1]
-    told(started("b", PRINTED.format(first=at(port), second=at(port)), seconds=0.2))
+    wait_for_output(
+        start_script(
+            "b",
+            PRINTED.format(first=addresses_at_port(port), second=addresses_at_port(port)),
+            seconds=0.2,
+        )
+    )
 
 
 def test_the_command_fits_into_a_description_of_daemons():

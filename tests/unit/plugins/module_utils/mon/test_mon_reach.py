@@ -20,7 +20,7 @@ def ports() -> Iterator[tuple[int, int]]:
         yield open_one.getsockname()[1], closed.getsockname()[1]
 
 
-def view(ports: tuple[int, int], state: str) -> MonView:
+def view_of_mon_c(ports: tuple[int, int], state: str) -> MonView:
     """Return mon.c's view: a has one open port, b has none, and d's address is unreadable."""
     open_port, closed_port = ports
     return MonView(
@@ -41,4 +41,4 @@ def view(ports: tuple[int, int], state: str) -> MonView:
 def test_a_mon_without_a_quorum_names_members_that_it_cannot_reach(
     ports: tuple[int, int], state: str, expected: list[str]
 ) -> None:
-    assert mon_reach.unreachable_peers("c", view(ports, state)) == expected
+    assert mon_reach.unreachable_peers("c", view_of_mon_c(ports, state)) == expected

@@ -15,7 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 
-def host(monkeypatch, *, used, **state):
+def fake_host(monkeypatch, *, used, **state):
     """Fake a host whose ports `used` are taken, and whose packaged server has this state."""
     unit = systemctl.Unit(name=host_server.PACKAGED_UNIT, **state)
     monkeypatch.setattr(systemctl, "show", lambda _names: {unit.name: unit})
@@ -23,7 +23,7 @@ def host(monkeypatch, *, used, **state):
 
 
 def test_a_running_packaged_server_keeps_its_port(monkeypatch, tmp_path):
-    host(monkeypatch, used=[2049], enabled=True, active="active", sub="running")
+    fake_host(monkeypatch, used=[2049], enabled=True, active="active", sub="running")
 
     host_server.check_port("shares.a", str(tmp_path), 2050, running=False)
     with pytest.raises(HostError, match=r"uses port 2049.*disable --now nfs-ganesha"):
@@ -31,14 +31,14 @@ def test_a_running_packaged_server_keeps_its_port(monkeypatch, tmp_path):
 
 
 def test_a_packaged_server_that_starts_at_boot_is_noticed(monkeypatch, tmp_path):
-    host(monkeypatch, used=[], enabled=True)
+    fake_host(monkeypatch, used=[], enabled=True)
 
     with pytest.raises(HostError, match="may take port 2049 at boot"):
         host_server.check_port("shares.a", str(tmp_path), 2049, running=False)
 
 
 def test_a_running_server_keeps_its_port_but_does_not_move_to_a_used_one(monkeypatch, tmp_path):
-    host(monkeypatch, used=[2049, 2050])
+    fake_host(monkeypatch, used=[2049, 2050])
     conf, _unit = host_server.files(layout.Place("nfs", "shares.a"), str(tmp_path), {"port": 2049})
     (tmp_path / "ganesha.conf").write_text(conf.content)
 

@@ -17,7 +17,7 @@ LINKS = {
 }
 
 
-def resolve(path: str) -> str:
+def resolve_link(path: str) -> str:
     """Follow the fake symbolic links."""
     return LINKS.get(path, path)
 
@@ -102,9 +102,9 @@ def test_wishes_that_are_refused(entry: dict[str, Any], kind: str, words: str) -
 Entry = tuple[dict[str, Any], str, str]
 
 
-def disk(data: str, metadata: str = "", **entry: Any) -> Entry:
+def wanted_disk(data: str, metadata: str = "", **entry: Any) -> Entry:
     """Return a device's settings, its data path, and the real path of its metadata device."""
-    return entry, data, resolve(metadata)
+    return entry, data, resolve_link(metadata)
 
 
 LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
@@ -114,27 +114,36 @@ LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
     ("entries", "refused"),
     [
         (
-            [disk("/dev/sdb", LINK, osds_per_device=2), disk("/dev/sdc", LINK, osds_per_device=2)],
+            [
+                wanted_disk("/dev/sdb", LINK, osds_per_device=2),
+                wanted_disk("/dev/sdc", LINK, osds_per_device=2),
+            ],
             {},
         ),
         (
             # the link and the name lead to the same device
             [
-                disk("/dev/sdb", LINK, osds_per_device=2),
-                disk("/dev/sdc", "/dev/nvme0n1", osds_per_device=3),
+                wanted_disk("/dev/sdb", LINK, osds_per_device=2),
+                wanted_disk("/dev/sdc", "/dev/nvme0n1", osds_per_device=3),
             ],
             {"/dev/sdb": "conflicting osds_per_device", "/dev/sdc": "conflicting osds_per_device"},
         ),
         (
-            [disk("/dev/sdb", LINK, database_size_mb=5), disk("/dev/sdc", LINK)],
+            [wanted_disk("/dev/sdb", LINK, database_size_mb=5), wanted_disk("/dev/sdc", LINK)],
             {"/dev/sdb": "conflicting database_size_mb", "/dev/sdc": "conflicting"},
         ),
         (
             # a metadata device is never used for data, even if it is named by a link
-            [disk("/dev/sdb", LINK), disk("/dev/nvme0n1")],
+            [wanted_disk("/dev/sdb", LINK), wanted_disk("/dev/nvme0n1")],
             {"/dev/sdb": "is wanted for data too"},
         ),
-        ([disk("/dev/sdb", osds_per_device=2), disk("/dev/sdc", osds_per_device=3)], {}),
+        (
+            [
+                wanted_disk("/dev/sdb", osds_per_device=2),
+                wanted_disk("/dev/sdc", osds_per_device=3),
+            ],
+            {},
+        ),
     ],
 )
 def test_conflicts_of_a_shared_metadata_device(

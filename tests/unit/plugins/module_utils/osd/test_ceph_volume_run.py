@@ -48,7 +48,7 @@ class Program:
 
 
 @pytest.fixture
-def volume(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program:
+def fake_ceph_volume(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program:
     """Return a fake ceph-volume, which the tested code runs instead of the real one."""
     fake = Program(tmp_path)
     monkeypatch.setattr(program, "_PATH", f"{fake.bin}:/usr/bin:/bin")
@@ -60,90 +60,90 @@ def volume(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program:
     return fake
 
 
-def test_its_output_is_in_the_file(volume: Program) -> None:
-    volume.says('echo "$@"; echo "$LOOP" >&2')
-    volume.prepare(LOOP="1")
-    output = volume.output.read_text()
+def test_its_output_is_in_the_file(fake_ceph_volume: Program) -> None:
+    fake_ceph_volume.says('echo "$@"; echo "$LOOP" >&2')
+    fake_ceph_volume.prepare(LOOP="1")
+    output = fake_ceph_volume.output.read_text()
     assert output.startswith("--log-path ")
     assert output.endswith(" raw prepare\n1\n")
-    assert stat.S_IMODE(volume.output.stat().st_mode) == 0o600
+    assert stat.S_IMODE(fake_ceph_volume.output.stat().st_mode) == 0o600
 
 
 def test_its_output_is_on_the_disk_while_it_runs(
-    volume: Program, monkeypatch: pytest.MonkeyPatch
+    fake_ceph_volume: Program, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     synced: list[str] = []
     real = os.fsync
 
     def fsync(descriptor: int) -> None:
         real(descriptor)
-        synced.append(volume.output.read_text())
+        synced.append(fake_ceph_volume.output.read_text())
 
     monkeypatch.setattr(os, "fsync", fsync)
-    volume.says("echo osd new; sleep 0.3; echo more; sleep 0.1")
-    volume.prepare()
+    fake_ceph_volume.says("echo osd new; sleep 0.3; echo more; sleep 0.1")
+    fake_ceph_volume.prepare()
     assert synced[0] == "osd new\n"
 
 
-def test_an_error_has_the_last_command_and_its_messages(volume: Program) -> None:
-    volume.says(f"cat <<'END'\n{FAILED}END\nexit 1")
+def test_an_error_has_the_last_command_and_its_messages(fake_ceph_volume: Program) -> None:
+    fake_ceph_volume.says(f"cat <<'END'\n{FAILED}END\nexit 1")
     with pytest.raises(ceph_volume_run.CephVolumeError) as caught:
-        volume.prepare()
+        fake_ceph_volume.prepare()
     assert str(caught.value) == (
         "ceph-volume could not prepare it: Running command: /usr/bin/ceph-osd --mkfs -i 1\n"
         " stderr: the disk is on fire"
     )
 
 
-def test_an_error_without_commands(volume: Program) -> None:
+def test_an_error_without_commands(fake_ceph_volume: Program) -> None:
     assert ceph_volume_run.extract_error("\nusage: ceph-volume\n") == "usage: ceph-volume"
 
 
-def test_its_log_is_kept_without_keys(volume: Program) -> None:
-    volume.says(f'echo "stdout {KEY}" > "$2/ceph-volume.log"')
-    volume.prepare()
-    volume.prepare()
-    log = volume.log / "ceph-volume.log"
+def test_its_log_is_kept_without_keys(fake_ceph_volume: Program) -> None:
+    fake_ceph_volume.says(f'echo "stdout {KEY}" > "$2/ceph-volume.log"')
+    fake_ceph_volume.prepare()
+    fake_ceph_volume.prepare()
+    log = fake_ceph_volume.log / "ceph-volume.log"
     assert log.read_text() == "stdout ********\n" * 2
     assert stat.S_IMODE(log.stat().st_mode) == 0o640
-    assert list(volume.private.iterdir()) == []
-    assert stat.S_IMODE(volume.private.stat().st_mode) == 0o700
+    assert list(fake_ceph_volume.private.iterdir()) == []
+    assert stat.S_IMODE(fake_ceph_volume.private.stat().st_mode) == 0o700
 
 
-def test_the_log_of_an_interrupted_run_is_added_too(volume: Program) -> None:
-    left = volume.private / "log-abc"
+def test_the_log_of_an_interrupted_run_is_added_too(fake_ceph_volume: Program) -> None:
+    left = fake_ceph_volume.private / "log-abc"
     left.mkdir(parents=True)
     (left / "ceph-volume.log").write_text(f"key {KEY}\n")
     ceph_volume_run.move_temporary_logs()
-    assert KEY not in (volume.log / "ceph-volume.log").read_text()
+    assert KEY not in (fake_ceph_volume.log / "ceph-volume.log").read_text()
     assert not left.exists()
 
 
-def test_the_time_is_limited(volume: Program, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_time_is_limited(fake_ceph_volume: Program, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(ceph_volume_run, "_SECONDS", 0.1)
-    volume.says("exec sleep 60")
+    fake_ceph_volume.says("exec sleep 60")
     with pytest.raises(ceph_volume_run.CephVolumeError, match="not finished after"):
-        volume.prepare()
+        fake_ceph_volume.prepare()
 
 
-def test_it_keeps_inherited_descriptors(volume: Program, tmp_path: Path) -> None:
+def test_it_keeps_inherited_descriptors(fake_ceph_volume: Program, tmp_path: Path) -> None:
     lock = (tmp_path / "lock").open("w")
-    volume.says(f"readlink /proc/self/fd/{lock.fileno()}")
+    fake_ceph_volume.says(f"readlink /proc/self/fd/{lock.fileno()}")
     with lock:
-        ceph_volume_run.prepare([], {}, volume.output, [lock.fileno()])
-    assert volume.output.read_text().strip() == str(tmp_path / "lock")
+        ceph_volume_run.prepare([], {}, fake_ceph_volume.output, [lock.fileno()])
+    assert fake_ceph_volume.output.read_text().strip() == str(tmp_path / "lock")
 
 
 @pytest.mark.parametrize("before", [[], ["/var/lib/ceph/osd/ceph-0", "/var/lib/ceph/osd/ceph-1"]])
 def test_the_tmpfs_that_it_leaves_is_unmounted(
-    volume: Program, monkeypatch: pytest.MonkeyPatch, before: list[str]
+    fake_ceph_volume: Program, monkeypatch: pytest.MonkeyPatch, before: list[str]
 ) -> None:
     states = iter([Counter(before), Counter([*before, "/var/lib/ceph/osd/ceph-1"])])
     unmounted: list[tuple[str, ...]] = []
     monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", lambda: next(states))
     monkeypatch.setattr(ceph_volume_run, "unmount", lambda *words: unmounted.append(words))
-    volume.says("exit 0")
-    volume.prepare()
+    fake_ceph_volume.says("exit 0")
+    fake_ceph_volume.prepare()
     assert unmounted == [("/var/lib/ceph/osd/ceph-1", "--lazy")]
 
 

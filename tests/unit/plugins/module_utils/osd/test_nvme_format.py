@@ -12,7 +12,7 @@ TOGETHER, ALONE = """echo '{"fna": 5}'""", """echo '{"fna": 4}'"""
 
 
 @pytest.fixture
-def drive(tmp_path, monkeypatch):
+def refusal_for_drive(tmp_path, monkeypatch):
     """Return a function that gives the refusal for a device (or ""), given nvme-cli's script."""
     for name in ("nvme.py", "nvme1n1", "nvme1n1p1", "nvme1n2", "nvme11n1", "nvme11n1p1"):
         (tmp_path / name).touch()
@@ -33,18 +33,18 @@ def drive(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("answer", [TOGETHER, "exit 1", "echo nonsense"])
-def test_a_namespace_is_refused_unless_its_neighbor_is_safe(drive, answer):
-    assert "can erase nvme1n1 too" in drive("nvme1n2", answer)
+def test_a_namespace_is_refused_unless_its_neighbor_is_safe(refusal_for_drive, answer):
+    assert "can erase nvme1n1 too" in refusal_for_drive("nvme1n2", answer)
 
 
 @pytest.mark.parametrize(
     ("name", "answer"),
     [("nvme1n2", ALONE), ("nvme11n1", TOGETHER), ("nvme1n1p1", TOGETHER), ("sdb", TOGETHER)],
 )
-def test_other_devices_are_taken(drive, name, answer):
-    assert drive(name, answer) == ""
+def test_other_devices_are_taken(refusal_for_drive, name, answer):
+    assert refusal_for_drive(name, answer) == ""
 
 
-def test_an_older_ceph_volume_formats_nothing(drive, tmp_path):
+def test_an_older_ceph_volume_formats_nothing(refusal_for_drive, tmp_path):
     (tmp_path / "nvme.py").unlink()
-    assert drive("nvme1n2", TOGETHER) == ""
+    assert refusal_for_drive("nvme1n2", TOGETHER) == ""

@@ -25,7 +25,7 @@ FOUR = "44444444-0000-4000-8000-000000000004"
 FIVE = "55555555-0000-4000-8000-000000000005"
 
 
-def disk(
+def labelled_disk(
     name: str, osd_id: int, uuid: str, fsid: str = OURS, holders: tuple[str, ...] = ()
 ) -> devices.Device:
     """Return a disk with an OSD's BlueStore label."""
@@ -40,7 +40,7 @@ def disk(
     )
 
 
-def volume(osd_id: int, uuid: str, fsid: str = OURS) -> lvm_list.LvmOsd:
+def lvm_osd(osd_id: int, uuid: str, fsid: str = OURS) -> lvm_list.LvmOsd:
     """Return an OSD as its LVM tags describe it. Its logical volume is on /dev/sdz."""
     return lvm_list.LvmOsd(
         id=osd_id, uuid=uuid, fsid=fsid, path="/dev/vg/lv", devices=("/dev/sdz",)
@@ -48,36 +48,46 @@ def volume(osd_id: int, uuid: str, fsid: str = OURS) -> lvm_list.LvmOsd:
 
 
 def test_an_osd_is_recognised_by_its_uuid_on_any_device() -> None:
-    before = osd_listing.osds([disk("sde", 4, FOUR), disk("sdd", 5, FIVE)], [], OURS)
-    after = osd_listing.osds([disk("sdd", 4, FOUR), disk("sde", 5, FIVE)], [], OURS)
+    before = osd_listing.osds(
+        [labelled_disk("sde", 4, FOUR), labelled_disk("sdd", 5, FIVE)], [], OURS
+    )
+    after = osd_listing.osds(
+        [labelled_disk("sdd", 4, FOUR), labelled_disk("sde", 5, FIVE)], [], OURS
+    )
     assert [(osd["id"], osd["uuid"]) for osd in before] == [(4, FOUR), (5, FIVE)]
     assert [(osd["id"], osd["uuid"]) for osd in after] == [(4, FOUR), (5, FIVE)]
     assert [osd["path"] for osd in after] == ["/dev/disk/by-id/sdd", "/dev/disk/by-id/sde"]
 
 
 def test_osds_of_other_clusters_and_unfinished_ones_are_left_out() -> None:
-    disks = [disk("sda", 0, FOUR), disk("sdb", 0, FIVE, OTHER), disk("sdc", -1, FIVE)]
-    assert [osd["uuid"] for osd in osd_listing.osds(disks, [volume(7, FIVE, OTHER)], OURS)] == [
+    disks = [
+        labelled_disk("sda", 0, FOUR),
+        labelled_disk("sdb", 0, FIVE, OTHER),
+        labelled_disk("sdc", -1, FIVE),
+    ]
+    assert [osd["uuid"] for osd in osd_listing.osds(disks, [lvm_osd(7, FIVE, OTHER)], OURS)] == [
         FOUR
     ]
 
 
 def test_the_multipath_device_counts_and_not_its_disks() -> None:
-    disks = [disk("sda", 4, FOUR, holders=("dm-0",)), disk("dm-0", 4, FOUR)]
+    disks = [labelled_disk("sda", 4, FOUR, holders=("dm-0",)), labelled_disk("dm-0", 4, FOUR)]
     (osd,) = osd_listing.osds(disks, [], OURS)
     assert osd["path"] == "/dev/disk/by-id/dm-0"
 
 
 def test_an_encrypted_osd_is_recognised_by_its_tags() -> None:
-    (osd,) = osd_listing.osds([], [volume(4, FOUR)], OURS)
+    (osd,) = osd_listing.osds([], [lvm_osd(4, FOUR)], OURS)
     assert (osd["path"], osd["below"]) == ("/dev/vg/lv", ["/dev/sdz"])
 
 
 def test_the_parts_of_an_osd_are_listed() -> None:
     encrypted_osd = dataclasses.replace(
-        volume(5, FIVE), encrypted=True, db="/dev/fast/db-5", wal="/dev/fast/wal-5"
+        lvm_osd(5, FIVE), encrypted=True, db="/dev/fast/db-5", wal="/dev/fast/wal-5"
     )
-    listed = osd_listing.osds([disk("sda", 4, FOUR), disk("dm-3", 5, FIVE)], [encrypted_osd], OURS)
+    listed = osd_listing.osds(
+        [labelled_disk("sda", 4, FOUR), labelled_disk("dm-3", 5, FIVE)], [encrypted_osd], OURS
+    )
     keys = ("mode", "metadata_device", "wal_device", "encrypted")
     assert [tuple(osd[key] for key in keys) for osd in listed] == [
         ("raw", "", "", False),
@@ -86,15 +96,15 @@ def test_the_parts_of_an_osd_are_listed() -> None:
 
 
 def test_an_osd_with_tags_and_a_label_is_listed_once() -> None:
-    (osd,) = osd_listing.osds([disk("dm-3", 4, FOUR)], [volume(4, FOUR)], OURS)
+    (osd,) = osd_listing.osds([labelled_disk("dm-3", 4, FOUR)], [lvm_osd(4, FOUR)], OURS)
     assert (osd["path"], osd["below"]) == ("/dev/disk/by-id/dm-3", ["/dev/sdz"])
 
 
 def test_an_osd_has_the_wishes_for_its_device(monkeypatch: pytest.MonkeyPatch) -> None:
     """A listed OSD includes the manifest's settings for its device, such as the device class."""
     lvm = devices.Device(name="dm-9", path="/dev/mapper/x-osd--block--y", type="lvm", size=1)
-    monkeypatch.setattr(devices, "collect", lambda _seconds: [disk("sdb", 4, FOUR), lvm])
-    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [volume(5, FIVE)])
+    monkeypatch.setattr(devices, "collect", lambda _seconds: [labelled_disk("sdb", 4, FOUR), lvm])
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [lvm_osd(5, FIVE)])
     monkeypatch.setattr(blank, "resolve", lambda path: path.replace("/disk/by-id", ""))
     units = {
         f"ceph-osd@{osd_id}.service": systemctl.parse(

@@ -33,26 +33,26 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "prepare"
 
 
-def record() -> prepare_records.PrepareRecord:
+def write_record() -> prepare_records.PrepareRecord:
     return prepare_records.write("/dev/disk/by-id/x", "/dev/sdb", 6 << 30, FSID, "raw")
 
 
 def test_a_record_can_be_written_and_read(folder: Path) -> None:
-    written = record()
+    written = write_record()
     assert prepare_records.all_records() == [written]
     assert stat.S_IMODE(written.path.stat().st_mode) == 0o600
     assert json.loads(json.dumps(written.result()))["uuids"] == []
 
 
 def test_the_output_names_the_osds(folder: Path) -> None:
-    written = record()
+    written = write_record()
     written.output.write_text(RAW)
     assert written.uuids() == (UUID,)
     assert (written.groups(), written.volumes()) == ((), ())
 
 
 def test_the_output_names_groups_and_volumes(folder: Path) -> None:
-    written = record()
+    written = write_record()
     written.output.write_text(LVM)
     assert written.groups() == (GROUP,)
     assert written.volumes() == (
@@ -62,13 +62,13 @@ def test_the_output_names_groups_and_volumes(folder: Path) -> None:
 
 
 def test_an_incomplete_line_names_nothing(folder: Path) -> None:
-    written = record()
+    written = write_record()
     written.output.write_text(RAW[: RAW.index(UUID) + 20])
     assert written.uuids() == ()
 
 
 def test_forgetting_leaves_nothing(folder: Path) -> None:
-    written = record()
+    written = write_record()
     written.output.write_text(RAW)
     prepare_records.delete(written)
     prepare_records.delete(written)

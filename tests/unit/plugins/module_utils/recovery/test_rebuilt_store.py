@@ -18,17 +18,17 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.recovery im
 )
 
 
-def user(entity, made, caps=None, **more):
+def make_user(entity, made, caps=None, **more):
     """Return a Ceph user whose key was created at the time `made`, in seconds."""
     key = base64.b64encode(struct.pack("<HIIH16x", 1, made, 0, 16)).decode()
     return {"entity": entity, "key": key, "caps": caps or {}, **more}
 
 
-ESSENTIAL = [user(entity, 1) for entity in users.ESSENTIAL]
+ESSENTIAL = [make_user(entity, 1) for entity in users.ESSENTIAL]
 READS = {"mon": 'allow command "osd tree"'}
 
 
-def sources(held=(), **files):
+def make_sources(held=(), **files):
     """Return the inputs of a rebuild: `held` are users on the hosts, `files` are the backup."""
     backup = {f"{name}.json": json.dumps(content).encode() for name, content in files.items()}
     return rebuild.Sources("fsid", 1, backup, [*ESSENTIAL, *held], {}, ())
@@ -38,39 +38,39 @@ def sources(held=(), **files):
 def test_the_newer_key_wins_and_keeps_the_saved_caps(saved, held):
     """`saved` and `held` are the creation times of the key in the backup and on a host."""
     chosen = users.choose(
-        [user("client.a", saved, READS)], [*ESSENTIAL, user("client.a", held)], {}
+        [make_user("client.a", saved, READS)], [*ESSENTIAL, make_user("client.a", held)], {}
     )
-    assert chosen["client.a"] == user("client.a", 9, READS)
+    assert chosen["client.a"] == make_user("client.a", 9, READS)
 
 
 def test_a_key_without_known_caps_makes_no_user():
-    assert set(users.choose([], [*ESSENTIAL, user("client.a", 1)], {})) == set(users.ESSENTIAL)
+    assert set(users.choose([], [*ESSENTIAL, make_user("client.a", 1)], {})) == set(users.ESSENTIAL)
 
 
 def test_quotes_in_caps_survive_a_keyring():
-    listed = [user("client.a", 1, READS), user("client.b", 2)]
+    listed = [make_user("client.a", 1, READS), make_user("client.b", 2)]
     assert list(users.parse(users.render(listed) + "[client.c]\nkey = junk\n")) == listed
 
 
 def test_an_osd_has_only_the_key_of_its_present_disk():
-    inputs = sources(
-        [user("osd.0", 2, uuid="new"), user("osd.0", 8, uuid="retired")],
+    inputs = make_sources(
+        [make_user("osd.0", 2, uuid="new"), make_user("osd.0", 8, uuid="retired")],
         osds={"osds": [{"osd": 0, "uuid": "old"}, {"osd": 1, "uuid": "removed"}]},
-        users={"auth_dump": [user("osd.0", 9, READS), user("osd.1", 9, READS)]},
+        users={"auth_dump": [make_user("osd.0", 9, READS), make_user("osd.1", 9, READS)]},
     )
     chosen = rebuild._users({"osds": [{"osd": 0, "uuid": "new"}]}, inputs)
-    assert (chosen["osd.0"]["key"], "osd.1" in chosen) == (user("", 2)["key"], False)
+    assert (chosen["osd.0"]["key"], "osd.1" in chosen) == (make_user("", 2)["key"], False)
 
 
 def test_an_old_request_to_remove_a_disk_is_not_restored():
     client = Mock(together=Mock(return_value=[]))
     keys = {"ceph-orchestrator/intents/osd/3/uuid": "{}", "other": "x"}
-    (note,) = rebuild._restore_config_keys(client, sources(**{"config-keys": keys}))
+    (note,) = rebuild._restore_config_keys(client, make_sources(**{"config-keys": keys}))
     assert "request for osd 3 is left out" in note
     assert [given["key"] for _, given in client.together.call_args.args[0]] == ["other"]
 
 
-def restored(ranks):
+def restore_filesystem(ranks):
     """Restore a filesystem with these MDS ranks. Return the arguments of each Ceph command."""
     pools = [
         {"pool": number, "pool_name": f"p{number}", "application_metadata": {"cephfs": {use: "f"}}}
@@ -83,13 +83,13 @@ def restored(ranks):
 
 
 def test_a_filesystem_keeps_its_id_and_its_first_data_pool():
-    commands = restored([0])
+    commands = restore_filesystem([0])
     assert commands["fs new"].items() >= {"fscid": 7, "data": "p2", "recover": True}.items()
     assert commands["fs add_data_pool"]["pool"] == "p0"
 
 
 def test_a_filesystem_with_two_ranks_is_left_alone():
-    assert restored([0, 1]) == {}
+    assert restore_filesystem([0, 1]) == {}
 
 
 @pytest.mark.parametrize(
@@ -102,6 +102,9 @@ def test_the_newest_map_of_each_release(told):
 
 def test_the_old_key_of_a_client_does_not_weaken_the_tickets():
     """The mon's key has type 2 (aes256k). A client's AES key is allowed, but not for tickets."""
-    chosen = {"mon.": {"key": base64.b64encode(b"\2\0").decode()}, "client.a": user("client.a", 1)}
+    chosen = {
+        "mon.": {"key": base64.b64encode(b"\2\0").decode()},
+        "client.a": make_user("client.a", 1),
+    }
     options = set(rebuild._ciphers({}, chosen))
     assert options >= {"--auth-allowed-ciphers=aes,aes256k", "--auth-service-cipher=aes256k"}

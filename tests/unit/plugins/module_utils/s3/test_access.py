@@ -2,7 +2,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import access, client
 
 
-def urls(frontend, address="192.0.2.7:0/123", zone="objects"):
+def found_urls(frontend, address="192.0.2.7:0/123", zone="objects"):
     """Return the URLs found for the store "objects" in a service map with one such RGW."""
     metadata = {"zone_name": zone, "hostname": "one", "frontend_config#0": frontend}
     daemons = {"summary": "", "4711": {"addr": address, "metadata": metadata}}
@@ -23,15 +23,15 @@ def urls(frontend, address="192.0.2.7:0/123", zone="objects"):
     ],
 )
 def test_gateways_are_found_in_the_service_map(frontend, expected):
-    assert urls(frontend) == expected
+    assert found_urls(frontend) == expected
 
 
 def test_an_address_of_ipv6_gets_brackets():
-    assert urls("beast port=80", "[2001:db8::1]:0/5") == ["http://[2001:db8::1]:80"]
+    assert found_urls("beast port=80", "[2001:db8::1]:0/5") == ["http://[2001:db8::1]:80"]
 
 
 def test_gateways_of_other_stores_are_left_out():
-    assert urls("beast port=80", zone="other") == []
+    assert found_urls("beast port=80", zone="other") == []
 
 
 def test_a_user_without_keys_is_named():

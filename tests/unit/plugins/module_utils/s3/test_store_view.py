@@ -23,7 +23,7 @@ MONS = {"osd dump": {"pools": [{"pool_name": ".rgw.root"}]}, "status": {"health"
 
 
 class Pool:
-    """A fake librados I/O context that reads from `places`."""
+    """A fake librados I/O context that reads from `recorded_objects`."""
 
     def __init__(self, places, name):
         self._places, self._name, self._objects = places, name, {}
@@ -44,14 +44,16 @@ class Pool:
 
 
 @pytest.fixture
-def places():
+def recorded_objects():
     """Return the recorded objects by "POOL:NAMESPACE" and name. Data and xattrs are in base64."""
     return json.loads(Path(__file__).with_name("zone_of_ceph_20.json").read_text())
 
 
-def look(places, records=(), claimed=(), *, thorough=False, section="stores"):
+def read_store_view(recorded_objects, records=(), claimed=(), *, thorough=False, section="stores"):
     """Return the view of the store. `claimed` has the store, bucket and user of bucket claims."""
-    rados = SimpleNamespace(open_ioctx=lambda name: Pool(places, name), conf_get=lambda _: "5")
+    rados = SimpleNamespace(
+        open_ioctx=lambda name: Pool(recorded_objects, name), conf_get=lambda _: "5"
+    )
     client = SimpleNamespace(call=lambda work, _seconds: work(rados))
     config_keys = {
         f"ceph-orchestrator/made/{key}": text for key, text in (RECORDS | dict(records)).items()
@@ -59,8 +61,8 @@ def look(places, records=(), claimed=(), *, thorough=False, section="stores"):
     return store_view.query(client, MONS, config_keys, claimed, thorough=thorough)[section]["laws"]
 
 
-def test_an_account_and_its_user_are_read_without_keys(places):
-    store = look(places)
+def test_an_account_and_its_user_are_read_without_keys(recorded_objects):
+    store = read_store_view(recorded_objects)
     assert store["accounts"] == {ACCOUNT: {"name": "sales"}}
     assert store["users"]["root-sales"] == {
         "account_id": ACCOUNT,
@@ -73,7 +75,7 @@ def test_an_account_and_its_user_are_read_without_keys(places):
     }
 
 
-def test_a_listing_that_timed_out_is_not_empty(places, monkeypatch):
+def test_a_listing_that_timed_out_is_not_empty(recorded_objects, monkeypatch):
     def cut(_pool):
         later = time.monotonic() + 5
         monkeypatch.setattr(time, "monotonic", lambda: later)
@@ -81,39 +83,45 @@ def test_a_listing_that_timed_out_is_not_empty(places, monkeypatch):
 
     monkeypatch.setattr(Pool, "list_objects", cut)
     with pytest.raises(TimeoutError, match=r"the pool \.rgw\.root could not be listed"):
-        look(places)
+        read_store_view(recorded_objects)
 
 
-def test_each_turn_sees_what_is_gone(places, monkeypatch):
+def test_each_turn_sees_what_is_gone(recorded_objects, monkeypatch):
     """Missing users are all reported, even if a run may read only one user."""
     monkeypatch.setattr(store_view, "IN_ONE_TURN", 1)
     monkeypatch.setattr(time, "time", lambda: 0)
     records = {f"CephObjectStoreUser/laws/{name}": "5e-3" for name in ("alice", "bob")}
-    assert look(places, records)["users"] == {"alice": None, "bob": None}
-    assert look(places, records, thorough=True)["users"]["root-sales"]
+    assert read_store_view(recorded_objects, records)["users"] == {"alice": None, "bob": None}
+    assert read_store_view(recorded_objects, records, thorough=True)["users"]["root-sales"]
 
 
-def test_a_claim_without_a_record_is_looked_for(places):
-    assert look(places, claimed=[("laws", "of-rook", "obc-1")])["buckets"] == {"of-rook": None}
+def test_a_claim_without_a_record_is_looked_for(recorded_objects):
+    assert read_store_view(recorded_objects, claimed=[("laws", "of-rook", "obc-1")])["buckets"] == {
+        "of-rook": None
+    }
 
 
-def test_a_user_on_the_way_from_the_master_zone_is_not_lost(places):
+def test_a_user_on_the_way_from_the_master_zone_is_not_lost(recorded_objects):
     """Right after a change was sent to the master zone, a missing user is not reported."""
     records = {"CephObjectStoreUser/laws/bob": "5e-3", "SentToMaster/laws": str(time.time())}
-    assert look(places, records)["users"] == {}
+    assert read_store_view(recorded_objects, records)["users"] == {}
 
 
 @pytest.mark.parametrize("data", [b"\3\3\0\0\0\0", b"\2\1\xff\0\0\0"])
-def test_an_unknown_encoding_is_not_a_missing_thing(places, data):
-    places["laws.rgw.meta:accounts"][f"account.{ACCOUNT}"]["data"] = base64.b64encode(data)
-    store = look(places)
+def test_an_unknown_encoding_is_not_a_missing_thing(recorded_objects, data):
+    recorded_objects["laws.rgw.meta:accounts"][f"account.{ACCOUNT}"]["data"] = base64.b64encode(
+        data
+    )
+    store = read_store_view(recorded_objects)
     assert (store["accounts"], store["error"].startswith(ACCOUNT)) == ({}, True)
     assert any(store["users"].values())
 
 
-def test_buckets_and_topics_are_read(places):
+def test_buckets_and_topics_are_read(recorded_objects):
     claimed = [("laws", name, "obc-1") for name in ("claimed", "watched")]
-    store = look(places, {"CephBucketTopic/laws/default/first": "5e-3"}, claimed)
+    store = read_store_view(
+        recorded_objects, {"CephBucketTopic/laws/default/first": "5e-3"}, claimed
+    )
     bucket, (notification,) = (
         store["buckets"]["claimed"],
         store["buckets"]["watched"]["notifications"],
@@ -125,17 +133,17 @@ def test_buckets_and_topics_are_read(places):
     assert "http:" not in json.dumps(store)
 
 
-def structure(body, version=1, needed=1):
+def with_encoding_header(body, version=1, needed=1):
     """Put Ceph's encoding header before `body`: version, oldest compatible version, length."""
     return struct.pack("<BBI", version, needed, len(body)) + body
 
 
 @pytest.mark.parametrize(("days", "years", "expected"), [(30, 0, "30d"), (0, 2, "2y")])
-def test_object_lock_is_read(places, days, years, expected):
+def test_object_lock_is_read(recorded_objects, days, years, expected):
     """The recorded bucket gets the flags, and RGWObjectLock at the place of its sync policy."""
     (stored,) = (
         base64.b64decode(parts["data"])
-        for name, parts in places["laws.rgw.meta:root"].items()
+        for name, parts in recorded_objects["laws.rgw.meta:root"].items()
         if name.startswith(".bucket.meta.claimed:")
     )
     plain = metadata.bucket(stored)
@@ -143,18 +151,18 @@ def test_object_lock_is_read(places, days, years, expected):
     assert not {"versioning", "object_lock"} & set(plain)
     body = bytearray(stored[6:])
     body[body.index(plain["owner"].encode()) + len(plain["owner"])] = 0x22
-    default = structure(b"\n\0\0\0COMPLIANCE" + struct.pack("<ii", days, years))
-    body[308:308] = structure(b"\1\1" + structure(default))
+    default = with_encoding_header(b"\n\0\0\0COMPLIANCE" + struct.pack("<ii", days, years))
+    body[308:308] = with_encoding_header(b"\1\1" + with_encoding_header(default))
 
-    assert metadata.bucket(structure(bytes(body), 24, 4)) == plain | {
+    assert metadata.bucket(with_encoding_header(bytes(body), 24, 4)) == plain | {
         "versioning": "Enabled",
         "object_lock": True,
         "retention": f"COMPLIANCE {expected}",
     }
 
 
-def test_the_places_of_a_zone_are_read(places):
-    assert look(places, section="layouts") == {
+def test_the_places_of_a_zone_are_read(recorded_objects):
+    assert read_store_view(recorded_objects, section="layouts") == {
         "metadata": "laws.rgw.meta:root",
         "index of default-placement": "laws.rgw.buckets.index",
         "uploads of default-placement": "laws.rgw.buckets.non-ec",

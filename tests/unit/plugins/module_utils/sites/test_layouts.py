@@ -22,7 +22,7 @@ NEW = {
 COLD = {"name": "cold", "metadataPoolName": "m", "dataPoolName": "slow"}
 
 
-def layout(**more):
+def zone_layout(**more):
     """Return the layout of the zone paris for these `sharedPools` settings."""
     shared = {"metadataPoolName": "m", "dataPoolName": "d", **more}
     return shared_pools.layout("paris", SharedPools.model_validate(shared))
@@ -37,22 +37,26 @@ def data_pools(zone):
 
 
 def test_a_used_zone_gets_another_placement_and_keeps_one_that_left_the_manifest():
-    zone = layouts.apply_to_zone(NEW, layout(), used=False)
+    zone = layouts.apply_to_zone(NEW, zone_layout(), used=False)
     assert (zone["domain_root"], "dedup_pool" in zone) == ("m:paris.meta.root", False)
-    zone = layouts.apply_to_zone(zone, layout(poolPlacements=(COLD,)), used=True)
+    zone = layouts.apply_to_zone(zone, zone_layout(poolPlacements=(COLD,)), used=True)
     assert data_pools(zone) == {
         "cold": "slow:paris.cold.data",
         "default-placement": "d:paris.buckets.data",
     }
-    assert layouts.apply_to_zone(zone, layout(), used=True) == zone
+    assert layouts.apply_to_zone(zone, zone_layout(), used=True) == zone
 
 
-@pytest.mark.parametrize("after", [{}, layout(metadataPoolName="n"), layout(dataPoolName="e")])
+@pytest.mark.parametrize(
+    "after", [{}, zone_layout(metadataPoolName="n"), zone_layout(dataPoolName="e")]
+)
 def test_a_used_zone_does_not_move_to_other_pools(after):
     with pytest.raises(HostError, match="would not find it"):
-        layouts.apply_to_zone(layouts.apply_to_zone(NEW, layout(), used=False), after, used=True)
+        layouts.apply_to_zone(
+            layouts.apply_to_zone(NEW, zone_layout(), used=False), after, used=True
+        )
 
 
 def test_a_used_zone_with_its_own_pools_does_not_move_to_shared_ones():
     with pytest.raises(HostError, match=r"it has data in paris\.rgw\.meta:root"):
-        layouts.apply_to_zone(NEW, layout(), used=True)
+        layouts.apply_to_zone(NEW, zone_layout(), used=True)

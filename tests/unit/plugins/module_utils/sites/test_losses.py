@@ -19,7 +19,7 @@ BERLIN = Admin("world", "europe", "berlin")
 TOWER = Version("tower", "null", "aa", "12:00")
 
 
-def entry(name, instance="", flags=0):
+def bucket_list_entry(name, instance="", flags=0):
     """Return an entry of `radosgw-admin bucket list`. `instance` is the version id."""
     return {"name": name, "instance": instance, "flags": flags, "meta": {"etag": "a", "mtime": "1"}}
 
@@ -44,8 +44,12 @@ def test_pages_lose_no_version(monkeypatch):
         later = [item for item in index if item["name"] > options.get("--marker", "")]
         return later[: int(options["--max-entries"])]
 
-    index = [entry("__a"), entry("_multipart_x.1"), *(entry("b", id_) for id_ in "12345")]
-    index += [entry("c", "1", flags=7), entry("d")]
+    index = [
+        bucket_list_entry("__a"),
+        bucket_list_entry("_multipart_x.1"),
+        *(bucket_list_entry("b", id_) for id_ in "12345"),
+    ]
+    index += [bucket_list_entry("c", "1", flags=7), bucket_list_entry("d")]
     monkeypatch.setattr(copies, "_PAGE", 2)
     monkeypatch.setattr(Admin, "query", query)
     listed = [
@@ -75,7 +79,7 @@ def test_what_is_missing_or_unknown_keeps_the_pools(monkeypatch, served, status,
     local = {
         "zone": {"system_key": {"access_key": "a", "secret_key": "s"}, "placement_pools": []},
         "period": {"period_map": {"zonegroups": [{"name": "europe", "zones": [paris]}]}},
-        "bucket": [entry("gate"), entry("wall")],
+        "bucket": [bucket_list_entry("gate"), bucket_list_entry("wall")],
     }
     monkeypatch.setattr(Admin, "query", lambda _admin, noun, *_words: local[noun])
     monkeypatch.setattr(Client, "bucket", answer)

@@ -21,7 +21,7 @@ def _network(monkeypatch):
     monkeypatch.setattr(Client, "bucket", answer)
 
 
-def edit(old, new, peers):
+def change_endpoints(old, new, peers):
     """Change a zone from endpoint host `old` to the hosts `new`. Return the error or "accepted"."""
     zones = [{"id": "1", "name": "paris", "endpoints": [f"http://{old}"]}, *[{"id": "2"}] * peers]
     period = Period({"period_map": {"zonegroups": [{"zones": zones}]}})
@@ -44,4 +44,4 @@ def edit(old, new, peers):
     ],
 )
 def test_only_an_edit_that_would_cut_peers_off_is_refused(old, new, peers, result):
-    assert result in edit(old, new, peers)
+    assert result in change_endpoints(old, new, peers)

@@ -16,7 +16,7 @@ ACCOUNT = {"id": "RGW1", "name": "team", "root_user": "root", "zone": "second"}
 OF_MASTER = {("account", "get"): {"name": "team"}, ("user", "info"): {"user_id": "root"}}
 
 
-def removal(monkeypatch, local_user):
+def removal_commands(monkeypatch, local_user):
     """Return the commands that remove the account. `local_user` is this zone's copy of root."""
 
     def here(_user, words):
@@ -31,7 +31,7 @@ def removal(monkeypatch, local_user):
 
 
 def test_the_local_copy_tells_whose_root_user_it_is(monkeypatch):
-    assert removal(monkeypatch, {"account_id": "RGW1"}) == [
+    assert removal_commands(monkeypatch, {"account_id": "RGW1"}) == [
         ("user", "rm", "--uid=root"),
         ("account", "rm", "--account-id=RGW1"),
     ]
@@ -42,4 +42,4 @@ def test_the_local_copy_tells_whose_root_user_it_is(monkeypatch):
 )
 def test_a_namesake_or_an_unknown_user_is_left_alone(monkeypatch, local_user, words):
     with pytest.raises(HostError, match=words):
-        removal(monkeypatch, local_user)
+        removal_commands(monkeypatch, local_user)

@@ -15,7 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
 
 
-def group(master, *others):
+def zone_group(master, *others):
     """Return a zone group with this master zone and these other zones."""
     zones = [{"id": f"id-{name}", "name": name} for name in (master, *others)]
     return {"master_zone": f"id-{master}", "zones": zones}
@@ -26,7 +26,7 @@ def group(master, *others):
     [("paris", ["berlin", "tokyo", "seoul"]), ("berlin", []), ("tokyo", ["seoul"]), ("rome", [])],
 )
 def test_the_master_of_a_realm_or_of_a_zone_group_has_followers(zone, followers):
-    groups = [group("paris", "berlin"), group("tokyo", "seoul")]
+    groups = [zone_group("paris", "berlin"), zone_group("tokyo", "seoul")]
     period = Period({"master_zone": "id-paris", "period_map": {"zonegroups": groups}})
     assert period.followers(zone) == followers
 

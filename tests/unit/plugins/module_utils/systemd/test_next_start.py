@@ -45,17 +45,17 @@ def host(tmp_path, monkeypatch):
     return state
 
 
-def unit(**properties):
+def damage_unit(**properties):
     """Return a damage that sets these properties of the unit."""
     return lambda host: host.unit.update(properties)
 
 
-def disk(**stats):
+def damage_disk(**stats):
     """Return a damage that sets these `statvfs` fields. The disk has 100 blocks."""
     return lambda host: vars(host.disk).update(stats)
 
 
-def remove(path):
+def damage_by_removing(path):
     """Return a damage that takes this file or folder away."""
     return lambda host: shutil.move(host.folder / path, host.folder / "removed")
 
@@ -63,26 +63,26 @@ def remove(path):
 @pytest.mark.parametrize(
     ("name", "damage", "expected"),
     [
-        *((name, unit(), "") for name in (MON, OSD, CONTAINER)),
-        (OSD, unit(LoadState="masked"), f"`systemctl unmask {OSD}`"),
-        (OSD, unit(UnitFileState="masked-runtime"), "is masked"),
-        (MON, unit(LoadState="bad-setting"), "cannot load"),
+        *((name, damage_unit(), "") for name in (MON, OSD, CONTAINER)),
+        (OSD, damage_unit(LoadState="masked"), f"`systemctl unmask {OSD}`"),
+        (OSD, damage_unit(UnitFileState="masked-runtime"), "is masked"),
+        (MON, damage_unit(LoadState="bad-setting"), "cannot load"),
         (
             MON,
-            unit(ExecStart="{ path=/no/ceph-mon ; argv[]=x }"),
+            damage_unit(ExecStart="{ path=/no/ceph-mon ; argv[]=x }"),
             "program /no/ceph-mon is missing",
         ),
-        (MON, remove("mon/ceph-a/keyring"), "keyring is missing"),
-        (MON, remove("mon/ceph-a/store.db"), "store.db is missing"),
-        (OSD, remove("disk"), "disk is missing"),
-        (MON, disk(f_flag=os.ST_RDONLY), "is read-only"),
-        (MON, disk(f_bavail=6), ""),
-        (MON, disk(f_bavail=5), "has 5% free, and a start needs more than 5%"),
+        (MON, damage_by_removing("mon/ceph-a/keyring"), "keyring is missing"),
+        (MON, damage_by_removing("mon/ceph-a/store.db"), "store.db is missing"),
+        (OSD, damage_by_removing("disk"), "disk is missing"),
+        (MON, damage_disk(f_flag=os.ST_RDONLY), "is read-only"),
+        (MON, damage_disk(f_bavail=6), ""),
+        (MON, damage_disk(f_bavail=5), "has 5% free, and a start needs more than 5%"),
         (MON, lambda _: layout.CONF.write_text("[mon]\nmon data avail crit = 60"), "more than 60%"),
-        (MON, disk(f_ffree=0), "no free inodes"),
-        (MON, disk(f_ffree=0, f_files=0), ""),
-        (CONTAINER, disk(f_bavail=0), ""),
-        (CONTAINER, disk(f_bavail=0, f_bfree=0), "/var/lib/containers has 0% free"),
+        (MON, damage_disk(f_ffree=0), "no free inodes"),
+        (MON, damage_disk(f_ffree=0, f_files=0), ""),
+        (CONTAINER, damage_disk(f_bavail=0), ""),
+        (CONTAINER, damage_disk(f_bavail=0, f_bfree=0), "/var/lib/containers has 0% free"),
         (CONTAINER, lambda host: setattr(host, "inspect_code", 1), "`podman pull ceph:20`"),
     ],
 )

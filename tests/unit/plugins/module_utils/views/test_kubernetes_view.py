@@ -30,7 +30,7 @@ from tests.fakes import api_server
 NOBODY = cluster_view.ExtraQueries((), 1)
 
 
-def failing(number, message):
+def failing_client(number, message):
     """Return a Ceph client class that raises this errno and message when it is created."""
 
     class Client:
@@ -41,20 +41,20 @@ def failing(number, message):
 
 
 def test_without_an_answer_the_view_is_empty(monkeypatch):
-    monkeypatch.setattr(ceph_client, "CephClient", failing(errno.ETIMEDOUT, "timed out"))
+    monkeypatch.setattr(ceph_client, "CephClient", failing_client(errno.ETIMEDOUT, "timed out"))
 
     assert kubernetes_view.query_ceph("client.admin", 1.0, NOBODY) == kubernetes_view.CephAnswer()
 
 
 def test_the_error_without_librados_names_the_package(monkeypatch):
     text = "Python's binding of librados is missing: install the package python3-rados"
-    monkeypatch.setattr(ceph_client, "CephClient", failing(errno.ENOPKG, text))
+    monkeypatch.setattr(ceph_client, "CephClient", failing_client(errno.ENOPKG, text))
 
     with pytest.raises(kubernetes_api.KubernetesError, match="install the package python3-rados"):
         kubernetes_view.query_ceph("client.admin", 1.0, NOBODY)
 
 
-def known(**given):
+def make_snapshot(**given):
     """Return a snapshot of a cluster with one mon on node-1, with the given fields."""
     raw = {"metadata": {"name": "c", "namespace": "rook-ceph", **given.pop("metadata", {})}}
     mon = kubernetes_identity.Mon(name="a", address="10.0.0.1", node="node-1")
@@ -67,21 +67,21 @@ def known(**given):
 
 
 def test_services_of_the_namespace_are_reported_with_the_first_node():
-    first = kubernetes_view.service_facts(known(), "node-1", first=True)
+    first = kubernetes_view.service_facts(make_snapshot(), "node-1", first=True)
     once = ["csi", "budgets", "monitors", "pruner"]
     assert [service["name"] for service in first] == ["crash", "exporter", *once]
-    other = kubernetes_view.service_facts(known(), "node-2", first=False)
+    other = kubernetes_view.service_facts(make_snapshot(), "node-2", first=False)
     assert [service["name"] for service in other] == ["crash", "exporter"]
 
 
 def test_a_deleted_cluster_has_only_its_budgets():
-    deleted_cluster = known(metadata={"deletionTimestamp": "2030-01-02T03:04:05Z"})
+    deleted_cluster = make_snapshot(metadata={"deletionTimestamp": "2030-01-02T03:04:05Z"})
     (service,) = kubernetes_view.service_facts(deleted_cluster, "node-1", first=True)
     assert service["name"] == "budgets"
 
 
 def test_a_node_has_the_version_and_the_programs_of_the_image():
-    snapshot = known(version="20.2.4", programs=("ceph-crash",))
+    snapshot = make_snapshot(version="20.2.4", programs=("ceph-crash",))
     node_facts = kubernetes_view.node_facts(snapshot, "node-1", {"first": False}, {})
     assert node_facts["ceph_version"] == "20.2.4"
     assert {service["name"]: service["installed"] for service in node_facts["services"]} == {
@@ -90,18 +90,18 @@ def test_a_node_has_the_version_and_the_programs_of_the_image():
     }
 
 
-def secret(name, kind="kubernetes.io/rook", key="keyring"):
+def make_secret(name, kind="kubernetes.io/rook", key="keyring"):
     return {"kind": "Secret", "type": kind, "metadata": {"name": name}, "data": {key: "eA=="}}
 
 
 def test_secrets_of_other_programs_are_not_read(monkeypatch):
     server = api_server.connect(
         monkeypatch,
-        secret("rook-ceph-mons-keyring"),
-        secret("rook-ceph-admin-keyring", "Opaque"),  # restored by hand
-        secret("rook-csi-rbd-node", key="userKey"),
-        secret("rook-ceph-config", key="mon_host"),
-        secret("sh.helm.release.v1.x", "helm.sh/release.v1"),
+        make_secret("rook-ceph-mons-keyring"),
+        make_secret("rook-ceph-admin-keyring", "Opaque"),  # restored by hand
+        make_secret("rook-csi-rbd-node", key="userKey"),
+        make_secret("rook-ceph-config", key="mon_host"),
+        make_secret("sh.helm.release.v1.x", "helm.sh/release.v1"),
     )
     raw = {"metadata": {"name": "c", "namespace": "ns"}}
     objects = kubernetes_view.Objects(kubernetes_cluster.parse(raw), kubernetes_api.Api("ns"))

@@ -12,7 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mir
 )
 
 
-def received(name, progress):
+def received_image_status(name, progress):
     """Return the mirror status of an image that this site receives. `progress` is JSON."""
     return {
         "name": name,
@@ -25,13 +25,16 @@ def received(name, progress):
 
 
 def test_images_in_the_same_state_are_one_line_with_the_oldest_copy():
-    images = [received(f"d{n}", f'{{"local_snapshot_timestamp": {n}}}') for n in (120, 60, 180)]
+    images = [
+        received_image_status(f"d{n}", f'{{"local_snapshot_timestamp": {n}}}')
+        for n in (120, 60, 180)
+    ]
     (group,) = mirror_copies.group_images(images)
     assert list(group.values()) == ["d60", "replaying", "down", "1970-01-01T00:01:00Z", ""]
 
 
 def test_a_journal_has_a_time_only_when_it_has_caught_up():
-    images = (received("disk", f'{{"entries_behind_primary": {n}}}') for n in (0, 5))
+    images = (received_image_status("disk", f'{{"entries_behind_primary": {n}}}') for n in (0, 5))
     times = [mirror_copies.group_images([image])[0]["copied"] for image in images]
     assert times == ["2026-01-01T00:00:00Z", ""]
 

@@ -28,13 +28,13 @@ class Mgr:
         return self.answer
 
 
-def ask(answer: Any, mgrs: Any = None) -> Any:
+def find_grown_osds(answer: Any, mgrs: Any = None) -> Any:
     """Return the grown OSDs for this answer of `osd df`. `mgrs` is the mgr map."""
     mgr_map = {"available": True} if mgrs is None else mgrs
     return grown_osds.query(Mgr(answer), mgr_map)  # type: ignore[arg-type]
 
 
-def node(osd: Any, kib: Any, weight: Any) -> dict[str, Any]:
+def osd_df_entry(osd: Any, kib: Any, weight: Any) -> dict[str, Any]:
     """Return one OSD's entry in `osd df`."""
     return {"id": osd, "kb": kib, "crush_weight": weight}
 
@@ -52,19 +52,27 @@ def node(osd: Any, kib: Any, weight: Any) -> dict[str, Any]:
 )
 def test_more_than_one_percent_counts(size: int, weight: float, grown: bool) -> None:  # noqa: FBT001
     expected = [{"id": 3, "weight": weight, "size": 2.0}] if grown else []
-    assert ask({"nodes": [node(3, size, weight)]}) == expected
+    assert find_grown_osds({"nodes": [osd_df_entry(3, size, weight)]}) == expected
 
 
 def test_an_unreadable_entry_costs_only_its_own_osd() -> None:
-    nodes = ["odd", {}, node("x", TIB, 0.5), node(1, "x", 0.5), node(2, TIB, None)]
-    assert ask({"nodes": [*nodes, node(0, TIB, 0.5)]}) == [{"id": 0, "weight": 0.5, "size": 1.0}]
+    nodes = [
+        "odd",
+        {},
+        osd_df_entry("x", TIB, 0.5),
+        osd_df_entry(1, "x", 0.5),
+        osd_df_entry(2, TIB, None),
+    ]
+    assert find_grown_osds({"nodes": [*nodes, osd_df_entry(0, TIB, 0.5)]}) == [
+        {"id": 0, "weight": 0.5, "size": 1.0}
+    ]
 
 
 @pytest.mark.parametrize("answer", [CephError(errno.EACCES, "no"), "odd", {}, {"nodes": "odd"}])
 def test_an_unreadable_answer_is_unknown(answer: Any) -> None:
-    assert ask(answer) is None
+    assert find_grown_osds(answer) is None
 
 
 @pytest.mark.parametrize("mgrs", [{"available": False}, {}, "odd"])
 def test_nothing_is_asked_without_a_mgr(mgrs: Any) -> None:
-    assert ask(RuntimeError("asked"), mgrs) is None
+    assert find_grown_osds(RuntimeError("asked"), mgrs) is None

@@ -30,14 +30,14 @@ def why_not(maps, *osds):
     return answer.reason
 
 
-def search(maps, waiting, most=20, timeout=600.0):
+def search_stoppable(maps, waiting, most=20, timeout=600.0):
     """Search `waiting` for at most `most` OSDs that may stop. Return a result for each check."""
     return stoppable.check_until_ok(maps, list(waiting), most, timeout)
 
 
-def batch(maps, waiting, most=20):
+def chosen_batch(maps, waiting, most=20):
     """Return the OSDs that the search chooses to stop together."""
-    return search(maps, waiting, most)[-1]["osds"]
+    return search_stoppable(maps, waiting, most)[-1]["osds"]
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_a_host_in_maintenance_counts_as_off_while_it_runs():
     assert why_not(maps, 3) == ""
 
 
-def refused(**report):
+def ok_to_stop_refusal(**report):
     """Return a refusal of `osd ok-to-stop` with these fields in its report."""
     return CephError(errno.EBUSY, "unsafe", json.dumps({"ok_to_stop": False, **report}))
 
@@ -113,14 +113,14 @@ def refused(**report):
 @pytest.mark.parametrize(
     ("answer", "reason"),
     [
-        (refused(bad_become_inactive=["1.0"]), INACTIVE),
-        (refused(bad_already_inactive=["2.1", "2.7"]), "pg 2.1, 2.7 already inactive"),
-        (refused(unknown_pgs=["2.1"]), "pg 2.1 of unknown state"),
+        (ok_to_stop_refusal(bad_become_inactive=["1.0"]), INACTIVE),
+        (ok_to_stop_refusal(bad_already_inactive=["2.1", "2.7"]), "pg 2.1, 2.7 already inactive"),
+        (ok_to_stop_refusal(unknown_pgs=["2.1"]), "pg 2.1 of unknown state"),
         (
-            refused(bad_become_inactive=[f"3.{number}" for number in range(7)]),
+            ok_to_stop_refusal(bad_become_inactive=[f"3.{number}" for number in range(7)]),
             "pg 3.0, 3.1, 3.2, 3.3, 3.4 and 2 more would become inactive",
         ),
-        (refused(ok_to_stop=True, osds=[0]), PLAIN_NO),
+        (ok_to_stop_refusal(ok_to_stop=True, osds=[0]), PLAIN_NO),
         ({"ok_to_stop": True, "osds": [1]}, PLAIN_NO),
         ({"ok_to_stop": "true", "osds": [0]}, PLAIN_NO),
         (CephError(errno.EBUSY, "unsafe", "not JSON"), "unsafe"),
@@ -139,7 +139,7 @@ def test_ceph_must_clearly_say_yes_too(answer, reason):
 def test_a_missing_answer_is_neither_yes_nor_refusal_and_ends_the_search(command, answer):
     maps = maps_with_pgs([0, 1, 2])
     maps.answers[command] = lambda **_: answer
-    for result in (stoppable.check_osds(maps, [0]).result(), *search(maps, [0, 1, 2])):
+    for result in (stoppable.check_osds(maps, [0]).result(), *search_stoppable(maps, [0, 1, 2])):
         assert (result["osd"], result["ok"], result["answered"]) == (0, False, False)
     assert len(maps.questions(command)) == 2
 
@@ -155,7 +155,7 @@ def test_a_missing_answer_is_neither_yes_nor_refusal_and_ends_the_search(command
 )
 def test_a_batch_is_one_failure_domain_and_ceph_is_asked_about_just_that(pool, expected):
     maps = maps_with_pgs(*([osd, 12, 14] for osd in range(6)), osds_per_host=2, **pool)
-    assert batch(maps, range(6)) == expected
+    assert chosen_batch(maps, range(6)) == expected
     assert maps.questions("osd ok-to-stop") == [{"target": "mgr", "ids": [*map(str, expected)]}]
     assert [question["osd"] for question in maps.questions("pg ls-by-osd")] == expected
 
@@ -164,39 +164,44 @@ def test_a_pool_with_a_small_failure_domain_slows_only_its_own_osds():
     maps = maps_with_pgs([0, 3, 6], [2, 3, 6], osds_per_host=3)
     maps.add_pool(domain="osd")
     maps.add_pg([1, 4, 5])
-    assert (batch(maps, [0, 1, 2]), batch(maps, [1, 0, 2])) == ([0, 2], [1])
+    assert (chosen_batch(maps, [0, 1, 2]), chosen_batch(maps, [1, 0, 2])) == ([0, 2], [1])
 
 
 def test_a_rule_that_picks_one_osd_of_each_host_has_hosts_as_domains():
     maps = maps_with_pgs([0, 2, 4], [1, 2, 4], osds_per_host=2)
     maps.rules[0]["steps"].insert(2, {"op": "choose_indep", "num": 1, "type": "osd"})
-    assert batch(maps, range(6)) == [0, 1]
+    assert chosen_batch(maps, range(6)) == [0, 1]
 
 
 def test_two_copies_on_one_host_do_not_stop_together():
     maps = maps_with_pgs([0, 1, 4], osds_per_host=4)
-    assert (batch(maps, range(4)), batch(maps, range(4), most=2)) == ([0, 2, 3], [0, 2])
+    assert (chosen_batch(maps, range(4)), chosen_batch(maps, range(4), most=2)) == (
+        [0, 2, 3],
+        [0, 2],
+    )
 
 
 def test_an_osd_that_only_ceph_refuses_does_not_hold_up_its_host():
     maps = maps_with_pgs(osds_per_host=2)
     yes = maps.answers["osd ok-to-stop"]
-    maps.answers["osd ok-to-stop"] = lambda ids, **_: refused() if "1" in ids else yes(ids)
-    assert batch(maps, [0, 1]) == batch(maps, [1, 0]) == [0]
+    maps.answers["osd ok-to-stop"] = lambda ids, **_: (
+        ok_to_stop_refusal() if "1" in ids else yes(ids)
+    )
+    assert chosen_batch(maps, [0, 1]) == chosen_batch(maps, [1, 0]) == [0]
 
 
 def test_the_partners_of_a_dead_osd_are_refused_without_a_question_for_each():
     maps = maps_with_pgs()
     maps.add_pg([0, 1], "active+undersized")
     maps.add_pg([2, 3], "active+undersized")
-    assert [answer["ok"] for answer in search(maps, range(8))] == [False] * 4 + [True]
+    assert [answer["ok"] for answer in search_stoppable(maps, range(8))] == [False] * 4 + [True]
     assert maps.questions("pg ls-by-osd") == [{"target": "mgr", "osd": 4}]
 
 
 def test_the_search_ends_when_the_time_is_up():
-    assert len(search(maps_with_pgs([0, 1]), range(8), timeout=-1.0)) == 1
+    assert len(search_stoppable(maps_with_pgs([0, 1]), range(8), timeout=-1.0)) == 1
 
 
 def test_nothing_is_asked_while_no_osd_waits():
     maps = maps_with_pgs()
-    assert (search(maps, []), maps.sent) == ([], [])
+    assert (search_stoppable(maps, []), maps.sent) == ([], [])

@@ -3,7 +3,7 @@
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import zone_peers
 
 
-def period(*zones):
+def make_period(*zones):
     """Return a realm's period that has one zone group for each of these zones."""
     return {"period_map": {"zonegroups": [{"zones": [{"id": zone}]} for zone in zones]}}
 
@@ -14,7 +14,7 @@ def test_a_zone_of_another_zone_group_is_a_peer_and_one_of_another_realm_is_not(
         for zone in ("paris", "alone")
     }
     dump = {"services": {"rgw": {"daemons": {"summary": "", **daemons}}}}
-    periods = [period("paris", "tokyo"), period("alone")]
+    periods = [make_period("paris", "tokyo"), make_period("alone")]
     assert zone_peers.gateways_with_peers(periods, dump) == {"paris.a": "paris"}
 
 

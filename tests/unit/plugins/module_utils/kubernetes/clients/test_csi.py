@@ -22,26 +22,26 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 MONS = ["10.0.0.1:6789", "[fd00::2]:3300"]
 
 
-def cluster(**spec):
+def parse_cluster(**spec):
     """Return a parsed CephCluster with this spec."""
     raw = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": spec}
     return kubernetes_cluster.parse(raw)
 
 
-def entry(**spec):
+def csi_config_entry(**spec):
     """Return the cluster's entry in the CSI config."""
-    (cluster_entry,) = json.loads(kubernetes_csi.cluster_config_json(cluster(**spec), MONS))
+    (cluster_entry,) = json.loads(kubernetes_csi.cluster_config_json(parse_cluster(**spec), MONS))
     return cluster_entry
 
 
 def test_drivers_get_the_mons_of_the_namespace():
-    assert entry() == {
+    assert csi_config_entry() == {
         "clusterID": "rook-ceph",
         "monitors": MONS,
         "namespace": "rook-ceph",
         "cephFS": {},
     }
-    built = kubernetes_csi.config_map(cluster(), MONS, "r1")
+    built = kubernetes_csi.config_map(parse_cluster(), MONS, "r1")
     assert built["metadata"]["name"] == "rook-ceph-csi-config"
     assert list(built["data"]) == ["csi-cluster-config-json"]
 
@@ -58,7 +58,7 @@ def test_drivers_get_the_mons_of_the_namespace():
 )
 def test_a_kernel_gets_the_protocol_that_the_mons_have(connections, given, wanted):
     csi = {"cephfs": {"kernelMountOptions": given}}
-    assert entry(network={"connections": connections}, csi=csi)["cephFS"] == wanted
+    assert csi_config_entry(network={"connections": connections}, csi=csi)["cephFS"] == wanted
 
 
 def test_mount_options_and_read_affinity_come_from_the_manifest():
@@ -66,12 +66,16 @@ def test_mount_options_and_read_affinity_come_from_the_manifest():
         "cephfs": {"fuseMountOptions": "debug"},
         "readAffinity": {"enabled": True, "crushLocationLabels": ["rack"]},
     }
-    cluster_entry = entry(csi=csi)
+    cluster_entry = csi_config_entry(csi=csi)
     assert cluster_entry["cephFS"] == {"fuseMountOptions": "debug"}
     assert cluster_entry["readAffinity"] == {"enabled": True, "crushLocationLabels": ["rack"]}
-    usual = entry(csi={"readAffinity": {"enabled": True}})["readAffinity"]["crushLocationLabels"]
+    usual = csi_config_entry(csi={"readAffinity": {"enabled": True}})["readAffinity"][
+        "crushLocationLabels"
+    ]
     assert usual[0] == "kubernetes.io/hostname"
-    assert "readAffinity" not in entry(csi={"readAffinity": {"crushLocationLabels": ["rack"]}})
+    assert "readAffinity" not in csi_config_entry(
+        csi={"readAffinity": {"crushLocationLabels": ["rack"]}}
+    )
 
 
 def test_users_have_rooks_names_and_secrets():
@@ -100,32 +104,36 @@ def test_a_newer_user_of_rook_stays_in_its_secret(held, kept):
     assert kubernetes_csi.secret_has_user(held, "client.csi-rbd-node", "K") is kept
 
 
-def told(live, secrets=kubernetes_csi.SECRETS, **spec):
+def reported_state(live, secrets=kubernetes_csi.SECRETS, **spec):
     """Return the facts for the existing ConfigMap `live` and the names of the existing Secrets.
 
     `record` is the configuration hash, `drifted` lists the differences, and `keyring` says whether
     all Secrets exist.
     """
-    return kubernetes_csi.report_state(cluster(**spec), MONS, live, secrets)
+    return kubernetes_csi.report_state(parse_cluster(**spec), MONS, live, secrets)
 
 
 def test_the_state_of_the_objects_is_reported():
-    live = kubernetes_drift.with_last_applied(kubernetes_csi.config_map(cluster(), MONS, "r1"))
-    state = told(live)
+    live = kubernetes_drift.with_last_applied(
+        kubernetes_csi.config_map(parse_cluster(), MONS, "r1")
+    )
+    state = reported_state(live)
     assert (state["record"], state["drifted"], state["keyring"]) == ("r1", [], True)
     assert (state["active"], state["enabled"]) == ("active", True)
-    assert told(live, kubernetes_csi.SECRETS[1:])["keyring"] is False
-    gone = told(None)
+    assert reported_state(live, kubernetes_csi.SECRETS[1:])["keyring"] is False
+    gone = reported_state(None)
     assert (gone["record"], gone["active"], gone["enabled"]) == ("", "", False)
 
 
 def test_other_mons_are_a_difference():
-    live = kubernetes_drift.with_last_applied(kubernetes_csi.config_map(cluster(), MONS[:1], "r1"))
-    assert told(live)["drifted"] == [
+    live = kubernetes_drift.with_last_applied(
+        kubernetes_csi.config_map(parse_cluster(), MONS[:1], "r1")
+    )
+    assert reported_state(live)["drifted"] == [
         "ConfigMap rook-ceph-csi-config differs: .data.csi-cluster-config-json"
     ]
-    rooks = kubernetes_csi.config_map(cluster(), MONS[:1])
-    assert told(rooks)["drifted"] == []
+    rooks = kubernetes_csi.config_map(parse_cluster(), MONS[:1])
+    assert reported_state(rooks)["drifted"] == []
 
 
 def test_entries_that_rook_made_for_parts_of_pools_stay_and_get_the_new_mons():
@@ -134,16 +142,16 @@ def test_entries_that_rook_made_for_parts_of_pools_stay_and_get_the_new_mons():
     entries = [{"clusterID": "rook-ceph", "monitors": []}, {**part, "monitors": ["old"]}, other]
     live = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(entries)}}
 
-    built = kubernetes_csi.config_map(cluster(), MONS, "r1", live)
+    built = kubernetes_csi.config_map(parse_cluster(), MONS, "r1", live)
     own, *others = json.loads(built["data"][kubernetes_csi.KEY])
     assert (own["clusterID"], own["monitors"]) == ("rook-ceph", MONS)
     assert others == [{**part, "monitors": MONS}, other]
-    assert told(kubernetes_drift.with_last_applied(built))["drifted"] == []
+    assert reported_state(kubernetes_drift.with_last_applied(built))["drifted"] == []
 
 
 @pytest.mark.parametrize("text", ["", "no JSON", "{}", "[1]"])
 def test_a_broken_list_is_written_anew(text):
     live = {"metadata": {}, "data": {kubernetes_csi.KEY: text}}
-    assert kubernetes_csi.config_map(cluster(), MONS, "", live) == kubernetes_csi.config_map(
-        cluster(), MONS
+    assert kubernetes_csi.config_map(parse_cluster(), MONS, "", live) == kubernetes_csi.config_map(
+        parse_cluster(), MONS
     )

@@ -16,13 +16,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 VERSION = "discovery.k8s.io/v1"
 
 
-def cluster(**spec):
+def parse_cluster(**spec):
     """Return a parsed CephCluster with this spec."""
     raw = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": spec}
     return kubernetes_cluster.parse(raw)
 
 
-def mons(*addresses, out=()):
+def mons_at(*addresses, out=()):
     """Return the mons a, b and c at these addresses. `out` names those that are out of quorum."""
     by_name = {
         name: kubernetes_identity.Mon(name=name, address=address)
@@ -31,13 +31,13 @@ def mons(*addresses, out=()):
     return kubernetes_identity.MonMap(mons=by_name, out=out)
 
 
-def built(found, **spec):
+def endpoint_slices(found, **spec):
     """Return the EndpointSlices for the mon map `found`."""
-    return kubernetes_slices.slices(cluster(**spec), found, VERSION)
+    return kubernetes_slices.slices(parse_cluster(**spec), found, VERSION)
 
 
 def test_ipv4_and_ipv6_have_their_own_slices():
-    slices = built(mons("10.0.0.1", "fd00::2", "10.0.0.3", out=("c",)))
+    slices = endpoint_slices(mons_at("10.0.0.1", "fd00::2", "10.0.0.3", out=("c",)))
     assert [
         endpoint_slice["metadata"]["name"] for endpoint_slice in slices
     ] == kubernetes_slices.names()
@@ -53,20 +53,22 @@ def test_ipv4_and_ipv6_have_their_own_slices():
 
 
 def test_a_mon_with_a_host_name_is_left_out():
-    assert built(mons("mon.example")) == []
+    assert endpoint_slices(mons_at("mon.example")) == []
 
 
 def test_mons_without_the_old_protocol_have_one_port():
-    (endpoint_slice,) = built(mons("10.0.0.1"), network={"connections": {"requireMsgr2": True}})
+    (endpoint_slice,) = endpoint_slices(
+        mons_at("10.0.0.1"), network={"connections": {"requireMsgr2": True}}
+    )
     assert [port["port"] for port in endpoint_slice["ports"]] == [3300]
 
 
 def test_other_mons_and_a_missing_slice_are_reported():
-    (old,) = built(mons("10.0.0.1"))
+    (old,) = endpoint_slices(mons_at("10.0.0.1"))
     live = {old["metadata"]["name"]: kubernetes_drift.with_last_applied(old)}
-    assert kubernetes_slices.drift_messages(cluster(), mons("10.0.0.1"), live) == []
+    assert kubernetes_slices.drift_messages(parse_cluster(), mons_at("10.0.0.1"), live) == []
     assert kubernetes_slices.drift_messages(
-        cluster(), mons("10.0.0.1", "fd00::2", "10.0.0.9"), live
+        parse_cluster(), mons_at("10.0.0.1", "fd00::2", "10.0.0.9"), live
     ) == [
         "EndpointSlice rook-ceph-active-mons-ipv4 differs: endpoints",
         "EndpointSlice rook-ceph-active-mons-ipv6: missing",

@@ -27,7 +27,7 @@ OBJECT = {
 DAEMON = {"type": "mds", "id": "files-a", "record": "r1", "object": OBJECT}
 
 
-def known(**spec):
+def daemon_builder(**spec):
     """Return the builder of the daemons' objects for a cluster with this spec."""
     cluster = kubernetes_cluster.Cluster(
         name="my-cluster",
@@ -40,7 +40,7 @@ def known(**spec):
 
 def test_the_filesystem_owns_its_mds_and_decides_about_the_pod():
     others = {"labels": {"all": {"team": "red"}}, "placement": {"all": {"tolerations": [{}]}}}
-    deployment = known(**others).deployment(DAEMON)
+    deployment = daemon_builder(**others).deployment(DAEMON)
     (owner,) = deployment["metadata"]["ownerReferences"]
     assert (owner["kind"], owner["name"], owner["uid"]) == ("CephFilesystem", "files", "u-7")
     assert deployment["spec"]["selector"]["matchLabels"] == {
@@ -65,8 +65,8 @@ def test_the_filesystem_owns_its_mds_and_decides_about_the_pod():
 
 
 def test_a_budget_is_made_if_the_cluster_wants_budgets():
-    assert known().beside(DAEMON) == []
-    with_budgets = known(disruptionManagement={"managePodBudgets": True})
+    assert daemon_builder().beside(DAEMON) == []
+    with_budgets = daemon_builder(disruptionManagement={"managePodBudgets": True})
     (budget,) = with_budgets.beside(DAEMON, "policy/v1")
     assert budget["metadata"]["name"] == "rook-ceph-mds-files"
     assert budget["spec"] == {

@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 )
 
 
-def cluster(**spec):
+def parse_cluster(**spec):
     full_spec = {
         "crashCollector": {"daysToRetain": 30},
         "cephVersion": {"image": "ceph:20"},
@@ -26,18 +26,18 @@ def cluster(**spec):
     return kubernetes_cluster.parse(raw)
 
 
-def job(version="batch/v1", **spec):
+def desired_cron_job(version="batch/v1", **spec):
     """Return the desired CronJob for a CephCluster with these fields in its spec."""
-    return kubernetes_pruner.cron_job(cluster(**spec), version, "r")
+    return kubernetes_pruner.cron_job(parse_cluster(**spec), version, "r")
 
 
-def pod(made):
+def cron_pod_spec(made):
     """Return the pod spec of a CronJob."""
     return made["spec"]["jobTemplate"]["spec"]["template"]["spec"]
 
 
 def test_it_is_like_rooks():
-    cron_job = job()
+    cron_job = desired_cron_job()
     assert (cron_job["apiVersion"], cron_job["kind"]) == ("batch/v1", "CronJob")
     assert cron_job["metadata"]["name"] == "rook-ceph-crashcollector-pruner"
     assert cron_job["metadata"]["labels"] == {
@@ -47,7 +47,7 @@ def test_it_is_like_rooks():
     (owner,) = cron_job["metadata"]["ownerReferences"]
     assert (owner["kind"], owner["uid"], owner["controller"]) == ("CephCluster", "u-1", True)
     assert cron_job["spec"]["schedule"] == "0 0 * * *"
-    (container,) = pod(cron_job)["containers"]
+    (container,) = cron_pod_spec(cron_job)["containers"]
     assert container["image"] == "ceph:20"
     assert container["command"] == ["ceph", "-n", "client.crash", "crash", "prune"]
     assert container["args"] == ["30"]
@@ -58,45 +58,57 @@ WAY = "-m $(ROOK_CEPH_MON_HOST) -k /etc/ceph/keyring-store/keyring"
 
 
 def test_it_has_its_own_key_and_mounts_nothing_of_the_node():
-    volumes = pod(job())["volumes"]
+    volumes = cron_pod_spec(desired_cron_job())["volumes"]
     assert not any("hostPath" in volume for volume in volumes)
     names = [volume["name"] for volume in volumes]
     assert names == ["rook-config-override", "rook-ceph-crash-collector-keyring"]
-    mounted = [mount["name"] for mount in pod(job())["containers"][0]["volumeMounts"]]
+    mounted = [
+        mount["name"]
+        for mount in cron_pod_spec(desired_cron_job())["containers"][0]["volumeMounts"]
+    ]
     assert mounted == names
-    assert pod(job())["containers"][0]["securityContext"]["privileged"] is False
+    assert (
+        cron_pod_spec(desired_cron_job())["containers"][0]["securityContext"]["privileged"] is False
+    )
 
 
 def test_it_has_the_daemons_tolerations_and_network():
     placement = {"osd": {"tolerations": [{"key": "storage", "operator": "Exists"}]}}
-    pod_spec = pod(job(placement=placement, network={"provider": "host"}))
+    pod_spec = cron_pod_spec(desired_cron_job(placement=placement, network={"provider": "host"}))
     assert pod_spec["tolerations"] == placement["osd"]["tolerations"]
     assert pod_spec["hostNetwork"] is True
-    assert "hostNetwork" not in pod(job())
+    assert "hostNetwork" not in cron_pod_spec(desired_cron_job())
 
 
-def told(live, **spec):
+def reported_state(live, **spec):
     """Return the state that is reported for the CronJob `live`, which is None if missing."""
-    return kubernetes_pruner.report_state(cluster(**spec), live)
+    return kubernetes_pruner.report_state(parse_cluster(**spec), live)
 
 
 def test_a_matching_cronjob_has_no_drift():
-    state = told(kubernetes_drift.with_last_applied(job()))
+    state = reported_state(kubernetes_drift.with_last_applied(desired_cron_job()))
     assert (state["record"], state["active"], state["drifted"]) == ("r", "active", [])
-    assert told(kubernetes_drift.with_last_applied(job("batch/v1beta1")))["drifted"] == []
-    assert told(None)["record"] == ""
+    assert (
+        reported_state(kubernetes_drift.with_last_applied(desired_cron_job("batch/v1beta1")))[
+            "drifted"
+        ]
+        == []
+    )
+    assert reported_state(None)["record"] == ""
 
 
 @pytest.mark.parametrize(
     "spec", [{"crashCollector": {"daysToRetain": 7}}, {"cephVersion": {"image": "ceph:21"}}]
 )
 def test_a_changed_manifest_is_reported(spec):
-    (text,) = told(kubernetes_drift.with_last_applied(job()), **spec)["drifted"]
+    (text,) = reported_state(kubernetes_drift.with_last_applied(desired_cron_job()), **spec)[
+        "drifted"
+    ]
     assert text.startswith("CronJob rook-ceph-crashcollector-pruner differs: spec.jobTemplate")
 
 
 def test_a_cronjob_that_is_left_alone_has_no_drift():
     """The label do-not-reconcile turns off the comparison with the manifest."""
-    live = kubernetes_drift.with_last_applied(job())
+    live = kubernetes_drift.with_last_applied(desired_cron_job())
     live["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
-    assert told(live, crashCollector={"daysToRetain": 7})["drifted"] == []
+    assert reported_state(live, crashCollector={"daysToRetain": 7})["drifted"] == []

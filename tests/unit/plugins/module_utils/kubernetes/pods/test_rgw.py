@@ -30,7 +30,7 @@ CLUSTER = kubernetes_cluster.Cluster(
 )
 
 
-def gateways(settings=None, pods=None, **gateway):
+def rgw_description(settings=None, pods=None, **gateway):
     """Describe a store's RGW daemon: `settings` are Ceph options, `pods` are pod settings."""
     gateway_settings = {"instances": 2, "port": 80, "secure_port": 0, **gateway}
     owner = {"kind": "CephObjectStore", "name": "my-store", "uid": "u-7", "settings": pods or {}}
@@ -42,27 +42,27 @@ def gateways(settings=None, pods=None, **gateway):
     }
 
 
-def built(daemon):
+def rgw_deployment(daemon):
     """Return the daemon's Deployment."""
     builder = kubernetes_desired.Daemons(cluster=CLUSTER, fsid="f-1", node="node-1")
     return builder.deployment(daemon)
 
 
-def pod(daemon):
-    return built(daemon)["spec"]["template"]["spec"]
+def rgw_pod_spec(daemon):
+    return rgw_deployment(daemon)["spec"]["template"]["spec"]
 
 
-def frontends(daemon):
+def frontend_arguments(daemon):
     """Return the value of each `--rgw-frontends` argument of the daemon."""
     options = [
         argument
-        for argument in pod(daemon)["containers"][0]["args"]
+        for argument in rgw_pod_spec(daemon)["containers"][0]["args"]
         if "--rgw-frontends=" in argument
     ]
     return [option.partition("=")[2] for option in options]
 
 
-def service(daemon):
+def service_ports(daemon):
     """Return the port and the target port of the daemon's Service, by port name."""
     rgw_service = kubernetes_rgw.service(CLUSTER.for_daemon(daemon), daemon)
     return {
@@ -71,7 +71,7 @@ def service(daemon):
 
 
 def test_all_gateways_of_a_store_are_replicas_of_one_deployment():
-    deployment = built(gateways())
+    deployment = rgw_deployment(rgw_description())
     assert deployment["metadata"]["name"] == "rook-ceph-rgw-my-store-a"
     assert deployment["metadata"]["ownerReferences"][0]["uid"] == "u-7"
     assert deployment["spec"]["replicas"] == 2
@@ -83,13 +83,16 @@ def test_all_gateways_of_a_store_are_replicas_of_one_deployment():
 
 
 def test_only_the_service_has_the_port_of_the_manifest():
-    assert (frontends(gateways()), service(gateways())) == (
+    assert (frontend_arguments(rgw_description()), service_ports(rgw_description())) == (
         ["beast port=8080"],
         {"http": (80, 8080)},
     )
-    on_host = gateways(host_network=True)
-    assert (frontends(on_host), service(on_host)) == (["beast port=80"], {"http": (80, 80)})
-    anti_affinity = pod(on_host)["affinity"]["podAntiAffinity"]
+    on_host = rgw_description(host_network=True)
+    assert (frontend_arguments(on_host), service_ports(on_host)) == (
+        ["beast port=80"],
+        {"http": (80, 80)},
+    )
+    anti_affinity = rgw_pod_spec(on_host)["affinity"]["podAntiAffinity"]
     assert list(anti_affinity) == ["requiredDuringSchedulingIgnoredDuringExecution"]
 
 
@@ -100,15 +103,22 @@ def as_the_kubelet_expands(word):
 
 def test_the_kubelet_expands_nothing_in_an_option():
     for value in (*awkward.PRINTABLE, "$$(HOME)", "$$$", "a$"):
-        (container,) = pod(gateways({"rgw_odd": value}, path=f"/{value}"))["containers"]
+        (container,) = rgw_pod_spec(rgw_description({"rgw_odd": value}, path=f"/{value}"))[
+            "containers"
+        ]
         assert f"--rgw-odd={value}" in map(as_the_kubelet_expands, container["args"])
         probe = container["readinessProbe"]["exec"]["command"]
         assert f"/{value}" in map(as_the_kubelet_expands, probe)
-    assert "--rgw-odd=/$id" in pod(gateways({"rgw_odd": "/$id"}))["containers"][0]["args"]
+    assert (
+        "--rgw-odd=/$id"
+        in rgw_pod_spec(rgw_description({"rgw_odd": "/$id"}))["containers"][0]["args"]
+    )
 
 
 def test_options_of_the_manifest_replace_ours():
-    assert frontends(gateways({"rgw_frontends": "beast port=1"})) == ["beast port=1"]
+    assert frontend_arguments(rgw_description({"rgw_frontends": "beast port=1"})) == [
+        "beast port=1"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -123,35 +133,37 @@ def test_options_of_the_manifest_replace_ours():
     ],
 )
 def test_both_forms_of_a_certificate_are_served(data, key, files):
-    daemon = gateways(port=0, secure_port=443, certificate="web")
+    daemon = rgw_description(port=0, secure_port=443, certificate="web")
     assert kubernetes_rgw.certificate_secret_name(daemon) == "web"
     with_certificate = kubernetes_rgw.with_certificate_type(daemon, {"data": data})
     start = "beast ssl_port=443 ssl_certificate=/etc/ceph/private/rgw-cert.pem"
-    assert frontends(with_certificate) == [start + key]
-    volumes = {volume["name"]: volume for volume in pod(with_certificate)["volumes"]}
+    assert frontend_arguments(with_certificate) == [start + key]
+    volumes = {volume["name"]: volume for volume in rgw_pod_spec(with_certificate)["volumes"]}
     items = volumes["rook-ceph-rgw-cert"]["secret"]["items"]
     assert {item["key"]: item["path"] for item in items} == files
-    assert service(with_certificate) == {"https": (443, 443)}
+    assert service_ports(with_certificate) == {"https": (443, 443)}
 
 
 @pytest.mark.parametrize(
     ("secret", "state"), [(None, "is not there"), ({"data": {"tls.crt": "Yw=="}}, "lacks")]
 )
 def test_a_missing_certificate_is_named(secret, state):
-    daemon = gateways(secure_port=443, certificate="web")
+    daemon = rgw_description(secure_port=443, certificate="web")
     with pytest.raises(HostError, match=rf"rgw\.my\.store\.a: the Secret web of .* {state}"):
         kubernetes_rgw.with_certificate_type(daemon, secret)
 
 
 def test_probes_follow_the_manifest_and_never_restart_a_busy_gateway():
     probe = {"readinessProbe": {"probe": {"periodSeconds": 3}}, "startupProbe": {"disabled": True}}
-    container = pod(gateways(pods=probe))["containers"][0]
+    container = rgw_pod_spec(rgw_description(pods=probe))["containers"][0]
     assert [name for name in container if name.endswith("Probe")] == ["readinessProbe"]
     assert container["readinessProbe"]["periodSeconds"] == 3
-    assert not any(name.endswith("Probe") for name in pod(gateways(path=""))["containers"][0])
+    assert not any(
+        name.endswith("Probe") for name in rgw_pod_spec(rgw_description(path=""))["containers"][0]
+    )
 
 
 def test_types_of_objects_are_told_by_their_names():
     """RGW gets a mime.types file, which maps file extensions to content types."""
-    text = kubernetes_rgw.mime_types(CLUSTER.for_daemon(gateways()))["data"]["mime.types"]
+    text = kubernetes_rgw.mime_types(CLUSTER.for_daemon(rgw_description()))["data"]["mime.types"]
     assert any(line.startswith("text/html ") and "html" in line for line in text.splitlines())

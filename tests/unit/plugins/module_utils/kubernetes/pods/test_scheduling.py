@@ -7,7 +7,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 )
 
 
-def needs(*terms):
+def required_labels(*terms):
     """Each letter of a term is a label that the node must have."""
     listed = [
         {"matchExpressions": [{"key": label, "operator": "Exists"} for label in term]}
@@ -20,10 +20,10 @@ def needs(*terms):
 @pytest.mark.parametrize(
     ("every", "own", "only_own", "expected"),
     [
-        (needs("a", "b"), needs("c"), False, needs("ac", "bc")),
-        (needs("a"), needs(), False, needs("a")),
-        (needs("a"), needs("c"), True, needs("c")),
-        (needs("a"), needs(), True, None),
+        (required_labels("a", "b"), required_labels("c"), False, required_labels("ac", "bc")),
+        (required_labels("a"), required_labels(), False, required_labels("a")),
+        (required_labels("a"), required_labels("c"), True, required_labels("c")),
+        (required_labels("a"), required_labels(), True, None),
     ],
 )
 def test_the_node_affinities_are_joined(every, own, only_own, expected):

@@ -22,7 +22,7 @@ from tests.fakes import released
 KEYRINGS = frozenset({"rook-ceph-crash-collector-keyring", "rook-ceph-exporter-keyring"})
 
 
-def cluster(**spec):
+def parse_cluster(**spec):
     raw = {
         "metadata": {"name": "my-cluster", "namespace": "rook-ceph", "uid": "u-1"},
         "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"}, **spec},
@@ -34,9 +34,9 @@ def pod(built):
     return built["spec"]["template"]["spec"]
 
 
-def built(name, node="node-1", **spec):
+def desired_deployment(name, node="node-1", **spec):
     """Return the desired Deployment of "crash" or "exporter", given the CephCluster's spec."""
-    return kubernetes_services.deployment(cluster(**spec), name, node, "r1")
+    return kubernetes_services.deployment(parse_cluster(**spec), name, node, "r1")
 
 
 def test_a_newer_release_alone_makes_no_new_pods():
@@ -59,7 +59,7 @@ def test_a_newer_release_alone_makes_no_new_pods():
 
 
 def test_the_crash_collectors_deployment_is_like_rooks():
-    deployment = built("crash")
+    deployment = desired_deployment("crash")
     assert deployment["metadata"]["name"] == "rook-ceph-crashcollector-node-1"
     labels = deployment["metadata"]["labels"]
     assert (labels["app"], labels["crashcollector"], labels["ceph_daemon_id"]) == (
@@ -87,7 +87,7 @@ def test_the_crash_collectors_deployment_is_like_rooks():
 
 
 def test_the_exporters_deployment_is_like_rooks():
-    deployment = built("exporter")
+    deployment = desired_deployment("exporter")
     assert deployment["metadata"]["name"] == "rook-ceph-exporter-node-1"
     (container,) = pod(deployment)["containers"]
     assert container["command"] == ["ceph-exporter"]
@@ -99,23 +99,25 @@ def test_the_exporters_deployment_is_like_rooks():
         "prometheus.io/scrape": "true",
         "prometheus.io/port": "9926",
     }
-    (service,) = kubernetes_services.services(cluster(), "exporter")
+    (service,) = kubernetes_services.services(parse_cluster(), "exporter")
     assert service["metadata"]["name"] == "rook-ceph-exporter"
     assert service["spec"]["selector"] == {"app": "rook-ceph-exporter", "rook_cluster": "rook-ceph"}
     assert service["spec"]["ports"][0]["name"] == "ceph-exporter-http-metrics"
     assert service["spec"]["ports"][0]["port"] == 9926
-    assert kubernetes_services.services(cluster(), "crash") == []
+    assert kubernetes_services.services(parse_cluster(), "crash") == []
 
 
 def test_the_manifest_sets_the_exporters_options():
     asked = {"port": 9999, "perfCountersPrioLimit": 0, "statsPeriodSeconds": 9, "hostNetwork": True}
-    deployment = built("exporter", monitoring={"exporter": asked}, network={"ipFamily": "IPv6"})
+    deployment = desired_deployment(
+        "exporter", monitoring={"exporter": asked}, network={"ipFamily": "IPv6"}
+    )
     assert pod(deployment)["hostNetwork"] is True
     assert pod(deployment)["containers"][0]["args"][2:] == [
         *("--port", "9999", "--prio-limit", "0", "--stats-period", "9", "--addrs", "::")
     ]
-    assert "hostNetwork" not in pod(built("crash", monitoring={"exporter": asked}))
-    own = built("exporter", annotations={"exporter": {"a": "b"}})
+    assert "hostNetwork" not in pod(desired_deployment("crash", monitoring={"exporter": asked}))
+    own = desired_deployment("exporter", annotations={"exporter": {"a": "b"}})
     assert own["spec"]["template"]["metadata"]["annotations"] == {"a": "b"}
 
 
@@ -127,7 +129,7 @@ def test_each_service_has_its_own_key_in_the_manifest(name, key):
         "labels": {"all": {"a": "1"}, key: {"b": "2"}},
         "priorityClassNames": {"all": "low", key: "high"},
     }
-    deployment = built(name, **spec)
+    deployment = desired_deployment(name, **spec)
     assert pod(deployment)["containers"][0]["resources"] == limits
     assert all(step["resources"] == limits for step in pod(deployment)["initContainers"])
     assert pod(deployment)["priorityClassName"] == "high"
@@ -140,34 +142,34 @@ def test_it_has_the_tolerations_of_all_daemons():
         "mon": {"tolerations": [shared]},
         "osd": {"tolerations": [shared, other], "nodeAffinity": {"a": 1}},
     }
-    pod_spec = pod(built("crash", placement=placement))
+    pod_spec = pod(desired_deployment("crash", placement=placement))
     assert pod_spec["tolerations"] == [shared, other]
     assert "affinity" not in pod_spec
-    assert "tolerations" not in pod(built("crash"))
+    assert "tolerations" not in pod(desired_deployment("crash"))
 
 
 def test_it_may_run_beside_the_osds_of_a_device_set():
     tolerations = [{"key": "storage"}]
     sets = [{"name": "one"}, {"name": "two", "placement": {"tolerations": tolerations}}]
-    pod_spec = pod(built("crash", storage={"storageClassDeviceSets": sets}))
+    pod_spec = pod(desired_deployment("crash", storage={"storageClassDeviceSets": sets}))
     assert pod_spec["tolerations"] == tolerations
 
 
 def test_it_may_run_on_the_node_of_the_tiebreaker():
     tolerations = [{"key": "control-plane"}]
-    pod_spec = pod(built("crash", placement={"arbiter": {"tolerations": tolerations}}))
+    pod_spec = pod(desired_deployment("crash", placement={"arbiter": {"tolerations": tolerations}}))
     assert pod_spec["tolerations"] == tolerations
 
 
 def test_a_long_node_name_becomes_rooks_hash():
-    deployment = built("crash", node="n" * 70)
+    deployment = desired_deployment("crash", node="n" * 70)
     name = deployment["metadata"]["name"]
     assert len(name) <= 63
     assert name.startswith("rook-ceph-crashcollector-")
     assert all(len(value) <= 63 for value in deployment["metadata"]["labels"].values())
 
 
-def live(*objects):
+def as_applied(*objects):
     """Return the objects as they are after we have applied them, by kind and name."""
     return {
         (resource["kind"], resource["metadata"]["name"]): kubernetes_drift.with_last_applied(
@@ -177,20 +179,24 @@ def live(*objects):
     }
 
 
-def seen(objects, **spec):
+def service_reports(objects, **spec):
     """Return the report on each service of node-1 by name, given the live objects."""
-    reports = kubernetes_services.report_for_node(cluster(**spec), "node-1", objects, KEYRINGS)
+    reports = kubernetes_services.report_for_node(
+        parse_cluster(**spec), "node-1", objects, KEYRINGS
+    )
     return {report["name"]: report for report in reports}
 
 
-def made(**spec):
+def applied_objects(**spec):
     """Return the live objects: the Deployments of both services, and the exporter's Service."""
-    (service,) = kubernetes_services.services(cluster(**spec), "exporter")
-    return live(built("crash", **spec), built("exporter", **spec), service)
+    (service,) = kubernetes_services.services(parse_cluster(**spec), "exporter")
+    return as_applied(
+        desired_deployment("crash", **spec), desired_deployment("exporter", **spec), service
+    )
 
 
 def test_a_matching_service_has_no_drift():
-    reports = seen(made())
+    reports = service_reports(applied_objects())
     assert list(reports) == ["crash", "exporter"]
     for report in reports.values():
         assert (report["installed"], report["active"], report["enabled"]) == (True, "active", True)
@@ -198,7 +204,7 @@ def test_a_matching_service_has_no_drift():
 
 
 def test_a_missing_service_is_not_active():
-    reports = seen({})
+    reports = service_reports({})
     assert set(reports) == {"crash", "exporter"}
     for report in reports.values():
         assert (report["active"], report["enabled"], report["record"], report["drifted"]) == (
@@ -210,20 +216,22 @@ def test_a_missing_service_is_not_active():
 
 
 def test_a_changed_manifest_and_an_edit_are_reported():
-    changed = seen(made(), resources={"crashcollector": {"limits": {"cpu": 1}}})
+    changed = service_reports(
+        applied_objects(), resources={"crashcollector": {"limits": {"cpu": 1}}}
+    )
     assert changed["crash"]["drifted"][0].startswith(
         "Deployment rook-ceph-crashcollector-node-1 differs: spec.template.spec.initContainers[0]"
     )
     assert changed["exporter"]["drifted"] == []
-    label_removed = seen(made(labels={"all": {"a": "1"}}))
+    label_removed = service_reports(applied_objects(labels={"all": {"a": "1"}}))
     note = "metadata.annotations.orchestrator.ceph.io/last-applied"
     assert label_removed["crash"]["drifted"] == [
         f"Deployment rook-ceph-crashcollector-node-1 differs: {note}"
     ]
-    objects = made()
+    objects = applied_objects()
     del objects["Service", "rook-ceph-exporter"]
     objects["Deployment", "rook-ceph-exporter-node-1"]["spec"]["replicas"] = 0
-    assert seen(objects)["exporter"]["drifted"] == [
+    assert service_reports(objects)["exporter"]["drifted"] == [
         "Deployment rook-ceph-exporter-node-1 differs: spec.replicas",
         "Service rook-ceph-exporter: missing",
     ]
@@ -231,16 +239,16 @@ def test_a_changed_manifest_and_an_edit_are_reported():
 
 def test_a_service_that_is_left_alone_has_no_drift():
     """The label do-not-reconcile turns off the comparison with the desired objects."""
-    objects = made()
+    objects = applied_objects()
     exporter = objects["Deployment", "rook-ceph-exporter-node-1"]
     exporter["spec"]["replicas"] = 0
     exporter["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
-    assert seen(objects)["exporter"]["drifted"] == []
+    assert service_reports(objects)["exporter"]["drifted"] == []
 
 
 def test_a_program_that_the_image_lacks_is_reported():
     reports = kubernetes_services.report_for_node(
-        cluster(), "node-1", {}, KEYRINGS, ("ceph-crash",)
+        parse_cluster(), "node-1", {}, KEYRINGS, ("ceph-crash",)
     )
     assert {report["name"]: report["installed"] for report in reports} == {
         "crash": True,

@@ -32,7 +32,7 @@ FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 NODE = {"key": "storage", "operator": "Exists"}
 
 
-def raw(**spec):
+def cluster_manifest(**spec):
     """Return a CephCluster with these fields in its spec."""
     return {
         "metadata": {"name": "my-cluster", "namespace": "rook-ceph", "uid": "u-1"},
@@ -40,19 +40,19 @@ def raw(**spec):
     }
 
 
-def wanted(**spec):
+def our_deployment(**spec):
     """Return mon.a's Deployment as we would create it for this spec."""
-    cluster = kubernetes_cluster.parse(raw(**spec))
+    cluster = kubernetes_cluster.parse(cluster_manifest(**spec))
     daemon = {"type": "mon", "id": "a", "record": "r1"}
     return kubernetes_mon.deployment(cluster, daemon, FSID, "10.96.0.11", "node-1")
 
 
-def rooks(**spec):
+def rook_deployment(**spec):
     """Return the mon's Deployment as Rook would create it.
 
     It lacks the orchestrator's annotations and has some fields that Rook adds.
     """
-    live = copy.deepcopy(wanted(**spec))
+    live = copy.deepcopy(our_deployment(**spec))
     live["metadata"]["annotations"] = {"banzaicloud.com/last-applied": "UEsDBA=="}
     live["metadata"]["labels"]["rook-version"] = "v1.20.1"
     live["metadata"] |= {"uid": "u-9", "resourceVersion": "7", "managedFields": [{}]}
@@ -65,37 +65,41 @@ def rooks(**spec):
 
 
 def test_our_own_deployment_needs_no_adoption():
-    assert kubernetes_adoption.is_unmanaged(rooks())
-    assert not kubernetes_adoption.is_unmanaged(wanted())
+    assert kubernetes_adoption.is_unmanaged(rook_deployment())
+    assert not kubernetes_adoption.is_unmanaged(our_deployment())
 
 
 def test_pods_that_match_the_manifest_are_not_changed():
-    live = rooks()
+    live = rook_deployment()
     before = copy.deepcopy(live)
-    adopted = kubernetes_adoption.build_adopted_deployment(live, wanted(), "mon")
+    adopted = kubernetes_adoption.build_adopted_deployment(live, our_deployment(), "mon")
     assert live == before
     assert adopted["spec"] == live["spec"]
     assert adopted["metadata"]["labels"] == live["metadata"]["labels"]
     assert adopted["metadata"]["resourceVersion"] == "7"
     assert "status" not in adopted
     annotations = adopted["metadata"]["annotations"]
-    ours = wanted()["metadata"]["annotations"]
+    ours = our_deployment()["metadata"]["annotations"]
     assert {name: annotations[name] for name in ours} == ours
     assert annotations["banzaicloud.com/last-applied"] == "UEsDBA=="
     assert not kubernetes_adoption.is_unmanaged(adopted)
 
 
 def test_after_the_adoption_only_a_later_edit_is_reported():
-    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), wanted(), "mon")
-    assert seen(adopted) == {"record": "r1", "drifted": []}
+    adopted = kubernetes_adoption.build_adopted_deployment(
+        rook_deployment(), our_deployment(), "mon"
+    )
+    assert hash_and_drift(adopted) == {"record": "r1", "drifted": []}
     adopted["spec"]["replicas"] = 0
-    assert seen(adopted)["drifted"] == ["Deployment rook-ceph-mon-a was edited: spec.replicas"]
+    assert hash_and_drift(adopted)["drifted"] == [
+        "Deployment rook-ceph-mon-a was edited: spec.replicas"
+    ]
 
 
-def seen(live, **spec):
+def hash_and_drift(live, **spec):
     """Return `record` and `drifted` of the report on the live Deployment, given this spec."""
     snapshot = kubernetes_daemons.Snapshot(
-        cluster=kubernetes_cluster.parse(raw(**spec)),
+        cluster=kubernetes_cluster.parse(cluster_manifest(**spec)),
         identity=kubernetes_identity.Identity(fsid=FSID),
         mons=kubernetes_identity.MonMap(),
         deployments=[live],
@@ -119,22 +123,29 @@ def seen(live, **spec):
     ],
 )
 def test_a_difference_to_the_manifest_makes_new_pods_in_the_next_run(spec, named):
-    desired = wanted(**spec)
-    assert kubernetes_adoption.differences(rooks(), desired, "mon") == named
-    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), desired, "mon")
-    assert adopted["spec"] == rooks()["spec"]
-    assert seen(adopted, **spec)["record"] == f"r1.{kubernetes_daemons.STALE}"
+    desired = our_deployment(**spec)
+    assert kubernetes_adoption.differences(rook_deployment(), desired, "mon") == named
+    adopted = kubernetes_adoption.build_adopted_deployment(rook_deployment(), desired, "mon")
+    assert adopted["spec"] == rook_deployment()["spec"]
+    assert hash_and_drift(adopted, **spec)["record"] == f"r1.{kubernetes_daemons.STALE}"
 
 
 def test_removed_resources_are_a_difference_and_other_spellings_are_not():
     limited = {"resources": {"mon": {"limits": {"cpu": "0.5"}}}}
-    assert kubernetes_adoption.differences(rooks(**limited), wanted(), "mon") == ["resources"]
+    assert kubernetes_adoption.differences(rook_deployment(**limited), our_deployment(), "mon") == [
+        "resources"
+    ]
     same = {"resources": {"mon": {"limits": {"cpu": "500m"}}}}
-    assert kubernetes_adoption.differences(rooks(**limited), wanted(**same), "mon") == []
+    assert (
+        kubernetes_adoption.differences(rook_deployment(**limited), our_deployment(**same), "mon")
+        == []
+    )
 
 
 def test_the_annotation_has_the_live_object():
-    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), wanted(), "mon")
+    adopted = kubernetes_adoption.build_adopted_deployment(
+        rook_deployment(), our_deployment(), "mon"
+    )
     text = adopted["metadata"]["annotations"][kubernetes_cluster.APPLIED]
-    assert json.loads(text)["spec"] == rooks()["spec"]
+    assert json.loads(text)["spec"] == rook_deployment()["spec"]
     assert kubernetes_drift.edited_paths(adopted) == []

@@ -4,7 +4,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import drift
 
 
-def deployment(**template):
+def make_deployment(**template):
     return {
         "kind": "Deployment",
         "metadata": {"name": "rook-ceph-mon-a", "labels": {"mon": "a"}},
@@ -43,7 +43,7 @@ def test_a_difference_is_named_by_its_path(live, wanted, path):
 
 
 def test_an_edit_by_hand_is_noticed():
-    live = drift.with_last_applied(deployment(image="ceph:20"))
+    live = drift.with_last_applied(make_deployment(image="ceph:20"))
     assert drift.edited_paths(live) == []
     live["spec"]["replicas"] = 0
     live["metadata"]["labels"] = {"mon": "b"}
@@ -51,13 +51,13 @@ def test_an_edit_by_hand_is_noticed():
 
 
 def test_objects_of_others_do_not_count_as_edited():
-    assert drift.edited_paths(deployment(image="ceph:20")) == []
-    assert drift.last_applied(deployment(image="ceph:20")) is None
+    assert drift.edited_paths(make_deployment(image="ceph:20")) == []
+    assert drift.last_applied(make_deployment(image="ceph:20")) is None
 
 
 def test_a_field_that_is_no_longer_wanted_is_a_difference():
-    live = drift.with_last_applied(deployment(image="ceph:20", hostNetwork=True))
-    wanted = drift.with_last_applied(deployment(image="ceph:20"))
+    live = drift.with_last_applied(make_deployment(image="ceph:20", hostNetwork=True))
+    wanted = drift.with_last_applied(make_deployment(image="ceph:20"))
     (path,) = drift.differences(live, wanted)
     assert path == ".metadata.annotations.orchestrator.ceph.io/last-applied"
 
@@ -73,7 +73,7 @@ def test_annotations_have_no_values_of_secrets():
 
 def test_an_equal_amount_in_another_form_is_no_difference():
     def limited(memory):
-        return deployment(containers=[{"resources": {"limits": {"memory": memory}}}])
+        return make_deployment(containers=[{"resources": {"limits": {"memory": memory}}}])
 
     live = drift.with_last_applied(limited("4Gi"))
 

@@ -34,7 +34,7 @@ PEER = {
 }
 
 
-def store(monkeypatch, section, *objects):
+def description_and_pvc(monkeypatch, section, *objects):
     """Return mon.a's description and the PVC to create (or None).
 
     `section` is the CephCluster's `spec.mon`, and `objects` are in the fake API server.
@@ -49,7 +49,7 @@ def test_a_new_mon_gets_a_claim_without_an_owner_from_the_template_of_its_zone(m
     node = {"kind": "Node", "metadata": {"name": "n1", "labels": labels}}
     zones = [{"name": "z", "volumeClaimTemplate": {"spec": {"storageClassName": "own"}}}]
 
-    daemon, claim = store(monkeypatch, {**GENERAL, "zones": zones}, node)
+    daemon, claim = description_and_pvc(monkeypatch, {**GENERAL, "zones": zones}, node)
 
     assert daemon["claim"] == {"name": "rook-ceph-mon-a", "pinned": True}
     assert "ownerReferences" not in claim["metadata"]
@@ -61,22 +61,22 @@ def test_a_new_mon_gets_a_claim_without_an_owner_from_the_template_of_its_zone(m
 
 
 def test_a_mon_in_a_folder_stays_there(monkeypatch):
-    assert store(monkeypatch, GENERAL, deployments.mon_deployment()) == (MON, None)
-    assert store(monkeypatch, {}, ENDPOINTS) == (MON, None)
+    assert description_and_pvc(monkeypatch, GENERAL, deployments.mon_deployment()) == (MON, None)
+    assert description_and_pvc(monkeypatch, {}, ENDPOINTS) == (MON, None)
 
 
 def test_a_mon_without_deployment_and_claim_comes_back_on_a_claim(monkeypatch):
-    daemon, claim = store(monkeypatch, GENERAL, ENDPOINTS, PEER)
+    daemon, claim = description_and_pvc(monkeypatch, GENERAL, ENDPOINTS, PEER)
     assert daemon["claim"]["name"] == claim["metadata"]["name"] == "rook-ceph-mon-a"
 
 
 def test_a_mon_gets_no_empty_store_while_no_other_mon_runs(monkeypatch):
     with pytest.raises(managed_file.HostError, match="has no PVC rook-ceph-mon-a"):
-        store(monkeypatch, GENERAL, ENDPOINTS, {**PEER, "status": {}})
+        description_and_pvc(monkeypatch, GENERAL, ENDPOINTS, {**PEER, "status": {}})
 
 
 def test_a_mon_keeps_its_claim_without_a_template(monkeypatch):
-    daemon, claim = store(monkeypatch, {}, CLAIM)
+    daemon, claim = description_and_pvc(monkeypatch, {}, CLAIM)
     assert (daemon["claim"]["name"], claim) == ("rook-ceph-mon-a", None)
 
 
@@ -87,4 +87,4 @@ def test_a_mon_from_rook_stays_without_a_node(monkeypatch):
     )
 
     assert "nodeSelector" not in deployments.pod_spec(live)
-    assert store(monkeypatch, GENERAL, live, CLAIM) == (unpinned, None)
+    assert description_and_pvc(monkeypatch, GENERAL, live, CLAIM) == (unpinned, None)
