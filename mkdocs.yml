@@ -101,6 +101,7 @@ nav:
       - Add hosts and disks: adding-hosts.md
       - Replace or remove disks and hosts: disks-and-hosts.md
       - Maintenance and reboots: reboots.md
+      - Large clusters: large-clusters.md
       - Rebalancing and backfill: rebalancing.md
       - What if a host fails: what-if.md
       - Upgrade Ceph: upgrades.md

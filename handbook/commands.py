@@ -46,6 +46,7 @@ EXIT_CODES = """
 | 128 + signal | interrupted |
 
 With code 2 the message names every mistake at once, with file, line, field, value and remedy.
+With `--allow-partial`, work that is [done except on dead hosts](large-clusters.md) exits with 0.
 """
 
 

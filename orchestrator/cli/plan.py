@@ -25,6 +25,7 @@ from orchestrator.console.output import echo
     help="Exit with 3 if anything is blocked for good, even if other changes are pending.",
 )
 @options.thorough_option
+@options.allow_partial_option
 @report.page_option
 @options.gathers_facts_early
 @ending.report_user_errors
@@ -37,6 +38,7 @@ def plan(  # noqa: PLR0913 - one for each option
     verbose: bool,
     strict: bool,
     thorough: bool,
+    allow_partial: bool,
     page: Path | None,
 ) -> NoReturn:
     """Show every change that `run` would make now. Nothing is changed.
@@ -83,5 +85,9 @@ def plan(  # noqa: PLR0913 - one for each option
         report.write_picture(
             page, facts.cluster, f"{workstation.cluster.key} after the plan", rows, forecast
         )
-    needs_a_person = any(not reason.transient for reason in computed_plan.blocked)
-    sys.exit(ending.BLOCKED if strict and needs_a_person else ending.plan_exit_code(computed_plan))
+    needs_a_person = any(
+        not reason.transient and not (allow_partial and reason.spares_others)
+        for reason in computed_plan.blocked
+    )
+    code = ending.plan_exit_code(computed_plan, allow_partial=allow_partial)
+    sys.exit(ending.BLOCKED if strict and needs_a_person else code)

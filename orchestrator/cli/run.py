@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 @options.timeout_option
 @options.lock_option
 @options.thorough_option
+@options.allow_partial_option
 @click.option("--check", is_flag=True, help="Run in Ansible's check mode and change nothing.")
 @click.option(
     "-y", "--yes", is_flag=True, help="Do not ask before a pool goes down to one replica."
@@ -56,6 +57,7 @@ def run(  # noqa: PLR0913 - one for each option
     lock_seconds: float,
     *,
     thorough: bool,
+    allow_partial: bool,
     check: bool,
     yes: bool,
     watching: bool,
@@ -99,8 +101,8 @@ def run(  # noqa: PLR0913 - one for each option
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
     if check:
         workstation.world.thorough = thorough
-        _run_check_mode(workstation, view, output)
-    ending.finish(workstation, reconcile(workstation))
+        _run_check_mode(workstation, view, output, allow_partial=allow_partial)
+    ending.finish(workstation, reconcile(workstation), allow_partial=allow_partial)
 
 
 def _write_metrics(path: Path | None, workstation: on_hosts.Workstation, result: Result) -> None:
@@ -116,7 +118,11 @@ def _write_metrics(path: Path | None, workstation: on_hosts.Workstation, result:
 
 
 def _run_check_mode(
-    workstation: on_hosts.Workstation, view: progress.ProgressView, output: str
+    workstation: on_hosts.Workstation,
+    view: progress.ProgressView,
+    output: str,
+    *,
+    allow_partial: bool,
 ) -> NoReturn:
     """Show what a run would change. The exit code is the same as for `plan`."""
     from orchestrator.console import differences, documents, plans
@@ -134,4 +140,4 @@ def _run_check_mode(
     else:
         echo(plans.plan_text(workstation.cluster.key, plan))
         echo(differences.dry_run_text(dry_runs))
-    sys.exit(ending.plan_exit_code(plan))
+    sys.exit(ending.plan_exit_code(plan, allow_partial=allow_partial))

@@ -22,7 +22,7 @@ def plan_document(plan: Plan) -> dict[str, Any]:
     """Return the document `{fsid, steps: [{playbook, changes}], blocked, notices}`.
 
     If the plan has them, it also gets `later` (postponed changes), `data` (the forecast of data
-    movement) and `upgrade`.
+    movement), `upgrade`, and `done_except_on` (the broken hosts, if nothing else is left).
     """
     return {
         "fsid": plan.fsid,
@@ -35,6 +35,7 @@ def plan_document(plan: Plan) -> dict[str, Any]:
         ],
         "blocked": [_reason_document(reason) for reason in plan.blocked],
         "notices": [_reason_document(notice) for notice in plan.notices],
+        **({"done_except_on": list(plan.done_except_on)} if plan.done_except_on else {}),
         **({"later": [_change_document(change) for change in plan.later]} if plan.later else {}),
         **(
             {"data": forecasts.document(plan.forecast)}

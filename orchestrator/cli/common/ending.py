@@ -5,7 +5,7 @@ from __future__ import annotations
 import errno
 import signal
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import wraps
 from typing import TYPE_CHECKING, NoReturn, ParamSpec, TypeVar
 
@@ -13,6 +13,7 @@ import click
 
 from orchestrator.console import escaping
 from orchestrator.console.output import echo
+from orchestrator.shared.wording import join_limited
 
 if TYPE_CHECKING:
     from orchestrator.model.outcome import Outcome
@@ -123,19 +124,27 @@ def exit_if_no_facts(workstation: on_hosts.Workstation, outcome: Outcome | None)
         _exit_after(error)
 
 
-def plan_exit_code(plan: Plan) -> int:
+def plan_exit_code(plan: Plan, *, allow_partial: bool = False) -> int:
     """Return the exit code of `plan` and of `run --check`."""
     if plan.steps:
         return PENDING
-    return BLOCKED if plan.blocked else CONVERGED
+    is_accepted = plan.converged or (allow_partial and plan.done_except_on)
+    return CONVERGED if is_accepted else BLOCKED
 
 
-def finish(workstation: on_hosts.Workstation, result: Result) -> NoReturn:
+def done_except_text(hosts: Sequence[str]) -> str:
+    return f"done, except on {join_limited(hosts)}"
+
+
+def finish(
+    workstation: on_hosts.Workstation, result: Result, *, allow_partial: bool = False
+) -> NoReturn:
     """Print the result of a run, and exit with the matching exit code."""
     code, messages = exit_code_and_messages(workstation, result)
     for line in messages:
         print_to_stderr(line)
-    sys.exit(code)
+    is_accepted = allow_partial and code == BLOCKED and result.plan.done_except_on
+    sys.exit(CONVERGED if is_accepted else code)
 
 
 def exit_code_and_messages(
@@ -192,6 +201,8 @@ def exit_code_and_messages(
         *plans.blocked_lines(result.plan.blocked, short=True),
         *links.help_lines((*result.plan.notices, *result.plan.blocked)),
     )
+    if hosts := result.plan.done_except_on:
+        return BLOCKED, (*lines, f"{key}: {done_except_text(hosts)}")
     if result.plan.blocked:
         return BLOCKED, lines
     return CONVERGED, (*lines, *_success_lines(workstation))

@@ -124,6 +124,11 @@ timeout_option = click.option(
     help="Seconds to wait for things that only need time, such as an election of the mons. "
     "Any progress starts the count again.",
 )
+allow_partial_option = click.option(
+    "--allow-partial",
+    is_flag=True,
+    help="Exit with 0 in place of 3 if all is done, except on dead hosts or dead disks.",
+)
 thorough_option = click.option(
     "--thorough",
     is_flag=True,
