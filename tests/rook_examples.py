@@ -1,7 +1,6 @@
 """Manifests in the shapes that Rook's users have.
 
-`guides.manifests_in_page` returns the manifests in a page of docs/. The `STORED_` objects come from
-fakes/rook_stored.yaml.
+The `STORED_` objects come from fakes/rook_stored.yaml.
 """
 
 from pathlib import Path

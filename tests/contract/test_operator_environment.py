@@ -1,8 +1,4 @@
-"""Only known settings pass from the operator's ConfigMap into its environment.
-
-`plain_deploy_objects()` has the objects of deploy/. `operator_pod_spec(values)` is the operator's
-pod spec from the chart.
-"""
+"""Only known settings pass from the operator's ConfigMap into its environment."""
 
 import re
 

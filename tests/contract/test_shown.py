@@ -1,9 +1,8 @@
 """Commands in the documentation exist. Those that need no hosts are run here.
 
-A `Block` is a code block of commands. Its `run_documented_commands` comes from the comment
-`<!-- run: ... -->` above it: `here` (no hosts needed), `lab`, `nodes` (Kubernetes) or `no, REASON`.
-`Command.prints` is the documented output, in which `…` is any text. `missing` returns the first
-line that was not printed.
+A `Block` is a code block of commands. The comment `<!-- run: ... -->` above it says where it runs:
+`here` (no hosts needed), `lab`, `nodes` (Kubernetes) or `no, REASON`. `Command.prints` is the
+documented output, in which `…` is any text. `missing` returns the first line that was not printed.
 """
 
 import re

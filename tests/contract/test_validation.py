@@ -1,7 +1,7 @@
 """`validate` knows of each reason code, and finds no mistake in the manifests of the manual.
 
-`codes_in_sources()` returns all reason codes. `validate` can report those in `codes.NEEDS` and
-`codes.OF_REFERENCES` without hosts. It makes `DOUBTFUL` ones warnings, and `GRAVE` ones errors.
+`validate` can report those in `codes.NEEDS` and `codes.OF_REFERENCES` without hosts. It makes
+`DOUBTFUL` ones warnings, and `GRAVE` ones errors.
 """
 
 import pytest

@@ -1,8 +1,4 @@
-"""One lab and one cluster for each release of Ceph, shared by every test of that release.
-
-`temporary_lab` creates a temporary lab. `sharing.checked_after_each_file` checks the cluster after
-each test file.
-"""
+"""One lab and one cluster for each release of Ceph, shared by every test of that release."""
 
 from collections.abc import Iterator
 from pathlib import Path

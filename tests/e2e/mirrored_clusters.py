@@ -1,8 +1,6 @@
 """Sets up the two clusters of docs/mirroring.md, and reads their state of replication.
 
-`east` sends and `west` receives. `RECEIVER_MANIFESTS` and `SENDER_MANIFESTS` are their manifests.
-`SEND_BACK_MANIFESTS` is for `west` after the switch. `MirroredData(cluster)` reads and writes the
-mirrored image and directory.
+`east` sends and `west` receives. `SEND_BACK_MANIFESTS` is for `west` after the switch.
 """
 
 import json

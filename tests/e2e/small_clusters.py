@@ -2,9 +2,7 @@
 
 The tests in tests/e2e/small/ share them. With LAB_KEEP=1 they stay up for the next pytest run.
 
-A `Site` is the lab of test hosts. `CommandResult` is a finished command: its exit `code`, `out`,
-`err`, and both as `text`. `assert_succeeded` asserts that a command has succeeded, and returns its
-stdout.
+A `Site` is the lab of test hosts.
 """
 
 import json

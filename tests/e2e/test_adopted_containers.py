@@ -1,9 +1,6 @@
 """Containers like those of ceph-ansible are adopted, and restart in cephadm's layout.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. `set_inventory_variables` sets variables
-in its inventory, and None removes one. `image_name` returns the container image of a Ceph release.
-SCRIPT moves the daemons from packages into containers. `assert_succeeded` asserts that a command
-has succeeded, and returns its stdout.
+SCRIPT moves the daemons from packages into containers.
 """
 
 import shlex

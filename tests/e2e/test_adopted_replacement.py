@@ -1,9 +1,7 @@
 """An adopted, encrypted OSD on an admin's volumes and partition is replaced on the same devices.
 
 `volumes.temporary_vm` yields a lab of one VM, and `clusters` builds a cluster there without the
-orchestrator. `osd_dump_by_id` returns the entries of `ceph osd dump` by id, and
-`volumes.device_types` the `lsblk` types of a device and of those on it. `assert_succeeded` asserts
-that a command has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
+orchestrator. Exit code 3 means that the command is blocked.
 """
 
 from collections.abc import Iterator

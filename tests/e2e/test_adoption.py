@@ -4,9 +4,7 @@ The tests run in order on the same lab.
 
 `clusters` builds the cluster without the orchestrator, and reads what an adoption must keep: its
 `files`, `processes` and `settings`. `guide.adopt` runs the commands of docs/from-ceph-ansible.md.
-`witness.verified_writes` lets a client write during its block, and fails if an acknowledged write
-is lost. `assert_succeeded` asserts that a command has succeeded, and returns its stdout. Exit code
-3 means that the command is blocked.
+Exit code 3 means that the command is blocked.
 """
 
 import json

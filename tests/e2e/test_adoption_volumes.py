@@ -1,9 +1,7 @@
 """A cluster made by hand, with an OSD on LVM, is adopted and given back as the guide says.
 
 `clusters` builds the cluster without the orchestrator, and lists its configuration files and
-processes. `guide` runs the commands of docs/from-ceph-ansible.md. `clusters.expecting_osd_restarts`
-waits after its block until every OSD has started again. `witness.verified_writes` lets a client
-write during its block, and fails if an acknowledged write is lost.
+processes. `guide` runs the commands of docs/from-ceph-ansible.md.
 """
 
 from collections.abc import Iterator

@@ -3,10 +3,8 @@
 The tests follow each other, and the last one deletes all resources.
 
 `site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
-created its cluster. `use` has the clients and the manifests of the resources.
-`use.leftovers_in_ceph` lists what Ceph still has of these resources. `assert_succeeded` asserts
-that a command has succeeded, and returns its stdout. The orchestrator exits with 1 if it has
-failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
+created its cluster. `use` has the clients and the manifests of the resources. The orchestrator
+exits with 1 if it has failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
 """
 
 import json

@@ -3,10 +3,7 @@
 The playbook runs from the built collection, with the oldest supported ansible-core. The
 orchestrator runs from this clone.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. `wait_for_mgr_service_url` waits for the
-URL of a mgr module, and `wait_for_response` fetches a URL. `assert_succeeded` asserts that a
-command has succeeded, and returns its stdout. `plan` exits with 0 if there is nothing to do, and
-with 10 if changes are pending.
+`plan` exits with 0 if there is nothing to do, and with 10 if changes are pending.
 """
 
 import json

@@ -1,11 +1,8 @@
 """Clusters of the real cephadm are taken over, changed, and given back.
 
-LOOK, TAKE_OVER and GO_BACK are the blocks of commands in docs/from-cephadm.md, and `cluster.follow`
-runs one. `cluster("run")` calls the orchestrator, `cluster.cephadm.ask` returns the answer to a
-Ceph command, and `cluster.processes()` returns each daemon's container id, which a restart changes.
-`temporary_lab` yields a `Site`, a temporary lab of hosts. `witness.verified_writes` lets a client
-write during its block, and fails if an acknowledged write is lost. `assert_succeeded` asserts that
-a command has succeeded, and returns its stdout.
+`cluster.follow` runs a block of commands of docs/from-cephadm.md. `cluster("run")` calls the
+orchestrator, `cluster.cephadm.ask` returns the answer to a Ceph command, and `cluster.processes()`
+returns each daemon's container id, which a restart changes.
 """
 
 import json

@@ -4,8 +4,6 @@ This is the main job from end to end, on the cluster of examples/cluster.yaml.
 
 `site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
 created its cluster. `use` has the clients and the manifests of the resources.
-`witness.verified_writes` lets a client write during its block, and fails if an acknowledged write
-is lost. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
 """
 
 import json

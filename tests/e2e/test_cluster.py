@@ -2,8 +2,7 @@
 
 `site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
 created its cluster. `site.runs()` lists the playbook runs so far. The name of each ends with that
-of its playbook. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
-`plan` exits with 0 if there is nothing to do, and with 10 if changes are pending.
+of its playbook. `plan` exits with 0 if there is nothing to do, and with 10 if changes are pending.
 """
 
 import json

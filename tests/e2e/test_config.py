@@ -1,9 +1,7 @@
 """Mgr modules, options, secrets and mutes are set on a real cluster, and removed again.
 
 `site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
-created its cluster. `wait_for_mgr_service_url` waits for the URL of a mgr module, and
-`wait_for_response` fetches a URL. `assert_succeeded` asserts that a command has succeeded, and
-returns its stdout. `plan` exits with 0 if there is nothing to do, and with 10 if changes are
+created its cluster. `plan` exits with 0 if there is nothing to do, and with 10 if changes are
 pending.
 """
 

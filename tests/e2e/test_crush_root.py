@@ -1,8 +1,6 @@
 """In a cluster with a CRUSH root of its own, all pools take data.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. `SmallCluster` only writes the manifest
-here: one mon, one mgr and one OSD. `settled_plan` repeats `plan` until it is not blocked.
-`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+`SmallCluster` only writes the manifest here: one mon, one mgr and one OSD.
 """
 
 import pytest

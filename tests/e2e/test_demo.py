@@ -1,8 +1,6 @@
 """Builds the demo with Debian's Ceph 18, whose mgr can load no module.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. `site.lab("try")` runs
-`python -m lab try`, and fails if that does. `assert_succeeded` asserts that a command has
-succeeded, and returns its stdout.
+`site.lab("try")` runs `python -m lab try`, and fails if that does.
 """
 
 import pytest

@@ -5,9 +5,8 @@ and disks with foreign data must still be unchanged.
 
 HELD maps each kind of content to a function that writes it to a disk. Disks are named by letters:
 FULL has one letter for each kind of content, BLANK is the empty disk, and GROWN is the disk that a
-test adds. OTHER_FSID is the fsid of another cluster. `assert_succeeded` asserts that a command has
-succeeded, and returns its stdout. The orchestrator exits with 1 if it has failed, 2 for invalid or
-unconfirmed input, and 3 if it is blocked.
+test adds. OTHER_FSID is the fsid of another cluster. The orchestrator exits with 1 if it has
+failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
 """
 
 import json

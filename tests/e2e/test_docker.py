@@ -1,11 +1,8 @@
 """A lived-in cluster of the real cephadm with Docker is taken over, changed, and given back.
 
-LOOK, TAKE_OVER and GO_BACK are the blocks of commands in docs/from-cephadm.md, and `cluster.follow`
-runs one. `cluster("run")` calls the orchestrator, `cluster.edited()` yields the manifests and saves
-them after the block, and `cluster.processes()` returns each daemon's container id, which a restart
-changes. `witness.verified_writes` lets a client write during its block, and fails if an
-acknowledged write is lost. `assert_succeeded` asserts that a command has succeeded, and returns its
-stdout.
+`cluster.follow` runs a block of commands of docs/from-cephadm.md. `cluster("run")` calls the
+orchestrator, `cluster.edited()` yields the manifests and saves them after the block, and
+`cluster.processes()` returns each daemon's container id, which a restart changes.
 """
 
 from dataclasses import replace

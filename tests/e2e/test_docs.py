@@ -1,7 +1,6 @@
 """Runs all commands of the pages about a first cluster and a first object, in a new checkout.
 
-A `Block` is a block of commands on a page. `shown.run_documented_commands` runs blocks in one
-shell, and checks that each command prints what the page shows.
+A `Block` is a block of commands on a page.
 """
 
 import tempfile

@@ -1,9 +1,8 @@
 """The fault matrix: daemons, hosts and networks fail while a client writes.
 
 `fault_case` lets a client write during its block. Afterwards one run must reach HEALTH_OK, and no
-data may be lost. `reason_codes` returns the reason codes and health checks in a run's output, and
-`result.told` records them. `host_by_mon` maps each mon to its host. `assert_succeeded` asserts that
-a command has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
+data may be lost. `result.told` records the reason codes and health checks in a run's output. Exit
+code 3 means that the command is blocked.
 """
 
 import json

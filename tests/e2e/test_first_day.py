@@ -3,9 +3,7 @@
 ceph-1 has firewalld, ceph-2 has ufw, and ceph-3 has needrestart and only Ceph's client.
 
 `Admin` works in the folder that `orchestrator init` writes: `admin("run")` runs a command that must
-succeed, and `change` and `edit` alter the files there. CORE names the three hosts, and DEMO has the
-manifests of examples/demo.yaml by kind. `assert_succeeded` asserts that a command has succeeded,
-and returns its stdout.
+succeed, and `change` and `edit` alter the files there.
 """
 
 from collections.abc import Iterator

@@ -1,9 +1,7 @@
 """The first plan on empty hosts shows the add-ons, and `validate` their clash.
 
 Add-ons are services such as haproxy and Prometheus, which annotations ask for. A plan lists them
-under `later`. DEMO has the manifests of examples/demo.yaml by kind. `merge_patched` applies a merge
-patch, and `with_annotations` adds `ceph-orchestrator/` annotations. Exit code 2 means that the
-input is invalid.
+under `later`. Exit code 2 means that the input is invalid.
 """
 
 import json

@@ -1,12 +1,7 @@
 """A host is added gently, hosts are lost, and all reboot. The tests follow each other.
 
-"Gently" means that only SHARE of the data is misplaced at a time. `set_move_annotations` writes
-that limit, and the hours in which data may move, into the manifest. `run_orchestrator` runs a
-command of the orchestrator. `sampling` collects a function's answers during its block.
-`restarting_when_down` starts rebooting hosts again, and collects which were down together. `cuts`
-starts a run in the background and kills its processes. `witness.verified_writes` lets a client
-write during its block, and fails if an acknowledged write is lost. `assert_succeeded` asserts that
-a command has succeeded, and returns its stdout.
+"Gently" means that only SHARE of the data is misplaced at a time. `cuts` starts a run in the
+background and kills its processes.
 """
 
 import json

@@ -1,8 +1,6 @@
 """The creation of OSDs is interrupted at twenty points. The next runs complete it.
 
-A "cut" is a function that interrupts a run. `temporary_lab` yields a `Site`, a temporary lab of
-hosts. `assert_succeeded` asserts that a command has succeeded, and returns its stdout. `plan` exits
-with 0 if there is nothing to do.
+A "cut" is a function that interrupts a run. `plan` exits with 0 if there is nothing to do.
 """
 
 import json

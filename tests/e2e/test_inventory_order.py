@@ -1,8 +1,4 @@
-"""Hosts keep their mons and mgrs when the inventory changes. No host has `ansible_host`.
-
-`temporary_lab` yields a `Site`, a temporary lab of hosts. `assert_succeeded` asserts that a command
-has succeeded, and returns its stdout.
-"""
+"""Hosts keep their mons and mgrs when the inventory changes. No host has `ansible_host`."""
 
 import re
 

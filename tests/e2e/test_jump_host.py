@@ -1,8 +1,8 @@
 """Sixty hosts stand behind a jump host that has sshd's default limits, and is far away.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. A `Relay` on this machine adds the
-latency and counts the connections. In the ssh config, `way` is the line that leads through the jump
-host, and `of_jump` has further settings for the jump host itself.
+A `Relay` on this machine adds the latency and counts the connections. In the ssh config, `way` is
+the line that leads through the jump host, and `of_jump` has further settings for the jump host
+itself.
 """
 
 import asyncio

@@ -1,9 +1,8 @@
 """Keys are rotated on real hosts while a client writes.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. `witness.verified_writes` lets a client
-write during its block, and fails if an acknowledged write is lost. Its user is `client.witness`,
-whose key is not rotated. `cuts` starts a run in the background and kills its processes.
-`assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+`witness.verified_writes` lets a client write during its block, and fails if an acknowledged write
+is lost. Its user is `client.witness`, whose key is not rotated. `cuts` starts a run in the
+background and kills its processes.
 """
 
 import json

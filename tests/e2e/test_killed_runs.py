@@ -3,8 +3,6 @@
 A `Killer` runs a command and kills it at every `every`-th new point, at most `most` times. Its
 `call` returns None after a kill, and `points` lists where it has killed. `fault_case` lets a client
 write during its block. Afterwards one run must reach HEALTH_OK, and no data may be lost.
-`host_by_mon` maps each mon to its host. `assert_succeeded` asserts that a command has succeeded,
-and returns its stdout.
 """
 
 from collections.abc import Iterator

@@ -4,7 +4,7 @@ The lives follow each other on one cluster, and on one model.
 
 A "life" is a sequence of events, each written as `name` or `name:number`. `Life` plays it on the
 simulation's model of Ceph, and `Played` on real hosts. After each event `run`, both must have the
-same `State`. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+same `State`.
 """
 
 from collections import Counter

@@ -1,10 +1,4 @@
-"""Mons are added, removed, moved and replaced on IPv6, and there is always a quorum.
-
-`write_manifest(site, count)` writes a cluster with that many mons. `run_until_converged` applies a
-manifest and checks that nothing is left to do. `mon_addresses` returns each mon's address for each
-messenger, `host_by_mon` each mon's host, and `four_host_site.runs()` the names of the playbook runs
-so far. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
-"""
+"""Mons are added, removed, moved and replaced on IPv6, and there is always a quorum."""
 
 import json
 import time

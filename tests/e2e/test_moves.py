@@ -2,10 +2,8 @@
 
 It is recognised by its uuid and fsid, not by the name of the disk.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. The lab's disks are files, so a test
-moves a disk by renaming its file. `assert_succeeded` asserts that a command has succeeded, and
-returns its stdout. The orchestrator exits with 1 if it has failed, 2 for invalid or unconfirmed
-input, and 3 if it is blocked.
+The lab's disks are files, so a test moves a disk by renaming its file. The orchestrator exits with
+1 if it has failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
 """
 
 import json

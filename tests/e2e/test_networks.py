@@ -1,9 +1,6 @@
 """Tests a separate cluster network, both IP families, and hosts that have only IPv6.
 
-`temporary_lab` yields a `Site`, a temporary lab of hosts. On its hosts, eth1 is in the cluster
-network. `run_until_converged` applies a manifest and checks that nothing is left to do.
-`assert_succeeded` asserts that a command has succeeded, and returns its stdout. Exit code 3 means
-that the command is blocked.
+On its hosts, eth1 is in the cluster network. Exit code 3 means that the command is blocked.
 """
 
 import json

@@ -1,8 +1,7 @@
 """The device class and the weight of existing OSDs change when the manifest asks for it.
 
 `site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
-created its cluster. `assert_succeeded` asserts that a command has succeeded, and returns its
-stdout. `plan` exits with 0 if there is nothing to do.
+created its cluster. `plan` exits with 0 if there is nothing to do.
 """
 
 from pathlib import Path

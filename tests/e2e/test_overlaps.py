@@ -1,10 +1,6 @@
 """One operation begins during another, while a client writes. The tests follow each other.
 
-`run_orchestrator` runs a command of the orchestrator. `set_move_annotations` limits the share of
-the data that is misplaced at a time. `cuts` starts a run in the background and kills its processes.
-`osd_dump_by_id` returns the entries of `ceph osd dump` by id. `witness.verified_writes` lets a
-client write during its block, and fails if an acknowledged write is lost. `assert_succeeded`
-asserts that a command has succeeded, and returns its stdout.
+`cuts` starts a run in the background and kills its processes.
 """
 
 import re

@@ -4,8 +4,7 @@ Their scripts restart a daemon, as Ceph's do. test_upgrades.py installs the real
 
 tiny_packages.sh builds the packages into /srv/debs and /srv/rpms. Version 19.2.3 needs the missing
 libssl99, and 20.2.1 would remove iproute2. In the output of DEBS, `ii` means installed and `iF`
-half-configured. The tests run in order. `assert_succeeded` asserts that a command has succeeded,
-and returns its stdout.
+half-configured. The tests run in order.
 """
 
 import json

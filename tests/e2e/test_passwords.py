@@ -1,8 +1,7 @@
 """A host needs passwords for SSH and sudo. They are typed, or come from files.
 
 `site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
-created its cluster. `logins` adds USER with PASSWORD to HOST. `assert_succeeded` asserts that a
-command has succeeded, and returns its stdout.
+created its cluster. `logins` adds USER with PASSWORD to HOST.
 """
 
 import json

@@ -1,8 +1,7 @@
 """A pool with data goes down to one copy only after a yes at a real terminal.
 
 `site` is the shared lab of three hosts with two disks each, and `initial_run` is the run that has
-created its cluster. `assert_succeeded` asserts that a command has succeeded, and returns its
-stdout.
+created its cluster.
 """
 
 import os

@@ -2,11 +2,8 @@
 
 With LAB_KEEP=1, the lab stays for the next run.
 
-The mons are lost in several ways: STOP stops a host's mon, EMPTY also empties its store, and REMOVE
-removes its whole folder. `recover_until_done` runs `orchestrator recover` to its end and returns
-the output. Before that, it starts and kills the command once for each pair in `killed_at`: the text
-of a step, and the seconds after its start. `assert_succeeded` asserts that a command has succeeded,
-and returns its stdout.
+The mons are lost in several ways. Before that, it starts and kills the command once for each pair
+in `killed_at`: the text of a step, and the seconds after its start.
 """
 
 import json

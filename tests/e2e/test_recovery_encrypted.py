@@ -1,9 +1,7 @@
 """The only mon of a cluster with encrypted OSDs is lost. The host is a VM.
 
-`bad_days.REMOVE_MON_DATA` stops the mon and removes its folder. `bad_days.recover_until_done` runs
-`orchestrator recover` to its end, after killing it once for each pair in `killed_at`: the text of a
-step, and the seconds after its start. `volumes.write_manifest` rewrites the manifest with the given
-devices. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+`bad_days.recover_until_done` runs `orchestrator recover` to its end, after killing it once for each
+pair in `killed_at`: the text of a step, and the seconds after its start.
 """
 
 from dataclasses import replace

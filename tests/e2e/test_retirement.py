@@ -1,15 +1,6 @@
 """Disks and hosts are removed from a real cluster while a client writes and checks data.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
-`run_orchestrator` runs a command line of the orchestrator. A finished command has `code`, `out`,
-`err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0 and returns stdout. Exit
-code 3 means blocked. `witness.verified_writes` runs a client during a block, and fails if an
-acknowledged write is lost.
-
-`osd_dump_by_id` returns the entries of `ceph osd dump` by id. `osd_on` returns the first OSD of a
-host, and `device_row` a disk's entry in `orchestrator devices`. `set_move_annotations` sets the
-manifest's annotations that throttle moves of data, or clears them. `restarting_when_down` starts
-hosts again that reboot, and keeps listing which are down.
+A finished command has `code`, `out`, `err`, and both outputs as `text`. Exit code 3 means blocked.
 """
 
 import re

@@ -1,10 +1,8 @@
 """One cluster in containers is upgraded, moves to packages and back, and goes to cephadm.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
-and returns stdout. `witness.verified_writes` runs a client during a block, and fails if an
-acknowledged write is lost. `CephadmCluster(site).processes()` returns the id of each daemon's
-container, which changes with any restart.
+A finished command has `code`, `out`, `err`, and both outputs as `text`.
+`CephadmCluster(site).processes()` returns the id of each daemon's container, which changes with any
+restart.
 """
 
 import json

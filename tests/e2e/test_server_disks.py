@@ -1,10 +1,6 @@
 """Disks as servers have them: HDDs beside an SSD, hot-plug bays, and RHEL 9's devices file.
 
-`volumes.temporary_vm` makes a lab whose only host is a VM. `volumes.up_osd_ids` lists the OSDs that
-are up, `volumes.device_types` the lsblk types of a device and of those on it, and
-`volumes.osd_sizes_gib` the GiB of an OSD's data, database and WAL, as far as it has them. A
-finished command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts
-exit code 0 and returns stdout. `settled_plan` repeats `plan` until it is not blocked.
+A finished command has `code`, `out`, `err`, and both outputs as `text`.
 """
 
 from dataclasses import replace

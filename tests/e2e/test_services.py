@@ -1,8 +1,7 @@
 """Services on hosts, such as crash collectors and log rotation, and limits of daemons.
 
 The fixture `site` is a lab of three hosts, and `initial_run` creates the cluster on them. A
-finished command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts
-exit code 0 and returns stdout.
+finished command has `code`, `out`, `err`, and both outputs as `text`.
 """
 
 import json

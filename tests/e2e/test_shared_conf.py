@@ -1,9 +1,7 @@
 """Hosts whose ceph.conf is a link to one file, as on Proxmox, are refused and left alone.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
-and returns stdout. `lab.runs()` lists the playbook runs so far; each name ends with that of its
-playbook.
+A finished command has `code`, `out`, `err`, and both outputs as `text`. `lab.runs()` lists the
+playbook runs so far; each name ends with that of its playbook.
 """
 
 import pytest

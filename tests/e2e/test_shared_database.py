@@ -1,10 +1,6 @@
 """One of two OSDs that share a metadata device is replaced, while a client writes and checks.
 
-`volumes.temporary_vm` makes a lab whose only host is a VM. `volumes.device_types` lists the lsblk
-types of a device and of those on it. `volumes.osds_with_stored_keys` returns the uuids of the OSDs
-whose dm-crypt keys are in the mons. `osd_dump_by_id` returns the entries of `ceph osd dump` by id.
-`run_orchestrator` runs a command line of the orchestrator. A finished command has `code`, `out`,
-`err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0 and returns stdout.
+A finished command has `code`, `out`, `err`, and both outputs as `text`.
 """
 
 from collections.abc import Iterator

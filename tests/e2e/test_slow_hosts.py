@@ -1,7 +1,6 @@
 """Hosts hang in four ways. Collecting facts from a healthy host must not wait for them.
 
-A "look" is the gathering of facts, which `runner.observe()` does. A `Site` is a lab of hosts with
-its manifest, and `temporary_lab` makes a temporary one.
+A "look" is the gathering of facts, which `runner.observe()` does.
 """
 
 from collections.abc import Iterator

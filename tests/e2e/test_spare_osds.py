@@ -1,7 +1,6 @@
 """Tests the check of whether Ceph still needs an OSD that is down and out.
 
 The fixture `site` is a lab of three hosts, and `initial_run` creates the cluster on them.
-`assert_succeeded` asserts that a command succeeded, and returns its stdout.
 """
 
 import json

@@ -1,10 +1,6 @@
 """A stretch cluster on hosts. The tests follow each other.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
-`run_orchestrator` runs a command line of the orchestrator. A finished command has `code`, `out`,
-`err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0 and returns stdout. Exit
-code 3 means blocked. `osd_dump_by_id` returns the entries of `ceph osd dump` by id.
-`witness.verified_writes` runs a client during a block, and fails if an acknowledged write is lost.
+A finished command has `code`, `out`, `err`, and both outputs as `text`. Exit code 3 means blocked.
 """
 
 from collections.abc import Iterator

@@ -3,14 +3,12 @@
 Two workstations create a cluster at the same time. Later, runs that create and extend it are killed
 at random moments. The seed for these moments is printed; ORCHESTRATOR_SEED sets it.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
-and returns stdout. Exit code 3 means blocked, and 10 that changes are pending.
+A finished command has `code`, `out`, `err`, and both outputs as `text`. Exit code 3 means blocked,
+and 10 that changes are pending.
 
-A workstation is simulated by its own state folder, "state" or OTHER. `start_run` starts
-`orchestrator run` in the background. `processes` lists the local processes of a workstation's runs,
-and `end_all` kills them. A "cut" is a killed run: `RunKiller.until_it_ends` starts and kills runs
-until one ends by itself, or its list `cuts` has the given length.
+A workstation is simulated by its own state folder, "state" or OTHER. A "cut" is a killed run:
+`RunKiller.until_it_ends` starts and kills runs until one ends by itself, or its list `cuts` has the
+given length.
 """
 
 import itertools

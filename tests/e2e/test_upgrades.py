@@ -2,13 +2,8 @@
 
 Debian has one release of Ceph in each suite, so the next suite is the repository of an upgrade.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. A finished
-command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts exit code 0
-and returns stdout. `witness.verified_writes` runs a client during a block, and fails if an
-acknowledged write is lost. `s3_writer.background_writes` runs an S3 client, and lists its failed
-requests. `results.recording` stores the measurements of a case, which a later test reads with
-`results.load_results`. A `Killer` runs the orchestrator and kills it up to `most` times; `points`
-lists where it did.
+A finished command has `code`, `out`, `err`, and both outputs as `text`. A `Killer` runs the
+orchestrator and kills it up to `most` times; `points` lists where it did.
 """
 
 import json

@@ -7,15 +7,6 @@ The tests of a release share the guest, and each goes on from the one before.
 | `pair`, encrypted | share a multipath device | share disk a | share disk b |
 | `own` | a volume of the admin | a partition | a volume of the admin |
 | `raw` | a multipath device, without LVM | | |
-
-`volumes.temporary_vm` makes a lab whose only host is a VM. `volumes.up_osd_ids` lists the OSDs that
-are up, `volumes.device_types` the lsblk types of a device and of those on it, and
-`volumes.osd_sizes_gib` the GiB of an OSD's data, database and WAL, as far as it has them.
-`volumes.osds_with_stored_keys` returns the uuids of the OSDs whose dm-crypt keys are in the mons.
-`osd_dump_by_id` returns the entries of `ceph osd dump` by id. `run_orchestrator` runs a command
-line of the orchestrator. `assert_succeeded` asserts that a command succeeded, and returns its
-stdout. `witness.verified_writes` runs a client during a block, and fails if an acknowledged write
-is lost.
 """
 
 import json

@@ -1,11 +1,6 @@
 """An encrypted OSD and one with a metadata device, on a host with the device-mapper.
 
-`volumes.temporary_vm` makes a lab whose only host is a VM. `volumes.up_osd_ids` lists the OSDs that
-are up, `volumes.device_types` the lsblk types of a device and of those on it, and
-`volumes.osd_sizes_gib` the GiB of an OSD's data, database and WAL, as far as it has them.
-`volumes.osds_with_stored_keys` returns the uuids of the OSDs whose dm-crypt keys are in the mons. A
-finished command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts
-exit code 0 and returns stdout. `settled_plan` repeats `plan` until it is not blocked.
+A finished command has `code`, `out`, `err`, and both outputs as `text`.
 """
 
 import json

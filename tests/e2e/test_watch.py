@@ -1,8 +1,6 @@
 """`orchestrator run --watch` on a real host: it follows its manifest and ends properly.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one. The module
-`service` installs the orchestrator as a systemd service on a host. `service.read_journal` returns
-its journal, and `service.unit_property` a property of its unit.
+The module `service` installs the orchestrator as a systemd service on a host.
 """
 
 import json

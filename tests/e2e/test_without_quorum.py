@@ -1,9 +1,7 @@
 """Two of three mons lose their stores. They get new names, so this is the last test of its lab.
 
 The fixture `site` is a lab of three hosts, and `initial_run` creates the cluster on them. A
-finished command has `code`, `out`, `err`, and both outputs as `text`. `assert_succeeded` asserts
-exit code 0 and returns stdout. The scripts of `bad_days` stop a host's mon, and delete the files in
-its store (EMPTY), the store (NO_STORE), or its whole data directory (REMOVE).
+finished command has `code`, `out`, `err`, and both outputs as `text`.
 """
 
 import pytest

@@ -1,8 +1,6 @@
 """Shared code for the tests of OSDs on LVM, dm-crypt and multipath. The only host is a VM.
 
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
-`osd_dump_by_id` returns the entries of `ceph osd dump` by id. An OSD's `up_from` is the epoch in
-which it last came up.
+An OSD's `up_from` is the epoch in which it last came up.
 """
 
 import base64

@@ -1,9 +1,4 @@
-"""A cluster with many failure domains on one lab host. Its OSDs are real, but have no disks.
-
-A `Site` is a lab of hosts with its manifest, and `temporary_lab` makes a temporary one.
-`eventually` repeats a call until `good` accepts its result; `tell` describes the last result on a
-timeout.
-"""
+"""A cluster with many failure domains on one lab host. Its OSDs are real, but have no disks."""
 
 import json
 import shlex

@@ -1,7 +1,6 @@
 """Hosts with OSDs at certain places in the CRUSH map.
 
-`facts.host`, `facts.osd` and `facts.osd_disk` build parts of the facts. `facts.ceph_state` builds
-Ceph's own state, and `facts.OUR_FSID` is the cluster's fsid.
+`facts.host`, `facts.osd` and `facts.osd_disk` build parts of the facts.
 """
 
 from collections.abc import Mapping

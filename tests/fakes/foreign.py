@@ -1,9 +1,8 @@
 """Facts of a healthy cluster that somebody else has built.
 
-`facts.healthy_cluster()` has the hosts store-a, store-b and store-c; `letters` picks among them.
-The parameter `cluster_facts` is the facts to change, and `ceph_fields` has fields of Ceph's own
-state. A daemon's `record` is the hash of the configuration with which it was set up. `intents` is
-what the orchestrator has stored in the mons.
+`facts.healthy_cluster()` has the hosts store-a, store-b and store-c; `letters` picks among them. A
+daemon's `record` is the hash of the configuration with which it was set up. `intents` is what the
+orchestrator has stored in the mons.
 """
 
 from dataclasses import replace

@@ -1,8 +1,8 @@
 """Plain facts in which the gate has something to decide.
 
 The gate delays each step that stops a daemon which the cluster needs now. A letter names a host
-(store-a), and also its mon and its mgr. `cluster_facts` is the facts before an edit. A daemon's
-`record` is the hash of the configuration with which it was set up.
+(store-a), and also its mon and its mgr. A daemon's `record` is the hash of the configuration with
+which it was set up.
 """
 
 from dataclasses import replace

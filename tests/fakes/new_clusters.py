@@ -1,8 +1,4 @@
-"""Manifests as documents, and empty hosts on which a new cluster with every daemon is possible.
-
-`make_manifest(kind, name, **spec)` builds a manifest, and `merge_patched` applies a JSON merge
-patch.
-"""
+"""Manifests as documents, and empty hosts on which a new cluster with every daemon is possible."""
 
 from dataclasses import replace
 

@@ -1,7 +1,4 @@
-"""Turns the OSD changes of a plan into short texts that tests can compare.
-
-`cluster_facts` is the facts to plan for, and `spec` has fields of the CephCluster's spec.
-"""
+"""Turns the OSD changes of a plan into short texts that tests can compare."""
 
 from dataclasses import replace
 

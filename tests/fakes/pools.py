@@ -1,8 +1,6 @@
 """Manifests of each kind that has pools, and the facts of a cluster with room for them.
 
-`facts.healthy_cluster()` is a cluster on the hosts store-a to store-c, and `facts.ceph_state`
-builds Ceph's own state. A pool's `owner` is the resource for which it was created, and
-`facts_with_pools` its bytes.
+A pool's `owner` is the resource for which it was created, and `stored` its bytes.
 """
 
 from dataclasses import replace

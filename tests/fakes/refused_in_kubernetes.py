@@ -1,8 +1,4 @@
-"""Manifests that hosts may take, and that the API server or the operator refuses.
-
-`pool_manifest`, `store_manifest` and `make_manifest` build manifests, and `merge_patched` applies a
-JSON merge patch.
-"""
+"""Manifests that hosts may take, and that the API server or the operator refuses."""
 
 import json
 

@@ -1,7 +1,7 @@
 """Facts of a cluster with requests to retire OSDs and hosts, and its plan as short texts.
 
-`cluster_facts` is always the facts of the cluster. `intents` are the requests that are stored in
-the mons, and `OSD2_REQUEST_KEY` is the key of the request for osd.2.
+`intents` are the requests that are stored in the mons, and `OSD2_REQUEST_KEY` is the key of the
+request for osd.2.
 """
 
 from dataclasses import replace

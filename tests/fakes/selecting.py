@@ -1,7 +1,6 @@
 """Selects devices of one host, for tests of the manifest's section `storage`.
 
 `storage` is the content of that section, and `**host` sets fields of the host's facts.
-`facts.OUR_FSID` is the fsid of the cluster.
 """
 
 from typing import Any

@@ -1,8 +1,6 @@
 """The cluster for the fault tests, and the checks that all fault tests share.
 
-A `Site` is a lab of hosts with its workstation. `assert_succeeded` asserts that a command ended
-with exit code 0. `use.RESOURCES_FILE` is a file of manifests for the clients, and
-`witness.verified_writes` runs a client that writes data and verifies it.
+A `Site` is a lab of hosts with its workstation.
 """
 
 import re

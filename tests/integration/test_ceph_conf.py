@@ -2,9 +2,8 @@
 
 Each value takes the way of `tests/properties/foreign_text`, from the manifest to the file's text.
 
-A `Slot` is a place in a manifest where a text can stand. `AWKWARD_TEXTS` are awkward test values,
-and `HARMLESS_TEXT` is a harmless one. The markers `START_MARK` and `END_MARK` let a test find such
-a value in the output. `READER` runs `ceph-conf` in a container.
+A `Slot` is a place in a manifest where a text can stand. The markers `START_MARK` and `END_MARK`
+let a test find such a value in the output. `READER` runs `ceph-conf` in a container.
 """
 
 import json

@@ -2,10 +2,10 @@
 
 The tests follow each other on one cluster.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The fixture
-`verify_stored_data` writes data through several clients, and yields a function that checks this
-data. The "policies" are the admission policies that refuse dangerous deletions. `lose_namespace`
-forces the deletion of the namespace, and installs the operator again.
+`ceph_site` is the example's healthy cluster. The fixture `verify_stored_data` writes data through
+several clients, and yields a function that checks this data. The "policies" are the admission
+policies that refuse dangerous deletions. `lose_namespace` forces the deletion of the namespace, and
+installs the operator again.
 """
 
 from collections.abc import Iterator

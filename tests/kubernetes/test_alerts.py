@@ -1,6 +1,6 @@
 """The probe exporter sees an RGW, an NFS server and MDSs fail, while no operator runs.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`ceph_site` is the example's healthy cluster.
 """
 
 import json

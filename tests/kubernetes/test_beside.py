@@ -1,7 +1,7 @@
 """Crash collectors, Secrets for clients, and the drain of a node.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). "Budgets"
-are PodDisruptionBudgets, and "drivers" are the CSI drivers.
+`ceph_site` is the example's healthy cluster. "Budgets" are PodDisruptionBudgets, and "drivers" are
+the CSI drivers.
 """
 
 import json

@@ -1,8 +1,7 @@
 """Bucket claims of a tenant, with the real operator and its own rights.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`claim(name, storage_class, ...)` returns an ObjectBucketClaim (OBC). SEVEN has the names of the
-variables that an application gets from a bound claim.
+`ceph_site` is the example's healthy cluster. `claim_manifest(name, storage_class, ...)` returns an
+ObjectBucketClaim (OBC).
 """
 
 import base64

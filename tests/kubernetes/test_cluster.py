@@ -1,6 +1,6 @@
 """A whole cluster on real nodes: built, used, left alone, repaired and grown.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`ceph_site` is the example's healthy cluster.
 """
 
 from typing import Any

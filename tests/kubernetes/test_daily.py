@@ -1,8 +1,6 @@
 """The commands of every day from a workstation with kubectl, and a renewed certificate.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`pem.make_tls_secret(days)` returns the data of a TLS Secret whose certificate has that many days
-left.
+`ceph_site` is the example's healthy cluster.
 """
 
 import json

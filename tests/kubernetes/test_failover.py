@@ -2,9 +2,8 @@
 
 The tests run in order on one cluster. The node is back before the last two tests.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`node_by_mon` returns the node of each mon. `watching_quorum` polls the mons, and collects pairs of
-the monmap's size and the quorum's size.
+`ceph_site` is the example's healthy cluster. `watching_quorum` polls the mons, and collects pairs
+of the monmap's size and the quorum's size.
 """
 
 from typing import Any

@@ -1,8 +1,7 @@
 """The operator reacts to a newly attached disk, without any change to the manifest.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The lab
-names its disks by letters. A "look" is a scan of a node's disks by a Job. `write_ext2_superblock`
-writes an ext2 superblock to a disk's file.
+`ceph_site` is the example's healthy cluster. The lab names its disks by letters. A "look" is a scan
+of a node's disks by a Job.
 """
 
 import json

@@ -1,6 +1,6 @@
 """If nothing has to be done, the operator changes nothing. The same holds for its successor.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`ceph_site` is the example's healthy cluster.
 """
 
 import time

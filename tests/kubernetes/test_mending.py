@@ -1,7 +1,7 @@
 """Objects that were deleted or edited by hand are restored, unless they have a certain label.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). The "map of
-mons" is the ConfigMap ENDPOINTS, and "the label" is SKIP.
+`ceph_site` is the example's healthy cluster. The "map of mons" is the ConfigMap ENDPOINTS, and "the
+label" is SKIP.
 """
 
 import json

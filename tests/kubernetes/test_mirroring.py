@@ -1,8 +1,6 @@
 """The objects of docs/mirroring.md in Kubernetes. The tests follow each other.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`secret_data` returns the decoded data of a Secret. `assert_key_not_logged` checks that a text is
-neither in the operator's log nor in an Event.
+`ceph_site` is the example's healthy cluster.
 """
 
 import base64

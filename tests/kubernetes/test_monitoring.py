@@ -1,8 +1,7 @@
 """A running cluster gets ServiceMonitors and other limits for warnings about full OSDs.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). KIND is the
-CRD of ServiceMonitors, and DEFINITION is its manifest. The kind is "served" once this CRD is
-installed.
+`ceph_site` is the example's healthy cluster. KIND is the CRD of ServiceMonitors, and
+SERVICE_MONITOR_CRD is its manifest. The kind is "served" once this CRD is installed.
 """
 
 import json

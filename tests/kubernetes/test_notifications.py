@@ -2,9 +2,7 @@
 
 The store has HTTPS, because Ceph takes passwords only over it. The tests follow each other.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`events.PASSWORD_IN_URI` is the password in a topic's URI, and `events.PASSWORD_IN_SECRET` is the
-one in the Secret for Kafka.
+`ceph_site` is the example's healthy cluster.
 """
 
 import base64

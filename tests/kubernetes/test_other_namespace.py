@@ -2,8 +2,7 @@
 
 ROOK_CLUSTER_CHART names the folder or archive of Rook's chart rook-ceph-cluster.
 
-`shown.run_documented_commands` runs shell blocks from the docs. The blocks marked `nodes` are those
-for this lab.
+The blocks marked `nodes` are those for this lab.
 """
 
 import json

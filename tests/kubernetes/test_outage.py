@@ -2,8 +2,7 @@
 
 The tests run in order on one cluster. The node is back at the end.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`node_by_mon` returns the node of each mon.
+`ceph_site` is the example's healthy cluster.
 """
 
 import json

@@ -1,10 +1,7 @@
 """Edits and deletions meet cordons, taints and drains, while a client writes.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). These
-helpers come from test_beside.py: `site_with_budgets` is the cluster with managed
-PodDisruptionBudgets. `drain` and `uncordon` act on the node DRAINED. `osds_on_node` returns the OSD
-ids of a node, and `down_osd_ids` those that are down. `max_unavailable_by_budget` returns the
-`maxUnavailable` of each budget for OSDs; it equals ONE if any one OSD may be evicted.
+`ceph_site` is the example's healthy cluster. `drain` and `uncordon` act on the node DRAINED_NODE.
+`USUAL_BUDGET` allows the eviction of any one OSD.
 """
 
 import time

@@ -2,11 +2,7 @@
 
 The manifests are those of docs/mirroring.md and docs/multisite.md. The tests follow each other.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`temporary_lab` creates a temporary lab of hosts. `assert_succeeded` asserts that a command has
-succeeded. `MirroredData` reads and writes the mirrored image and directory. `command_from_guide`
-returns a command after checking that the guide has it. QUICK has Ceph options that speed up
-replication. `sites.retry_until_synced` repeats an S3 request until the gateway accepts it.
+`ceph_site` is the example's healthy cluster. QUICK has Ceph options that speed up replication.
 """
 
 import json

@@ -1,7 +1,6 @@
 """The commands of `kubectl rook-ceph`. What a client has stored is still there after each.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `pod_uids`
-returns the uid of each daemon's pod, and `owned_objects` the objects that the CephCluster owns.
+`ceph_site` is the example's healthy cluster.
 """
 
 import json

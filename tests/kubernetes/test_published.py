@@ -1,9 +1,7 @@
 """While an edit of a store waits, and after it has failed, all that we publish is true.
 
 "Published" are the store's URLs and the expiry date of its certificate. `ceph_site` is the
-example's healthy cluster, as a `Site` (see conftest.py and site.py). `apply_tls_secret` stores a
-certificate in the Secret `s3`. `pem.make_tls_secret(days)` makes a certificate with that many days
-left. LABEL on the gateways' Deployment makes an edit wait.
+example's healthy cluster. LABEL on the gateways' Deployment makes an edit wait.
 """
 
 import base64

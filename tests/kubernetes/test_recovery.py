@@ -2,10 +2,9 @@
 
 The tests follow each other. The backup is the operator's own, and is outdated when it is needed.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-`run_on_workstation(site, line, codes)` runs the command line on this machine, checks that its exit
-code is in `codes`, and returns its output. `node_by_mon` returns the node of each mon.
-`footprint.run_on_node` runs a script on a node. A "store" is the database of a mon.
+`ceph_site` is the example's healthy cluster. `run_on_workstation(site, line, codes)` runs the
+command line on this machine, checks that its exit code is in `codes`, and returns its output. A
+"store" is the database of a mon.
 """
 
 import base64

@@ -2,8 +2,8 @@
 
 The tests follow each other, and the last one deletes all resources.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). `use` has
-the manifests of the resources, and the clients that write and check data.
+`ceph_site` is the example's healthy cluster. `use` has the manifests of the resources, and the
+clients that write and check data.
 """
 
 import base64

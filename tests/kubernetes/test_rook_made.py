@@ -3,9 +3,8 @@
 The session's cluster becomes one that Rook made: every object is written as Rook writes it, and
 what only this operator has is taken away. Then the operator starts, as after Rook's was removed.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
-KEEP_SETTINGS to GIVE_BACK are the guide's shell blocks. RECORD is the annotation that this operator
-puts on each Deployment that it manages.
+`ceph_site` is the example's healthy cluster. KEEP_SETTINGS to GIVE_BACK are the guide's shell
+blocks. RECORD is the annotation that this operator puts on each Deployment that it manages.
 """
 
 import json

@@ -2,9 +2,7 @@
 
 The tests run in order on one cluster.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py). CONFIRMED
-is the `cleanupPolicy` that allows destroying the data. `pod_uids` returns the uid of each daemon's
-pod, and `works` lists the Jobs and their pods.
+`ceph_site` is the example's healthy cluster.
 """
 
 from typing import Any

@@ -2,7 +2,7 @@
 
 The tests follow each other, and the last one deletes all resources.
 
-`ceph_site` is the example's healthy cluster, as a `Site` (see conftest.py and site.py).
+`ceph_site` is the example's healthy cluster.
 """
 
 import base64

@@ -1,8 +1,7 @@
 """An OSD that Ceph doesn't need any more: what is reported about it, and what is removed.
 
-The modules talk to a real API server, but no pod runs. `facts` builds made-up facts, and
-`facts.OUR_FSID` is the cluster's fsid. The reports never include `node-gone`, so an OSD there has
-lost its node.
+The modules talk to a real API server, but no pod runs. The reports never include `node-gone`, so an
+OSD there has lost its node.
 """
 
 import time

@@ -1,11 +1,6 @@
 """A stretch cluster, in its own Kubernetes with five nodes.
 
 The tests follow each other.
-
-`node_by_mon` returns the node of each mon, and `node_of` the node of the first pod that matches a
-selector. `witness.verified_writes` runs a client, and fails if an acknowledged write is lost.
-`footprint.data_dir_digests` returns a digest of each file in the nodes' dataDirHostPath, by
-`NODE:PATH`.
 """
 
 from collections.abc import Iterator

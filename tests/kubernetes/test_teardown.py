@@ -2,14 +2,7 @@
 
 The tests follow each other on one cluster, and the last one leaves none behind.
 
-`ceph_site` is the example's running cluster, and `lab` its nodes. `ALL_PODS_SELECTOR` selects
-everything with the cluster's label. `delete_cluster`, `is_cluster_gone` and `owned_objects` are
-about the CephCluster. `pod_uids` returns the uid of each pod, by default of the mons, mgrs and
-OSDs. `ceph_site.works` lists the Jobs and their pods.
-
-`footprint.disk_digests` returns a digest of each disk, and `footprint.disk_image_files` the file
-behind it. `footprint.data_dir_digests` returns a digest of each file in the nodes' dataDirHostPath,
-by `NODE:PATH`.
+`ceph_site` is the example's running cluster, and `lab` its nodes.
 """
 
 from pathlib import Path

@@ -2,9 +2,7 @@
 
 The tests follow each other. They replace the example's cluster, and end with one like it.
 
-`site` is the Kubernetes under test. `FILESYSTEM_AND_STORE` names the filesystem and the object
-store. `pod_uids` returns the uid of each pod by name. `witness.verified_writes` runs a RADOS
-client, and fails if an acknowledged write is lost.
+`site` is the Kubernetes under test.
 """
 
 import json

@@ -3,8 +3,7 @@
 The names of the CSI users change permanently. So this file runs after the tests that
 use the original names.
 
-`ceph_site` is the example's running cluster. `pod_uids` returns the pods of the mons, mgrs and OSDs
-by name. `witness.verified_writes` runs a client, and fails if an acknowledged write is lost.
+`ceph_site` is the example's running cluster.
 """
 
 import hashlib

@@ -2,8 +2,8 @@
 
 The lab has one node less afterwards, so this file runs last.
 
-`ceph_site` is the example's running cluster. `switch_off_a_node` switches a node off and returns
-its name. `sharing.forget_all` turns off the health check that follows each test file.
+`ceph_site` is the example's running cluster. `sharing.forget_all` turns off the health check that
+follows each test file.
 """
 
 from collections.abc import Iterator

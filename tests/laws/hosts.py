@@ -1,8 +1,6 @@
 """The laws' admin and client for a cluster on hosts.
 
-`assert_succeeded` returns the stdout of a finished command, which must have succeeded.
-`parse_env_file` parses the output of `credentials --output env`. In a finished command, `text` is
-stdout and stderr.
+In a finished command, `text` is stdout and stderr.
 """
 
 import json

@@ -2,10 +2,6 @@
 
 The tests check its content, and that an old Ansible is refused. test_floors.py runs it with the
 oldest ansible-core that is allowed, and test_newest.py with the newest.
-
-From conftest.py, `collection_tarball` is the tarball, `collections_path` a path in which it is
-installed, `localhost_inventory` an inventory with only this machine, and `PLAYBOOK_NAMES` the
-playbooks that run by themselves.
 """
 
 import json

@@ -1,8 +1,4 @@
-"""The lowest version of each dependency that pyproject.toml allows is installed, and works.
-
-From conftest.py, `collections_path` is a path with the installed collection, `localhost_inventory`
-an inventory with only this machine, and `PLAYBOOK_NAMES` the playbooks that run by themselves.
-"""
+"""The lowest version of each dependency that pyproject.toml allows is installed, and works."""
 
 import re
 import tomllib

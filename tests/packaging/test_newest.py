@@ -2,9 +2,7 @@
 
 That version needs a newer Python than the oldest ansible-core supports.
 
-From conftest.py, `collections_path` is a path with the installed collection, `localhost_inventory`
-an inventory with only this machine, and `PLAYBOOK_NAMES` the playbooks that run by themselves. The
-orchestrator starts Ansible through `launcher`, which patches the releases in `patches.TESTED`.
+The orchestrator starts Ansible through `launcher`, which patches the releases in `patches.TESTED`.
 """
 
 import json

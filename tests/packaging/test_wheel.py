@@ -1,8 +1,4 @@
-"""`pip install` of the wheel alone gives a working `orchestrator` with all of its content.
-
-From conftest.py, `wheel_file` is the built wheel, and `localhost_inventory` an inventory with only
-this machine.
-"""
+"""`pip install` of the wheel alone gives a working `orchestrator` with all of its content."""
 
 import json
 import subprocess

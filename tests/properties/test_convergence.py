@@ -1,7 +1,7 @@
 """From any start and after any interruption, reconciles end in an empty plan and lose no data.
 
-`simulated_hosts(hosts, disks)` simulates the hosts store-1, store-2 and so on, and `make_world`
-connects the reconcile loop to them. `reconcile` runs one step, and `converge` a whole pass.
+The simulated hosts are store-1, store-2 and so on. `reconcile` runs one step, and `converge` a
+whole pass.
 
 In the simulation, `cut_after` makes the next playbook fail after that many operations.
 `lowest_quorum` gets the entry "lost" if the quorum is lost. `refusals` has the OSDs that Ceph does

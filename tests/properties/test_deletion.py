@@ -1,9 +1,8 @@
 """An interrupted deletion always continues to its end, and removes nothing of other clusters.
 
-`simulated_hosts(hosts, disks)` simulates the hosts store-1, store-2 and so on, and `make_world`
-connects the reconcile loop to them. `run_until_converged` repeats `converge` until no run fails.
-With `cut_after`, the next playbook fails after that many operations. A unit's `record` is its
-config hash, and `put_aside` lists the data of removed mons.
+The simulated hosts are store-1, store-2 and so on. `run_until_converged` repeats `converge` until
+no run fails. With `cut_after`, the next playbook fails after that many operations. A unit's
+`record` is its config hash, and `put_aside` lists the data of removed mons.
 """
 
 import copy

@@ -1,9 +1,9 @@
 """The mons keep their majority for any mon count, no matter which hosts fail or come back.
 
-`simulated_hosts(hosts, disks)` simulates the hosts store-1, store-2 and so on. There
-`members_in_map` is the monmap, with the addresses of each mon. `lowest_quorum` gets the entry
-"lost" if the quorum is lost. `cut_after` makes the next playbook fail after that many operations. A
-host is `listed` if it is in the inventory. The mons never shrink below two, even for a count of 1.
+The simulated hosts are store-1, store-2 and so on. There `members_in_map` is the monmap, with the
+addresses of each mon. `lowest_quorum` gets the entry "lost" if the quorum is lost. `cut_after`
+makes the next playbook fail after that many operations. A host is `listed` if it is in the
+inventory. The mons never shrink below two, even for a count of 1.
 """
 
 from dataclasses import dataclass

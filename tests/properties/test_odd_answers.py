@@ -1,8 +1,7 @@
 """If a part of Ceph's output is malformed, the rest is still read, and nothing crashes.
 
 `ANSWERS` has sample output of Ceph's commands, from which `cluster_view` builds the sections of the
-facts. `CEPH_ANSWERS` is a valid report of such sections, and `HOST_REPORT` one of a host. An `odd`
-value is any JSON, which replaces one value in them.
+facts. An `odd` value is any JSON, which replaces one value in them.
 """
 
 import copy

@@ -1,8 +1,7 @@
 """On made-up maps, no batch makes a placement group inactive, and no OSD waits without need.
 
 `FakeMaps` is a fake Ceph client. Its OSDs are numbered host by host; even hosts are in one site,
-odd hosts in the other. `NO_OSD` stands for a missing shard in an acting set. A batch is a set of
-OSDs that stop together.
+odd hosts in the other. A batch is a set of OSDs that stop together.
 """
 
 from dataclasses import dataclass

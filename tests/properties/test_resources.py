@@ -1,7 +1,6 @@
 """After resource limits are added, changed and removed, the limits of the last manifest apply.
 
-`clusters.simulated_hosts` simulates three hosts, and `make_world` connects the reconcile loop to
-them. `wanted` is a series of values for `spec.resources`.
+`wanted` is a series of values for `spec.resources`.
 """
 
 from hypothesis import given, settings

@@ -2,7 +2,7 @@
 
 `decide_disks(storage, *disks)` returns a `Decision` for each device of one host, given the
 manifest's `spec.storage`. Its `wanted` has the OSD settings of a selected device, and `osds` the
-OSDs already on it. A device's `osd` is its OSD label. `facts.OUR_FSID` is this cluster's fsid.
+OSDs already on it. A device's `osd` is its OSD label.
 """
 
 from dataclasses import replace

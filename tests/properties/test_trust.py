@@ -1,7 +1,6 @@
 """A run makes exactly the changes that the plan lists, on the same hosts and in the same order.
 
-`simulated_hosts(hosts, disks)` simulates hosts, and `make_world` connects the reconcile loop to
-them. `converge` makes one pass, and calls `on_step` for each step.
+`converge` makes one pass, and calls `on_step` for each step.
 """
 
 from typing import Any

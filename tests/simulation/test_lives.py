@@ -3,7 +3,7 @@
 A life is a cluster's shape and a list of events. The shape has the numbers of hosts, disks per host
 and mons, and whether backfills (moves) are throttled. In an event such as `maintenance:2`, the name
 is a method of `Life`, and the number picks a host, OSD or daemon; for `killed_run` it is the number
-of changes before the kill. `lives.play_scenario` asserts that no harm is done.
+of changes before the kill.
 """
 
 from itertools import combinations

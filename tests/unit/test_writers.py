@@ -1,8 +1,7 @@
 """Each writer of a file or a command gets all awkward values, and its reader gets them back.
 
-`awkward` has values that need quoting or escaping. `TERMINAL_CONTROLS` are those with control
-characters. `wanted.render` fills in a template for an add-on, and `permanent_settings.create`
-creates a claim's bucket.
+`awkward` has values that need quoting or escaping. `wanted.render` fills in a template for an
+add-on, and `permanent_settings.create` creates a claim's bucket.
 """
 
 import configparser

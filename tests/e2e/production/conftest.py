@@ -1,8 +1,7 @@
 """Fixtures for a lab of five hosts, whose cluster is set up with `orchestrator init`.
 
 With LAB_KEEP=1, the lab stays for the next run. `admin.edit` patches a file, `admin.change` a
-manifest's spec, and `admin.give` provides a Secret. `DEMO_MANIFESTS` has examples/demo.yaml by
-kind.
+manifest's spec, and `admin.give` provides a Secret.
 """
 
 import pytest

@@ -1,8 +1,7 @@
 """What stops serving reaches a real webhook within three minutes, while no orchestrator runs.
 
 `admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
-`admin.ask` sets annotations of a manifest, and None removes one.
-`admin.give` provides a Secret. `pem.make_tls_secret(60)` is a certificate with 60 days left.
+`admin.ask` sets annotations of a manifest, and None removes one. `admin.give` provides a Secret.
 """
 
 import json

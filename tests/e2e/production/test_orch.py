@@ -2,7 +2,6 @@
 
 `admin("ARGS")` runs `orchestrator ARGS`. `admin.change` edits the spec of a manifest, `admin.ask`
 sets its annotations (None removes one), and `admin.give` provides a Secret.
-`pem.make_tls_secret(days)` is a certificate with that many days left.
 """
 
 import shutil

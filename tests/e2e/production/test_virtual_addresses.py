@@ -1,10 +1,8 @@
 """One address for the gateways of an object store.
 
 `admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
-`admin.ask` sets annotations of a manifest, and None removes one. `admin.give` provides a Secret,
-and `pem.make_tls_secret(days)` is a certificate with that many days left. `admin.free_address(100)`
-is the virtual address. `admin.holder` returns the host that has it. `background_writes` uploads
-objects during its block, and yields the times of the writes and the errors.
+`admin.ask` sets annotations of a manifest, and None removes one. `admin.give` provides a Secret.
+`admin.free_address(100)` is the virtual address. `admin.holder` returns the host that has it.
 """
 
 import json

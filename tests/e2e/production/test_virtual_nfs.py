@@ -1,8 +1,7 @@
 """One address for NFS. The kernel's client holds a lock, and writes through every failover.
 
 `admin("ARGS")` runs `orchestrator ARGS`, and `admin.ask` sets annotations of a manifest.
-`EDGE_HOSTS` are the two hosts of the NFS servers. `admin.holder` returns the one that has the
-address.
+`admin.holder` returns the one that has the address.
 """
 
 import json

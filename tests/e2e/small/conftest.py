@@ -1,7 +1,6 @@
 """The clusters `east` and `west`. Each is built when the first test asks for it.
 
-Each has one host of a temporary lab. `sharing.checked_after_each_file` checks after each test file
-that the cluster is healthy and that its plan is empty.
+Each has one host of a temporary lab.
 """
 
 from collections.abc import Iterator

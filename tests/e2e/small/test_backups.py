@@ -1,7 +1,6 @@
 """A backup of a real cluster: opened with age and tar alone, and put back with Ceph's commands.
 
-`east` is a cluster on one host. `assert_succeeded` asserts that a command succeeded, and returns
-stdout.
+`east` is a cluster on one host.
 """
 
 import base64

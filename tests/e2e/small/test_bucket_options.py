@@ -1,9 +1,4 @@
-"""An S3 client shows placement, versioning and object lock of claims. The cases run in order.
-
-`bucket_client(cluster, "NAMESPACE/CLAIM")` is an S3 client with that claim's variables.
-`delete_claims` deletes claims and returns the output. `buckets.s3_error_code` returns an S3 error
-code.
-"""
+"""An S3 client shows placement, versioning and object lock of claims. The cases run in order."""
 
 import json
 from collections.abc import Iterator

@@ -1,7 +1,4 @@
-"""Tests bucket claims on hosts. The boto3 client gets only the claim's seven variables.
-
-`buckets.s3_error_code` sends a request that must fail, and returns its S3 error code.
-"""
+"""Tests bucket claims on hosts. The boto3 client gets only the claim's seven variables."""
 
 import json
 import stat

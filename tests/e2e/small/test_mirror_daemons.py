@@ -1,7 +1,6 @@
 """The daemons of docs/mirroring.md on a host.
 
-`east` is a cluster on one host. `assert_succeeded` asserts that a command succeeded, and returns
-stdout.
+`east` is a cluster on one host.
 """
 
 import pytest

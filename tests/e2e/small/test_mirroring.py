@@ -1,9 +1,6 @@
 """Follows docs/mirroring.md on two real clusters. Each test goes on where the last one ended.
 
-At first `east` has the manifests `SENDER_MANIFESTS`, and `west` receives. `MirroredData(cluster)`
-reads and writes the mirrored image and directory. `command_from_guide` checks that the guide has a
-command, and returns it. `wait_for_status` waits until the status of replication has the given
-words.
+At first `east` has the manifests `SENDER_MANIFESTS`, and `west` receives.
 """
 
 import base64

@@ -1,10 +1,6 @@
 """Mirroring between two real clusters when things go wrong. The tests follow each other.
 
-At first `east` has the manifests `SENDER_MANIFESTS`, and `west` receives. `MirroredData(cluster)`
-reads and writes the mirrored image and directory. `command_from_guide` checks that the guide has a
-command, and returns it. `wait_for_status` waits until the status of replication has the given
-words. `POOL_SUBJECT` and `DIRECTORY_SUBJECT` are the subjects of the pool and of the directory in
-that status.
+At first `east` has the manifests `SENDER_MANIFESTS`, and `west` receives.
 """
 
 import base64

@@ -1,8 +1,7 @@
 """A running mon is not stopped while it could not start again. It is the cluster's only mon.
 
 `east` is a cluster on one host. CAUSES gives the command that damages the mon, the command that
-repairs it, and a text that the refusal must contain. `assert_succeeded` asserts that a command has
-succeeded, and returns its stdout.
+repairs it, and a text that the refusal must contain.
 """
 
 import pytest

@@ -2,8 +2,7 @@
 
 `east` is a cluster on one host. Its `run(documents)` applies manifests and must succeed.
 `hosts.vanish` cuts a host's power, and `in_filesystem` returns a command that runs Python with
-CephFS mounted as `fs`. `assert_succeeded` asserts that a command has succeeded, and returns its
-stdout. `plan` exits with 0 if there is nothing to do. The tests run in order.
+CephFS mounted as `fs`. `plan` exits with 0 if there is nothing to do. The tests run in order.
 """
 
 import copy

@@ -2,9 +2,7 @@
 
 `east` is a cluster on one host. `events.RECEIVER_SCRIPT` is an HTTP server whose output goes to
 OUTPUT. `events.PASSWORD_IN_URI` and `events.PASSWORD_IN_SECRET` are the passwords of the topics
-`hook` (HTTP) and `stream` (Kafka). `events.with_notifications(claim, *names)` labels a bucket claim
-for exactly these notifications. `assert_succeeded` asserts that a command has succeeded, and
-returns its stdout.
+`hook` (HTTP) and `stream` (Kafka).
 """
 
 import base64

@@ -1,9 +1,7 @@
 """After a failed edit of a store, its published address and certificate date are true.
 
-`east` is a cluster on one host. `make_manifest(kind, name, **spec)` builds a manifest.
-`pem.make_tls_secret(days)` returns a TLS Secret whose certificate expires in that many days.
-`assert_succeeded` asserts that a command has succeeded, and returns its stdout. The orchestrator
-exits with 1 if it has failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
+`east` is a cluster on one host. The orchestrator exits with 1 if it has failed, 2 for invalid or
+unconfirmed input, and 3 if it is blocked.
 """
 
 import json

@@ -1,8 +1,6 @@
 """Certificates and Secrets that are wrong, on a real cluster. The tests follow each other.
 
-`east` is a cluster on one host. `make_manifest(kind, name, **spec)` builds a manifest.
-`pem.make_tls_secret(days, name)` returns a TLS Secret for that DNS name, which expires in that many
-days. `assert_succeeded` asserts that a command has succeeded, and returns its stdout.
+`east` is a cluster on one host.
 """
 
 import json

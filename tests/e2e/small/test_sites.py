@@ -3,10 +3,8 @@
 The tests follow each other, and the last one deletes all resources.
 
 `east` and `west` are clusters on one host each. A site's documents are, by index: 0 realm, 1
-zonegroup, 2 zone, 3 store, 4 user. QUICK has options that speed up the sync.
-`sites.retry_until_synced` repeats an S3 request until it succeeds, and `read_when_synced` waits for
-an object of the bucket `photos` and returns its content. `assert_succeeded` asserts that a command
-has succeeded, and returns its stdout. Exit code 3 means that the command is blocked.
+zonegroup, 2 zone, 3 store, 4 user. FAST_SYNC_OPTIONS has options that speed up the sync. Exit code
+3 means that the command is blocked.
 """
 
 import copy

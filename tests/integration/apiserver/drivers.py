@@ -3,8 +3,7 @@
 The server drops undefined fields, so a test notices a wrong field name. As in the real
 CRDs, the RADOS namespace cannot be changed.
 
-`object_schema` builds the schema of an object from its properties. `made` creates an object unless
-it exists.
+`made` creates an object unless it exists.
 """
 
 from typing import Any

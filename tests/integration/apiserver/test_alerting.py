@@ -3,7 +3,6 @@
 `site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
 `site.apply(**spec)` creates or edits the CephCluster `c1`. `OBJECTS` has the kind and name of each
 object that the operator creates for alerting. `PROBE` names those of the probe exporter.
-`SERVICE_MONITOR_CRD` and `PROMETHEUS_RULE_CRD` are the CRDs of ServiceMonitor and PrometheusRule.
 """
 
 import json

@@ -3,8 +3,7 @@
 The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
 CephCluster on simulated hosts. A test that requests it late creates its objects before the operator
 starts. `pools` has the helpers of test_pools.py. `CHILDREN` are all kinds besides CephCluster, and
-`TENANTS` those that may be in another namespace than their cluster. `VALID_SPECS` has a valid spec
-for most kinds.
+`TENANTS` those that may be in another namespace than their cluster.
 """
 
 import base64

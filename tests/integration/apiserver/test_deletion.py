@@ -1,12 +1,11 @@
 """Tests what blocks the deletion of a CephCluster, what it removes, and that it always ends.
 
 `site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
-`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.passes(result)` counts the
-reconciles that ended with that result. `site.runner()` is the fake Ansible runner of the cluster:
-its `machines` are the simulated hosts and Ceph, and `machines.runs` lists the playbooks that ran. A
-playbook pauses while the runner's event `held` is set, and the event `busy` is set during that
-pause. `canceled` counts the canceled runs. `site.runners.prepare` is called with each new cluster's
-runner. The label `nudged` only starts a reconcile.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake Ansible
+runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs` lists
+the playbooks that ran. A playbook pauses while the runner's event `held` is set, and the event
+`busy` is set during that pause. `canceled` counts the canceled runs. `site.runners.prepare` is
+called with each new cluster's runner. The label `nudged` only starts a reconcile.
 """
 
 from collections.abc import Iterator

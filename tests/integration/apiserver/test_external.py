@@ -1,11 +1,10 @@
 """The operator connects to an external cluster and shows its health, but never changes it.
 
 `site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
-`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.passes(result)` counts the
-reconciles that ended with that result. `site.runner()` is the fake Ansible runner of the cluster:
-its `machines` are the simulated hosts and Ceph, and `machines.runs` lists the playbooks that ran.
-Its `answer` is what the external cluster reports. `site.runners.prepare` is called with each new
-cluster's runner. An event is a tuple of type, reason and message.
+`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake Ansible
+runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs` lists
+the playbooks that ran. Its `answer` is what the external cluster reports. `site.runners.prepare` is
+called with each new cluster's runner. An event is a tuple of type, reason and message.
 """
 
 from typing import Any

@@ -2,11 +2,10 @@
 
 `site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
 `site.apply(**spec)` creates or edits the CephCluster `c1`. `managed(namespace="")` watches all
-namespaces. `site.passes(result)` counts the reconciles that ended with that result. `site.runner()`
-is the cluster's fake Ansible runner. `site.runners.prepare` is called with each new cluster's
-runner. A playbook pauses while the runner's event `held` is set, and the event `busy` is set during
-that pause. `canceled` counts the canceled runs. `manager.liveness_error()` is empty while the
-operator is healthy.
+namespaces. `site.runner()` is the cluster's fake Ansible runner. `site.runners.prepare` is called
+with each new cluster's runner. A playbook pauses while the runner's event `held` is set, and the
+event `busy` is set during that pause. `canceled` counts the canceled runs.
+`manager.liveness_error()` is empty while the operator is healthy.
 """
 
 import gc

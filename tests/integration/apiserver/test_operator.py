@@ -3,13 +3,13 @@
 The tests check what triggers a reconcile, what stops it, and what it reports.
 
 A pass is one reconcile. `site` is the test's namespace. Within `site.managed()` the operator runs,
-with simulated hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`.
-`site.passes(result)` counts the reconciles that ended with that result. `site.runner()` is the fake
-Ansible runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs`
-lists the playbooks that ran. A playbook pauses while the runner's event `held` is set, and the
-event `busy` is set during that pause. `canceled` counts the canceled runs. `site.runners.prepare`
-is called with each new cluster's runner. An event is a tuple of type, reason and message. The label
-`again` only starts a pass. `CREATION` lists the playbooks that create a cluster.
+with simulated hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is
+the fake Ansible runner of the cluster: its `machines` are the simulated hosts and Ceph, and
+`machines.runs` lists the playbooks that ran. A playbook pauses while the runner's event `held` is
+set, and the event `busy` is set during that pause. `canceled` counts the canceled runs.
+`site.runners.prepare` is called with each new cluster's runner. An event is a tuple of type, reason
+and message. The label `again` only starts a pass. `CREATION` lists the playbooks that create a
+cluster.
 """
 
 import threading

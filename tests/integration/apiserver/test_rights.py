@@ -2,8 +2,7 @@
 
 A `Site` is a namespace, accessed with the rights of one connection. Within `site.managed()` the
 operator runs, and `site.runner().machines` are its simulated hosts. `apply()` creates a
-CephCluster. `site.passes(result)` counts the reconciles that ended with that result. An event is a
-tuple of type, reason and message.
+CephCluster. An event is a tuple of type, reason and message.
 """
 
 import json

@@ -1,8 +1,6 @@
 """`validate --kubernetes` refuses the new objects that a real API server refuses.
 
-`REFUSED_BY_API_SERVER` is a table of manifests that the server must refuse, and `BY_KIND` has the
-CEL rules of each kind. `cluster_with_image()` is a valid CephCluster, and `ROWS` has valid
-manifests of the kinds. `run_validate` runs the command, whose exit code 2 means invalid.
+`BY_KIND` has the CEL rules of each kind. `ROWS` has valid manifests of the kinds.
 """
 
 import json

@@ -1,7 +1,7 @@
 """The CephCluster: its options, mgr modules and daemons. The client needs mon, mgr and OSD.
 
-tests/laws/cases.py explains the fields of a `KindCases` and its cases. `SHARED_POOL` is the pool
-`law-shared`. The client stores the text "kept" there, and must always read it back.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases. The client stores the text
+"kept" there, and must always read it back.
 """
 
 from tests.laws.cases import (

@@ -2,8 +2,7 @@
 
 Peers and schedules need two clusters: see tests/e2e/small/test_mirroring_faults.py.
 
-tests/laws/cases.py explains the fields of a `KindCases` and its cases. `MirroredData` writes, reads
-and snapshots the test directory of one filesystem.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases.
 """
 
 import json

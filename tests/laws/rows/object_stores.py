@@ -2,7 +2,6 @@
 
 tests/laws/cases.py explains the fields of a `KindCases` and its cases. In short, `fill` stores
 data, `use` must then return `sees`, and `says` is expected in the plan or the refusal.
-`claim_manifest` returns an ObjectBucketClaim, given its name and StorageClass.
 """
 
 import json

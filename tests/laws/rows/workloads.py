@@ -4,8 +4,7 @@ Their programs exist only as images of a registry, and the lab reaches none. So 
 `pause`, and no client can ask for a bucket or a volume: "served" means that the pod is ready, and
 for a gateway that its Service leads to it. The container that prepares a gateway is the real one.
 
-tests/laws/cases.py explains the fields of a `KindCases` and its cases. `SHARED_POOL` is the pool
-`law-shared`.
+tests/laws/cases.py explains the fields of a `KindCases` and its cases.
 """
 
 from lab.kubernetes.pods import PAUSE

@@ -1,7 +1,7 @@
 """Sound objects of every kind, and facts in which each of them has work to do.
 
-The object `manifest_for_field` gets the awkward value, and `sound` stands beside it. Where a sound
-value has the word TEXT, the awkward value replaces only that word.
+One object gets the awkward value, and a valid one stands beside it. Where a sound value has the
+word PLACEHOLDER, the awkward value replaces only that word.
 
 *Sound* means valid and harmless. `SPECS` has a minimal spec of each kind, and `_NEEDS` the kind and
 name of the objects that it depends on. `facts` builds made-up facts.

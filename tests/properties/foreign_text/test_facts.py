@@ -3,9 +3,8 @@
 The texts come from the types of the facts, and from Ceph's raw answers where these have no type.
 
 A `part` is "host" or "cluster": the half of the facts that gets the text. A `Slot` is one place in
-it. `START_MARK` and `END_MARK` mark the ends of a text. `values.random_sample(label, choices,
-count)` picks choices by the seed. `work_for_sound` is the planned work for a CephClient that the
-text must not hold up.
+it. `values.random_sample(label, choices, count)` picks choices by the seed. `work_for_sound` is the
+planned work for a CephClient that the text must not hold up.
 """
 
 import io

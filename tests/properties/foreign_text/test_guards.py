@@ -2,8 +2,7 @@
 
 A `guard` is a protection and a stand-in that does not protect, as arguments of
 `monkeypatch.setattr`. `verdicts.try_value` puts a value into a field, follows it to the modules,
-and raises AssertionError if it is changed on the way. `START_MARK` and `END_MARK` mark the value's
-ends.
+and raises AssertionError if it is changed on the way.
 """
 
 import pytest

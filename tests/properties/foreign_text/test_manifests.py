@@ -5,8 +5,7 @@ no effect, `scenes.py` lacks what it needs. `TEXTS_SEED` chooses other values fo
 
 A `Slot` is one place in a manifest. Its `field` is the same wherever a model such as Placement is
 used. `AWKWARD_TEXTS` are the awkward values; they begin with the `UNPRINTABLE_TEXTS` ones, which no
-field takes. `HARMLESS_TEXT` is a harmless word. `values.random_sample(label, choices, count)` picks
-choices by the seed.
+field takes. `values.random_sample(label, choices, count)` picks choices by the seed.
 """
 
 import re

@@ -2,8 +2,7 @@
 
 The *odd* object has the awkward value in a `Slot`, which is one place in its manifest. The *sound*
 object is a valid neighbour that must not be affected. A `Trace` has the errors, the plans and what
-the modules `sent`. `START_MARK` and `END_MARK` mark the ends of a value, and `HARMLESS_TEXT` is a
-harmless one.
+the modules `sent`.
 """
 
 import configparser

@@ -1,12 +1,4 @@
-"""Which hosts and servers are watched, also while they are stopped, dead or drained.
-
-Helpers from `test_planning`: `make_objects(address)` returns a cluster and an object store with
-this virtual IP, or with none for "". `objects_with_ip_on` also names the hosts for that IP.
-`with_gateways` adds RGWs to the facts, `plan_addons` plans the add-ons, and `converged_facts`
-returns the facts once they are installed. `facts.unreachable_host` is an unreachable host, and
-`facts.with_changes` replaces hosts in the facts. `host_services.running_service` is a running
-service, and `.lines` lists the planned changes of services.
-"""
+"""Which hosts and servers are watched, also while they are stopped, dead or drained."""
 
 import json
 from dataclasses import replace

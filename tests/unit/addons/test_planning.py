@@ -1,10 +1,9 @@
 """What hosts get beside Ceph, and what keeps them from it.
 
 These add-ons are programs such as haproxy, keepalived and Prometheus. `seen` and `state` are facts.
-`facts.healthy_cluster()` has store-a to store-c, at 192.0.2.1 to 192.0.2.3, and
-`facts.with_changes` replaces hosts in the facts. A plan has `steps`, of which `first` runs next,
-the changes that come `later`, and the reasons why something is `blocked`. `step.hosts` has each
-host's role variables.
+The healthy cluster has store-a to store-c, at 192.0.2.1 to 192.0.2.3. A plan has `steps`, of which
+`first` runs next, the changes that come `later`, and the reasons why something is `blocked`.
+`step.hosts` has each host's role variables.
 """
 
 import re

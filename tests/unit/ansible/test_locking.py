@@ -1,8 +1,7 @@
 """Test where the lock for a step is stored, and when it is taken and released.
 
-`HOSTS` is the facts of a healthy cluster on store-a to store-c, and of an empty store-d.
-`facts.empty_hosts` gives hosts without a cluster, and `facts.with_changes` adds or replaces hosts.
-`last` marks the last playbook of a plan, and `kept` means that we already hold the lock.
+`HOSTS` is the facts of a healthy cluster on store-a to store-c, and of an empty store-d. `last`
+marks the last playbook of a plan, and `kept` means that we already hold the lock.
 """
 
 from orchestrator.ansible import locking

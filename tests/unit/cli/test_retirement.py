@@ -1,10 +1,7 @@
 """Test `orchestrator osd` and `orchestrator host`: confirmation, waiting, exit codes.
 
-The imported helpers return facts. `three_host_facts()` has three hosts with one OSD each.
-`with_osd2_request(goal)` adds a stored request for osd.2, and `with_osd2_out`,
-`with_osd2_destroyed` and `with_osd2_purged` are the later stages of that OSD. `with_ceph_state`
-replaces fields of Ceph's state, and `with_store_c` fields of store-c. Exit code 2 means wrong
-input, 3 blocked, and 10 changes pending.
+The imported helpers return facts. The cluster has three hosts with one OSD each. Exit code 2 means
+wrong input, 3 blocked, and 10 changes pending.
 """
 
 import json

@@ -4,7 +4,7 @@ Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for 
 manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
 replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
 that ran. Its `cut_after` makes a playbook fail after so many operations. `fake.interrupt` names the
-playbook before which SIGINT arrives. `state_home` returns the state folder.
+playbook before which SIGINT arrives.
 """
 
 import json

@@ -3,7 +3,7 @@
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
 manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
 replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran. `state_home` returns the state folder.
+that ran.
 """
 
 import json

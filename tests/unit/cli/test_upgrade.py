@@ -1,9 +1,8 @@
 """Test `orchestrator upgrade`. A pause is stored in the mons without taking the lock.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster.
-`state_home` returns the state folder. Exit code 2 means wrong input, 3 blocked, and 10 changes
-pending.
+manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. Exit code 2
+means wrong input, 3 blocked, and 10 changes pending.
 """
 
 import json

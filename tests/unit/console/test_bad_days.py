@@ -1,9 +1,6 @@
 """From the facts of a bad day to what `orchestrator status` prints at 80 columns.
 
-The imported helpers return facts. `facts.unreachable_host` is an unreachable host, and
-`facts.with_changes` adds or replaces hosts. `retirement.with_ceph_state` replaces fields of Ceph's
-state. `retirement.with_osd2_request` stores a request for osd.2, and
-`retirement.with_request_fields` adds values to that request.
+The imported helpers return facts.
 """
 
 import io

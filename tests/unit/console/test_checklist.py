@@ -1,7 +1,6 @@
 """A line of the plan is ticked off only when it is true.
 
-`facts.with_changes` adds hosts to facts, and `retirement.with_ceph_state` replaces fields of Ceph's
-state. `Restarts.waiting` lists the OSDs that still have to restart.
+`Restarts.waiting` lists the OSDs that still have to restart.
 """
 
 from dataclasses import replace

@@ -1,7 +1,6 @@
 """Foreign text can neither steer the terminal nor forge a line, in any view.
 
-`awkward` has sample strings: `TERMINAL_CONTROLS` with control characters, `LINE_BREAKS` with line
-breaks, and `PRINTABLE` with odd but harmless text. A view is a function that prints such a string.
+A view is a function that prints such a string.
 """
 
 import io

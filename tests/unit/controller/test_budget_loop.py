@@ -1,9 +1,8 @@
 """The budgets follow the cluster by themselves, and a quiet cluster costs no look.
 
-The budgets are PodDisruptionBudgets, and a look is one gathering of facts. `room(*down)` returns
-the facts of osd.0 to osd.2 on store-a to store-c, with the given OSDs down. The PGs are `CLEAN`,
-`WEAK` (degraded) or `MOVING` (backfilling). `with_budgets(..., **MADE)` adds budgets that exist;
-`record` identifies what was last written.
+The budgets are PodDisruptionBudgets, and a look is one gathering of facts. The facts have osd.0 to
+osd.2 on store-a to store-c. The PGs are `CLEAN`, `WEAK` (degraded) or `MOVING` (backfilling).
+`with_budgets(..., **MADE)` adds budgets that exist; `record` identifies what was last written.
 """
 
 from types import SimpleNamespace

@@ -1,9 +1,9 @@
 """A deletion names what depends on the resource.
 
 `facts_with_exports(exports, sender=...)` returns the facts of the CephNFS `shares` and the
-filesystem `files`. Our manifest made the export `/docs` (STORED), and somebody else made `/theirs`.
-`sender` is the fsid of a cluster that mirrors into the filesystem. `with_ceph_state` replaces what
-Ceph reports. The names `tea` and `disk` check that a prefix of a name does not match.
+filesystem `files`. Our manifest made the export `/docs` (STORED_EXPORT), and somebody else made
+`/theirs`. `sender` is the fsid of a cluster that mirrors into the filesystem. The names `tea` and
+`disk` check that a prefix of a name does not match.
 """
 
 import pytest

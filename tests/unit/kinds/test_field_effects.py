@@ -1,8 +1,6 @@
 """Every field of every kind has an effect, or a warning names it.
 
-`parse_resource(kind, platform, spec=...)` parses a manifest with one such resource. VALID has a
-minimal spec of each kind, and `metadata_server_fields` overrides a filesystem's metadataServer. In
-OUTRANKED, a parameter overrides compressionMode.
+In OUTRANKED, a parameter overrides compressionMode.
 
 A kind's `effects` is its table of fields: those with an effect `everywhere`, those with one only
 `in_pods`, and those `in_plan`, about which the planner warns itself. `unsupported(spec)` returns

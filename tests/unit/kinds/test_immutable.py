@@ -1,8 +1,8 @@
 """A mistyped immutable field gets a remedy that the platform accepts.
 
 `parse_resource(kind, platform, spec=...)` parses a manifest with only that resource, so the pool,
-filesystem or store that its VALID spec names is missing. A host with `pods` is a Kubernetes node.
-`blocked` has the reasons why the plan cannot create the resource.
+filesystem or store that its VALID_SPECS spec names is missing. A host with `pods` is a Kubernetes
+node. `blocked` has the reasons why the plan cannot create the resource.
 """
 
 import pytest

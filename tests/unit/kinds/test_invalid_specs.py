@@ -1,8 +1,6 @@
 """Missing fields and impossible resources give clear errors, for every kind.
 
-SPEC is a valid spec of a CephFilesystem, and `metadata_server_fields` overrides its metadataServer.
-`facts_with_filesystem()` returns the facts of a cluster with the filesystem `files`. `parse_one`
-returns the resource and then its errors. `kind.called(resource)` is its name in Ceph.
+`parse_one` returns the resource and then its errors. `kind.called(resource)` is its name in Ceph.
 """
 
 import json

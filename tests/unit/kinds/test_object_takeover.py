@@ -2,12 +2,10 @@
 
 The user can also allow the takeover explicitly.
 
-The modules `pools`, `files`, `stores` and `clients` supply resources, and with `facts_with_users`
-and `facts_with_filesystem` the facts of clusters that have them. A pool's `owner` is our tag on it:
-empty if it is not ours, and ending in `=taken` if we took it over. `made` has our markers in the
-mons, which begin with `taken-` after a takeover. `NewPool/...` marks a creation that has begun.
-`df` says which pools have data. A plan's `checks` are roles that must succeed in check mode before
-a deleted resource loses its finalizer.
+A pool's `owner` is our tag on it: empty if it is not ours, and ending in `=taken` if we took it
+over. `made` has our markers in the mons, which begin with `taken-` after a takeover. `NewPool/...`
+marks a creation that has begun. `df` says which pools have data. A plan's `checks` are roles that
+must succeed in check mode before a deleted resource loses its finalizer.
 """
 
 from dataclasses import replace

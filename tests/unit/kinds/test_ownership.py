@@ -1,9 +1,9 @@
 """Each change and reason names its resource, so that one plan gives the status of all.
 
 `manifest_files(2)` returns manifests with two resources of each kind, whose names end in n0 and n1.
-`facts_with_objects(n)` returns facts in which n of each kind exist. A line of a plan is a change or
-a reason. Its `object` is the resource, and its `subject` the thing in Ceph. The last item of a
-subject's `lineage` is the outermost thing that it belongs to. SHARED things have no one resource.
+A line of a plan is a change or a reason. Its `object` is the resource, and its `subject` the thing
+in Ceph. The last item of a subject's `lineage` is the outermost thing that it belongs to. SHARED
+things have no one resource.
 """
 
 from dataclasses import replace

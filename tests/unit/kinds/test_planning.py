@@ -1,9 +1,8 @@
 """Test the table of kinds, and the plan for all objects other than the CephCluster.
 
-`plan_of_planner` runs a single planner. LAYOUT tells it the fsid, the mons, and the `admin_host` on
-which Ceph's commands run. An Outlook says whether OSDs will restart. `mds_host_facts()` returns the
-facts of a cluster with three OSDs. A step's `roles` and `hosts` have the Ansible variables by role
-and by host, and steps run in the order of their `phase`.
+LAYOUT tells it the fsid, the mons, and the `admin_host` on which Ceph's commands run. An Outlook
+says whether OSDs will restart. A step's `roles` and `hosts` have the Ansible variables by role and
+by host, and steps run in the order of their `phase`.
 """
 
 import re

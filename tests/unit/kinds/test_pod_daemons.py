@@ -4,7 +4,6 @@ They are described once, and repaired when they differ from that description.
 
 A daemon's `record` is the hash of its applied description, and `drifted` lists what was changed by
 hand. `staying` is how many daemons must keep running while nodes are drained.
-`with_changes(healthy(), host)` adds a host to the facts of a healthy cluster.
 """
 
 from dataclasses import replace

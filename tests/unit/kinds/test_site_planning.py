@@ -2,8 +2,7 @@
 
 `guide.first_site_manifests()` returns the documentation's manifests: [0] the realm `world`, [1] the
 zone group `europe`, [2] the zone `paris`, [3] the store `paris-s3`, [4] a user.
-`second_site_manifests` pulls that realm. `store_facts` returns the facts of three hosts, and
-`fake.unreachable_host` an unreachable host.
+`second_site_manifests` pulls that realm.
 
 `made` has our markers in the mons of what we created, as `<record>-<id of .rgw.root>`. A zone's
 record begins with a hash, or `new` while it is unfinished, and then names its realm and zone group.

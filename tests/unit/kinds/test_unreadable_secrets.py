@@ -1,8 +1,6 @@
 """A Secret that cannot be used holds up what uses it, by name, and is never taken for absent.
 
-`sites`, `mirroring` and `test_dashboard` are other test modules. Their `seen` and `mirroring_facts`
-build facts, as `node_facts` does for Kubernetes. Their `objects` builds the resources of a
-manifest, and `plan_mirroring` a plan. `ALL` stands for every Secret.
+`sites`, `mirroring` and `test_dashboard` are other test modules. `ALL` stands for every Secret.
 """
 
 import base64

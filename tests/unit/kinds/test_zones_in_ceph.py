@@ -1,9 +1,7 @@
 """Test what plan and status make of the realms and zones that Ceph really has.
 
 `DOCUMENTS` has the manifests of the first site: realm world, zone group europe, zone paris and its
-store. Of the imported helpers, `parse_objects` parses manifests, `site_facts` builds facts,
-`plan_sites` returns the plan, and `changed_subjects` lists the realms, zone groups and zones that a
-plan changes. `markers_after_first_run` returns what the first run stores about them.
+store.
 """
 
 from dataclasses import replace

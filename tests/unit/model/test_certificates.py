@@ -1,9 +1,7 @@
 """A new certificate is shown, and waits for a confirmation if it lacks a name that is served.
 
-The imported test modules build desired states (`make_objects`) and facts (`seen`, `pods`,
-`converged_facts`). Each `of_*` function returns the plan for a server that serves a certificate for
-`S3`, while its Secret `web` now has one for `WIKI`. Its argument has the annotations that may
-confirm the loss.
+Each `of_*` function returns the plan for a server that serves a certificate for `S3`, while its
+Secret `web` now has one for `WIKI`. Its argument has the annotations that may confirm the loss.
 """
 
 from dataclasses import replace

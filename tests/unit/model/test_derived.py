@@ -1,7 +1,6 @@
 """Test `derived`, which caches a function's result for as long as its argument exists.
 
-`known.pools` is such a function: it indexes the pools. `facts.ceph_state` builds the state of a
-cluster.
+`known.pools` is such a function: it indexes the pools.
 """
 
 import weakref

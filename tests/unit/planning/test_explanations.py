@@ -1,7 +1,7 @@
 """Test the explanation of why each host was or was not chosen for mons, mgrs and OSDs.
 
 A host's `standing` is one word, such as `holds` (it has the daemon), `chosen` (it gets one) or
-`leaves` (its daemon is removed). `facts.unreachable_host` returns an unreachable host.
+`leaves` (its daemon is removed).
 """
 
 from dataclasses import replace

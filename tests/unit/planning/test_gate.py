@@ -1,10 +1,7 @@
 """No daemon stops while the cluster needs it, whichever operation asks.
 
-`three_host_facts()` returns the facts of three hosts, each with a mon and an OSD. `with_ceph_state`
-replaces fields of Ceph's state, `with_store_c` those of store-c, and `with_osd2` those of osd.2.
-`with_osd2_request("remove")` stores that request for osd.2, and `with_osd2_out` marks it out.
-`planned_changes` returns the planned changes as texts. `facts.unreachable_host` returns an
-unreachable host, and `intents` are the requests stored in the mons.
+The cluster has three hosts, each with a mon and an OSD. `intents` are the requests stored in the
+mons.
 """
 
 from dataclasses import replace

@@ -3,10 +3,7 @@
 The gate delays each step that would stop a daemon which the cluster needs now. A case starts from
 `make_facts()`, in which each letter is a host: by default mons on a, b and c, mgrs on a and b, and
 osd.0 to osd.2 on a to c. Then it applies edits, which are functions from facts to facts.
-`request_restart` and `start_maintenance` store such requests, and `store_requests` any request.
-`make_outdated` gives a daemon old settings, and `make_keys_old` gives old keys to types of daemons.
-`run_as_pods` moves the cluster to Kubernetes. `mons_belong_on` sets the inventory group `mons`.
-`set_ceph_state`, `set_host_fields` and `set_daemon_fields` replace fields.
+`mons_belong_on` sets the inventory group `mons`.
 
 In the names of cases, a count is the check whether an OSD's placement groups (PGs) have enough
 other copies; `may_stop` and `may_not_stop` are its answers. A look is a gathering of facts, and a

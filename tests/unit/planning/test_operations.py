@@ -1,10 +1,8 @@
 """`status` and `release` know the same open operations.
 
-`three_host_facts()` returns the facts of three hosts with one OSD each. `with_osd2_request(goal)`
-adds a stored request for osd.2, `with_osd2_out` marks that OSD out, and `with_osd2_purged`
-completes its removal. `with_ceph_state` replaces fields of Ceph's state, and `with_store_c` those
-of store-c. `intents` is what is stored in the mons: requests, and the progress of key rotations.
-`operations.unfinished` returns what delays the command `release`.
+The cluster has three hosts with one OSD each. `intents` is what is stored in the mons: requests,
+and the progress of key rotations. `operations.unfinished` returns what delays the command
+`release`.
 """
 
 import pytest

@@ -2,7 +2,6 @@
 
 `STATES` has what can happen to a mon: it is intact but without a quorum (`whole`), its host has a
 new address (`moved`), its store is corrupt (`damaged`), its disk is `full`, or its data is `gone`.
-A `unreachable_host` host is unreachable.
 
 Among the steps, `ASIDE` stops mons and renames their folders, `REDUCE` makes one mon the only
 member of its monmap, `EXPORT` saves an OSD's maps, and `REBUILD` builds a mon's store from them.

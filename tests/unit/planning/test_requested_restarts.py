@@ -1,7 +1,7 @@
 """Requested restarts come one at a time, and wait for the daemon's peers.
 
-`plan_restarts.changes` happen now, and `plan_restarts.later` follow. A `held` daemon is pinned to
-its version during an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
+`plan.changes` happen now, and `plan.later` follow. A `held` daemon is pinned to its version during
+an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
 """
 
 from dataclasses import replace

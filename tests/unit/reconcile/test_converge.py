@@ -2,8 +2,8 @@
 
 `machines` simulates the hosts and Ansible. Its `runs` lists the playbooks that ran, `broken` names
 the hosts on which they fail, and `cut_after` makes the next one fail after that many operations.
-`simulated_hosts(3, 1)` is three hosts with one blank disk each. `world` has all that a
-reconcile depends on. A "look" is a run of facts.yml, and `patience` is the time limit for waiting.
+`world` has all that a reconcile depends on. A "look" is a run of facts.yml, and `patience` is the
+time limit for waiting.
 """
 
 from dataclasses import replace

@@ -1,6 +1,5 @@
 """A resource that makes a planner raise is left out of the plan, and the others are planned.
 
-`make_pool(name)` is a CephBlockPool, and `mds_host_facts()` returns the facts of a healthy cluster.
 `BAD` has no spec, so its planner raises. The mode `planner.Resources` plans only child resources;
 its argument lists those to remove.
 """

@@ -1,9 +1,8 @@
 """The first plan shows what later rounds will do, and what they will refuse.
 
-`plan_new_cluster` plans these manifests on three empty hosts, store-a to store-c.
-`store_manifest()` is a CephObjectStore, and `with_annotations` adds `ceph-orchestrator/`
-annotations. A plan has the `changes` of its steps, those that `later` rounds will make, and in
-`blocked` the reasons for refusals.
+`plan_new_cluster` plans these manifests on three empty hosts, store-a to store-c. A plan has the
+`changes` of its steps, those that `later` rounds will make, and in `blocked` the reasons for
+refusals.
 """
 
 from dataclasses import replace

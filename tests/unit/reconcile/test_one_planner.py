@@ -1,8 +1,7 @@
 """All planners share one view, steps declare their effects, and preparations follow their steps.
 
 A change's `stops` names the daemon that it stops for a while, and `ends` the one that it stops for
-good. `store_manifest()` is a CephObjectStore, `with_annotations` adds `ceph-orchestrator/`
-annotations, and `facts.unreachable_host` is an unreachable host.
+good.
 """
 
 from dataclasses import replace

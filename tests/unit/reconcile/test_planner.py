@@ -1,6 +1,5 @@
 """The whole plan follows from objects, facts and memory alone.
 
-`simulated_hosts(3)` simulates three empty hosts, and `make_world` joins them with fake stores.
 `Memory` is what a run remembers between its rounds, such as the hosts and the steps that have
 failed.
 """

@@ -2,10 +2,10 @@
 
 The tests also check the status at every stage.
 
-`make_world` joins simulated hosts with fake stores. `machines.runs` lists the playbooks that ran,
-and `machines.cut_after = n` interrupts the next one after n actions. `identities.made` counts the
-generated fsids; an identity is `established` once its mons had a quorum. A result has the `step`
-that ran, its Ansible `outcome`, and the `plan` that remains. A "look" is a run of facts.yml.
+`machines.runs` lists the playbooks that ran, and `machines.cut_after = n` interrupts the next one
+after n actions. `identities.made` counts the generated fsids; an identity is `established` once its
+mons had a quorum. A result has the `step` that ran, its Ansible `outcome`, and the `plan` that
+remains. A "look" is a run of facts.yml.
 """
 
 from dataclasses import replace

@@ -2,10 +2,10 @@
 
 Ceph must allow each restart, and may refuse for 10 minutes.
 
-`make_world` joins simulated hosts with fake stores. `machines.refusals` has Ceph's reason for each
-OSD that may not stop, and `machines.together` says how many may stop at once. `machines.restarted`
-lists the batches of restarted OSDs, and `machines.runs` the playbooks. facts.yml (a "look") gathers
-facts and can ask Ceph which OSDs may stop; `plan.asks` means that this answer is needed.
+`machines.refusals` has Ceph's reason for each OSD that may not stop, and `machines.together` says
+how many may stop at once. `machines.restarted` lists the batches of restarted OSDs, and
+`machines.runs` the playbooks. facts.yml (a "look") gathers facts and can ask Ceph which OSDs may
+stop; `plan.asks` means that this answer is needed.
 """
 
 from datetime import timedelta

@@ -1,10 +1,7 @@
 """Kubernetes is asked only when a stop is due, and its answer holds whichever operation stops.
 
 The question is whether a daemon could start again after a stop. An "edit" is a function that
-changes the facts of a healthy cluster: `cases.run_as_pods` turns the daemons into pods,
-`cases.request_restart` requests a restart, `cases.set_daemon_fields` sets fields of a daemon,
-`cases.may_stop` lets Ceph allow the stop of an OSD, and `cases.make_keys_old` makes keys due for
-rotation.
+changes the facts of a healthy cluster.
 """
 
 from functools import partial

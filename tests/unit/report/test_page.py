@@ -1,8 +1,7 @@
 """The page is valid HTML, escaped, needs no other files, and is accessible.
 
 `reports.full_run_record` is the record of a failed run that fills every section. Its texts contain
-a given word, by default "plain". `reports.HOSTILE_TEXT` is text that must be escaped, and
-`reports.CEPHX_KEY` looks like a cephx key.
+a given word, by default "plain".
 """
 
 import itertools

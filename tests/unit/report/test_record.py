@@ -1,9 +1,7 @@
 """The record of a run is read back unchanged, and agrees with what `run` has printed.
 
-`reports.make_run_record()` is the record of a run that has just begun, and
-`reports.full_run_record(hosts)` that of a failed run with all fields filled. `document` turns a
-record into JSON data, and `with_end` adds the result; `left` then has the changes that were not
-made. `fakes.unreachable_host` is an unreachable host.
+`document` turns a record into JSON data, and `with_end` adds the result; `left` then has the
+changes that were not made.
 """
 
 from dataclasses import replace

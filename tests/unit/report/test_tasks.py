@@ -1,7 +1,7 @@
 """Only task names, times and states are read from ansible-runner's files.
 
 `task_event(host)` is an ansible-runner event of the task "Make the mon", which starts 1 s after
-`START_TIME` and takes 0.5 s. `reports.CEPHX_KEY` looks like a cephx key.
+`START_TIME` and takes 0.5 s.
 """
 
 from dataclasses import fields

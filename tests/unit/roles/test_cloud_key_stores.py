@@ -1,8 +1,8 @@
 """Test the clients for Azure Key Vault and IBM Key Protect with fake servers.
 
 A key store holds the LUKS key of the OSD on the PVC `CLAIM_NAME`; `SECRET_NAME` is the name of that
-key. `FakeSecrets` holds Kubernetes Secrets in memory, and `program.save` writes a key to a store.
-"Is no missing key" means that the store raises an error instead of reading "".
+key. `program.save` writes a key to a store. "Is no missing key" means that the store raises an
+error instead of reading "".
 """
 
 import datetime as dt

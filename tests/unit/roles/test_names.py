@@ -3,8 +3,7 @@
 The real Ansible runs a copy of the roles, whose modules only record their arguments.
 
 The host `one` already has mon.a and mgr.a, but is left out by --limit. `two` has mon.b and mgr.b,
-`new` has no daemon, and `off` is unreachable. `module_calls` returns the arguments of a module's
-calls.
+`new` has no daemon, and `off` is unreachable.
 """
 
 import json

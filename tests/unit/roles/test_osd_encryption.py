@@ -2,8 +2,7 @@
 
 The real cryptsetup runs. Files replace the volumes.
 
-`program` is the program for encrypted OSDs, and `plain` the one for other OSDs on PVCs. `OUR_FSID`
-and `FOREIGN_FSID` are fsids of clusters, and `osd_uuid(n)` is the uuid of an OSD.
+`program` is the program for encrypted OSDs, and `plain` the one for other OSDs on PVCs.
 """
 
 import json

@@ -2,8 +2,7 @@
 
 Files replace the volumes.
 
-`OUR_FSID` and `FOREIGN_FSID` are fsids of clusters, and `osd_uuid(n)` is the uuid of an OSD. The
-Job prepares the OSD `osd_uuid(1)`; an "attempt" is what an interrupted Job left of it.
+The Job prepares the OSD `osd_uuid(1)`; an "attempt" is what an interrupted Job left of it.
 `program.content` describes what a volume holds, and returns "" for a blank one.
 """
 

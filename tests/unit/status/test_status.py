@@ -2,11 +2,6 @@
 
 `build_status(facts, condition, previous, now)` builds a CephCluster's status, by default with the
 condition `READY_CONDITION` at the time `NOW`, which is `NOW_AS_TEXT` as text.
-`running_cluster_facts()` returns the facts of a running cluster, and
-`condition_of_type(status, type)` one condition. `MON_STEP` is a step that creates mons,
-`STEP_FIELDS` has the fields that each step needs, and `HOST_UNREACHABLE` is the reason for an
-unreachable store-c. `decide_disks(storage, *disks)` says which disks become OSDs; the storage spec
-`USE_ALL_DEVICES` asks for all.
 """
 
 import json

@@ -1,10 +1,8 @@
 """Test the Ceph section of the status: health, versions and capacity.
 
 `build_status(facts, condition, previous, now)` builds a CephCluster's status, by default with the
-condition `READY_CONDITION` at the time `NOW`, which is `NOW_AS_TEXT` as text.
-`running_cluster_facts()` returns the facts of a running cluster; its keywords replace what Ceph
-reports. `condition_of_type(status, type)` returns one condition. `MON_STEP` is a step that creates
-mons, and `HOST_UNREACHABLE` the reason for an unreachable host. A "look" is one gathering of facts.
+condition `READY_CONDITION` at the time `NOW`, which is `NOW_AS_TEXT` as text. A "look" is one
+gathering of facts.
 """
 
 import json

@@ -1,8 +1,7 @@
 """`validate --kubernetes` refuses what the operator would, or could not make pods of.
 
-`run_validate(folder, *documents)` runs the command on these manifests. `store_manifest()` is a
-CephObjectStore. `REFUSED_BY_API_SERVER` has manifests that the API server would refuse, and
-`BY_OPERATOR` those that the operator would. The keys of both are words that the error must contain.
+`REFUSED_BY_API_SERVER` has manifests that the API server would refuse, and `BY_OPERATOR` those that
+the operator would. The keys of both are words that the error must contain.
 """
 
 import pytest

@@ -1,9 +1,7 @@
 """For each code that files decide, `validate` says what the plan says on real hosts.
 
 A code names a kind of reason, such as PoolImpossible. `codes.NEEDS` says which input decides each
-code. `store_manifest()` is a CephObjectStore, `with_annotations` adds `ceph-orchestrator/`
-annotations, and `merge_patched` merges fields into a manifest. `ROWS` are the manifests that
-tests/laws runs on clusters.
+code. `ROWS` are the manifests that tests/laws runs on clusters.
 """
 
 from dataclasses import dataclass, field, replace

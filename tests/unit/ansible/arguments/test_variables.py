@@ -1,8 +1,7 @@
 """Test the Ansible variables of each kind of step.
 
-A `record` is a daemon's config hash. The admin host runs Ceph's commands. `facts.healthy_cluster()`
-has mons on store-a to store-c, `facts.with_changes` adds or replaces hosts, and
-`facts.unreachable_host` is an unreachable host.
+A `record` is a daemon's config hash. The admin host runs Ceph's commands. The healthy cluster has
+mons on store-a to store-c.
 """
 
 import pytest

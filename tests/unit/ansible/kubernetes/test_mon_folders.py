@@ -2,8 +2,7 @@
 
 The real search script runs. Shell scripts replace Ceph's programs.
 
-`OUR_FSID` and `FOREIGN_FSID` are fsids. A `Folder` has a mon's name, its fsid, and the digest of
-its key.
+A `Folder` has a mon's name, its fsid, and the digest of its key.
 """
 
 import base64

@@ -3,7 +3,7 @@
 An invalid answer counts as unknown, never as empty.
 
 A `Member` is a host of the inventory. The view is the cluster's state as a mon reports it, and
-`unanswered` names its missing or invalid sections. `facts.OUR_FSID` is the cluster's fsid.
+`unanswered` names its missing or invalid sections.
 """
 
 import pytest

@@ -1,8 +1,4 @@
-"""Whatever one host answers, it alone is unknown, and the others are read.
-
-`HOST_REPORT` is a valid answer about a host, and `CEPH_ANSWERS` is a valid answer about the
-cluster.
-"""
+"""Whatever one host answers, it alone is unknown, and the others are read."""
 
 import pytest
 

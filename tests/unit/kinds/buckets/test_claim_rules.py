@@ -1,7 +1,6 @@
 """Test which bucket claims a manifest may contain, and the errors for invalid claims.
 
-`unbound_claim` returns the claim shop/photos, and `storage_class` its StorageClass. A manifest's
-`children` are its resources other than the CephCluster.
+A manifest's `children` are its resources other than the CephCluster.
 """
 
 import json

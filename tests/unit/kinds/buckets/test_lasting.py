@@ -1,10 +1,8 @@
 """Test the plan for a claim's placement, versioning and object lock.
 
-`fresh(**spec)` and `objects_bound_by_rook()` return the Kubernetes objects of a new claim and of a
-bound one, by kind. The bound claim has the bucket `old1`. `found(objects)` reads them as the
-operator does: each result has the parsed resource in `make_store` and its errors in `problems`.
-`facts()` describes a cluster with the store `objects`, which `make_store("objects", SMALLEST)` asks
-for. `parse_with_cluster` parses manifests.
+The helpers return the Kubernetes objects of a claim by kind. The bound claim has the bucket `old1`.
+Read as the operator does, each has the parsed resource in `child` and its errors in `problems`. The
+cluster has the store `objects`.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

@@ -1,9 +1,8 @@
 """Test the plan for the Ceph users of applications, and for their keyrings on hosts.
 
 `facts_with_users(*users)` returns facts. Its `owned` lists the users that we created, `ciphers` the
-key types that the mons accept, and `intents` the progress that we stored in the mons.
-`facts.empty_hosts` describes hosts without a cluster, `facts.unreachable_host` an unreachable host,
-and `facts.with_changes` replaces hosts in the facts. A host with `pods=True` is a Kubernetes node.
+key types that the mons accept, and `intents` the progress that we stored in the mons. A host with
+`pods=True` is a Kubernetes node.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

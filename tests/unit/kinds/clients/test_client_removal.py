@@ -1,9 +1,6 @@
 """Test what is removed when a CephClient is deleted.
 
-`make_client()` is the CephClient `glance`, and GLANCE is its user in Ceph.
-`facts_with_users(*users)` returns the facts of a cluster with client.admin and these users.
-`change_lines(plan)` gives the changes as text. PATH is the annotation that says where the keyring
-is written.
+`make_client()` is the CephClient `glance`, and GLANCE_USER is its user in Ceph.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

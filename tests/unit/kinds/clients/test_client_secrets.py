@@ -1,10 +1,8 @@
 """In Kubernetes a CephClient has a Secret with the key of its user.
 
-`make_client()` is the CephClient `glance`, GLANCE is its user in Ceph, and
-`facts_with_users(*users)` returns the facts of a cluster with these users. The facts have only
-digests of a Secret's values: GOOD has the right ones. A Secret is `intact` if nobody changed it
-since we wrote it. In the role's entry for a Secret, `texts` has literal values, and `keys` names
-the Ceph user whose key is the value.
+The facts have only digests of a Secret's values: GOOD has the right ones. A Secret is `intact` if
+nobody changed it since we wrote it. In the role's entry for a Secret, `texts` has literal values,
+and `keys` names the Ceph user whose key is the value.
 """
 
 import hashlib

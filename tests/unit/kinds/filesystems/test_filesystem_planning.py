@@ -6,7 +6,6 @@ Hosts are named by their last letter: `a` is store-a. In `mds_host_facts`, `with
 that lack ceph-mds, and `ceph_fields` overrides what Ceph reports; None there means unknown.
 `facts_with_filesystem(*daemons)` also has the filesystem and its pools. A daemon's `record` is the
 hash of the configuration that we applied; it is empty if others set the daemon up.
-`facts.unreachable_host` is an unreachable host.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

@@ -1,7 +1,7 @@
 """Each error in a filesystem or subvolume group must name its place in the manifest.
 
 A kind's `refusals` are the rules that reject a spec, and its `warnings` those that only warn.
-`fits` checks a spec against the CephCluster. SPEC is a valid spec of a CephFilesystem.
+`fits` checks a spec against the CephCluster.
 """
 
 import json

@@ -2,8 +2,7 @@
 
 `mds_on_host(host letter, name)` is an MDS daemon. With `record="old"` its configuration is
 outdated, and `active` is the state of its unit. `facts_with_filesystem(*daemons)` returns the facts
-of the filesystem `files`, whose active MDS is files-a. `plan_filesystem(facts)` plans it, and
-`change_lines(plan)` gives the changes as text. `plan.later` has the postponed changes, and
+of the filesystem `files`, whose active MDS is files-a. `plan.later` has the postponed changes, and
 `plan.roles` the Ansible roles in their order.
 """
 

@@ -2,12 +2,10 @@
 
 The plan chooses no node for them. Active MDS daemons restart last.
 
-`facts_with_filesystem()` returns the facts of the filesystem FILES, whose active MDS is files-a,
-and `plan_filesystem(facts)` plans it. `change_lines` gives the changes as text, `reason_codes` the
-codes of reasons, and `metadata_server_fields` overrides metadataServer. A daemon's `record` is the
-hash of its applied configuration; `kubernetes_facts(*records)` has one daemon for each.
-`running_seconds=-1.0` means that its pod does not run. `staying` is how many daemons must keep
-running while nodes are drained.
+`facts_with_filesystem()` returns the facts of the filesystem FILESYSTEM_IN_CEPH, whose active MDS
+is files-a, and `plan_filesystem(facts)` plans it. A daemon's `record` is the hash of its applied
+configuration; `kubernetes_facts(*records)` has one daemon for each. `running_seconds=-1.0` means
+that its pod does not run. `staying` is how many daemons must keep running while nodes are drained.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

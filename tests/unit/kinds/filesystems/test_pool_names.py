@@ -1,9 +1,8 @@
 """Renaming or moving a pool in the manifest must never create a new, empty pool.
 
-`facts_with_filesystem(*BOTH)` returns the facts of the filesystem FILES with both MDS daemons and
-the POOLS files-metadata and files-data0. `plan_filesystem(facts, **spec)` plans it with these spec
-fields. `change_lines` gives the changes as text. `reason_codes` gives the codes of `plan.blocked`
-(obstacles) or `plan.notices` (warnings). A data pool without a name is called `data<index>`.
+`facts_with_filesystem(*BOTH_MDS)` returns the facts of the filesystem FILESYSTEM_IN_CEPH with both
+MDS daemons and the FILESYSTEM_POOLS files-metadata and files-data0. A data pool without a name is
+called `data<index>`.
 """
 
 from dataclasses import replace

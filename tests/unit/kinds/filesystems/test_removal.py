@@ -1,9 +1,10 @@
 """Test what is removed when a CephFilesystem is deleted, and what stays.
 
 `make_filesystem()` is the CephFilesystem `files`. `facts_with_filesystem(*daemons)` returns the
-facts of a cluster with that filesystem (FILES), its POOLS, and options in the mons (`config`) for
-files-a to files-c. `BOTH[0]` is the daemon files-a. A pool's `owner` is the tag that we put on it:
-empty if others made the pool, and ending in `=stays` if it is to be preserved.
+facts of a cluster with that filesystem (FILESYSTEM_IN_CEPH), its FILESYSTEM_POOLS, and options in
+the mons (`config`) for files-a to files-c. `BOTH_MDS[0]` is the daemon files-a. A pool's `owner` is
+the tag that we put on it: empty if others made the pool, and ending in `=stays` if it is to be
+preserved.
 """
 
 from dataclasses import replace

@@ -3,8 +3,8 @@
 The tests also cover the order in which these daemons start, restart and are removed.
 
 A daemon's `record` is the hash of its applied configuration: `"old"` is outdated, and an empty one
-means that others set the daemon up. `active` is the state of its unit. `facts.unreachable_host` is
-an unreachable host. `RBD_MIRROR.made(facts)` lists the resources that we created.
+means that others set the daemon up. `active` is the state of its unit. `RBD_MIRROR.made(facts)`
+lists the resources that we created.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

@@ -1,10 +1,4 @@
-"""Test the plan for the mirroring of a filesystem.
-
-`mds_host_facts` returns the facts of a cluster, here with the filesystem FILES and its POOLS. FINE
-is a mirroring state without problems. `role_entries(plan)` returns the input of the role
-`mirroring`, `change_lines(plan)` the changes as text, and `blocker_codes(plan)` the codes of what
-blocks it.
-"""
+"""Test the plan for the mirroring of a filesystem."""
 
 from dataclasses import replace
 

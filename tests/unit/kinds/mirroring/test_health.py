@@ -1,9 +1,9 @@
 """When a pool or a directory counts as stuck.
 
-`make_pool(ON)` is a mirrored CephBlockPool. `mirroring_facts({}, state)` returns facts in which we
-have set up its mirroring, and FINE is a state without problems. In an ImageGroup, `here` and
-`there` are the states that the local and the peer's rbd-mirror report, and `copied` is the time of
-the copy. `problem` says why the peer could not be asked.
+`make_pool(IMAGE_MIRRORING)` is a mirrored CephBlockPool. `mirroring_facts({}, state)` returns facts
+in which we have set up its mirroring, and HEALTHY_MIRRORING is a state without problems. In an
+ImageGroup, `here` and `there` are the states that the local and the peer's rbd-mirror report, and
+`copied` is the time of the copy. `problem` says why the peer could not be asked.
 
 In a DirectoryCopy, `copied` and `waiting` are the times of the newest copied snapshot and of the
 oldest one that waits. `written` is when the copy last changed. `foreign` is a snapshot that

@@ -4,8 +4,8 @@ A record is what we store in the mons about the mirroring that we set up (RECORD
 pool's, and `taken` means that the mirroring was on before us. To release something is to forget it
 and leave it in Ceph. A peer that is `kept` is released instead of removed.
 
-FINE and BUSY are Ceph's mirroring state without and with mirrored images. WEST is a Secret with a
-peer's token. `pool_facts(*pools)` returns the facts of a cluster with these pools.
+HEALTHY_MIRRORING and BUSY are Ceph's mirroring state without and with mirrored images. WEST is a
+Secret with a peer's token.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

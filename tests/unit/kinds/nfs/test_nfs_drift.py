@@ -1,13 +1,11 @@
 """What somebody removes or changes of a CephNFS in Ceph is in the next plan.
 
 `make_nfs()` is the CephNFS `shares`, and `facts_with_nfs(resource)` returns the facts after it was
-set up. `with_ceph_state` replaces what Ceph reports, and `plan_nfs(facts, resource)` returns the
-plan. `made` has our markers in the mons: `NfsRoot/...` identifies an export's directory (here inode
-5), and a new value of `NfsRemount/...` asks for a restart of the servers.
+set up. `made` has our markers in the mons: `NfsRoot/...` identifies an export's directory (here
+inode 5), and a new value of `NfsRemount/...` asks for a restart of the servers.
 
 A Tree is what the MDS reports: `directories` (None if one is gone), and in `mounts` how often each
-Ceph user has mounted the filesystem. A change has a `loss` if data was lost. `reason_codes` gives
-the codes of `plan.blocked` (obstacles) or `plan.notices` (warnings).
+Ceph user has mounted the filesystem. A change has a `loss` if data was lost.
 """
 
 from dataclasses import replace

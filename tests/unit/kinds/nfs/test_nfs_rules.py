@@ -1,8 +1,6 @@
 """Test the errors in a CephNFS, and the fields that have no effect on hosts.
 
-`parse_resource(kind, platform, spec=...)` parses a manifest with one such resource, by default for
-hosts. `resource_errors` returns its errors as texts, and `told` is a part of the expected one.
-`guides.manifests_in_page(page)` returns the examples in a page of the documentation.
+`told` is a part of the expected error.
 """
 
 import pytest

@@ -2,9 +2,8 @@
 
 `made` has our markers in the mons of what we created; None means unknown. That of a topic or
 notification is `<hash of its settings>-<id of the store's META pool>`. That of a bucket claim is
-its BINDING, in which `granted` means access to somebody else's bucket. `store_facts(*POOLS)`
-returns facts with the pools of the store `objects`. `events.PASSWORD_IN_URI` is the password in the
-topic's URI. `plan.blocked` has obstacles, and `plan.notices` has warnings.
+its BINDING, in which `granted` means access to somebody else's bucket. `plan.blocked` has
+obstacles, and `plan.notices` has warnings.
 """
 
 import copy

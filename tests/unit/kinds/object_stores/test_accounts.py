@@ -1,9 +1,8 @@
 """Test the plan for the accounts of object stores, and for their users.
 
 `guide.account_manifests(store)` returns two manifests: the account `sales`, and its user `bob`.
-`site_facts(*pools, made=...)` returns facts, and `plan_sites(documents, facts)` the plan. `made`
-has our markers in the mons of what we created. An account's marker is `<hash>/<account id>/<root
-user>-<id of the store's meta pool>`; the part before the pool id is its `record`.
+`made` has our markers in the mons of what we created. An account's marker is `<hash>/<account
+id>/<root user>-<id of the store's meta pool>`; the part before the pool id is its `record`.
 """
 
 import pytest

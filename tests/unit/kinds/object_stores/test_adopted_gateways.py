@@ -1,10 +1,7 @@
 """An adopted object store gets gateways and users in its own zone, and never a new realm.
 
-`facts_before_adoption()` returns the facts of a cluster that another tool has set up.
-`with_host_fields(facts, letters, ...)` changes hosts by their last letter, and
-`facts.unreachable_host` is an unreachable host. A daemon's `record` is the hash of the
-configuration that we applied; it is empty if we applied none. `user_access(...).asked` has the
-Ansible variables that read a user's keys.
+A daemon's `record` is the hash of the configuration that we applied; it is empty if we applied
+none. `user_access(...).asked` has the Ansible variables that read a user's keys.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

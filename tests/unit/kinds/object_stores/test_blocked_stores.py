@@ -1,10 +1,8 @@
 """What blocks a store holds up no more than it must, and a newer orchestrator restarts nothing.
 
-`node_facts(*pools, ...)` returns the facts of a Kubernetes cluster, and `running_gateway_pods()`
-its up-to-date gateway daemon. `make_pod_store(spec)` is a CephObjectStore, `spec_with_gateway(...)`
-a spec with these gateway fields, and `plan_pod_store(facts, spec)` its plan. A pool with an empty
-`owner` tag is not ours. IN_ITS_TURN tells the gateway that the upgrade has reached it. `made` has
-our markers in the mons, and `record` is the hash of the settings in such a marker.
+A pool with an empty `owner` tag is not ours. IN_ITS_TURN tells the gateway that the upgrade has
+reached it. `made` has our markers in the mons, and `record` is the hash of the settings in such a
+marker.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

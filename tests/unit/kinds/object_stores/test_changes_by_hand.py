@@ -1,11 +1,11 @@
 """What somebody changed in an object store is in the plan, although our records are right.
 
 Our records are the markers in the mons (`made`) of what we have applied: for a user a hash of its
-settings with the id of the store's META pool, for a bucket claim its binding. `store_facts(*POOLS)`
-returns facts with the pools of the store `objects`, and `user_alice()` is a CephObjectStoreUser.
-`objects_bound_by_rook()` has the Kubernetes objects of a claim with the bucket `old1` and the user
-USER. `in_pods.found` parses them, and `in_pods.binding(plan)` returns the binding that the plan
-stores. A user or bucket that is None is gone from Ceph.
+settings with the id of the store's META_POOL pool, for a bucket claim its binding.
+`store_facts(*STORE_POOLS)` returns facts with the pools of the store `objects`, and `user_alice()`
+is a CephObjectStoreUser. `objects_bound_by_rook()` has the Kubernetes objects of a claim with the
+bucket `old1` and the user BUCKET_USER. `in_pods.found` parses them, and `in_pods.binding(plan)`
+returns the binding that the plan stores. A user or bucket that is None is gone from Ceph.
 """
 
 import json

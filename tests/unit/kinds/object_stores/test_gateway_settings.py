@@ -1,8 +1,6 @@
 """The ordinary mistakes in the settings of gateways, and in shared pools.
 
-SMALLEST is a minimal spec of a store, and `merge_patched` merges an edit into it.
-`store_facts(*pools)` returns the facts of a cluster with these pools, and `plan_store(facts, spec)`
-the plan for the store `objects`. POOLS are the pools that this store has if it shares none.
+STORE_POOLS are the pools that this store has if it shares none.
 """
 
 from dataclasses import replace

@@ -1,8 +1,7 @@
 """Test what is removed from hosts when a CephObjectStore is deleted.
 
-`store_facts(*pools)` returns the facts of a cluster with these pools. POOLS are those of the store
-`objects`, and SMALLEST is a minimal spec for it. A pool's `owner` is the tag that we put on it; it
-is empty if somebody else made the pool.
+STORE_POOLS are those of the store `objects`, and MINIMAL_STORE_SPEC is a minimal spec for it. A
+pool's `owner` is the tag that we put on it; it is empty if somebody else made the pool.
 """
 
 from dataclasses import replace

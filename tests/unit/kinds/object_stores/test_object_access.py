@@ -1,9 +1,9 @@
 """Test how an application reaches an object store, and the errors if it cannot yet.
 
 `user_alice()` is a CephObjectStoreUser, and MADE is our marker in the mons that it was created.
-`store_facts(*POOLS, b=[gateway(...)])` returns facts with the store's pools and a gateway on
-store-b. In the result of `user_access`, `values` has what the application needs, `asked` has the
-Ansible variables that read the keys, and `problem` says why the user is not usable yet.
+`store_facts(*STORE_POOLS, b=[running_gateway(...)])` returns facts with the store's pools and a
+gateway on store-b. In the result of `user_access`, `values` has what the application needs, `asked`
+has the Ansible variables that read the keys, and `problem` says why the user is not usable yet.
 """
 
 import json

@@ -1,9 +1,10 @@
 """Test the plan for the users of object stores.
 
-`store_facts(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec.
-`made` has our markers in the mons of what we created. A user's marker is
-`<record>-<id of the store's META pool>`, where `record` is the hash of its settings. A `transient`
-reason is one that ends by itself, so a run waits for it.
+`store_facts(*STORE_POOLS)` returns facts with the pools of the store `objects`, and
+MINIMAL_STORE_SPEC is its spec. `made` has our markers in the mons of what we created. A user's
+marker is `<record>-<id of the store's META_POOL
+pool>`, where `record` is the hash of its settings. A `transient` reason is one that ends by itself,
+so a run waits for it.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

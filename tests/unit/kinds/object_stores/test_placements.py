@@ -1,7 +1,7 @@
 """Test a user's default placement and storage class, from the manifest to Ceph's commands.
 
-`store_facts(*POOLS)` returns facts with the pools of the store `objects`, and SMALLEST is its spec.
-`parse_with_cluster` parses manifests. A LAYOUT maps each part of a zone to its `pool:namespace`.
+`store_facts(*STORE_POOLS)` returns facts with the pools of the store `objects`, and
+MINIMAL_STORE_SPEC is its spec. A LAYOUT maps each part of a zone to its `pool:namespace`.
 """
 
 import json

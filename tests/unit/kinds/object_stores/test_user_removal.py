@@ -1,8 +1,8 @@
 """Test what is removed when a CephObjectStoreUser is deleted.
 
-`user_alice()` is the user, and `store_facts(*POOLS)` returns facts with the pools of its store.
-`made` has our markers in the mons of what we created; None means unknown. A user's marker is `<hash
-of its settings>-<id of the store's META pool>`.
+`user_alice()` is the user, and `store_facts(*STORE_POOLS)` returns facts with the pools of its
+store. `made` has our markers in the mons of what we created; None means unknown. A user's marker is
+`<hash of its settings>-<id of the store's META_POOL pool>`.
 """
 
 from dataclasses import replace

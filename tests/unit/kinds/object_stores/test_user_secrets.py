@@ -1,10 +1,10 @@
 """In Kubernetes a CephObjectStoreUser has a Secret with its keys.
 
-`user_alice()` is the user, and `store_facts(*POOLS)` returns facts with the pools of its store.
-MADE is our marker in the mons that the user was created with its present settings. In the role's
-entry for a Secret, `texts` has literal values, and `keys` says which key of which user is the
-value. `object_users_shown` lists the users whose keys the role reads. `reported` returns status
-fields.
+`user_alice()` is the user, and `store_facts(*STORE_POOLS)` returns facts with the pools of its
+store. USER_MARKERS is our marker in the mons that the user was created with its present settings.
+In the role's entry for a Secret, `texts` has literal values, and `keys` says which key of which
+user is the value. `object_users_shown` lists the users whose keys the role reads. `reported`
+returns status fields.
 """
 
 import hashlib

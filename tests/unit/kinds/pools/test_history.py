@@ -1,8 +1,6 @@
 """Lost pools, namespaces and users are called new, and dropped settings of a pool go back.
 
-`objects_with_pool_settings(kind, pool
-settings)` returns the resource `images`, and `facts_with_pools(*pools)` the facts of a cluster.
-OWNERS maps each kind with pools to one of them. IMAGES is the block pool, id 1.
+POOL_NAME_BY_KIND maps each kind with pools to one of them. IMAGES_POOL is the block pool, id 1.
 
 The facts have our records in the mons. In `intents`, `earlier/pool/<name>` has the `id` of the
 created pool, and for each setting its value `before` us and the values that are `ours`. In `made`,

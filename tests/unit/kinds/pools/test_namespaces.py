@@ -1,8 +1,7 @@
 """Test when RADOS namespaces are created, when they must wait, and when they are removed.
 
-`pool_facts(*pools)` returns the facts of a cluster with these pools. `made` has our markers in the
-mons of what we created; None means unknown. A namespace's marker is the id of its pool. A
-`transient` reason ends by itself.
+`made` has our markers in the mons of what we created; None means unknown. A namespace's marker is
+the id of its pool. A `transient` reason ends by itself.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

@@ -1,8 +1,7 @@
 """The plan lists a pool's parameter exactly if the module sends it to Ceph.
 
-`plan_pool(spec, room(pool))` is the plan for the CephBlockPool `images` in a cluster that has this
-pool. A change's `differs` lists the settings that it changes. `pool_setup.commands` returns the
-Ansible module's commands to Ceph, and UNCHANGED is the module input that matches IMAGES.
+A change's `differs` lists the settings that it changes. `pool_setup.commands` returns the Ansible
+module's commands to Ceph, and UNCHANGED is the module input that matches IMAGES_POOL.
 """
 
 from dataclasses import asdict, replace

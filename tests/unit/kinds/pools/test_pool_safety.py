@@ -1,10 +1,8 @@
 """A change that lowers the safety of a pool with data says what can then be lost.
 
-`objects_with_pool_settings(kind, pool
-settings)` returns the resource `images`, and `facts_with_pools(*pools)` the facts of a cluster.
-IMAGES is a pool with data and three replicas on different hosts; its field `facts_with_pools` is
-its bytes. OWNERS maps each kind with pools to one of them. A change's `risk` says what can be lost
-afterwards, and `needs_consent` that the user must confirm it.
+`IMAGES_POOL` is a pool with data and three replicas on different hosts; its field `stored` is its
+bytes. POOL_NAME_BY_KIND maps each kind with pools to one of them. A change's `risk` says what can
+be lost afterwards, and `needs_consent` that the user must confirm it.
 """
 
 from dataclasses import replace

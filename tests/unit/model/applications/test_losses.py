@@ -2,8 +2,7 @@
 
 `WANTED` has the CephBlockPool `images`, and `STEP` creates its lost pool again.
 `pools.facts_with_pools` returns the facts of a cluster with the given pools. Its `intents` are the
-records in the mons' store, or None if they could not be read. `plan_of_planner` returns the plan of
-one planner.
+records in the mons' store, or None if they could not be read.
 """
 
 from dataclasses import replace

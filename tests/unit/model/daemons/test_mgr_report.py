@@ -1,7 +1,7 @@
 """The status has the URLs of the active mgr, so that other tools can find it.
 
-In `facts.healthy_cluster()`, mgr a runs on store-a and mgr b on store-b. `facts.unreachable_host`
-returns an unreachable host. `unanswered` lists the queries that Ceph did not answer.
+In `facts.healthy_cluster()`, mgr a runs on store-a and mgr b on store-b. `unanswered` lists the
+queries that Ceph did not answer.
 """
 
 import pytest

@@ -1,8 +1,6 @@
 """The device list in the status has a maximum length. Important devices come first.
 
-`decide_disks(storage, *disks)` says for each disk of one host whether it is selected for an OSD.
-The storage spec `USE_ALL_DEVICES` selects all devices. The list has at most 32 devices of a host,
-and 500 in all.
+The list has at most 32 devices of a host, and 500 in all.
 """
 
 from dataclasses import replace

@@ -3,7 +3,6 @@
 The tests cover which cluster an object belongs to, and when a mistake causes a refusal.
 
 `CLUSTER_HEADER` has the three lines of the CephCluster default/my-cluster before its spec.
-`error_messages(text)` returns the error messages for a file f.yaml with this text.
 """
 
 import pytest

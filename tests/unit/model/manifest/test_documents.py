@@ -1,9 +1,7 @@
 """Test which document of a manifest is the cluster, and errors in the other documents.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text`,
-`error_messages` and `warning_messages` read a text as the file f.yaml and return the parsed
-manifest, the error messages and the warnings. `CLUSTER_HEADER` is `UP_TO_SPEC` without the line
-`spec:`.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `CLUSTER_HEADER` is
+`UP_TO_SPEC` without the line `spec:`.
 """
 
 import textwrap

@@ -1,7 +1,7 @@
 """Test the values that are parsed from a valid manifest.
 
 `UP_TO_SPEC` is the CephCluster my-cluster up to the line `spec:`, and `DATA_DIR_LINE` is the line
-with `dataDirHostPath`. `cluster_document(spec)` returns a CephCluster object with this spec.
+with `dataDirHostPath`.
 """
 
 import cProfile

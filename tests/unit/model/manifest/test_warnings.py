@@ -1,8 +1,7 @@
 """Test which manifests are accepted with a warning.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
-`warning_messages` read a text as the file f.yaml and return the parsed manifest and the warnings.
-`UP_TO_STORAGE` is `UP_TO_SPEC` plus the line `storage:`.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `UP_TO_STORAGE` is
+`UP_TO_SPEC` plus the line `storage:`.
 """
 
 import pytest

@@ -1,9 +1,7 @@
 """`crush_location` in ceph.conf never changes a CRUSH location that somebody chose.
 
 The "line" is that option. A mapping such as `{0: "ceph-1"}` gives the CRUSH host bucket of each
-OSD. `crush.host_with_osds` builds a host with such OSDs, and `crush.facts_with_crush_map` the facts
-of a cluster with such hosts. A step's `first_place` is where OSDs with an initial weight are added
-before they start.
+OSD. A step's `first_place` is where OSDs with an initial weight are added before they start.
 """
 
 from dataclasses import replace

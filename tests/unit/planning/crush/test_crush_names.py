@@ -1,9 +1,7 @@
 """Test how hosts are matched to CRUSH buckets, whatever their inventory names are.
 
-`places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`.
-`crush.host_with_osds` builds a host with such OSDs, and `crush.facts_with_crush_map` the facts of a
-cluster with such hosts. `Buckets.of` returns the bucket that a host has or will get, and
-`Buckets.places` those that hold its OSDs.
+`places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`. `Buckets.of`
+returns the bucket that a host has or will get, and `Buckets.places` those that hold its OSDs.
 """
 
 from dataclasses import replace

@@ -1,10 +1,9 @@
 """Test what the plan says and does when the claim of a mon or an OSD is deleted or gone.
 
 A claim is a PVC. `USED_CLAIM` is the claim of osd.3, `CLAIM_NAME` its name, and `CLAIMED_OSD` and
-`OSD_UUID` describe that OSD. `device_set_storage()` is the spec of its device set.
-`facts_with_claims(*claims)` returns the facts of three nodes, without osd.3 if `known` is false.
-`facts_with_running_osd()` returns them with osd.3 deployed on store-b. All claims are listed under
-store-a. A `running_seconds` of -1 means that no pod runs.
+`OSD_UUID` describe that OSD. `facts_with_claims(*claims)` returns the facts of three nodes, without
+osd.3 if `known` is false. All claims are listed under store-a. A `running_seconds` of -1 means that
+no pod runs.
 """
 
 from dataclasses import replace

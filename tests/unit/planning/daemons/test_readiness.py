@@ -2,8 +2,7 @@
 
 The run waits for these daemons, but other work continues.
 
-`simulated_hosts(hosts, disks)` returns simulated machines, and `make_world` the fake stores and
-clock that a reconcile needs. `left_alone` means that a daemon has the label `do-not-reconcile`.
+`left_alone` means that a daemon has the label `do-not-reconcile`.
 """
 
 from dataclasses import replace

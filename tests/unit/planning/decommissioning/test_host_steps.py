@@ -1,11 +1,7 @@
 """Test what the plan does with a host that is in maintenance or drained.
 
-`three_host_facts()` returns the facts of three hosts. The host under test is store-c, with mon.c
-and osd.2. `with_ceph_state`, `with_store_c` and `with_osd2` replace fields of Ceph's state, of
-store-c and of osd.2. `with_osd2_request` stores a request for osd.2 under `OSD2_REQUEST_KEY` in
-`intents`, and `with_osd2_purged` removes that OSD. `planned_changes` lists the planned changes as
-"ACTION SUBJECT", and `messages_by_code` has the messages of blockers and notices by code.
-`facts.unreachable_host` is an unreachable host. A parameter `found` has facts.
+The cluster has three hosts. The host under test is store-c, with mon.c and osd.2. A parameter
+`found` has facts.
 """
 
 from dataclasses import replace

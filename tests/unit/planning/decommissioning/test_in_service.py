@@ -1,8 +1,6 @@
 """Test which daemons start while Ceph cannot say which hosts and OSDs are out of service.
 
-`three_host_facts()` returns the facts of three hosts, and `with_ceph_state` replaces fields of
-Ceph's state. `intents=None` means that the stored requests could not be read. `planned_changes`
-lists the planned changes as "ACTION SUBJECT".
+`intents=None` means that the stored requests could not be read.
 """
 
 from dataclasses import replace

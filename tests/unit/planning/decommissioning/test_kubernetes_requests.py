@@ -1,10 +1,6 @@
 """Rook's annotation starts the replacement of an OSD. A deleted Node's OSDs are removed.
 
-`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
-`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_out` marks osd.2
-out. `planned_changes` lists the planned changes as texts. `messages_by_code` has the plan's
-messages by their codes. `OSD2_REQUEST_KEY` is the key of osd.2's request. `facts.unreachable_host`
-is an unreachable host.
+The cluster has three hosts with one OSD each. osd.2 is on the host store-c.
 """
 
 from dataclasses import replace

@@ -1,10 +1,6 @@
 """Test which commands for OSDs are refused.
 
-`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
-`with_host` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
-the facts after a request for osd.2 was stored. `with_osd2_out` marks osd.2 out. `planned_changes`
-lists the planned changes as texts. `with_osd2_destroyed` and `with_osd2_purged` give the facts
-after `ceph osd destroy`, and after osd.2 left the OSD map.
+The cluster has three hosts with one OSD each. osd.2 is on the host store-c.
 """
 
 import pytest

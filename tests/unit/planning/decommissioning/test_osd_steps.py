@@ -1,13 +1,7 @@
 """Test the next step in the removal of an OSD, for every state that a run can find.
 
-`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
-`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
-the facts after a request for osd.2 was stored. `with_osd2_out` marks osd.2 out. `planned_changes`
-lists the planned changes as texts. `messages_by_code` has the plan's messages by their codes.
-`with_request_fields` adds fields to the stored request, whose key is `OSD2_REQUEST_KEY`.
-`with_osd2_destroyed` and `with_osd2_purged` give the facts after `ceph osd destroy`, and after
-osd.2 left the OSD map. The second argument of `with_osd2_out` is why the OSD must not be destroyed
-yet. `facts.unreachable_host` is an unreachable host.
+The cluster has three hosts with one OSD each. osd.2 is on the host store-c. The second argument of
+`with_osd2_out` is why the OSD must not be destroyed yet.
 """
 
 from dataclasses import replace

@@ -1,10 +1,9 @@
 """The order of reboots, and how a later call goes on.
 
-`three_host_facts()` has the hosts store-a to store-c, and the active mgr on store-a.
-`with_ceph_state`, `with_store_c` and `with_osd2` change Ceph's state, store-c and osd.2. `intents`
-are the requests stored in the mons. `BEGUN` is the request of a reboot that has begun: it has the
-boot id and ticks from before, and the daemons that must return. `predict_facts` gives the facts
-after a request was stored. `facts.unreachable_host` is an unreachable host.
+`three_host_facts()` has the hosts store-a to store-c, and the active mgr on store-a. `intents` are
+the requests stored in the mons. `BEGUN` is the request of a reboot that has begun: it has the boot
+id and ticks from before, and the daemons that must return. `predict_facts` gives the facts after a
+request was stored.
 """
 
 from contextlib import nullcontext

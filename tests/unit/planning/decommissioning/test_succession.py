@@ -1,11 +1,8 @@
 """Test that `osd replace` begins only if a new OSD can follow.
 
-`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
-`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
-the facts after a request for osd.2 was stored. `planned_changes` lists the planned changes as
-texts. `with_osd2_destroyed` gives the facts after `ceph osd destroy`, and `predict_facts` those
-after a request was stored. `OWN` is a logical volume that an admin made, and `GENERATED` one that
-ceph-volume made. `LABEL` is the label of osd.2's database.
+The cluster has three hosts with one OSD each. osd.2 is on the host store-c. `predict_facts` gives
+the facts after a request was stored. `OWN` is a logical volume that an admin made, and `GENERATED`
+one that ceph-volume made. `LABEL` is the label of osd.2's database.
 """
 
 from dataclasses import replace

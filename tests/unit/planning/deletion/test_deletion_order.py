@@ -6,8 +6,7 @@ The cluster's data is deleted only if the user confirms it.
 its `unmapped` are mons to take out of the monmap, and its `users` Ceph users to delete. A
 `CleanupStep` removes the configuration, and also the data if `destroy` is set. `Conf.ours` says how
 much of ceph.conf we wrote. A daemon's `record` is the hash of the configuration that we last
-applied. `facts.unreachable_host` is an unreachable host. A plan is `converged` if nothing is left
-to do.
+applied. A plan is `converged` if nothing is left to do.
 """
 
 from dataclasses import replace

@@ -1,10 +1,8 @@
 """Test the metadata device: all its names, and the settings that are refused for it.
 
-`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
-disks. In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is
-skipped although the manifest seems to select it, and `mistaken` that the manifest asks for
-something impossible. `reason_codes_by_disk` maps disk names to their codes, and
-`selected_disk_names` joins the names of the selected disks.
+In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped
+although the manifest seems to select it, and `mistaken` that the manifest asks for something
+impossible.
 """
 
 from dataclasses import replace

@@ -1,9 +1,8 @@
 """Filters choose the disks for databases and logs, and new OSDs are spread over them.
 
-`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
-disks. In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is
-skipped although the manifest seems to select it, and `mistaken` that the manifest asks for
-something impossible. `reason_codes_by_disk` maps disk names to their codes.
+In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped
+although the manifest seems to select it, and `mistaken` that the manifest asks for something
+impossible.
 """
 
 from dataclasses import replace

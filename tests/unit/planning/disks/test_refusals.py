@@ -1,12 +1,9 @@
 """A device of the wrong type or with data is refused, even if the manifest names it.
 
-`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
-disks. In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is
-skipped although the manifest seems to select it, and `mistaken` that the manifest asks for
-something impossible. `decision_for_disk` returns the decision for a single disk,
-`reason_codes_by_disk` maps disk names to their codes, and `selected_disk_names` joins the names of
-the selected disks. `asked_by` is the manifest's field that asks for the disk, and `standing` its
-state as the user sees it.
+In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped
+although the manifest seems to select it, and `mistaken` that the manifest asks for something
+impossible. `asked_by` is the manifest's field that asks for the disk, and `standing` its state as
+the user sees it.
 """
 
 from dataclasses import replace

@@ -1,11 +1,7 @@
 """Test which disks stay unused after a removal, and which disk gets the id of a replaced OSD.
 
-`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
-`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
-the facts after a request for osd.2 was stored. `with_osd2_destroyed` and `with_osd2_purged` give
-the facts after `ceph osd destroy`, and after osd.2 left the OSD map. `with_request_fields` adds
-fields to the stored request, which is `intents[KEY]`. A decision's `wanted` has the settings of the
-new OSD.
+The cluster has three hosts with one OSD each. osd.2 is on the host store-c. A decision's `wanted`
+has the settings of the new OSD.
 """
 
 from dataclasses import replace

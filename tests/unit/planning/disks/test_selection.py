@@ -1,9 +1,6 @@
 """Test the rules that compare several devices of a host, and the per-device settings.
 
-`decide_disks(storage, *disks)` decides about the disks of one host; `USE_ALL_DEVICES` selects all
-disks. In a decision, `wanted` has the settings of the new OSD. `decision_for_disk` returns the
-decision for a single disk, `reason_codes_by_disk` maps disk names to their codes, and
-`selected_disk_names` joins the names of the selected disks.
+In a decision, `wanted` has the settings of the new OSD.
 """
 
 from dataclasses import replace

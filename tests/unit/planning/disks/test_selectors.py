@@ -1,9 +1,7 @@
 """Test which devices of a host each field of the manifest selects, as in Rook.
 
-`selected_disk_names` joins the names of the disks that a storage section selects, and
-`selector_for_host` returns its rules for one host, or None. `decide_disks` and `decision_for_disk`
-decide about several disks or one: `wanted` has the settings of the new OSD, and `asked_by` the
-field that asks for the disk. `C05_DISKS` are blank devices with names that resemble each other.
+In a decision, `wanted` has the settings of the new OSD, and `asked_by` the field that asks for the
+disk. `C05_DISKS` are blank devices with names that resemble each other.
 """
 
 import pytest

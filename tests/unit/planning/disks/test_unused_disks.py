@@ -1,7 +1,6 @@
 """If a disk or host that the manifest selects is not used, the plan gives a reason.
 
 `facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c. Each OSD is on sdb.
-`facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace

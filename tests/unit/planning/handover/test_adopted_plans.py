@@ -1,11 +1,8 @@
 """Test the first plan for an adopted cluster, its options, and undoing the adoption.
 
-`facts_before_adoption()` gives the facts of a cluster that somebody else built, and
-`facts_after_adoption()` those after its adoption. Letters such as "abc" name the hosts store-a to
-store-c: `with_host_fields` changes their facts, `with_conf_line` adds a line to their ceph.conf,
-and `with_running_option` lets their OSDs run with a value from that file. An option is "moved" if
-we took it from ceph.conf into the mons' config database. A "release" undoes the adoption. A plan is
-`converged` if nothing is left to do.
+Letters such as "abc" name the hosts store-a to store-c. An option is "moved" if we took it from
+ceph.conf into the mons' config database. A "release" undoes the adoption. A plan is `converged` if
+nothing is left to do.
 """
 
 from dataclasses import replace

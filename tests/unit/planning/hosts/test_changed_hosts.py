@@ -1,9 +1,7 @@
 """What the plan says about a host that was reinstalled, renamed, or is off for maintenance.
 
-`three_host_facts()` gives the facts of a healthy cluster on store-a to store-c, and
-`with_ceph_state` changes Ceph's state in them. `osd_changes_by_step` returns the planned OSD
-changes as texts. `predict_facts` gives the facts after a request was stored. A daemon's `record` is
-the hash of the configuration that we last applied. `facts.unreachable_host` is an unreachable host.
+`predict_facts` gives the facts after a request was stored. A daemon's `record` is the hash of the
+configuration that we last applied.
 """
 
 from dataclasses import replace

@@ -1,8 +1,7 @@
 """Test inventory hosts that are outside the cluster: workstations, switches, proxies.
 
 `OF_STORES` and `OF_LOCALHOST` are results of `changes_by_host`: a cluster on the storage hosts, and
-one on localhost. `facts.unreachable_host` is an unreachable host. A plan is `converged` if nothing
-is left to do.
+one on localhost. A plan is `converged` if nothing is left to do.
 """
 
 from dataclasses import replace

@@ -3,8 +3,7 @@
 Otherwise the whole plan is refused.
 
 `exclude` returns the facts with such hosts marked unreachable, and a reason for each. `BEGUN` is
-the stored identity of a cluster whose mons never had a quorum. `facts.OUR_FSID` and
-`facts.FOREIGN_FSID` are fsids. `facts.unreachable_host` is an unreachable host.
+the stored identity of a cluster whose mons never had a quorum.
 """
 
 from dataclasses import replace

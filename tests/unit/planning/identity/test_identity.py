@@ -4,8 +4,7 @@ If that is uncertain, nothing is changed.
 
 The answer is `Fresh` (the mons never had a quorum; an fsid may be chosen already), `Known` (they
 had one) or `Unknown` (with reasons). `STORED` is the orchestrator's own note of the fsid;
-`established` says whether there was a quorum. `facts.OUR_FSID` and `facts.FOREIGN_FSID` are fsids.
-`facts.unreachable_host` is an unreachable host.
+`established` says whether there was a quorum.
 """
 
 from dataclasses import replace

@@ -1,9 +1,8 @@
 """Another cluster on the hosts blocks a new cluster until the manifest names the other.
 
-`despite` sets the annotation that names it. `facts.OUR_FSID` and `facts.FOREIGN_FSID` are fsids.
-`keeper` is the tool that runs the other cluster. `BEGUN` is the stored identity of a cluster whose
-mons never had a quorum; such a mon has `monmap_epoch=0`. In parameters, `found` has fields of the
-facts of store-b.
+`despite` sets the annotation that names it. `keeper` is the tool that runs the other cluster.
+`BEGUN` is the stored identity of a cluster whose mons never had a quorum; such a mon has
+`monmap_epoch=0`. In parameters, `found` has fields of the facts of store-b.
 """
 
 from dataclasses import replace

@@ -4,7 +4,7 @@
 group of keys or of one member: `DONE` if generation 2 is reached, `BEGUN` if the rotation is
 unfinished. `roles["keys"]` has the variables that a step gives to the role `keys`. `ciphers` are
 the key types that the mons accept. A daemon's `record` is the hash of the configuration that we
-last applied. `facts.unreachable_host` is an unreachable host.
+last applied.
 """
 
 from dataclasses import replace

@@ -2,8 +2,7 @@
 
 In `facts.healthy_cluster()`, mgr.a on store-a is active and mgr.b on store-b is a standby.
 `facts.planner_context` asks for two mgrs by default. A step's `users` are the Ceph users that it
-deletes, and `unmapped` the mons that it takes out of the monmap. `facts.unreachable_host` is an
-unreachable host.
+deletes, and `unmapped` the mons that it takes out of the monmap.
 """
 
 from dataclasses import replace

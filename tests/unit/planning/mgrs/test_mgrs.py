@@ -1,9 +1,8 @@
 """Test how many mgrs there are, on which hosts, and with which modules.
 
 In `facts.healthy_cluster()`, mgr.a on store-a is active, mgr.b on store-b is a standby, and store-c
-has no mgr. `facts.planner_context` asks for two mgrs by default, and `facts.ceph_state` is Ceph's
-state. A host with `pods=True` is a Kubernetes node. A daemon's `record` is the hash of the
-configuration that we last applied. `facts.unreachable_host` is an unreachable host.
+has no mgr. `facts.planner_context` asks for two mgrs by default. A host with `pods=True` is a
+Kubernetes node. A daemon's `record` is the hash of the configuration that we last applied.
 """
 
 from dataclasses import replace

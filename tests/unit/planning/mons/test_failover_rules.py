@@ -1,7 +1,7 @@
 """Test why a mon is replaced.
 
 `HEALTHY` has mon.a to mon.c on store-a to store-c, at 192.0.2.1 to 192.0.2.3. The default timeout
-is 600 s. `facts.unreachable_host` is an unreachable host.
+is 600 s.
 """
 
 from dataclasses import replace

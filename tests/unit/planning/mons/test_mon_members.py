@@ -1,7 +1,7 @@
 """Test how the host of each monmap member is found.
 
 `HEALTHY` has mon.a to mon.c on store-a to store-c, at 192.0.2.1 to 192.0.2.3. Port 0 means that the
-mon does not use that protocol. `facts.unreachable_host` is an unreachable host.
+mon does not use that protocol.
 """
 
 from dataclasses import replace

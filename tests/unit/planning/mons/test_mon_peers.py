@@ -4,7 +4,7 @@ Test which of these mons restart, and when.
 
 In `rejected_mon`, `age` is the seconds since the monmap changed, and `out` the seconds that mon.b
 has been out of quorum. `unreached` names the mons that its host cannot connect to. mon.a is the
-leader. A step's `restart_steps` are the mons that it restarts, and `readdressed` those that get new
+leader. A step's `restarts` are the mons that it restarts, and `readdressed` those that get new
 ports. A `transient` reason is expected to pass by itself.
 """
 

@@ -3,7 +3,6 @@
 In the result of `locate`, `placed` mons exist, `missing` ones will be created, `recreated` ones
 lost their data, and `removed` ones will leave the monmap. `FRESH` is the identity of a new cluster,
 and `KNOWN` that of an existing one. A mon with `monmap_epoch=0` was never in quorum.
-`facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace

@@ -3,7 +3,6 @@
 `HEALTHY` has mon.a to mon.c on store-a to store-c. An `AbsentStep` removes daemons; its `unmapped`
 are the mons that it takes out of the monmap. `readdressed` are the mons that get new ports, and
 `heard` is a mon's addresses before that change. A mon with `monmap_epoch=0` was never in quorum.
-`facts.unreachable_host` is an unreachable host.
 """
 
 from dataclasses import replace

@@ -2,8 +2,7 @@
 
 `facts.healthy_cluster()` has mon.a to mon.c on store-a to store-c. `Fresh` is the identity of a new
 cluster, and `Known` that of an existing one. `cluster=None` means that there is no quorum. A
-daemon's `record` is the hash of the configuration that we last applied. `facts.unreachable_host` is
-an unreachable host.
+daemon's `record` is the hash of the configuration that we last applied.
 """
 
 from dataclasses import replace

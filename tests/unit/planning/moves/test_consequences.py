@@ -6,10 +6,7 @@ the annotations `GENTLE` ask for it, and "the hold" is the step that sets the th
 its progress: `unborn` are new OSDs that have not started or are out, and `due` means that there is
 work to do.
 
-`three_host_facts()` gives the facts of three hosts with one OSD each. `with_osd2` changes osd.2,
-`with_store_c` its host store-c, and `with_ceph_state` Ceph's state. `with_osd2_request(goal)` gives
-the facts after a request for osd.2 was stored. `pools.pool_facts` and `pools.plan_pool` give the
-facts and the plan for the block pool `images`.
+The cluster has three hosts with one OSD each. osd.2 is on the host store-c.
 """
 
 from dataclasses import replace

@@ -1,7 +1,6 @@
 """The OSD full ratios are set as the manifest says, in the order that Ceph requires.
 
-`facts.ceph_state` is Ceph's state, and `NOW` has the ratios that Ceph reports. A plan is
-`converged` if nothing is left to do.
+`NOW` has the ratios that Ceph reports. A plan is `converged` if nothing is left to do.
 """
 
 import pytest

@@ -2,8 +2,7 @@
 
 The imported values describe the PVC `CLAIM_NAME`: `BLANK_CLAIM` has no OSD yet, `USED_CLAIM` holds
 osd.3 (`CLAIMED_OSD`), and `FINISHED_JOB` is its finished prepare Job. `facts_with_claims(*claims)`
-returns facts with these PVCs; with `known=False`, Ceph does not list osd.3. `device_set_storage()`
-returns a `spec.storage` with one device set.
+returns facts with these PVCs; with `known=False`, Ceph does not list osd.3.
 """
 
 from dataclasses import replace

@@ -1,8 +1,6 @@
 """Only the OSDs of one failure domain may be evicted, and none while data is at risk.
 
-`CLEAN_PGS`, `DEGRADED_PGS` and `BACKFILLING_PGS` are states of the placement groups (PGs): healthy,
-lacking copies, and backfilling with all copies. `facts.unreachable_host` returns an unreachable
-host. `intents` are the requests that are stored in the mons. The service `budgets` stands for the
+`intents` are the requests that are stored in the mons. The service `budgets` stands for the
 PodDisruptionBudgets.
 """
 

@@ -2,9 +2,7 @@
 
 An OSD's description is its settings, and `record` is their hash; "old.net" is an outdated one.
 Consent is a yes from `ceph osd ok-to-stop`, and `ok_to_stop_answer(0, 2)` is that answer for osd.0
-together with osd.2. `facts.unreachable_host` returns an unreachable host. For the OSD plan,
-`osd_changes_by_step` returns the texts of each step's changes, and `osd_blockers` the code and host
-of each obstacle.
+together with osd.2.
 
 In a plan, `asks` means that Ceph must still be asked. `restarts` (in a step: `next`) is the
 progress: `waiting` must still restart, `begun` needed a restart at first, and `at_once` is the

@@ -1,9 +1,7 @@
 """Test which OSDs are prepared and started, and which are left alone.
 
-`facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c, and `facts.unreachable_host`
-returns an unreachable host. For the OSD plan, `osd_changes_by_step` returns the texts of each
-step's changes, and `osd_notices` the code and host of each notice. `USE_ALL_DEVICES` is a
-`spec.storage` that uses all nodes and devices. `record` is the hash of an OSD's settings.
+The healthy cluster has osd.0 to osd.2 on store-a to store-c. `record` is the hash of an OSD's
+settings.
 """
 
 from dataclasses import replace

@@ -2,9 +2,8 @@
 
 The rest of the run changes nothing on that host.
 
-`simulated_hosts(4, 1)` simulates four hosts with one disk each, and `make_world` wraps them for the
-reconcile loop. `FAILED` is what the run remembers of the failure. `drift` has the fields in which
-the daemons and services of that host differ, and `wish` is a change of the manifest.
+`FAILED` is what the run remembers of the failure. `drift` has the fields in which the daemons and
+services of that host differ, and `wish` is a change of the manifest.
 """
 
 from dataclasses import replace

@@ -1,12 +1,7 @@
 """Test when hosts pull and use an image, and how daemons follow.
 
-From `test_package_plan`: `ALL_HOSTS` names the three hosts, `OLD_VERSION` and `NEW_VERSION` are
-Ceph versions, `running_cluster_facts` returns a healthy cluster at `OLD_VERSION`,
-`host_without_ceph` returns a host without Ceph, and `with_host_fields` changes fields of one host.
-
-`plan_for_version.first` is the first step. A step's `renewed` has the daemons that it deploys
-again, for example as containers. `given_up` maps the changes that failed in this run to their
-errors.
+`plan.first` is the first step. A step's `renewed` has the daemons that it deploys again, for
+example as containers. `given_up` maps the changes that failed in this run to their errors.
 """
 
 from dataclasses import replace

@@ -1,8 +1,8 @@
 """Test which hosts get which packages, and when.
 
 `Packages.ours` means that the orchestrator has installed packages on the host before, and
-`unfinished` is the version of an interrupted installation. `plan_for_tag.first` is the first step,
-and `plan_for_tag.package_queries` has the hosts whose repositories must be queried first.
+`unfinished` is the version of an interrupted installation. `plan.first` is the first step, and
+`plan.package_queries` has the hosts whose repositories must be queried first.
 """
 
 from dataclasses import replace

@@ -1,7 +1,6 @@
 """Test the choice of hosts with tables of cases, like the tests of cephadm's scheduler.
 
 In the tables, a host is the last letter of its name: "ac" means store-a and store-c.
-`facts.unreachable_host` returns an unreachable host.
 """
 
 import pytest

@@ -1,9 +1,7 @@
 """An upgrade holds the autoscaler from its first restart to its end, on hosts and in pods.
 
 To hold it is to set Ceph's flag `noautoscale` (`FLAG`). `NOTE` is the entry in the mons' store that
-marks the flag as the orchestrator's. From `test_turns`: `with_upgraded(cluster, "mon")` returns the
-facts after the mons were upgraded, `CORE_TYPES` stands for mons, mgrs and OSDs, and
-`upgraded_names` returns the daemons that the changes upgrade.
+marks the flag as the orchestrator's.
 """
 
 from dataclasses import replace

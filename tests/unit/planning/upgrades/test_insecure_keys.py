@@ -1,7 +1,6 @@
 """Test that the note about old keys names only the steps that are left.
 
-The note is the notice `KeysInsecure`. `status_with_checks` returns a Ceph status with these health
-checks.
+The note is the notice `KeysInsecure`.
 """
 
 import pytest

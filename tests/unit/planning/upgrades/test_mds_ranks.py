@@ -1,9 +1,7 @@
 """Test changes of `max_mds` beside a warning of an MDS, from the plan to Ceph's command.
 
 To confirm a change is to send it with `yes_i_really_mean_it`. `files` has the helpers of the
-filesystem tests. From `test_turns`: `with_upgraded(facts, *CORE)` returns the facts after mons,
-mgrs and OSDs were upgraded, `with_filesystem` adds a filesystem, `status_with_checks` returns a
-status with these checks, and `blocker_codes` returns the codes of what blocks a plan.
+filesystem tests.
 """
 
 from dataclasses import replace

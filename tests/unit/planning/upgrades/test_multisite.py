@@ -1,8 +1,7 @@
 """Test that an upgrade to strict signatures does not cut a zone off from its peers.
 
 `PEERS` maps a gateway to its zone, which has peers; None means that this is unknown. A `is_pinned`
-daemon stays at its version. From `test_turns`: `with_upgraded(site, "mon")` returns the facts after
-the mons were upgraded, and `CORE_TYPES` stands for mons, mgrs and OSDs.
+daemon stays at its version.
 """
 
 import json

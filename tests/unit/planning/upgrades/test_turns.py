@@ -3,9 +3,8 @@
 Each test runs for hosts and for pods.
 
 `intents` is what the orchestrator has stored in the mons, such as a pause or the times of an
-upgrade. `facts.unreachable_host` returns an unreachable host. `plan.first` is the first step, and
-`variables.for_step(...).extra` has its Ansible variables. The change "oldest release of OSDs" sets
-`require-osd-release`, which ends an upgrade.
+upgrade. `plan.first` is the first step, and `variables.for_step(...).extra` has its Ansible
+variables. The change "oldest release of OSDs" sets `require-osd-release`, which ends an upgrade.
 """
 
 from collections import Counter

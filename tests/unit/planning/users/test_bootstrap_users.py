@@ -1,8 +1,7 @@
 """Only the bootstrap users that an interrupted OSD preparation left are removed.
 
-`simulated_hosts(3, 1)` simulates three hosts with one disk each; its `users` are Ceph's users, and
-its `runs` are the playbooks that ran. `make_world` wraps it for the reconcile loop. `Owned.users`
-has the original caps of the users that the orchestrator has changed temporarily.
+Of the simulated hosts, `users` are Ceph's users, and `runs` are the playbooks that ran.
+`Owned.users` has the original caps of the users that the orchestrator has changed temporarily.
 """
 
 import pytest

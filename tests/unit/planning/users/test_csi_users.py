@@ -2,7 +2,6 @@
 
 `ciphers` are the key types that the mons accept. `ASKED` is a manifest that asks for the older
 type, `aes`. A rotation creates new users, whose names end with the generation, such as `.1`.
-`MGR_USERS` are the Ceph users of the mgrs.
 """
 
 from dataclasses import replace

@@ -1,7 +1,6 @@
 """A daemon whose user was removed by hand runs on for a while, and could not start again.
 
-`facts.healthy_cluster()` is a cluster with three mons, two mgrs and three OSDs. `plan_for` plans
-for a manifest and facts.
+`plan_for` plans for a manifest and facts.
 """
 
 from dataclasses import replace

@@ -1,8 +1,4 @@
-"""An interrupted cluster creation ends with the same Ceph users as a normal creation.
-
-`facts.ceph_state()` is Ceph's report of a healthy cluster, and `facts.unreachable_host` is an
-unreachable host. `facts.with_changes` returns facts with some hosts or fields replaced.
-"""
+"""An interrupted cluster creation ends with the same Ceph users as a normal creation."""
 
 from dataclasses import replace
 from typing import Any

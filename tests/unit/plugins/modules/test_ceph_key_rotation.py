@@ -5,7 +5,7 @@ A key never changes unless its daemon gets the new key.
 The module's `state` is the step: `begun` creates pending keys, `told` sends them to the running
 daemons in `live`, and `finished` commits them. `only_hosts` are the hosts that got the key while
 others lack it. `instances` identifies the processes from before a restart, for an OSD by its
-`up_from`. `maps_with_pgs` returns fake maps with one placement group for each given acting set.
+`up_from`.
 """
 
 import errno

@@ -1,8 +1,7 @@
 """Test which objects the module writes, and which it leaves alone.
 
 `GATEWAYS` is a manifest of NVMe-oF gateways, and `A` is the name of the first gateway's objects.
-`DRIVER` is a manifest of the COSI driver. `planned` is the planner's test module, whose
-`facts_with_workloads()` returns the facts of a cluster with one node.
+`DRIVER` is a manifest of the COSI driver. `planned` is the planner's test module.
 """
 
 import base64

@@ -1,7 +1,6 @@
 """A mon is removed from the monmap only if a majority and at least two mons remain.
 
 In the result, `outside` names a mon with new addresses that is not in quorum again yet.
-`timeout_answer()` is an answer that times out.
 """
 
 import errno

@@ -1,7 +1,6 @@
 """The module clears several disks at once. It refuses disks of other owners.
 
-`encode_label()` returns a BlueStore label of our cluster `FSID`. `OTHER_FSID` is another cluster's
-fsid.
+`encode_label()` returns a BlueStore label of our cluster `FSID`.
 """
 
 import dataclasses

@@ -1,8 +1,7 @@
 """Test how the module asks whether OSDs may stop.
 
 `maps_with_pgs` returns fake maps with one placement group for each given acting set, and a
-`min_size` of 2. `timeout_answer()` is a timeout. In the result, `booted` has the epoch in which
-each OSD came up.
+`min_size` of 2. In the result, `booted` has the epoch in which each OSD came up.
 """
 
 import errno

@@ -2,7 +2,7 @@
 
 The module runs `orders`, each an action on a stored request such as `REQUEST`. The action `check`
 returns `objections`, the reasons why the OSD must not be destroyed now. `return` ends a host's
-maintenance. `timeout_answer()` is a timeout.
+maintenance.
 """
 
 import json

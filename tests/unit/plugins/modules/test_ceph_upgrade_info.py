@@ -1,7 +1,6 @@
 """Test how the module waits for upgraded daemons, and until the next OSDs may stop.
 
-The result has `waited` only if the module succeeded. `maps_with_pgs` returns fake maps with one
-placement group for each given acting set.
+The result has `waited` only if the module succeeded.
 """
 
 import errno

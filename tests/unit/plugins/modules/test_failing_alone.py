@@ -1,7 +1,6 @@
 """Whatever goes wrong with one object of a module's list, the module names it and goes on.
 
 `LISTS` has, for each case, a module's name and arguments with the objects `bad` and `good`.
-`make_description` returns the description of a daemon.
 """
 
 import ast

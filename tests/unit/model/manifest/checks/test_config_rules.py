@@ -1,8 +1,6 @@
 """Options that Ceph would refuse are refused when the manifest is read, not in a run.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
-`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
-messages.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`.
 """
 
 import pytest

@@ -1,8 +1,4 @@
-"""Settings are refused if an encrypted OSD could not fetch its key with them.
-
-`refused_paths(**spec)` returns the paths of the refused fields. `claim_template()` is a valid claim
-template.
-"""
+"""Settings are refused if an encrypted OSD could not fetch its key with them."""
 
 import pytest
 

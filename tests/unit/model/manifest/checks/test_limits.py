@@ -1,7 +1,7 @@
 """Test the size limits of fields.
 
 `limits.cut(object, most_values)` returns the object without its oversized fields, and an error for
-each of them. `manifests.cluster_document(spec)` returns a CephCluster object with this spec.
+each of them.
 """
 
 import pytest

@@ -1,8 +1,6 @@
 """Test the validation of the mon count, mon timeouts and address ranges.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text`,
-`error_messages` and `warning_messages` read a text as the file f.yaml and return the parsed
-manifest, the error messages and the warnings.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`.
 """
 
 import pytest

@@ -1,7 +1,6 @@
 """Options in Rook's override ConfigMap apply in Kubernetes, and cause a warning on hosts.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
-`warning_messages` read a text as the file f.yaml and return the parsed manifest and the warnings.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`.
 """
 
 import pytest

@@ -1,8 +1,6 @@
 """A placement that Kubernetes would refuse is refused when the manifest is read.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
-`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
-messages.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`.
 """
 
 import pytest

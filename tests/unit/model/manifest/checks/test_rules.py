@@ -1,10 +1,8 @@
 """Each problem in an invalid spec is reported with its line, its value and a remedy.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text`,
-`error_messages` and `warning_messages` read a text as the file f.yaml and return the parsed
-manifest, the error messages and the warnings. `UP_TO_STORAGE` is `UP_TO_SPEC` plus the line
-`storage:`. `DATA_DIR_LINE` is the line with `dataDirHostPath`, which Kubernetes requires if nodes
-are listed.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `UP_TO_STORAGE` is
+`UP_TO_SPEC` plus the line `storage:`. `DATA_DIR_LINE` is the line with `dataDirHostPath`, which
+Kubernetes requires if nodes are listed.
 """
 
 import pytest

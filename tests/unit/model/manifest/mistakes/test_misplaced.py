@@ -2,8 +2,7 @@
 
 The manifest is refused if the mistake puts disks at risk.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `error_messages` and
-`warning_messages` read a text as the file f.yaml and return the error messages and the warnings.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`.
 """
 
 import pytest

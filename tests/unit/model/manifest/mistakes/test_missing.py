@@ -1,8 +1,4 @@
-"""If a manifest has no CephCluster, the error names the object that was probably meant.
-
-`error_messages(text)` returns the error messages for a file f.yaml with this text. `CLUSTER_HEADER`
-has the apiVersion, kind and metadata of a CephCluster.
-"""
+"""If a manifest has no CephCluster, the error names the object that was probably meant."""
 
 import pytest
 

@@ -2,10 +2,8 @@
 
 No other error is reported for that value.
 
-`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `parse_text` and
-`error_messages` read a text as the file f.yaml and return the parsed manifest and the error
-messages. `CLUSTER_HEADER` is `UP_TO_SPEC` without the line `spec:`. `DATA_DIR_LINE` is the line
-with `dataDirHostPath`.
+`UP_TO_SPEC` has the first four lines of a CephCluster, up to `spec:`. `CLUSTER_HEADER` is
+`UP_TO_SPEC` without the line `spec:`.
 """
 
 import pytest

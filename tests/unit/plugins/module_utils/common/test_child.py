@@ -1,7 +1,6 @@
 """Test the calls that run in child processes with a time limit.
 
-`wait_for_all_processes` blocks until the given number of processes have called it, which proves
-that they run at the same time. SECONDS is a generous time limit.
+SECONDS is a generous time limit.
 """
 
 import os

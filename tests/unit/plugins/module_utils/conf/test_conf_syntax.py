@@ -1,8 +1,4 @@
-"""Any value comes back from ceph.conf as it was given, or is refused.
-
-`awkward` has texts that are syntax somewhere: PRINTABLE ones, STEERING ones with control
-characters, and ones with LINE_BREAKS.
-"""
+"""Any value comes back from ceph.conf as it was given, or is refused."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring

@@ -1,8 +1,7 @@
 """Test the files that are rendered from a role's description of a daemon.
 
-`make_description` returns a description without special settings. `record` is the hash of the
-daemon's configuration. `process` is the hash of the settings that need a restart, and `restart_on`
-is any text whose change forces one.
+`record` is the hash of the daemon's configuration. `process` is the hash of the settings that need
+a restart, and `restart_on` is any text whose change forces one.
 """
 
 import json

@@ -1,8 +1,7 @@
 """Test which actions set up the described daemons, for different states of a host.
 
-`make_description` returns a description without special settings. A daemon's state file has two
-hashes: `record` of its configuration, and `process` of the settings that need a restart. A "run by
-hand" is an admin's run of the role, which passes no `record`.
+A daemon's state file has two hashes: `record` of its configuration, and `process` of the settings
+that need a restart. A "run by hand" is an admin's run of the role, which passes no `record`.
 """
 
 import dataclasses

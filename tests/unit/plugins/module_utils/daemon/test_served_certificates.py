@@ -1,7 +1,6 @@
 """The certificate of a gateway is the one that its process presents, whatever its file holds.
 
-`pem.make_tls_secret(days)` returns a certificate with that many days left, and its key. LOADED is
-the one that the process presents, and IN_FILE the one on the disk.
+LOADED is the one that the process presents, and IN_FILE the one on the disk.
 """
 
 import socket

@@ -3,8 +3,7 @@
 Each test makes one of the checks fail.
 
 `encode_label()` returns the BlueStore label of the OSD UUID in the cluster FSID, and
-`encode_label({})` one without metadata. `wait_for_all_processes` blocks until the given number of
-processes have called it.
+`encode_label({})` one without metadata.
 """
 
 import json

@@ -3,8 +3,8 @@
 The cases include false partitions inside OSDs, devices that are not disks, and
 unexpected data.
 
-`lsblk_device` returns one device as lsblk prints it. A `Head` is what reading a device finds: its
-BlueStore label, or else its signatures (`content`) and backup `copies` of a label.
+A `Head` is what reading a device finds: its BlueStore label, or else its signatures (`content`) and
+backup `copies` of a label.
 """
 
 import json

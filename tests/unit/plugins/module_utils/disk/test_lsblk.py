@@ -1,7 +1,4 @@
-"""Test the parsing of lsblk's output, including old releases and failures.
-
-`lsblk_device` returns one device as lsblk prints it.
-"""
+"""Test the parsing of lsblk's output, including old releases and failures."""
 
 import json
 

@@ -1,8 +1,7 @@
 """Test how the identity of a cluster is stored in Rook's Secrets and ConfigMap.
 
-The imported `parsed_cluster()` returns a parsed CephCluster, and `mon_deployment()` the Deployment
-of mon.a. In a map of mons, `highest` is Rook's maxMonId (0 is mon.a), and `formed` says that the
-cluster ever had a quorum.
+In a map of mons, `highest` is Rook's maxMonId (0 is mon.a), and `formed` says that the cluster ever
+had a quorum.
 """
 
 import pytest

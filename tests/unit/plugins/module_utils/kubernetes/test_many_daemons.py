@@ -1,8 +1,4 @@
-"""The facts of ten times as many nodes take at most twelve times as many function calls.
-
-The imported `osd_deployment` builds an OSD's Deployment, and `make_snapshot` a snapshot of the
-Kubernetes objects.
-"""
+"""The facts of ten times as many nodes take at most twelve times as many function calls."""
 
 import cProfile
 import pstats

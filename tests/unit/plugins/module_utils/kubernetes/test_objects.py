@@ -4,7 +4,7 @@ The objects have the same names as in Rook.
 
 Of the imported helpers, `parsed_cluster` returns a parsed CephCluster, `mon_deployment` the
 Deployment of mon.a, and `core_deployments` those of a mon, a mgr and an OSD. They take fields of
-the CephCluster's spec. `pod_spec` returns a Deployment's pod spec.
+the CephCluster's spec.
 """
 
 from dataclasses import replace

@@ -1,9 +1,8 @@
 """Test which pods ROOK_HOSTPATH_REQUIRES_PRIVILEGED changes.
 
 `TOLD` has the operator's settings with that variable on, and `SELINUX` is a cluster with these
-settings. The imported `parsed_cluster()` lacks them. `mon_deployment()` returns a mon's Deployment,
-and `pod_spec` its pod spec. The second argument of `with_privileges_if_needed` is the live
-Deployment, or None.
+settings. The imported `parsed_cluster()` lacks them. The second argument of
+`with_privileges_if_needed` is the live Deployment, or None.
 """
 
 from dataclasses import replace

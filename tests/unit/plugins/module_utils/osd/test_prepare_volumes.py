@@ -1,7 +1,7 @@
 """Test what is removed after an interrupted OSD preparation on LVM, and what must stay.
 
-The imported `encode_label` builds the bytes of a BlueStore label. A verdict's `purge` has the OSD
-ids to remove from Ceph, and `dead` the uuids whose folders may be deleted.
+A verdict's `purge` has the OSD ids to remove from Ceph, and `dead` the uuids whose folders may be
+deleted.
 """
 
 from pathlib import Path

@@ -1,6 +1,6 @@
 """A change that the mgr refuses leaves the export as it was.
 
-WANTED is the desired export /files, and LISTED is that export as the mgr lists it.
+WANTED_EXPORT is the desired export /files, and LISTED_EXPORT is that export as the mgr lists it.
 """
 
 import errno

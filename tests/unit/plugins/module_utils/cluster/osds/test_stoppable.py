@@ -2,8 +2,7 @@
 
 `maps_with_pgs` returns a fake cluster of eight hosts, with one clean placement group (PG) for each
 given acting set. Its `answers` maps commands to handlers, and `questions` lists the arguments sent
-with a command. NONE is a missing shard, NOW the current epoch, and SITES the CRUSH ids of the two
-sites.
+with a command. SITES has the CRUSH ids of the two sites.
 """
 
 import errno
