@@ -10,6 +10,7 @@ cover the list of mons, because ceph.conf is compared separately.
 import hashlib
 import json
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 
 from orchestrator.model import deltas
 from orchestrator.model.deltas import Delta, Description
@@ -110,7 +111,15 @@ def compare(record: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, .
 
     `record` is the wanted config hash, which carries the settings if it is a `Description`.
     """
-    differs = between(record.settings if isinstance(record, Description) else {}, stored)
+    wanted = record.settings if isinstance(record, Description) else {}
+    return _compare(json.dumps([dict(wanted), dict(stored)]))
+
+
+@lru_cache(maxsize=64)
+def _compare(both_as_json: str) -> tuple[str, tuple[Delta, ...]]:
+    """Compare two sets of settings. Thousands of OSDs have the same two, so results are kept."""
+    wanted, stored = json.loads(both_as_json)
+    differs = between(wanted, stored)
     if stored and differs:
         return deltas.text(differs), differs
     return f"{deltas.text(differs) or 'default settings'} (earlier settings unknown)", differs
