@@ -142,7 +142,7 @@ class Runner:
             raise InventoryError(str(error)) from error
 
     def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
-        """Gather facts from every host, and ask Ceph which pending OSD restarts are safe.
+        """Gather facts from the hosts, and ask Ceph which pending OSD restarts are safe.
 
         This changes nothing on the hosts. A query about data placement needs only Ceph's state, so
         it is first sent only to the host that reported this state last time.
@@ -157,10 +157,12 @@ class Runner:
                 if answer.canceled or reporting_host(answer):
                     return answer
         request = launch.facts_request(extra | self._late_hosts.variables())
+        if query.only_hosts:
+            request = replace(request, limit=query.only_hosts, lists_inventory=False)
         ssh_keys_before = self._setup.keys
         outcome = self.run(request)
         # ssh may have refused a key file. Reading the inventory repairs such keys, so try again.
-        if outcome.unreachable and not outcome.canceled:
+        if outcome.unreachable and not outcome.canceled and not query.only_hosts:
             with suppress(InventoryError):  # `members` reports it
                 self._read_inventory()
             unreachable_hosts = (failure.host for failure in outcome.unreachable)

@@ -95,3 +95,12 @@ class Outcome:
     @property
     def unreachable(self) -> tuple[Failure, ...]:
         return tuple(failure for failure in self.failures if failure.unreachable)
+
+    @property
+    def timed_out(self) -> tuple[HostName, ...]:
+        """The hosts that did not send their facts before the timeout."""
+        return tuple(
+            failure.host
+            for failure in self.unreachable
+            if any(cause.code == TOO_LATE for cause in failure.causes)
+        )

@@ -31,6 +31,9 @@ node drain can continue.
 
 SHOWN_STATES = 5
 
+ASKED_AT_ONCE = 500
+"""About this many waiting OSDs are sent to the hosts for one ok-to-stop check."""
+
 MIN_OSDS_FOR_OK_TO_STOP = 3
 """The minimum number of OSDs for which `ceph osd ok-to-stop` is checked.
 

@@ -16,7 +16,15 @@ from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
 from orchestrator.planning.osds import early_starts
-from orchestrator.reconcile.one_round import Result, World, reconcile, release_lock
+from orchestrator.reconcile import fresh_facts
+from orchestrator.reconcile.one_round import (
+    Result,
+    World,
+    expire_facts,
+    expire_old_facts,
+    reconcile,
+    release_lock,
+)
 
 PAUSE_SECONDS = 2.0
 
@@ -167,37 +175,50 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     Stop early if a round fails, or if there is a problem that waiting does not solve.
     """
     waited = 0.0
-    has_regathered = False
+    has_regathered = has_asked_all = False
     applied_changes: set[skipped_steps.ChangeKey] = set()
+    hosts_in_work: Collection[HostName] = ()
     while True:
         began = timeout.clock()
         result = reconcile(key, world)
         world.on_result(result)
         if result.failed:
             return result
-        if result.step is None and not any(reason.transient for reason in result.plan.blocked):
-            return result
-        if result.step is None:
-            if waited >= timeout.seconds:
-                return result
-            world.on_wait(next(reason for reason in result.plan.blocked if reason.transient))
+        transient = next((reason for reason in result.plan.blocked if reason.transient), None)
+        if result.step is None and transient and waited < timeout.seconds:
+            world.on_wait(transient)
             timeout.sleep(PAUSE_SECONDS)
             waited += max(PAUSE_SECONDS, timeout.clock() - began)
-            world.cache.facts.pop(key, None)
-        elif _is_same_work(result.plan.first, result.step):
+            expire_facts(key, world, {*hosts_in_work, *_awaited_hosts(result, world, waited)})
+            has_asked_all = False
+        elif result.step and _is_same_work(result.plan.first, result.step):
             # The step succeeded but is planned again. The facts may be outdated, so gather them
             # once more before this counts as a failure.
             if has_regathered:
                 return _no_progress_failure(result)
             has_regathered = True
             world.cache.facts.pop(key, None)
-        elif result.plan.converged:
-            return result
+        elif result.step is None or result.plan.converged:
+            if has_asked_all or not expire_old_facts(key, world):
+                return result
+            has_asked_all = True
         else:
-            has_regathered = False
+            has_regathered = has_asked_all = False
             if _is_progress(result.step, applied_changes):
                 waited = 0.0
             applied_changes.update(skipped_steps.change_keys(result.step))
+            hosts_in_work = {change.host for change in result.step.changes if change.host}
+
+
+def _awaited_hosts(result: Result, world: World, waited: float) -> set[HostName]:
+    """Return the hosts that a wait must ask. A long wait asks all of them now and then."""
+    if result.facts is None or not fresh_facts.is_large(result.facts):
+        return set()
+    hosts = fresh_facts.awaited(result.plan, result.facts)
+    if waited >= fresh_facts.MAX_AGE_ELSEWHERE.total_seconds():
+        limit = world.now() - fresh_facts.MAX_AGE_ELSEWHERE
+        hosts |= world.cache.ages.older(result.facts.hosts, limit)
+    return hosts
 
 
 def _is_progress(step: Step, applied_changes: Collection[skipped_steps.ChangeKey]) -> bool:

@@ -7,7 +7,7 @@ gathers the facts again. The caller decides when the next round starts.
 not answer. `plan.first` is the plan's first step, or None.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
@@ -44,7 +44,7 @@ from orchestrator.model.plan import (
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import operations
 from orchestrator.planning.moves import consequences, survived
-from orchestrator.reconcile import planner, start_checks
+from orchestrator.reconcile import fresh_facts, planner, start_checks
 from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.reconcile.planner import Memory, Release
 from orchestrator.status.condition_times import Condition
@@ -72,6 +72,8 @@ class Cache:
     """What one round keeps for the next. Losing it only costs time.
 
     - `gathered_at`: when facts were last gathered
+    - `ages`: when each host was last asked for its facts
+    - `expired`: facts that may be used again once Ceph and the given hosts have been asked anew
     - `restarts`: the OSDs that must restart; the next fact gathering checks ok-to-stop for them
     - `refused`: when Ceph began to refuse all OSD restarts
     - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
@@ -79,6 +81,8 @@ class Cache:
 
     facts: dict[ClusterKey, Facts] = field(default_factory=dict)
     gathered_at: datetime | None = None
+    ages: fresh_facts.Ages = field(default_factory=fresh_facts.Ages)
+    expired: dict[ClusterKey, tuple[Facts, Collection[HostName]]] = field(default_factory=dict)
     restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
     refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
     locks: dict[ClusterKey, Variables] = field(default_factory=dict)
@@ -155,6 +159,14 @@ def reconcile(key: ClusterKey, world: World) -> Result:
     if gathering and (gathering.canceled or failed_before_any_result(gathering)):
         return _end_failed_round(cluster, world, gathering)
     facts, plan = compute_plan(cluster, world, facts)
+    asked_again = set[HostName]()
+    while old_hosts := _too_old_for_first_step(world, plan, facts) - asked_again:
+        asked_again |= old_hosts
+        expire_facts(key, world, old_hosts)
+        facts, gathering = get_or_gather_facts(key, world, cluster)
+        if gathering and (gathering.canceled or failed_before_any_result(gathering)):
+            return _end_failed_round(cluster, world, gathering)
+        facts, plan = compute_plan(cluster, world, facts)
     plan = planning.locks.block_if_locked(plan, facts)
     if plan.first is None:
         # A run that died may have left our lock behind. Remember it, so that `release_lock`
@@ -169,6 +181,12 @@ def reconcile(key: ClusterKey, world: World) -> Result:
             )
         return _finish_round(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
+
+
+def _too_old_for_first_step(world: World, plan: Plan, facts: Facts) -> set[HostName]:
+    if plan.first is None or not fresh_facts.is_large(facts):
+        return set()
+    return fresh_facts.too_old_for_first_step(plan, facts, world.cache.ages, world.now())
 
 
 def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
@@ -229,7 +247,15 @@ def _replan_after_ok_to_stop(
     cluster: CephCluster, world: World, facts: Facts, plan: Plan
 ) -> tuple[Facts, Plan]:
     """Gather facts again, now with `ceph osd ok-to-stop` for the pending restarts, and plan."""
-    _members, outcome = _gather_facts(world.ansible, _facts_query(cluster.key, world, cluster))
+    query = _facts_query(cluster.key, world, cluster)
+    if fresh_facts.is_large(facts):
+        fresh, outcome = _gather_from_some(world, query, facts, fresh_facts.awaited(plan, facts))
+        if outcome.canceled:
+            return facts, plan
+        if fresh.cluster:
+            fresh = _complete_and_cache_facts(cluster.key, world, fresh)
+            return fresh, _plan(cluster, world, fresh)
+    _members, outcome = _gather_facts(world, query)
     if outcome.canceled or failed_before_any_result(outcome):
         return facts, plan
     facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
@@ -318,21 +344,80 @@ def get_or_gather_facts(
 ) -> tuple[Facts, Outcome | None]:
     """Return the cluster's facts, and the outcome of the Ansible run that gathered them.
 
-    The outcome is None if the facts were cached.
+    The outcome is None if the facts were cached. After `expire_facts`, only some hosts are asked,
+    unless none of them can report Ceph's state.
 
     During a mon election, Ceph cannot answer and the plan would be incomplete. The facts are then
     gathered again, up to a few times. OSD sizes are gathered only if the spec needs them.
     """
-    cached = world.cache.facts.get(key)
+    cached, expired = world.cache.facts.get(key), world.cache.expired.pop(key, None)
     if cached is not None:
         return cached, None
+    if expired:
+        facts, outcome = _gather_from_some(world, _facts_query(key, world, cluster), *expired)
+        if outcome.canceled:
+            return facts, outcome
+        if facts.cluster:
+            return _complete_and_cache_facts(key, world, facts), outcome
     for _ in range(ELECTION_ATTEMPTS):
-        members, outcome = _gather_facts(world.ansible, _facts_query(key, world, cluster))
+        members, outcome = _gather_facts(world, _facts_query(key, world, cluster))
         facts = answers.build_facts(members, outcome)
         if outcome.canceled or not planning.electing(facts):
             break
         world.pause(ELECTION_PAUSE_SECONDS)
     return _complete_and_cache_facts(key, world, facts), outcome
+
+
+def expire_facts(key: ClusterKey, world: World, hosts: Collection[HostName]) -> None:
+    """Drop the cached facts, because Ceph's state or that of these hosts may have changed.
+
+    In a large cluster, the facts of most other hosts will be used again (see `fresh_facts`).
+    """
+    facts = world.cache.facts.pop(key, None)
+    if facts and fresh_facts.is_large(facts):
+        world.cache.expired[key] = (facts, hosts)
+    elif facts is None and key in world.cache.expired:
+        facts, earlier_hosts = world.cache.expired[key]
+        world.cache.expired[key] = (facts, {*earlier_hosts, *hosts})
+
+
+def expire_old_facts(key: ClusterKey, world: World, also: Collection[HostName] = ()) -> bool:
+    """Expire the facts that are too old for a command's result. Return whether there are any.
+
+    If there are, the hosts in `also` are asked again too.
+    """
+    facts = world.cache.facts.get(key)
+    if facts is None or not fresh_facts.is_large(facts):
+        return False
+    if old_hosts := fresh_facts.too_old_for_result(facts, world.cache.ages, world.now()):
+        expire_facts(key, world, {*old_hosts, *also})
+    return bool(old_hosts)
+
+
+def cache_facts_after(key: ClusterKey, world: World, facts: Facts, outcome: Outcome) -> Facts:
+    """Update `facts` with what the hosts reported at the end of a step, and cache them."""
+    world.cache.ages.note(outcome.reports, outcome, world.now())
+    return _complete_and_cache_facts(key, world, answers.update_facts(facts, outcome))
+
+
+def _gather_from_some(
+    world: World, query: FactsQuery, facts: Facts, hosts: Collection[HostName]
+) -> tuple[Facts, Outcome]:
+    """Gather facts from `hosts` and the hosts of the mons, and return the updated `facts`.
+
+    If Ceph's answer contradicts the facts of other hosts, these are asked too. The result's
+    `cluster` is None if no host has reported Ceph's state.
+    """
+    wanted = {*hosts, *fresh_facts.always_asked(facts)}
+    while True:
+        asked = tuple(name for name in facts.hosts if name in wanted)
+        outcome = world.ansible.observe(replace(query, only_hosts=asked))
+        world.cache.ages.note(asked, outcome, world.now())
+        facts = answers.with_answers_of(facts, asked, outcome)
+        contradicted = fresh_facts.contradicted(facts)
+        if outcome.canceled or contradicted <= wanted:
+            return facts, outcome
+        wanted |= contradicted
 
 
 def _facts_query(key: ClusterKey, world: World, cluster: CephCluster | None) -> FactsQuery:
@@ -341,13 +426,15 @@ def _facts_query(key: ClusterKey, world: World, cluster: CephCluster | None) -> 
     return replace(restarts.query, osd_sizes=sizes, thorough=world.thorough)
 
 
-def _gather_facts(ansible: Ansible, query: FactsQuery) -> tuple[tuple[Member, ...], Outcome]:
+def _gather_facts(world: World, query: FactsQuery) -> tuple[tuple[Member, ...], Outcome]:
     """Return the inventory's hosts, and the outcome of gathering their facts.
 
     Facts are gathered first, because that Ansible run also lists the hosts.
     """
-    outcome = ansible.observe(query)
-    return ansible.members(), outcome
+    outcome = world.ansible.observe(query)
+    members = world.ansible.members()
+    world.cache.ages.note((member.name for member in members), outcome, world.now())
+    return members, outcome
 
 
 def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Facts:
@@ -396,7 +483,7 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
         return _end_failed_round(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
         world.cache.refused[cluster.key] = None  # the waiting time starts again for each OSD
-    facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
+    facts = cache_facts_after(cluster.key, world, facts, outcome)
     after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
     return _finish_round(cluster, world, result)

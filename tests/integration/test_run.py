@@ -128,6 +128,15 @@ def test_a_look_ignores_the_ansible_cfg_of_another_project(
     assert [host.reachable for host in facts.hosts.values()] == [True]
 
 
+def test_a_look_at_some_hosts_leaves_the_others_alone(inventory: Path, tmp_path: Path) -> None:
+    asked = (HostName("127.0.0.10"), HostName("no-longer-listed"))
+    ansible = runner(inventory, tmp_path, [], threading.Event())
+    outcome = ansible.observe(FactsQuery(only_hosts=asked))
+    assert outcome.ok, outcome.failures
+    assert list(outcome.reports) == ["127.0.0.10"]
+    assert len(ansible.members()) == 3
+
+
 def test_a_kind_of_object_that_fails_does_not_hold_up_the_next_one(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -10,6 +10,7 @@ from orchestrator.model.daemons.upgrade import ORDER
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, MonStep, OsdStep, Step
 from orchestrator.model.stored_requests import StoredRequests
+from orchestrator.planning.ok_to_stop import ASKED_AT_ONCE
 
 
 def variables(step: Step, facts: Facts) -> dict[str, Any]:
@@ -60,8 +61,8 @@ def _variables_after_last_mon_or_mgr(step: Step, facts: Facts) -> dict[str, Any]
 
     For earlier steps, the result is empty. The variables list two groups of daemons:
 
-    - The outdated OSDs. The playbook asks Ceph which of them may stop, so that the OSD upgrade can
-      start without gathering facts again.
+    - The first outdated OSDs. The playbook asks Ceph which of them may stop, so that the OSD
+      upgrade can start without gathering facts again.
     - The mgrs that will restart by themselves after the last mon is upgraded. A mgr does this if
       its host has a new major release of Ceph.
     """
@@ -73,7 +74,7 @@ def _variables_after_last_mon_or_mgr(step: Step, facts: Facts) -> dict[str, Any]
     mgrs = _outdated(DaemonType.MGR, version, facts) if kind is DaemonType.MON else ()
     osds = _outdated(DaemonType.OSD, version, facts)
     return {
-        "facts_restarting_osds": sorted(int(osd.id) for _, osd in osds),
+        "facts_restarting_osds": sorted(int(osd.id) for _, osd in osds[:ASKED_AT_ONCE]),
         "upgrade_respawning_mgrs": [
             {"name": mgr.name, "host": str(host.name)}
             for host, mgr in mgrs

@@ -86,6 +86,16 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
     return facts.merged(updated, reported_cluster_state(outcome)) if updated else facts
 
 
+def with_answers_of(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
+    """Return `facts`, updated with a fact gathering that has asked only some hosts.
+
+    A host in `asked` that sent no facts is marked as unreachable.
+    """
+    hosts = (facts.hosts[name] for name in asked)
+    updated = {host.name: _updated_host(host, outcome, host.packages.offers) for host in hosts}
+    return facts.merged(updated, reported_cluster_state(outcome))
+
+
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
     """Return a copy of `facts` that includes the packages available in the hosts' repositories.
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.model.names import HostName
-from orchestrator.model.outcome import TOO_LATE, Outcome
+from orchestrator.model.outcome import Outcome
 
 REMEMBERED_SECONDS = 600.0
 """How long a host keeps the shorter timeout after it has timed out.
@@ -29,13 +29,8 @@ class LateHosts:
         A host that is already listed keeps its expiry time.
         """
         now = self.clock()
-        timed_out = (
-            failure.host
-            for failure in outcome.unreachable
-            if any(cause.code == TOO_LATE for cause in failure.causes)
-        )
         unexpired = {host: until for host, until in self._until.items() if until > now}
-        expiries = dict.fromkeys(timed_out, now + REMEMBERED_SECONDS) | unexpired
+        expiries = dict.fromkeys(outcome.timed_out, now + REMEMBERED_SECONDS) | unexpired
         self._until = {
             host: until for host, until in expiries.items() if host not in outcome.reports
         }

@@ -129,6 +129,7 @@ class FactsQuery:
     - `thorough`: read everything now, including what is normally read bit by bit over several runs
     - `placement_question`: what to ask CRUSH about the placement of data
     - `only_claims`: in Kubernetes, the OBCs whose buckets are read; None for all
+    - `only_hosts`: outside Kubernetes, the hosts that are asked; None for all
     """
 
     osds_to_stop: tuple[OsdId, ...] = ()
@@ -137,6 +138,7 @@ class FactsQuery:
     thorough: bool = False
     placement_question: Mapping[str, Any] | None = field(default=None, hash=False)
     only_claims: tuple[str, ...] | None = None
+    only_hosts: tuple[HostName, ...] | None = None
 
 
 USUAL_QUERY = FactsQuery()
@@ -147,6 +149,7 @@ class Restarts:
     """The progress of a rolling restart of OSDs.
 
     - `waiting`: the OSDs that must still restart, in the order of the `ok-to-stop` checks
+    - `asked`: the part of `waiting` that the next check covers; None for all
     - `begun`: all OSDs that needed a restart at the beginning; used to show the progress
     - `at_once`: the maximum number of OSDs that restart together
     - `refused`: whether Ceph allows none of the waiting OSDs to stop
@@ -154,6 +157,7 @@ class Restarts:
     """
 
     waiting: tuple[OsdId, ...] = ()
+    asked: tuple[OsdId, ...] | None = None
     begun: tuple[OsdId, ...] = ()
     at_once: int = 1
     refused: bool = False
@@ -166,7 +170,7 @@ class Restarts:
     @property
     def query(self) -> FactsQuery:
         """The query that asks Ceph which of the waiting OSDs may stop."""
-        return FactsQuery(osds_to_stop=self.waiting, stops_at_once=self.at_once)
+        return FactsQuery(osds_to_stop=self.asked or self.waiting, stops_at_once=self.at_once)
 
 
 NO_RESTARTS = Restarts()

@@ -26,6 +26,8 @@ OVERRIDE_ADVICE = (
 Some clusters never pass this check, for example three OSDs on one host.
 """
 
+_BATCHES_TO_CHOOSE_FROM = 25
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Round:
@@ -82,11 +84,14 @@ def plan_round(
     down = [osd.id for osd in (cluster.osds if cluster else ()) if osd.in_ and not osd.up]
     cause = passing_causes.of_daemons(DaemonType.OSD, context.view)
     reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down, cause))
+    following = replace(
+        restarts, waiting=tuple(remaining), asked=_asked_next(context, remaining, policy.most)
+    )
     return Round(
         batch=batch,
         restarts=restarts,
         # `policy.asked` is false if the ok-to-stop check is skipped for this cluster.
-        next=replace(restarts, waiting=tuple(remaining)) if policy.asked else NO_RESTARTS,
+        next=following if policy.asked else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
         notices=(*((reason,) if batch.osds and remaining else ()), *canaries.notices()),
     )
@@ -104,8 +109,28 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
     begun = sorted(earlier | set(order))
     seconds = context.view.restarts.refused_seconds
     return Restarts(
-        waiting=tuple(order), begun=tuple(begun), at_once=max_parallel, refused_seconds=seconds
+        waiting=tuple(order),
+        asked=_asked_next(context, order, max_parallel),
+        begun=tuple(begun),
+        at_once=max_parallel,
+        refused_seconds=seconds,
     )
+
+
+def _asked_next(
+    context: Context, order: Sequence[OsdId], max_parallel: int
+) -> tuple[OsdId, ...] | None:
+    """Return the OSDs that the next ok-to-stop check covers, or None if it covers all.
+
+    These are the first ones, and the others of their hosts, so that no host needs two batches.
+    Refused OSDs go to the end of `order`, and so each OSD gets its turn.
+    """
+    count = max(ok_to_stop.ASKED_AT_ONCE, _BATCHES_TO_CHOOSE_FROM * max_parallel)
+    if len(order) <= count or not context.known_osds:
+        return None
+    host_of = {osd.id: osd.host for osd in context.known_osds.values()}
+    hosts = {host_of.get(osd) for osd in order[:count]}
+    return tuple(osd for osd in order if host_of.get(osd) in hosts)
 
 
 def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:

@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.results import facts as answers
 from orchestrator.console import escaping
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Facts
@@ -27,7 +28,7 @@ from orchestrator.planning.decommissioning.reboots import Group
 from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.decommissioning.work import DecommissionChange
 from orchestrator.planning.gate import Gate
-from orchestrator.reconcile import planner
+from orchestrator.reconcile import fresh_facts, one_round, planner
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
@@ -128,21 +129,23 @@ class Reboot:
             rebooted = {name: reboots.reboot_requests(self._facts)[name] for name in group}
         else:
             rebooted = self._start_reboot(group)
-        self._wait(f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, rebooted))
+
+        def not_back() -> Iterator[str]:
+            return reboots.not_back_reasons(self._facts, rebooted)
+
+        self._wait(f"{names} is not back", not_back, group)
         if arguments.after:
             self._run_hook(arguments.after, group)
             # The playbook may have restarted daemons, so check the hosts again.
-            self._wait(
-                f"{names} is not back", lambda: reboots.not_back_reasons(self._facts, rebooted)
-            )
-        self._wait("the cluster has not settled", lambda: reboots.unsettled_reasons(self._facts))
+            self._wait(f"{names} is not back", not_back, group)
+        self._wait("the cluster has not settled", self._unsettled_reasons, group)
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, group)))
+        stored = {}
         if rebooted and not is_resumed:
             last = LastReboot(seconds=round(self._timeout.clock() - began))
-            self._write_to_mon_store(
-                {StoredRequests.last_reboot.key: last.document}, _LAST_REBOOT_EXPIRY_DAYS
-            )
-        self._update_requests({}, group)
+            stored[StoredRequests.last_reboot.key] = last.document
+        finished_requests = [StoredRequests.reboots.key(name) for name in group]
+        self._write_to_mon_store(stored, _LAST_REBOOT_EXPIRY_DAYS, finished_requests)
         self._print(f"{names}: {'back and serving' if rebooted else 'needs no reboot'}")
 
     def _start_reboot(self, group: Group) -> dict[HostName, RebootRequest]:
@@ -151,17 +154,18 @@ class Reboot:
         Return the requests of the rebooted hosts.
         """
         arguments, failure_text = self._arguments, f"{', '.join(group)} may not stop"
-        self._wait(failure_text, lambda: self._try_maintenance(group))
+        with_peers = fresh_facts.with_peers(self._facts, group)
+        self._wait(failure_text, lambda: self._try_maintenance(group), with_peers)
         serving_daemons = {name: reboots.serving_daemons(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
             self._print(f"{', '.join(active)}: handing over to standbys on other hosts")
             self._require_ok(self._apply_changes(reboots.hand_over(self._facts, group)))
         if arguments.before:
-            self._wait(failure_text, lambda: reboots.unsettled_reasons(self._facts))
+            self._wait(failure_text, self._unsettled_reasons, group)
             self._run_hook(arguments.before, group)
         if active or arguments.before:
             # The cluster may have changed during the failover or the playbook, so check again.
-            self._wait(failure_text, lambda: self._try_maintenance(group))
+            self._wait(failure_text, lambda: self._try_maintenance(group), with_peers)
         hosts = (self._facts.hosts[name] for name in group)
         to_reboot = {
             host.name: replace(
@@ -177,6 +181,9 @@ class Reboot:
             self._print(f"{', '.join(to_reboot)}: rebooting")
             self._run_playbook("reboot.yml", tuple(to_reboot))
         return to_reboot
+
+    def _unsettled_reasons(self) -> Iterator[str]:
+        return reboots.unsettled_reasons(self._facts)
 
     def _try_maintenance(self, group: Group) -> Iterator[str]:
         """Yield the reasons why these hosts may not stop yet.
@@ -213,27 +220,47 @@ class Reboot:
             )
             yield from (requested_restarts.why_blocked(gate, [daemon]) for daemon in placed)
 
-    def _wait(self, failure: str, reasons: Callable[[], Iterator[str]]) -> None:
-        """Poll until `reasons` yields no reason. Raise BlockedError after the timeout."""
-        clock = self._timeout.clock
+    def _wait(
+        self, failure: str, reasons: Callable[[], Iterator[str]], hosts: Collection[HostName]
+    ) -> None:
+        """Poll until `reasons` yields no reason. Raise BlockedError after the timeout.
+
+        Each poll asks Ceph and `hosts`. Before it gives up, it also asks the other hosts.
+        """
+        key, world = self._workstation.cluster.key, self._workstation.world
+        clock, has_asked_all = self._timeout.clock, False
         until, last_reason = clock() + self._timeout.seconds, ""
-        self._workstation.world.cache.facts.clear()
+        one_round.expire_facts(key, world, hosts)
         while why := next(filter(None, reasons()), ""):
             if clock() >= until:
-                raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
+                if has_asked_all or not one_round.expire_old_facts(key, world, also=hosts):
+                    raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
+                has_asked_all = True
+                continue
             if why != last_reason:
                 self._print(f"  waiting: {why}")
                 last_reason = why
             self._timeout.sleep(_PAUSE_SECONDS)
-            self._workstation.world.cache.facts.clear()
+            one_round.expire_facts(key, world, hosts)
 
     def _apply_changes(self, changes: Iterable[DecommissionChange]) -> Outcome | None:
         """Apply changes such as the start of a maintenance. Return None if there are none."""
         plan = self._workstation.plan()[0]
         if plan.admin_host is None:
             raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
-        step = next(work.steps(plan.layout, changes), None)
-        return self._workstation.request(step) if step else None  # runs the step's playbook
+        if not (step := next(work.steps(plan.layout, changes), None)):
+            return None
+        key, world = self._workstation.cluster.key, self._workstation.world
+        facts = world.cache.facts[key]
+        outcome = self._workstation.request(step)  # runs the playbook, and drops the cached facts
+        if fresh_facts.is_large(facts):
+            # The step changes only Ceph's state, which the playbook reports if it succeeds.
+            if outcome.ok and answers.reporting_host(outcome):
+                one_round.cache_facts_after(key, world, facts, outcome)
+            else:
+                world.cache.facts[key] = facts
+                one_round.expire_facts(key, world, ())
+        return outcome
 
     def _update_requests(
         self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()

@@ -12,7 +12,7 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.gate import Gate
-from orchestrator.reconcile import planner, start_checks, views
+from orchestrator.reconcile import one_round, planner, start_checks, views
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError
@@ -88,7 +88,7 @@ def follow(
 def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit) -> Result:
     """Wait until all daemons have restarted and serve. Each finished daemon resets the timeout."""
     fewest_remaining, deadline = len(names) + 1, 0.0
-    while remaining := _unfinished(mon_playbooks.gather_facts(workstation), names):
+    while remaining := _unfinished(facts := mon_playbooks.gather_facts(workstation), names):
         text = f"still to restart, or to serve again: {', '.join(remaining)}"
         wait_reason = Reason(code="RestartWaits", message=text)
         if len(remaining) < fewest_remaining:
@@ -97,7 +97,8 @@ def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit)
         if timeout.clock() >= deadline:
             return Result(plan=Plan(blocked=(wait_reason, *workstation.plan()[0].blocked)))
         timeout.sleep(_PAUSE_SECONDS)
-        workstation.world.cache.facts.clear()
+        hosts = {row.host for row in roster.rows(facts) if row.host and row.name in remaining}
+        one_round.expire_facts(workstation.cluster.key, workstation.world, hosts)
     return Result(plan=Plan())
 
 

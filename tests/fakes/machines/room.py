@@ -40,7 +40,7 @@ class Machines(Ceph):
         """Simulate the playbook that gathers facts."""
         self.runs.append("facts.yml")
         self.asked = osd_query_variables(query)
-        names = [name for name, machine in self.machines.items() if machine.listed]
+        names = [name for name in query.only_hosts or self.machines if self.machines[name].listed]
         return self._outcome("facts.yml", names, ())
 
     def release(self, variables: Variables) -> Outcome:
