@@ -29,6 +29,7 @@ from bench import (
     recovery,
     replacement,
     report,
+    scale,
     small_objects,
     upgrades,
 )
@@ -90,6 +91,9 @@ class Bench:
     def planning(self) -> Numbers:
         yield planning.measure() | orchestrator.measure_help()
 
+    def scale(self) -> Numbers:
+        yield from scale.measure()
+
     def cluster(self) -> Numbers:
         with _lab(self.folder, self.ceph, keep=self.keep) as hosts:
             in_pods = []
@@ -116,6 +120,7 @@ PARTS = (
     "operator",
     "claims",
     "planning",
+    "scale",
     "cluster",
     "objects",
 )

@@ -229,8 +229,6 @@ class Living(Machines):
         states = decommission_checks.request_states(
             client, stored, answers["osd dump"], basic_view["mgr"]
         )
-        waiting = self.asked.get("facts_restarting_osds", ())
-        stops = stoppable.check_until_ok(client, waiting, 1, 60)
         return {
             **basic_view,
             **{name: sections[name] for name in _SECTIONS},
@@ -244,8 +242,12 @@ class Living(Machines):
             "required_osd_release": "tentacle",
             "intents": intents.parse(stored),
             "request_states": states,
-            "ok_to_stop": stops if waiting else None,
+            "ok_to_stop": self._stop_answers(),
         }
+
+    def _stop_answers(self):
+        waiting = self.asked.get("facts_restarting_osds", ())
+        return stoppable.check_until_ok(self.client, waiting, 1, 60) if waiting else None
 
     def _health(self):
         failed = {
