@@ -422,7 +422,7 @@ def start_blocker(facts: Facts, name: str) -> Reason | None:
     if not (obstacle := facts.start_obstacles.get(name) or _obstacles_on_hosts(facts).get(name)):
         return None
     why = f"it could not start again: {obstacle.message}"
-    return _transient_reason(code=obstacle.code, message=why)
+    return Reason(code=obstacle.code, message=why, transient=obstacle.transient)
 
 
 @derived

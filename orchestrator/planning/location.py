@@ -42,6 +42,10 @@ NO_MON_HOST = Reason(
     message="the cluster exists and none of its mons is on a reachable host of the inventory; "
     "add the hosts of its mons, or bring them back",
 )
+MON_HOSTS_FAILED = Reason(
+    code="NoMonHost",
+    message="this run cannot go on, because it has failed on the hosts of the mons",
+)
 
 
 def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Location:
@@ -150,7 +154,11 @@ def _mon_blockers(
         return conflicts
     if mon_locations.blocked and not mon_locations.admin_candidates:
         return mon_locations.blocked
-    return () if mons.reachable_hosts(facts, mon_locations.admin_candidates) else (NO_MON_HOST,)
+    if mons.reachable_hosts(facts, mon_locations.admin_candidates):
+        return ()
+    hosts = (facts.hosts.get(name) for name in mon_locations.admin_candidates)
+    has_failed = any(host and host.refusal == "HostFailed" for host in hosts)
+    return (MON_HOSTS_FAILED if has_failed else NO_MON_HOST,)
 
 
 def _blocked(reasons: Sequence[Reason], facts: Facts, fsid: Fsid | None) -> Location:

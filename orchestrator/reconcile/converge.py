@@ -16,7 +16,7 @@ from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
 from orchestrator.planning.osds import early_starts
-from orchestrator.reconcile import fresh_facts
+from orchestrator.reconcile import fresh_facts, start_checks
 from orchestrator.reconcile.one_round import (
     Result,
     World,
@@ -63,11 +63,14 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
     """
     world.memory.failed_hosts.clear()
     world.memory.given_up.clear()
+    world.memory.refused_stops.clear()
     failures: tuple[Failure, ...] = ()
     while True:
         result = _repeat_rounds(key, world, timeout)
         if not (result.failed and result.outcome):
             break
+        if _hold_refused_stops(result, world):
+            continue
         earlier_failures = failures
         failures = (*earlier_failures, *result.outcome.failures)
         can_continue = _skip_failed_hosts(result, world)
@@ -80,6 +83,19 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
         return result
     outcome = result.outcome if result.failed else last_failed_outcome
     return replace(result, outcome=replace(outcome, failures=failures)) if outcome else result
+
+
+def _hold_refused_stops(result: Result, world: World) -> bool:
+    """Let the gate delay the daemons that a module refused to stop. Return whether any is new.
+
+    Such a refusal is no fault of the host, whose other daemons must still be repaired.
+    """
+    if result.outcome is None or result.outcome.canceled or isinstance(result.step, ObjectStep):
+        return False
+    refused = start_checks.refused_stops(result.outcome)
+    is_new = not refused.keys() <= world.memory.refused_stops.keys()
+    world.memory.refused_stops.update(refused)
+    return is_new
 
 
 def _skip_failed_hosts(result: Result, world: World) -> bool:

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from orchestrator.model.facts import StoredIdentity
+from orchestrator.model.facts import StartObstacle, StoredIdentity
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children
 from orchestrator.model.outcome import Failure
@@ -55,6 +55,7 @@ class Memory:
     - `mode`: a special task that replaces the normal plan. No status is written for it.
     - `failed_hosts`: hosts that are skipped because a task failed there
     - `given_up`: failed changes that are not tried again, each with its error
+    - `refused_stops`: the daemons that a module did not stop, because they could not start again
     - `wiped`: the identity of the cluster that this run is wiping; the wipe erases it from hosts
     - `unusable_image`: why the manifest's image was refused; the running image is used instead
     - `has_budget_loop`: the operator updates the PodDisruptionBudgets in a separate loop
@@ -63,6 +64,7 @@ class Memory:
     mode: Adoption | ObjectDeletion | Release | Resources | Restarts | Validation | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[ChangeKey, str] = field(default_factory=dict)
+    refused_stops: dict[str, StartObstacle] = field(default_factory=dict)
     wiped: StoredIdentity | None = None
     unusable_image: Reason | None = None
     has_budget_loop: bool = False

@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Facts, StartObstacle
+from orchestrator.model.outcome import Outcome, causes_of
 from orchestrator.model.plan import Action, Change, Plan
 
 Question = Mapping[str, Sequence[str]]
@@ -16,6 +17,8 @@ Question = Mapping[str, Sequence[str]]
 
 Ask = Callable[[Question], Mapping[str, StartObstacle]]
 """Asks Kubernetes. The result says, by daemon name, what would keep the daemon from starting."""
+
+_OBSTACLE_CODES = frozenset({"CannotStartAgain", "NodeCordoned"})
 
 
 def plan_with_answers(
@@ -51,6 +54,23 @@ def with_answers(facts: Facts, question: Question, ask: Ask) -> Facts:
         return facts
     answers = {**dict.fromkeys(unasked), **ask(unasked)}
     return replace(facts, start_obstacles={**facts.start_obstacles, **answers})
+
+
+def refused_stops(outcome: Outcome) -> dict[str, StartObstacle]:
+    """Return the obstacles by daemon, if a step failed only because next pods could not start.
+
+    A module finds these with the new pod template, which the plan does not have. Waiting does not
+    end them within a run, because the question is not asked again.
+    """
+    causes = causes_of(outcome.failures)
+    is_only_refusal = all(failure.causes for failure in outcome.failures) and all(
+        cause.code in _OBSTACLE_CODES for cause in causes
+    )
+    return {
+        cause.object: StartObstacle(message=cause.message, code=cause.code, transient=False)
+        for cause in causes
+        if is_only_refusal
+    }
 
 
 def _question(changes: Iterable[Change]) -> Question:

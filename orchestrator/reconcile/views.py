@@ -36,6 +36,8 @@ def build_view(objects: Objects, facts: Facts, memory: Memory) -> View:
     if objects.cluster.deleting and view.identity is None:
         # Wiping erases the cluster's identity from the hosts, so use the one that we remember.
         view = replace(view, identity=memory.wiped)
+    if memory.refused_stops:
+        view = replace(view, start_obstacles={**view.start_obstacles, **memory.refused_stops})
     failed = memory.failed_hosts
     # `with_predicted_hosts` returns a view in which the given hosts replace those of the same
     # names.

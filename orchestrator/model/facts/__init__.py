@@ -205,6 +205,7 @@ class StartObstacle:
 
     message: str
     code: str = "CannotStartAgain"
+    transient: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, weakref_slot=True)
