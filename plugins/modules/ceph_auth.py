@@ -446,11 +446,11 @@ def _users_to_rotate(
 def _rotate_keys(
     client: CephClient,
     users: Sequence[Mapping[str, Any]],
-    due: Sequence[str],
+    to_rotate: Sequence[str],
     current: Mapping[str, User],
     errors: Errors,
 ) -> dict[str, User]:
-    """Rotate the keys of the users in `due`, and store their generations. Return all users.
+    """Rotate the keys of the users in `to_rotate`, and store their generations. Return all users.
 
     A user without the option `rotated` keeps its key, but its `key_generation` is stored too,
     unless that is 0.
@@ -458,12 +458,12 @@ def _rotate_keys(
     for user in errors.without_failures(users):
         entity, generation = user["entity"], user["key_generation"]
         with errors.isolate(entity):
-            if entity in due:
+            if entity in to_rotate:
                 key_rotation.rotate_client(client, entity, user["key_type"])
-            if entity in due or (generation and not user["rotated"]):
+            if entity in to_rotate or (generation and not user["rotated"]):
                 key_rotation.record_client(client, entity, generation)
-    unchanged = {entity: user for entity, user in current.items() if entity not in due}
-    return {**unchanged, **(observe(client, due, errors) if due else {})}
+    unchanged = {entity: user for entity, user in current.items() if entity not in to_rotate}
+    return {**unchanged, **(observe(client, to_rotate, errors) if to_rotate else {})}
 
 
 def _record_adoption(

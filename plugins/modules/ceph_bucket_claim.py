@@ -2,7 +2,6 @@
 
 A claim's `binding` describes its object store, bucket and user. It is `granted` if the claim only
 gets access to an existing bucket. `BucketEntries` are the claim's entries in the config-key store.
-`Claims.done` has one line for each change that was made.
 """
 
 from __future__ import annotations
@@ -184,7 +183,7 @@ class Claims:
     def __init__(self, ceph: CephClient, namespace: str, *, check: bool) -> None:
         self._ceph, self._namespace, self._check = ceph, namespace, check
         self._stores: dict[str, Store] = {}
-        self.done: list[str] = []
+        self.change_log: list[str] = []
         self.failures: list[Failure] = []
         self.results: dict[str, Any] = {"secrets": {}, "variables": {}, "reclaimed": []}
 
@@ -233,7 +232,7 @@ class Claims:
         if name not in self._stores:
             location = {**claim_options["location"], "store": name}
             store_class = ExternalStore if location.get("external") else Store
-            self._stores[name] = store_class(self._ceph, location, self._namespace, self.done)
+            self._stores[name] = store_class(self._ceph, location, self._namespace, self.change_log)
         return self._stores[name]
 
 
@@ -253,7 +252,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             claims.attempt(claims.provision, claim_options)
         for claim_options in module.params["removed"]:
             claims.attempt(claims.reclaim, claim_options)
-    result = commands.result_or_fail(module, claims.done, claims.failures, **claims.results)
+    result = commands.result_or_fail(module, claims.change_log, claims.failures, **claims.results)
     return {**result, **claims.results}
 
 

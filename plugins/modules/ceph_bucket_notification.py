@@ -234,7 +234,7 @@ class NotificationWriter:
         self._stores: dict[str, store_events.StoreEvents] = {}
         self._failed_topics: set[tuple[str, str]] = set()
         self.written: set[tuple[str, ...]] = set()
-        self.done: list[str] = []
+        self.change_log: list[str] = []
         self.failures: list[Failure] = []
 
     def apply(self, entries: Sequence[Entry], state: str, action: Callable[[Entry], bool]) -> None:
@@ -243,7 +243,7 @@ class NotificationWriter:
             try:
                 if action(entry):
                     verb = "write" if state == "present" else "remove"
-                    self.done.append(f"{verb} {_subject(entry)}")
+                    self.change_log.append(f"{verb} {_subject(entry)}")
             except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 self.failures.append(Failure(_subject(entry), error))
                 if "bucket" not in entry:  # the entry is a topic
@@ -445,7 +445,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         # Remove a notification from its earlier topic only after it was written for the new topic.
         moved = [entry for entry in entries if _notification_key(entry) in writer.written]
         writer.apply(moved, "absent", writer.remove_notification)
-    return commands.result_or_fail(module, writer.done, writer.failures)
+    return commands.result_or_fail(module, writer.change_log, writer.failures)
 
 
 def main() -> None:

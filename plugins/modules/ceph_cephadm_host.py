@@ -111,7 +111,7 @@ def _run_step(given: Mapping[str, Any]) -> list[str]:
     if given["state"] == "parted":
         # Also write each daemon's service to its `unit.meta`, or cephadm might remove the daemon.
         return [*container_confs.split_into_copies(), *hosts.write_service_names(given["services"])]
-    # The state is `open`. `unpin` undoes the state `pinned`.
+    # The state is `open`. First undo the state `pinned`.
     return [
         *hosts.authorize_ssh_key(given["user"], given["public_key"]),
         *prometheus.restore_target_discovery(),

@@ -138,7 +138,7 @@ class Wanted(NamedTuple):
     released: bool = False
     hidden: bool = False
 
-    def shown(self, value: str | None, instead: str = "(new secret)") -> str | None:
+    def printable(self, value: str | None, instead: str = "(new secret)") -> str | None:
         return instead if (self.secret or self.hidden) and value is not None else value
 
 
@@ -309,9 +309,7 @@ def roll_back_refused(
     """
     for setting, failure in failures.items():
         if failure.is_refusal and setting in current:
-            record.revert_entry(
-                *setting, old_record
-            )  # restores this option's entry from `old_record`
+            record.revert_entry(*setting, old_record)
         elif failure.is_refusal:
             record.forget(*setting)
 
@@ -319,12 +317,12 @@ def roll_back_refused(
 def diff(current: Mapping[Setting, str], changes: Changes) -> dict[str, dict[str, str | None]]:
     return {
         "before": {
-            " ".join(setting): desired.shown(current[setting], redact.UNSHOWN)
+            " ".join(setting): desired.printable(current[setting], redact.UNSHOWN)
             for setting, desired in changes.items()
             if setting in current
         },
         "after": {
-            " ".join(setting): desired.shown(desired.value)
+            " ".join(setting): desired.printable(desired.value)
             for setting, desired in changes.items()
             if desired.value is not None
         },
@@ -411,7 +409,8 @@ def result(
 
 def _result_entries(changes: Iterable[tuple[Setting, Wanted]]) -> list[dict[str, Any]]:
     return [
-        {**setting._asdict(), "value": desired.shown(desired.value)} for setting, desired in changes
+        {**setting._asdict(), "value": desired.printable(desired.value)}
+        for setting, desired in changes
     ]
 
 

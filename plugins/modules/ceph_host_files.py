@@ -94,8 +94,6 @@ class State:
     """The cluster's files on this host.
 
     - `conf`: the text of ceph.conf
-    - `whose`: the fsid in ceph.conf
-    - `shared`: whether another cluster has data on this host
     - `folders`: the daemons' data directories, and the paths that their containers share
     - `keyrings`: the keyrings and our state files; see `_keyrings`
     - `crashes`: the crash reports
@@ -104,8 +102,8 @@ class State:
     """
 
     conf: str = ""
-    whose: str = ""
-    shared: bool = False
+    conf_fsid: str = ""
+    has_other_cluster: bool = False
     folders: tuple[str, ...] = ()
     keyrings: tuple[str, ...] = ()
     crashes: tuple[str, ...] = ()
@@ -127,7 +125,7 @@ class Changes:
     records: tuple[prepare_records.PrepareRecord, ...] = ()
     tools: tuple[str, ...] = ()
     conf: ManagedFile | None = None
-    note: str = ""  # the file that lists our lines in ceph.conf
+    conf_record_path: str = ""  # the file that lists our lines in ceph.conf
 
     def removed(self) -> list[str]:
         records = [str(record.path) for record in self.records]
@@ -153,8 +151,8 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
     tools = (*map(str, container_setup.command_symlinks()), *file_paths.TOOLS)
     return State(
         conf=text,
-        whose=ceph_conf.parse(text).get("global", {}).get("fsid", "").lower(),
-        shared=any(other not in ("", fsid) for other in _local_fsids()),
+        conf_fsid=ceph_conf.parse(text).get("global", {}).get("fsid", "").lower(),
+        has_other_cluster=any(other not in ("", fsid) for other in _local_fsids()),
         folders=tuple(str(path) for path in folders if path.is_symlink() or path.exists()),
         keyrings=tuple(path for path in _keyrings() if Path(path).exists()),
         crashes=tuple(file_paths.crash_dumps()),
@@ -201,7 +199,7 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
 
     We keep a file that lists our own lines in ceph.conf. That file stays as long as ceph.conf does.
     """
-    is_ours = state.whose == fsid or (not state.whose and not state.shared)
+    is_ours = state.conf_fsid == fsid or (not state.conf_fsid and not state.has_other_cluster)
     reverted_conf = conf_record.revert_our_lines(state.conf) if is_ours else state.conf
     changed = reverted_conf != state.conf
     return Changes(
@@ -211,7 +209,7 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
         records=state.records if data else (),
         tools=state.tools,
         conf=ManagedFile(cluster.CONF, reverted_conf, keep_attributes=True) if changed else None,
-        note=conf_record.PATH if is_ours and not reverted_conf else "",
+        conf_record_path=conf_record.PATH if is_ours and not reverted_conf else "",
     )
 
 
@@ -226,8 +224,8 @@ def apply(changes: Changes) -> None:
         managed_file.write(changes.conf)
     elif changes.conf:
         Path(changes.conf.path).unlink(missing_ok=True)
-    if changes.note:
-        Path(changes.note).unlink(missing_ok=True)
+    if changes.conf_record_path:
+        Path(changes.conf_record_path).unlink(missing_ok=True)
     for folder in (str(prepare_records.FOLDER), str(as_found.FOLDER), file_paths.RECORDS):
         with contextlib.suppress(OSError):
             Path(folder).rmdir()  # this fails if anything is left in it
@@ -250,7 +248,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     diff = managed_file.diff([changes.conf]) if changes.conf else []
     if not module.check_mode:
         apply(changes)
-    kept = [] if state.whose in ("", fsid) else [f"{cluster.CONF} of the cluster {state.whose}"]
+    kept = (
+        []
+        if state.conf_fsid in ("", fsid)
+        else [f"{cluster.CONF} of the cluster {state.conf_fsid}"]
+    )
     removed = changes.removed()
     return {"changed": bool(removed), "removed": removed, "kept": kept, "diff": diff}
 

@@ -1,6 +1,6 @@
 """Makes sure that only one orchestrator at a time works on a cluster.
 
-A claim (`LockAttempt`) says that one run holds or requests the lock. `mine` is our own claim.
+A claim (`LockAttempt`) says that one run holds or requests the lock.
 """
 
 from __future__ import annotations
@@ -94,31 +94,33 @@ class Locks:
     def __init__(self, own_claim: LockAttempt, store: lock_attempts.Store | None) -> None:
         self._host_store = locks.HostStore(locks.FILE)
         self._ceph_store = store
-        self.mine = own_claim
+        self.own_claim = own_claim
 
     def observe(self) -> dict[str, LockAttempt]:
         """Return the claims from this host's file and from the config-key store, by id."""
-        host_claim = self._host_store.claim()  # reads the file
+        host_claim = self._host_store.read_claim()
         stored = self._ceph_store.claims() if self._ceph_store else {}
         return {**stored, **({host_claim.id: host_claim} if host_claim else {})}
 
-    def take(self) -> LockAttempt | None:
+    def acquire(self) -> LockAttempt | None:
         """Acquire the lock on this host and, if connected to Ceph, in the config-key store.
 
         Return None on success. If another orchestrator run holds or requests one of the two locks,
         return its claim. We then hold neither lock.
         """
-        with self._host_store.exclusively():  # no other process may use the lock file meanwhile
-            host_claim = self._host_store.claim()
+        with self._host_store.exclusively():
+            host_claim = self._host_store.read_claim()
             competitor = lock_attempts.find_competing_claim(
-                [host_claim] if host_claim else [], self.mine.id, time.time()
+                [host_claim] if host_claim else [], self.own_claim.id, time.time()
             )
             if competitor:
                 return competitor
-            self._host_store.put(replace(self.mine, expires=time.time() + self.mine.seconds))
+            self._host_store.put(
+                replace(self.own_claim, expires=time.time() + self.own_claim.seconds)
+            )
         if self._ceph_store:
             competitor = lock_attempts.acquire_lock(
-                self._ceph_store, self.mine, time.time, time.sleep
+                self._ceph_store, self.own_claim, time.time, time.sleep
             )
         if competitor:
             self._release_host_lock()
@@ -127,14 +129,14 @@ class Locks:
     def release(self) -> None:
         self._release_host_lock()
         if self._ceph_store:
-            self._ceph_store.remove(self.mine.id)
+            self._ceph_store.remove(self.own_claim.id)
 
     def _release_host_lock(self) -> None:
-        if self._host_store.claim() is None:
+        if self._host_store.read_claim() is None:
             return
         with self._host_store.exclusively():
-            host_claim = self._host_store.claim()
-            if host_claim and host_claim.id == self.mine.id:
+            host_claim = self._host_store.read_claim()
+            if host_claim and host_claim.id == self.own_claim.id:
                 self._host_store.remove()
 
 
@@ -148,15 +150,15 @@ def open_locks(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]
     In check mode and with `state: absent`, the host may lack the files for connecting to Ceph.
     Only the lock file is used then.
     """
-    mine = lock_attempts.LockAttempt(
+    own_claim = lock_attempts.LockAttempt(
         parameters["owner"], parameters["id"], parameters["seconds"], 0.0
     )
     may_skip_ceph = check or parameters["state"] == "absent"
     if not parameters["in_cluster"] or (may_skip_ceph and cluster.lacks_connection_files()):
-        yield Locks(mine, None)
+        yield Locks(own_claim, None)
         return
     with cluster.connect(parameters) as client:
-        yield Locks(mine, locks.CephStore(client))
+        yield Locks(own_claim, locks.CephStore(client))
 
 
 def difference(
@@ -180,15 +182,15 @@ def difference(
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     state, now = module.params["state"], time.time()
     with open_locks(module.params, check=module.check_mode) as cluster_lock:
-        claims, mine = cluster_lock.observe(), cluster_lock.mine
-        diff = difference(claims, mine, state, now)
-        has_own_claim = mine.id in claims
+        claims, own_claim = cluster_lock.observe(), cluster_lock.own_claim
+        diff = difference(claims, own_claim, state, now)
+        has_own_claim = own_claim.id in claims
         competitor = None
         if state == "present":
-            competitor = lock_attempts.find_competing_claim(claims.values(), mine.id, now)
+            competitor = lock_attempts.find_competing_claim(claims.values(), own_claim.id, now)
             may_take = has_own_claim or not module.params["renew"]  # `renew` only extends a lock
             if may_take and not _has_acquired_lock(competitor) and not module.check_mode:
-                competitor = cluster_lock.take()
+                competitor = cluster_lock.acquire()
         elif has_own_claim and not module.check_mode:
             cluster_lock.release()
     return {

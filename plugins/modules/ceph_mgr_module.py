@@ -1,7 +1,5 @@
 """Turns mgr modules on and off, even before the first mgr runs.
 
-`patience` is the number of seconds to wait for a mgr that is starting.
-
 Each entry of `wanted` is one item of the option `modules`. Its `serves` has the port, scheme and
 path of the URL that the mgr module should serve.
 """
@@ -128,14 +126,14 @@ class Modules(NamedTuple):
     """The state of the mgr modules.
 
     - `available`: whether the cluster has an active mgr
-    - `active`: the gid of the active mgr, which changes when that mgr restarts
+    - `active_gid`: changes when the active mgr restarts
     - `services`: the URL that each module serves
     """
 
     available: bool
     enabled: frozenset[str]
     always_on: frozenset[str]
-    active: object = None
+    active_gid: object = None
     services: dict[str, str] = {}  # noqa: RUF012 - a NamedTuple's default, and never changed
 
 
@@ -145,7 +143,7 @@ def observe(client: CephClient) -> Modules:
         available=bool(dump.get("available")),
         enabled=frozenset(map(_name, listed.get("enabled_modules", ()))),
         always_on=frozenset(map(_name, listed.get("always_on_modules", ()))),
-        active=dump.get("active_gid"),
+        active_gid=dump.get("active_gid"),
         services=dict(dump.get("services") or {}),
     )
 
@@ -211,12 +209,12 @@ def _without_forced_restart(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping
 
 
 def restart(
-    client: CephClient, names: Sequence[str], before: Modules, *, patience: float
+    client: CephClient, names: Sequence[str], before: Modules, *, wait_seconds: float
 ) -> list[Failure]:
     """Disable and enable the mgr modules, and wait after each step. Return the failures."""
 
     def now() -> Modules:
-        return read_until(time.monotonic() + patience, client, lambda: observe(client))
+        return read_until(time.monotonic() + wait_seconds, client, lambda: observe(client))
 
     failures: list[Failure] = []
     for name in names:
@@ -229,7 +227,7 @@ def restart(
         # Report only the first failure of each module.
         with collect_failure(_subject(name), failures if name in disabled else []):
             _force_enable(client, name)
-    enabled, deadline = _without_failed(names, failures), time.monotonic() + patience
+    enabled, deadline = _without_failed(names, failures), time.monotonic() + wait_seconds
     while (
         enabled and time.monotonic() < deadline and not _are_modules_serving(now(), enabled, before)
     ):
@@ -256,12 +254,14 @@ def _is_disable_pending(now: Modules, names: Sequence[str], before: Modules) -> 
 
     A mgr needs a moment to notice that a module was disabled. It then restarts with a new id.
     """
-    is_same_mgr = now.available and now.active == before.active
+    is_same_mgr = now.available and now.active_gid == before.active_gid
     return is_same_mgr and any(name in now.services for name in names)
 
 
-def apply(client: CephClient, changes: Mapping[str, bool], *, force: bool, patience: float) -> None:
-    until = time.monotonic() + patience
+def apply(
+    client: CephClient, changes: Mapping[str, bool], *, force: bool, wait_seconds: float
+) -> None:
+    until = time.monotonic() + wait_seconds
     for name, enabled in changes.items():
         if not enabled:
             client.command("mgr module disable", module=name)
@@ -326,12 +326,12 @@ def _change_modules(
         change = {name: changes[name]} if name in changes else {}
         recorded = change if parameters["record"] else {}
         with collect_failure(_subject(name), failures), _recording(client, recorded, [entry]):
-            apply(client, change, force=not current.available, patience=parameters["patience"])
+            apply(client, change, force=not current.available, wait_seconds=parameters["patience"])
     return failures
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted, patience = module.params["modules"], module.params["patience"]
+    wanted, wait_seconds = module.params["modules"], module.params["patience"]
     if module.check_mode and cluster.lacks_connection_files():
         current = Modules(available=False, enabled=frozenset(), always_on=frozenset())
         return _result(difference(current, wanted), [])
@@ -341,7 +341,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         changes, restarts = difference(current, wanted), modules_to_restart(current, wanted)
         if not module.check_mode:
             failures += _change_modules(client, current, changes, module.params)
-            failures += restart(client, restarts, current, patience=patience)
+            failures += restart(client, restarts, current, wait_seconds=wait_seconds)
     applied = {name: changes[name] for name in _without_failed(changes, failures)}
     result = _result(applied, _without_failed(restarts, failures))
     if failures:

@@ -332,7 +332,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures = list(_attempt(f"key of {RBD_PEER_USER}", setup.ensure_peer_key))
         for entry in entries:
             failures += _attempt(_subject(entry["name"]), partial(setup.apply, entry))
-    return commands.result_or_fail(module, session.done, failures)
+    return commands.result_or_fail(module, session.change_log, failures)
 
 
 def main() -> None:

@@ -106,7 +106,7 @@ def _read(client: CephClient, *, check: bool) -> throttled_move.Move:
 
 
 def _move(module: AnsibleModule) -> dict[str, Any]:
-    """Run the action `hold` or `advance`, and return the commands that it took (`move.done`).
+    """Run the action `hold` or `advance`, and return the commands that it took (`move.change_log`).
 
     `move.record` is the stored state of the move. Its `share` is the share of object copies that
     may be misplaced at a time, and `hours` the time of day in which data may move. `replaced` has
@@ -123,7 +123,7 @@ def _move(module: AnsibleModule) -> dict[str, Any]:
                 move.advance()
         except (HostError, KeyError) as error:  # KeyError: this host lacks the time zone
             module.fail_json(msg=str(error))
-    return commands.result(move.done)
+    return commands.result(move.change_log)
 
 
 def main() -> None:

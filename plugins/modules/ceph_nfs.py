@@ -152,7 +152,7 @@ class _Task:
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check = client, check
-        self.done: list[str] = []
+        self.change_log: list[str] = []
         self.failures: list[Failure] = []
 
     def ensure_clusters(self, given: Mapping[str, Any]) -> None:
@@ -162,7 +162,7 @@ class _Task:
         if not self._check:
             for command in pool_commands:
                 self._client.command(command.prefix, **command.arguments)
-        self.done += [command.command_line for command in pool_commands]
+        self.change_log += [command.command_line for command in pool_commands]
         if pool := _find_pool(self._client):
             for wanted in given["clusters"]:
                 with self._isolate_errors(f"NFS cluster {wanted['name']}"):
@@ -170,7 +170,7 @@ class _Task:
 
     def _ensure(self, wanted: Mapping[str, Any], pool_id: int) -> None:
         client, check, name = self._client, self._check, wanted["name"]
-        self.done += client.call(partial(rados_objects.prepare, wanted=wanted, check=check))
+        self.change_log += client.call(partial(rados_objects.prepare, wanted=wanted, check=check))
         if wanted["record"]:
             if not check:
                 _request_restart_for_new_pool(client, name, pool_id)
@@ -189,7 +189,7 @@ class _Task:
             with self._isolate_errors(f"nfs.{server}"):
                 removal = partial(rados_objects.remove_server, server=server, check=check)
                 if has_pool:
-                    self.done += client.call(removal)
+                    self.change_log += client.call(removal)
                 if not check:
                     managed_resources.delete_record(client, SERVER, server)
         if check:
@@ -228,7 +228,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             if given["clusters"]:
                 task.ensure_clusters(given)
             task.remove(given)
-            done = [*task.done, *_evict(client, module)]
+            done = [*task.change_log, *_evict(client, module)]
             return commands.result_or_fail(module, done, task.failures)
         except CephError as error:
             if error.errno != errno.ETIMEDOUT:

@@ -152,7 +152,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 failures += cluster_exports.reconcile(
                     [export for export in wanted if export["cluster"] == nfs_cluster]
                 )
-                done += cluster_exports.done
+                done += cluster_exports.change_log
             except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 failures.append(Failure(f"NFS cluster {nfs_cluster}", error))
     return commands.result_or_fail(module, done, failures)

@@ -447,15 +447,14 @@ def _remove_user(
         if object_stores.meta_pool(user) in pools and (existing := _read_user(user)) is not None:
             # In an account, the buckets belong to the account and not to the user.
             if not existing.get("account_id") and (buckets := _buckets(user)):
-                left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
-                yield Failure(f"user {name} of object store {store}", NotEmptyError(left))
+                contents = f"buckets: {pool_removal.abbreviate_names(buckets)}"
+                yield Failure(f"user {name} of object store {store}", NotEmptyError(contents))
                 return
             _run(user, [("user", "rm", f"--uid={name}")], command_log, check=check)
         if not check:
             managed_resources.delete_record(client, KIND, f"{store}/{name}")
-            tenant_users.record_tenant(
-                client, user
-            )  # `user` has no tenant here, so this deletes that entry
+            # `user` has no tenant here, so this deletes the entry about its tenant.
+            tenant_users.record_tenant(client, user)
     except ANY_ERROR as error:
         yield Failure(f"user {name} of object store {store}", error)
 

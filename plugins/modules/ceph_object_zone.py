@@ -254,13 +254,12 @@ class _Task:
 
     - `records`: our config-key entries, which tell which of these we have created or adopted
     - `pools`: the names of the existing pools
-    - `done`: the log of the changes
     - `missing`: the zones that are not part of their realm after a failure
     """
 
     def __init__(self, parameters: Entry, records: SiteEntries, pools: Collection[str]) -> None:
         self._parameters, self._records, self._pools = parameters, records, pools
-        self.done: list[str] = []
+        self.change_log: list[str] = []
         self.failures: list[Failure] = []
         self.missing: list[str] = []
 
@@ -314,7 +313,7 @@ class _Task:
     ) -> Iterator[Admin]:
         """Yield a runner of radosgw-admin for these names, and save an error in `failures`."""
         try:
-            yield Admin(realm, zonegroup, zone, check=self._records.check, log=self.done)
+            yield Admin(realm, zonegroup, zone, check=self._records.check, log=self.change_log)
         except ANY_ERROR as error:
             if zone:
                 subject = f"zone {zone}"
@@ -351,7 +350,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         task = _Task(parameters, SiteEntries(client, root_pool_id, check=module.check_mode), pools)
         task.create()
         task.remove()
-    return commands.result_or_fail(module, task.done, task.failures, missing=task.missing)
+    return commands.result_or_fail(module, task.change_log, task.failures, missing=task.missing)
 
 
 def _result_without_root_pool(module: AnsibleModule) -> dict[str, Any]:

@@ -117,8 +117,8 @@ def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.Wipe
 
     A decision with neither means that the device is blank already.
     """
-    seen = blank.inspect_devices(devices)
-    return [sanitize.decide_wipe(seen[path], owner) for path in dict.fromkeys(devices)]
+    inspections = blank.inspect_devices(devices)
+    return [sanitize.decide_wipe(inspections[path], owner) for path in dict.fromkeys(devices)]
 
 
 def owner_of(fsid: str) -> sanitize.Owner:

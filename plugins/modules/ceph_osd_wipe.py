@@ -183,7 +183,7 @@ def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, st
     disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else all_devices, given)
     # `sanitize.clear` wipes only a label with this uuid. The set also allows such a label if it has
     # no fsid, like that of a DB device.
-    owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
+    owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only_uuid=given["uuid"])
     for path in disks:
         sanitize.clear(path, owner, sanitize.WipeOptions())
         systemctl.trigger_udev([path], _LIST_SECONDS)

@@ -99,13 +99,13 @@ _PLACE = {"pool": {"type": "str", "required": True}, "name": {"type": "str", "re
 class Namespaces:
     """Creates and removes RADOS namespaces by running `rbd` commands.
 
-    The commands are logged in the attribute `done`. The parameter `pools` maps pool names to pool
-    ids.
+    The commands are logged in the attribute `change_log`. The parameter `pools` maps pool names to
+    pool ids.
     """
 
     def __init__(self, client: CephClient, pools: Mapping[str, int], *, check: bool) -> None:
         self._client, self._pools, self._check = client, pools, check
-        self.done: list[str] = []
+        self.change_log: list[str] = []
 
     def ensure(self, pool: str, name: str) -> None:
         """Create the RADOS namespace if it is missing, and register it in the config-key store.
@@ -135,8 +135,8 @@ class Namespaces:
     def remove(self, pool: str, name: str) -> None:
         """Remove a RADOS namespace and our record of it. Raise HostError if it has images."""
         if pool in self._pools and name in _namespace_names(pool):
-            if left := pool_removal.namespace_contents(pool, name):
-                raise NotEmptyError(left)
+            if contents := pool_removal.namespace_contents(pool, name):
+                raise NotEmptyError(contents)
             self._run("remove", pool, name)
         if not self._check:
             managed_resources.delete_record(self._client, KIND, f"{pool}/{name}")
@@ -144,7 +144,7 @@ class Namespaces:
     def _run(self, verb: str, pool: str, name: str) -> None:
         if not self._check:
             program.run(_rbd_command(verb, pool, name), _SECONDS)
-        self.done.append(_format_command(verb, pool, name))
+        self.change_log.append(_format_command(verb, pool, name))
 
 
 def _rbd_command(verb: str, pool: str, name: str) -> list[str]:
@@ -187,7 +187,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             *_apply_to_each(namespaces.empty, to_empty),
             *_apply_to_each(namespaces.remove, removed),
         ]
-    return commands.result_or_fail(module, namespaces.done, failures)
+    return commands.result_or_fail(module, namespaces.change_log, failures)
 
 
 def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[Failure]:  # noqa: ANN401 - a method

@@ -159,7 +159,7 @@ def observe(client: CephClient, parameters: Mapping[str, Any]) -> ProbeResult:
     if parameters["osds"]:
         probes.append(readiness.check_osds(client.command("osd dump"), parameters["osds"]))
     for probe in probes:
-        details.update(probe.found)
+        details.update(probe.return_values)
     return ProbeResult([name for probe in probes for name in probe.missing], details)
 
 
@@ -208,7 +208,7 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, f
     restarted OSDs, also wait until their placement groups have peered. An OSD counts as restarted
     if the task gives `booted_after`, the OSD map epoch after which it must have come up.
 
-    In the result, `missing` names what is not ready, and `found` has the module's return values.
+    In the result, `missing` names what is not ready.
     """
     waited = 0.0
     if parameters["mons"] and mon_store.local_ids():
@@ -223,10 +223,10 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, f
         probe, waited_for_daemons = readiness.wait_until_ready(
             lambda: read_with_retries(lambda: observe(client, parameters)), seconds_left
         )
-        probe.found["fsid"] = read_with_retries(lambda: cluster.fsid_of(client))
+        probe.return_values["fsid"] = read_with_retries(lambda: cluster.fsid_of(client))
         classes = (
             read_with_retries(lambda: readiness.device_classes(client))
-            if probe.found["osds"]
+            if probe.return_values["osds"]
             else {}
         )
         restarted = [osd["id"] for osd in parameters["osds"] if osd["booted_after"] >= 0]
@@ -235,15 +235,15 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, f
                 client, restarted, min(seconds_left - waited_for_daemons, _PEERING_SECONDS)
             )
         is_ready = seconds and not probe.missing
-        probe.found["ready"] = _ready(client, parameters, probe) if is_ready else {}
-    for osd in probe.found["osds"]:
+        probe.return_values["ready"] = _ready(client, parameters, probe) if is_ready else {}
+    for osd in probe.return_values["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
     return probe, waited + waited_for_daemons
 
 
 def _ready(client: CephClient, parameters: Mapping[str, Any], probe: ProbeResult) -> dict[str, str]:
     """Map the names of the ready mgrs to "", and the names of the ready OSDs to their devices."""
-    known = {osd["id"] for osd in probe.found["osds"]}
+    known = {osd["id"] for osd in probe.return_values["osds"]}
     osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
     mgrs = parameters["mgrs"]
     # The task sets `joined` for new OSDs, which must also be `in`. A new cluster has no separate
@@ -316,7 +316,9 @@ def main() -> None:
         module.fail_json(
             msg=f"not ready after {waited:.0f} s: {', '.join(probe.missing)}", missing=probe.missing
         )
-    module.exit_json(changed=False, waited=round(waited, 2), missing=probe.missing, **probe.found)
+    module.exit_json(
+        changed=False, waited=round(waited, 2), missing=probe.missing, **probe.return_values
+    )
 
 
 if __name__ == "__main__":

@@ -115,7 +115,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             except decommission_commands.RefusedError as why:
                 failures = [vars(Failure(order["key"], why, "Refused"))]
                 module.fail_json(msg=f"refused: {why}", errno=errno.EBUSY, failures=failures)
-            command_log += command.done
+            command_log += command.change_log
     return {**commands.result(command_log), "objections": list(filter(None, objections))}
 
 

@@ -42,9 +42,9 @@ def create(store: Store, user: User, bucket: str, config: Config) -> None:
 
 def check_placement(store: Store, bucket: str, config: Config) -> None:
     """Raise HostError if the bucket's placement or storage class differs from the OBC's."""
-    asked = {key: config[key] for key in _PLACEMENT_FIELDS if config.get(key)}
-    placement = store.placement(bucket) if asked else {}
-    for key, name in asked.items():
+    requested = {key: config[key] for key in _PLACEMENT_FIELDS if config.get(key)}
+    placement = store.placement(bucket) if requested else {}
+    for key, name in requested.items():
         if (present := placement.get(_PLACEMENT_FIELDS[key])) != name:
             raise HostError(
                 f"{key} is {name}, but bucket {bucket} has {present}, and Ceph cannot change "

@@ -26,13 +26,13 @@ class Store:
 
     - `location`: a dict with the key `store`, and optionally `realm`, `zonegroup` and `zone`
     - `namespace`: the cluster's namespace in Kubernetes
-    - `done`: a list to which a line of text is added for each change
+    - `change_log`: a list to which a line of text is added for each change
     """
 
     def __init__(
-        self, ceph: CephClient, location: Mapping[str, Any], namespace: str, done: list[str]
+        self, ceph: CephClient, location: Mapping[str, Any], namespace: str, change_log: list[str]
     ) -> None:
-        self._ceph, self._location, self._done = ceph, location, done
+        self._ceph, self._location, self._change_log = ceph, location, change_log
         self._gateway = access.EndpointSearch(ceph, location, namespace)
         self._exists = False
         self.name = str(location["store"])
@@ -131,7 +131,7 @@ class Store:
 
     def log_change(self, change: str) -> None:
         """Add a line to the list of changes."""
-        self._done.append(f"{self.name}: {change}")
+        self._change_log.append(f"{self.name}: {change}")
 
     def s3(self, user: Mapping[str, Any]) -> client.Client:
         return client.Client(self.endpoint(), access.first_active_keys(user))

@@ -46,7 +46,7 @@ class HostStore:
         finally:
             os.close(descriptor)
 
-    def claim(self) -> LockAttempt | None:
+    def read_claim(self) -> LockAttempt | None:
         """Read the claim in the file. Return None if there is none."""
         return lock_attempts.parse_attempt(managed_file.read(str(self._path)))
 
@@ -88,7 +88,7 @@ def parse_claims(config_key_dump: Any) -> dict[str, LockAttempt]:  # noqa: ANN40
 
 def describe_host_lock(now: float) -> dict[str, object] | None:
     """Describe the lock on this host. Return None if nobody holds it."""
-    claim = HostStore(FILE).claim()
+    claim = HostStore(FILE).read_claim()
     return (
         lock_attempts.describe_claim(claim, now)
         if claim and lock_attempts.seconds_left(claim, now)

@@ -25,12 +25,12 @@ _FLAGS = ("noup", "noin", "pauserd")
 class ProbeResult(NamedTuple):
     """The result of one readiness check.
 
-    The field `missing` names the daemons that are not ready. The field `found` holds data for the
-    Ansible module's result.
+    The field `missing` names the daemons that are not ready. `return_values` go into the Ansible
+    module's result.
     """
 
     missing: list[str]
-    found: dict[str, Any]
+    return_values: dict[str, Any]
 
 
 def wait_until_ready(check: Callable[[], ProbeResult], timeout: float) -> tuple[ProbeResult, float]:

@@ -32,18 +32,18 @@ class Owner:
     """Identifies the cluster whose OSDs may be wiped.
 
     Normally the fsid in a BlueStore label shows the cluster. A partly created OSD has no fsid
-    in its label yet. So `unfinished` lists the uuids of the OSDs that we began to create.
+    in its label yet. So `unfinished_uuids` lists the uuids of the OSDs that we began to create.
     """
 
     fsid: str
-    unfinished: frozenset[str] = frozenset()  # uuids that our own preparations created
-    only: str = ""  # if set, the uuid of the one OSD that may be wiped
+    unfinished_uuids: frozenset[str] = frozenset()
+    only_uuid: str = ""  # if set, the uuid of the one OSD that may be wiped
 
     def owns(self, label: bluestore_label.Label) -> bool:
-        if self.only and label.osd_uuid != self.only:
+        if self.only_uuid and label.osd_uuid != self.only_uuid:
             return False
         if not label.fsid:  # such as the label of any DB device
-            return label.osd_uuid in self.unfinished
+            return label.osd_uuid in self.unfinished_uuids
         return label.fsid == self.fsid
 
 

@@ -161,13 +161,11 @@ def read_from_store(mon_id: str) -> MonView:
         user, group = host_image.uid_gid_for_file(_USER, layout.find_daemon("mon", mon_id).folder)
     except KeyError as error:
         raise CephError(errno.ENOENT, f"no user {_USER} on this host") from error
-    mon_paths = layout.find_daemon(
-        "mon", mon_id
-    )  # its `fsid` is set only if the mon is in a container
+    mon_paths = layout.find_daemon("mon", mon_id)
     # The state file about the host's Ceph image. It has `packages` if the host returns to packages.
     if image_state := host_image.read_state_file():
         has_other_owner = mon_paths.folder.stat().st_uid != user
-        is_leaving_container = mon_paths.fsid and image_state.get("packages")
+        is_leaving_container = mon_paths.is_container and image_state.get("packages")
         if has_other_owner or is_leaving_container:
             # The mon is moving into or out of a container. Its next start completes that.
             return MonView()

@@ -70,8 +70,8 @@ class PrepareRecord:
 
     def volumes(self) -> tuple[str, ...]:
         """Return the volumes (`vg/lv`) from the `lvcreate` commands in ceph-volume's output."""
-        made = _NEW_VOLUME.findall(managed_file.read(str(self.output)))
-        return tuple(dict.fromkeys(f"{group}/{name}" for name, group in made))
+        matches = _NEW_VOLUME.findall(managed_file.read(str(self.output)))
+        return tuple(dict.fromkeys(f"{group}/{name}" for name, group in matches))
 
     def device_now(self) -> str:
         """Return the device's present path.

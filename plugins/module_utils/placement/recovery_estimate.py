@@ -56,9 +56,7 @@ class RecoveryEstimate:
             usable = frozenset(osd for root in roots for osd in maps.crush.osds_in(root))
             group = self._groups[usable]
             for pg, osds in zip(pool.pgs, osds_by_pg[number]):
-                size = int(
-                    pg.bytes * pool.raw_per_stored_byte
-                )  # the space that the PG takes on each OSD
+                size = int(pg.bytes * pool.raw_per_stored_byte)  # on each of its OSDs
                 group.largest_pg = max(group.largest_pg, size)
                 for osd in osds:
                     group.bytes[osd] += size

@@ -46,7 +46,7 @@ _OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
 class Move:
     """Runs one step of throttled rebalancing, which is called a "move".
 
-    With `check`, the commands are only listed in `done`, and not sent.
+    With `check`, the commands are only listed in `change_log`, and not sent.
 
     `record` is the move's state in the config-key store. Its main fields are:
 
@@ -95,7 +95,7 @@ class Move:
         self._options = {
             f"{option['section']}/{option['name']}": option["value"] for option in options
         }
-        self.done: list[str] = []
+        self.change_log: list[str] = []
         self._pending_osds = self._record_new_osds()
 
     def _record_new_osds(self) -> set[int]:
@@ -255,7 +255,7 @@ class Move:
             self._finish()
         elif not self._check:
             self._save()
-        return {**progress, "due": bool(self.done)}
+        return {**progress, "due": bool(self.change_log)}
 
     def _require_upmaps(self) -> None:
         if why := upmap_blocker(self.maps.dump):
@@ -384,18 +384,18 @@ class Move:
             self._forget(MOVE_REQUEST)
         if asdict(self.record) != self._saved:
             self._saved = asdict(self.record)
-            self.done.append(f"config-key set {intents.PREFIX}{MOVE_STATE_KEY}")
+            self.change_log.append(f"config-key set {intents.PREFIX}{MOVE_STATE_KEY}")
             if not self._check:
                 intents.put(self._client, MOVE_STATE_KEY, self._saved)
 
     def _forget(self, key: str) -> None:
-        self.done.append(f"config-key rm {intents.PREFIX}{key}")
+        self.change_log.append(f"config-key rm {intents.PREFIX}{key}")
         if not self._check:
             intents.remove(self._client, key)
 
     def _send(self, prefix: str, content: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401 - JSON
         self._save()
-        self.done.append(commands.Command(prefix, arguments).command_line)
+        self.change_log.append(commands.Command(prefix, arguments).command_line)
         if not self._check:
             self._client.command(prefix, content, **arguments)
 
@@ -406,7 +406,9 @@ class Move:
         """
         if batch:
             self._save()
-        self.done += [commands.Command(prefix, dict(given)).command_line for prefix, given in batch]
+        self.change_log += [
+            commands.Command(prefix, dict(given)).command_line for prefix, given in batch
+        ]
         if self._check:
             return
         for answer in self._client.together(batch):

@@ -55,20 +55,20 @@ class _ManagedNames:
 def query(
     client: ceph_client.CephClient,
     answers: Raw,
-    made: object,
+    records_dump: object,
     claimed: Iterable[tuple[str, str, str]] = (),
     *,
     thorough: bool,
 ) -> dict[str, Any]:
     """Return the facts section `object_stores`.
 
-    `answers` has the results of earlier Ceph queries, and `made` the config-key entries of the
-    resources that we manage. `claimed` has the store, bucket and user of further bucket claims.
+    `answers` has the results of earlier Ceph queries, and `records_dump` the config-key entries of
+    the resources that we manage. `claimed` has the store, bucket and user of further bucket claims.
     With `thorough`, all entries are read instead of a sample.
     """
     try:
         pools = {pool["pool_name"] for pool in answers["osd dump"]["pools"]}
-        stores = _by_store(managed_resources.parse_records(made), claimed)
+        stores = _by_store(managed_resources.parse_records(records_dump), claimed)
         unavailable = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
     except (AttributeError, KeyError, TypeError):
         return {"error": "the mons did not answer"}
@@ -87,14 +87,16 @@ def query(
         return {"error": error.message}
 
 
-def filter_bucket_claims(made: object, only: Iterable[str] | None) -> object:
+def filter_bucket_claims(records_dump: object, only: Iterable[str] | None) -> object:
     """Drop the config-key entries of bucket claims not in `only`. If it is None, drop nothing."""
-    if only is None or not isinstance(made, dict):
-        return made
+    if only is None or not isinstance(records_dump, dict):
+        return records_dump
     prefix = f"{managed_resources.PREFIX}ObjectBucketClaim/"
     wanted_keys = {f"{prefix}{claim}" for claim in only}
     return {
-        key: text for key, text in made.items() if key in wanted_keys or not key.startswith(prefix)
+        key: text
+        for key, text in records_dump.items()
+        if key in wanted_keys or not key.startswith(prefix)
     }
 
 

@@ -45,8 +45,8 @@ def fetch_realm(master: MasterZone, name: str) -> dict[str, Any]:
 def pull(admin: Admin, master: MasterZone) -> None:
     """Pull the realm. The period of the master zone replaces the local zone groups."""
     realm = fetch_realm(master, admin.realm)
-    asked = {"realm_id": realm["id"], "period_id": realm["current_period"]}
-    install(admin, realm, master.request("GET", "realm/period", asked))
+    query = {"realm_id": realm["id"], "period_id": realm["current_period"]}
+    install(admin, realm, master.request("GET", "realm/period", query))
     admin.log_change("realm", "pull", f"--url={master.gateway.endpoint.url}")
 
 

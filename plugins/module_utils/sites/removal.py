@@ -49,8 +49,8 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
         )
     members = [zone["name"] for zone in period.group(admin.zonegroup).get("zones") or ()]
     is_only_zone = members == [admin.zone] or not period.zones
-    if buckets and is_only_zone and (left := _buckets(admin, existing_pools)):
-        raise NotEmptyError(f"buckets: [{pool_removal.abbreviate_names(left)}]")
+    if buckets and is_only_zone and (bucket_names := _buckets(admin, existing_pools)):
+        raise NotEmptyError(f"buckets: [{pool_removal.abbreviate_names(bucket_names)}]")
 
 
 def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:

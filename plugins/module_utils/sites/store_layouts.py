@@ -43,7 +43,6 @@ def ensure(
     zone, group = admin.query("zone", "get"), admin.query("zonegroup", "get")
     # The zone counts as in use if the pool for its bucket metadata (`domain_root`) exists.
     used = zone["domain_root"].partition(":")[0] in pools
-    # `in_zone` and `in_group` return the JSON of the zone and the zone group with the layout in it.
     wanted = {
         "zone": layouts.apply_to_zone(zone, layout, used=used),
         "zonegroup": layouts.apply_to_zonegroup(group, layout, admin.zone),

@@ -16,7 +16,7 @@ _RUNNING = 1
 
 
 class Hosts:
-    """The hosts of a report. `found` has the facts of each, in the form of ceph_host_info.
+    """The hosts of a report. Their facts have the form of ceph_host_info.
 
     `answers` has the output of each Ceph command, such as `report` or `orch ps`. In a host's facts:
 
@@ -27,7 +27,7 @@ class Hosts:
 
     def __init__(self, answers: Json) -> None:
         self._answers, self._report = answers, answers["report"]
-        self.found: dict[str, dict[str, Any]] = {}
+        self.facts_by_host: dict[str, dict[str, Any]] = {}
         self._host_by_address: dict[str, str] = {}
         self._add_osds()
         self._add_gateways()
@@ -40,13 +40,15 @@ class Hosts:
     def _get_or_create_host(self, name: str) -> dict[str, Any]:
         """Return a host's facts; add the host if it is new. `name` may be short or qualified."""
         short = name if name.replace(".", "").isdecimal() else name.partition(".")[0]
-        exact_matches = (candidate for candidate in (name, short) if candidate in self.found)
+        exact_matches = (
+            candidate for candidate in (name, short) if candidate in self.facts_by_host
+        )
         qualified_matches = (
-            candidate for candidate in self.found if candidate.startswith(f"{name}.")
+            candidate for candidate in self.facts_by_host if candidate.startswith(f"{name}.")
         )
         name = next(exact_matches, "") or next(qualified_matches, name)
         empty = {"hostname": name, "daemons": [], "containers": {"services": {}, "others": []}}
-        return self.found.setdefault(name, empty)
+        return self.facts_by_host.setdefault(name, empty)
 
     def _add_daemon(self, name: str, kind: str, daemon_id: object, daemon_metadata: Json) -> None:
         """Add a daemon to the host `name`, as a running one. Do nothing if `name` is empty."""
@@ -123,7 +125,7 @@ class Hosts:
             name = daemon_metadata.get("hostname") or self._host_at(monmap.ip_of(mds["addr"]), "")
             # In Kubernetes, an MDS can restart on any node. So if its host is unknown, any host
             # will do.
-            name = name or next(iter(self.found), "")
+            name = name or next(iter(self.facts_by_host), "")
             self._add_daemon(name, "mds", mds["name"], daemon_metadata)
             if name and fs_id in names:
                 self._get_or_create_host(name)["containers"]["services"][f"mds.{mds['name']}"] = (
@@ -136,7 +138,7 @@ class Hosts:
         An unknown address counts as a separate host, named `guess` or else by the address. In
         Kubernetes the result is "" instead, because there the address may belong to a Service.
         """
-        in_kubernetes = any(host.get("pods") for host in self.found.values())
+        in_kubernetes = any(host.get("pods") for host in self.facts_by_host.values())
         if address not in self._host_by_address and not in_kubernetes:
             self._host_by_address[address] = guess or address
         return self._host_by_address.get(address, "")

@@ -52,7 +52,8 @@ class Report:
         mons = cluster_view.quorum_facts(monmap.parse_status(dict(self._report)))
         conf = {"conf": {"sections": {"global": self._local_options()}}}
         hosts = {
-            name: {**host, **conf} for name, host in report_hosts.Hosts(self._answers).found.items()
+            name: {**host, **conf}
+            for name, host in report_hosts.Hosts(self._answers).facts_by_host.items()
         }
         sections["details"] = audit_details.from_answers(self._answers)
         return {"hosts": hosts, "cluster": {**mons, **sections, "errors": errors}}
@@ -158,7 +159,7 @@ class Report:
     def _usage(self) -> dict[str, dict[str, int]] | None:
         """Return each OSD's size and use: None while the pools are nearly empty, {} if unknown."""
         raw = report_maps.raw_bytes(self._report)
-        # `measured` is empty without the output of `osd df`. Then the maps give an estimate.
+        # Nothing is measured without the output of `osd df`. Then the maps give an estimate.
         used = report_maps.measured_used_bytes(self._answers)
         if not used and raw < NEARLY_EMPTY * (self._report["osd_sum"]["kb"] << 10):
             return None

@@ -45,7 +45,7 @@ _MGR_INDEX_LIMIT_BYTES = 8192
 
 
 class Exports:
-    """The exports of one NFS cluster. `done` lists what was changed."""
+    """The exports of one NFS cluster. `change_log` lists what was changed."""
 
     def __init__(self, client: CephClient, cluster: str, *, check: bool) -> None:
         self._client, self._cluster, self._check = client, cluster, check
@@ -59,7 +59,7 @@ class Exports:
         self._in_pool, self._in_mgr = self._read_pool(), self._list_exports_in_mgr()
         self._last_id = max(self._ids(), default=0)
         self._has_replaced_export = self._awaits_restart = False
-        self.done: list[str] = []
+        self.change_log: list[str] = []
 
     def reconcile(self, given: Sequence[Export]) -> Iterator[Failure]:
         """Create, update and remove the given exports. Yield a failure for each that fails."""
@@ -231,7 +231,7 @@ class Exports:
             partial(file_trees.ensure_directory, filesystem=filesystem, path=path, follow=follow)
         )
         if is_new:
-            self.done.append(f"create directory {path} of filesystem {filesystem}")
+            self.change_log.append(f"create directory {path} of filesystem {filesystem}")
         return inode, is_new
 
     # Servers
@@ -312,7 +312,7 @@ class Exports:
     def _send(self, prefix: str, path: str, **more: Any) -> None:  # noqa: ANN401 - each command has its own
         if not self._check:
             self._client.command(prefix, target="mgr", cluster_id=self._cluster, **more)
-        self.done.append(f"{prefix} {self._cluster} {path}")
+        self.change_log.append(f"{prefix} {self._cluster} {path}")
 
     def _store_record(self, kind: str, name: str, text: str) -> None:
         if not self._check and self._records.get(f"{kind}/{name}") != text:

@@ -147,9 +147,7 @@ def _copied_until(site: Entry) -> str:
 def probe_directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
     """Compare the snapshots of each directory with those at the peer."""
     with mirror_access.connect_to_peer(access, _CONNECT_SECONDS) as peer:
-        mirror_access.require_peer_filesystem(
-            peer, access["filesystem"]
-        )  # raises if the peer lacks it
+        mirror_access.require_peer_filesystem(peer, access["filesystem"])
         # Mount one filesystem at a time, so that a hanging peer cannot block our local mount.
         with (
             mirror_access.connect_locally() as own,

@@ -26,18 +26,18 @@ _NOT_READY_TEXTS = ("No handler found", "is not mirrored", "does not exist", "no
 
 
 class Session:
-    """Sends the Ceph commands of one run. `done` lists the commands that change something."""
+    """Sends the Ceph commands of one run. `change_log` lists the commands that change something."""
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self.client, self.check = client, check
-        self.done: list[str] = []
+        self.change_log: list[str] = []
         self._retry_deadline = 0.0
 
     def run_change(self, text: str, action: Callable[[], object]) -> None:
-        """Run `action`, except in check mode, and add its description `text` to `done`."""
+        """Run `action`, except in check mode, and add its description `text` to `change_log`."""
         if not self.check:
             action()
-        self.done.append(text)
+        self.change_log.append(text)
 
     def change_via_mgr(self, prefix: str, **arguments: object) -> None:
         given = {name: value for name, value in arguments.items() if value != ""}

@@ -37,7 +37,7 @@ _DESTROYING = ("remove", "replace")
 class DecommissionCommand:
     """One step of a stored request for an OSD or a host, such as marking the OSD out.
 
-    The attribute `done` lists the Ceph commands that were sent. In check mode (`check`),
+    The attribute `change_log` lists the Ceph commands that were sent. In check mode (`check`),
     they are only listed.
     """
 
@@ -49,7 +49,7 @@ class DecommissionCommand:
         self._checks = decommission_checks.Checks(client, requests, client.command("osd dump"))
         self._request = requests.get(self._key, {})
         self._old_osd = self._checks.old_osd(self._request)
-        self.done: list[str] = []
+        self.change_log: list[str] = []
 
     def objection(self) -> str:
         """Return why the OSD must not be stopped and destroyed now, or an empty text."""
@@ -198,13 +198,13 @@ class DecommissionCommand:
 
     def _put(self, request: Mapping[str, Any]) -> None:
         if request != self._request:
-            self.done.append(f"config-key set {intents.PREFIX}{self._key}")
+            self.change_log.append(f"config-key set {intents.PREFIX}{self._key}")
             if not self._check:
                 intents.put(self._client, self._key, request)
             self._request = dict(request)
 
     def _send(self, prefix: str, **arguments: Any) -> None:  # noqa: ANN401 - JSON
-        self.done.append(commands.Command(prefix, arguments).command_line)
+        self.change_log.append(commands.Command(prefix, arguments).command_line)
         if not self._check:
             self._client.command(prefix, **arguments)
 

@@ -1,7 +1,4 @@
-"""Test how units are parsed and waited for. `wait_running` returns the units that do not run.
-
-A unit is `stale` if it needs a daemon-reload.
-"""
+"""Test how units are parsed and waited for. `wait_running` returns the units that do not run."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
