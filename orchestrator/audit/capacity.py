@@ -29,8 +29,7 @@ def _usage_by_class(cluster: Cluster) -> dict[str, dict[OsdId, OsdUsage]]:
     measured_ids = {
         osd.id for osd in cluster.osds if osd.up and osd.id in usage and usage[osd.id].size
     }
-    # `weighted` lists the OSDs that CRUSH can choose: they are in, and their weight is not 0.
-    osds = [osd for osd in rule_places.weighted(cluster) if osd.id in measured_ids]
+    osds = [osd for osd in rule_places.weighted_osds(cluster) if osd.id in measured_ids]
     has_several_roots = len({osd.location.get("root") for osd in osds}) > 1
 
     def name(osd: rule_places.Leaf) -> str:
@@ -197,7 +196,7 @@ def _unequal_domains(
 ) -> Iterator[Problem]:
     count, level = take.levels[0]  # the first `choose` step, such as (3, "host")
     domains_per_pg = min(count, take.copies)
-    osds = [osd for osd in rule_places.weighted(cluster) if take.reaches(osd)]
+    osds = [osd for osd in rule_places.weighted_osds(cluster) if take.reaches(osd)]
     weights: dict[str, float] = defaultdict(float)
     for osd in (osd for osd in osds if level in osd.location):
         weights[osd.location[level]] += cluster.crush_weights.get(osd.id, 0)

@@ -99,7 +99,7 @@ def pools_with_overlapping_roots(inputs: CheckInputs) -> list[Pool]:
     `rules.alike` groups the pools that have the same rule and sizes. A group's `takes` are the
     blocks of its CRUSH rule, from `take` to `emit`. A block `reaches` the OSDs that it can choose.
     """
-    osds = rule_places.weighted(inputs.cluster)
+    osds = rule_places.weighted_osds(inputs.cluster)
     groups = [group for group in inputs.evaluator.rules.alike if group.takes]
     takes = {(group.takes[0].root, group.takes[0].device_class): group.takes[0] for group in groups}
     members = {root: {osd.id for osd in osds if take.reaches(osd)} for root, take in takes.items()}

@@ -180,7 +180,7 @@ def _with_equivalent_osds(results: Sequence[LossResult], inputs: CheckInputs) ->
     return [
         replace(result, lost=(part,))
         for result in results
-        for part in inputs.evaluator.alike.get(str(result.lost[0]), result.lost)
+        for part in inputs.evaluator.osds_by_representative.get(str(result.lost[0]), result.lost)
     ]
 
 

@@ -25,7 +25,7 @@ _PGS_FOR_EACH_OSD = 100  # mon_target_pg_per_osd
 def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the pools that can lose data if fewer than three (`remedies.COPIES`) OSDs fail."""
     for pool in inputs.cluster.pools or ():
-        pool_redundancy = redundancy.of_pool(pool, inputs.cluster)
+        pool_redundancy = redundancy.pool_redundancy(pool, inputs.cluster)
         if (failures_to_lose_data := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
             has_data = redundancy.has_data(pool, inputs.cluster) and not state.is_mgr_pool(
                 pool.name
@@ -47,7 +47,8 @@ def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
     for pool in () if inputs.cluster.tiebreaker else inputs.cluster.pools or ():
         needed = pool.data_chunks or 1
         if pool.min_size <= needed < pool.size:
-            text = f"pool {pool.name}: {redundancy.of_pool(pool, inputs.cluster).new_writes_text()}"
+            risk = redundancy.pool_redundancy(pool, inputs.cluster).new_writes_text()
+            text = f"pool {pool.name}: {risk}"
             yield Problem(Severity.WARNING, text, _require_spare_replica(pool, inputs))
 
 
@@ -84,7 +85,7 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
     As in Ceph's autoscaler, a pool's share of the PGs should equal its share of the capacity.
     """
     cluster, total = inputs.cluster, inputs.cluster.df.get("total_bytes", 0)
-    osds, weights = rule_places.weighted(cluster), cluster.crush_weights
+    osds, weights = rule_places.weighted_osds(cluster), cluster.crush_weights
     skipped_by_autoscaler = crush.pools_with_overlapping_roots(inputs)
     for pool_group in inputs.evaluator.rules.alike if total and any(weights.values()) else ():
         pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in pool_group.takes)]

@@ -151,7 +151,7 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
     if not takes:
         return Remedy(goal=goal, commands=(), obstacle="find out where its CRUSH rule places data")
     take, level = takes[0], takes[0].levels[0][1]
-    osds = [osd for osd in rule_places.weighted(cluster) if take.reaches(osd)]
+    osds = [osd for osd in rule_places.weighted_osds(cluster) if take.reaches(osd)]
     domains = len({osd.location[level] for osd in osds if level in osd.location})
     data_chunks = min(pool.data_chunks, domains - _CODING_CHUNKS)
     if data_chunks < _LEAST_DATA_CHUNKS:
@@ -190,7 +190,7 @@ def wider_level(pool: Pool, inputs: CheckInputs) -> str:
     # Only a complex rule has `steps`, and only a pool with LRC or SHEC has `sure_chunks`.
     if rule is None or spread is None or rule.steps or pool.sure_chunks:
         return ""  # a custom rule: don't suggest replacing it
-    osds, all_levels = rule_places.weighted(inputs.cluster), redundancy.LEVELS
+    osds, all_levels = rule_places.weighted_osds(inputs.cluster), redundancy.LEVELS
     # The keys of `inputs.losses` are this cluster's levels. Try those above the failure domain.
     for level in (
         level

@@ -81,7 +81,7 @@ def count_pgs(cluster: Cluster, *words: str) -> int:
 
 def down_osds(cluster: Cluster) -> list[OsdId]:
     """Return the OSDs that are down, and to which CRUSH still assigns data."""
-    weighted = {osd.id for osd in rule_places.weighted(cluster)}
+    weighted = {osd.id for osd in rule_places.weighted_osds(cluster)}
     return [osd.id for osd in cluster.osds if osd.id in weighted and not osd.up]
 
 
@@ -98,7 +98,7 @@ def osds_of(pool: Pool, cluster: Cluster, evaluator: LossEvaluator) -> list[rule
     blocks of its rule, from `take` to `emit`.
     """
     takes = next(group.takes for group in evaluator.rules.alike if pool in group.pools)
-    return [osd for osd in rule_places.weighted(cluster) if any(t.reaches(osd) for t in takes)]
+    return [osd for osd in rule_places.weighted_osds(cluster) if any(t.reaches(osd) for t in takes)]
 
 
 def is_mgr_pool(name: str) -> bool:

@@ -321,7 +321,7 @@ class ManagedClusterFactory:
             on_step=on_step,
             pause=cancellation.sleep,
             at_work=ansible.at_work,
-            start_obstacles=ansible.start_obstacles,
+            ask_start_obstacles=ansible.start_obstacles,
         )
         return ManagedCluster(
             source=source,

@@ -328,21 +328,20 @@ class Passes:
         """Check a new Ceph image. Until it passes, all other work uses the running image.
 
         `source.unchecked_image` names the new image until it has passed the check.
-        `memory.unusable_image` says why it has failed.
         """
         source, memory, image = managed.source, managed.world.memory, new_image(raw)
         if image != source.unchecked_image:
-            source.unchecked_image, memory.unusable_image = image, None
+            source.unchecked_image, memory.image_error = image, None
         if not image or is_being_deleted(raw):
             return
         image_error = managed.child_runner.inner.upgrade_image_error(image)
         token.check()
         if image_error:
             text = f"{image_error}. Meanwhile the cluster keeps {running_image(raw)}"
-            memory.unusable_image = Reason(code="ImageUnusable", message=text)
-            announce(self.write_event, raw, [memory.unusable_image])
+            memory.image_error = Reason(code="ImageUnusable", message=text)
+            announce(self.write_event, raw, [memory.image_error])
         else:
-            source.unchecked_image, memory.unusable_image = "", None
+            source.unchecked_image, memory.image_error = "", None
 
     def _write_result_events(
         self, managed: ManagedCluster, raw: Object, pass_result: PassResult

@@ -4,8 +4,9 @@ If a manifest sets any other field, the user gets a warning. So a new field cann
 silently. The field paths are relative to `spec`, and `[]` stands for any element of a list.
 
 The fields in `everywhere` work on hosts and in Kubernetes, and those in `in_pods` only in
-Kubernetes. For a field in `in_plan`, the planner reports itself if it has no effect. `given` maps a
-field to the one value that causes no warning, because we always behave that way.
+Kubernetes. For a field in `in_plan`, the planner reports itself if it has no effect.
+`harmless_values` maps a field to the one value that causes no warning, because we always behave
+that way.
 """
 
 from orchestrator.model.manifest.support import FieldEffects
@@ -85,7 +86,7 @@ FILESYSTEM = FieldEffects(
         *_field_paths("dataPools[]", *_MIRRORING),
         *_field_paths("metadataPool", *_MIRRORING),
     ),
-    given={"dataPools[].application": "cephfs", "metadataPool.application": "cephfs"},
+    harmless_values={"dataPools[].application": "cephfs", "metadataPool.application": "cephfs"},
 )
 SUB_VOLUME_GROUP = FieldEffects(
     everywhere=(
@@ -140,7 +141,7 @@ OBJECT_STORE = FieldEffects(
         *_field_paths("dataPool", *_MIRRORING),
         *_field_paths("metadataPool", *_MIRRORING),
     ),
-    given={
+    harmless_values={
         "dataPool.application": "rgw",
         "gateway.hostNetwork": True,
         "metadataPool.application": "rgw",
@@ -160,7 +161,7 @@ OBJECT_ZONE = FieldEffects(
         *_field_paths("dataPool", *_MIRRORING),
         *_field_paths("metadataPool", *_MIRRORING),
     ),
-    given={
+    harmless_values={
         "dataPool.application": "rgw",
         "metadataPool.application": "rgw",
         "sharedPools.preserveRadosNamespaceDataOnDelete": True,

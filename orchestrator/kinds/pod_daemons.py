@@ -86,8 +86,8 @@ def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host,
 def directive(view: View, host: Host, daemon: Daemon) -> Directive:
     """Return what an upgrade, a conversion or a maintenance requires of the daemon.
 
-    While any mon, mgr or OSD runs another Ceph version than the image has, the daemon is
-    `is_pinned`: it keeps its version, because it must not be upgraded before them.
+    While any mon, mgr or OSD runs another Ceph version than the image has, the daemon is pinned to
+    its version, because it must not be upgraded before them.
     """
     given = view.directive(host, daemon)
     return (

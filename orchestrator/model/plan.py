@@ -150,9 +150,9 @@ def about(key: ObjectKey | None, *groups: Iterable[Line]) -> tuple[Line, ...]:
 class PlacedMon:
     """A mon in a plan, with its IP address and its host. The host is None if it is unknown.
 
-    - `served`: the mon gets its address from a Kubernetes Service; `address` is empty until the
-      Service exists
-    - `heard`: the mon's current ports; only set if the ports will change
+    - `has_service_ip`: the mon gets its address from a Kubernetes Service; `address` is empty until
+      the Service exists
+    - `current_ports`: only set if the ports will change
     - `zone`: only set if the manifest spreads the mons over zones
     - `location`: the zone in Ceph's form, such as `zone=a`; only set in a stretch cluster
     - `claim`: a description of the PersistentVolumeClaim, if the mon is new and uses one
@@ -162,8 +162,8 @@ class PlacedMon:
     host: HostName | None
     address: str
     ports: Ports = endpoints.BOTH
-    served: bool = False
-    heard: Ports | None = None
+    has_service_ip: bool = False
+    current_ports: Ports | None = None
     zone: str = ""
     location: str = ""
     claim: str = ""
@@ -192,7 +192,7 @@ class Layout:
 class PlacedDaemon:
     """A daemon that a step sets up on a host.
 
-    - `record`: a hash of the daemon's configuration, which the host stores after the setup
+    - `config_hash`: the host stores it after the setup
     - `closed_ports`: only for a mgr; its dashboard and metrics ports that the firewall still blocks
     """
 
@@ -307,7 +307,7 @@ class DashboardSetup:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdClass:
-    """The CPU and memory for OSDs of one device class. `record` is a hash of their settings."""
+    """The CPU and memory for OSDs of one device class, and the hash of their settings."""
 
     record: str
     resources: DaemonResources
@@ -318,37 +318,36 @@ class OsdClass:
 class OsdHost:
     """The work that an OSD step does on one host.
 
-    - `record`: a hash of the configuration of the host's OSDs
     - `devices`: blank devices on which to create OSDs
     - `osds`: OSDs to activate or start
     - `crush_location`: empty if Ceph or somebody else decides the CRUSH location
-    - `first_place`: the CRUSH location at which new OSDs with an initial weight are added before
-      they start. It is only used if `crush_location` is empty.
-    - `ignored`: uuids of OSDs that must not run on this host, although it has their disks
+    - `initial_crush_location`: the CRUSH location at which new OSDs with an initial weight are
+      added before they start. It is only used if `crush_location` is empty.
+    - `ignored_uuids`: uuids of OSDs that must not run on this host, although it has their disks
     - `restarts`: running OSDs that restart because their startup settings (`restart_on`) changed
     - `rekeyed`: maps each OSD with a changed key in Ceph to whether the OSD must restart
     - `renewed`: OSDs that must restart to use a new key or a larger device
     - `classes`: CPU and memory by device class, if any are set. The key "" stands for all other
       classes.
     - `device_classes`: the device class of each OSD, as Ceph reports it
-    - `claimed`: OSDs on PersistentVolumeClaims, as input for the Ansible role `osd`. If this is
+    - `pvc_osds`: OSDs on PersistentVolumeClaims, as input for the Ansible role `osd`. If this is
       set, the step changes none of the host's disks.
     """
 
     host: HostName
     crush_location: str
     record: str
-    first_place: str = ""
+    initial_crush_location: str = ""
     devices: tuple[WantedDevice, ...] = ()
     osds: tuple[OsdId, ...] = ()
-    ignored: tuple[str, ...] = ()
+    ignored_uuids: tuple[str, ...] = ()
     restarts: tuple[OsdId, ...] = ()
     restart_on: str = ""
     rekeyed: Mapping[OsdId, bool] = field(default_factory=dict)
     renewed: tuple[OsdId, ...] = ()
     classes: Mapping[str, OsdClass] = field(default_factory=dict)
     device_classes: Mapping[OsdId, str] = field(default_factory=dict)
-    claimed: tuple[Mapping[str, Any], ...] = ()
+    pvc_osds: tuple[Mapping[str, Any], ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -385,7 +384,7 @@ class Base:
     - `mons`: all desired mons; every ceph.conf that the step writes lists them
     - `services`: auxiliary services that are set up after the step's own work
     - `only_restarts`: true if this upgrade step only has to restart daemons on hosts
-    - `renewed`: daemons that are redeployed, because their host has changed between packages and
+    - `redeployed`: daemons that are redeployed, because their host has changed between packages and
       containers, or has got another image
     """
 
@@ -397,7 +396,7 @@ class Base:
     admin_host: HostName
     services: tuple[HostServices, ...] = ()
     only_restarts: bool = False
-    renewed: tuple[str, ...] = ()
+    redeployed: tuple[str, ...] = ()
 
     @property
     def stops(self) -> tuple[str, ...]:
@@ -492,13 +491,13 @@ class MgrStep(Base):
 class OsdStep(Base):
     """Prepares blank devices and activates OSDs. The hosts work in parallel.
 
-    - `need_consent`: if true, an OSD restarts only if `ceph osd ok-to-stop` allows it
-    - `next`: the OSDs to check with `ceph osd ok-to-stop` after this step
+    - `needs_ok_to_stop`: if true, an OSD restarts only if `ceph osd ok-to-stop` allows it
+    - `next_restarts`: the OSDs to check with `ceph osd ok-to-stop` after this step
     """
 
     hosts: tuple[OsdHost, ...]
-    need_consent: bool = True
-    next: Restarts = NO_RESTARTS
+    needs_ok_to_stop: bool = True
+    next_restarts: Restarts = NO_RESTARTS
 
     @property
     def stops(self) -> tuple[str, ...]:
@@ -527,12 +526,12 @@ class AbsentStep(Base):
     The step first removes mons from the monmap and deletes keys. Then it stops the daemons. The
     order matters, because a stopped mon that is still in the monmap could break the quorum.
 
-    - `unmapped`: the mons to remove from the monmap, even if their host is unknown
+    - `removed_from_monmap`: the mons to remove from the monmap, even if their host is unknown
     - `users`: the Ceph users whose keys are deleted
     """
 
     daemons: tuple[RemovedDaemon, ...] = ()
-    unmapped: tuple[str, ...] = ()
+    removed_from_monmap: tuple[str, ...] = ()
     users: tuple[str, ...] = ()
 
 
@@ -561,7 +560,7 @@ class AdoptionStep(Base):
 
     An adoption saves the original state of the hosts, so that it can be restored later.
 
-    - `releases`: true if the step restores that state, for the command `orchestrator release`
+    - `is_release`: true if the step restores that state, for the command `orchestrator release`
     - `record`: the cluster's state before the adoption; empty if the mons already store it
     - `settings`: options to set in the mon config database before they are removed from ceph.conf
     - `mons_changed`: the mons differ from those at the adoption, so the restored ceph.conf must
@@ -571,7 +570,7 @@ class AdoptionStep(Base):
     hosts: tuple[AdoptedHost, ...]
     record: Mapping[str, Any] = field(default_factory=dict)
     settings: tuple[ConfigSetting, ...] = ()
-    releases: bool = False
+    is_release: bool = False
     mons_changed: bool = False
     removed_users: tuple[str, ...] = ()
 
@@ -752,10 +751,12 @@ class Plan:
     - `restarts`: OSDs that must restart; None if the plan does not cover the OSDs yet
     - `later`: changes to daemons that are postponed until the previous daemon serves again
     - `upgrade`: all stages of an unfinished upgrade; `steps` covers only the current stage
-    - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
+    - `needs_ok_to_stop`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be
+      stopped
     - `package_queries`: hosts whose package repositories we must query before we can plan an
       installation
-    - `edits`, `forecast`: the changes that move data, and their consequences once Ceph was asked
+    - `map_edits`, `forecast`: the changes that move data, and their consequences once Ceph was
+      asked
     - `resources`: the changes and reasons of each resource, if only resources were planned
     - `again`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons, and the host on which `ceph` commands run. The steps for pools
@@ -770,7 +771,7 @@ class Plan:
     restarts: Restarts | None = None
     later: tuple[Change, ...] = ()
     upgrade: Upgrade | None = None
-    asks: bool = False
+    needs_ok_to_stop: bool = False
     package_queries: Mapping[HostName, PackageRequest] = field(default_factory=dict)
     edits: tuple[Edit, ...] = ()
     forecast: Forecast | None = None

@@ -45,7 +45,7 @@ class View(Facts):
         return View(**{part.name: getattr(facts, part.name) for part in fields(Facts)})
 
     def directive(self, host: Host, daemon: Daemon) -> Directive:
-        """Return what is asked of this daemon. `NO_DIRECTIVE` asks for nothing special.
+        """Return what is asked of this daemon.
 
         A daemon with Rook's do-not-reconcile label (`left_alone`) is suspended, and `rest` gives
         the label as the reason. Of its directive only `is_pinned` remains, which pins its Ceph

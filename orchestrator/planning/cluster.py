@@ -198,7 +198,7 @@ def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
         notices=(*osd_plan.notices, *osd_memory.notices(context.spec, context.view, devices)),
         devices=devices,
         restarts=osd_plan.restarts,
-        asks=osd_plan.asks,  # whether the restarts still need an answer from `ceph osd ok-to-stop`
+        needs_ok_to_stop=osd_plan.needs_ok_to_stop,
     )
 
 

@@ -26,7 +26,7 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[PlacementD
 
     For each type of daemon, the hosts are in inventory order.
     """
-    # `usable` is the facts without unrelated hosts. Hosts of another cluster count as unreachable.
+    # Leave out unrelated hosts. Hosts of another cluster count as unreachable.
     usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     spec = host_names.resolve_in_spec(spec, usable)
     disk_inventory = DiskInventory(spec=spec, facts=usable, fsid=plan.fsid)
@@ -128,7 +128,7 @@ def _disk_finding(disk_inventory: DiskInventory, host: Host) -> Finding:
     decisions = disk_inventory.decisions[host.name]
     existing = sorted({osd for decision in decisions for osd in decision.osds})
     new_count = sum(1 for decision in decisions if decision.wanted)
-    why = disk_inventory.exclusion(host)
+    why = disk_inventory.exclusion_reason(host)
     if new_count:
         return PlacementResult.CHOSEN, f"{new_count} device{'s' if new_count > 1 else ''} selected"
     if existing:

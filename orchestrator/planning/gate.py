@@ -59,13 +59,13 @@ class Gate:
 
     `view` has the facts, and what is decided or under way, such as an upgrade.
 
-    `own_hosts` are the hosts that the caller itself has put into maintenance, as for a reboot.
-    Their maintenance does not count as a planned outage.
+    `own_maintenance_hosts` are the hosts that the caller itself has put into maintenance, as for a
+    reboot. Their maintenance does not count as a planned outage.
     """
 
     spec: CephClusterSpec
     view: View
-    own_hosts: Collection[HostName] = ()
+    own_maintenance_hosts: Collection[HostName] = ()
 
     def blocker(self, name: str) -> Reason | None:
         """Return why this daemon must not restart now, or None if it may.
@@ -126,7 +126,7 @@ class Gate:
         lacks_replicas = down or not ok_to_stop.is_whole(cluster)
         return osd if policy_requires_check and osd not in down and lacks_replicas else None
 
-    def answer(self, osd: OsdId) -> StopAnswer | None:
+    def ok_to_stop_answer(self, osd: OsdId) -> StopAnswer | None:
         """Return Ceph's ok-to-stop answer for this OSD, or None if Ceph was not asked."""
         answers = self.view.cluster.ok_to_stop if self.view.cluster else None
         return next((answer for answer in answers or () if answer.osd == osd), None)
@@ -165,8 +165,7 @@ class Gate:
 
     @cached_property
     def _pinned_to_version(self) -> set[str]:
-        # A directive is what an operation asks of one daemon. `is_pinned` means that the daemon
-        # must keep its version, because its turn in the upgrade has not come.
+        # These daemons must keep their version, because their turn in the upgrade has not come.
         return {
             name for (_, name), directive in self.view.directives.items() if directive.is_pinned
         }
@@ -264,7 +263,7 @@ class Gate:
                 code="NodeCordoned", host=host.name, message=why
             )
         for request in decommissioning.maintenances(self.view):
-            if request.host in self.own_hosts:
+            if request.host in self.own_maintenance_hosts:
                 continue
             host = self.view.hosts.get(request.host, Host(name=request.host))
             # In Kubernetes (`places_daemons`), only the request's mons and OSDs are tied to the
@@ -324,7 +323,9 @@ class Gate:
     @cached_property
     def _mons(self) -> overview.ServingById:
         """Whether each mon of the monmap is in quorum, by name."""
-        return overview.in_maps(self.view.cluster)[DaemonType.MON] if self.view.cluster else {}
+        return (
+            overview.serving_by_maps(self.view.cluster)[DaemonType.MON] if self.view.cluster else {}
+        )
 
     @cached_property
     def _serving(self) -> dict[str, None]:
@@ -394,12 +395,16 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
             admitted.append(step)
 
     # Have the next fact gathering ask ok-to-stop for that OSD: `restarts.waiting` lists the OSDs to
-    # ask about, and `asks` says that the answer is still missing. A rolling restart takes
-    # precedence if it needs an answer itself, or if there are steps to run.
-    is_rolling_restart_active = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
+    # ask about. A rolling restart takes precedence if it needs an answer itself, or if there are
+    # steps to run.
+    is_rolling_restart_active = (
+        plan.restarts and plan.restarts.waiting and (plan.needs_ok_to_stop or admitted)
+    )
     if osd_to_check is not None and not is_rolling_restart_active:
         plan = replace(
-            plan, restarts=Restarts(waiting=(osd_to_check,)), asks=not gate.answer(osd_to_check)
+            plan,
+            restarts=Restarts(waiting=(osd_to_check,)),
+            needs_ok_to_stop=not gate.ok_to_stop_answer(osd_to_check),
         )
     # If a planner has already reported that the stored requests are unreadable, do not repeat it.
     reported_codes = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
@@ -476,7 +481,7 @@ def _osd_needing_ok_to_stop(step: Step, gate: Gate) -> OsdId | None:
 def _ok_to_stop_blockers(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
     if osd is None:
         return {}
-    answer = gate.answer(osd)
+    answer = gate.ok_to_stop_answer(osd)
     if answer and answer.ok:
         return {}
     why = answer.reason if answer else "Ceph has not said yet whether it may stop"
@@ -485,9 +490,8 @@ def _ok_to_stop_blockers(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
 
 def _mons_changed_by(step: Step) -> Sequence[str]:
     """List the mons that a step adds to the monmap, or takes out of it."""
-    # An AbsentStep removes daemons. `unmapped` lists the mons that it takes out of the monmap.
     if isinstance(step, AbsentStep):
-        return step.unmapped
+        return step.removed_from_monmap
     is_joining = isinstance(step, MonStep) and not step.new_cluster
     return [
         change.subject.name

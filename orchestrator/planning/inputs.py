@@ -65,7 +65,7 @@ class Inputs:
     - `objects`: the manifests
     - `packages`, `images`: the plans for Ceph's packages and images. They are made first, because
       the views show the hosts as they will be after these plans.
-    - `expected`: `location.context` as it will be after the steps for mons and mgrs so far
+    - `predicted_context`: `location.context` as it will be after the steps for mons and mgrs so far
     - `outlook`: the effects of all steps that were proposed so far, such as new daemons
     """
 

@@ -92,8 +92,8 @@ def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
         return False
     if isinstance(step, MgrStep):
         return step.dashboard is None
-    # `next.waiting` lists the OSDs that must still restart.
-    return not step.next.waiting and not any(host.restarts for host in step.hosts)
+    # `next_restarts.waiting` lists the OSDs that must still restart.
+    return not step.next_restarts.waiting and not any(host.restarts for host in step.hosts)
 
 
 def _creation(parts: tuple[Part, ...]) -> CreationStep:

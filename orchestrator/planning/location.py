@@ -3,8 +3,9 @@
 The admin host is the host that runs `ceph` commands. Three views of the facts are used here:
 
 - `views.inventory`: all hosts
-- `views.usable`: the hosts of the cluster; those that hold another cluster count as unreachable
-- `views.in_service`: `usable` without decommissioned OSDs and hosts
+- `views.cluster_hosts`: the hosts of the cluster; those that hold another cluster count as
+  unreachable
+- `views.in_service`: `cluster_hosts` without decommissioned OSDs and hosts
 
 `facts.cluster` is what the mons have answered, or None. `facts.identity` has the fsid that we saved
 earlier. `census` finds quorum problems that concern `orchestrator recover`, such as a split brain.
@@ -74,7 +75,7 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
         ),
         # List the excluded hosts first, and hide what other planners report about them.
         report_first=bool(excluded),
-        suppresses=frozenset((ANY_CODE, host) for host in excluded_hosts),
+        hidden_reasons=frozenset((ANY_CODE, host) for host in excluded_hosts),
         notices=(
             *notices,
             *duplicates,

@@ -117,13 +117,14 @@ class RestartPolicy:
     """The rules for restarts of OSDs.
 
     - `asked`: whether `ceph osd ok-to-stop` is checked first
-    - `patience`: after this many seconds of refusals, one OSD restarts anyway; None means never
-    - `most`: the maximum number of OSDs that restart in parallel
+    - `force_after_seconds`: after this many seconds of refusals, one OSD restarts anyway; None
+      means never
+    - `max_parallel`: the maximum number of OSDs that restart in parallel
     """
 
     asked: bool = True
-    patience: float | None = None
-    most: int = 1
+    force_after_seconds: float | None = None
+    max_parallel: int = 1
 
 
 def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolicy:
@@ -135,8 +136,10 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolic
     continues_anyway = spec.continue_upgrade_after_checks_even_if_not_healthy
     return RestartPolicy(
         asked=not (spec.skip_upgrade_checks or has_too_few_osds),
-        patience=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes if continues_anyway else None,
-        most=spec.storage.osd_max_updates_in_parallel,
+        force_after_seconds=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes
+        if continues_anyway
+        else None,
+        max_parallel=spec.storage.osd_max_updates_in_parallel,
     )
 
 
@@ -144,18 +147,19 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolic
 class Batch:
     """The OSDs that restart now.
 
-    - `consented`: whether these OSDs passed the check: their placement groups have enough other
-      copies, and `ceph osd ok-to-stop` agrees. False if it was skipped, or a restart is forced.
-    - `asks`: whether that check must still run before any OSD is chosen
-    - `refused`: the reason for each OSD that failed the check
-    - `unanswered`: the error that ended the check early, such as a timeout
+    - `passed_ok_to_stop`: whether these OSDs passed the check: their placement groups have enough
+      other copies, and `ceph osd ok-to-stop` agrees. False if it was skipped, or a restart is
+      forced.
+    - `needs_ok_to_stop`: whether that check must still run before any OSD is chosen
+    - `refusals`: the reason for each OSD that failed the check
+    - `check_error`: the error that ended the check early, such as a timeout
     """
 
     osds: tuple[OsdId, ...] = ()
-    consented: bool = False
-    asks: bool = False
-    refused: Mapping[OsdId, str] = field(default_factory=lambda: MappingProxyType({}))
-    unanswered: str = ""
+    passed_ok_to_stop: bool = False
+    needs_ok_to_stop: bool = False
+    refusals: Mapping[OsdId, str] = field(default_factory=lambda: MappingProxyType({}))
+    check_error: str = ""
 
 
 EMPTY_BATCH = Batch()
@@ -177,19 +181,21 @@ def next_batch(
         return Batch(osds=tuple(waiting[:1]))
     relevant = [answer for answer in answers or () if answer.osd in waiting]
     if not relevant:
-        return Batch(asks=True)
+        return Batch(needs_ok_to_stop=True)
     refused = {
         answer.osd: answer.reason for answer in relevant if answer.answered and not answer.ok
     }
     allowed = next((answer for answer in relevant if answer.ok), None)
     if allowed:
-        osds = _restart_group(allowed, waiting, policy.most)
-        return Batch(osds=osds, consented=True, refused=refused)
+        osds = _restart_group(allowed, waiting, policy.max_parallel)
+        return Batch(osds=osds, passed_ok_to_stop=True, refusals=refused)
     if errors := [answer.reason for answer in relevant if not answer.answered]:
-        return Batch(refused=refused, unanswered=errors[0])
-    has_timed_out = policy.patience is not None and refused_seconds >= policy.patience
+        return Batch(refusals=refused, check_error=errors[0])
+    has_timed_out = (
+        policy.force_after_seconds is not None and refused_seconds >= policy.force_after_seconds
+    )
     forced = (relevant[0].osd,) if has_timed_out else ()
-    return Batch(osds=forced, refused=refused)
+    return Batch(osds=forced, refusals=refused)
 
 
 def _restart_group(

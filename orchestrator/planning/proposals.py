@@ -11,7 +11,7 @@ from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.plan import Change, Layout, ObjectPlan, Plan, Reason, Step
 
 ANY_CODE = ""
-"""As the code in `Proposal.suppresses`, this hides all reasons about that host."""
+"""As the code in `Proposal.hidden_reasons`, this hides all reasons about that host."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -20,10 +20,11 @@ class Proposal:
 
     - `later`: changes to daemons that are postponed until the previous daemon serves again
     - `report_first`: list our `blocked` reasons first, because they cause other planners' reasons
-    - `suppresses`: (code, host) of other planners' reasons that would mislead, and are hidden
+    - `hidden_reasons`: (code, host) of other planners' reasons that would mislead, and are hidden
     - `blocks_all_steps`: no step of any planner may run
     - `again`: plan again after this many seconds, even if nothing changes
-    - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
+    - `needs_ok_to_stop`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be
+      stopped
     """
 
     steps: tuple[Step, ...] = ()
@@ -31,10 +32,10 @@ class Proposal:
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
     report_first: bool = False
-    suppresses: frozenset[tuple[str, HostName | None]] = frozenset()
+    hidden_reasons: frozenset[tuple[str, HostName | None]] = frozenset()
     blocks_all_steps: bool = False
     again: float | None = None
-    asks: bool = False
+    needs_ok_to_stop: bool = False
     restarts: Restarts | None = None
     upgrade: Upgrade | None = None
     devices: tuple[Decision, ...] = ()
@@ -64,7 +65,7 @@ def combine(proposals: Sequence[Proposal], layout: Layout) -> Plan:
         later=tuple(change for part in proposals for change in part.later),
         notices=tuple(notice for part in proposals for notice in part.notices),
         again=min((part.again for part in proposals if part.again), default=None),
-        asks=any(part.asks for part in proposals),
+        needs_ok_to_stop=any(part.needs_ok_to_stop for part in proposals),
         restarts=next((part.restarts for part in proposals if part.restarts), None),
         devices=tuple(device for part in proposals for device in part.devices),
         package_queries=dict(queries),  # a host answers one query, and the first planner's wins
@@ -78,7 +79,9 @@ def in_order(steps: Iterable[Step]) -> tuple[Step, ...]:
 
 def _blocking_reasons(proposals: Sequence[Proposal]) -> Iterator[Reason]:
     for part in sorted(proposals, key=lambda part: not part.report_first):
-        suppressed = {key for other in proposals if other is not part for key in other.suppresses}
+        suppressed = {
+            key for other in proposals if other is not part for key in other.hidden_reasons
+        }
         for reason in part.blocked:
             if suppressed.isdisjoint({(reason.code, reason.host), (ANY_CODE, reason.host)}):
                 yield reason

@@ -59,7 +59,6 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the restart of the next daemon that is requested."""
-    # `all_in_service` has all hosts of the inventory, without decommissioned OSDs and hosts.
     spec, layout, facts = inputs.spec, inputs.layout, inputs.views.all_in_service
     if not (names := facts.requests.restarts) or facts.cluster is None or layout.admin_host is None:
         return NOTHING
@@ -121,7 +120,7 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
         yield suspension
     elif not daemon.record:  # we have never set it up
         yield "it is not taken over"
-    # A `is_pinned` daemon is pinned to its version, because a restart would upgrade it too early.
+    # A restart would upgrade a pinned daemon too early.
     if directive.is_pinned or directive.upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
     rows = roster.rows(view)

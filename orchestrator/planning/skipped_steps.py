@@ -71,11 +71,10 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
 def changes_mons(step: Step) -> bool:
     """Return whether the step changes mons.
 
-    Such steps must run in their order, so that a majority of the mons is always left. An AbsentStep
-    removes daemons; `unmapped` lists the mons that it removes from the monmap.
+    Such steps must run in their order, so that a majority of the mons is always left.
     """
     return isinstance(step, MonStep | CreationStep) or (
-        isinstance(step, AbsentStep) and bool(step.unmapped)
+        isinstance(step, AbsentStep) and bool(step.removed_from_monmap)
     )
 
 

@@ -47,7 +47,7 @@ def blocks_resources(spec: CephClusterSpec, facts: Facts) -> bool:
     is_on_or_too_late = cluster is not None and bool(
         cluster.tiebreaker or _has_pools_of_users(cluster)
     )
-    return mon_zones.of_stretch_cluster(spec) is not None and not is_on_or_too_late
+    return mon_zones.stretch_zones(spec) is not None and not is_on_or_too_late
 
 
 def _has_pools_of_users(cluster: Cluster) -> bool:
@@ -57,7 +57,7 @@ def _has_pools_of_users(cluster: Cluster) -> bool:
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that turns stretch mode on, or say what that waits for."""
     spec, layout, facts = inputs.spec, inputs.layout, inputs.views.usable
-    zones, cluster = mon_zones.of_stretch_cluster(spec), facts.cluster
+    zones, cluster = mon_zones.stretch_zones(spec), facts.cluster
     if cluster and cluster.tiebreaker:  # stretch mode is already on
         return NOTHING if zones else Proposal(notices=(NOT_IN_MANIFEST,))
     if zones is None or layout.admin_host is None:
@@ -78,24 +78,25 @@ def _missing_conditions(
 ) -> Iterator[str]:
     """Yield each unmet condition for stretch mode, worded to follow "when".
 
-    - `zones.seats`: the number of mons for each zone
     - `zones.level`: the CRUSH bucket type of the zones, such as `datacenter`
-    - `zones.with_data`: the zones other than the tiebreaker's
+    - `zones.data_zones`: the zones other than the tiebreaker's
     """
     if cluster is None or cluster.pools is None:
         yield "the mons and OSDs run"
         return
-    wanted_zones = sorted(zone for zone, mon_count in zones.seats.items() for _ in range(mon_count))
+    wanted_zones = sorted(
+        zone for zone, mon_count in zones.mon_limits.items() for _ in range(mon_count)
+    )
     are_mons_in_their_zones = sorted(mon.zone for mon in layout.mons) == wanted_zones
     are_all_in_quorum = {mon.name for mon in layout.mons} == set(cluster.quorum_names)
     if not are_mons_in_their_zones or not are_all_in_quorum:
         yield f"the mons in quorum are in these zones: {', '.join(wanted_zones)}"
     buckets = {ancestors.get(zones.level, "") for ancestors in cluster.crush_hosts.values()}
-    if others := sorted(buckets - {crush_name(zone) for zone in zones.with_data}):
+    if others := sorted(buckets - {crush_name(zone) for zone in zones.data_zones}):
         where = f"{zones.level} {others[0]}" if others[0] else f"no {zones.level}"
-        yield f"all OSDs are in the zones {' and '.join(zones.with_data)}; some are in {where}"
+        yield f"all OSDs are in the zones {' and '.join(zones.data_zones)}; some are in {where}"
     subdomain = _level_in_zone(spec)
-    for zone in zones.with_data:
+    for zone in zones.data_zones:
         if len(_buckets_with_working_osds(cluster, zones.level, zone, subdomain)) < COPIES_IN_ZONE:
             yield f"zone {zone} has OSDs that are up for two replicas, each in another {subdomain}"
     yield from _unequal_weights(cluster, zones)
@@ -103,7 +104,7 @@ def _missing_conditions(
 
 def _unequal_weights(cluster: Cluster, zones: Zones) -> Iterator[str]:
     """Yield the unmet condition, with a remedy, if the sites' CRUSH weights differ too much."""
-    osds = {zone: _weights_in(cluster, zones.level, zone) for zone in zones.with_data}
+    osds = {zone: _weights_in(cluster, zones.level, zone) for zone in zones.data_zones}
     by_weight = sorted((sum(osds[zone].values()), zone) for zone in osds)
     (lower_weight, lighter_zone), *_, (higher_weight, heavier_zone) = by_weight
     tolerance = _weight_tolerance(cluster)
@@ -169,7 +170,7 @@ def _step(spec: CephClusterSpec, zones: Zones, layout: Layout) -> ObjectStep:
     assert layout.admin_host is not None  # noqa: S101 - the caller has checked it
     tiebreaker = next(mon.name for mon in layout.mons if mon.zone == zones.arbiter)
     reason = (
-        f"each pool gets two replicas in each of the zones {' and '.join(zones.with_data)}; "
+        f"each pool gets two replicas in each of the zones {' and '.join(zones.data_zones)}; "
         f"mon.{tiebreaker} is the tiebreaker"
     )
     variables = {

@@ -42,7 +42,7 @@ class WaitLimit:
     clock: Callable[[], float] = time.monotonic
 
 
-def converge(key: ClusterKey, world: World, patience: WaitLimit) -> Result:
+def converge(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     """Bring all hosts to the desired state. If a host fails, continue with the other hosts.
 
     The result has the failures of all hosts. The cluster lock is released at the end, unless
@@ -50,7 +50,7 @@ def converge(key: ClusterKey, world: World, patience: WaitLimit) -> Result:
     still be running on the hosts.
     """
     with world.at_work():
-        result = _converge_despite_failures(key, world, patience)
+        result = _converge_despite_failures(key, world, timeout)
     if not (result.step and result.outcome and result.outcome.canceled):
         release_lock(key, world)
     return result
@@ -136,8 +136,6 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
     Add nothing if all of the step's errors are already in `earlier_failures`. Repeated errors
     point to a general problem, such as a lost connection, and not to a fault in these changes.
     Nor is a failed step skipped if Ansible itself failed, or if the step changes mons.
-
-    `result.without_effect` means that the step succeeded, but is planned again all the same.
     """
     step, outcome = result.step, result.outcome
     if (
@@ -147,16 +145,16 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
         or set(outcome.failures) <= set(earlier_failures)
     ):
         return False
-    if not result.without_effect and (
+    if not result.is_planned_again and (
         not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
     ):
         return False
     failed_step = step
-    if result.without_effect and result.plan.first:  # the step succeeded, but is needed again
+    if result.is_planned_again and result.plan.first:  # the step succeeded, but is needed again
         failed_step = result.plan.first
     no_effect_message = "its run succeeded, and it is needed again"
     causes = {
-        key: no_effect_message if result.without_effect else _error_of(change, outcome.failures)
+        key: no_effect_message if result.is_planned_again else _error_of(change, outcome.failures)
         for key, change in zip(
             skipped_steps.change_keys(failed_step), failed_step.changes, strict=True
         )
@@ -270,4 +268,4 @@ def _no_progress_failure(result: Result) -> Result:
         for change in changes
     )
     outcome = replace(result.outcome, ok=False, failures=failures) if result.outcome else None
-    return replace(result, outcome=outcome, without_effect=True)
+    return replace(result, outcome=outcome, is_planned_again=True)

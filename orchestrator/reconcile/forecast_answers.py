@@ -13,8 +13,8 @@ _NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
 def with_forecast(facts: Facts, asked: Sequence[Edit], newer_cluster: Cluster | None) -> Facts:
     """Return `facts` with the forecast from `newer_cluster`, a more recent reading of the cluster.
 
-    `asked` are the edits that the forecast is for. Only the forecast is copied, so that planning
-    again gives the same plan and the same edits.
+    The forecast is for `edits`. Only the forecast is copied, so that planning again gives the same
+    plan and the same edits.
     """
     if newer_cluster and newer_cluster.forecast:
         answer = newer_cluster.forecast

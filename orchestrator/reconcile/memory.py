@@ -56,8 +56,9 @@ class Memory:
     - `failed_hosts`: hosts that are skipped because a task failed there
     - `given_up`: failed changes that are not tried again, each with its error
     - `refused_stops`: the daemons that a module did not stop, because they could not start again
-    - `wiped`: the identity of the cluster that this run is wiping; the wipe erases it from hosts
-    - `unusable_image`: why the manifest's image was refused; the running image is used instead
+    - `wiped_identity`: the identity of the cluster that this run is wiping; the wipe erases it from
+      hosts
+    - `image_error`: why the manifest's image was refused; the running image is used instead
     - `has_budget_loop`: the operator updates the PodDisruptionBudgets in a separate loop
     """
 
@@ -65,6 +66,6 @@ class Memory:
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[ChangeKey, str] = field(default_factory=dict)
     refused_stops: dict[str, StartObstacle] = field(default_factory=dict)
-    wiped: StoredIdentity | None = None
-    unusable_image: Reason | None = None
+    wiped_identity: StoredIdentity | None = None
+    image_error: Reason | None = None
     has_budget_loop: bool = False

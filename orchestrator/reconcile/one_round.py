@@ -74,17 +74,18 @@ class Cache:
     - `gathered_at`: when facts were last gathered
     - `ages`: when each host was last asked for its facts
     - `expired`: facts that may be used again once Ceph and the given hosts have been asked anew
-    - `restarts`: the OSDs that must restart; the next fact gathering checks ok-to-stop for them
-    - `refused`: when Ceph began to refuse all OSD restarts
-    - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
+    - `pending_restarts`: the OSDs that must restart; the next fact gathering checks ok-to-stop for
+      them
+    - `restarts_refused_since`: when Ceph began to refuse all OSD restarts
+    - `held_locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
     """
 
     facts: dict[ClusterKey, Facts] = field(default_factory=dict)
     gathered_at: datetime | None = None
     ages: fresh_facts.Ages = field(default_factory=fresh_facts.Ages)
     expired: dict[ClusterKey, tuple[Facts, Collection[HostName]]] = field(default_factory=dict)
-    restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
-    refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
+    pending_restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
+    restarts_refused_since: dict[ClusterKey, datetime | None] = field(default_factory=dict)
     locks: dict[ClusterKey, Variables] = field(default_factory=dict)
 
 
@@ -99,7 +100,7 @@ class World:
     - `owner`: who we are as the holder of the cluster lock, and for how many seconds it is valid
     - `at_work`: returns a context manager. While it is open, rounds reuse what
       Ansible has prepared, such as pods.
-    - `start_obstacles`: asks Kubernetes whether the next pods of daemons will start
+    - `ask_start_obstacles`: asks Kubernetes whether the next pods of daemons will start
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
     - `thorough`: each fact gathering also reads the facts that are normally read only occasionally
     """
@@ -117,7 +118,7 @@ class World:
     on_wait: Callable[[Reason], None] = lambda _reason: None
     pause: Callable[[float], None] = lambda _seconds: None
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
-    start_obstacles: start_checks.Ask = lambda _question: {}
+    ask_start_obstacles: start_checks.Ask = lambda _question: {}
     review: Callable[[Plan], Plan] = lambda plan: plan
     thorough: bool = False
     memory: Memory = field(default_factory=Memory)
@@ -128,14 +129,14 @@ class World:
 class Result:
     """The result of a round. Its `plan` has the work that still remains.
 
-    The flag `without_effect` means that the step succeeded, but the same work is needed again.
+    The flag `is_planned_again` means that the step succeeded, but the same work is needed again.
     """
 
     plan: Plan
     facts: Facts | None = None
     step: Step | None = None
     outcome: Outcome | None = None
-    without_effect: bool = False
+    is_planned_again: bool = False
 
     @property
     def failed(self) -> bool:
@@ -145,7 +146,7 @@ class Result:
 GONE = Result(plan=Plan())
 """The result of a round whose CephCluster no longer exists."""
 
-FRESH = timedelta(seconds=10)
+MAX_FACTS_AGE = timedelta(seconds=10)
 ELECTION_ATTEMPTS = 5
 ELECTION_PAUSE_SECONDS = 1.0
 
@@ -214,16 +215,16 @@ def compute_plan(
     steps.
 
     Planning does no I/O, so a plan may name what it still needs to know: the available packages
-    (`package_queries`), an answer of ok-to-stop (`asks`), or a forecast of the data movement that
-    its changes (`edits`) cause. We fetch each of these, and plan again. Last, `start_checks` asks
-    Kubernetes whether the next pods of daemons will start.
+    (`package_queries`), an answer of ok-to-stop (`needs_ok_to_stop`), or a forecast of the data
+    movement that its changes (`edits`) cause. We fetch each of these, and plan again. Last,
+    `start_checks` asks Kubernetes whether the next pods of daemons will start.
     """
     plan = _plan(cluster, world, facts)
     if queries := plan.package_queries:
         outcome = world.ansible.apply(variables.for_package_queries(queries), check=True)
         facts = world.cache.facts[cluster.key] = answers.with_offers(facts, queries, outcome)
         plan = _plan(cluster, world, facts)
-    if plan.asks and (all_steps or not plan.first):
+    if plan.needs_ok_to_stop and (all_steps or not plan.first):
         facts, plan = _replan_after_ok_to_stop(cluster, world, facts, plan)
     if consequences.needs_forecast(plan, facts, all_steps=all_steps):
         cluster_with_forecast = ask(world, consequences.forecast_request(plan))
@@ -231,7 +232,9 @@ def compute_plan(
             facts, plan.edits, cluster_with_forecast
         )
         plan = _plan(cluster, world, facts)
-        if plan.asks and not plan.first:  # the earlier steps are blocked, so restarts are next
+        if (
+            plan.needs_ok_to_stop and not plan.first
+        ):  # the earlier steps are blocked, so restarts are next
             fresh, _ = _replan_after_ok_to_stop(cluster, world, facts, plan)
             # The fresh facts lack the forecast, so add it again for the same edits.
             asked_edits = plan.forecast.asked if plan.forecast else ()
@@ -239,7 +242,7 @@ def compute_plan(
             plan = _plan(cluster, world, facts)
     plan_again = partial(_plan, cluster, world)
     return start_checks.plan_with_answers(
-        facts, plan, plan_again, world.start_obstacles, all_steps=all_steps
+        facts, plan, plan_again, world.ask_start_obstacles, all_steps=all_steps
     )
 
 
@@ -272,8 +275,8 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     """Run the planner, cache the pending OSD restarts, and let `world.review` revise the plan."""
     plan = planner.plan(_objects(cluster, world), facts, world.memory)
     if plan.restarts is not None:
-        world.cache.restarts[cluster.key] = plan.restarts
-        if not plan.asks:
+        world.cache.pending_restarts[cluster.key] = plan.restarts
+        if not plan.needs_ok_to_stop:
             _record_restart_refusal(cluster.key, world, plan.restarts)
     return world.review(plan)
 
@@ -292,23 +295,25 @@ def _objects(cluster: CephCluster, world: World) -> Objects:
 
 
 def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
-    """Record in `world.cache.refused` when Ceph began to refuse all OSD restarts.
+    """Record when Ceph began to refuse all OSD restarts.
 
     The time is cleared when Ceph allows a restart, or when no OSD needs a restart.
     """
     if not restarts.refused:
-        world.cache.refused[key] = None
-    elif not world.cache.refused.get(key):
-        world.cache.refused[key] = world.now()
+        world.cache.restarts_refused_since[key] = None
+    elif not world.cache.restarts_refused_since.get(key):
+        world.cache.restarts_refused_since[key] = world.now()
 
 
 def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
     """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
-    if key not in world.cache.refused:
-        world.cache.refused[key] = refused_restarts.read_refused_since(world.statuses.get(key))
-    since = world.cache.refused[key]
+    if key not in world.cache.restarts_refused_since:
+        world.cache.restarts_refused_since[key] = refused_restarts.read_refused_since(
+            world.statuses.get(key)
+        )
+    since = world.cache.restarts_refused_since[key]
     seconds = (world.now() - since).total_seconds() if since else 0.0
-    return replace(world.cache.restarts.get(key, Restarts()), refused_seconds=seconds)
+    return replace(world.cache.pending_restarts.get(key, Restarts()), refused_seconds=seconds)
 
 
 def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
@@ -422,7 +427,7 @@ def _gather_from_some(
 
 def _facts_query(key: ClusterKey, world: World, cluster: CephCluster | None) -> FactsQuery:
     sizes = cluster is not None and cluster.spec.storage.allow_osd_crush_weight_update
-    restarts = world.cache.restarts.get(key, Restarts())
+    restarts = world.cache.pending_restarts.get(key, Restarts())
     return replace(restarts.query, osd_sizes=sizes, thorough=world.thorough)
 
 
@@ -471,7 +476,7 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     _write_status(cluster, world, facts, condition, plan.devices)
     # The step erases the cluster's identity from the hosts, so remember it for the rest of the run.
     if isinstance(step, CleanupStep) and step.destroy and step.fsid:
-        world.memory.wiped = StoredIdentity(fsid=step.fsid, established=True)
+        world.memory.wiped_identity = StoredIdentity(fsid=step.fsid, established=True)
     step_variables = _first_step_variables(cluster.key, world, plan, facts)
     outcome = world.ansible.apply(step_variables)
     _record_lock_state(cluster.key, world, step_variables, outcome)
@@ -482,7 +487,9 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     if not outcome.ok:
         return _end_failed_round(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
-        world.cache.refused[cluster.key] = None  # the waiting time starts again for each OSD
+        world.cache.restarts_refused_since[cluster.key] = (
+            None  # the waiting time starts again for each OSD
+        )
     facts = cache_facts_after(cluster.key, world, facts, outcome)
     after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
@@ -514,20 +521,23 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
 def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
     """Return whether we still hold the cluster lock on `hosts` and need not take it again.
 
-    The result is False if the facts are older than `FRESH`, or if less than half of the
+    The result is False if the facts are older than `MAX_FACTS_AGE`, or if less than half of the
     lock's lifetime remains.
     """
-    fresh = world.cache.gathered_at is not None and world.now() - world.cache.gathered_at < FRESH
+    fresh = (
+        world.cache.gathered_at is not None
+        and world.now() - world.cache.gathered_at < MAX_FACTS_AGE
+    )
     return fresh and planning.locks.is_own_lock_valid(facts, hosts, world.owner.seconds / 2)
 
 
 def _record_lock_state(
     key: ClusterKey, world: World, run_variables: Variables, outcome: Outcome
 ) -> None:
-    """Store in `world.cache.locks` whether we still hold the cluster lock after a playbook run.
+    """Remember whether we still hold the cluster lock after a playbook run.
 
     Normally the playbook of a plan's last step releases the lock. If we still hold the lock,
-    `release_lock` uses `world.cache.locks` to release it later.
+    `release_lock` releases it later.
     """
     before = world.cache.locks.pop(key, None)
     is_released = outcome.ok and run_variables.extra["lock_release_hosts"]
@@ -604,7 +614,7 @@ def _write_status(
     """Write the CephCluster's status. `devices` has the plan's decision for each disk."""
     if world.memory.mode:
         return  # the plan of a special task, such as an adoption, does not cover the whole cluster
-    now, refused_since = world.now(), world.cache.refused.get(cluster.key)
+    now, refused_since = world.now(), world.cache.restarts_refused_since.get(cluster.key)
 
     def updated(previous: dict[str, Any]) -> dict[str, Any]:
         new_status = status.build_status(cluster, facts, condition, previous, now)

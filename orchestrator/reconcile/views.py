@@ -35,12 +35,10 @@ def build_view(objects: Objects, facts: Facts, memory: Memory) -> View:
     view = View.of(facts).with_adopted_daemons(objects)
     if objects.cluster.deleting and view.identity is None:
         # Wiping erases the cluster's identity from the hosts, so use the one that we remember.
-        view = replace(view, identity=memory.wiped)
+        view = replace(view, identity=memory.wiped_identity)
     if memory.refused_stops:
         view = replace(view, start_obstacles={**view.start_obstacles, **memory.refused_stops})
     failed = memory.failed_hosts
-    # `with_predicted_hosts` returns a view in which the given hosts replace those of the same
-    # names.
     return view.with_predicted_hosts(
         {name: _failed(host, failed[name]) for name, host in view.hosts.items() if name in failed}
     )
@@ -78,9 +76,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     outside_hosts = view.hosts.keys() - {
         name for name, host in usable.hosts.items() if host.reachable
     }
-    # `usable` has only the cluster's hosts, and `in_service` also omits decommissioned OSDs and
-    # hosts. `all_in_service` keeps unrelated hosts, because any host may get a client's keyring.
-    # Those in `outside_hosts` get no new daemon.
+    # `all_in_service` keeps unrelated hosts, because any host may get a client's keyring.
     views = Views(
         inventory=view,
         usable=usable,
@@ -123,7 +119,7 @@ def _for_mode(cluster_location: Location, views: Views, memory: Memory) -> Locat
     return Location(layout=layout)
 
 
-def with_directives(objects: Objects, facts: Facts) -> View:
+def view_with_directives(objects: Objects, facts: Facts) -> View:
     """Return a view with each daemon's directive: what an upgrade or a maintenance asks of it."""
     view = upgrading.mark_daemons(objects, facts).with_adopted_daemons(objects)
     return view.with_directives(in_service.directives(view))
@@ -167,8 +163,8 @@ def _images(
 ) -> images.ImagePlan:
     if objects.cluster.deleting or memory.mode:
         return images.ImagePlan()
-    if memory.unusable_image:
-        return images.ImagePlan(blocked=(memory.unusable_image,))
+    if memory.image_error:
+        return images.ImagePlan(blocked=(memory.image_error,))
     if failed := _failures(memory, ImageStep):
         return replace(images.without_packages(facts), blocked=failed)
     return images.plan_images(objects, facts, paused=is_upgrade_paused)

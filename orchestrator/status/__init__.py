@@ -253,7 +253,9 @@ def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
     unused, because a device filter can match more disks than the user wanted.
     """
     for host, of_host in grouped(decisions, lambda decision: decision.host).items():
-        selected_but_skipped = [decision for decision in of_host if decision.missed]
+        selected_but_skipped = [
+            decision for decision in of_host if decision.is_skipped_despite_selection
+        ]
         if selected_but_skipped and all(decision.state is State.SKIPPED for decision in of_host):
             first = selected_but_skipped[0]
             others = (
@@ -422,7 +424,9 @@ def after_health_check(
     if cluster:
         conditions = condition_times.with_redundancy(conditions, cluster, now)
         previous = overview.after_health_check(previous, cluster, timestamp(now))
-        previous = mgr_report.after_health_check(mon_outages.ended(previous, cluster), cluster)
+        previous = mgr_report.after_health_check(
+            mon_outages.without_ended_outages(previous, cluster), cluster
+        )
     return {
         **previous,
         "ceph": ceph,

@@ -138,7 +138,7 @@ def test_the_warning_of_fields_without_an_effect_names_no_default():
 def test_every_field_of_the_crd_is_known_and_takes_what_the_crd_takes(leaf):
     checked = validate_field(leaf, sample_value(leaf.schema, leaf.path[-1]))
 
-    assert (checked.unknown, checked.refused) == ((), ())
+    assert (checked.unknown_fields, checked.errors) == ((), ())
 
 
 def test_the_models_have_the_fields_of_the_crd_and_no_others():
@@ -148,7 +148,7 @@ def test_the_models_have_the_fields_of_the_crd_and_no_others():
 @each_leaf
 def test_every_field_refuses_another_type(leaf):
     wrong = "text" if leaf.schema.get("type") in {"object", "boolean", "integer"} else {"a": ()}
-    (finding,) = validate_field(leaf, wrong).refused
+    (finding,) = validate_field(leaf, wrong).errors
 
     assert finding.value == wrong
     assert finding.remedy
@@ -157,7 +157,7 @@ def test_every_field_refuses_another_type(leaf):
 @each_leaf
 def test_null_is_absent_everywhere(leaf):
     raw = nodes.without_nulls(object_around(leaf.path, None))
-    refused = validation.check(CephClusterSpec, raw, ("spec",)).refused
+    refused = validation.check(CephClusterSpec, raw, ("spec",)).errors
 
     if leaf.path[-1] == "[]":
         assert len(refused) == 1, "an element of a list cannot be absent"
@@ -174,14 +174,14 @@ def constrained_fields(key: str) -> list[Leaf]:
 
 @pytest.mark.parametrize("leaf", constrained_fields("minimum"), ids=str)
 def test_every_minimum_of_the_crd_holds(leaf):
-    (finding,) = validate_field(leaf, leaf.schema["minimum"] - 1).refused
+    (finding,) = validate_field(leaf, leaf.schema["minimum"] - 1).errors
 
     assert finding.message == f"must be at least {leaf.schema['minimum']}"
 
 
 @pytest.mark.parametrize("leaf", constrained_fields("maximum"), ids=str)
 def test_every_maximum_of_the_crd_holds(leaf):
-    (finding,) = validate_field(leaf, leaf.schema["maximum"] + 1).refused
+    (finding,) = validate_field(leaf, leaf.schema["maximum"] + 1).errors
 
     assert finding.message == f"must be at most {leaf.schema['maximum']}"
 
@@ -190,22 +190,22 @@ def test_every_maximum_of_the_crd_holds(leaf):
 def test_every_number_keeps_its_width(leaf):
     width = INT32 if leaf.schema["format"] == "int32" else 2**63
 
-    assert validate_field(leaf, width).refused
+    assert validate_field(leaf, width).errors
 
 
 @pytest.mark.parametrize("leaf", constrained_fields("enum"), ids=str)
 def test_every_enum_of_the_crd_holds(leaf):
-    (finding,) = validate_field(leaf, "no such choice").refused
+    (finding,) = validate_field(leaf, "no such choice").errors
 
     assert finding.message.startswith("must be one of")
 
 
 @pytest.mark.parametrize("leaf", constrained_fields("takes"), ids=str)
 def test_every_pattern_of_the_crd_holds(leaf):
-    assert validate_field(leaf, "!").refused
+    assert validate_field(leaf, "!").errors
 
 
 @pytest.mark.parametrize("leaf", constrained_fields("maxLength"), ids=str)
 def test_every_length_of_the_crd_holds(leaf):
-    assert validate_field(leaf, "a" * (leaf.schema["maxLength"] + 1)).refused
-    assert validate_field(leaf, "").refused
+    assert validate_field(leaf, "a" * (leaf.schema["maxLength"] + 1)).errors
+    assert validate_field(leaf, "").errors

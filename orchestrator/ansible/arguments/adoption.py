@@ -13,7 +13,7 @@ from orchestrator.model.stored_requests import StoredRequests
 def step_variables(step: AdoptionStep) -> dict[str, Any]:
     """Return the variables of the role `adoption` that are the same for all hosts."""
     return {
-        "adoption_state": "released" if step.releases else "adopted",
+        "adoption_state": "released" if step.is_release else "adopted",
         # Entries for the mons' config-key store. `step.record` is the cluster's state before the
         # adoption, and is empty if the mons already store it.
         "adoption_intents": {StoredRequests.adoption.key: step.record} if step.record else {},

@@ -109,9 +109,9 @@ def _osds(host: OsdHost) -> dict[str, Any]:
         "osd_record": host.record,  # the config hash to store on the host, to detect later changes
     }
     optional = {
-        "osd_first_place": host.first_place,  # the CRUSH location of new OSDs before they start
-        "osd_claimed": list(host.claimed),  # OSDs on PVCs
-        "osd_ignored_uuids": list(host.ignored),  # OSDs that must not run on this host
+        "osd_first_place": host.initial_crush_location,
+        "osd_claimed": list(host.pvc_osds),  # OSDs on PVCs
+        "osd_ignored_uuids": list(host.ignored_uuids),  # OSDs that must not run on this host
         "osd_restarts": list(host.restarts),  # OSDs whose startup settings have changed
         "osd_restart_on": host.restart_on,  # stands for those startup settings
         "osd_rekeyed": _rekeyed_osds(host),  # OSDs whose key has changed in Ceph

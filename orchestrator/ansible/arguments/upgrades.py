@@ -45,7 +45,7 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
     for change in step.changes:
         by_host.setdefault(str(change.host), []).append(str(change.subject))
     osds_to_check: list[int] = []
-    if isinstance(step, OsdStep) and step.need_consent:  # `ceph osd ok-to-stop` must agree
+    if isinstance(step, OsdStep) and step.needs_ok_to_stop:  # `ceph osd ok-to-stop` must agree
         osds_to_check = [osd for host in step.hosts for osd in host.restarts]
     restart_variables: dict[str, Any] = {
         "upgrade_daemons_by_host": by_host,

@@ -99,8 +99,8 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
         **_mon_ok_to_stop_variables(step, facts),
         **upgrades.variables(step, facts),
     }
-    if step.renewed:  # the daemons that are redeployed with their host's runtime and image
-        extra["ceph_renewed"] = list(step.renewed)
+    if step.redeployed:  # the daemons that are redeployed with their host's runtime and image
+        extra["ceph_renewed"] = list(step.redeployed)
     if service_variables:
         extra["service_hosts"] = [str(name) for name in service_variables]
     return Variables(
@@ -260,8 +260,8 @@ def _common_variables(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
 def _mon(mon: PlacedMon) -> dict[str, str]:
     host = str(mon.host or "")
     entry = {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs}
-    if mon.heard:  # the mon's current ports, if they are about to change
-        entry["heard"] = endpoints.address_vector(mon.address, mon.heard)
+    if mon.current_ports:  # the mon's current ports, if they are about to change
+        entry["heard"] = endpoints.address_vector(mon.address, mon.current_ports)
     return entry
 
 
@@ -285,14 +285,14 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
                 # If no device is prepared, only this scan finds an interrupted preparation.
                 "osd_look_first": any(change.action is Action.REPAIR for change in step.changes),
                 **_osd_ok_to_stop_variables(step),
-                **osd_query_variables(step.next.query),
+                **osd_query_variables(step.next_restarts.query),
             }
         case HostStep() | PackageStep():
             return {}
         case AbsentStep():
             return dict(
                 AbsentVariables(
-                    mon_unmapped=list(step.unmapped), mgr_removed_users=list(step.users)
+                    mon_unmapped=list(step.removed_from_monmap), mgr_removed_users=list(step.users)
                 )
             )
         case CleanupStep():
@@ -330,7 +330,7 @@ def _mon_ok_to_stop_variables(step: PlainStep, facts: Facts) -> OkToStopVariable
 
 def _osd_ok_to_stop_variables(step: OsdStep) -> OkToStopVariables:
     restarts = any(host.restarts for host in step.hosts)
-    return {"osd_restarts_need_consent": step.need_consent} if restarts else {}
+    return {"osd_restarts_need_consent": step.needs_ok_to_stop} if restarts else {}
 
 
 def osd_query_variables(query: FactsQuery) -> dict[str, Any]:

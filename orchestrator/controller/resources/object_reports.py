@@ -56,7 +56,9 @@ class Reporter:
 
         def with_new_counts(old: dict[str, Any]) -> dict[str, Any]:
             new = overview.with_counts(old, facts, wanted_counts, stamp, dashboard_certificate)
-            return old if overview.numbers(new) == overview.numbers(old) else new
+            return (
+                old if overview.comparable_counts(new) == overview.comparable_counts(old) else new
+            )
 
         self.managed.statuses.change(self.managed.key, with_new_counts)
         if self.progress_view:

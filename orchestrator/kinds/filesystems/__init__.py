@@ -5,7 +5,6 @@ The fields of `Kind` whose names need an explanation:
 - `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
 - `effects`: the spec fields that have an effect. Setting another one causes a warning.
 - `first_status`: default status fields, which are added when a resource is ready
-- `reported`: returns the status fields that are specific to the kind
 - `polled`: the status fields that are refreshed every `poll_seconds`
 - `secrets`: returns the names of the Secrets that the Ansible roles must read
 - `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring

@@ -1,7 +1,7 @@
 """Lists the fields of a CephNFS that have an effect. Setting any other field causes a warning.
 
 The fields of `everywhere` work on hosts and in Kubernetes, those of `in_pods` only in Kubernetes.
-The values in `given` cause no warning, because they ask for what we do anyway.
+The values in `harmless_values` cause no warning, because they ask for what we do anyway.
 """
 
 from orchestrator.model.manifest.support import FieldEffects
@@ -22,5 +22,5 @@ NFS = FieldEffects(
         *(f"security.kerberos.{name}" for name in ("configFiles", "domainName", "keytabFile")),
         *(f"security.sssd.sidecar.{name}" for name in _SIDECAR),
     ),
-    given={"rados.pool": ".nfs", "server.hostNetwork": True},
+    harmless_values={"rados.pool": ".nfs", "server.hostNetwork": True},
 )

@@ -9,7 +9,6 @@ The fields of `Kind` whose names need an explanation:
 - `made`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
 - `needed_by`: the kinds that depend on this one, each with the field that refers to it
 - `contents`: the prefix of the condition that data blocks a deletion, as in `PoolDeletionIsBlocked`
-- `reported`: returns the status fields that are specific to the kind
 - `polled`: the status fields that are refreshed every `poll_seconds`
 - `secrets`: returns the names of the Secrets that the Ansible roles must read
 - `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring

@@ -3,7 +3,7 @@
 For each pool, the mons' config-key store has its id and the values that its settings had before we
 changed them (`earlier_values`).
 
-`Dropped.back` maps each dropped setting to the value that it gets back.
+`Dropped.values_to_restore` maps each dropped setting to the value that it gets back.
 """
 
 from dataclasses import replace
@@ -78,17 +78,21 @@ def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     dropped = earlier_values.dropped(record, in_manifest, current)
     values_to_restore = {
         name: _value_to_restore(name, before, spec, pool, cluster)
-        for name, before in dropped.back.items()
+        for name, before in dropped.values_to_restore.items()
     }
-    return replace(dropped, back=pool_parameters.differing(values_to_restore, current))
+    return replace(dropped, values_to_restore=pool_parameters.differing(values_to_restore, current))
 
 
 def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
     """Return the spec with the values to restore, so that they are checked like any edit."""
-    if not dropped.back:
+    if not dropped.values_to_restore:
         return spec
-    quotas = {name: int(value) for name, value in dropped.back.items() if name in POOL_QUOTAS}
-    parameters = {name: value for name, value in dropped.back.items() if name not in POOL_QUOTAS}
+    quotas = {
+        name: int(value) for name, value in dropped.values_to_restore.items() if name in POOL_QUOTAS
+    }
+    parameters = {
+        name: value for name, value in dropped.values_to_restore.items() if name not in POOL_QUOTAS
+    }
     return spec.model_copy(
         update={
             "quotas": spec.quotas.model_copy(update=quotas),

@@ -29,7 +29,7 @@ def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[
     """
     if "pools" in cluster.df and not redundancy.has_data(pool, cluster):
         return {}
-    before = redundancy.of_pool(pool, cluster)
+    before = redundancy.pool_redundancy(pool, cluster)
     after = _predict(spec, pool, cluster, moves=moves)
     min_size_risk = _min_size_risk(before, after)
     min_size_follows = spec.parameters.get("min_size") in {None, str(pool.min_size)}
@@ -58,7 +58,7 @@ def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Re
         else redundancy.find_rule(spec.parameters.get("crush_rule", pool.rule), cluster)
     )
     return replace(
-        redundancy.of_pool(pool, cluster),
+        redundancy.pool_redundancy(pool, cluster),
         size=size,
         min_size=int(asked) if is_whole(asked) else min_size,
         spread=redundancy.spread_of(rule),

@@ -81,17 +81,17 @@ class Redundancy:
     def loss_text(self, level: str) -> str:
         if self.size == self.needed:
             return "any failed disk loses data for good"
-        return f"{failed(self.fatal_failures(level), level)} can lose data"
+        return f"{failures_text(self.fatal_failures(level), level)} can lose data"
 
     def new_writes_text(self) -> str:
         nouns = ("replica", "replicas") if self.needed == 1 else ("chunk", "chunks")
         return (
             f"it takes writes with only {wording.pluralize(self.min_size, *nouns)}, "
-            f"so {failed(self.fatal_for_new_writes, OSD)} can lose those writes"
+            f"so {failures_text(self.fatal_for_new_writes, OSD)} can lose those writes"
         )
 
 
-def failed(number: int, level: str) -> str:
+def failures_text(number: int, level: str) -> str:
     """Return a text such as "2 failed hosts"."""
     noun = f"failed {'disk' if level == OSD else level}"
     return wording.pluralize(number, noun, noun if noun.endswith("s") else "")
@@ -101,7 +101,7 @@ def find_rule(name: str, cluster: Cluster) -> CrushRule | None:
     return next((rule for rule in cluster.crush_rules if rule.name == name), None)
 
 
-def of_pool(pool: Pool, cluster: Cluster) -> Redundancy:
+def pool_redundancy(pool: Pool, cluster: Cluster) -> Redundancy:
     return Redundancy(
         size=pool.size,
         # `sure_chunks` is set for LRC and SHEC: the number of chunks that always suffices.
@@ -136,7 +136,7 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
     groups: dict[tuple[bool, str], list[str]] = {}
     for pool in pools:
         if has_data(pool, cluster):
-            redundancy = of_pool(pool, cluster)
+            redundancy = pool_redundancy(pool, cluster)
             risks = ", and ".join(_risks(pool, redundancy))
             groups.setdefault((redundancy.survives_one_failure, risks), []).append(pool.name)
     if not groups:

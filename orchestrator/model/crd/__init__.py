@@ -115,7 +115,7 @@ def _annotated_schema(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, 
 def _schema(kind: Kind) -> dict[str, Any]:
     """Return the OpenAPI schema of a kind, without the descriptions of fields and CEL rules.
 
-    `kind.opened` and `kind.opened_status` list the paths at which unknown fields are preserved.
+    `kind.opened` and `kind.open_status_paths` list the paths at which unknown fields are preserved.
     """
     properties: dict[str, Any] = {
         "apiVersion": {"type": "string"},
@@ -126,7 +126,7 @@ def _schema(kind: Kind) -> dict[str, Any]:
     if not kind.needs_spec:
         properties["spec"]["nullable"] = True
     properties["status"] = (
-        structural.schema(kind.status, kind.opened_status) if kind.status else {**ANY_OBJECT}
+        structural.schema(kind.status, kind.open_status_paths) if kind.status else {**ANY_OBJECT}
     )
     return {
         "description": kind.about,

@@ -50,5 +50,5 @@ CEPH_CLUSTER = Kind(
             "storage.storageClassDeviceSets[].volumeClaimTemplates[].metadata.annotations",
         }
     ),
-    opened_status=frozenset({"", "ceph", "storage"}),
+    open_status_paths=frozenset({"", "ceph", "storage"}),
 )

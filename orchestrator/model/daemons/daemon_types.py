@@ -43,9 +43,9 @@ class Description:
     - `group`: the inventory group whose hosts may run daemons of this type
     - `caps`: the caps of the daemon's Ceph user. If somebody changes them, we reset them.
     - `placement`, `resources`: this type's keys in `spec.placement` and `spec.resources`
-    - `least_memory` (MiB): a lower memory limit is refused
-    - `enough_memory` (MiB): the limit that we suggest when we refuse a limit
-    - `usual_memory` (MiB): a lower memory limit causes a warning
+    - `min_memory_mib`: a lower memory limit is refused
+    - `suggested_memory_mib`: the limit that we suggest when we refuse a limit
+    - `warning_memory_mib`: a lower memory limit causes a warning
     - `kept`: True if the CephCluster's plan sets up and upgrades these daemons. If False, that
       plan only detects and lists the daemons, and removes them when the cluster is removed.
     """
@@ -57,9 +57,9 @@ class Description:
     caps: Mapping[str, str] = field(default_factory=dict)
     placement: tuple[str, ...] = ()
     resources: tuple[str, ...] = ()
-    least_memory: int = 0
-    enough_memory: int = 0
-    usual_memory: int = 0
+    min_memory_mib: int = 0
+    suggested_memory_mib: int = 0
+    warning_memory_mib: int = 0
     kept: bool = False
 
     @property
@@ -91,17 +91,17 @@ def default_description(name: str) -> Description:
 DESCRIPTIONS: Mapping[DaemonType, Description] = {
     DaemonType.MON: replace(
         default_description("mon"),
-        least_memory=64,
-        enough_memory=1024,
-        usual_memory=1024,
+        min_memory_mib=64,
+        suggested_memory_mib=1024,
+        warning_memory_mib=1024,
         kept=True,
     ),
     DaemonType.MGR: replace(
         default_description("mgr"),
         caps={"mds": "allow *", "mon": "allow profile mgr", "osd": "allow *"},
-        least_memory=128,
-        enough_memory=512,
-        usual_memory=512,
+        min_memory_mib=128,
+        suggested_memory_mib=512,
+        warning_memory_mib=512,
         kept=True,
     ),
     DaemonType.OSD: replace(
@@ -110,9 +110,9 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         caps={"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"},
         placement=("osd", "prepareosd"),
         resources=("osd", "osd-hdd", "osd-ssd", "osd-nvme"),
-        least_memory=1120,
-        enough_memory=1120,
-        usual_memory=2048,
+        min_memory_mib=1120,
+        suggested_memory_mib=1120,
+        warning_memory_mib=2048,
         kept=True,
     ),
     # Placement and resources of MDS daemons come from the CephFilesystem.
@@ -120,8 +120,8 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         default_description("mds"),
         singular="an MDS",
         caps={"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
-        least_memory=64,
-        enough_memory=4096,
+        min_memory_mib=64,
+        suggested_memory_mib=4096,
         placement=(),
         resources=(),
     ),
@@ -131,8 +131,8 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         singular="an RGW",
         service="rgw",
         caps={"mon": "allow rw", "osd": "allow rwx"},
-        least_memory=128,
-        enough_memory=1024,
+        min_memory_mib=128,
+        suggested_memory_mib=1024,
         placement=(),
         resources=(),
     ),
@@ -142,8 +142,8 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         group="rbdmirrors",
         service="rbd-mirror",
         caps={"mon": "profile rbd-mirror", "osd": "profile rbd"},
-        least_memory=64,
-        enough_memory=1024,
+        min_memory_mib=64,
+        suggested_memory_mib=1024,
     ),
     DaemonType.FS_MIRROR: Description(
         singular="a cephfs-mirror",
@@ -156,15 +156,15 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
             "mon": "allow profile cephfs-mirror",
             "osd": "allow rw tag cephfs metadata=*, allow r tag cephfs data=*",
         },
-        least_memory=64,
-        enough_memory=1024,
+        min_memory_mib=64,
+        suggested_memory_mib=1024,
     ),
     # The caps of an NFS server contain the name of its CephNFS, so they are not listed here.
     DaemonType.NFS: replace(
         default_description("nfs"),
         singular="an NFS server",
-        least_memory=128,
-        enough_memory=1024,
+        min_memory_mib=128,
+        suggested_memory_mib=1024,
         placement=(),
         resources=(),
     ),

@@ -20,7 +20,7 @@ class Directive:
     """What an upgrade, a runtime conversion or a maintenance requires of one daemon.
 
     - `upgrade_to`: the Ceph version that the daemon must get now; empty if there is none
-    - `is_pinned`: the daemon is pinned to its version, because a restart would upgrade it too early
+    - `is_pinned`: the daemon keeps its version, because a restart would upgrade it too early
     - `redeploy_reason`: why the daemon must be redeployed, after its host has changed between
       packages and containers or got another image; empty if it need not be
     - `rest`: why the daemon is suspended; None if it is not

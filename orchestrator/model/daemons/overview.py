@@ -39,7 +39,7 @@ SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
 }
 
 
-def in_maps(cluster: Cluster) -> dict[DaemonType, ServingById]:
+def serving_by_maps(cluster: Cluster) -> dict[DaemonType, ServingById]:
     """Return the mons, mgrs and OSDs as the mons see them. A map that was not read is left out."""
     serving_by_type = {
         DaemonType.MON: {mon.name: mon.name in cluster.quorum_names for mon in cluster.mons}
@@ -58,7 +58,7 @@ def serving(facts: Facts) -> dict[DaemonType, ServingById]:
     """Return which daemons of each type serve. Without a quorum, the result is empty."""
     if facts.cluster is None:
         return {}
-    return in_maps(facts.cluster) | {
+    return serving_by_maps(facts.cluster) | {
         kind: {daemon.id: host.reachable and daemon.serves for host, daemon in facts.daemons(kind)}
         for kind in SETS
     }
@@ -73,7 +73,7 @@ def wanted_by_cluster(
     there are PVCs (`facts.claims`), the device sets' total count replaces a lower existing number.
     """
     wanted = {DaemonType.MON: spec.mon.count, DaemonType.MGR: spec.mgr.count}
-    if facts.cluster and (osds := in_maps(facts.cluster).get(DaemonType.OSD)) is not None:
+    if facts.cluster and (osds := serving_by_maps(facts.cluster).get(DaemonType.OSD)) is not None:
         blank_devices = (device.wanted for device in devices if device.state is State.SELECTED)
         pvc_osds = sum(group.count for group in spec.storage.storage_class_device_sets)
         new_osds = sum(device.osds_per_device for device in blank_devices if device)
@@ -154,7 +154,7 @@ def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str
             overview["lastBackup"] = backup.made
         rate = pace.average_recovery_rate(cluster, status)
         status = {**status, FIELD: _with_backfill_progress(overview, cluster, rate)}
-    counts = {kind: _count(by_id, stamp) for kind, by_id in in_maps(cluster).items()}
+    counts = {kind: _count(by_id, stamp) for kind, by_id in serving_by_maps(cluster).items()}
     return _with_daemon_rows(status, counts)
 
 
@@ -169,7 +169,7 @@ def _with_backfill_progress(overview: Status, cluster: Cluster, rate: int) -> di
     }
 
 
-def numbers(status: Status) -> list[Status]:
+def comparable_counts(status: Status) -> list[Status]:
     """Return the daemon counts and certificates without `lastChecked`, to compare two statuses."""
     overview = status.get(FIELD, {})
     rows = (*overview.get("daemons", ()), *overview.get("certificates", ()))

@@ -270,7 +270,7 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
             prefix = kind.about.entity("")
             for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):
                 yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)
-    for kind, serving_by_id in overview.in_maps(facts.cluster).items():
+    for kind, serving_by_id in overview.serving_by_maps(facts.cluster).items():
         yield from (
             Row(type=kind, id=name, serves=serving_by_id[name], detail=detail)
             for name in serving_by_id

@@ -100,7 +100,7 @@ class Rules:
 
     def __init__(self, cluster: Cluster) -> None:
         # `_osds` are those that CRUSH can choose: they are `in`, and their weight is not 0.
-        self._cluster, self._osds = cluster, rule_places.weighted(cluster)
+        self._cluster, self._osds = cluster, rule_places.weighted_osds(cluster)
         self._down = {osd.id for osd in cluster.osds if not osd.up}
         rules = {rule.name: rule for rule in cluster.crush_rules}
         pools_by_layout = grouped(
@@ -131,7 +131,9 @@ class Rules:
         may_stop, may_lose = list[str](), list[str]()
         for group, copies in zip(self.alike, self._copies, strict=True):
             copies_left, pool = copies - group.copies_on(unavailable), group.pools[0]
-            needed = redundancy.of_pool(pool, self._cluster).needed  # enough to read the data
+            needed = redundancy.pool_redundancy(
+                pool, self._cluster
+            ).needed  # enough to read the data
             if copies_left < needed:
                 may_lose += (pool.name for pool in group.pools)
             min_size = 1 if self._has_one_site(group, unavailable) else pool.min_size

@@ -39,7 +39,7 @@ def for_mon(spec: CephClusterSpec, node_labels: Mapping[str, str]) -> VolumeClai
     """
     mon, zones = spec.mon, mon_zones.from_spec(spec)
     listed = mon.stretch_cluster.zones if mon.stretch_cluster else mon.zones
-    matching = (zone for zone in listed if zones and zone.name == zones.of(node_labels))
+    matching = (zone for zone in listed if zones and zone.name == zones.zone_of(node_labels))
     return (
         next((zone.volume_claim_template for zone in matching), None) or mon.volume_claim_template
     )

@@ -60,10 +60,9 @@ class Decision:
 
     - `osds`: the OSDs on the device
     - `wanted`: the OSD settings for a selected device
-    - `asked_by`: the field of the manifest that asks for the device
+    - `selected_by`: the field of the manifest that asks for the device
     - `device_class`: the device class that the manifest sets for these OSDs, or empty
-    - `missed`: the device is skipped, although the manifest seems to select it
-    - `mistaken`: the manifest asks for something that is impossible
+    - `is_impossible`: the manifest asks for something that is impossible
     """
 
     host: HostName
@@ -73,10 +72,10 @@ class Decision:
     reason: str
     osds: tuple[OsdId, ...] = ()
     wanted: WantedDevice | None = None
-    asked_by: str = ""
+    selected_by: str = ""
     device_class: str = ""
-    missed: bool = False
-    mistaken: bool = False
+    is_skipped_despite_selection: bool = False
+    is_impossible: bool = False
 
     @property
     def standing(self) -> str:

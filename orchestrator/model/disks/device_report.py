@@ -78,8 +78,8 @@ def _is_shown_by_parent(volume: Decision, parent: Decision | None) -> bool:
     """Return whether the parent device's entry already says everything about this volume."""
     if parent is None or volume.disk.type not in VOLUMES:
         return False
-    # `asked_by` is the field of the manifest that asks for the device, if any.
-    if volume.asked_by and not parent.asked_by:  # the manifest names the volume itself
+    # `selected_by` is the field of the manifest that asks for the device, if any.
+    if volume.selected_by and not parent.selected_by:  # the manifest names the volume itself
         return False
     if volume.osds:
         return set(volume.osds) <= set(parent.osds)
@@ -137,7 +137,6 @@ def _rank(decision: Decision) -> int:
     """
     if decision.state is State.SELECTED:
         return 0
-    # The manifest seems to select the device (`missed`), or asks for the impossible (`mistaken`).
-    if decision.missed or decision.mistaken:
+    if decision.is_skipped_despite_selection or decision.is_impossible:
         return 1
     return 2 if decision.state is State.OSD else 3

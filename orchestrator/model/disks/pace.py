@@ -49,7 +49,7 @@ class Pace:
         return f"{text}, {self.hours}" if self.hours else text
 
 
-def wanted(annotations: Mapping[str, str]) -> Pace | None:
+def wanted_pace(annotations: Mapping[str, str]) -> Pace | None:
     """Return the pace that the annotations ask for, or None if they do not throttle backfill."""
     if not annotations.keys() & {SHARE, HOURS}:
         return None
@@ -86,7 +86,7 @@ def record(cluster: Cluster) -> StoredMove:
     return cluster.requests.move or StoredMove()
 
 
-def stored(cluster: Cluster) -> Pace:
+def stored_pace(cluster: Cluster) -> Pace:
     """Return the pace of the backfill that is under way, as the mons store it."""
     return Pace(record(cluster).share, record(cluster).hours)
 
@@ -133,7 +133,7 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
             return f"taken back for {names}; `orchestrator move resume` begins again"
         new_osds = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
         return "all PGs have arrived" if move.osds else f"it waits for {new_osds} to be up and in"
-    time = time_text(move.recovered_bytes, rate * stored(cluster).part_of_day)
+    time = time_text(move.recovered_bytes, rate * stored_pace(cluster).part_of_day)
     done = f"{1 - move.bytes_left / (move.most_bytes or 1):.0%} done"
     subject = f"for {names}" if names else "PGs return to the OSDs that CRUSH chooses"
     parts = [
@@ -148,6 +148,6 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
     else:
         parts.append(f"time left {time}")
     if not move.is_time:  # outside the allowed hours
-        parts.append(f"resting until {stored(cluster).hours}")
+        parts.append(f"resting until {stored_pace(cluster).hours}")
     parts += [f"resting for the maintenance of {host}" for host in move.maintenances]
     return ", ".join(parts)

@@ -36,7 +36,7 @@ def leaf(osd: Osd, cluster: Cluster) -> Leaf:
     )
 
 
-def weighted(cluster: Cluster) -> list[Leaf]:
+def weighted_osds(cluster: Cluster) -> list[Leaf]:
     """List the OSDs that CRUSH can choose."""
     weights = cluster.crush_weights
     return [leaf(osd, cluster) for osd in cluster.osds if osd.in_ and weights.get(osd.id) != 0]

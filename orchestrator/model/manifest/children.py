@@ -55,7 +55,7 @@ class Reading:
     """The parse result: valid resources (`children`), errors (`refused`) and warnings (`told`)."""
 
     children: Children = ()
-    refused: tuple[Problem, ...] = ()
+    errors: tuple[Problem, ...] = ()
     told: tuple[Problem, ...] = ()
 
 
@@ -130,7 +130,7 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
         all_errors.extend(resource.place.problems(errors))
         all_warnings.extend(_all_warnings(resource, child, warnings))
     return Reading(
-        children=tuple(children.values()), refused=tuple(all_errors), told=tuple(all_warnings)
+        children=tuple(children.values()), errors=tuple(all_errors), told=tuple(all_warnings)
     )
 
 
@@ -212,14 +212,14 @@ def _parse_resource(
     if resource.errors or oversized:
         return child, (*resource.errors, *oversized), ()
     # `frame` checks the parts around the spec, such as apiVersion, kind and metadata.
-    unknown = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
+    unknown = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown_fields)
     with_spec = raw if kind.needs_spec else {"spec": {}, **raw}
-    is_well_formed = not (spec.refused or meta.refused)
+    is_well_formed = not (spec.errors or meta.errors)
     errors = texts.merge_findings(
         (
             *frame.check_required_fields(with_spec, kind.api_version, kind.name),
             *_metadata_errors(meta, resource.platform),
-            *spec.refused,
+            *spec.errors,
             *_cross_field_errors(kind, spec, cluster),
             *(kind.check_context(child, cluster.spec) if is_well_formed else ()),
         ),
@@ -227,7 +227,7 @@ def _parse_resource(
     )
     warnings = (
         *(replace(finding, message=f"{finding.message}: ignored") for finding in unknown),
-        *rule.apply(kind.warnings, spec.model, spec.refused),
+        *rule.apply(kind.warnings, spec.model, spec.errors),
     )
     return child, tuple(errors), warnings
 
@@ -254,9 +254,9 @@ def _cross_field_errors(
     `kind.refusals` has these rules. If the resource's spec is valid, also check that it is
     compatible with the CephCluster (`kind.fits`).
     """
-    errors = rule.apply(kind.refusals, spec.model, spec.refused)
+    errors = rule.apply(kind.refusals, spec.model, spec.errors)
     yield from errors
-    if not errors and not spec.refused:
+    if not errors and not spec.errors:
         yield from rule.in_spec(kind.fits(spec.model, cluster.spec))
 
 

@@ -37,8 +37,8 @@ def find_unknown_fields(
 
 def check_metadata(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:
     """Yield the errors in a resource's name and other metadata, at most one for each field."""
-    yield from meta.refused
-    broken = {finding.path for finding in meta.refused}
+    yield from meta.errors
+    broken = {finding.path for finding in meta.errors}
     for finding in (*metadata.check_names(meta.model), *metadata.check_annotations(meta.model)):
         if finding.path not in broken and ("metadata",) not in broken:
             yield finding

@@ -76,7 +76,7 @@ class Kind:
     - `spec`: the model that parses the spec
     - `refusals`, `warnings`: the rules that find errors and warnings in a spec
     - `needs_spec`: False if an object may omit its `spec`
-    - `opened`, `opened_status`: paths in the spec and in the status where the API server keeps
+    - `opened`, `open_status_paths`: paths in the spec and in the status where the API server keeps
       unknown fields
     - `effects`: the fields that have an effect. Setting any other field causes a warning.
     - `immutable`: top-level string fields of the spec; the operator refuses changes to them
@@ -138,7 +138,7 @@ class Kind:
     status: type[Section] | None = None
     columns: tuple[Column, ...] = (PHASE, AGE)
     opened: frozenset[str] = frozenset()
-    opened_status: frozenset[str] = frozenset({""})
+    open_status_paths: frozenset[str] = frozenset({""})
     refusals: tuple[Rule[Any], ...] = ()
     warnings: tuple[Rule[Any], ...] = ()
     effects: FieldEffects = field(default_factory=FieldEffects)

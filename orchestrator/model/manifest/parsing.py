@@ -114,8 +114,8 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
         ),
         manifest.cluster,
     )
-    if resources.refused:  # `refused` has the errors, and `told` the warnings
-        raise SpecError(resources.refused)
+    if resources.errors:  # `errors` has the errors, and `told` the warnings
+        raise SpecError(resources.errors)
 
     # Warn about the documents that have no effect.
     override_config_maps = [
@@ -193,7 +193,7 @@ class _Reader:
         meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
         spec = validation.check(CephClusterSpec, raw.get("spec", {}), ("spec",))
         # `frame` checks the top level of the object: apiVersion, kind, metadata and so on.
-        unknown = (*frame.find_unknown_fields(raw, KIND, CephClusterSpec), *spec.unknown)
+        unknown = (*frame.find_unknown_fields(raw, KIND, CephClusterSpec), *spec.unknown_fields)
         errors = (
             *frame.check_required_fields(raw, API_VERSION, KIND),
             *frame.check_metadata(meta),
@@ -242,9 +242,9 @@ def _spec_errors(
     spec: validation.Checked[CephClusterSpec], unknown_fields: Iterable[Finding], platform: Platform
 ) -> Iterable[Finding]:
     """Yield the schema's errors, unknown fields that seem to limit OSDs, and the rules' errors."""
-    yield from spec.refused
+    yield from spec.errors
     yield from (finding for finding in unknown_fields if misplaced.seems_to_limit_osds(finding))
-    yield from rule.apply(rules.REFUSALS[platform], spec.model, spec.refused)
+    yield from rule.apply(rules.REFUSALS[platform], spec.model, spec.errors)
 
 
 def _warnings(

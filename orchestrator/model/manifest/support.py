@@ -254,7 +254,7 @@ class FieldEffects:
     everywhere: tuple[str, ...] = ()
     in_pods: tuple[str, ...] = ()
     in_plan: tuple[str, ...] = ()
-    given: Mapping[str, object] = field(default_factory=dict)
+    harmless_values: Mapping[str, object] = field(default_factory=dict)
 
     def acts_on(self, path: str, platform: Platform) -> bool:
         return path in self._supported_fields(platform)
@@ -262,7 +262,7 @@ class FieldEffects:
     def unsupported(self, spec: Section, platform: Platform) -> tuple[Path, ...]:
         """Return the fields that are set in `spec` but have no effect, and so need a warning."""
         without_warning = frozenset((*self._supported_fields(platform), *self.in_plan))
-        return tuple(_Search(without_warning, self.given).section((), "", spec))
+        return tuple(_Search(without_warning, self.harmless_values).section((), "", spec))
 
     def _supported_fields(self, platform: Platform) -> tuple[str, ...]:
         return (*self.everywhere, *(self.in_pods if platform is Platform.KUBERNETES else ()))

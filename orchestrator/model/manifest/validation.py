@@ -30,8 +30,8 @@ class Checked(Generic[Model]):
     """
 
     model: Model
-    refused: tuple[Finding, ...]
-    unknown: tuple[Finding, ...]
+    errors: tuple[Finding, ...]
+    unknown_fields: tuple[Finding, ...]
 
 
 def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Checked[Model]:

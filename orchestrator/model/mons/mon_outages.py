@@ -61,7 +61,7 @@ def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, 
     return {"outOfQuorum": entries, "lastChecked": timestamp(now)}
 
 
-def ended(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:
+def without_ended_outages(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:
     """Return the status without the outages of mons that are in quorum again."""
     stored = status.get("mon") or {}
     ongoing_outages = [

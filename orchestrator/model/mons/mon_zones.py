@@ -32,7 +32,7 @@ class Zones:
     """
 
     label: str
-    seats: Mapping[str, int]
+    mon_limits: Mapping[str, int]
     arbiter: str = ""
 
     @property
@@ -41,10 +41,10 @@ class Zones:
         return self.label.rpartition("/")[2]
 
     @property
-    def with_data(self) -> tuple[str, ...]:
-        return tuple(name for name in self.seats if name != self.arbiter)
+    def data_zones(self) -> tuple[str, ...]:
+        return tuple(name for name in self.mon_limits if name != self.arbiter)
 
-    def of(self, labels: Mapping[str, str]) -> str:
+    def zone_of(self, labels: Mapping[str, str]) -> str:
         return labels.get(self.label, "")
 
 
@@ -57,14 +57,14 @@ def from_spec(spec: CephClusterSpec) -> Zones | None:
             zone.name: mon.count // 2 for zone in stretch.zones if not zone.arbiter
         }
         label = stretch.failure_domain_label or DEFAULT_LABEL
-        return Zones(label=label, seats=seats, arbiter=arbiter)
+        return Zones(label=label, mon_limits=seats, arbiter=arbiter)
     if not mon.zones:
         return None
     mons_per_zone = math.ceil(mon.count / len(mon.zones))
     seats = {zone.name: mons_per_zone for zone in mon.zones}
-    return Zones(label=mon.failure_domain_label or DEFAULT_LABEL, seats=seats)
+    return Zones(label=mon.failure_domain_label or DEFAULT_LABEL, mon_limits=seats)
 
 
-def of_stretch_cluster(spec: CephClusterSpec) -> Zones | None:
+def stretch_zones(spec: CephClusterSpec) -> Zones | None:
     zones = from_spec(spec)
     return zones if zones and zones.arbiter else None

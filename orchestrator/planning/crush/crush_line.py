@@ -6,9 +6,9 @@ for them we write their current location.
 An admin may have set the location in the mons' config database, or with a location hook. Then we
 do not add `crush_location`, because it would override the admin's choice.
 
-`buckets.places(host)` has the CRUSH host buckets that contain the host's OSDs. It includes "" if an
-OSD is in no host bucket. `buckets.osds(host)` maps each of these OSDs to its bucket, and
-`buckets.is_called(host, name)` says whether the bucket `name` is named after the host.
+`buckets.buckets_with_osds(host)` has the CRUSH host buckets that contain the host's OSDs. It
+includes "" if an OSD is in no host bucket. `buckets.osds(host)` maps each of these OSDs to its
+bucket, and `buckets.is_called(host, name)` says whether the bucket `name` is named after the host.
 
 A `line` is a value of `crush_location`, such as `root=default host=a`. `LOCATION` is the name of
 that option, `UPDATE` is `osd_crush_update_on_start`, and `DECIDING` has both and the location hook.
@@ -37,7 +37,7 @@ def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str
         return topology.location(spec, buckets, host)
     if _is_map_unknown(buckets.facts):
         return ""
-    line, osd_buckets = host.conf.crush_location or "", buckets.places(host)
+    line, osd_buckets = host.conf.crush_location or "", buckets.buckets_with_osds(host)
     is_line_for_this_host = bool(line) and buckets.is_called(host, _host_in_location(line))
     if not osd_buckets and is_line_for_this_host and not topology.location_from_labels(host):
         return line  # the host has no OSD yet, and no label contradicts the line
@@ -63,7 +63,11 @@ def _default_bucket(host: Host) -> str:
 def osd_move(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> Delta | None:
     """Return the host in the CRUSH map to which the OSD moves when it starts, if it moves."""
     before = buckets.osds(host).get(osd, "")
-    if not before or before in buckets.places(host) or _is_update_on_start_off(buckets, host):
+    if (
+        not before
+        or before in buckets.buckets_with_osds(host)
+        or _is_update_on_start_off(buckets, host)
+    ):
         return None
     line = desired_location(spec, buckets, host) or host.conf.crush_location or ""
     after = _host_in_location(line) or _default_bucket(host)
@@ -128,7 +132,7 @@ def notices(buckets: Buckets) -> Iterator[Reason]:
             continue
         line = host.conf.crush_location or ""
         is_left_to_admin = not line and _has_admin_location(buckets, host)
-        if _are_scattered(buckets.places(host)) and not is_left_to_admin:
+        if _are_scattered(buckets.buckets_with_osds(host)) and not is_left_to_admin:
             yield from _osd_move_notices(
                 buckets, host, _host_in_location(line) or _default_bucket(host)
             )

@@ -43,13 +43,13 @@ class Buckets:
 
     facts: Facts
 
-    def of(self, host: Host) -> str:
+    def bucket_name(self, host: Host) -> str:
         """Return the name of the host's bucket.
 
         If the host has no bucket yet, this is the name of the bucket that its first OSD will
         create.
         """
-        return self.known.get(host.name) or self._new_bucket_name(host)
+        return self.bucket_by_host.get(host.name) or self._new_bucket_name(host)
 
     def _new_bucket_name(self, host: Host) -> str:
         short = _short_name(host)
@@ -66,22 +66,22 @@ class Buckets:
         """Whether existing buckets use short names, such as `a` for the host `a.example.com`."""
         has_short_name = has_full_name = False
         for host in self.facts.hosts.values():
-            bucket = self.known.get(host.name)
+            bucket = self.bucket_by_host.get(host.name)
             short, full = _short_name(host), crush_name(str(host.name))
             if bucket and short != full:
                 has_short_name |= bucket == short
                 has_full_name |= bucket == full
         return has_short_name and not has_full_name
 
-    def above(self, host: Host) -> Mapping[str, str] | None:
+    def parent_buckets(self, host: Host) -> Mapping[str, str] | None:
         """Return the CRUSH buckets above the host, such as `{"rack": "r1", "root": "default"}`.
 
         Return None if the host is not in the CRUSH map.
         """
-        cluster, name = self.facts.cluster, self.known.get(host.name)
+        cluster, name = self.facts.cluster, self.bucket_by_host.get(host.name)
         return cluster.crush_hosts.get(name) if cluster and name else None
 
-    def places(self, host: Host) -> frozenset[str]:
+    def buckets_with_osds(self, host: Host) -> frozenset[str]:
         """Return the CRUSH buckets that contain this host's OSDs.
 
         An OSD is ignored if its disk was moved here from another host and the OSD has not
@@ -122,10 +122,10 @@ class Buckets:
 
     @cached_property
     def _owners(self) -> Mapping[str, HostName]:
-        return {bucket: name for name, bucket in self.known.items()}
+        return {bucket: name for name, bucket in self.bucket_by_host.items()}
 
     @cached_property
-    def known(self) -> Mapping[HostName, str]:
+    def bucket_by_host(self) -> Mapping[HostName, str]:
         """The bucket of each host that is in the CRUSH map.
 
         Hosts are matched with buckets first by their running OSDs, then by the OSDs on their disks,
@@ -252,11 +252,13 @@ class Buckets:
         owners = {bucket.lower(): name for bucket, name in self._owners.items()}
         conflicts: dict[HostName, str] = {}
         for host in self.facts.hosts.values():
-            if host.name in self.known:
+            if host.name in self.bucket_by_host:
                 continue
-            osd_buckets = self.places(host) - {NO_HOST} if host.platform.has_inventory else ()
+            osd_buckets = (
+                self.buckets_with_osds(host) - {NO_HOST} if host.platform.has_inventory else ()
+            )
             in_bucket = next(iter(sorted(osd_buckets)), "")
-            bucket = in_bucket or self.of(host)
+            bucket = in_bucket or self.bucket_name(host)
             owner = owners.setdefault(bucket.lower(), host.name)
             if owner != host.name:
                 why = f"its OSDs {'are' if in_bucket else 'would be'} in {bucket} of the CRUSH map"

@@ -5,7 +5,7 @@ We use the same label keys as Rook.
 A host that is already in the CRUSH map stays where it is, even if its labels change. Moving it
 would also move its data. So the plan only shows the command for the move, and an admin decides.
 
-`Buckets` looks up hosts in the CRUSH map. `of(host)` is the name of the host's bucket.
+`Buckets` looks up hosts in the CRUSH map. `bucket_name(host)` is the name of the host's bucket.
 `above(host)` is its location, such as `{"rack": "r1", "root": "default"}`, or None if the host is
 not in the map.
 """
@@ -53,18 +53,18 @@ def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = 
     The parts are in the same order as in Rook. If the OSDs are already in a host bucket, pass its
     name as `bucket`.
     """
-    wanted, present = location_from_labels(host), buckets.above(host)
+    wanted, present = location_from_labels(host), buckets.parent_buckets(host)
     # A host that is in the CRUSH map keeps its present buckets, whatever its labels say.
     if present is not None:
         wanted = {level: present[level] for level in wanted if level in present}
     levels = "".join(f" {level}={name}" for level, name in sorted(wanted.items()))
-    return f"root={root(spec)} host={bucket or buckets.of(host)}{levels}"
+    return f"root={root(spec)} host={bucket or buckets.bucket_name(host)}{levels}"
 
 
 def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
     """Report hosts whose place in the CRUSH map differs from the manifest or from their labels."""
     for host in buckets.facts.hosts.values():
-        present = buckets.above(host)
+        present = buckets.parent_buckets(host)
         if present is None:
             continue
         top = spec.storage.config.get("crushRoot") or present.get("root", ROOT)
@@ -80,7 +80,7 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     The host is not moved. The message has the command that moves the host, and the amount
     of data that would move.
     """
-    name = buckets.of(host)
+    name = buckets.bucket_name(host)
     words = " ".join(f"{level}={bucket}" for level, bucket in wanted.items())
     from_labels = " ".join(
         f"{level}={bucket}" for level, bucket in location_from_labels(host).items()
@@ -105,7 +105,7 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
     example, one rack cannot be in two zones, and a rack cannot have the name of a zone.
     """
     hosts = buckets.facts.hosts.values()
-    level_by_bucket = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}
+    level_by_bucket = {root(spec): "root", **{buckets.bucket_name(host): "host" for host in hosts}}
     ancestors_by_bucket: dict[str, dict[str, str]] = {}
     reasons: dict[HostName, str] = {}
     for host, present in _hosts_with_locations(buckets):
@@ -129,7 +129,7 @@ def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] |
     in_map: list[tuple[Host, dict[str, str] | None]] = []
     not_in_map: list[tuple[Host, dict[str, str] | None]] = []
     for host in buckets.facts.hosts.values():
-        above = buckets.above(host)
+        above = buckets.parent_buckets(host)
         if above is None:
             not_in_map.append((host, None))
         else:

@@ -63,7 +63,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(requested_osds)),
         report_first=True,  # list these blockers before those of other planners
         # A host in maintenance may be switched off, so hide the blocker that it is unreachable.
-        suppresses=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
+        hidden_reasons=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
         notices=notices,
         again=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
     )

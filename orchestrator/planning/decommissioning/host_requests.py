@@ -1,8 +1,8 @@
 """Validates the `orchestrator host` commands, and builds the requests that they store.
 
 A request is an entry in the mons' config-key store, such as "drain this host". Later plans carry
-it out. Each public function returns a `RequestChange`: `to_store` has the requests to store, and
-`lines` has a description for the user.
+it out. Each public function returns a `RequestChange`: the requests to store, and a description for
+the user.
 """
 
 from collections.abc import Iterator
@@ -197,7 +197,7 @@ def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
     Search the inventory first. Then search the stored drain and maintenance requests, and the
     CRUSH buckets. Raise NotFoundError if there is no such host.
     """
-    buckets = Buckets(facts=facts).known
+    buckets = Buckets(facts=facts).bucket_by_host
     if name in facts.hosts:
         return facts.hosts[name], buckets.get(name, "")
     buckets_without_host = set(require_cluster(facts).crush_hosts) - set(buckets.values())

@@ -153,7 +153,7 @@ def _osds_of_deleted_nodes(facts: Facts, cluster: Cluster, osds: Sequence[Leavin
     if not stranded_uuids or not all(host.reachable for host in hosts):
         return []
     stranded_uuids -= {disk.osd.uuid for host in hosts for disk in host.devices if disk.osd}
-    existing_host_buckets = {*Buckets(facts=facts).known.values()}
+    existing_host_buckets = {*Buckets(facts=facts).bucket_by_host.values()}
     existing_host_buckets |= {request.bucket for request in decommissioning.host_requests(facts)}
     return [
         osd

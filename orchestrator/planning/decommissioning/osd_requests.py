@@ -194,7 +194,7 @@ def _database_bytes(osd: Osd, tree: Tree) -> int:
     # `labels` gives the OSDs on a volume, and `served` those whose database or WAL it holds.
     for volume in (device for device in tree.host.devices if "osd--db--" in device.path):
         labelled = any(label.uuid == osd.uuid for label in tree.labels(volume))
-        if labelled or any(served.uuid == osd.uuid for served in tree.served(volume)):
+        if labelled or any(served.uuid == osd.uuid for served in tree.db_or_wal_osds(volume)):
             return volume.size
     return 0
 
@@ -209,7 +209,7 @@ def host_of(facts: Facts, osd: Osd) -> Host | None:
     for host in hosts:
         if any(daemon.osd_uuid == osd.uuid for daemon in host.daemons):
             return host
-    bucket_by_host = Buckets(facts=facts).known
+    bucket_by_host = Buckets(facts=facts).bucket_by_host
     return next((host for host in hosts if bucket_by_host.get(host.name) == osd.host), None)
 
 

@@ -241,7 +241,7 @@ def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[Decommis
     """
     for name in group:
         # `force=True` only skips the checks while the request is built. The stored request gets
-        # the user's `force`. `to_store` lists the requests to store.
+        # the user's `force`.
         (request,) = host_requests.maintenance(facts, name, force=True, for_reboot=True).to_store
         in_ceph = work.store_task(replace(request, force=force))
         yield _host_change(Action.SET, name, "maintenance", in_ceph)

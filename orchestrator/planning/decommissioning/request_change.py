@@ -33,8 +33,6 @@ class RequestChange:
     Such a command stores or deletes requests in the cluster, for example "remove osd.3".
 
     - `lines`: text that explains the changes to the user
-    - `to_store`: the OSD and host requests to store
-    - `to_delete`: the requests to delete
     """
 
     lines: tuple[str, ...]
@@ -134,11 +132,10 @@ def _has_nothing_left_to_do(osd: LeavingOsd, plan: Plan) -> bool:
 
 def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
     """Return whether the disk gets the new OSD, or only its metadata device prevents that."""
-    # `wanted` has the OSD settings of a selected disk. `mistaken` means that the manifest asks for
-    # something that is impossible.
+    # `wanted` has the OSD settings of a selected disk.
     if decision.wanted:
         return request.id in decision.wanted.osd_ids
-    is_blocked = decision.mistaken and decision.code.startswith("Metadata")
+    is_blocked = decision.is_impossible and decision.code.startswith("Metadata")
     return is_blocked and decision.host == request.host
 
 

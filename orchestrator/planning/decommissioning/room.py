@@ -17,8 +17,8 @@ def too_few_domains_message(cluster: Cluster, leaving: Collection[OsdId]) -> str
     Each `take` of a CRUSH rule selects some OSDs, and must place `copies` replicas among them.
     """
     rules = {rule.name: rule for rule in cluster.crush_rules}
-    # `weighted` lists the OSDs that CRUSH can choose. `leaf` is an OSD with its CRUSH location.
-    remaining_osds = [osd for osd in rule_places.weighted(cluster) if osd.id not in leaving]
+    # `leaf` is an OSD with its CRUSH location.
+    remaining_osds = [osd for osd in rule_places.weighted_osds(cluster) if osd.id not in leaving]
     leaving_osds = [rule_places.leaf(osd, cluster) for osd in cluster.osds if osd.id in leaving]
     for pool in cluster.pools or ():
         if pool.rule not in rules:

@@ -35,7 +35,6 @@ def validate_replacement(
     spec: CephClusterSpec, facts: Facts, proposal: RequestChange
 ) -> RequestChange:
     """Return the proposal with notes on the new OSDs. Raise RefusedError if one is impossible."""
-    # `to_store` has the requests that the command is about to store.
     requests = [request for request in proposal.to_store if isinstance(request, OsdRequest)]
     spec = host_names.resolve_in_spec(spec, facts)
     notes: list[str] = []
@@ -77,8 +76,7 @@ class Successor:
 
     def blockers(self) -> Iterator[str]:
         """Yield the blockers that remain whichever disk is inserted, each with its remedy."""
-        # `exclusion` says why the host may get no new OSDs.
-        if why := self.disk_inventory.exclusion(self.host):
+        if why := self.disk_inventory.exclusion_reason(self.host):
             yield (
                 f"{self.host.name} gets no new OSDs: {why}. Change that, or use "
                 f"`orchestrator osd remove {self.request.id}`"

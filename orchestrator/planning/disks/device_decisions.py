@@ -3,8 +3,9 @@
 The content of the device has priority over the manifest. So an existing OSD stays an
 OSD. A device with other data is never used, even if the manifest asks for it.
 
-A `Finding` is a pair of a code and a text. `asked_by` is the manifest field that selects a device,
-such as `deviceFilter`. `disk.unfinished` means that we were interrupted while we prepared it.
+A `Finding` is a pair of a code and a text. `selected_by` is the manifest field that selects a
+device, such as `deviceFilter`. `disk.unfinished` means that we were interrupted while we prepared
+it.
 """
 
 from collections.abc import Collection, Mapping
@@ -91,7 +92,7 @@ class DeviceEvaluator:
     - `selector`: the manifest's choice of devices; None if the host gets no new OSDs
     - `requests`: what the manifest asks of each selected device, by kernel name
     - `metadata`: the devices that the manifest names as `metadataDevice` or `walDevice`
-    - `cloned`: the uuids of OSDs that were found on more than one device
+    - `duplicate_uuids`: the uuids of OSDs that were found on more than one device
     - `exclusion_text`: why the host gets no new OSDs
     """
 
@@ -100,7 +101,7 @@ class DeviceEvaluator:
     requests: Mapping[str, Request]
     metadata: Metadata
     fsid: Fsid | None
-    cloned: Collection[str]
+    duplicate_uuids: Collection[str]
     exclusion_text: str = ""
 
     def verdict(self, disk: Disk) -> Decision:
@@ -146,25 +147,27 @@ class DeviceEvaluator:
     def _selected_decision(self, disk: Disk, request: Request) -> Decision:
         prefix = "its preparation was interrupted; " if disk.unfinished else ""
         code = "Unfinished" if disk.unfinished else "Selected"
-        decision = self._skipped(disk, (code, f"{prefix}matched by {request.asked_by}"))
-        return replace(decision, state=State.SELECTED, asked_by=request.asked_by)
+        decision = self._skipped(disk, (code, f"{prefix}matched by {request.selected_by}"))
+        return replace(decision, state=State.SELECTED, selected_by=request.selected_by)
 
     def _refused_decision(
         self, disk: Disk, request: Request, finding: Finding, *, passes_filters: bool
     ) -> Decision:
         """Return the decision for a device that the manifest selects, but that cannot be used.
 
-        `missed` causes a notice for the user. `mistaken` makes it an error in the manifest.
+        `is_skipped_despite_selection` causes a notice for the user. `is_impossible` makes it an
+        error in the manifest.
         """
         is_listed_by_name = bool(request.name)
         code, _ = finding
         # `EVERY` is the field `useAllDevices`.
-        harmless_codes = OBVIOUS if request.asked_by == EVERY else STRUCTURAL
+        harmless_codes = OBVIOUS if request.selected_by == EVERY else STRUCTURAL
         return replace(
             self._skipped(disk, finding),
-            asked_by=request.asked_by,
-            missed=is_listed_by_name or (passes_filters and code not in harmless_codes),
-            mistaken=is_listed_by_name and code in IMPOSSIBLE,
+            selected_by=request.selected_by,
+            is_skipped_despite_selection=is_listed_by_name
+            or (passes_filters and code not in harmless_codes),
+            is_impossible=is_listed_by_name and code in IMPOSSIBLE,
         )
 
     def _existing_osd_decision(
@@ -181,21 +184,21 @@ class DeviceEvaluator:
             self._skipped(disk, (code, reason)),
             state=State.OSD,
             osds=osds,
-            asked_by=effective_request.asked_by if effective_request else "",
+            selected_by=effective_request.selected_by if effective_request else "",
             device_class=effective_request.settings.device_class if effective_request else "",
         )
         wanted = request.settings.osds_per_device if request else 1
         if code == "ExistingOsd" and _has_space_for_missing_osds(
             disk, self.tree, len(osds), wanted
         ):
-            text = f"holds {len(osds)} of {wanted} OSDs; {decision.asked_by}"
+            text = f"holds {len(osds)} of {wanted} OSDs; {decision.selected_by}"
             return replace(decision, state=State.SELECTED, code="PartlyPrepared", reason=text)
         return decision
 
     def _identity(self, labels: list[OsdLabel]) -> Finding:
         """Return the code and the text that name the OSDs with these labels."""
         text = ", ".join(f"osd.{label.id}, uuid {label.uuid}" for label in labels)
-        if any(label.uuid in self.cloned for label in labels):
+        if any(label.uuid in self.duplicate_uuids for label in labels):
             return "DuplicateOsd", f"{text}: another device shows the same, so neither is started"
         return "ExistingOsd", text
 

@@ -53,25 +53,25 @@ class DiskInventory:
         return storage_nodes.assign(self.spec, self.hosts, drained)
 
     @cached_property
-    def places(self) -> osd_places.Places:
+    def place_by_uuid(self) -> osd_places.Places:
         """The host and device of each OSD, by uuid. OSDs on PVCs are left out."""
         places = osd_places.locate_osds(self.facts, self.fsid)
-        return {uuid: where for uuid, where in places.items() if uuid not in self.claimed}
+        return {uuid: where for uuid, where in places.items() if uuid not in self.pvc_osd_uuids}
 
     @cached_property
-    def claimed(self) -> frozenset[str]:
+    def pvc_osd_uuids(self) -> frozenset[str]:
         """The uuids of the OSDs on PVCs."""
         return volume_claims.osd_uuids(self.facts.claims)
 
     @cached_property
-    def cloned(self) -> frozenset[str]:
+    def duplicate_uuids(self) -> frozenset[str]:
         """The uuids of the OSDs that were found on more than one device."""
-        return osd_places.duplicate_uuids(self.places)
+        return osd_places.duplicate_uuids(self.place_by_uuid)
 
     @cached_property
-    def moved(self) -> tuple[osd_places.Moved, ...]:
+    def moved_osds(self) -> tuple[osd_places.Moved, ...]:
         """The OSDs whose disks were moved to another host."""
-        return tuple(osd_places.find_moved_osds(self.facts, self.places))
+        return tuple(osd_places.find_moved_osds(self.facts, self.place_by_uuid))
 
     @cached_property
     def decisions(self) -> Mapping[HostName, tuple[Decision, ...]]:
@@ -106,11 +106,11 @@ class DiskInventory:
         return tuple(decision for decisions in self.decisions.values() for decision in decisions)
 
     def _decide_disks(self, host: Host) -> tuple[Decision, ...]:
-        why = self.exclusion(host)
-        return selection.decide(host, self.selector(host), self.fsid, self.cloned, why)
+        why = self.exclusion_reason(host)
+        return selection.decide(host, self.selector(host), self.fsid, self.duplicate_uuids, why)
 
     @cached_property
-    def excluded(self) -> Mapping[HostName, str]:
+    def excluded_hosts(self) -> Mapping[HostName, str]:
         """Hosts that may not get a new OSD, each with the reason.
 
         The reason may be the host's groups, its labels, the placement, or its bucket in the CRUSH
@@ -125,16 +125,18 @@ class DiskInventory:
 
     def _exclusion_reason(self, host: Host) -> str:
         return (
-            inventory_groups.exclusion_message(host, self.alike)  # outside a group like `ceph_osd`
+            inventory_groups.exclusion_message(
+                host, self.similar_groups
+            )  # outside a group like `ceph_osd`
             or decommissioning.out_of_service_reason(self.facts, host.name)
             or host_rules.osd_exclusion_reason(self.spec, host)
-            or self.conflicts.get(host.name, "")  # its topology labels contradict others
+            or self.topology_conflicts.get(host.name, "")  # its topology labels contradict others
             or self.buckets.shared.get(host.name, "")  # another host has its CRUSH bucket's name
             or osd_networks.missing_address(self.spec, self.facts, host)
         )
 
     @cached_property
-    def alike(self) -> tuple[str, ...]:
+    def similar_groups(self) -> tuple[str, ...]:
         """Inventory groups with a name similar to `osds`, such as `ceph_osd`.
 
         Empty unless `useAllNodes` is set, because otherwise the manifest lists the hosts itself.
@@ -144,7 +146,7 @@ class DiskInventory:
         return inventory_groups.similar_groups(DaemonType.OSD, groups) if uses_all_nodes else ()
 
     @cached_property
-    def conflicts(self) -> Mapping[HostName, str]:
+    def topology_conflicts(self) -> Mapping[HostName, str]:
         """The hosts whose topology labels contradict those of other hosts, with the reason."""
         return topology.conflicts(self.spec, self.buckets)
 
@@ -179,10 +181,11 @@ class DiskInventory:
     def _would_get_osd(self, name: HostName, why: str) -> bool:
         """Return whether `why` is the reason that excludes the host, and it has a disk to use."""
         host, selector = self.facts.hosts[name], self.assignment.selectors.get(name)
-        if not host.reachable or selector is None or self.excluded.get(name) != why:
+        if not host.reachable or selector is None or self.excluded_hosts.get(name) != why:
             return False
         return any(
-            decision.wanted for decision in selection.decide(host, selector, self.fsid, self.cloned)
+            decision.wanted
+            for decision in selection.decide(host, selector, self.fsid, self.duplicate_uuids)
         )
 
     @cached_property
@@ -212,13 +215,15 @@ class DiskInventory:
 
         Return None if the host may not get new OSDs.
         """
-        return None if host.name in self.excluded else self.assignment.selectors.get(host.name)
+        return (
+            None if host.name in self.excluded_hosts else self.assignment.selectors.get(host.name)
+        )
 
-    def exclusion(self, host: Host) -> str:
+    def exclusion_reason(self, host: Host) -> str:
         """Return the reason why this host may not get new OSDs.
 
         The result is empty if it may.
         """
-        if host.name in self.assignment.selectors or host.name in self.excluded:
-            return self.excluded.get(host.name, "")
+        if host.name in self.assignment.selectors or host.name in self.excluded_hosts:
+            return self.excluded_hosts.get(host.name, "")
         return "this host is not in storage.nodes"

@@ -86,7 +86,9 @@ def check_metadata_devices(
             metadata_path, wal_path = (
                 devices[key].stable_path if key in devices else "" for key in KEYS
             )
-            yield replace(decision, wanted=settings.wanted(decision.disk, metadata_path, wal_path))
+            yield replace(
+                decision, wanted=settings.wanted_device(decision.disk, metadata_path, wal_path)
+            )
 
 
 def _missing_devices(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[str]:
@@ -97,10 +99,15 @@ def _missing_devices(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[st
 
 
 def _mark_skipped(decision: Decision, finding: Finding) -> Decision:
-    """Skip a disk that the manifest selects (`missed`) with impossible settings (`mistaken`)."""
+    """Skip a disk that the manifest selects with impossible settings."""
     code, reason = finding
     return replace(
-        decision, state=State.SKIPPED, code=code, reason=reason, missed=True, mistaken=True
+        decision,
+        state=State.SKIPPED,
+        code=code,
+        reason=reason,
+        is_skipped_despite_selection=True,
+        is_impossible=True,
     )
 
 

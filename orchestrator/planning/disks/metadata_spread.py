@@ -2,7 +2,7 @@
 
 As in cephadm, the data disks are chosen first, then the WAL disks, then the DB disks. In this file,
 `use` is "metadata" for the DB (database) or "wal" for the WAL (log). `tree` has the host's block
-devices; `tree.served(disk)` lists the OSDs that have their DB or WAL on a disk.
+devices; `tree.db_or_wal_osds(disk)` lists the OSDs that have their DB or WAL on a disk.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -84,7 +84,8 @@ def spread(
                 decision_by_disk[shared_disk.disk.name],
                 code="MetadataDevice",
                 reason=reason,
-                missed=False,  # it gets no OSD, but is not reported as an unused disk
+                # It gets no OSD, but is not reported as an unused disk.
+                is_skipped_despite_selection=False,
             )
     return list(decision_by_disk.values()), settings_by_disk
 
@@ -127,7 +128,7 @@ def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
 def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
     """Return whether `disk` has DB or WAL volumes (`use`) of this cluster, and no OSD's data."""
     paths_by_osd = (
-        osd.wal_devices if use == "wal" else osd.db_devices for osd in tree.served(disk)
+        osd.wal_devices if use == "wal" else osd.db_devices for osd in tree.db_or_wal_osds(disk)
     )
     is_used = any({*paths} & {*device_names(disk)} for paths in paths_by_osd)
     has_data = any(label.id >= 0 for label in tree.labels(disk))
@@ -160,7 +161,9 @@ def _assign_shared_disk(
         code = "MetadataDeviceFull" if shared_disks else "MetadataDeviceMissing"
         why = "has capacity for it" if shared_disks else "is blank and not selected for data"
         text = f"its {noun} has no place: no disk that matches the {use} filters {why}"
-        return replace(decision, state=State.SKIPPED, code=code, reason=text, missed=True), settings
+        return replace(
+            decision, state=State.SKIPPED, code=code, reason=text, is_skipped_despite_selection=True
+        ), settings
     share = min(with_space, key=lambda candidate: candidate.load(new_osd_count))
     share.planned += new_osd_count
     share.users.append(decision.disk.name)

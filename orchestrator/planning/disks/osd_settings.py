@@ -52,7 +52,7 @@ class OsdSettings:
         needs_lvm = self.encrypted or self.other_devices or self.osds_per_device > 1
         return Mode.LVM if needs_lvm or disk.type == "lvm" else Mode.RAW
 
-    def wanted(self, disk: Disk, metadata_path: str, wal_path: str = "") -> WantedDevice:
+    def wanted_device(self, disk: Disk, metadata_path: str, wal_path: str = "") -> WantedDevice:
         """Return the request to create OSDs with these settings on `disk`."""
         return WantedDevice(
             path=disk.stable_path,

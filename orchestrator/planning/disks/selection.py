@@ -55,7 +55,7 @@ def _build_evaluator(
         requests={name: request for name, request in requests if request},
         metadata=metadata.resolve(selector.metadata_names, tree) if selector else metadata.NONE,
         fsid=fsid,
-        cloned=duplicate_uuids,
+        duplicate_uuids=duplicate_uuids,
     )
 
 
@@ -129,14 +129,14 @@ def _with_metadata(
 def _apply_host_limit(filters: DeviceFilters, decisions: Sequence[Decision]) -> Iterator[Decision]:
     """Skip selected devices that exceed the manifest's per-host limit.
 
-    Disks that already have OSDs count towards the limit, if the manifest asks for them (`asked_by`)
-    and they pass the filters. The new devices are sorted by path, and the first ones are kept. A
-    limit of 0 means no limit.
+    Disks that already have OSDs count towards the limit, if the manifest selects them and they pass
+    the filters. The new devices are sorted by path, and the first ones are kept. A limit of 0 means
+    no limit.
     """
     existing_osd_groups = {
         decision.osds
         for decision in decisions
-        if decision.osds and decision.asked_by and not filters.mismatch(decision.disk)
+        if decision.osds and decision.selected_by and not filters.mismatch(decision.disk)
     }
     new_disks = [
         decision for decision in decisions if decision.state is State.SELECTED and not decision.osds

@@ -38,7 +38,7 @@ class Request:
     - `name`: the device as written in the `devices` list; empty for all other fields
     """
 
-    asked_by: str
+    selected_by: str
     settings: OsdSettings
     name: str = ""
 
@@ -69,10 +69,12 @@ class Selector:
             return self._request_by_name(disk)
         selecting_field = self._selecting_field(disk)
         return (
-            Request(asked_by=selecting_field, settings=self.settings) if selecting_field else None
+            Request(selected_by=selecting_field, settings=self.settings)
+            if selecting_field
+            else None
         )
 
-    def unmet(self, disks: Sequence[Disk]) -> tuple[str, ...]:
+    def unmatched_names(self, disks: Sequence[Disk]) -> tuple[str, ...]:
         """Return the names in the manifest's `devices` list that match no disk of the host."""
         if not self.entries:
             return ()
@@ -90,7 +92,7 @@ class Selector:
             return None
         entry = min(matching, key=lambda entry: entry.order)
         asked_by = f"devices entry {entry.name}"
-        return Request(asked_by=asked_by, settings=entry.settings, name=entry.name)
+        return Request(selected_by=asked_by, settings=entry.settings, name=entry.name)
 
     def _selecting_field(self, disk: Disk) -> str:
         """Return the manifest field that selects `disk`, or "" if the disk is not selected.

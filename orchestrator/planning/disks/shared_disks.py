@@ -2,8 +2,6 @@
 
 Each of these hosts sees an empty disk, and all hosts create their OSDs at the same time. Only a
 person can say which host should have the disk.
-
-A skipped disk is marked as `missed`, which means that the manifest seems to select it.
 """
 
 from collections.abc import Mapping, Sequence
@@ -48,7 +46,9 @@ def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
                 skipped = mark_skipped(
                     decision, ("SharedDisk", f"it needs {path}: {shared.reason}")
                 )
-                refused[decision.host, decision.disk.name] = replace(skipped, missed=True)
+                refused[decision.host, decision.disk.name] = replace(
+                    skipped, is_skipped_despite_selection=True
+                )
     return {
         host: tuple(refused.get((host, decision.disk.name), decision) for decision in decisions)
         for host, decisions in decisions_by_host.items()
@@ -102,4 +102,4 @@ def _skip_shared_disk(decision: Decision, same_disk_decisions: Sequence[Decision
         f"{', '.join(others)} would use the same disk, as its WWN shows; name it only for "
         "the host that should use it"
     )
-    return replace(mark_skipped(decision, ("SharedDisk", text)), missed=True)
+    return replace(mark_skipped(decision, ("SharedDisk", text)), is_skipped_despite_selection=True)

@@ -25,14 +25,13 @@ class Assignment:
 
     - `selectors`: for each host, the devices that the manifest asks for
     - `nodes`: each host's entry in `storage.nodes`
-    - `refused`: messages about ambiguous entries
-    - `unknown`: messages about entries that match no host
+    - `ambiguous_entries`, `unmatched_entries`: a message about each such entry
     """
 
     selectors: Mapping[HostName, Selector]
     nodes: Mapping[HostName, Node] = field(default_factory=dict)
-    refused: tuple[Reason, ...] = ()
-    unknown: tuple[Reason, ...] = ()
+    ambiguous_entries: tuple[Reason, ...] = ()
+    unmatched_entries: tuple[Reason, ...] = ()
 
 
 def assign(
@@ -52,8 +51,8 @@ def assign(
     return Assignment(
         selectors={name: selector(spec, node) for name, node in chosen.items()},
         nodes=chosen,
-        refused=tuple(reason for reason, _ in ambiguous),
-        unknown=tuple(
+        ambiguous_entries=tuple(reason for reason, _ in ambiguous),
+        unmatched_entries=tuple(
             _unknown_node_reason(node, hosts, drained) for node, names in matches if not names
         ),
     )

@@ -15,8 +15,8 @@ def unmatched(disk_inventory: DiskInventory) -> Iterator[Reason]:
 
     Hosts that have no devices are reported too.
     """
-    yield from disk_inventory.assignment.refused
-    yield from disk_inventory.assignment.unknown
+    yield from disk_inventory.assignment.ambiguous_entries
+    yield from disk_inventory.assignment.unmatched_entries
     for host in disk_inventory.hosts:
         selector = disk_inventory.selector(host)
         if selector and host.reachable:

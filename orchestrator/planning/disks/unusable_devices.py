@@ -90,7 +90,7 @@ class Tree:
                     by_uuid |= {label.uuid: label for label in self.labels(child, levels - 1)}
         return tuple(by_uuid.values())
 
-    def served(self, disk: Disk) -> tuple[LvmOsd, ...]:
+    def db_or_wal_osds(self, disk: Disk) -> tuple[LvmOsd, ...]:
         """Return the OSDs that have their database or WAL on this device.
 
         The device has no label that shows these OSDs. So they are looked up in the host's list
@@ -133,7 +133,7 @@ def _osd_data_problems(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Fi
     that we began to prepare this device and were interrupted, so that data is no obstacle.
     """
     parent = tree.parent(disk)
-    osds_with_db_here = tree.served(disk)
+    osds_with_db_here = tree.db_or_wal_osds(disk)
     if osds_with_db_here:
         yield _database_problem(osds_with_db_here, fsid)
     elif disk.osd and disk.osd.id < 0 and disk.osd.fsid in {"", fsid}:

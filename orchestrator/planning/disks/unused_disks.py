@@ -1,8 +1,8 @@
 """Explains why a disk or host has no OSD, although the manifest selects it.
 
-Each device has a `Decision`. Its flag `missed` means that the device is selected but not used, and
-`mistaken` means that the cause is an error in the manifest. `asked_by` names the manifest's field
-that selects the device; it is empty if none does. A `Selector` is `spec.storage` for one host.
+Each device has a `Decision`. Its flag `is_impossible` means that the device is skipped because of
+an error in the manifest. `selected_by` names the manifest's field that selects the device; it is
+empty if none does. A `Selector` is `spec.storage` for one host.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -26,8 +26,8 @@ def impossible_setting_reasons(decisions: Sequence[Decision]) -> Iterator[Reason
     reported = set()
     for decision in decisions:
         # A problem of the metadata device is not about the field that selects the data device.
-        field_prefix = "" if decision.code.startswith("Metadata") else f"{decision.asked_by}: "
-        if decision.mistaken and (decision.code, decision.reason) not in reported:
+        field_prefix = "" if decision.code.startswith("Metadata") else f"{decision.selected_by}: "
+        if decision.is_impossible and (decision.code, decision.reason) not in reported:
             reported.add((decision.code, decision.reason))
             yield Reason(
                 code=decision.code, host=decision.host, message=f"{field_prefix}{decision.reason}"
@@ -42,7 +42,11 @@ def unused_device_notices(
     A host without any usable device gets a special message. `optional` lists devices that may be
     missing without a warning.
     """
-    missed = [decision for decision in decisions if decision.missed and not decision.mistaken]
+    missed = [
+        decision
+        for decision in decisions
+        if decision.is_skipped_despite_selection and not decision.is_impossible
+    ]
     if decisions and all(decision.state is State.SKIPPED for decision in decisions):
         yield _no_devices_reason(host, _reasons(decisions))
     elif missed:
@@ -57,8 +61,9 @@ def missing_device_notices(
     """Say that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
         yield _no_devices_reason(host, "it has no block devices")
-    # `unmet` returns the names in the manifest's `devices` that match no disk.
-    missing_names = [name for name in selector.unmet(host.devices) if name not in optional]
+    missing_names = [
+        name for name in selector.unmatched_names(host.devices) if name not in optional
+    ]
     yield from _missing_device_reasons(host, missing_names)
 
 
@@ -95,7 +100,7 @@ def unlisted_osd_notices(
 
     If the host is excluded from new OSDs, pass the reason in `excluded`.
     """
-    selected_osds = {osd for decision in decisions if decision.asked_by for osd in decision.osds}
+    selected_osds = {osd for decision in decisions if decision.selected_by for osd in decision.osds}
     present = {osd for decision in decisions for osd in decision.osds}
     names = [f"osd.{osd}" for osd in sorted(present - selected_osds)]
     if not names:

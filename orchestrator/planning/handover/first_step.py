@@ -27,7 +27,7 @@ def propose(inputs: Inputs) -> Proposal:
     The step saves the mon addresses, the cephx caps and each host's ceph.conf. Nothing is saved
     twice. A host without daemons, such as a client, is included only if the plan changes that host.
 
-    If a part of the original state is unknown, no step may run at all (`blocks_all_steps`).
+    If a part of the original state is unknown, no step may run at all.
 
     `inputs.outlook` describes the steps that other planners have proposed. Without any, nothing
     needs saving. A host `is_untouched` if another tool configured it and we have not changed it.

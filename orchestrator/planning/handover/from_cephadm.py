@@ -95,7 +95,6 @@ def _blocker(text: str, host: Host | None = None) -> Reason:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that disables cephadm's module, while its containers keep working."""
-    # The view `all_in_service` has the facts of all inventory hosts that are not decommissioned.
     # `layout.admin_host` is the host that runs Ceph's commands.
     facts, layout = inputs.views.all_in_service, inputs.layout
     hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]

@@ -78,7 +78,7 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
             AdoptedHost(host=host.name, options=_options_back_to_ceph_conf(host, cluster))
             for host in hosts
         ),
-        releases=True,
+        is_release=True,
         mons_changed=mons_changed,
         removed_users=(as_found.CRASH,) if added_crash_user else (),
     )

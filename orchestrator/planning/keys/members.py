@@ -42,10 +42,9 @@ class Member:
     - `hosts`: the hosts with a copy of the key
     - `has_key`: False for a mon, because all mons share the key of the user `mon.`
     - `shared`: the key belongs to no single daemon, so any host may have a copy
-    - `live`: the daemon can receive a new key while it runs
     - `listed`: Ceph shows when the daemon is back after a restart, so we can wait for that
     - `daemon`: the name of the daemon that uses this key, unless the key is shared
-    - `obstacle`: why the key rotation cannot begin for this user or mon
+    - `blocker`: why the key rotation cannot begin for this user or mon
     """
 
     group: str

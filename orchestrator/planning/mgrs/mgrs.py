@@ -3,9 +3,8 @@
 A mgr's `record` is the hash of the configuration that we applied last, and is empty if we did not
 set the mgr up. `_target` returns the wanted state of a mgr, with the hash that it should have.
 
-`view.directive(host, mgr)` says what an upgrade or a maintenance requires of a mgr. It is
-`is_pinned` if it must keep its version, so it must not restart. A host is `skipped` if a task has
-failed there in this run.
+`view.directive(host, mgr)` says what an upgrade or a maintenance requires of a mgr. A mgr that is
+pinned to its version must not restart. A host is `skipped` if a task has failed there in this run.
 """
 
 from collections.abc import Collection, Iterator, Sequence

@@ -71,8 +71,8 @@ def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSett
     """Yield the modules that we turned on or off, and that the manifest no longer names.
 
     Each is `released`, that is, we stop managing it. A module that still has the state which we
-    set, and had the other state before, is in `dropped.back` and is switched back. There are two
-    exceptions: a module that a resource may need stays on, and one that cannot run stays off.
+    set, and had the other state before, is switched back. There are two exceptions: a module that a
+    resource may need stays on, and one that cannot run stays off.
     """
     # The mons store the state that each module had before we changed it. 1 stands for on.
     record = earlier_values.record("mgr-modules", context.view.cluster)
@@ -81,7 +81,7 @@ def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSett
     for name in dropped.names:
         is_on_now = name in known.enabled
         unusable = name in known.failed or _is_not_installed(context.view, name)
-        if name not in dropped.back:
+        if name not in dropped.values_to_restore:
             enabled = is_on_now
         elif is_on_now:
             enabled = name in OF_RESOURCES

@@ -42,21 +42,21 @@ It includes the 10 seconds that SSH waits for a dead host.
 def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     """Report what will happen if a mon stays out of quorum until its failover timeout ends.
 
-    `now` is the current plan for the mons. It has the mons that stay or are added (`placed`), those
-    that are `removed`, and the additions and removals in their order (`moves`).
+    `now` is the current plan for the mons. It has the mons that stay or are added (`existing`),
+    those that are `removed`, and the additions and removals in their order (`moves`).
     """
-    staying = {mon.name for mon in now.placed}
+    staying = {mon.name for mon in now.existing}
     seconds_left_by_mon = {
         name: seconds for name, seconds in _seconds_left(spec, view).items() if name in staying
     }
     if not seconds_left_by_mon:
         return
     seconds = max(seconds_left_by_mon.values())
-    after_timeout = mon_places.of_existing_cluster(spec, _view_after(view, seconds))
+    after_timeout = mon_places.locate_in_existing_cluster(spec, _view_after(view, seconds))
     names = ", ".join(f"mon.{name}" for name in seconds_left_by_mon)
     message_start = f"{names} out of quorum; if that lasts for another {seconds} s"
     if any(mon.name in seconds_left_by_mon for mon in after_timeout.removed):
-        moves = ", then ".join(map(_describe, after_timeout.moves))
+        moves = ", then ".join(map(_describe, after_timeout.monmap_changes))
         yield Reason(code="MonFailoverPending", message=f"{message_start}, a run will {moves}")
     elif _lacks_a_host(after_timeout) and not _lacks_a_host(now):
         drained = drained_nodes.names(view, DaemonType.MON)

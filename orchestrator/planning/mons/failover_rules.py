@@ -83,7 +83,7 @@ class FailoverEvaluator:
         family = self.spec.network.ip_family
         if mon.address and not addresses.is_allowed_ip(mon.address, (), family):
             return f"its address {mon.address} is not of the family {family}"
-        if mon.served:  # it has the IP of a Kubernetes Service, not of its host
+        if mon.has_service_ip:  # it has the IP of a Kubernetes Service, not of its host
             return ""
         if mon.address and not addresses.is_allowed_ip(mon.address, self.spec.public_ranges, None):
             ranges = ", ".join(self.spec.public_ranges)

@@ -67,7 +67,7 @@ class Places:
             joining=tuple(self.facts.hosts[name] for name in hosts),
         )
 
-    def evicted(self, host: Host) -> str:
+    def eviction_reason(self, host: Host) -> str:
         """Return the reason why a mon must leave this host.
 
         The result is empty if it may stay.
@@ -75,7 +75,7 @@ class Places:
         why = self._rules_for(host, self.rules()).eviction(host)
         return f"its host {host.name} may not keep it: {why}" if why else ""
 
-    def excluded(
+    def exclusion_reasons(
         self, placed_mons: Sequence[PlacedMon], existing: Collection[str]
     ) -> tuple[Reason, ...]:
         """Report why the remaining hosts cannot get a mon."""
@@ -83,19 +83,21 @@ class Places:
             host for host in self.candidates if host.name not in {mon.host for mon in placed_mons}
         ]
         return (
-            *self.unfit(),
+            *self.unfit_host_reasons(),
             *host_rules.excluded_host_reasons(self.rules(placed_mons, existing), free),
         )
 
-    def unlabelled(self) -> tuple[Reason, ...]:
+    def missing_label_reasons(self) -> tuple[Reason, ...]:
         """Report each label that the mons' placement asks for and that no host has."""
         hosts = tuple(self.facts.hosts.values())
         return tuple(host_rules.missing_label_reasons(self.rules().placement, hosts))
 
-    def unfit(self) -> tuple[Reason, ...]:
+    def unfit_host_reasons(self) -> tuple[Reason, ...]:
         """Report the hosts that cannot run a mon, because they lack the package or an address."""
         reasons = tuple(reason for host in self.candidates if (reason := self._unfit_reason(host)))
-        return (self.ambiguity, *reasons) if self.ambiguity else reasons
+        return (
+            (self.ambiguous_network_reason, *reasons) if self.ambiguous_network_reason else reasons
+        )
 
     def address(self, host: Host) -> str | None:
         """Return the IP that a mon on this host gets.
@@ -112,7 +114,7 @@ class Places:
         return self.networks.address(host)
 
     @cached_property
-    def begun(self) -> Mapping[str, str]:
+    def addresses_on_disk(self) -> Mapping[str, str]:
         """The address of each mon whose data is already on a host, by the mon's name.
 
         An interrupted run may have created these mons. Until they have a quorum, they look for each
@@ -155,7 +157,7 @@ class Places:
             ranges=self.spec.public_ranges,
             family=self.spec.network.ip_family,
             mons=[endpoints.parse_ip_and_ports(mon.addrs)[0] for mon in members],
-            begun=tuple(self.begun.values()),
+            addresses_on_disk=tuple(self.addresses_on_disk.values()),
             shared=addresses.shared_ips(self.facts.hosts.values()),
         )
 
@@ -214,7 +216,7 @@ class Places:
             host=host.name,
             address=address,
             ports=self.ports(ports_in_use),
-            served=has_service_ip,
+            has_service_ip=has_service_ip,
             claim=claim_templates.describe(template) if template else "",
         )
         return mon_spreading.with_zone(self.zones, self.facts, mon)
@@ -235,7 +237,7 @@ class Places:
         if (zones := self.zones) is None:
             return [list(hosts)]
         return [
-            [host for host in hosts if zones.of(host.labels) == zone]
+            [host for host in hosts if zones.zone_of(host.labels) == zone]
             for zone in mon_spreading.open_zones(zones, mons)
         ]
 
@@ -266,14 +268,14 @@ class Places:
         return None
 
     @property
-    def ambiguity(self) -> Reason | None:
+    def ambiguous_network_reason(self) -> Reason | None:
         """An error if several networks are possible for the mons, or else None.
 
         The error asks the user to choose one network. New mons get an address only after that.
         """
         if not self.networks.is_ambiguous:
             return None
-        return Reason(code="NoAddress", message=self.networks.ambiguity)
+        return Reason(code="NoAddress", message=self.networks.ambiguity_message)
 
 
 def _has_programs(host: Host) -> bool:

@@ -14,8 +14,7 @@ from orchestrator.planning.network import addresses
 def members(facts: Facts) -> tuple[PlacedMon, ...]:
     """Return the mons in the monmap, each with its host.
 
-    The host is None if it is unknown. `served` is set for a mon whose address is the IP of a
-    Kubernetes Service, and not that of a host. `host.mon_services` says that mons get such IPs.
+    The host is None if it is unknown. `host.mon_services` says that mons get such IPs.
     """
     hosts_by_address = _hosts_by_address(facts)
     mons = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)
@@ -24,7 +23,7 @@ def members(facts: Facts) -> tuple[PlacedMon, ...]:
         replace(
             mon,
             host=_find_host(facts, hosts_by_address, mon),
-            served=has_service_ips and mon.address not in hosts_by_address,
+            has_service_ip=has_service_ips and mon.address not in hosts_by_address,
         )
         for mon in mons
     )

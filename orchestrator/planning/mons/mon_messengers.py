@@ -18,7 +18,7 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
     """Return the mons, each with the ports that clients can use now.
 
     This matters for a mon that will get a msgr2 port, but does not listen on it yet. The
-    field `PlacedMon.heard` then holds the mon's current ports.
+    field `PlacedMon.current_ports` then holds the mon's current ports.
     """
     members = facts.cluster.mons if facts.cluster else ()
     known = {
@@ -28,7 +28,9 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
     }
     v1_only = {name: ports for name, ports in known.items() if not ports.v2}
     return tuple(
-        replace(mon, heard=v1_only[mon.name]) if mon.name in v1_only and mon.ports.v2 else mon
+        replace(mon, current_ports=v1_only[mon.name])
+        if mon.name in v1_only and mon.ports.v2
+        else mon
         for mon in mons
     )
 
@@ -38,7 +40,7 @@ def deferred_ceph_conf_changes(mons: Sequence[PlacedMon]) -> list[tuple[Change, 
 
     There is one change for each mon host. The result is empty if all mons use v2 already.
     """
-    names = ", ".join(f"mon.{mon.name}" for mon in mons if mon.heard)
+    names = ", ".join(f"mon.{mon.name}" for mon in mons if mon.current_ports)
     if not names:
         return []
     first_mon_by_host = {mon.host: mon for mon in reversed(mons) if mon.host}

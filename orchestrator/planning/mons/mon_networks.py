@@ -30,10 +30,11 @@ class MonNetworks:
     - `hosts`: all hosts that may get a mon; `needed` is how many of them will get one
     - `ranges`, `family`: what the manifest says about addresses
     - `mons`: the addresses of existing mons
-    - `begun`: the addresses of mons that were created but never had a quorum
+    - `addresses_on_disk`: the addresses of mons that were created but never had a quorum
     - `shared`: addresses that several hosts have
 
-    The property `common` has the chosen network, or several candidates if the user must choose.
+    The property `common_networks` has the chosen network, or several candidates if the user must
+    choose.
     """
 
     hosts: Sequence[Host]
@@ -41,7 +42,7 @@ class MonNetworks:
     ranges: Sequence[str] = ()
     family: str | None = None
     mons: Collection[str] = ()
-    begun: Collection[str] = ()
+    addresses_on_disk: Collection[str] = ()
     shared: Collection[str] = ()
 
     def address(self, host: Host) -> str | None:
@@ -53,7 +54,7 @@ class MonNetworks:
             return None
         usable = self._usable_addresses(host)
         chosen = next(
-            (address for address in usable if _is_in_networks(address, self.common)),
+            (address for address in usable if _is_in_networks(address, self.common_networks)),
             self._fallback_address(host, usable),
         )
         return str(chosen.ip) if chosen else None
@@ -64,28 +65,31 @@ class MonNetworks:
         A host outside that network is the last choice for a new mon. Only addresses that are
         usable for a mon count here.
         """
-        if not self.common:
+        if not self.common_networks:
             return False
-        are_all_mons_inside = self._count_mons_in(self.mons, self.common[0]) == len(self.mons)
+        are_all_mons_inside = self._count_mons_in(self.mons, self.common_networks[0]) == len(
+            self.mons
+        )
         if not are_all_mons_inside:
             return False
         return not any(
-            _is_in_networks(address, self.common) for address in self._usable_addresses(host)
+            _is_in_networks(address, self.common_networks)
+            for address in self._usable_addresses(host)
         )
 
     def accepts(self, address: str) -> bool:
         """Return whether a mon with this address can find the other mons."""
-        common_ranges = [str(network) for network in self.common]
+        common_ranges = [str(network) for network in self.common_networks]
         is_in_spec = addresses.is_allowed_ip(address, self.ranges, self.family)
         return is_in_spec and addresses.is_allowed_ip(address, common_ranges, None)
 
     @property
     def is_ambiguous(self) -> bool:
         """Whether several networks are equally suitable for the mons."""
-        return len(self.common) > 1
+        return len(self.common_networks) > 1
 
     @cached_property
-    def common(self) -> tuple[Network, ...]:
+    def common_networks(self) -> tuple[Network, ...]:
         """The network of the mons.
 
         The result is empty if the hosts have no common network. If the result has several networks,
@@ -105,7 +109,7 @@ class MonNetworks:
         if not self._is_ipv6_considered:
             best = tuple(network for network in best if network.version == IPV4) or best
         for count in (
-            lambda network: self._count_mons_in(self.begun, network),
+            lambda network: self._count_mons_in(self.addresses_on_disk, network),
             self._count_hosts_reached,
             lambda network: len(self._networks[network]),
         ):
@@ -140,11 +144,11 @@ class MonNetworks:
         return f"{text}; give it one, or {REMEDY}"
 
     @property
-    def ambiguity(self) -> str:
+    def ambiguity_message(self) -> str:
         """A message that lists the possible mon networks and asks the user to choose one."""
         text = (
             "the hosts have several networks in common "
-            f"({_join_with_commas(self.common)}), and a mon keeps "
+            f"({_join_with_commas(self.common_networks)}), and a mon keeps "
         )
         return f"{text}its address for life; {REMEDY}"
 
@@ -228,7 +232,7 @@ class MonNetworks:
         - The inventory address of a host is an IPv6 address.
         - A mon was already created with an IPv6 address.
         """
-        known_addresses = (*self.begun, *(host.address for host in self.hosts))
+        known_addresses = (*self.addresses_on_disk, *(host.address for host in self.hosts))
         return self.family is not None or "IPv6" in map(addresses.family_of, known_addresses)
 
     def _count_hosts_reached(self, network: Network) -> int:

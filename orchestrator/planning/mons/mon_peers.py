@@ -53,10 +53,10 @@ class RejectedMon:
 
     mon: PlacedMon
     peers: tuple[PlacedMon, ...]
-    certain: bool
+    is_overdue: bool
 
     @property
-    def waiting(self) -> Reason:
+    def waiting_reason(self) -> Reason:
         text = (
             f"mon.{self.mon.name} runs and is not in quorum since the monmap changed; if that "
             f"lasts, mon.{self.peers[0].name}, which has run for longer, is started again"
@@ -102,7 +102,7 @@ def find_rejected_mon(
     certain = monmap_age >= GRACE and all(
         daemon.running_seconds >= GRACE for daemon in involved_daemons
     )
-    return RejectedMon(mon=rejected, peers=peers, certain=certain)
+    return RejectedMon(mon=rejected, peers=peers, is_overdue=certain)
 
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, monmap_age: float) -> bool:

@@ -7,13 +7,13 @@ not answer. The placement rules choose the hosts for new mons.
 
 - `place(name, other_mons, ...)` returns a new mon with its host and address, or None
 - `members` has the names of the mons in the monmap
-- `begun` has the addresses that an interrupted creation gave to mons, by name
-- `ambiguity` is the blocker to report if several networks are possible for the mons
-- `unfit()` reports the hosts that lack the package or an address, and `excluded(...)` also those
-  that the rules exclude. `unlabelled()` reports that no host has a label that the rules ask for.
+- `addresses_on_disk` has the addresses that an interrupted creation gave to mons, by name
+- `unfit_host_reasons()` reports the hosts that lack the package or an address, and
+  `exclusion_reasons(...)` also those that the rules exclude. `missing_label_reasons()` reports that
+  no host has a label that the rules ask for.
 
-In a `Monmap`, `faults` says by name why a mon must be replaced. `good` has the other mons, and
-`outside` names those of them that are not in quorum.
+In a `Monmap`, `faults` says by name why a mon must be replaced. `healthy_members` has the other
+mons, and `out_of_quorum` names those of them that are not in quorum.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -55,10 +55,10 @@ from orchestrator.shared.wording import pluralize
 class Mons:
     """The existing mons of the cluster, and the planned changes to them.
 
-    - `placed`: mons that exist, each with its host and address
+    - `existing`: each with its host and address
     - `missing`: mons that will be created
     - `recreated`: mons that lost their data and will be created again
-    - `moves`: the changes of the monmap, in order
+    - `monmap_changes`: in the order in which they are made
     - `removed`: mons that will be removed from the monmap
     - `readdressed`: mons that get new ports
     - `rejected_mon`: a mon that cannot join the quorum, because the other mons reject it
@@ -66,12 +66,12 @@ class Mons:
     - `limits`: the CPU and memory settings of each mon
     """
 
-    placed: tuple[PlacedMon, ...] = ()
+    existing: tuple[PlacedMon, ...] = ()
     recreated: tuple[PlacedMon, ...] = ()
     missing: tuple[PlacedMon, ...] = ()
     removed: tuple[PlacedMon, ...] = ()
     readdressed: tuple[PlacedMon, ...] = ()
-    moves: tuple[Transition, ...] = ()
+    monmap_changes: tuple[Transition, ...] = ()
     rejected_mon: RejectedMon | None = None
     is_new_cluster: bool = False
     limits: DaemonResources = UNLIMITED
@@ -80,13 +80,13 @@ class Mons:
 
     @property
     def wanted(self) -> tuple[PlacedMon, ...]:
-        return (*self.placed, *self.recreated, *self.missing)
+        return (*self.existing, *self.recreated, *self.missing)
 
     @property
     def admin_candidates(self) -> tuple[PlacedMon, ...]:
         """Mons whose hosts can run `ceph` commands. For a new cluster: all mons."""
         return (
-            self.wanted if self.is_new_cluster else (*self.placed, *self.recreated, *self.removed)
+            self.wanted if self.is_new_cluster else (*self.existing, *self.recreated, *self.removed)
         )
 
 
@@ -98,19 +98,19 @@ def locate(spec: CephClusterSpec, view: View, identity: Known | Fresh) -> Mons:
     mons = (
         _mons_of_new_cluster(Places(spec=spec, facts=view))
         if isinstance(identity, Fresh)
-        else of_existing_cluster(spec, view)
+        else locate_in_existing_cluster(spec, view)
     )
     return replace(mons, limits=resources.for_daemon_type(spec, DaemonType.MON))
 
 
-def of_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
+def locate_in_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
     """Return the mons in the monmap, and with a quorum also the changes that the manifest needs."""
     places, members = Places(spec=spec, facts=view), mon_members.members(view)
     with_zones = tuple(mon_spreading.with_zone(places.zones, view, mon) for mon in members)
     return _mark_mons_without_data(
         spec,
         view,
-        _plan_monmap_changes(places, with_zones) if view.cluster else Mons(placed=with_zones),
+        _plan_monmap_changes(places, with_zones) if view.cluster else Mons(existing=with_zones),
     )
 
 
@@ -122,12 +122,12 @@ def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mo
     needing_new_store = mon_pvcs.without_store(spec, view)
     without_data = tuple(
         mon
-        for mon in mons.placed
+        for mon in mons.existing
         if mon_members.lacks_data(view, mon) or (mon.host and mon.name in needing_new_store)
     )
     return replace(
         mons,
-        placed=tuple(mon for mon in mons.placed if mon not in without_data),
+        existing=tuple(mon for mon in mons.existing if mon not in without_data),
         recreated=without_data,
     )
 
@@ -138,29 +138,29 @@ def _mons_of_new_cluster(places: Places) -> Mons:
     An interrupted run may have created some mons already. They do not affect the choice of
     hosts. So this run chooses the same hosts as the interrupted run.
     """
-    if places.ambiguity:
-        return Mons(blocked=(places.ambiguity,))
+    if places.ambiguous_network_reason:
+        return Mons(blocked=(places.ambiguous_network_reason,))
     count = places.spec.mon.count
     planned: list[PlacedMon] = []
     for name in host_choice.next_daemon_ids(count, ()):
         mon = places.place(name, planned)
         if mon is None:
-            why = places.excluded(planned, ())
+            why = places.exclusion_reasons(planned, ())
             hosts_lacking_package = sum(reason.code == "MissingPackage" for reason in why)
             if len(planned) + hosts_lacking_package < count:
                 why = (_too_few_hosts_reason(places.spec, len(planned)), *why)
             zone_reasons = mon_spreading.missing_host_reasons(places.zones, planned)
-            return Mons(blocked=(*zone_reasons, *(places.unlabelled() or why)))
+            return Mons(blocked=(*zone_reasons, *(places.missing_label_reasons() or why)))
         planned.append(_reuse_earlier_address(places, mon))
     stray = (*_stray_mon_reasons(places, planned), *_mixed_family_reasons(places.spec, planned))
     if stray:
-        return Mons(blocked=stray, notices=places.unfit())
+        return Mons(blocked=stray, notices=places.unfit_host_reasons())
     already_created = {mon.id for _, mon in places.facts.daemons(DaemonType.MON) if mon.data}
     return Mons(
         is_new_cluster=True,
-        placed=tuple(mon for mon in planned if mon.name in already_created),
+        existing=tuple(mon for mon in planned if mon.name in already_created),
         missing=tuple(mon for mon in planned if mon.name not in already_created),
-        notices=places.unfit(),
+        notices=places.unfit_host_reasons(),
     )
 
 
@@ -170,7 +170,7 @@ def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
     That run may have created other mons, and they expect this mon at that address. If there is
     no such address, or it is no longer usable, return the mon unchanged.
     """
-    earlier_address = places.begun.get(mon.name, "")
+    earlier_address = places.addresses_on_disk.get(mon.name, "")
     host = places.facts.hosts.get(mon.host) if mon.host else None
     return (
         replace(mon, address=earlier_address)
@@ -184,7 +184,9 @@ def _stray_mon_reasons(places: Places, planned_mons: Sequence[PlacedMon]) -> Ite
     expected = {(mon.name, mon.host): mon.address for mon in planned_mons}
     for host, mon in places.facts.daemons(DaemonType.MON):
         address = expected.get((mon.id, host.name))
-        if mon.data and (address is None or places.begun.get(mon.id, address) != address):
+        if mon.data and (
+            address is None or places.addresses_on_disk.get(mon.id, address) != address
+        ):
             yield Reason(
                 code="InterruptedCreation",
                 host=host.name,
@@ -218,8 +220,10 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     if 2 * len(without_address) > len(members):
         return Mons(blocked=(_unreadable_monmap_reason(without_address),))
     if without_address:
-        return Mons(placed=members)  # do not change a monmap that we cannot read completely
-    evaluator = failover_rules.FailoverEvaluator(spec=spec, view=facts, evicted=places.evicted)
+        return Mons(existing=members)  # do not change a monmap that we cannot read completely
+    evaluator = failover_rules.FailoverEvaluator(
+        spec=spec, view=facts, evicted=places.eviction_reason
+    )
     faults = evaluator.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
     monmap = Monmap(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
@@ -250,20 +254,22 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     lacks_hosts = len(members) + len(added) < spec.mon.count and not reasons
     stuck = lacks_hosts or any(reason.code == "MonNotReplaced" for reason in reasons)
     too_few_hosts: tuple[Reason, ...] = ()
-    host_reasons = places.unlabelled() if stuck else ()  # a missing label explains everything
+    host_reasons = (
+        places.missing_label_reasons() if stuck else ()
+    )  # a missing label explains everything
     if stuck and not host_reasons:
         if lacks_hosts:
             too_few_hosts = (_too_few_hosts_reason(spec, len(members) + len(added)),)
         host_reasons = (
-            *mon_spreading.missing_host_reasons(places.zones, (*monmap.good, *added)),
-            *places.excluded((*members, *added), places.members),
+            *mon_spreading.missing_host_reasons(places.zones, (*monmap.healthy_members, *added)),
+            *places.exclusion_reasons((*members, *added), places.members),
         )
     return Mons(
-        placed=with_new_ports,
+        existing=with_new_ports,
         readdressed=tuple(mon for mon in with_new_ports if mon not in staying),
         missing=tuple(mon for mon in added if mon.name not in removed),
         removed=tuple(mon for mon in members if mon.name in removed),
-        moves=moves,
+        monmap_changes=moves,
         rejected_mon=rejected_mon,
         blocked=(
             *too_few_hosts,
@@ -273,7 +279,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         ),
         notices=(
             *mon_peers.network_problem_reasons(facts, staying),
-            *(places.unfit() if added and not stuck else ()),
+            *(places.unfit_host_reasons() if added and not stuck else ()),
             *(reason for reason in reasons if reason.code == "MonSurplus"),
         ),
     )
@@ -311,13 +317,12 @@ def _quorum_wait_reasons(
 ) -> Iterator[Reason]:
     """Say which changes must wait until a mon is in quorum again.
 
-    If it is not `certain` yet that the others reject `rejected_mon`, its own `waiting` reason is
-    reported.
+    While `rejected_mon` may still join by itself, the reason only says that we wait for it.
     """
-    if rejected_mon and not rejected_mon.certain:
-        yield rejected_mon.waiting
+    if rejected_mon and not rejected_mon.is_overdue:
+        yield rejected_mon.waiting_reason
     elif (
-        monmap.outside
+        monmap.out_of_quorum
         and not rejected_mon
         and any(_with_wanted_ports(spec, mon) != mon for mon in mons)
     ):
@@ -329,7 +334,12 @@ def _may_change_ports(monmap: Monmap, mon: PlacedMon) -> bool:
 
     The mon must restart for that. So all mons must be in quorum, and the mon's host must be known.
     """
-    return mon.host is not None and bool(mon.address) and not monmap.outside and not monmap.faults
+    return (
+        mon.host is not None
+        and bool(mon.address)
+        and not monmap.out_of_quorum
+        and not monmap.faults
+    )
 
 
 def _place_next_mon(
@@ -365,7 +375,7 @@ def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple
 def _frees_its_host(places: Places, monmap: Monmap, mon: PlacedMon) -> bool:
     """Return whether the mon's replacement may use the same host, at another address."""
     host = places.facts.hosts.get(mon.host) if mon.host else None
-    if mon.served:  # its address belongs to a Kubernetes Service, and not to the host
+    if mon.has_service_ip:  # its address belongs to a Kubernetes Service, and not to the host
         return False
     return mon.name in monmap.faults and host is not None and places.address(host) != mon.address
 

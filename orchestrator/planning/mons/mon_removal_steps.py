@@ -42,8 +42,7 @@ def step(
     change = Change(
         action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason, ends=""
     )
-    # `unmapped` lists the mons to remove from the monmap.
-    return replace(removal, changes=(change,), unmapped=(mon.name,))
+    return replace(removal, changes=(change,), removed_from_monmap=(mon.name,))
 
 
 def leftover_removal_steps(
@@ -68,7 +67,8 @@ def leftover_removal_steps(
             Phase.MONS, removals, DataPolicy.ASIDE, fsid, mons.wanted, admin_host
         )
         yield replace(
-            removal, unmapped=tuple(mon.id for _, mon in leftovers if mon.id not in members)
+            removal,
+            removed_from_monmap=tuple(mon.id for _, mon in leftovers if mon.id not in members),
         )
 
 

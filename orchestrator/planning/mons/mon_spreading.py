@@ -1,7 +1,9 @@
 """Spreads mons over the zones of `spec.mon.zones` or `spec.mon.stretchCluster`.
 
-`Zones.seats` maps each zone to the number of mons that it may have. `Zones.arbiter` is the zone of
-the tiebreaker mon, and is set only in a stretch cluster. `Zones.of` reads a zone from host labels.
+`Zones.mon_limits` maps each zone to the number of mons that it may have. `Zones.arbiter` is the
+zone of the tiebreaker mon, and is set only in a stretch cluster. `Zones.zone_of` reads a zone from
+host
+labels.
 """
 
 from collections import Counter
@@ -32,11 +34,11 @@ def with_zone(zones: Zones | None, facts: Facts, mon: PlacedMon) -> PlacedMon:
     monmap_locations = (
         {member.name: member.location for member in facts.cluster.mons} if facts.cluster else {}
     )
-    zone_by_location = {_location(zones, zone): zone for zone in zones.seats}
+    zone_by_location = {_location(zones, zone): zone for zone in zones.mon_limits}
     zone = zone_by_location.get(monmap_locations.get(mon.name, "")) or (
-        zones.of(host.labels) if host else ""
+        zones.zone_of(host.labels) if host else ""
     )
-    in_stretch = zones.arbiter and zone in zones.seats
+    in_stretch = zones.arbiter and zone in zones.mon_limits
     return replace(mon, zone=zone, location=_location(zones, zone) if in_stretch else "")
 
 
@@ -50,7 +52,7 @@ def open_zones(zones: Zones, mons: Sequence[PlacedMon]) -> list[str]:
     The zones with the fewest mons come first.
     """
     mon_counts = Counter(mon.zone for mon in mons)
-    free = (zone for zone, max_mons in zones.seats.items() if mon_counts[zone] < max_mons)
+    free = (zone for zone, max_mons in zones.mon_limits.items() if mon_counts[zone] < max_mons)
     return sorted(free, key=lambda zone: mon_counts[zone])
 
 
@@ -69,10 +71,10 @@ def misplaced(
         if zones is None or mon.name in faults or not (mon.zone or mon.host):
             continue
         mon_counts[mon.zone] += 1
-        if mon.zone not in zones.seats:
-            reasons[mon.name] = f"its host is in none of the zones {', '.join(zones.seats)}"
-        elif mon_counts[mon.zone] > zones.seats[mon.zone]:
-            reasons[mon.name] = f"zone {mon.zone} has more than {zones.seats[mon.zone]} mon(s)"
+        if mon.zone not in zones.mon_limits:
+            reasons[mon.name] = f"its host is in none of the zones {', '.join(zones.mon_limits)}"
+        elif mon_counts[mon.zone] > zones.mon_limits[mon.zone]:
+            reasons[mon.name] = f"zone {mon.zone} has more than {zones.mon_limits[mon.zone]} mon(s)"
     return reasons
 
 
@@ -81,8 +83,8 @@ def spec_for_host(spec: CephClusterSpec, host: Host) -> CephClusterSpec:
 
     In the arbiter's zone, `placement.arbiter` replaces `placement.mon` and `placement.all`.
     """
-    zones = mon_zones.of_stretch_cluster(spec)
-    if not (zones and ARBITER in spec.placement and zones.of(host.labels) == zones.arbiter):
+    zones = mon_zones.stretch_zones(spec)
+    if not (zones and ARBITER in spec.placement and zones.zone_of(host.labels) == zones.arbiter):
         return spec
     placement = {**spec.placement, placing.ALL: placing.NONE, "mon": spec.placement[ARBITER]}
     return spec.model_copy(update={"placement": placement})

@@ -29,20 +29,20 @@ class Monmap:
     faults: Mapping[str, str]
 
     @property
-    def good(self) -> tuple[PlacedMon, ...]:
+    def healthy_members(self) -> tuple[PlacedMon, ...]:
         """The members that need no replacement."""
         return tuple(mon for mon in self.members if mon.name not in self.faults)
 
     @property
-    def outside(self) -> tuple[str, ...]:
+    def out_of_quorum(self) -> tuple[str, ...]:
         """Names of mons that should stay in the monmap, but are not in quorum."""
-        return tuple(mon.name for mon in self.good if mon.name not in self.quorum)
+        return tuple(mon.name for mon in self.healthy_members if mon.name not in self.quorum)
 
     def has_majority(self) -> bool:
         mons_in_quorum = sum(mon.name in self.quorum for mon in self.members)
         return 2 * mons_in_quorum > len(self.members)
 
-    def with_(self, mon: PlacedMon) -> "Monmap":
+    def with_member(self, mon: PlacedMon) -> "Monmap":
         return replace(self, members=(*self.members, mon), quorum=self.quorum | {mon.name})
 
     def without(self, mon: PlacedMon) -> "Monmap":
@@ -58,7 +58,7 @@ class Add:
     """
 
     mon: PlacedMon
-    seats: Monmap
+    monmap: Monmap
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,7 +70,7 @@ class Remove:
 
     mon: PlacedMon
     reason: str
-    seats: Monmap
+    monmap: Monmap
 
 
 Transition = Add | Remove
@@ -93,7 +93,7 @@ def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition 
             case Reason():
                 return
             case Add():
-                monmap = monmap.with_(transition.mon)
+                monmap = monmap.with_member(transition.mon)
             case Remove():
                 monmap = monmap.without(transition.mon)
 
@@ -101,7 +101,7 @@ def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition 
 def _next_transition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:
     if len(monmap.members) > count:
         return _removal(monmap, count)
-    if len(monmap.good) < count:
+    if len(monmap.healthy_members) < count:
         return _addition(monmap, count, place)
     return None
 
@@ -109,11 +109,11 @@ def _next_transition(monmap: Monmap, count: int, place: Place) -> Transition | R
 def _addition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:
     if len(monmap.members) == 1 and count == 1:
         return _single_mon_reason(monmap)
-    if monmap.outside:
+    if monmap.out_of_quorum:
         return out_of_quorum_reason(monmap, "no mon is added")
     mon = place(monmap)
     if mon is not None:
-        return Add(mon=mon, seats=monmap)
+        return Add(mon=mon, monmap=monmap)
     # No host is left. That is reported here only if a faulty mon needs a replacement.
     return _no_replacement_reason(monmap) if len(monmap.members) >= count else None
 
@@ -136,7 +136,7 @@ def _removal(monmap: Monmap, count: int) -> Transition | Reason:
         return out_of_quorum_reason(replace(monmap, faults={}), "no mon is removed")
     surplus_reason = f"{len(monmap.members)} mons exist, {count} wanted"
     return Remove(
-        mon=to_remove, reason=monmap.faults.get(to_remove.name, surplus_reason), seats=monmap
+        mon=to_remove, reason=monmap.faults.get(to_remove.name, surplus_reason), monmap=monmap
     )
 
 
@@ -180,6 +180,6 @@ def _no_replacement_reason(monmap: Monmap) -> Reason:
 
 
 def out_of_quorum_reason(monmap: Monmap, consequence: str) -> Reason:
-    names = ", ".join(f"mon.{name}" for name in monmap.outside)
+    names = ", ".join(f"mon.{name}" for name in monmap.out_of_quorum)
     text = f"{consequence} while {names} is out of quorum: bring it back, or let it be replaced"
     return Reason(code="MonOutOfQuorum", message=text, transient=True)

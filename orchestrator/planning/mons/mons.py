@@ -4,10 +4,10 @@ The mons of a new cluster are created in one step. Each starts with the full mon
 each other and get a quorum immediately. In an existing cluster, mons are added one at a time, and
 running mons are restarted one at a time. So a majority is always left.
 
-`Mons` holds the decisions that these steps carry out. `placed` are the mons that exist, `wanted`
-adds those that will be created, and `moves` are the additions to and removals from the monmap. A
-`View` is the facts, plus what an upgrade or a maintenance requires of each daemon (`directive`).
-The `record` of a daemon is the hash of its configuration.
+`Mons` holds the decisions that these steps carry out. `existing` are the mons that exist, `wanted`
+adds those that will be created, and `monmap_changes` are the additions to and removals from the
+monmap. A `View` is the facts, plus what an upgrade or a maintenance requires of each daemon
+(`directive`). The `record` of a daemon is the hash of its configuration.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -120,7 +120,7 @@ def _steps_needing_quorum(
         yield from leftovers
     yield from _restart_of_peer(facts, fsid, mons)
     yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.recreated)
-    yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
+    yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.monmap_changes)
     yield from _port_change_steps(facts, fsid, mons)
     if not must_go_first:
         yield from leftovers
@@ -147,7 +147,7 @@ def _new_cluster_steps(
     facts: Facts, fsid: Fsid | None, mons: Mons, initial_settings: InitialSettings
 ) -> Iterator[MonStep]:
     ordered = sorted(mons.wanted, key=lambda mon: (len(mon.name), mon.name))
-    begun = {mon.name for mon in mons.placed}
+    begun = {mon.name for mon in mons.existing}
     creates = tuple(
         Change(
             action=Action.CREATE,
@@ -179,7 +179,7 @@ def _new_cluster_steps(
         targets=tuple(_target(mons, mon) for mon in ordered),
         new_cluster=True,
         settings=initial_settings.settings,
-        mutes=initial_settings.muting.on,
+        mutes=initial_settings.muting.to_mute,
         full_ratios=initial_settings.full_ratios,
     )
 
@@ -194,8 +194,8 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
     one_by_one: list[Batch] = []
     conf_only: Batch = []
     waiting: list[str] = []
-    has_a_restart_failed = any(_has_failed_restart(view, mons, mon) for mon in mons.placed)
-    for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(view, mon)):
+    has_a_restart_failed = any(_has_failed_restart(view, mons, mon) for mon in mons.existing)
+    for mon in sorted(mons.existing, key=lambda mon: _is_upgraded_last(view, mon)):
         for host, daemon in _daemon(view, mon):
             directive, wanted_hash = view.directive(host, daemon), mon_config_hash(mon, mons.limits)
             repair = needed_repair(
@@ -222,7 +222,7 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
 
 def postponed_changes(view: View, mons: Mons) -> Iterator[Reason]:
     """Report the mons that differ from the manifest, but are suspended, as for a maintenance."""
-    wanted_hashes = {mon.name: mon_config_hash(mon, mons.limits) for mon in mons.placed}
+    wanted_hashes = {mon.name: mon_config_hash(mon, mons.limits) for mon in mons.existing}
     return postponed_edits.of_suspended(
         view, DaemonType.MON, lambda _host, mon: wanted_hashes.get(mon.id, mon.record)
     )
@@ -299,10 +299,10 @@ def _monmap_change_step(
         return mon_removal_steps.step(
             facts, fsid, mons, move, admin_host(facts, mons.admin_candidates)
         )
-    # `move.seats` is the monmap at this point of the plan. Its `faults` say why members must be
+    # `move.monmap` is the monmap at this point of the plan. Its `faults` say why members must be
     # replaced.
-    count, wanted = len(move.seats.members), len(mons.wanted)
-    why = next(iter(move.seats.faults.values()), "")
+    count, wanted = len(move.monmap.members), len(mons.wanted)
+    why = next(iter(move.monmap.faults.values()), "")
     reason = f"{count} of {wanted} mons exist" if count < wanted else f"a mon goes: {why}"
     change = _change(Action.CREATE, move.mon, f"{reason}, {_format_address(move.mon)}")
     return _step(facts, fsid, mons, move.mon, change)
@@ -314,8 +314,8 @@ def _restart_of_peer(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Mo
     For example, mon.a seems to keep mon.c out of quorum, so mon.a is restarted. The next
     reconcile pass checks whether the restart has helped.
     """
-    # `certain` means that the mon has had enough time to join. `peers` are the suspected mons.
-    if mons.rejected_mon is not None and mons.rejected_mon.certain:
+    # `is_overdue` means that the mon has had enough time to join. `peers` are the suspected mons.
+    if mons.rejected_mon is not None and mons.rejected_mon.is_overdue:
         why = f"mon.{mons.rejected_mon.mon.name} is kept out"
         if peers := _restartable(facts, mons.rejected_mon.peers):
             yield _restart_step(fsid, mons, peers[:1], why)
@@ -398,7 +398,7 @@ def mon_config_hash(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
     The hash leaves out the ports, because a mon reads its ports from the monmap. It also
     leaves out the address, if that is the IP of a Kubernetes Service.
     """
-    address = {} if mon.served else {"address": mon.address}
+    address = {} if mon.has_service_ip else {"address": mon.address}
     location = {"location": mon.location} if mon.location else {}
     fields = {**address, **location, **resources.config_hash_fields(limits)}
     return describe(type="mon", id=mon.name, **fields)

@@ -27,7 +27,7 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
     if (cluster := facts.cluster) is None:
         return plan
     throttled_osds = cluster.move.osds if cluster.move else ()
-    planned = step_edits.of_steps(plan.steps, facts)
+    planned = step_edits.edits_of_steps(plan.steps, facts)
     planned = [
         edit for edit in planned if edit.get("osd") not in throttled_osds or edit.get("forced")
     ]
@@ -60,7 +60,9 @@ def needs_forecast(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
     if not plan.edits or plan.forecast:
         return False
     first = plan.first
-    is_next = not first or isinstance(first, MoveStep) or bool(step_edits.of_steps([first], facts))
+    is_next = (
+        not first or isinstance(first, MoveStep) or bool(step_edits.edits_of_steps([first], facts))
+    )
     return all_steps or is_next
 
 

@@ -18,7 +18,7 @@ def has_data(cluster: Cluster) -> bool:
     return any(pool.stored and pool.name != ".mgr" for pool in cluster.pools or ())
 
 
-def of_steps(steps: Iterable[Step], facts: Facts) -> list[Edit]:
+def edits_of_steps(steps: Iterable[Step], facts: Facts) -> list[Edit]:
     """Return the edits of these steps. The result is empty if the cluster has no data to move."""
     has_any = facts.cluster is not None and has_data(facts.cluster)
     return [edit for step in steps for edit in step.moves] if has_any else []

@@ -43,13 +43,13 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
     because "advance" carries it out.
     """
     wanted, facts = inputs.objects.cluster, inputs.views.in_service
-    cluster, requested_pace = facts.cluster, pace.wanted(wanted.annotations)
+    cluster, requested_pace = facts.cluster, pace.wanted_pace(wanted.annotations)
     if not cluster or not plan.admin_host:
         return plan
     needs_throttle = cluster.move or (requested_pace and step_edits.has_data(cluster))
     if not needs_throttle:
         return plan
-    planned = step_edits.of_steps(plan.steps, facts)
+    planned = step_edits.edits_of_steps(plan.steps, facts)
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
     drains = [edit for edit in planned if edit["key"] == edits.OUT and edit["osd"] in serving]
     new_osd_edits = [edit for edit in planned if edit["key"] == edits.NEW and requested_pace]
@@ -87,7 +87,7 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
             plan, cluster, effective_pace, [edit["osd"] for edit in new_osd_edits if "osd" in edit]
         )
     has_new_drain = any(edit["osd"] not in move.osds for edit in drains)
-    has_pace_changed = pace.stored(cluster) != effective_pace
+    has_pace_changed = pace.stored_pace(cluster) != effective_pace
     must_advance = move.due or (cluster.move and has_pace_changed)
     waits_for_first_osd = expects_osds and not move.osds
     if not move.error and (has_new_drain or (must_advance and not waits_for_first_osd)):

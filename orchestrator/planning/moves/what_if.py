@@ -368,10 +368,10 @@ class LossEvaluator:
         """
         if level != "osd":
             return self._of_level(level)
-        return [parts[0] for parts in self.alike.values()]
+        return [parts[0] for parts in self.osds_by_representative.values()]
 
     @cached_property
-    def alike(self) -> dict[str, list[Part]]:
+    def osds_by_representative(self) -> dict[str, list[Part]]:
         """Maps the name of each OSD in `representatives` to all OSDs that it represents."""
         osds = sorted(self._cluster.osds, key=lambda osd: osd.id)
         groups = grouped(osds, lambda osd: (osd.host, osd.device_class, osd.up, osd.in_)).values()

@@ -26,11 +26,13 @@ class Dropped:
     """
 
     names: tuple[str, ...] = ()
-    back: Mapping[str, str] = field(default_factory=dict)
+    values_to_restore: Mapping[str, str] = field(default_factory=dict)
 
     def releases(self, subject_of: Callable[[str], Subject]) -> Iterator[Change]:
         """Yield a change for each setting that keeps its value, and that we no longer manage."""
-        return (release(subject_of(name)) for name in self.names if name not in self.back)
+        return (
+            release(subject_of(name)) for name in self.names if name not in self.values_to_restore
+        )
 
 
 NOTHING = Dropped()
@@ -61,7 +63,7 @@ def dropped(
         for name in names
         if _should_restore(values[name], str(current.get(name, "0")))
     }
-    return Dropped(names=names, back=back)
+    return Dropped(names=names, values_to_restore=back)
 
 
 def _should_restore(entry: EarlierValue, present: str) -> bool:

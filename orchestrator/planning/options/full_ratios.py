@@ -30,7 +30,7 @@ def ratios_from_spec(spec: CephClusterSpec) -> dict[str, float]:
 
 
 def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
-    """Return the ratios that the manifest no longer sets; `back` has the values to restore."""
+    """Return the ratios that the manifest no longer sets, and the values to restore."""
     if cluster is None or not cluster.full_ratios:
         return earlier_values.NOTHING
     # The stored values that the ratios had before we first set them.
@@ -45,12 +45,16 @@ def released(dropped_ratios: Dropped, to_set: Ratios) -> tuple[str, ...]:
     ratio that cannot be restored yet is omitted.
     """
     return tuple(
-        kind for kind in dropped_ratios.names if kind in to_set or kind not in dropped_ratios.back
+        kind
+        for kind in dropped_ratios.names
+        if kind in to_set or kind not in dropped_ratios.values_to_restore
     )
 
 
 def _wanted_ratios(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
-    earlier = {kind: float(value) for kind, value in dropped(spec, cluster).back.items()}
+    earlier = {
+        kind: float(value) for kind, value in dropped(spec, cluster).values_to_restore.items()
+    }
     return ratios_from_spec(spec) | earlier
 
 
@@ -75,13 +79,14 @@ def changes(
 ) -> Iterator[Change]:
     """Yield the plan's lines for the ratios that are set, and for those we stop managing.
 
-    `left` has the ratios that were removed from the manifest. Those in `left.back` get their
-    earlier value back. `left.releases` yields a line for each of the others, which keep theirs.
+    `left` has the ratios that were removed from the manifest. Those in `left.values_to_restore` get
+    their earlier value back. `left.releases` yields a line for each of the others, which keep
+    theirs.
     """
     for kind, value in ratios.items():
         before = cluster.full_ratios[kind] if cluster else None
         reason = f"{value:g}, new cluster" if before is None else f"{value:g} instead of {before:g}"
-        if kind in left.back:
+        if kind in left.values_to_restore:
             reason += f": {earlier_values.WHY}"
         yield Change(action=Action.SET, subject=Subject(Noun.RATIO, kind), reason=reason)
     yield from left.releases(lambda kind: Subject(Noun.RATIO, kind))

@@ -20,10 +20,10 @@ EXPECTED = "users of CSI have keys that Linux before 7.0 can use, and Ceph warns
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mutes:
-    """Codes of warnings to mute (`on`) and to unmute (`off`)."""
+    """The codes of the warnings to mute and to unmute."""
 
-    on: tuple[str, ...] = ()
-    off: tuple[str, ...] = ()
+    to_mute: tuple[str, ...] = ()
+    to_unmute: tuple[str, ...] = ()
     changes: tuple[Change, ...] = ()
 
 
@@ -52,8 +52,8 @@ def plan_mutes(
     # `owned.mutes` has the warnings that we muted in earlier runs.
     no_longer_wanted = (set(cluster.owned.mutes) if cluster else set()) - wanted
     return Mutes(
-        on=tuple(sorted(on)),
-        off=tuple(sorted(unmuted_in_manifest | no_longer_wanted)),
+        to_mute=tuple(sorted(on)),
+        to_unmute=tuple(sorted(unmuted_in_manifest | no_longer_wanted)),
         changes=(
             *_mute_changes(on, set(policies)),
             *_unmute_changes(

@@ -87,7 +87,7 @@ def notices(spec: CephClusterSpec) -> Iterator[Reason]:
             daemon_types.find_by_resources_key(name),
             for_daemon_type(spec, name).memory_limit,
         )
-        if daemon and 0 < limit < daemon.usual_memory * MIB:
+        if daemon and 0 < limit < daemon.warning_memory_mib * MIB:
             text = f"spec.resources.{name} allows {limit // MIB} MiB of memory, and one needs "
-            text += f"{daemon.usual_memory} MiB; raise limits.memory"
+            text += f"{daemon.warning_memory_mib} MiB; raise limits.memory"
             yield Reason(code="MemoryLimitLow", message=text)

@@ -120,11 +120,11 @@ class _Drain:
         every OSD should run.
         """
         deployed = {daemon.id for _, daemon in self.facts.daemons(DaemonType.OSD)}
-        # `osd.host` is the name of a CRUSH bucket, and `buckets.of` gives that name for a host.
-        # A host that `failed_in_run` did answer, but a task then failed on it.
+        # `osd.host` is the name of a CRUSH bucket, and `buckets.bucket_name` gives that name for a
+        # host. A host that `failed_in_run` did answer, but a task then failed on it.
         hosts, buckets = self.facts.hosts.values(), Buckets(facts=self.facts)
         unreachable = (host for host in hosts if not host.reachable and not host.failed_in_run)
-        unreachable_buckets = {buckets.of(host) for host in unreachable}
+        unreachable_buckets = {buckets.bucket_name(host) for host in unreachable}
         return tuple(
             osd
             for osd in self.cluster.osds
@@ -135,7 +135,7 @@ class _Drain:
     def cordoned(self) -> set[str]:
         """The failure domains in which an OSD is down because its node is being drained."""
         buckets = Buckets(facts=self.facts)
-        nodes = {buckets.of(host) for host in self.facts.hosts.values() if host.cordon}
+        nodes = {buckets.bucket_name(host) for host in self.facts.hosts.values() if host.cordon}
         return {self.domain(osd) for osd in self.down if osd.host in nodes}
 
     @property

@@ -44,9 +44,8 @@ def startup_options_hash(record: str) -> str:
 def needs_restart(daemon: Daemon, directive: Directive, expected: str) -> bool:
     """Return whether the running OSD must restart.
 
-    It must for an upgrade, for a redeployment (`directive.redeploy_reason`), or if the startup
-    options in its stored configuration hash (`daemon.record`) differ from those in the hash
-    `expected`.
+    It must for an upgrade, for a redeployment, or if the startup options in its stored
+    configuration hash (`daemon.record`) differ from those in the hash `expected`.
     """
     current, wanted = startup_options_hash(daemon.record), startup_options_hash(expected)
     has_old_options = bool(daemon.record) and current != wanted
@@ -65,18 +64,18 @@ class CanaryResults:
     """
 
     wanted: Mapping[OsdId, str]
-    proven: frozenset[str]
-    lost: tuple[tuple[OsdId, Host], ...]
+    proven_options: frozenset[str]
+    failed_osds: tuple[tuple[OsdId, Host], ...]
     tolerated: tuple[OsdId, ...] = ()
 
-    def first(self, batch: Sequence[OsdId]) -> tuple[OsdId, ...]:
+    def allowed_osds(self, batch: Sequence[OsdId]) -> tuple[OsdId, ...]:
         """Return the OSDs in `batch` that may restart now.
 
         Startup options are "proven" if some OSD is already up with them. If the first OSD in
         `batch` will get proven options, return all OSDs that will get proven options. Otherwise,
         return only the first OSD, as a canary.
         """
-        proven = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven)
+        proven = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven_options)
         return proven if proven and proven[0] == batch[0] else tuple(batch[:1])
 
     def obstacle(self, waiting: Sequence[OsdId], namespace: str) -> Reason | None:
@@ -84,12 +83,12 @@ class CanaryResults:
 
         If one is still down, return the reason why further restarts must wait.
         """
-        if not self.lost:
+        if not self.failed_osds:
             return None
-        osd, host = self.lost[0]
+        osd, host = self.failed_osds[0]
         more = ""
-        if len(self.lost) > 1:
-            more = f", and {pluralize(len(self.lost) - 1, 'more is', 'more are')} not either"
+        if len(self.failed_osds) > 1:
+            more = f", and {pluralize(len(self.failed_osds) - 1, 'more is', 'more are')} not either"
         log = supervisor.log_command(host, DaemonType.OSD, str(osd), namespace)
         where = f" on {host.name}" if host.platform.runs_tasks_on_hosts else ""
         text = (
@@ -142,10 +141,12 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
             lost[osd.id] = host.name
     proven = frozenset(successes)
     if _are_few(Counter(wanted[osd] for osd in lost), successes):
-        return CanaryResults(wanted=wanted, proven=proven, lost=(), tolerated=tuple(sorted(lost)))
+        return CanaryResults(
+            wanted=wanted, proven_options=proven, failed_osds=(), tolerated=tuple(sorted(lost))
+        )
     hosts = context.view.hosts
     lost_with_hosts = tuple((osd, hosts[name]) for osd, name in sorted(lost.items()))
-    return CanaryResults(wanted=wanted, proven=proven, lost=lost_with_hosts)
+    return CanaryResults(wanted=wanted, proven_options=proven, failed_osds=lost_with_hosts)
 
 
 def _was_down_before_setup(osd: Osd, daemon: Daemon) -> bool:

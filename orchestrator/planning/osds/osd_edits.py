@@ -19,16 +19,18 @@ _TIB = 1 << 40
 def location(osd_host: OsdHost, host: Host) -> dict[str, str]:
     """Return the CRUSH location of the host's new OSDs, as `{bucket type: bucket name}`.
 
-    `osd_host` is the OSD step's input for this host. Its `first_place` is where OSDs with an
-    initial weight are added before they start. Without any configured location, the result is
-    Ceph's default.
+    `osd_host` is the OSD step's input for this host. Its `initial_crush_location` is where OSDs
+    with an initial weight are added before they start. Without any configured location, the result
+    is Ceph's default.
     """
-    location_text = osd_host.crush_location or host.conf.crush_location or osd_host.first_place
+    location_text = (
+        osd_host.crush_location or host.conf.crush_location or osd_host.initial_crush_location
+    )
     default = {"root": topology.ROOT, "host": host.hostname.partition(".")[0]}
     return topology.parse_location(location_text) or default
 
 
-def of_activation(change: Change, crush_location: Mapping[str, str]) -> Iterator[Edit]:
+def activation_edits(change: Change, crush_location: Mapping[str, str]) -> Iterator[Edit]:
     """Yield the edit of an OSD whose disk was moved here from another host.
 
     The activation of such an OSD has one entry in `differs`: its old and its new CRUSH host.
@@ -38,7 +40,7 @@ def of_activation(change: Change, crush_location: Mapping[str, str]) -> Iterator
         yield {**edits.FORCED, "osd": int(change.subject.name), "location": new_location}
 
 
-def of_device(
+def new_osd_edits(
     device: WantedDevice, host: Host, crush_location: Mapping[str, str], cluster: Cluster
 ) -> Iterator[Edit]:
     """Yield one edit for each OSD that will be created on the device.

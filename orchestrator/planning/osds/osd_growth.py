@@ -11,7 +11,7 @@ def needs_restart(daemon: Daemon) -> bool:
     return daemon.grown and daemon.running
 
 
-def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
+def osds_needing_restart(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
     """Return those of the given OSDs that need a restart to use an enlarged device."""
     grown = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if needs_restart(daemon)}
     return tuple(osd for osd in osds if str(osd) in grown)

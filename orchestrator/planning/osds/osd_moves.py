@@ -21,7 +21,7 @@ def steps(context: Context) -> Iterator[AbsentStep]:
     hosts = context.view.hosts
     removals = [
         (hosts[moved.old], moved.daemon, f"its disk is {moved.new.path} on {moved.new.host} now")
-        for moved in context.disk_inventory.moved
+        for moved in context.disk_inventory.moved_osds
         if is_obsolete(context, moved)
     ]
     if removals:

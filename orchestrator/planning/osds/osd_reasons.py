@@ -2,9 +2,8 @@
 
 `context.disk_inventory` has the decisions about all disks. Its `selector(host)` is the part of the
 manifest that selects the host's disks, or None if the host gets no new OSDs. Its `assignment`
-matches the entries of `storage.nodes` with hosts: `refused` has the messages about ambiguous
-entries, and `unknown` those about entries without a host. Its `moved` lists the OSDs whose disk is
-in another host now, each with the `daemon` that is left on the old host.
+matches the entries of `storage.nodes` with hosts. Its `moved` lists the OSDs whose disk is in
+another host now, each with the `daemon` that is left on the old host.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -35,9 +34,9 @@ def has_uuid(osd: Osd | None, uuid: str) -> bool:
 def blocking_reasons(context: Context) -> Iterator[Reason]:
     """Report problems that prevent work on OSDs, such as an OSD that is on two devices."""
     inventory = context.disk_inventory
-    yield from inventory.assignment.refused
+    yield from inventory.assignment.ambiguous_entries
     yield from _conflicts(context)
-    yield from osd_places.duplicate_osd_reasons(inventory.places)
+    yield from osd_places.duplicate_osd_reasons(inventory.place_by_uuid)
     yield from (
         osd_places.moved_osd_notice(moved)
         for moved in _moved_osds_keeping_old_unit(context)
@@ -53,7 +52,7 @@ def bucket_taken(host: HostName, why: str) -> Reason:
 
 def _conflicts(context: Context) -> Iterator[Reason]:
     """Report the hosts that get no OSD because of their labels, CRUSH bucket or addresses."""
-    for name, why in context.disk_inventory.conflicts.items():
+    for name, why in context.disk_inventory.topology_conflicts.items():
         text = f"{why}; no OSD is made on this host until its labels agree with the others'"
         yield Reason(code="TopologyConflict", host=name, message=text)
     for name, why in context.disk_inventory.bucket_conflicts.items():
@@ -65,7 +64,9 @@ def _conflicts(context: Context) -> Iterator[Reason]:
 def _moved_osds_keeping_old_unit(context: Context) -> list[osd_places.Moved]:
     """Return the OSDs whose disk is in another host now, and whose old unit cannot be removed."""
     return [
-        moved for moved in context.disk_inventory.moved if not osd_moves.is_obsolete(context, moved)
+        moved
+        for moved in context.disk_inventory.moved_osds
+        if not osd_moves.is_obsolete(context, moved)
     ]
 
 
@@ -78,15 +79,14 @@ def running_elsewhere_reason(
     """
     if any(
         moved.daemon.osd_uuid == uuid and moved.daemon.running
-        for moved in context.disk_inventory.moved
+        for moved in context.disk_inventory.moved_osds
     ):
         text = f"osd.{osd} still runs on the host that its disk came from"
         return Reason(code="OsdStillUp", host=host.name, message=text)
     buckets = context.disk_inventory.buckets
     if osd_map_entry is None or not osd_map_entry.up:
         return None
-    # `of` gives the host's own CRUSH bucket, and `places` the buckets that contain its OSDs.
-    buckets_of_this_host = {buckets.of(host), *buckets.places(host)}
+    buckets_of_this_host = {buckets.bucket_name(host), *buckets.buckets_with_osds(host)}
     if not osd_map_entry.host or osd_map_entry.host in buckets_of_this_host:
         return None
     text = (
@@ -101,7 +101,7 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
     `known` has the OSDs in Ceph's OSD map, or is None if that map is unknown.
     """
     inventory = context.disk_inventory
-    yield from inventory.assignment.unknown
+    yield from inventory.assignment.unmatched_entries
     yield from _excluded_host_notices(context)
     yield from topology.notices(context.spec, inventory.buckets)
     yield from crush_line.notices(inventory.buckets)
@@ -110,7 +110,7 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
         for moved in _moved_osds_keeping_old_unit(context)
         if not moved.daemon.running
     )
-    moved_uuids = {moved.daemon.osd_uuid for moved in inventory.moved}
+    moved_uuids = {moved.daemon.osd_uuid for moved in inventory.moved_osds}
     for host in inventory.hosts:
         if host.reachable:
             yield from _unused_disk_notices(context, host)
@@ -157,8 +157,10 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
     yield from missing_label_reasons[:1]
     hosts_by_reason: dict[str, list[str]] = {}
     for host in inventory.hosts:
-        if host.name in inventory.excluded and host.name in inventory.assignment.selectors:
-            hosts_by_reason.setdefault(inventory.excluded[host.name], []).append(str(host.name))
+        if host.name in inventory.excluded_hosts and host.name in inventory.assignment.selectors:
+            hosts_by_reason.setdefault(inventory.excluded_hosts[host.name], []).append(
+                str(host.name)
+            )
     for why, names in hosts_by_reason.items():
         yield Reason(code="HostExcluded", message=f"no OSD is made on {', '.join(names)}: {why}")
 
@@ -178,7 +180,7 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
         text = "ceph-osd or ceph-volume is not installed; install the packages to use its disks"
         yield Reason(code="MissingPackage", host=host.name, message=text)
     yield from unused_disks.unlisted_osd_notices(
-        host, decisions, context.disk_inventory.excluded.get(host.name, "")
+        host, decisions, context.disk_inventory.excluded_hosts.get(host.name, "")
     )
 
 

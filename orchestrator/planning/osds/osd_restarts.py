@@ -56,8 +56,9 @@ def plan_round(
 
     `osds` is the number of OSDs in the cluster, or None if it is unknown.
 
-    New startup options are first tried on one OSD, the canary. `canaries.first` reduces a batch to
-    that OSD, and `canaries.obstacle` blocks further restarts while a restarted OSD is down.
+    New startup options are first tried on one OSD, the canary. `canaries.allowed_osds` reduces a
+    batch to that OSD, and `canaries.obstacle` blocks further restarts while a restarted OSD is
+    down.
     """
     if not waiting:
         return Round()
@@ -65,7 +66,9 @@ def plan_round(
     answers = cluster.ok_to_stop if cluster else None
     policy = ok_to_stop.restart_policy(context.spec, osds)
     order = ok_to_stop.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
-    restarts = _restarts(context, order, policy.most)  # `most`: how many may restart together
+    restarts = _restarts(
+        context, order, policy.max_parallel
+    )  # `most`: how many may restart together
     # An encrypted OSD cannot start again if its lockbox user, which reads the passphrase, is lost.
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
@@ -75,17 +78,17 @@ def plan_round(
     if blocker:
         return Round(restarts=restarts, blocked=(blocker,))
     batch = ok_to_stop.next_batch(order, answers, policy, restarts.refused_seconds)
-    batch = replace(batch, osds=canaries.first(batch.osds))
-    # `consented`: Ceph allows the batch to stop. `refused`: Ceph's objection for each OSD.
-    # `unanswered`: the error that ended the ok-to-stop check early, such as a timeout.
-    are_all_refused = bool(batch.refused) and not batch.consented and not batch.unanswered
+    batch = replace(batch, osds=canaries.allowed_osds(batch.osds))
+    are_all_refused = bool(batch.refusals) and not batch.passed_ok_to_stop and not batch.check_error
     restarts = replace(restarts, refused=are_all_refused)
     remaining = [osd for osd in order if osd not in batch.osds]
     down = [osd.id for osd in (cluster.osds if cluster else ()) if osd.in_ and not osd.up]
-    cause = passing_causes.of_daemons(DaemonType.OSD, context.view)
+    cause = passing_causes.not_serving_cause(DaemonType.OSD, context.view)
     reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down, cause))
     following = replace(
-        restarts, waiting=tuple(remaining), asked=_asked_next(context, remaining, policy.most)
+        restarts,
+        waiting=tuple(remaining),
+        asked=_asked_next(context, remaining, policy.max_parallel),
     )
     return Round(
         batch=batch,
@@ -155,10 +158,10 @@ def _progress_reason(
     text = f"OSDs restarted so far: {restarts.progress}; {messages}"
     if batch.osds:
         return Reason(code="RestartsFollow", message=text)
-    if batch.unanswered:
-        text = f"{text} ({batch.unanswered}); check the active mgr with `ceph status`"
+    if batch.check_error:
+        text = f"{text} ({batch.check_error}); check the active mgr with `ceph status`"
         return Reason(code="StopCheckUnanswered", message=text, transient=True)
-    if batch.refused:
+    if batch.refusals:
         text += f"; {remedy}"
     return Reason(code="NotOkToStop", message=text, transient=True)
 
@@ -168,14 +171,13 @@ def _remedy(
 ) -> str:
     """Return the advice for a refused restart.
 
-    `policy.patience` is the number of seconds after which an OSD restarts anyway; None means never.
     `passing_cause` is a temporary reason why OSDs do not serve, or "" if none is known.
     """
-    if policy.patience is None:
+    if policy.force_after_seconds is None:
         if down:
             return f"first bring back {format_osd_names(down)}"
         return f"wait while {passing_cause}" if passing_cause else OVERRIDE_ADVICE
-    minutes = math.ceil((policy.patience - restarts.refused_seconds) / 60)
+    minutes = math.ceil((policy.force_after_seconds - restarts.refused_seconds) / 60)
     return (
         f"one of them restarts anyway in {minutes} min, if Ceph does not allow it before "
         "(spec.waitTimeoutForHealthyOSDInMinutes)"
@@ -183,8 +185,8 @@ def _remedy(
 
 
 def _wait_messages(batch: ok_to_stop.Batch, remaining: Sequence[OsdId]) -> Iterator[str]:
-    yield from (f"osd.{osd}: {batch.refused[osd]}" for osd in remaining if osd in batch.refused)
-    others = [osd for osd in remaining if osd not in batch.refused]
+    yield from (f"osd.{osd}: {batch.refusals[osd]}" for osd in remaining if osd in batch.refusals)
+    others = [osd for osd in remaining if osd not in batch.refusals]
     if others and batch.osds:
         yield f"{format_osd_names(others)} will follow when Ceph allows it"
     elif others:

@@ -179,8 +179,8 @@ def _classes_on_host(
 
 def _class_on_claim(group: pvc_groups.Group, osds_by_id: dict[OsdId, Osd]) -> Iterator[Class]:
     """Yield the classes of the OSD on these PVCs, if its device set (`group.wanted`) has one."""
-    if group.osd and group.wanted and (osd := osds_by_id.get(group.osd.id)):
-        wanted = claim_templates.annotation(group.wanted, claim_templates.DEVICE_CLASS)
+    if group.osd and group.device_set_spec and (osd := osds_by_id.get(group.osd.id)):
+        wanted = claim_templates.annotation(group.device_set_spec, claim_templates.DEVICE_CLASS)
         if wanted and osd.uuid == group.osd.uuid:
             yield Class(host=group.osd.node, osd=osd.id, current=osd.device_class, wanted=wanted)
 

@@ -67,7 +67,7 @@ class OsdPlan:
 
     - `claims`: the steps for PVCs, which run first
     - `later`: the restarts that must wait for a later plan
-    - `asks`: whether the restarts still need an answer from `ceph osd ok-to-stop`
+    - `needs_ok_to_stop`: whether the restarts still need an answer from `ceph osd ok-to-stop`
     """
 
     claims: tuple[PvcStep, ...] = ()
@@ -76,7 +76,7 @@ class OsdPlan:
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
     restarts: Restarts = NO_RESTARTS
-    asks: bool = False
+    needs_ok_to_stop: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -202,7 +202,7 @@ def plan_osds(context: Context) -> OsdPlan:
             *pvc_keys.notices(context, groups),
         ),
         restarts=restart_round.restarts,
-        asks=restart_round.batch.asks,
+        needs_ok_to_stop=restart_round.batch.needs_ok_to_stop,
     )
 
 
@@ -231,8 +231,8 @@ def _steps(
         yield replace(
             step,
             phase=Phase.OSD_RESTARTS,
-            need_consent=restart_round.batch.consented,  # the role must ask `ok-to-stop` again
-            next=restart_round.next,  # the OSDs to check with `ok-to-stop` after this step
+            needs_ok_to_stop=restart_round.batch.passed_ok_to_stop,  # the role asks again
+            next_restarts=restart_round.next,  # the OSDs to check with `ok-to-stop` after this step
         )
 
 
@@ -274,11 +274,13 @@ def _with_edits(work: OsdChanges, osd_host: OsdHost, cluster: Cluster | None) ->
     """Yield the changes on one host. `moves` of each lists its edits of the CRUSH map."""
     location = osd_edits.location(osd_host, work.host)
     for change, _ in work.osds:
-        moves = tuple(osd_edits.of_activation(change, location))
+        moves = tuple(osd_edits.activation_edits(change, location))
         yield replace(change, moves=moves) if moves else change
     yield from work.cleaning
     for change, device in work.devices:
-        moves = tuple(osd_edits.of_device(device, work.host, location, cluster)) if cluster else ()
+        moves = (
+            tuple(osd_edits.new_osd_edits(device, work.host, location, cluster)) if cluster else ()
+        )
         yield replace(change, moves=moves)
 
 
@@ -298,15 +300,15 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         forced_restarts = tuple(with_outdated_key)
     else:
         keys_to_write = {osd: outdated_keys[osd] for osd in with_outdated_key}
-        forced_restarts = osd_growth.among(work.host, work.restarts)
+        forced_restarts = osd_growth.osds_needing_restart(work.host, work.restarts)
     return OsdHost(
         host=work.host.name,
         crush_location=location,
-        first_place=first_location,
+        initial_crush_location=first_location,
         record=osd_config_hash(context.spec, work.host),
         devices=tuple(device for _, device in work.devices),
         osds=tuple(osd for _, osd in work.osds),
-        ignored=work.ignored,
+        ignored_uuids=work.ignored,
         restarts=work.restarts,
         restart_on=startup_network_options(context.spec),
         rekeyed=keys_to_write,
@@ -384,9 +386,8 @@ def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
         osd.osd_uuid for osd in daemons if context.view.directive(host, osd).is_pinned
     }
     skipped_uuids |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
-    # `claimed` has the uuids of OSDs on PVCs. A node sees them among its disks, but they are
-    # planned separately.
-    skipped_uuids |= context.disk_inventory.claimed
+    # A node sees them among its disks, but they are planned separately.
+    skipped_uuids |= context.disk_inventory.pvc_osd_uuids
     on_disks = {label.uuid for label in _our_osd_labels(context, host)}
     must_not_run = (on_disks - set(present.values())) | skipped_uuids
     return HostWork(
@@ -509,7 +510,7 @@ def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Chan
     The host's CRUSH bucket still has the old name. The rename is the only cause if the OSD's stored
     hash equals the hash computed with that old name.
     """
-    bucket = context.disk_inventory.buckets.of(host)
+    bucket = context.disk_inventory.buckets.bucket_name(host)
     if change.action is not Action.UPDATE or bucket == crush_name(str(host.name)):
         return change
     device_class = context.classes_with_own_resources.get(
@@ -545,8 +546,8 @@ def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
     return {
         label.id: label.uuid
         for label in _our_osd_labels(context, host)
-        if label.uuid not in context.disk_inventory.cloned
-        and label.uuid not in context.disk_inventory.claimed
+        if label.uuid not in context.disk_inventory.duplicate_uuids
+        and label.uuid not in context.disk_inventory.pvc_osd_uuids
         and (known is None or osd_reasons.has_uuid(known.get(label.id), label.uuid))
     }
 

@@ -26,22 +26,22 @@ from orchestrator.planning.crush.crush_names import crush_name
 class Group:
     """The PersistentVolumeClaims of one OSD, by their role: data, metadata or wal.
 
-    - `wanted`: the device set of the claims; None if it was removed from the manifest
+    - `device_set_spec`: the device set of the claims; None if it was removed from the manifest
     - `osd`: the OSD on the claims; None until a Job has created the OSD
-    - `foreign`: the fsid of another cluster, if the claims hold data of that cluster
+    - `foreign_fsid`: the fsid of another cluster, if the claims hold data of that cluster
     - `surplus`: the claims have no OSD and get none, because the set has enough without them
     """
 
     device_set: str
     index: int
     claims: Mapping[str, VolumeClaim]
-    wanted: StorageClassDeviceSet | None
+    device_set_spec: StorageClassDeviceSet | None
     osd: ClaimedOsd | None = None
-    foreign: str = ""
+    foreign_fsid: str = ""
     surplus: bool = False
 
     @property
-    def taken(self) -> bool:
+    def holds_osd_data(self) -> bool:
         """Whether the claims hold an OSD or a part of one, or a Job is writing one."""
         writes = self.job is not None and self.job.state in {JobState.RUNNING, JobState.DONE}
         return bool(self.osd or writes or any(claim.fsid for claim in self.claims.values()))
@@ -63,7 +63,7 @@ class Group:
         return " ".join(claim.name for _, claim in sorted(self.claims.items()))
 
     @property
-    def used(self) -> tuple[VolumeClaim, ...]:
+    def used_pvcs(self) -> tuple[VolumeClaim, ...]:
         """The PersistentVolumeClaims that the OSD uses."""
         names = self.osd.volumes.values() if self.osd else ()
         return tuple(claim for _, claim in sorted(self.claims.items()) if claim.name in names)
@@ -83,13 +83,15 @@ def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
     """Mark the groups that exceed their set's `count`. Prefer to keep those that are most ready."""
 
     def keep_order(group: Group) -> tuple[bool, bool, bool, int]:
-        return not group.taken, group.deleting, bool(group.unbound), group.index
+        return not group.holds_osd_data, group.deleting, bool(group.unbound), group.index
 
     groups_per_set: Counter[str] = Counter()
     for group in sorted(groups, key=keep_order):
         groups_per_set[group.device_set] += 1
-        count = group.wanted.count if group.wanted else 0
-        yield replace(group, surplus=not group.taken and groups_per_set[group.device_set] > count)
+        count = group.device_set_spec.count if group.device_set_spec else 0
+        yield replace(
+            group, surplus=not group.holds_osd_data and groups_per_set[group.device_set] > count
+        )
 
 
 def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeClaim]) -> Group:
@@ -103,7 +105,12 @@ def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeC
     if data_claim and not foreign:
         osd = data_claim.osd or _new_osd(context, data_claim, wanted)
     return Group(
-        device_set=name, index=index, claims=claims, wanted=wanted, osd=osd, foreign=foreign
+        device_set=name,
+        index=index,
+        claims=claims,
+        device_set_spec=wanted,
+        osd=osd,
+        foreign_fsid=foreign,
     )
 
 
@@ -118,14 +125,13 @@ def _new_osd(
     not after the node, so that Ceph does not rebalance data when the OSD moves. Its `affinity` is
     the node's narrowest topology label, such as its rack, and keeps it in that failure domain.
 
-    The result is also None while the node's topology labels contradict those of other nodes
-    (`disk_inventory.conflicts`).
+    The result is also None while the node's topology labels contradict those of other nodes.
     """
     job = claim.job
     host = context.view.hosts.get(HostName(job.node)) if job else None
     if job is None or job.state is not JobState.DONE or host is None:
         return None
-    if host.name in context.disk_inventory.conflicts:
+    if host.name in context.disk_inventory.topology_conflicts:
         return None
     portable = bool(device_set and device_set.portable)
     bucket = crush_name(claim.name) if portable else ""

@@ -1,9 +1,9 @@
 """Decides which encrypted OSDs on PersistentVolumeClaims get a CronJob for key rotation.
 
-A `Group` is the set of PVCs of one OSD, and `group.wanted` is their device set in the manifest.
-`group.claims[DATA].rotation` is the OSD's CronJob, or None. The `record` of a CronJob is the hash
-of the settings that it was created with. `osd.key_store` says where the encryption key is; it is
-set only if this orchestrator encrypted the OSD.
+A `Group` is the set of PVCs of one OSD, and `group.device_set_spec` is their device set in the
+manifest. `group.claims[DATA].rotation` is the OSD's CronJob, or None. The `record` of a CronJob is
+the hash of the settings that it was created with. `osd.key_store` says where the encryption key is;
+it is set only if this orchestrator encrypted the OSD.
 """
 
 from collections.abc import Iterator, Sequence
@@ -70,7 +70,7 @@ def _why_not_rotated(context: Context, group: Group, osd: ClaimedOsd) -> str:
 def _rotation_request(context: Context, group: Group, osd: ClaimedOsd) -> dict[str, Any]:
     """Return the input from which the role `volume_claims` builds the OSD's CronJob."""
     spec = context.spec
-    settings = pvc_settings.for_existing_osd(spec, group.wanted, osd)
+    settings = pvc_settings.for_existing_osd(spec, group.device_set_spec, osd)
     request = {
         "action": "rotate",
         "name": osd.volumes[DATA],

@@ -28,8 +28,8 @@ from orchestrator.planning.placement import device_sets
 class Wanted:
     """The desired state of an OSD on PersistentVolumeClaims.
 
-    - `group`: the OSD's PVCs. `group.wanted` is their device set, or None if it was removed from
-      the manifest. `group.used` has the existing PVCs that the OSD uses.
+    - `group`: the OSD's PVCs. `group.device_set_spec` is their device set, or None if it was
+      removed from the manifest.
     - `restart_on`: a text with the network options and the size of the volumes. The OSD reads
       these values only at startup. So it must restart when the text changes.
     - `key_store`: the settings of the store that holds the OSD's encryption key, if any
@@ -60,7 +60,11 @@ class Wanted:
 
     def annotation(self, name: str) -> str:
         """Return this annotation of the device set's PVC template; "" if the set was removed."""
-        return claim_templates.annotation(self.group.wanted, name) if self.group.wanted else ""
+        return (
+            claim_templates.annotation(self.group.device_set_spec, name)
+            if self.group.device_set_spec
+            else ""
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,9 +90,9 @@ def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict
         group.osd.uuid: Wanted(
             group=group,
             osd=group.osd,
-            settings=pvc_settings.for_existing_osd(context.spec, group.wanted, group.osd),
+            settings=pvc_settings.for_existing_osd(context.spec, group.device_set_spec, group.osd),
             # If a volume has grown, the OSD must restart to use the new space.
-            restart_on=f"{network} bytes={sum(claim.capacity for claim in group.used)}".strip(),
+            restart_on=f"{network} bytes={sum(pvc.capacity for pvc in group.used_pvcs)}".strip(),
             key_store=key_stores.for_osd(context.spec, group.osd.key_store),
         )
         for group in groups
@@ -114,7 +118,7 @@ def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
     }
     for uuid, wanted in osds.items():
         has_all_pvcs = (
-            len(wanted.group.used) == len(wanted.osd.volumes) and not wanted.group.deleting
+            len(wanted.group.used_pvcs) == len(wanted.osd.volumes) and not wanted.group.deleting
         )
         if not has_all_pvcs or not wanted.osd.plain or pvc_groups.is_purged(context, wanted.osd):
             continue
@@ -192,7 +196,7 @@ def _host(host_needs: Sequence[Need]) -> OsdHost:
         osds=tuple(need.wanted.osd.id for need in host_needs),
         restarts=tuple(need.wanted.osd.id for need in host_needs if need.restarts),
         renewed=tuple(need.wanted.osd.id for need in host_needs if need.renewed),
-        claimed=tuple(map(_variables, host_needs)),
+        pvc_osds=tuple(map(_variables, host_needs)),
     )
 
 

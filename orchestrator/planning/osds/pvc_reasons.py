@@ -4,9 +4,9 @@ Some messages explain why an OSD cannot be created. Others report a difference f
 manifest that we do not correct.
 
 A `Group` is the set of PVCs of one OSD. `group.wanted` is its device set, or None if that was
-removed from the manifest. A group is `taken` once an OSD is being written to it, and `surplus` if
-its set has enough OSDs without it. `group.foreign` is the fsid of another cluster whose data is on
-the PVCs, `group.job` is the Job that prepares the OSD, and `job.seconds` is the age of that Job.
+removed from the manifest. A group is `surplus` if its set has enough OSDs without it. `group.job`
+is the Job that prepares the OSD, and `job.seconds`
+is the age of that Job.
 """
 
 from collections.abc import Iterator, Sequence
@@ -34,9 +34,9 @@ def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reas
     for group in needed:
         if _lacks_volume(group):
             continue
-        if group.foreign and group.wanted:
+        if group.foreign_fsid and group.device_set_spec:
             text = (
-                f"the PVC {group.names} holds data of the cluster {group.foreign}, and is not "
+                f"the PVC {group.names} holds data of the cluster {group.foreign_fsid}, and is not "
                 "used; delete it if that data is of no use, or rename the device set"
             )
             yield Reason(code="ClaimNotBlank", message=text)
@@ -44,14 +44,14 @@ def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reas
             yield from _osd_reasons(context, group, group.osd)
         elif group.job and not group.deleting:
             yield _job_reason(group, group.job)
-        elif group.deleting and group.wanted:
+        elif group.deleting and group.device_set_spec:
             text = f"the PVC {group.names} is being deleted; then its set gets a new one"
             yield Reason(code="ClaimPreparing", message=text)
 
 
 def _lacks_volume(group: Group) -> bool:
     waits = group.job is not None and group.job.state is JobState.WAITING
-    return waits and bool(group.unbound) and not (group.taken or group.deleting)
+    return waits and bool(group.unbound) and not (group.holds_osd_data or group.deleting)
 
 
 def _volume_reasons(namespace: str, groups: Sequence[Group]) -> Iterator[Reason]:
@@ -122,17 +122,17 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
                 f"Ceph no longer has osd.{group.osd.id}, but its PVCs stay and count for "
                 f"{group.device_set}; {command} removes them"
             )
-        elif group.taken and DATA not in group.claims:
+        elif group.holds_osd_data and DATA not in group.claims:
             yield (
                 f"the data PVC beside {group.names} is gone; once its OSD is removed, {command} "
                 f"frees their place in {group.device_set}"
             )
-        elif not group.osd and not group.wanted:
+        elif not group.osd and not group.device_set_spec:
             yield f"the manifest has no device set {group.device_set}; {command} removes its PVCs"
-        elif group.surplus and group.wanted and not group.deleting:
+        elif group.surplus and group.device_set_spec and not group.deleting:
             yield (
                 f"the device set {group.device_set} has more PVCs than its count of "
-                f"{group.wanted.count}; {command} removes what gets no OSD"
+                f"{group.device_set_spec.count}; {command} removes what gets no OSD"
             )
     mons = {mon.name for mon in context.mons}
     for claim in context.view.claims or ():
@@ -143,7 +143,7 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
 def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     yield from _surplus(context, groups)
     for group in groups:
-        osd, wanted = group.osd, group.wanted
+        osd, wanted = group.osd, group.device_set_spec
         if osd is None or wanted is None:
             continue
         wanted_roles = set(claim_templates.by_role(wanted))  # data, metadata, wal
@@ -171,7 +171,7 @@ def _surplus(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     used = [group for group in groups if group.osd and not pvc_groups.is_purged(context, group.osd)]
     for name in dict.fromkeys(group.device_set for group in used):
         of_set = [group for group in used if group.device_set == name]
-        count = of_set[0].wanted.count if of_set[0].wanted else 0
+        count = of_set[0].device_set_spec.count if of_set[0].device_set_spec else 0
         if len(of_set) > count:
             yield (
                 f"the device set {name} has {wording.pluralize(len(of_set), 'OSD')}, "

@@ -3,11 +3,11 @@
 The Job creates the OSD on the PVCs. A bound PVC is never deleted here. If `count` is lowered, or a
 device set is removed from the manifest, we only delete its Jobs that are not running.
 
-A `Group` is the set of PVCs of one OSD. `group.wanted` is its device set, or None if that was
-removed from the manifest. A group is `taken` once an OSD is being written to it, and `surplus` if
-its set has enough OSDs without it. `ClaimChanges` is a pair: lines of the plan, and the input with
-which Ansible carries them out. `context.view` has the facts about the cluster, and its `claims` are
-the existing PVCs, or None if they are unknown. A Job's `record` is the hash of its settings.
+A `Group` is the set of PVCs of one OSD. `group.device_set_spec` is its device set, or None if that
+was removed from the manifest. A group is `surplus` if its set has enough OSDs without it.
+`ClaimChanges` is a pair: lines of the plan, and the input with which Ansible carries them out.
+`context.view` has the facts about the cluster, and its `claims` are the existing PVCs, or None if
+they are unknown. A Job's `record` is the hash of its settings.
 """
 
 from collections.abc import Iterator, Sequence
@@ -68,7 +68,9 @@ def _new_groups(
     indexes = [group.index for group in groups if group.device_set == device_set.name]
     first = max(indexes, default=-1) + 1
     for index in range(first, first + device_set.count - len(indexes)):
-        group = Group(device_set=device_set.name, index=index, claims={}, wanted=device_set)
+        group = Group(
+            device_set=device_set.name, index=index, claims={}, device_set_spec=device_set
+        )
         yield _preparation(context, device_set, group)
 
 
@@ -80,16 +82,18 @@ def _group_changes(context: Context, group: Group) -> Iterator[ClaimChanges]:
         yield job_removal(group.job, why)
     outdated = outdated_claims(group)
     yield from map(pvc_tasks.unbound_pvc_deletion, outdated)
-    needs_job = not (group.taken or group.job or group.deleting or group.surplus or outdated)
-    if needs_job and group.wanted and group.wanted in _device_sets(context):
-        yield _preparation(context, group.wanted, group)
+    needs_job = not (
+        group.holds_osd_data or group.job or group.deleting or group.surplus or outdated
+    )
+    if needs_job and group.device_set_spec and group.device_set_spec in _device_sets(context):
+        yield _preparation(context, group.device_set_spec, group)
 
 
 def outdated_claims(group: Group) -> list[VolumeClaim]:
     """Return the PVCs that have no volume yet, and whose template has changed since."""
-    if group.wanted is None or group.taken or group.surplus:
+    if group.device_set_spec is None or group.holds_osd_data or group.surplus:
         return []
-    templates = claim_templates.by_role(group.wanted)
+    templates = claim_templates.by_role(group.device_set_spec)
     return [
         claim
         for claim in group.unbound
@@ -114,9 +118,11 @@ def _job_removal_reason(context: Context, group: Group, job: PrepareJob) -> str:
     if job.state is JobState.DONE:
         # The Job is kept until the OSD that it has created is known.
         return ""
-    if group.wanted is None or group.surplus:
+    if group.device_set_spec is None or group.surplus:
         return "the manifest no longer asks for its OSD"
-    same = job.record == _job_config_hash(context, group.wanted) and not outdated_claims(group)
+    same = job.record == _job_config_hash(context, group.device_set_spec) and not outdated_claims(
+        group
+    )
     return "" if same else "its settings have changed"
 
 
@@ -166,7 +172,7 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
 def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
     """Yield the changes that record on a new OSD's PVCs which cluster and OSD they belong to."""
     # `group.used` are the PVCs that the OSD uses. `claim.fsid` is empty until it is annotated.
-    for claim in group.used:
+    for claim in group.used_pvcs:
         if group.osd and not claim.fsid:
             osd_record = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
             yield _annotate(claim, f"osd.{group.osd.id}", osd_record)
@@ -209,9 +215,9 @@ def claims_with_templates(
     A claim is skipped if the manifest no longer has its template.
     """
     for group in groups:
-        templates = claim_templates.by_role(group.wanted) if group.wanted else {}
+        templates = claim_templates.by_role(group.device_set_spec) if group.device_set_spec else {}
         yield from (
-            (claim, templates[claim.role]) for claim in group.used if claim.role in templates
+            (claim, templates[claim.role]) for claim in group.used_pvcs if claim.role in templates
         )
     claims = {claim.name: claim for claim in context.view.claims or ()}
     for host, mon in context.view.daemons(DaemonType.MON):

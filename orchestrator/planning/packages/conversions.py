@@ -111,7 +111,7 @@ def mark_redeployments(steps: Sequence[Step], view: View) -> Sequence[Step]:
         for daemon in host.daemons
         if view.directive(host, daemon).redeploy_reason
     }
-    return [replace(step, renewed=tuple(_redeployed_names(step, redeployed))) for step in steps]
+    return [replace(step, redeployed=tuple(_redeployed_names(step, redeployed))) for step in steps]
 
 
 def _redeployed_names(

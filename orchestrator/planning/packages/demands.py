@@ -26,14 +26,14 @@ class Demand:
     """A request to install `programs` on one host, at a Ceph version that matches `tag`.
 
     - `upgrades`: whether the installation is part of a cluster upgrade
-    - `due`: whether to install now; false until it is this host's turn in the upgrade
+    - `install_now`: whether to install now; false until it is this host's turn in the upgrade
     """
 
     host: Host
     programs: tuple[str, ...]
     tag: Tag
     upgrades: bool = False
-    due: bool = True
+    install_now: bool = True
 
 
 def find_demands(wanted: Objects, view: View) -> Iterator[Demand]:
@@ -135,7 +135,7 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
         install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(
             fresh_install, upgrade, view
         )
-        return replace(fresh_install, tag=target, upgrades=True, due=install_now)
+        return replace(fresh_install, tag=target, upgrades=True, install_now=install_now)
     runs_from_packages = any(daemon.running and not daemon.image for daemon in host.daemons)
     if not upgrade and installed < cluster_tag and not runs_from_packages:
         return fresh_install  # the host has missed an upgrade

@@ -1,9 +1,8 @@
 """Plans the step that installs the needed packages, if the repositories have them.
 
 A `Demand` says which programs one host needs, and at which version. Its `tag` is a full or partial
-version, such as `(20,)`; `tag[0]` is the major release. It is `due` if the programs may be
-installed now, and `upgrades` if it is part of a cluster upgrade. A `task` is the `PackageRequest`
-that Ansible gets for a demand.
+version, such as `(20,)`; `tag[0]` is the major release. Its `upgrades` is true if it is part of a
+cluster upgrade. A `task` is the `PackageRequest` that Ansible gets for a demand.
 
 A host's `offers` are the answers of its repositories, or None if they have not been queried yet.
 `offers.named_failed` means that the repository in `ceph_package_repository` could not be read.
@@ -90,7 +89,7 @@ def propose(inputs: Inputs) -> Proposal:
         steps=steps,
         blocked=packages.blocked,
         notices=packages.notices,
-        suppresses=frozenset(("MissingPackage", host) for host in stuck),
+        hidden_reasons=frozenset(("MissingPackage", host) for host in stuck),
         package_queries=packages.queries,
     )
 
@@ -114,7 +113,7 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     pending = [
         demand
         for demand in demands.find_demands(wanted, facts)
-        if demand.due or not upgrade_has_begun
+        if demand.install_now or not upgrade_has_begun
     ]
     mon_host_blockers = () if upgrade_has_begun else tuple(_mon_host_blockers(facts, pending))
     allowed = [demand for demand in pending if not (mon_host_blockers and demand.upgrades)]
@@ -236,7 +235,7 @@ def _from_offers(host_demands: Sequence[Demand], requested_tag: Tag, *, begun: b
     install_now = [
         (demand, task)
         for demand, task in tasks
-        if demand.due
+        if demand.install_now
         and _is_possible(demand.host, task)
         and not (stops_upgrade and demand.upgrades)
     ]

@@ -64,7 +64,7 @@ class Rules:
         return replace(default_pod, labels={**default_pod.labels, **self.labels})
 
     @cached_property
-    def others(self) -> tuple[Placed, ...]:
+    def existing_pods(self) -> tuple[Placed, ...]:
         """The existing daemons as pods. Without any placement rules, they do not matter."""
         if not self.spec.placement:
             return ()
@@ -80,7 +80,7 @@ class Rules:
         return tuple({GROUPS[self.kind]} & self._groups)
 
     @cached_property
-    def alike(self) -> tuple[str, ...]:
+    def similar_groups(self) -> tuple[str, ...]:
         """Inventory groups for this daemon type that have a non-standard name, such as `ceph_osd`.
 
         New daemons only go to hosts in these groups.
@@ -93,7 +93,7 @@ class Rules:
         If the inventory has no group for mgrs, we prefer the hosts in the mon group, as
         ceph-ansible does. All other hosts are then a second choice.
         """
-        if self.kind is not DaemonType.MGR or self.group or self.alike:
+        if self.kind is not DaemonType.MGR or self.group or self.similar_groups:
             return False
         return bool(inventory_groups.exclusion_message(host, self._mon_groups))
 
@@ -106,13 +106,13 @@ class Rules:
         - 0 for mons, because they have their own zone rules
         - infinity for a site without data, such as the tiebreaker's, so that it is chosen last
         """
-        zones = mon_zones.of_stretch_cluster(self.spec)
+        zones = mon_zones.stretch_zones(self.spec)
         if zones is None or self.kind is DaemonType.MON:
             return 0
-        site = zones.of(host.labels)
+        site = zones.zone_of(host.labels)
         daemon_hosts = (daemon_host for daemon_host, _ in self.facts.daemons(self.kind))
-        count = sum(zones.of(other.labels) == site for other in (*daemon_hosts, *added))
-        return count if site in zones.with_data else math.inf
+        count = sum(zones.zone_of(other.labels) == site for other in (*daemon_hosts, *added))
+        return count if site in zones.data_zones else math.inf
 
     @cached_property
     def _mon_groups(self) -> tuple[str, ...]:
@@ -154,7 +154,7 @@ class Rules:
             self.eviction(host)
             or decommissioning.out_of_service_reason(self.facts, host.name)
             or self._unknown_requests_reason
-            or inventory_groups.exclusion_message(host, self.alike)
+            or inventory_groups.exclusion_message(host, self.similar_groups)
             or _taint_reason(tolerations.blocking_taints(host.taints, self.placement.tolerations))
         )
 
@@ -180,15 +180,17 @@ class Rules:
 
     def _neighbours(self, added: Sequence[Host]) -> Neighbours:
         """Return the object that applies pod affinity and anti-affinity to the new daemon."""
-        return Neighbours(pod=self.pod, others=self._all_pods(added), namespace=self.namespace)
+        return Neighbours(
+            pod=self.pod, existing_pods=self._all_pods(added), namespace=self.namespace
+        )
 
     def _spread(self, added: Sequence[Host]) -> Spread:
         hosts = tuple(self.facts.hosts.values())
-        return Spread(pod=self.pod, others=self._all_pods(added), hosts=hosts)
+        return Spread(pod=self.pod, existing_pods=self._all_pods(added), hosts=hosts)
 
     def _all_pods(self, added: Sequence[Host]) -> tuple[Placed, ...]:
         return (
-            *self.others,
+            *self.existing_pods,
             *(Placed(pod=self.pod, host=host) for host in (*self.joining, *added)),
         )
 
@@ -242,9 +244,9 @@ def osd_exclusion_reason(spec: CephClusterSpec, host: Host) -> str:
     host. Pod affinities and spread constraints are ignored, because an OSD must be where
     its disk is.
     """
-    zones = mon_zones.of_stretch_cluster(spec)
-    if zones and zones.of(host.labels) not in zones.with_data:
-        sites = " or ".join(zones.with_data)
+    zones = mon_zones.stretch_zones(spec)
+    if zones and zones.zone_of(host.labels) not in zones.data_zones:
+        sites = " or ".join(zones.data_zones)
         return f"a stretch cluster has OSDs only where {zones.label} is {sites}"
     # With `storage.scheduleAlways`, the taints of a cordoned node do not exclude it.
     always = spec.storage.schedule_always

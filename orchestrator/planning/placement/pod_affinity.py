@@ -26,7 +26,7 @@ class Neighbours:
     """Checks pod affinity and anti-affinity between a new pod and the existing pods."""
 
     pod: Pod
-    others: Sequence[Placed]
+    existing_pods: Sequence[Placed]
     namespace: str
 
     def refusal(self, host: Host) -> str:
@@ -56,7 +56,7 @@ class Neighbours:
         lacking = next((term.topology_key for term in terms if term.topology_key not in labels), "")
         if lacking:
             return f"podAffinity uses the label {lacking}, which it does not have"
-        matching = [other for other in self.others if self._match_all(terms, other.pod)]
+        matching = [other for other in self.existing_pods if self._match_all(terms, other.pod)]
         unmet_terms = [
             term
             for term in terms
@@ -72,14 +72,14 @@ class Neighbours:
 
     def _unwanted_neighbour(self, labels: Labels) -> Iterator[str]:
         for term in required_anti_affinity_terms(self.pod.placement):
-            for other in self.others:
+            for other in self.existing_pods:
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, self.pod, other.pod, self.namespace
                 ):
                     yield _anti_affinity_message(other, term, labels, "podAntiAffinity")
 
     def _unwanted_by_neighbour(self, labels: Labels) -> Iterator[str]:
-        for other in self.others:
+        for other in self.existing_pods:
             for term in required_anti_affinity_terms(other.pod.placement):
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, other.pod, self.pod, self.namespace
@@ -98,7 +98,7 @@ class Neighbours:
 
     def weights(self) -> Counter[Domain]:
         weights: Counter[Domain] = Counter()
-        for other in self.others:
+        for other in self.existing_pods:
             for term, weight in self._weighted_terms(other.pod):
                 value = node_labels(other.host).get(term.topology_key)
                 if value is not None:

@@ -17,13 +17,10 @@ BEST = 100
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Spread:
-    """Decides where a new pod may go, so that pods are spread evenly over the hosts.
-
-    The field `others` has the existing pods.
-    """
+    """Decides where a new pod may go, so that pods are spread evenly over the hosts."""
 
     pod: Pod
-    others: Sequence[Placed]
+    existing_pods: Sequence[Placed]
     hosts: Sequence[Host]
 
     def refusal(self, host: Host) -> str:
@@ -70,7 +67,7 @@ class Spread:
         for host in counted:
             counts[node_labels(host)[key]] += 0
         names = {host.name for host in counted}
-        for other in self.others:
+        for other in self.existing_pods:
             if other.host.name in names and self._selects_pod(constraint, other.pod):
                 counts[node_labels(other.host)[key]] += 1
         return counts

@@ -70,8 +70,8 @@ def _classify(facts: Facts, mon: PlacedMon) -> CountedMon:
     if not daemons[0].fsid:  # the fsid is read from the mon's data
         return CountedMon(mon, MonState.UNREADABLE, daemons[0].problem)
     ips = set(addresses.host_ips(host))
-    # In Kubernetes, a `served` mon has the IP of a Service, which does not depend on its host.
-    has_its_address = mon.served or not ips or mon.address in ips
+    # In Kubernetes, a mon may have the IP of a Service, which does not depend on its host.
+    has_its_address = mon.has_service_ip or not ips or mon.address in ips
     return CountedMon(mon, MonState.INTACT if has_its_address else MonState.MOVED)
 
 

@@ -121,7 +121,7 @@ def require_lost(must_be_lost: Mapping[str, str | None], inputs: RecoveryInputs)
         if name not in inputs.lost and host not in inputs.lost and host not in must_be_lost
     ]
     if unconfirmed:
-        raise RefusedError(losses.not_known_lost(unconfirmed), code="NotKnownLost")
+        raise RefusedError(losses.not_declared_lost_error(unconfirmed), code="NotKnownLost")
 
 
 def unknown_lost_name_error(lost: str) -> RefusedError:

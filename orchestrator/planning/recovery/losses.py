@@ -22,14 +22,14 @@ ALL_LOCKED = (
 )
 
 
-def not_known_lost(names: Sequence[str]) -> str:
+def not_declared_lost_error(names: Sequence[str]) -> str:
     """Return the refusal for absent daemons or hosts that the admin has not named with `--lost`."""
     flags = " ".join(f"--lost {name}" for name in names)
     text = f"{', '.join(names)} may come back, and know more than the rest. Bring it back first"
     return f"{text}; or, if it is gone for good: {flags}"
 
 
-def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) -> Iterator[str]:
+def absent_mons_warning(names: Sequence[str], first: PlacedMon, *, finds_it: bool) -> Iterator[str]:
     """Warn against starting the absent mons `names` again.
 
     `first` is the mon that the cluster continues with. `finds_it` is true if an old mon that starts
@@ -41,7 +41,7 @@ def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) ->
         yield f"make sure that {', '.join(names)} {verb} off, and never start such a host {until}"
 
 
-def of_reduction(
+def monmap_reduction_warnings(
     first: PlacedMon, inputs: RecoveryInputs, unread: Sequence[str], *, moved: bool
 ) -> Iterator[str]:
     """Yield the warnings for reducing the monmap to the mon `first`.
@@ -59,7 +59,7 @@ def of_reduction(
         yield f"the backup is not used, because mon.{first.name} has all that is needed"
 
 
-def of_rebuild(
+def rebuild_warnings(
     scans: Mapping[HostName, HostScan], inputs: RecoveryInputs, *, outdated: bool
 ) -> Iterator[str]:
     """Yield the warnings for rebuilding a mon store from the maps of an OSD.

@@ -159,8 +159,10 @@ class _Planner:
         )
         places = Places(spec=self.spec, facts=self.facts)  # finds hosts and addresses for mons
         first = self._at_current_address(places, newest) if newest else self._new_mon(places)
-        if first is None and places.ambiguity:  # several networks are possible for the mons
-            return Recovery(blocked=(places.ambiguity,))
+        if (
+            first is None and places.ambiguous_network_reason
+        ):  # several networks are possible for the mons
+            return Recovery(blocked=(places.ambiguous_network_reason,))
         if first is None:
             text = "no host has an address for the first mon; look at spec.network and placement"
             raise RefusedError(text)
@@ -176,7 +178,9 @@ class _Planner:
                 f"any mon on {host}" for host in (*self.unreachable_hosts, *self.unknown_mon_ips)
             ]
         # `finds_it`: an absent mon that returns would find `first`, and learn of its own removal.
-        absent_mon_warnings = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
+        absent_mon_warnings = losses.absent_mons_warning(
+            absent, first, finds_it=not (moved or rebuilds)
+        )
         return replace(recovery, warnings=(*recovery.warnings, *absent_mon_warnings))
 
     def _what_remains(self) -> choice.Remains:
@@ -229,7 +233,11 @@ class _Planner:
         if counted.state is MonState.INTACT:
             return counted.mon
         address = places.address(self.facts.hosts[_host(counted.mon)])
-        return replace(counted.mon, address=address) if address and not places.ambiguity else None
+        return (
+            replace(counted.mon, address=address)
+            if address and not places.ambiguous_network_reason
+            else None
+        )
 
     def _new_mon(self, places: Places) -> PlacedMon | None:
         """Place the mon that gets the rebuilt store.
@@ -259,7 +267,7 @@ class _Planner:
             *(self._start_steps(first) if moved or stopped else ()),
         )
         unread = [*self.unreachable_hosts, *(osd.name for _, osd in self.osds if osd.problem)]
-        warnings = losses.of_reduction(first, self.inputs, unread, moved=moved)
+        warnings = losses.monmap_reduction_warnings(first, self.inputs, unread, moved=moved)
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _rebuild(self, first: PlacedMon, *, outdated: bool) -> Recovery:
@@ -298,7 +306,7 @@ class _Planner:
             ),
             *self._start_steps(first),
         )
-        warnings = list(losses.of_rebuild(self.scans, self.inputs, outdated=outdated))
+        warnings = list(losses.rebuild_warnings(self.scans, self.inputs, outdated=outdated))
         if lost := ", ".join(name for name in self.inputs.lost if not name.startswith("mon.")):
             warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
         hosts_with_removed_mons = join_limited(

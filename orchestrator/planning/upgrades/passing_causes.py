@@ -22,13 +22,13 @@ _DAEMONS_OF_CHECKS = {
 }
 
 
-def of_check(description: str, facts: Facts) -> str:
+def health_check_cause(description: str, facts: Facts) -> str:
     """Return the cause of a health check such as `MON_DOWN (1/3 mons down)`, or ""."""
     kind = _DAEMONS_OF_CHECKS.get(description.partition(" ")[0])
-    return of_daemons(kind, facts) if kind else ""
+    return not_serving_cause(kind, facts) if kind else ""
 
 
-def of_daemons(kind: DaemonType, facts: Facts) -> str:
+def not_serving_cause(kind: DaemonType, facts: Facts) -> str:
     """Return why daemons of this type do not serve for the moment, or "" if no cause is known."""
     return next(_causes(kind, facts, facts.cluster), "") if facts.cluster else ""
 

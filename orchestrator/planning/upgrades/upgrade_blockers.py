@@ -47,7 +47,7 @@ def safety_blockers(
     rejoined the cluster yet.
 
     `requests.are_known` says whether we could read the users' requests, such as a pause, from the
-    mons. `passing_causes.of_check` names a temporary cause of a health check, if there is one.
+    mons.
     """
     if not cluster.requests.are_known or not cluster.versions:
         text = "Ceph did not tell which versions run, or whether the upgrade is paused"
@@ -58,7 +58,7 @@ def safety_blockers(
         yield UpgradeBlocker(code="UpgradeRefused", message=text)
     for check in health_checks.checks_blocking_restart(spec, cluster, part.type):
         text = f"the upgrade waits while Ceph reports {check}; {health_checks.REMEDY}"
-        if cause := passing_causes.of_check(check, facts):
+        if cause := passing_causes.health_check_cause(check, facts):
             text = f"the upgrade waits while {cause}, and Ceph reports {check}"
         yield UpgradeBlocker(code="UpgradeUnhealthy", message=text)
     yield from mds_ranks.health_blockers(spec, cluster, part)

@@ -48,8 +48,7 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
     Otherwise the plan would count as converged while daemons still run another version.
     """
     upgrade = plan.upgrade
-    # `plan.asks` means that the next thing to do is to run `ceph osd ok-to-stop`.
-    if upgrade is None or upgrade.obstacles or plan.steps or plan.asks:
+    if upgrade is None or upgrade.obstacles or plan.steps or plan.needs_ok_to_stop:
         return
     if plan.restarts and plan.restarts.waiting:
         return  # the plan already has Ceph's reason for each waiting OSD

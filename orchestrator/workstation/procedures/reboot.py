@@ -212,7 +212,11 @@ class Reboot:
         facts = self._facts
         if not self._arguments.force:
             # The gate is the planner's check that the cluster can do without a daemon now.
-            gate = Gate(spec=self._workstation.cluster.spec, view=View.of(facts), own_hosts=group)
+            gate = Gate(
+                spec=self._workstation.cluster.spec,
+                view=View.of(facts),
+                own_maintenance_hosts=group,
+            )
             placed = (
                 (facts.hosts[name], daemon)
                 for name in group

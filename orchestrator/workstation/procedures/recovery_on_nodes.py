@@ -260,7 +260,7 @@ def _rebuild_lines(
     yield f"  read     the maps of {plan.source.name} on {plan.source_node}"
     yield f"  make     a new store for mon.{plan.mon}; an old one becomes {folder}/{copy_folder}"
     yield "  start    the daemons; the operator replaces the other mons"
-    for warning in losses.of_rebuild(runner.scans, inputs, outdated=plan.outdated):
+    for warning in losses.rebuild_warnings(runner.scans, inputs, outdated=plan.outdated):
         yield f"warning: {warning}"
 
 

@@ -34,9 +34,11 @@ def checked_restart_order(
     no_edited_settings = dict.fromkeys(names, ())
     # In Kubernetes, ask whether each daemon's pod could start again, and add the answers to the
     # facts. The question lists each daemon's edited settings, and a plain restart has none.
-    facts = start_checks.with_answers(facts, no_edited_settings, workstation.world.start_obstacles)
+    facts = start_checks.with_answers(
+        facts, no_edited_settings, workstation.world.ask_start_obstacles
+    )
     # Add what a running upgrade or a maintenance asks of each daemon.
-    facts = views.with_directives(objects, facts)
+    facts = views.view_with_directives(objects, facts)
     # `queue` has (host, daemon) pairs. The gate decides whether the cluster can spare a daemon now.
     queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, view=facts)
     if why := requested_restarts.why_blocked(gate, queue):
@@ -50,13 +52,13 @@ def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
     """Ask `ceph osd ok-to-stop` by gathering facts again. Raise RefusedError if Ceph refuses."""
     cache, key = workstation.world.cache, workstation.cluster.key
     # Fact gathering asks `ok-to-stop` for the OSDs that the cache lists as waiting for a restart.
-    cache.restarts[key] = Restarts(waiting=(osd,))
+    cache.pending_restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
     facts = mon_playbooks.gather_facts(workstation)
     maintenance_note = "".join(
         f"; {request.host} is in maintenance" for request in decommissioning.maintenances(facts)
     )
-    del cache.restarts[key]
+    del cache.pending_restarts[key]
     if facts.cluster is None:
         return
     for answer in facts.cluster.ok_to_stop or ():

@@ -142,7 +142,9 @@ def test_the_last_mgr_outside_a_maintenance_stays():
 
 def test_a_reboot_is_not_held_up_by_its_own_maintenance():
     assert (
-        stop_refusal_code(in_maintenance(three_host_facts()), "mon.c", own_hosts=["store-c"])
+        stop_refusal_code(
+            in_maintenance(three_host_facts()), "mon.c", own_maintenance_hosts=["store-c"]
+        )
         is None
     )
 
@@ -262,5 +264,5 @@ def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, 
     )
     cluster_facts = with_ceph_state(with_osd2(three_host_facts(), up=False), ok_to_stop=answers)
     planned = admit(Plan(steps=(step,)), planner_inputs(cluster_facts))
-    assert (planned.asks, bool(planned.steps)) == (asks, is_admitted)
+    assert (planned.needs_ok_to_stop, bool(planned.steps)) == (asks, is_admitted)
     assert [reason.code for reason in planned.blocked] == ["RestartWaits"] * (not is_admitted)

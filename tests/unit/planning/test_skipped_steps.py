@@ -22,7 +22,7 @@ def make_step(kind, *subjects, **more):
 MON = make_step(MonStep, "mon.d", targets=(), new_cluster=False)
 OPTION = make_step(ConfigStep, "config osd/x")
 OPTIONS = make_step(ConfigStep, "config osd/x", "config osd/y")
-MON_GOES = make_step(AbsentStep, "mon.b", unmapped=("b",))
+MON_GOES = make_step(AbsentStep, "mon.b", removed_from_monmap=("b",))
 MGR_GOES = make_step(AbsentStep, "mgr.c")
 
 

@@ -1,10 +1,10 @@
 """Test when running OSDs may be stopped.
 
 Consent is a yes from `ceph osd ok-to-stop`. A `RestartPolicy` says whether Ceph is `asked`, after
-how many seconds of refusals one OSD restarts anyway (`patience`), and how many restart together
-(`most`). `next_batch` takes the waiting OSDs, Ceph's answers, the policy, and the seconds of
-refusals so far. Its `Batch` has the `osds` that restart now; `asks` means that Ceph must be asked
-first.
+how many seconds of refusals one OSD restarts anyway (`force_after_seconds`), and how many restart
+together (`max_parallel`). `next_batch` takes the waiting OSDs, Ceph's answers, the policy, and the
+seconds of refusals so far. Its `Batch` has the `osds` that restart now; `needs_ok_to_stop` means
+that Ceph must be asked first.
 """
 
 import pytest
@@ -104,7 +104,7 @@ def test_the_reason_names_the_states():
 
 
 WHY = "pg 11.3 would become inactive"
-ASK = RestartPolicy(most=20)
+ASK = RestartPolicy(max_parallel=20)
 
 
 def not_ok_to_stop(osd):
@@ -119,13 +119,13 @@ def yes(osd, *others):
 
 def test_ceph_is_asked_before_any_osd_stops():
     for answers in (None, (), (yes(99),)):
-        assert ok_to_stop.next_batch((26, 27), answers, ASK) == Batch(asks=True)
+        assert ok_to_stop.next_batch((26, 27), answers, ASK) == Batch(needs_ok_to_stop=True)
 
 
 def test_an_osd_that_may_not_stop_does_not_delay_others():
     batch = ok_to_stop.next_batch((27, 26, 28), (not_ok_to_stop(27), yes(26)), ASK)
 
-    assert batch == Batch(osds=(26,), consented=True, refused={27: WHY})
+    assert batch == Batch(osds=(26,), passed_ok_to_stop=True, refusals={27: WHY})
 
 
 def test_osds_that_were_refused_are_asked_about_last():
@@ -148,16 +148,16 @@ def test_osds_that_were_refused_earlier_do_not_jump_the_queue():
 def test_if_no_osd_may_stop_none_is_stopped():
     batch = ok_to_stop.next_batch((26, 27, 28), [not_ok_to_stop(osd) for osd in (26, 27, 28)], ASK)
 
-    assert (batch.osds, batch.asks) == ((), False)
-    assert batch.refused == dict.fromkeys((26, 27, 28), WHY)
+    assert (batch.osds, batch.needs_ok_to_stop) == ((), False)
+    assert batch.refusals == dict.fromkeys((26, 27, 28), WHY)
 
 
 def test_a_restart_without_consent_takes_one_osd_and_says_so():
-    regardless = RestartPolicy(patience=600, most=20)
+    regardless = RestartPolicy(force_after_seconds=600, max_parallel=20)
 
     assert ok_to_stop.next_batch(
         (27, 26), (not_ok_to_stop(27), not_ok_to_stop(26)), regardless, 600
-    ) == Batch(osds=(27,), consented=False, refused={27: WHY, 26: WHY})
+    ) == Batch(osds=(27,), passed_ok_to_stop=False, refusals={27: WHY, 26: WHY})
     assert ok_to_stop.next_batch((27, 26), (not_ok_to_stop(27), yes(26)), regardless, 600).osds == (
         26,
     )
@@ -166,15 +166,24 @@ def test_a_restart_without_consent_takes_one_osd_and_says_so():
 def test_a_restart_without_consent_comes_after_the_time_in_the_manifest():
     answers = (not_ok_to_stop(27), not_ok_to_stop(26))
 
-    assert ok_to_stop.next_batch((27, 26), answers, RestartPolicy(patience=600), 599).osds == ()
-    assert ok_to_stop.next_batch((27, 26), answers, RestartPolicy(patience=None), 1e9).osds == ()
+    assert (
+        ok_to_stop.next_batch((27, 26), answers, RestartPolicy(force_after_seconds=600), 599).osds
+        == ()
+    )
+    assert (
+        ok_to_stop.next_batch((27, 26), answers, RestartPolicy(force_after_seconds=None), 1e9).osds
+        == ()
+    )
 
 
 def test_never_more_osds_than_asked_about_and_never_others_may_stop():
     answers = (yes(1, 3, 4, 9),)
 
     assert ok_to_stop.next_batch((1, 2, 3, 4), answers, ASK).osds == (1, 3, 4)
-    assert ok_to_stop.next_batch((1, 2, 3, 4), answers, RestartPolicy(most=2)).osds == (1, 3)
+    assert ok_to_stop.next_batch((1, 2, 3, 4), answers, RestartPolicy(max_parallel=2)).osds == (
+        1,
+        3,
+    )
 
 
 def test_without_checks_osds_restart_one_at_a_time_without_a_question():
@@ -185,14 +194,14 @@ def test_without_checks_osds_restart_one_at_a_time_without_a_question():
 @pytest.mark.parametrize(
     ("settings", "osds", "expected"),
     [
-        ({}, 3, RestartPolicy(most=20)),
-        ({}, 2, RestartPolicy(asked=False, most=20)),
-        ({}, None, RestartPolicy(most=20)),
-        ({"skipUpgradeChecks": True}, 9, RestartPolicy(asked=False, most=20)),
+        ({}, 3, RestartPolicy(max_parallel=20)),
+        ({}, 2, RestartPolicy(asked=False, max_parallel=20)),
+        ({}, None, RestartPolicy(max_parallel=20)),
+        ({"skipUpgradeChecks": True}, 9, RestartPolicy(asked=False, max_parallel=20)),
         (
             {"continueUpgradeAfterChecksEvenIfNotHealthy": True},
             9,
-            RestartPolicy(patience=600, most=20),
+            RestartPolicy(force_after_seconds=600, max_parallel=20),
         ),
         (
             {
@@ -200,13 +209,13 @@ def test_without_checks_osds_restart_one_at_a_time_without_a_question():
                 "waitTimeoutForHealthyOSDInMinutes": 2,
             },
             9,
-            RestartPolicy(patience=120, most=20),
+            RestartPolicy(force_after_seconds=120, max_parallel=20),
         ),
-        ({"waitTimeoutForHealthyOSDInMinutes": 2}, 9, RestartPolicy(most=20)),
+        ({"waitTimeoutForHealthyOSDInMinutes": 2}, 9, RestartPolicy(max_parallel=20)),
         (
             {"storage": {"useAllNodes": True, "osdMaxUpdatesInParallel": 3}},
             9,
-            RestartPolicy(most=3),
+            RestartPolicy(max_parallel=3),
         ),
     ],
 )

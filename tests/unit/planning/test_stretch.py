@@ -76,9 +76,9 @@ def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
 
 def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
     spec = clusters.make_ceph_cluster(mon={"zones": [{"name": name} for name in "xyz"]}).spec
-    moves = mon_places.of_existing_cluster(
+    moves = mon_places.locate_in_existing_cluster(
         spec, hosts_in_zones("xxyxz", facts.healthy_cluster())
-    ).moves
+    ).monmap_changes
     assert [(isinstance(move, Add), move.mon.host) for move in moves] == [
         (True, "store-e"),
         (False, "store-b"),

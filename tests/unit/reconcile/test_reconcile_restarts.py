@@ -5,7 +5,7 @@ Ceph must allow each restart, and may refuse for 10 minutes.
 `machines.refusals` has Ceph's reason for each OSD that may not stop, and `machines.together` says
 how many may stop at once. `machines.restarted` lists the batches of restarted OSDs, and
 `machines.runs` the playbooks. facts.yml (a "look") gathers facts and can ask Ceph which OSDs may
-stop; `plan.asks` means that this answer is needed.
+stop; `plan.needs_ok_to_stop` means that this answer is needed.
 """
 
 from datetime import timedelta
@@ -105,8 +105,8 @@ def reconcile_after(outdated_world, minutes):
     outdated_world.now = lambda: NOW + timedelta(minutes=minutes)
     for cache in (
         outdated_world.cache.facts,
-        outdated_world.cache.restarts,
-        outdated_world.cache.refused,
+        outdated_world.cache.pending_restarts,
+        outdated_world.cache.restarts_refused_since,
     ):
         cache.clear()
     return reconcile(KEY, outdated_world)
@@ -180,4 +180,4 @@ def test_without_an_answer_of_ceph_nothing_restarts(outdated_world, machines, mo
 
     _, plan = compute_plan(outdated_world.specs.cluster, outdated_world, facts)
 
-    assert (plan.steps, plan.asks) == ((), True)
+    assert (plan.steps, plan.needs_ok_to_stop) == ((), True)

@@ -53,16 +53,15 @@ def _check_minimum_memory(
 ) -> Iterator[Finding]:
     """Refuse a memory limit below the minimum of this daemon type.
 
-    `daemon` (`DaemonType.about`) has the type's constants: `least_memory` is the minimum, and
-    `enough_memory` is the limit that we suggest, both in MiB.
+    `daemon` (`DaemonType.about`) has the type's constants.
     """
     limit = limits.get("memory", 0)
-    if daemon and 0 < quantities.whole(limit) < daemon.least_memory * MIB:
+    if daemon and 0 < quantities.whole(limit) < daemon.min_memory_mib * MIB:
         unit_hint = ", because m means a thousandth of a byte" if str(limit).endswith("m") else ""
         yield Finding(
             (*path, "limits", "memory"),
             f"is less than {daemon.singular} needs{unit_hint}",
-            f"use {daemon.enough_memory}Mi or more, or remove the limit",
+            f"use {daemon.suggested_memory_mib}Mi or more, or remove the limit",
             limit,
         )
 

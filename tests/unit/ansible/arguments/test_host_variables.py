@@ -47,7 +47,7 @@ def test_device_options_are_plain_values_for_yaml():
         initial_weight="0",
     )
 
-    osd_variables = osd_step_variables(devices=(full,), ignored=(facts.osd_uuid(3),))
+    osd_variables = osd_step_variables(devices=(full,), ignored_uuids=(facts.osd_uuid(3),))
 
     assert osd_variables["osd_ignored_uuids"] == [facts.osd_uuid(3)]
     assert yaml.safe_load(yaml.safe_dump(osd_variables))["osd_devices"] == [

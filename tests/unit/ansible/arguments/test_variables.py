@@ -285,7 +285,7 @@ def test_an_absent_step_groups_by_host_and_kind():
 
 
 def test_a_mon_of_no_known_host_leaves_the_map_on_the_admin_host():
-    result = for_step(AbsentStep(phase=Phase.MONS, unmapped=("d",), **BASE))
+    result = for_step(AbsentStep(phase=Phase.MONS, removed_from_monmap=("d",), **BASE))
 
     assert (result[1], result[3]["mon_unmapped"]) == (("store-a",), ["d"])
 
@@ -341,8 +341,8 @@ def test_restarts_and_whom_to_ask_about_next_are_named_only_when_there_are_any()
         fsid=facts.OUR_FSID,
         mons=(),
         admin_host="store-a",
-        need_consent=False,
-        next=Restarts(waiting=(28, 27), begun=(26, 27, 28), at_once=20),
+        needs_ok_to_stop=False,
+        next_restarts=Restarts(waiting=(28, 27), begun=(26, 27, 28), at_once=20),
     )
 
     step_variables = variables.for_step(step, facts.healthy_cluster(), facts.OUR_FSID)

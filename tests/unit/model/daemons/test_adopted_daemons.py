@@ -92,7 +92,7 @@ def test_adopted_and_added_daemons_can_stand_in_for_each_other(cluster):
     objects, gathered, _, names = cluster
     for view in (
         views.build_view(objects, gathered, Memory()),
-        views.with_directives(objects, gathered),
+        views.view_with_directives(objects, gathered),
     ):
         rows = roster.rows(view)
         for row in (row for row in rows if row.name in names):

@@ -1,7 +1,8 @@
 """`crush_location` in ceph.conf never changes a CRUSH location that somebody chose.
 
 The "line" is that option. A mapping such as `{0: "ceph-1"}` gives the CRUSH host bucket of each
-OSD. A step's `first_place` is where OSDs with an initial weight are added before they start.
+OSD. A step's `initial_crush_location` is where OSDs with an initial weight are added before they
+start.
 """
 
 from dataclasses import replace
@@ -130,9 +131,9 @@ def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
     for weight, place in (("0", SHORT), ("", "")):
         storage = {**USE_ALL_DEVICES, "config": {"initialWeight": weight}}
         (step,) = osds.plan_osds(facts.planner_context(cluster_facts, storage=storage)).steps
-        assert [(osd_host.crush_location, osd_host.first_place) for osd_host in step.hosts] == [
-            ("", place)
-        ]
+        assert [
+            (osd_host.crush_location, osd_host.initial_crush_location) for osd_host in step.hosts
+        ] == [("", place)]
 
 
 def moving_osd_notices(places, **conf):

@@ -1,7 +1,8 @@
 """Test how hosts are matched to CRUSH buckets, whatever their inventory names are.
 
-`places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`. `Buckets.of`
-returns the bucket that a host has or will get, and `Buckets.places` those that hold its OSDs.
+`places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`.
+`Buckets.bucket_name` returns the bucket that a host has or will get, and `Buckets.places` those
+that hold its OSDs.
 """
 
 from dataclasses import replace
@@ -14,7 +15,7 @@ def known(places, *, running=True, more=(), **view):
     """Return the bucket of each host that is in the CRUSH map. `more` has additional hosts."""
     hosts = [crush.host_with_osds(name, osds, running=running) for name, osds in places.items()]
     cluster_facts = crush.facts_with_crush_map(*hosts, *more, places=places, up=running, **view)
-    return dict(Buckets(facts=cluster_facts).known)
+    return dict(Buckets(facts=cluster_facts).bucket_by_host)
 
 
 def test_a_host_with_a_full_name_is_found_by_the_short_name_of_its_bucket():
@@ -57,9 +58,9 @@ def test_a_disk_from_another_host_does_not_bring_its_bucket():
     both = Buckets(facts=crush.facts_with_crush_map(there, here, places=places, up=False))
     alone = Buckets(facts=crush.facts_with_crush_map(here, places=places, up=False))
 
-    assert both.known == {"store-a": "store-a"}
-    assert both.places(here) == frozenset()
-    assert alone.known == {"store-b": "store-a"}, "the machine was replaced: nothing moves"
+    assert both.bucket_by_host == {"store-a": "store-a"}
+    assert both.buckets_with_osds(here) == frozenset()
+    assert alone.bucket_by_host == {"store-b": "store-a"}, "the machine was replaced: nothing moves"
 
 
 def test_a_new_host_gets_a_name_of_the_same_kind_as_the_others():
@@ -69,7 +70,8 @@ def test_a_new_host_gets_a_name_of_the_same_kind_as_the_others():
         places = {"ceph-1.example.test": {0: bucket}}
         host = crush.host_with_osds("ceph-1.example.test", {0: bucket})
         assert (
-            Buckets(facts=crush.facts_with_crush_map(host, new, places=places)).of(new) == expected
+            Buckets(facts=crush.facts_with_crush_map(host, new, places=places)).bucket_name(new)
+            == expected
         )
 
 
@@ -80,7 +82,7 @@ def test_new_hosts_with_the_same_short_name_get_their_whole_names():
     )
     buckets = Buckets(facts=crush.facts_with_crush_map(host, *new, places={"b.dc1": {0: "b"}}))
 
-    assert [buckets.of(new_host) for new_host in new] == ["a-dc1", "a-dc2"]
+    assert [buckets.bucket_name(new_host) for new_host in new] == ["a-dc1", "a-dc2"]
     assert buckets.shared == {}
 
 
@@ -88,7 +90,7 @@ def test_a_node_keeps_its_own_bucket_beside_those_of_osds_on_claims():
     node = crush.host_with_osds("node-1.example.test", {0: "set1-data-0"}, pods=True)
     buckets = Buckets(facts=crush.facts_with_crush_map(node, places={"node-1": {0: "set1-data-0"}}))
 
-    assert (buckets.of(node), buckets.shared) == ("node-1-example-test", {})
+    assert (buckets.bucket_name(node), buckets.shared) == ("node-1-example-test", {})
 
 
 def shared_bucket_messages(*hosts, places=None):
@@ -125,4 +127,4 @@ def test_two_hosts_in_one_bucket_are_told_how_to_separate():
 
 
 def test_without_an_answer_of_ceph_no_bucket_is_known():
-    assert Buckets(facts=replace(facts.healthy_cluster(), cluster=None)).known == {}
+    assert Buckets(facts=replace(facts.healthy_cluster(), cluster=None)).bucket_by_host == {}

@@ -113,7 +113,7 @@ def test_a_host_in_conflict_gets_no_osd():
     survey = facts.planner_context(cluster_facts, storage=storage).disk_inventory
 
     why = "its labels call a rack default, and that is the name of a root already"
-    assert survey.exclusion(labelled_host) == why
+    assert survey.exclusion_reason(labelled_host) == why
     assert survey.decisions["store-d"][0].code == "HostNotSelected"
 
 

@@ -3,9 +3,9 @@
 The cluster's data is deleted only if the user confirms it.
 
 `WORDS` is the part of the spec that confirms the deletion of data. An `AbsentStep` removes daemons;
-its `unmapped` are mons to take out of the monmap, and its `users` Ceph users to delete. A
-`CleanupStep` removes the configuration, and also the data if `destroy` is set. `Conf.ours` says how
-much of ceph.conf we wrote. A daemon's `record` is the hash of the configuration that we last
+its `removed_from_monmap` are mons to take out of the monmap, and its `users` Ceph users to delete.
+A `CleanupStep` removes the configuration, and also the data if `destroy` is set. `Conf.ours` says
+how much of ceph.conf we wrote. A daemon's `record` is the hash of the configuration that we last
 applied. A plan is `converged` if nothing is left to do.
 """
 
@@ -146,7 +146,7 @@ def test_without_confirmation_no_data_is_deleted_and_ceph_is_told_nothing():
 
     absent = [step for step in planned.steps if isinstance(step, AbsentStep)]
     assert {daemon.data for step in absent for daemon in step.daemons} == {DataPolicy.KEEP}
-    assert [(step.unmapped, step.users) for step in absent] == [((), ()), ((), ())]
+    assert [(step.removed_from_monmap, step.users) for step in absent] == [((), ()), ((), ())]
     last = planned.steps[-1]
     assert last.destroy is None
     assert {(host.daemons, host.devices, host.osds) for host in last.hosts} == {((), (), ())}

@@ -1,8 +1,8 @@
 """Test the metadata device: all its names, and the settings that are refused for it.
 
-In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped
-although the manifest seems to select it, and `mistaken` that the manifest asks for something
-impossible.
+In a decision, `wanted` has the settings of the new OSD. `is_skipped_despite_selection` means that
+the disk is skipped although the manifest seems to select it, and `is_impossible` that the manifest
+asks for something impossible.
 """
 
 from dataclasses import replace
@@ -53,7 +53,10 @@ def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
     decision_by_disk = {decision.disk.name: decision for decision in decide_disks(storage, *DISKS)}
 
     assert decision_by_disk["sdb"].code == "Selected"
-    assert (decision_by_disk["nvme0n1"].code, decision_by_disk["nvme0n1"].missed) == (
+    assert (
+        decision_by_disk["nvme0n1"].code,
+        decision_by_disk["nvme0n1"].is_skipped_despite_selection,
+    ) == (
         "MetadataDevice",
         True,
     )
@@ -75,7 +78,7 @@ def test_two_ways_to_divide_one_metadata_device_are_refused():
     refused = [
         decision
         for decision in decide_disks(storage_with_node(TWO, {"name": "sdb"}, other), *big)
-        if decision.mistaken
+        if decision.is_impossible
     ]
 
     assert [(decision.disk.name, decision.code) for decision in refused] == [
@@ -105,7 +108,7 @@ def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
         storage_with_node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART
     )
 
-    assert (disk_decisions[0].code, disk_decisions[0].mistaken) == ("MetadataPartition", True)
+    assert (disk_decisions[0].code, disk_decisions[0].is_impossible) == ("MetadataPartition", True)
 
 
 def test_a_partition_can_be_the_metadata_device_of_one_disk():
@@ -155,7 +158,10 @@ def test_a_metadata_device_with_content_is_refused_by_its_name_in_the_manifest(
 
     disk_decisions = decide_disks(storage, disk("sdb"), replace(NVME, **values))
 
-    assert (disk_decisions[0].code, disk_decisions[0].mistaken) == ("MetadataDeviceUnusable", True)
+    assert (disk_decisions[0].code, disk_decisions[0].is_impossible) == (
+        "MetadataDeviceUnusable",
+        True,
+    )
     assert disk_decisions[0].reason == f"metadataDevice {name} {reason}"
 
 
@@ -210,7 +216,7 @@ def test_a_wal_device_that_cannot_be_used(config, code, words):
     (decision,) = (
         decision
         for decision in decide_disks(storage_with_node(config, {"name": "sdb"}), *disks)
-        if decision.mistaken
+        if decision.is_impossible
     )
 
     assert decision.code == code

@@ -164,7 +164,7 @@ def test_a_blocked_osd_is_not_started_by_a_step_for_other_work():
 
     (step,) = plan_osds(cluster_facts).steps
 
-    assert step.hosts[0].ignored == (facts.osd_uuid(0),)
+    assert step.hosts[0].ignored_uuids == (facts.osd_uuid(0),)
 
 
 def test_several_paths_to_one_disk_are_one_place():

@@ -1,9 +1,9 @@
 """A device of the wrong type or with data is refused, even if the manifest names it.
 
-In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped
-although the manifest seems to select it, and `mistaken` that the manifest asks for something
-impossible. `asked_by` is the manifest's field that asks for the disk, and `standing` its state as
-the user sees it.
+In a decision, `wanted` has the settings of the new OSD. `is_skipped_despite_selection` means that
+the disk is skipped although the manifest seems to select it, and `is_impossible` that the manifest
+asks for something impossible. `selected_by` is the manifest's field that asks for the disk, and
+`standing` its state as the user sees it.
 """
 
 from dataclasses import replace
@@ -123,7 +123,7 @@ def test_an_impossible_name_is_only_a_mistake_of_its_own_entry():
 
     disk_decisions = decide_disks(storage, *ODD_DEVICES)
 
-    assert [decision.disk.name for decision in disk_decisions if decision.mistaken] == ["sr0"]
+    assert [decision.disk.name for decision in disk_decisions if decision.is_impossible] == ["sr0"]
     assert selected_disk_names(storage, *ODD_DEVICES) == "sdd"
 
 
@@ -301,7 +301,7 @@ def test_partitions_and_volumes_refuse_what_only_whole_disks_can_do(kind, config
     decision = decision_for_disk(disk("sdb", type=kind), storage)
 
     assert decision.code == expected
-    assert decision.mistaken is expected.endswith("NotPossible")
+    assert decision.is_impossible is expected.endswith("NotPossible")
 
 
 def lvm_osd(number, fsid, path, device):
@@ -359,9 +359,10 @@ def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed
 
     disk_decisions = decide_disks(USE_ALL_DEVICES, whole, *below, osds_lvm=(osd,))
 
-    assert {(decision.code, decision.reason, decision.missed) for decision in disk_decisions} == {
-        (code, reason, code != "OsdDatabase")
-    }
+    assert {
+        (decision.code, decision.reason, decision.is_skipped_despite_selection)
+        for decision in disk_decisions
+    } == {(code, reason, code != "OsdDatabase")}
     assert device_report.drop_redundant_volumes(disk_decisions)[0].disk.name == "nvme0n1"
 
 
@@ -375,7 +376,7 @@ def test_a_disk_shows_the_osds_on_its_volumes():
     disk_decisions = decide_disks(USE_ALL_DEVICES, whole, *volumes)
 
     assert [decision.standing for decision in disk_decisions] == ["osd.0, osd.1", "osd.0", "osd.1"]
-    assert all(decision.asked_by == "useAllDevices" for decision in disk_decisions)
+    assert all(decision.selected_by == "useAllDevices" for decision in disk_decisions)
 
 
 def test_an_interrupted_preparation_may_be_repeated_if_nothing_else_is_on_the_disk():

@@ -159,7 +159,7 @@ def test_the_first_of_two_entries_for_one_device_counts():
     decision = decision_for_disk(disk("sdb"), {"useAllNodes": True, "devices": entries})
 
     assert decision.wanted.device_class == "ssd"
-    assert decision.asked_by == "devices entry /dev/disk/by-id/wwn-sdb"
+    assert decision.selected_by == "devices entry /dev/disk/by-id/wwn-sdb"
 
 
 def test_a_link_finds_its_disk_after_the_kernel_has_renamed_it():
@@ -178,4 +178,4 @@ def test_entries_that_fit_no_device_are_listed():
     storage = {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdz"}]}
     host = facts.host("store-a", devices=(disk("sdb"),))
 
-    assert selector_for_host(storage, host).unmet(host.devices) == ("sdz",)
+    assert selector_for_host(storage, host).unmatched_names(host.devices) == ("sdz",)

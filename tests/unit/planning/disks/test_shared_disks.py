@@ -3,8 +3,8 @@
 Both hosts see it as empty, so neither host uses it unless the manifest names it.
 
 `LUN` and `SAME` are that disk under its two kernel names. In a decision, `wanted` has the settings
-of the new OSD, and `missed` means that the disk is skipped although the manifest seems to select
-it.
+of the new OSD, and `is_skipped_despite_selection` means that the disk is skipped although the
+manifest seems to select it.
 """
 
 from dataclasses import replace
@@ -50,7 +50,7 @@ def test_a_disk_that_two_hosts_would_use_is_used_by_neither():
         ("sdc", "Selected", False),
         ("sdx", "SharedDisk", True),
     ]
-    assert disk_decisions[0].missed
+    assert disk_decisions[0].is_skipped_despite_selection
     assert disk_decisions[0].reason == (
         "store-b would use the same disk, as its WWN shows; name it only for the host that should "
         "use it"

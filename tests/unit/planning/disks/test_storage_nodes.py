@@ -69,7 +69,7 @@ def test_two_names_for_one_host_are_refused():
 def test_an_unknown_name_is_reported_with_the_known_ones():
     (reason,) = assign_nodes(
         ["ip-10-0-0-7"], *(f"store-{letter}" for letter in "abcdefghij")
-    ).unknown
+    ).unmatched_entries
 
     assert reason.message == (
         "storage.nodes names ip-10-0-0-7, and the inventory has no such host for OSDs; it has "

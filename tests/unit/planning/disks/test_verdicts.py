@@ -4,8 +4,8 @@ The type and content of the device have priority over the manifest.
 
 In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped
 although the manifest seems to select it, and `mistaken` that the manifest asks for something
-impossible. `asked_by` is the manifest's field that asks for the disk, and `standing` its state as
-the user sees it.
+impossible. `selected_by` is the manifest's field that asks for the disk, and `standing` its state
+as the user sees it.
 """
 
 from dataclasses import replace
@@ -34,7 +34,7 @@ def test_an_osd_of_this_cluster_stays_whatever_the_manifest_says():
 
     assert (decision.state, decision.code, decision.standing) == ("osd", "ExistingOsd", "osd.3")
     assert decision.reason == f"osd.3, uuid {facts.osd_uuid(3)}"
-    assert decision.asked_by == ""
+    assert decision.selected_by == ""
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_a_device_is_reported_if_a_user_would_expect_it_to_be_used(storage, devi
     other = disk("sdb1", type="part", parent="sdb", filesystem="xfs")
     disk_decisions = decide_disks(storage, device, *([other] if device.children else []))
 
-    assert disk_decisions[0].missed is missed
+    assert disk_decisions[0].is_skipped_despite_selection is missed
 
 
 def half_prepared(volume=5 * GIB):

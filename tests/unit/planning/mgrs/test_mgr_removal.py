@@ -2,7 +2,7 @@
 
 In `facts.healthy_cluster()`, mgr.a on store-a is active and mgr.b on store-b is a standby.
 `facts.planner_context` asks for two mgrs by default. A step's `users` are the Ceph users that it
-deletes, and `unmapped` the mons that it takes out of the monmap.
+deletes, and `removed_from_monmap` the mons that it takes out of the monmap.
 """
 
 from dataclasses import replace
@@ -38,7 +38,7 @@ def test_a_standby_is_removed_with_its_key_and_its_user():
         for change in step.changes
     ] == ["remove mgr.b on store-b: 2 exist, 1 wanted"]
     assert step.users == ("mgr.b",)
-    assert step.unmapped == ()
+    assert step.removed_from_monmap == ()
     assert [(daemon.id, daemon.data) for daemon in step.daemons] == [("b", DataPolicy.DELETE)]
 
 

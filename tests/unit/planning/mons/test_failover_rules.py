@@ -21,7 +21,7 @@ NOW = datetime(2030, 1, 2, tzinfo=UTC)
 def replacement_reasons(seen, **values):
     """Return why each mon must be replaced, by its name. `values` are fields of the spec."""
     spec = facts.make_spec(**values)
-    evicted = Places(spec=spec, facts=seen).evicted
+    evicted = Places(spec=spec, facts=seen).eviction_reason
     judge = failover_rules.FailoverEvaluator(spec=spec, view=seen, evicted=evicted)
     return judge.faults(mon_members.members(seen))
 

@@ -52,7 +52,7 @@ def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside(
     assert isinstance(first, AbsentStep)
     assert mon_change_lines(planned) == ["remove mon.c store-c"]
     assert first.changes[0].reason == "3 mons exist, 2 wanted"
-    assert first.unmapped == ("c",)
+    assert first.removed_from_monmap == ("c",)
     assert [(daemon.id, daemon.host, daemon.data) for daemon in first.daemons] == [
         ("c", "store-c", DataPolicy.ASIDE)
     ]
@@ -153,7 +153,7 @@ def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used
         "remove mon.d store-d",
     ]
     (removal,) = [step for step in planned.steps if isinstance(step, AbsentStep)]
-    assert removal.unmapped == ("d",)
+    assert removal.removed_from_monmap == ("d",)
 
 
 def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stays():
@@ -161,7 +161,7 @@ def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stay
     planned = make_plan(facts.with_changes(HEALTHY, left))
 
     assert mon_change_lines(planned) == ["remove mon.b store-d"]
-    assert planned.steps[0].unmapped == ()
+    assert planned.steps[0].removed_from_monmap == ()
 
 
 def test_data_of_a_member_whose_host_is_unknown_is_left_alone():

@@ -4,8 +4,8 @@ The other mons still know the cluster.
 
 `DAMAGED`, `FULL` and `STARTING` are the facts of a mon whose store is corrupt, whose disk is full,
 or that does not answer yet. `WITHOUT_C` is Ceph's state with mon.c out of quorum; `cluster=None`
-means no quorum at all. A step's `unmapped` are the mons that it takes out of the monmap. A
-`transient` reason is expected to pass by itself.
+means no quorum at all. A step's `removed_from_monmap` are the mons that it takes out of the monmap.
+A `transient` reason is expected to pass by itself.
 """
 
 from dataclasses import replace
@@ -71,7 +71,7 @@ def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
         "its data is put aside: its store cannot be opened: Corruption: CURRENT file corrupted"
     )
     assert [(reason.id, reason.data) for reason in aside.daemons] == [("c", DataPolicy.ASIDE)]
-    assert aside.unmapped == ()
+    assert aside.removed_from_monmap == ()
     assert isinstance(made, MonStep)
     assert not made.new_cluster
 

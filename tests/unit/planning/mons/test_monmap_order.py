@@ -113,7 +113,7 @@ def test_mons_that_share_a_host_are_removed_first():
 
     first = next(transitions(monmap, 3, lambda _seats: None))
 
-    assert first == Remove(mon=members[1], reason="4 mons exist, 3 wanted", seats=monmap)
+    assert first == Remove(mon=members[1], reason="4 mons exist, 3 wanted", monmap=monmap)
 
 
 @given(
@@ -138,7 +138,9 @@ def test_no_order_of_changes_loses_the_majority(size, count, data):
             continue
         assert move.seats.has_majority()
         monmap = (
-            move.seats.with_(move.mon) if isinstance(move, Add) else move.seats.without(move.mon)
+            move.monmap.with_member(move.mon)
+            if isinstance(move, Add)
+            else move.seats.without(move.mon)
         )
         assert monmap.has_majority()
         assert len(monmap.members) >= min(2, size)

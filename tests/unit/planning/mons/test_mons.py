@@ -176,7 +176,7 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
     view = facts.ceph_state(quorum_names=("b", "c", "d", "e"))
     more = tuple(MonMember(name=name, rank=rank) for rank, name in enumerate("de", start=3))
     cluster_facts = replace(cluster_facts, cluster=replace(view, mons=(*view.mons, *more)))
-    places = Mons(placed=facts.MONS)
+    places = Mons(existing=facts.MONS)
 
     assert not Gate(spec=facts.make_spec(), view=cluster_facts).blocker("mon.b")
     step_lines = [

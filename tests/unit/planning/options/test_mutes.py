@@ -65,13 +65,13 @@ def test_mutes_follow_the_manifest(policies, present, owned, on, off):
 
 
 def test_a_mute_that_ends_by_itself_is_replaced_by_a_sticky_one():
-    assert plan_mutes({"OSD_DOWN": "mute"}, "OSD_DOWN", sticky=False).on == ("OSD_DOWN",)
+    assert plan_mutes({"OSD_DOWN": "mute"}, "OSD_DOWN", sticky=False).to_mute == ("OSD_DOWN",)
 
 
 def test_a_new_cluster_gets_all_mutes():
     spec = facts.make_spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
 
-    assert mutes.plan_mutes(spec, None).on == ("OSD_DOWN",)
+    assert mutes.plan_mutes(spec, None).to_mute == ("OSD_DOWN",)
 
 
 def test_nothing_is_muted_while_the_health_is_unknown():

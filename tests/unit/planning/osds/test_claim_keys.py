@@ -50,7 +50,7 @@ def claim_tasks(steps):
 def facts_with_vault_osd(rotation=None):
     """Return facts in which osd.3 runs with its key in Vault. `rotation` is its CronJob."""
     (claimed_osd,) = (
-        plan_with_security(facts_with_claims(ENCRYPTED), VAULT).steps[0].hosts[0].claimed
+        plan_with_security(facts_with_claims(ENCRYPTED), VAULT).steps[0].hosts[0].pvc_osds
     )
     cluster_facts = facts_with_claims(replace(ENCRYPTED, rotation=rotation))
     daemon = facts.daemon(
@@ -82,7 +82,7 @@ def test_an_osd_keeps_the_store_into_which_its_job_has_put_the_key():
     )
 
     assert claim_tasks(part.claims)[0]["osd"]["key_store"] == IN_VAULT
-    assert part.steps[0].hosts[0].claimed[0]["claim"]["key_store"] == IN_VAULT
+    assert part.steps[0].hosts[0].pvc_osds[0]["claim"]["key_store"] == IN_VAULT
 
 
 def test_another_provider_or_no_encryption_restarts_nothing():

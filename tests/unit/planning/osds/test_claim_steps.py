@@ -95,7 +95,7 @@ def claim_notice_codes(part):
 def facts_with_running_osd(claim=USED_CLAIM, **view):
     """Return the facts after the Deployment of osd.3 was created for `device_set_storage()`."""
     (claimed_osd,) = (
-        plan_claims(facts_with_claims(USED_CLAIM), device_set_storage()).steps[0].hosts[0].claimed
+        plan_claims(facts_with_claims(USED_CLAIM), device_set_storage()).steps[0].hosts[0].pvc_osds
     )
     osd = replace(CLAIMED_OSD, settings=claimed_osd["claim"]["settings"])
     cluster_facts = facts_with_claims(replace(claim, osd=osd), **view)
@@ -143,7 +143,7 @@ def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
         facts_with_claims(replace(BLANK_CLAIM, job=FINISHED_JOB)), device_set_storage(portable=True)
     ).steps
 
-    claim = step.hosts[0].claimed[0]["claim"]
+    claim = step.hosts[0].pvc_osds[0]["claim"]
     assert claim["location"] == f"root=default host={CLAIM_NAME} zone=z1"
     (required,) = claim["scheduling"]["affinity"]["nodeAffinity"].values()
     term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["z1"]}]}
@@ -169,7 +169,7 @@ def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
         facts_with_running_osd(ok_to_stop=(StopAnswer(osd=3, ok=True),)), tuned
     ).steps
     assert (step.need_consent, step.hosts[0].restarts) == (True, (3,))
-    assert "--osd-delete-sleep=2" in step.hosts[0].claimed[0]["claim"]["settings"]["arguments"]
+    assert "--osd-delete-sleep=2" in step.hosts[0].pvc_osds[0]["claim"]["settings"]["arguments"]
 
 
 def test_an_osd_whose_claim_is_deleted_does_not_restart():

@@ -81,7 +81,7 @@ def in_pods(key, *, up, stoppable=True):
 def step_in_pods(found):
     """Return whether the only step needs Ceph's ok-to-stop, and its variables for store-a."""
     (step,) = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
-    return step.need_consent, host_variables.variables_by_host(step, found)[HostName("store-a")]
+    return step.needs_ok_to_stop, host_variables.variables_by_host(step, found)[HostName("store-a")]
 
 
 def test_a_pod_that_serves_data_starts_anew_for_its_key_once_ceph_allows_it():

@@ -128,7 +128,7 @@ def test_a_new_disk_on_its_host_does_not_start_the_osd():
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts, **WANTED, **every)).steps
 
     (work,) = step.hosts
-    assert work.ignored == (facts.osd_uuid(0),)
+    assert work.ignored_uuids == (facts.osd_uuid(0),)
 
 
 def test_the_osd_is_not_started_while_ceph_cannot_say_whether_it_is_needed():

@@ -4,10 +4,11 @@ An OSD's description is its settings, and `record` is their hash; "old.net" is a
 Consent is a yes from `ceph osd ok-to-stop`, and `ok_to_stop_answer(0, 2)` is that answer for osd.0
 together with osd.2.
 
-In a plan, `asks` means that Ceph must still be asked. `restarts` (in a step: `next`) is the
-progress: `waiting` must still restart, `begun` needed a restart at first, and `at_once` is the
-largest batch. For each host of a step, `devices` get new OSDs, `osds` are set up or started,
-`restarts` restart, and `ignored` has the UUIDs of the OSDs that the step leaves alone.
+In a plan, `needs_ok_to_stop` means that Ceph must still be asked. `restarts` (in a step:
+`next_restarts`) is the progress: `waiting` must still restart, `begun` needed a restart at first,
+and `at_once` is the largest batch. For each host of a step, `devices` get new OSDs, `osds` are set
+up or started, `restarts` restart, and `ignored_uuids` has the UUIDs of the OSDs that the step
+leaves alone.
 """
 
 from dataclasses import replace
@@ -39,7 +40,7 @@ def with_outdated_osds(*names, **view):
 def test_ceph_is_asked_before_any_osd_restarts():
     part = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a", "store-b")))
 
-    assert part.asks
+    assert part.needs_ok_to_stop
     assert part.steps == ()
     assert part.restarts == Restarts(waiting=(0, 1), begun=(0, 1), at_once=20)
     assert [(reason.code, reason.transient) for reason in part.blocked] == [("NotOkToStop", True)]
@@ -80,7 +81,7 @@ def test_one_osd_tries_a_new_description_before_others_restart_with_it():
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [(host_work.host, host_work.restarts) for host_work in step.hosts] == [("store-a", (0,))]
-    assert step.next == Restarts(waiting=(1, 2), begun=(0, 1, 2), at_once=20)
+    assert step.next_restarts == Restarts(waiting=(1, 2), begun=(0, 1, 2), at_once=20)
 
 
 def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
@@ -93,8 +94,8 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
         ("store-a", (0,)),
         ("store-c", (2,)),
     ]
-    assert step.need_consent
-    assert step.next == Restarts(waiting=(1,), begun=(0, 1, 2), at_once=20)
+    assert step.needs_ok_to_stop
+    assert step.next_restarts == Restarts(waiting=(1,), begun=(0, 1, 2), at_once=20)
     assert [f"{change.action} {change.subject}: {change.reason}" for change in step.changes] == [
         "update osd.0: crush_location root=default host=store-a (earlier settings unknown)",
         "update osd.2: crush_location root=default host=store-c (earlier settings unknown)",
@@ -167,7 +168,7 @@ def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
     part = osds.plan_osds(facts.planner_context(begun))
 
     assert [
-        (len(host_work.devices), host_work.osds, host_work.ignored)
+        (len(host_work.devices), host_work.osds, host_work.ignored_uuids)
         for host_work in part.steps[0].hosts
     ] == [(1, (), (facts.osd_uuid(0),))]
     assert len(part.steps) == 1
@@ -188,7 +189,10 @@ def test_after_the_waiting_time_no_consent_is_needed():
 
     (step,) = osds.plan_osds(context).steps
 
-    assert (step.need_consent, [host_work.restarts for host_work in step.hosts]) == (False, [(0,)])
+    assert (step.needs_ok_to_stop, [host_work.restarts for host_work in step.hosts]) == (
+        False,
+        [(0,)],
+    )
 
 
 def test_a_restart_without_consent_waits_first_and_says_how_long():
@@ -217,8 +221,11 @@ def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
     )
 
     (step,) = part.steps
-    assert (step.need_consent, [host_work.restarts for host_work in step.hosts]) == (False, [(0,)])
-    assert (part.asks, step.next.waiting) == (False, ())
+    assert (step.needs_ok_to_stop, [host_work.restarts for host_work in step.hosts]) == (
+        False,
+        [(0,)],
+    )
+    assert (part.needs_ok_to_stop, step.next_restarts.waiting) == (False, ())
 
 
 def test_a_step_for_new_osds_does_not_touch_waiting_ones():
@@ -228,11 +235,12 @@ def test_a_step_for_new_osds_does_not_touch_waiting_ones():
     creation_step, restarts = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [
-        (len(host_work.devices), host_work.osds, host_work.ignored)
+        (len(host_work.devices), host_work.osds, host_work.ignored_uuids)
         for host_work in creation_step.hosts
     ] == [(1, (), (facts.osd_uuid(0),))]
     assert [
-        (len(host_work.devices), host_work.osds, host_work.ignored) for host_work in restarts.hosts
+        (len(host_work.devices), host_work.osds, host_work.ignored_uuids)
+        for host_work in restarts.hosts
     ] == [(0, (0,), ())]
 
 
@@ -254,7 +262,7 @@ def test_a_restart_does_not_touch_waiting_osds_of_the_same_host():
 
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
-    assert [(host_work.restarts, host_work.ignored) for host_work in step.hosts] == [
+    assert [(host_work.restarts, host_work.ignored_uuids) for host_work in step.hosts] == [
         ((0,), (facts.osd_uuid(7),))
     ]
 
@@ -268,14 +276,14 @@ def test_changes_without_a_restart_do_not_wait():
         part = osds.plan_osds(facts.planner_context(cluster_facts))
 
         assert [(host.osds, host.restarts) for host in part.steps[0].hosts] == [((0,), ())]
-        assert not part.asks
+        assert not part.needs_ok_to_stop
 
 
 def test_osds_of_hosts_that_left_the_manifest_are_not_restarted():
     storage = {"nodes": [{"name": "store-b", "useAllDevices": True}]}
     part = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a"), storage=storage))
 
-    assert (part.steps, part.blocked, part.asks) == ((), (), False)
+    assert (part.steps, part.blocked, part.needs_ok_to_stop) == ((), (), False)
 
 
 DIRTY = {"pgmap": {"num_pgs": 2, "pgs_by_state": [{"state_name": "active+clean", "count": 1}]}}

@@ -163,7 +163,7 @@ def test_without_an_image_the_version_stays():
 
 def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
     planned = plan_for_version(facts_on_packages())
-    assert len(planned.first.renewed) == 1
+    assert len(planned.first.redeployed) == 1
     assert planned.first.changes[0].reason == "it restarts as a container"
     assert not [name for step in planned.steps for name in step.renewed if name.startswith("osd")]
 

@@ -1,6 +1,6 @@
 """Test that an upgrade to strict signatures does not cut a zone off from its peers.
 
-`PEERS` maps a gateway to its zone, which has peers; None means that this is unknown. A `is_pinned`
+`PEERS` maps a gateway to its zone, which has peers; None means that this is unknown. A pinned
 daemon stays at its version.
 """
 

@@ -48,4 +48,4 @@ def test_a_check_has_only_a_cause_that_explains_it(check, edits, cause):
     facts = cases.make_facts()
     for edit in edits:
         facts = edit(facts)
-    assert passing_causes.of_check(check, facts) == cause
+    assert passing_causes.health_check_cause(check, facts) == cause
