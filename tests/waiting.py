@@ -14,11 +14,11 @@ def eventually(
     probe: Callable[[], T],
     seconds: float = TIMEOUT_SECONDS,
     *,
-    good: Callable[[T], object] = bool,
+    until: Callable[[T], object] = bool,
     describe: Callable[[T], object] = repr,
     pause: float = 0.03,
 ) -> T:
-    """Call `probe` until `good` accepts its result, and return that result.
+    """Call `probe` until `until` accepts its result, and return that result.
 
     Fail after `seconds`. `describe` turns the last result into the failure message.
 
@@ -26,7 +26,7 @@ def eventually(
     `pause` seconds.
     """
     end = (began := time.monotonic()) + seconds
-    while not good(result := probe()):
+    while not until(result := probe()):
         now = time.monotonic()
         assert now < end, f"not within {seconds:g} s: {describe(result)}"
         # A look that starts programs must leave the processor to what it waits for.

@@ -74,7 +74,9 @@ def retry_until(condition: Callable[[], object]) -> None:
         except (AssertionError, LabError) as error:
             return error
 
-    eventually(look, 240, good=lambda answer: answer and not isinstance(answer, Exception), pause=1)
+    eventually(
+        look, 240, until=lambda answer: answer and not isinstance(answer, Exception), pause=1
+    )
 
 
 class Shell(Protocol):

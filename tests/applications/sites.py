@@ -60,7 +60,7 @@ def retry_until_synced(request: Callable[[], Any], seconds: float = 180) -> Any:
             return error
 
     return eventually(
-        attempt, seconds, good=lambda answer: not isinstance(answer, Exception), pause=1
+        attempt, seconds, until=lambda answer: not isinstance(answer, Exception), pause=1
     )
 
 

@@ -36,7 +36,7 @@ def interprets_text(node):
 
 
 def text_interpreting_expressions(source):
-    """Return the source of each expression that `interprets_text` a text."""
+    """Return the source of each expression that interprets a text."""
     return [ast.unparse(node) for node in ast.walk(ast.parse(source)) if interprets_text(node)]
 
 

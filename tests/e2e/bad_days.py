@@ -16,7 +16,7 @@ EMPTY_MON_STORE = f"{STOP_MONS}; rm /var/lib/ceph/mon/ceph-*/store.db/*"
 
 
 def back_up(site: Site, folder: Path) -> tuple[str, ...]:
-    """Make a backup in the folder. Return the options with which `recover_until_done` uses it."""
+    """Make a backup in the folder. Return the options with which `recover` uses it."""
     key, file = folder / "key", folder / "backup.age"
     assert_succeeded(run_command(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(key)]))
     assert_succeeded(site.orchestrator("backup", "-o", str(file), "-r", f"{key}.pub"))
@@ -26,7 +26,7 @@ def back_up(site: Site, folder: Path) -> tuple[str, ...]:
 def recover_until_done(
     site: Site, *words: str, killed_at: tuple[tuple[str, float], ...] = ()
 ) -> str:
-    """Run `recover_until_done` until it succeeds, and return all output.
+    """Run `orchestrator recover` until it succeeds, and return all output.
 
     Before that, one run for each (step, seconds) is killed that long after the step begins.
     """

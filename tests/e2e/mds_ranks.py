@@ -27,7 +27,7 @@ def change_beside_a_warning(site: Site, manifest: Path) -> None:
 
     site.ssh("ceph-1", "ceph config set mds mds_health_cache_threshold 0")
     try:
-        eventually(lambda: site.ceph("health")["checks"], good=lambda codes: WARNING in codes)
+        eventually(lambda: site.ceph("health")["checks"], until=lambda codes: WARNING in codes)
         assert "EPERM" in site.ssh("ceph-1", "ceph fs set files max_mds 2 2>&1 || true")
         assert_succeeded(ask("run", 2))
         assert ranks() == [0, 1]

@@ -104,4 +104,4 @@ def wait_for_status(cluster: SmallCluster, documents: Documents, words: dict[str
     def has_words(seen: Any) -> bool:
         return all(part in lines(seen).get(subject, "") for subject, part in words.items())
 
-    return eventually(status, 180, good=has_words, describe=lambda seen: str(lines(seen)), pause=5)
+    return eventually(status, 180, until=has_words, describe=lambda seen: str(lines(seen)), pause=5)

@@ -45,6 +45,6 @@ def wait_for_quorum(site: Site, names: list[str]) -> dict[str, Any]:
     return eventually(
         lambda: site.ceph("status"),
         300,
-        good=lambda status: status.get("quorum_names") == names,
+        until=lambda status: status.get("quorum_names") == names,
         pause=1,
     )

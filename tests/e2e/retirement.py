@@ -44,7 +44,7 @@ def wait_until_clean(site: Site) -> None:
     def is_clean(pgmap: dict[str, Any]) -> bool:
         return {state["state_name"] for state in pgmap["pgs_by_state"]} == {"active+clean"}
 
-    eventually(lambda: site.ceph("status")["pgmap"], 300, good=is_clean, pause=2)
+    eventually(lambda: site.ceph("status")["pgmap"], 300, until=is_clean, pause=2)
 
 
 def set_move_annotations(site, **pace):

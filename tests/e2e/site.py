@@ -104,7 +104,7 @@ class Site:
         return eventually(
             lambda: self.orchestrator("plan", *words, manifest=manifest),
             300,
-            good=lambda done: done.code != EXIT_BLOCKED,
+            until=lambda done: done.code != EXIT_BLOCKED,
             describe=lambda done: done.text,
             pause=2,
         )
@@ -120,7 +120,7 @@ class Site:
         return eventually(
             lambda: self.ceph("status"),
             seconds,
-            good=lambda status: status["health"]["status"] == "HEALTH_OK",
+            until=lambda status: status["health"]["status"] == "HEALTH_OK",
             describe=lambda status: json.dumps(status["health"], indent=2),
             pause=2,
         )

@@ -106,7 +106,9 @@ class SmallCluster:
 
     def assert_healthy_and_converged(self) -> None:
         """Wait for HEALTH_OK, and check that the plan has nothing to do."""
-        eventually(lambda: self.ceph("health"), good=lambda health: health["status"] == "HEALTH_OK")
+        eventually(
+            lambda: self.ceph("health"), until=lambda health: health["status"] == "HEALTH_OK"
+        )
         assert_succeeded(self.orchestrator("plan"))
 
     def ssh(self, *words: str) -> str:

@@ -39,7 +39,7 @@ class Found:
 
 @pytest.fixture(scope="module", params=["20", pytest.param("16", marks=pytest.mark.long)])
 def two_host_lab(request: pytest.FixtureRequest) -> Iterator[Site]:
-    """Yield a lab of two empty hosts. Its manifest is the file that `run_adopt` will write."""
+    """Yield a lab of two empty hosts. Its manifest is the file that `adopt` will write."""
     with temporary_lab(f"adoption-{request.param}", "--hosts", "2", ceph=request.param) as lab:
         yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
 

@@ -91,16 +91,16 @@ def test_the_status_and_what_if_agree_on_the_demo(site):
 def test_a_risk_is_found_and_its_remedy_ends_it(site, code):
     site.ssh("ceph-1", POOL, "&& rados -p risky put hosts /etc/hosts")
     site.ssh("ceph-1", RISKS[code])
-    found = eventually(lambda: risks(site), 120, good=lambda found: has_remedy(found.get(code)))
+    found = eventually(lambda: risks(site), 120, until=lambda found: has_remedy(found.get(code)))
     site.ssh("ceph-1", " && ".join(found[code]["commands"]))
     if code == "OneLossLosesData":  # a single replica gets the third one in a second step
         found = eventually(
             lambda: risks(site).get("TooFewCopies", {}).get("commands", []),
             240,
-            good=lambda commands: f"{SET} size 3" in commands,
+            until=lambda commands: f"{SET} size 3" in commands,
         )
         site.ssh("ceph-1", " && ".join(found))
-    eventually(lambda: risks(site), 240, good=lambda found: not found)
+    eventually(lambda: risks(site), 240, until=lambda found: not found)
 
 
 def test_a_single_mon_and_a_single_gateway_are_cured_in_the_manifest(site):
@@ -111,10 +111,10 @@ def test_a_single_mon_and_a_single_gateway_are_cured_in_the_manifest(site):
         single = site.folder / "single.yaml"
         single.write_text(yaml.safe_dump_all(objects))
         assert_succeeded(site.orchestrator("run", manifest=single))
-        found = eventually(lambda: risks(site), good=lambda found, code=code: code in found)
+        found = eventually(lambda: risks(site), until=lambda found, code=code: code in found)
         assert f"{section}.{field}" in found[code]["field"]
     assert_succeeded(site.orchestrator("run"))
-    eventually(lambda: risks(site), good=lambda found: not found)
+    eventually(lambda: risks(site), until=lambda found: not found)
 
 
 def test_the_map_of_the_report_compiles_to_the_same_places(site):

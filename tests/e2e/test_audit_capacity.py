@@ -35,11 +35,11 @@ def findings_by_code(cluster):
 
 
 def wait_for_finding(cluster, code):
-    return eventually(lambda: findings_by_code(cluster), good=lambda every: code in every)[code]
+    return eventually(lambda: findings_by_code(cluster), until=lambda every: code in every)[code]
 
 
 def wait_until_finding_gone(cluster, code):
-    eventually(lambda: findings_by_code(cluster), 400, good=lambda every: code not in every)
+    eventually(lambda: findings_by_code(cluster), 400, until=lambda every: code not in every)
 
 
 def apply_remedy(cluster, code):

@@ -46,7 +46,7 @@ def wait_for(cluster, code, condition=bool):
     """Return the finding with this code, once it meets the condition."""
     return eventually(
         lambda: findings_by_code(cluster).get(code),
-        good=lambda finding: finding and condition(finding),
+        until=lambda finding: finding and condition(finding),
     )
 
 
@@ -62,7 +62,7 @@ def fullest_percent(cluster):
 def states_after_peering(cluster):
     return eventually(
         lambda: {pg["state"] for pg in cluster.site.ceph("pg ls-by-pool data")["pg_stats"]},
-        good=lambda states: all("backfill" in state for state in states),
+        until=lambda states: all("backfill" in state for state in states),
     )
 
 

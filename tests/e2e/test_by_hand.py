@@ -109,7 +109,7 @@ def until_another(site: Site, failed: str) -> None:
     eventually(
         lambda: site.ceph("mgr", "dump")["active_name"],
         60,
-        good=lambda name: name not in ("", failed),
+        until=lambda name: name not in ("", failed),
         pause=0.5,
     )
 

@@ -181,7 +181,7 @@ def test_all_comes_back_after_a_power_cut(cluster):
     eventually(
         lambda: cluster("plan"),
         300,
-        good=lambda done: done.code == 0,
+        until=lambda done: done.code == 0,
         describe=lambda done: done.text,
     )
     assert (invariants(cluster), cluster.processes().keys()) == (before, names)

@@ -57,7 +57,7 @@ def daemon_killed(site, kind, name):
     before = ask()
     hosts.kill_daemon(site, host, unit)
     yield
-    eventually(ask, good=lambda pid: pid not in {before, "0\n"}, pause=1)
+    eventually(ask, until=lambda pid: pid not in {before, "0\n"}, pause=1)
 
 
 def test_a_client_stores_an_image(shell):

@@ -171,7 +171,7 @@ def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
         site.ssh(host, command)
     planned = eventually(
         lambda: json.loads(site.orchestrator("plan", "-o", "json").out),
-        good=lambda plan: "MonSilent" not in {reason["code"] for reason in plan["blocked"]},
+        until=lambda plan: "MonSilent" not in {reason["code"] for reason in plan["blocked"]},
     )
     subjects = {change["subject"] for step in planned["steps"] for change in step["changes"]}
     types = {subject.partition(".")[0] for subject in subjects}

@@ -110,7 +110,7 @@ def test_a_watch_announces_the_replacement_of_a_lost_mon_and_then_does_it(
             assert "mon.c is out of quorum" in shown
             moved = {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
             eventually(
-                lambda: host_by_mon(four_host_site), TIMEOUT_SECONDS, good=moved.__eq__, pause=5
+                lambda: host_by_mon(four_host_site), TIMEOUT_SECONDS, until=moved.__eq__, pause=5
             )
         assert watch.poll() is None
     assert four_host_site.ceph("status")["quorum_names"] == ["a", "b", "d"]
@@ -139,7 +139,7 @@ def running_watch(site: Site, wanted: Path) -> Iterator[tuple[subprocess.Popen[b
 def until_said(log: Path, text: str) -> str:
     """Wait until the log contains the text, and return the whole log."""
     return eventually(
-        log.read_text, TIMEOUT_SECONDS, good=lambda log_text: text in log_text, pause=1
+        log.read_text, TIMEOUT_SECONDS, until=lambda log_text: text in log_text, pause=1
     )
 
 

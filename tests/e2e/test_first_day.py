@@ -57,7 +57,7 @@ def admin() -> Iterator[Admin]:
         eventually(
             lambda: site.ssh("ceph-1", "firewall-cmd --state 2>&1 || true").strip(),
             120,
-            good=lambda state: state == "running",
+            until=lambda state: state == "running",
             pause=1,
         )
         assert site.ssh("ceph-3", "command -v ceph; command -v ceph-mon; true") == "/usr/bin/ceph\n"

@@ -223,7 +223,7 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
         assert (f"{gateway} is unreachable" in done.err) == (len(lost) == 2)
         site.lab("kill", host)
         staying = {kind for kind, stopped in forecast["stopped"].items() if not stopped}
-        eventually(lambda: answering_services(client, gateway), 300, good=staying.__eq__)
+        eventually(lambda: answering_services(client, gateway), 300, until=staying.__eq__)
         if len(lost) == 1:
             eventually(lambda: "can end the mons' quorum" in status_text(site), 120)
             eventually(

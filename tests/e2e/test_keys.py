@@ -112,7 +112,7 @@ def assert_daemons_can_log_in_again(site: Site, *daemons: str) -> None:
     script = "for mon in a b c; do timeout 20 ceph tell mon.$mon sessions || true; done"
     eventually(
         lambda: site.ssh("ceph-1", script),
-        good=lambda text: all(f'"entity_name": "{name}"' in text for name in daemons),
+        until=lambda text: all(f'"entity_name": "{name}"' in text for name in daemons),
         pause=2,
     )
 

@@ -2,9 +2,9 @@
 
 The lives follow each other on one cluster, and on one model.
 
-A "life" is a sequence of events, each written as `name` or `name:number`. `Life` plays it on the
-simulation's model of Ceph, and `Played` on real hosts. After each event `run`, both must have the
-same `State`.
+A "life" is a sequence of events, each written as `name` or `name:number`. `Simulation` plays it on
+the simulation's model of Ceph, and `Played` on real hosts. After each event `run`, both must have
+the same `State`.
 """
 
 from collections import Counter
@@ -20,7 +20,7 @@ from tests.e2e.site import EXIT_BLOCKED, assert_succeeded, temporary_lab
 from tests.fakes.machines.commands import Crush
 from tests.fakes.machines.placement import SIZE
 from tests.simulation import lives
-from tests.simulation.life import Life
+from tests.simulation.life import Simulation
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
@@ -70,7 +70,7 @@ def simulated_state(life):
 
 
 class Played:
-    """The events of `Life` on real hosts. The number is that of a host, from 0."""
+    """The events of `Simulation` on real hosts. The number is that of a host, from 0."""
 
     def __init__(self, site):
         self._site, self._manifest = site, site.manifest
@@ -159,7 +159,7 @@ def model_and_real_cluster():
         assert_succeeded(site.orchestrator("run"))
         site.ssh("ceph-1", POOL)
         site.wait_until_healthy()
-        yield Life(hosts=3, disks=2, mons=3, gently=False), Played(site)
+        yield Simulation(hosts=3, disks=2, mons=3, gently=False), Played(site)
 
 
 @pytest.mark.parametrize("name", LIVES)
@@ -172,5 +172,5 @@ def test_each_run_ends_as_in_the_model(model_and_real_cluster, name):
             life.ceph.wait(60)
             expected = simulated_state(life)
             print(event, expected)  # noqa: T201 - shown if the test fails
-            eventually(played.state, 90, good=expected.__eq__, pause=5)
+            eventually(played.state, 90, until=expected.__eq__, pause=5)
     assert expected.is_converged

@@ -151,7 +151,7 @@ def outdated_osds(two_host_site: Site) -> Site:
         two_host_site.ssh(host, f"{OLDER} {RECORDS}")
     eventually(
         lambda: two_host_site.ceph("status")["pgmap"].get("pgs_by_state", [{}])[0].get("count", 0),
-        good=lambda count: count >= 32,
+        until=lambda count: count >= 32,
         pause=1,
     )
     return two_host_site
@@ -247,7 +247,7 @@ def test_osds_keep_their_places_whatever_their_hosts_are_called(two_host_site: S
         two_host_site.ssh(host, "systemctl restart ceph-osd.target")
     eventually(
         lambda: up_epochs(two_host_site),
-        good=lambda now: all(now.get(osd, 0) > epoch for osd, epoch in up.items()),
+        until=lambda now: all(now.get(osd, 0) > epoch for osd, epoch in up.items()),
         pause=1,
     )
     assert crush_children(two_host_site) == before

@@ -96,7 +96,7 @@ def until_clean(site: Site) -> None:
     eventually(
         lambda: {pg["state"] for pg in site.ceph("pg", "ls")["pg_stats"]},
         300,
-        good=lambda states: states == {"active+clean"},
+        until=lambda states: states == {"active+clean"},
         pause=2,
     )
 
@@ -193,7 +193,7 @@ def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two_host_lab
         two_host_lab, json.loads(assert_succeeded(credentials))["endpoint"]
     )
     services = eventually(
-        lambda: two_host_lab.ceph("mgr", "services"), good=lambda urls: len(urls) == 2, pause=2
+        lambda: two_host_lab.ceph("mgr", "services"), until=lambda urls: len(urls) == 2, pause=2
     )
     assert "ceph_health_status" in wait_for_page(two_host_lab, f"{services['prometheus']}metrics")
     assert "<html" in wait_for_page(two_host_lab, services["dashboard"])
@@ -205,6 +205,6 @@ def wait_for_page(site: Site, url: str) -> str:
     read = "import sys, urllib.request as web; print(web.urlopen(sys.argv[1], timeout=20).read())"
     return eventually(
         lambda: site.ssh("ceph-2", f"python3 -c '{read}' '{url}' || true"),
-        good=lambda text: len(text) > len("b''\n"),
+        until=lambda text: len(text) > len("b''\n"),
         pause=2,
     )

@@ -72,7 +72,7 @@ def from_elsewhere(site, line):
 
 
 def nodes_with_noout(site):
-    """Return the CRUSH nodes that have a flag. Here these are the hosts with `nodes_with_noout`."""
+    """Return the CRUSH nodes that have a flag. Here these are the hosts with `noout`."""
     return sorted(site.ceph("osd dump")["crush_node_flags"])
 
 

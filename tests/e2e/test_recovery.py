@@ -89,7 +89,7 @@ def run_on_all_hosts(cluster, command):
 
 
 def until_plan_says(cluster, words):
-    eventually(lambda: cluster.orchestrator("plan").text, 120, good=lambda text: words in text)
+    eventually(lambda: cluster.orchestrator("plan").text, 120, until=lambda text: words in text)
 
 
 def test_without_a_backup_the_keys_come_from_the_hosts(cluster, verify_stored_data):
@@ -128,7 +128,7 @@ def test_mons_that_were_called_lost_make_no_second_quorum(cluster, verify_stored
         cluster.lab("start", host)
     for host in HOSTS[1:]:
         log = partial(cluster.ssh, host, "tail --lines 20 /var/log/ceph/ceph-mon.*.log")
-        eventually(log, 120, good=lambda text: "removed from monmap, suicide" in text, pause=2)
+        eventually(log, 120, until=lambda text: "removed from monmap, suicide" in text, pause=2)
     assert mons.mon_addresses(cluster) == first
     assert_succeeded(cluster.orchestrator("run"))
     verify_stored_data()

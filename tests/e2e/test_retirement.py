@@ -57,7 +57,7 @@ def has_label(site: Site, host: str, letter: str) -> bool:
 def flagged_buckets(site: Site) -> list[str]:
     """Return the CRUSH buckets that have flags.
 
-    Assert that `flagged_buckets` is not set cluster-wide.
+    Assert that `noout` is not set cluster-wide.
     """
     dump = site.ceph("osd", "dump")
     assert "noout" not in dump["flags"]

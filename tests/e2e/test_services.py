@@ -55,7 +55,7 @@ def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
     eventually(
         lambda: site.ceph("status")["health"]["checks"],
         SECONDS,
-        good=lambda checks: "RECENT_CRASH" in checks,
+        until=lambda checks: "RECENT_CRASH" in checks,
         pause=1,
     )
     site.ssh("ceph-1", "ceph", "crash", "archive-all")
@@ -106,7 +106,7 @@ def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
         }
 
     site.ssh("ceph-1", "ceph", "mgr", "fail", site.ceph("mgr", "dump")["active_name"])
-    eventually(kept, PATIENCE_SECONDS, good=lambda ages: ages == {"1"}, pause=1)
+    eventually(kept, PATIENCE_SECONDS, until=lambda ages: ages == {"1"}, pause=1)
     site.ssh("ceph-1", "ceph", "crash", "archive-all")
 
 

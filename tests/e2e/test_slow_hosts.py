@@ -92,7 +92,7 @@ def test_a_healthy_host_is_looked_at_while_the_others_hang(
     pythons = "cat /proc/[0-9]*/comm | grep python3 || true"
     eventually(
         lambda: run_in_container(five_host_lab, LOOK_HANGS, pythons),
-        good=lambda left: not left,
+        until=lambda left: not left,
         pause=1,
     )
 

@@ -46,7 +46,9 @@ def spare_osds(site: Site) -> list[int] | None:
 
 def wait_until_spare(site: Site, expected: list[int], seconds: float = 240.0) -> None:
     """Wait until Ceph has noticed that the data is on other OSDs."""
-    eventually(lambda: spare_osds(site), seconds, good=lambda osd_ids: osd_ids == expected, pause=2)
+    eventually(
+        lambda: spare_osds(site), seconds, until=lambda osd_ids: osd_ids == expected, pause=2
+    )
 
 
 def test_an_osd_is_spare_once_its_data_is_on_others(site: Site) -> None:

@@ -275,7 +275,7 @@ def test_a_run_does_exactly_what_the_plan_lists(three_host_lab: Site, spec: dict
         eventually(
             lambda: three_host_lab.ceph("mgr", "dump"),
             300,
-            good=lambda now: now["available"] and now["active_gid"] != active,
+            until=lambda now: now["available"] and now["active_gid"] != active,
             pause=1,
         )
 

@@ -139,7 +139,7 @@ def append_to_file(site: Site, text: str) -> str:
 def assert_upgraded(site: Site, release: int, name: str) -> None:
     """Assert that all daemons run `release`, restarted in ORDER, and that settings are restored."""
     wanted = {kind: {release} for kind in (*ORDER, "overall")}
-    eventually(partial(running_releases, site), good=lambda running: running == wanted, pause=5)
+    eventually(partial(running_releases, site), until=lambda running: running == wanted, pause=5)
     assert site.ceph("osd", "dump")["require_osd_release"] == name
     osds = site.ceph("osd", "dump")["osds"]
     assert all(holds_autoscaler(site, str(osd["up_from"])) for osd in osds)
@@ -239,7 +239,7 @@ def test_18_becomes_20_although_the_orchestrator_is_killed(empty_lab: Site) -> N
         result.measure(empty_lab, client)
         assert_upgraded(empty_lab, 20, "tentacle")
         assert append_to_file(empty_lab, "20") == "161820"
-        eventually(partial(health_warnings, empty_lab), good=lambda codes: not codes, pause=5)
+        eventually(partial(health_warnings, empty_lab), until=lambda codes: not codes, pause=5)
         result.measure(empty_lab, client)
     assert len(killer.points) == killer.most
 
@@ -281,6 +281,6 @@ def test_the_advice_about_old_keys_ends_their_errors(empty_lab: Site) -> None:
     empty_lab.ssh("ceph-1", command)
 
     health = partial(empty_lab.ceph, "health", "detail")
-    eventually(health, good=lambda report: report["status"] != "HEALTH_ERR", pause=5)
+    eventually(health, until=lambda report: report["status"] != "HEALTH_ERR", pause=5)
     assert "KeysInsecure" not in assert_succeeded(empty_lab.orchestrator("plan"))
     assert append_to_file(empty_lab, ".") == "161820."

@@ -167,7 +167,7 @@ def until_said(site: Site, count: int, seconds: float = 180) -> str:
     return eventually(
         lambda: service.read_journal(site, "ceph-1"),
         seconds,
-        good=lambda journal: len(re.findall(r"converged", journal)) >= count,
+        until=lambda journal: len(re.findall(r"converged", journal)) >= count,
         describe=str,
         pause=1,
     )

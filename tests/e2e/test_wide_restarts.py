@@ -55,7 +55,7 @@ def stop_each_batch(
     while waiting != held:
         answers = eventually(
             lambda: ask_ok_to_stop(twenty_host_cluster, waiting),
-            good=lambda answers: answers[-1]["ok"],
+            until=lambda answers: answers[-1]["ok"],
         )
         batch = answers[-1]["osds"]
         with twenty_host_cluster.stopped(batch) as inactive:

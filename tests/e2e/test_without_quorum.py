@@ -25,7 +25,7 @@ def test_a_lost_quorum_comes_back(site: Site) -> None:
     assert (needless.code, "quorum" in needless.text) == (EXIT_BLOCKED, True), needless.text
     site.ssh("ceph-2", bad_days.EMPTY_MON_STORE)
     site.ssh("ceph-3", bad_days.REMOVE_MON_STORE)
-    eventually(lambda: site.orchestrator("plan").text, 120, good=lambda text: "QuorumLost" in text)
+    eventually(lambda: site.orchestrator("plan").text, 120, until=lambda text: "QuorumLost" in text)
     site.ssh("ceph-3", bad_days.REMOVE_MON_DATA)
     # Exit code 10 means that there are changes to make.
     assert site.orchestrator("recover", "--check").code == 10

@@ -84,7 +84,9 @@ def cut_power(site: Site) -> None:
         now = osd_dump_by_id(site)  # at first the map still says that the old processes are up
         return [osd for osd in before if not now[osd]["up"] or now[osd]["up_from"] == before[osd]]
 
-    eventually(missing, 600, good=lambda osd_ids: not osd_ids, pause=8)  # each look slows the guest
+    eventually(
+        missing, 600, until=lambda osd_ids: not osd_ids, pause=8
+    )  # each look slows the guest
 
 
 def device_types(site: Site, device: str) -> list[str]:

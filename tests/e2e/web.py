@@ -38,7 +38,7 @@ def wait_for_mgr_service_url(site: Site, name: str, pattern: str) -> str:
     return eventually(
         lambda: str(site.ceph("mgr", "services").get(name, "")),
         PATIENCE_SECONDS,
-        good=lambda url: re.fullmatch(pattern, url),
+        until=lambda url: re.fullmatch(pattern, url),
         describe=lambda url: f"{name} is at {url or 'no place'}",
         pause=1,
     )

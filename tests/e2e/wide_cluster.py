@@ -68,7 +68,7 @@ class WideCluster:
         eventually(
             lambda: [pg["state"] for pg in self.pgs()],
             600,
-            good=lambda states: len(states) >= expected and set(states) == {"active+clean"},
+            until=lambda states: len(states) >= expected and set(states) == {"active+clean"},
             describe=set,
             pause=2,
         )
@@ -88,7 +88,7 @@ class WideCluster:
         try:
             pgs = eventually(
                 self.pgs,
-                good=lambda pgs: not _unsettled(pgs, osds),
+                until=lambda pgs: not _unsettled(pgs, osds),
                 describe=lambda pgs: _unsettled(pgs, osds),
                 pause=1,
             )
@@ -100,7 +100,7 @@ class WideCluster:
     def wait_until_up(self, osds: Collection[int]) -> None:
         eventually(
             lambda: {osd["osd"] for osd in self.site.ceph("osd", "dump")["osds"] if osd["up"]},
-            good=set(osds).issubset,
+            until=set(osds).issubset,
             pause=1,
         )
 

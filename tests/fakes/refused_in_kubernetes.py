@@ -29,7 +29,7 @@ def run_validate(folder, *documents):
 
 
 ZONES = [{"name": name} for name in "abcd"]
-# The manifests that the API server refuses. Each key is a part of the message of `run_validate`.
+# The manifests that the API server refuses. Each key is a part of the message of `validate`.
 REFUSED_BY_API_SERVER = {
     "metadata.name": with_metadata(
         pool_manifest("my_pool"), annotations={"ceph-orchestrator/keep-name": "true"}
@@ -61,4 +61,4 @@ REFUSED_BY_API_SERVER = {
         network={"provider": "host", "hostNetwork": True}
     ),
 }
-"""By the words of `run_validate`."""
+"""By the words of `validate`."""

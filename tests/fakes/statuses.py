@@ -40,5 +40,5 @@ def build_status(cluster_facts, condition=READY_CONDITION, previous=None, now=NO
 
 
 def condition_of_type(cluster_status, kind):
-    """Return the condition of the type `kind` from the status `cluster_status`."""
+    """Return the condition of the type `kind` from a CephCluster's status."""
     return next(entry for entry in cluster_status["conditions"] if entry["type"] == kind)

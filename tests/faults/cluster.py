@@ -90,6 +90,6 @@ def wait_for_health_checks(site: Site, *checks: str) -> dict[str, Any]:
     return eventually(
         lambda: site.ceph("health")["checks"],
         TIMEOUT_SECONDS,
-        good=lambda raised: set(checks) <= set(raised),
+        until=lambda raised: set(checks) <= set(raised),
         pause=3,
     )

@@ -20,7 +20,7 @@ def run_services_play(
     plane: ControlPlane,
     hosts: Mapping[HostName, Mapping[str, Any]],
 ) -> Outcome:
-    """Run the play for the CephCluster `ceph_cluster`. `hosts` has the variables of each node."""
+    """Run the play for this CephCluster. `hosts` has the variables of each node."""
     variables = Variables(
         playbook="services.yml",
         targets=(),

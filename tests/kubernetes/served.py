@@ -28,7 +28,7 @@ def delete_filesystem_and_store(site: Site) -> None:
 def wait_until_ready(site: Site, *names: str) -> None:
     """Wait until each resource (`kind/name`) is Ready in its current generation."""
     for name in names:
-        eventually(partial(site.get, name), TIMEOUT_SECONDS, good=_is_ready, pause=5)
+        eventually(partial(site.get, name), TIMEOUT_SECONDS, until=_is_ready, pause=5)
 
 
 def _is_ready(resource: dict) -> bool:

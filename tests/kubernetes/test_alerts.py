@@ -76,7 +76,7 @@ def probe_results(site: Site) -> dict[str, str]:
 
 def test_probes_need_no_operator(monitored_site: Site) -> None:
     wait_for_probes = partial(eventually, partial(probe_results, monitored_site), 300, pause=3)
-    wait_for_probes(good=lambda probes: probes == dict.fromkeys(DAEMONS, "1"))
+    wait_for_probes(until=lambda probes: probes == dict.fromkeys(DAEMONS, "1"))
     assert f'{alerts.LAST_GOOD_PASS}{{name="rook-ceph"' in scrape(
         monitored_site, "rook-ceph-operator"
     )
@@ -92,4 +92,4 @@ def test_probes_need_no_operator(monitored_site: Site) -> None:
     )
     monitored_site.kubectl("scale", "deployments", "--selector", SERVERS, "--replicas=0")
 
-    wait_for_probes(good=lambda probes: probes == dict.fromkeys(DAEMONS, "0"))
+    wait_for_probes(until=lambda probes: probes == dict.fromkeys(DAEMONS, "0"))

@@ -71,7 +71,10 @@ def condition_messages(site: Site, *words: str) -> str:
 
 def wait_bound(site: Site, name: str) -> None:
     eventually(
-        lambda: claim_status(site, name), 300, good=lambda one: one.get("phase") == "Bound", pause=1
+        lambda: claim_status(site, name),
+        300,
+        until=lambda one: one.get("phase") == "Bound",
+        pause=1,
     )
 
 
@@ -177,7 +180,7 @@ def test_a_claim_for_the_bucket_of_another_learns_only_its_own_failure(site_with
     read_messages = partial(
         condition_messages, site_with_claims, "obc", "thief", *IN_TENANT_NAMESPACE
     )
-    text = eventually(read_messages, good=lambda one: "exists already" in one, pause=1)
+    text = eventually(read_messages, until=lambda one: "exists already" in one, pause=1)
     assert text.startswith("bucket claim default/thief: bucket archive exists already")
     assert "robber" not in text
     site_with_claims.kubectl("delete", "obc", "thief", "robber", *IN_TENANT_NAMESPACE)

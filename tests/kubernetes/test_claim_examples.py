@@ -59,7 +59,7 @@ def test_it_gets_healthy_and_serves_its_dashboard(
         assert [claim["status"]["phase"] for claim in site.get("pvc")["items"]] == ["Bound"] * 6
         osds = eventually(
             lambda: site.get("deployments", "--selector", "app=rook-ceph-osd")["items"],
-            good=lambda found: (
+            until=lambda found: (
                 [deployment["status"].get("readyReplicas") for deployment in found] == [1] * 3
             ),
             pause=2,
@@ -68,4 +68,4 @@ def test_it_gets_healthy_and_serves_its_dashboard(
             deployment["metadata"]["labels"]["ceph.rook.io/pvc"] for deployment in osds
         )
         assert used_claims == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
-        eventually(lambda: dashboard_page(site), good=lambda page: "<html" in page, pause=2)
+        eventually(lambda: dashboard_page(site), until=lambda page: "<html" in page, pause=2)

@@ -96,7 +96,7 @@ def test_the_status_has_rooks_fields(ceph_site: Site) -> None:
     pool, tenant = eventually(
         lambda: (status_of(ceph_site, VMS), status_of(ceph_site, TENANT)),
         300,
-        good=lambda both: all(map(has_schedules, both)) and "mode" in both[0]["mirroringInfo"],
+        until=lambda both: all(map(has_schedules, both)) and "mode" in both[0]["mirroringInfo"],
         pause=2,
     )
 

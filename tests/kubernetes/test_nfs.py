@@ -22,7 +22,7 @@ def until_ready(site: Site, name: str) -> None:
         status, generation = found.get("status", {}), found["metadata"]["generation"]
         return (status.get("phase"), status.get("observedGeneration")) == ("Ready", generation)
 
-    eventually(lambda: site.get("cephnfs", name), 300, good=is_ready, pause=2)
+    eventually(lambda: site.get("cephnfs", name), 300, until=is_ready, pause=2)
 
 
 def existing_kinds(site: Site, server: str) -> list[str]:

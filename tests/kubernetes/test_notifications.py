@@ -141,7 +141,7 @@ def test_a_pod_receives_an_event(ceph_site: Site, put: Put) -> None:
     def ready(found: dict[str, Any]) -> bool:
         return {status.get("phase") for status in found.values()} == {"Ready"}
 
-    status_by_name = eventually(lambda: statuses(ceph_site), 240, good=ready, pause=2)
+    status_by_name = eventually(lambda: statuses(ceph_site), 240, until=ready, pause=2)
 
     assert status_by_name["hook"]["ARN"] == "arn:aws:sns:buckets::hook"
     assert [secret["name"] for secret in status_by_name["stream"]["secrets"]] == ["kafka-login"]

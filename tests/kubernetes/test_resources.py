@@ -85,7 +85,7 @@ def wait_until_all_ready(site: Site) -> None:
     def ready(found: dict[str, Any]) -> bool:
         return {status.get("phase") for status in found.values()} == {"Ready"}
 
-    eventually(partial(statuses, site), 600, good=ready, pause=3)
+    eventually(partial(statuses, site), 600, until=ready, pause=3)
 
 
 def until_blocked(site: Site, name: str, condition: str, words: str) -> None:
@@ -98,7 +98,7 @@ def until_blocked(site: Site, name: str, condition: str, words: str) -> None:
         }
         return words in messages.get(condition, "")
 
-    eventually(lambda: site.get(name)["status"], 300, good=blocked, pause=2)
+    eventually(lambda: site.get(name)["status"], 300, until=blocked, pause=2)
 
 
 def assert_key_not_logged(site: Site, key: str) -> None:
@@ -159,7 +159,7 @@ def test_a_pool_with_data_gets_no_size_that_has_no_places(ceph_site: Site) -> No
     ceph_site.kubectl("patch", POOL, "--type", "merge", "--patch", size % 4)
     try:
         eventually(
-            lambda: str(ceph_site.get(POOL)["status"]), 120, good=lambda x: "too few OSDs" in x
+            lambda: str(ceph_site.get(POOL)["status"]), 120, until=lambda x: "too few OSDs" in x
         )
         assert ceph_site.ceph("osd", "pool", "get", "images", "size")["size"] == 3
     finally:
@@ -218,7 +218,7 @@ def until_applied(site: Site, *names: str) -> None:
         return bool(resource["status"]["observedGeneration"] == resource["metadata"]["generation"])
 
     for name in names:
-        eventually(partial(site.get, name), 400, good=applied, pause=2)
+        eventually(partial(site.get, name), 400, until=applied, pause=2)
 
 
 @pytest.mark.long
@@ -230,7 +230,7 @@ def test_a_bad_edit_stops_at_most_one_daemon_of_a_set_until_it_is_undone(
         eventually(
             lambda: str(ceph_site.get(name)["status"]),
             400,
-            good=lambda text: words in text,
+            until=lambda text: words in text,
             pause=2,
         )
         assert ceph_site.get(name)["status"]["phase"] != "Ready"
@@ -284,7 +284,7 @@ def test_everything_is_deleted_once_it_is_empty_or_forced(
     shell("ceph fs subvolume rm files vol-1 csi")
     ceph_site.kubectl("annotate", POOL, "rook.io/force-deletion=true")
     left = partial(ceph_site.kubectl, "get", *FILE, "--ignore-not-found", "--output", "yaml")
-    eventually(left, 500, good=lambda text: not text.strip(), describe=str, pause=3)
+    eventually(left, 500, until=lambda text: not text.strip(), describe=str, pause=3)
 
     assert use.leftovers_in_ceph(shell) == []
     wait_until(

@@ -70,7 +70,7 @@ def site_with_resources(ceph_site: Site) -> Iterator[None]:
         eventually(
             lambda: statuses(ceph_site),
             360,
-            good=lambda found: {status.get("phase") for status in found.values()} == {"Ready"},
+            until=lambda found: {status.get("phase") for status in found.values()} == {"Ready"},
             pause=2,
         )
         yield
@@ -126,6 +126,6 @@ def test_a_zone_waits_for_its_store_and_then_goes_with_its_pools(ceph_site: Site
         lambda: "CephObjectStores: [paris-s3]" in str(statuses(ceph_site)["paris"]), 60, "it waits"
     )
     ceph_site.kubectl("delete", "--filename=-", "--wait=false", stdin=manifests_yaml())
-    eventually(lambda: statuses(ceph_site), 300, good=lambda found: not found, pause=2)
+    eventually(lambda: statuses(ceph_site), 300, until=lambda found: not found, pause=2)
     assert [name for name in ceph_site.ceph("osd", "pool", "ls") if name.startswith("paris")] == []
     assert "world" in ceph_site.toolbox("radosgw-admin", "realm", "list")

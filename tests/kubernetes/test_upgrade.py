@@ -95,7 +95,7 @@ def shell_of(site: Site) -> use.Shell:
 
 
 def wait_for(read: Callable[[], Any], good: Callable[[Any], bool]) -> None:
-    eventually(read, TIMEOUT_SECONDS, good=good, pause=5)
+    eventually(read, TIMEOUT_SECONDS, until=good, pause=5)
 
 
 def until_status_says(site: Site, words: str) -> None:

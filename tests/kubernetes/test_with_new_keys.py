@@ -54,7 +54,7 @@ def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) 
     with witness.verified_writes(shell) as client:
         daemon = {**SECOND, "keyType": "aes256k"}
         ceph_site.patch({"security": {"cephx": {"daemon": daemon, "csi": SECOND}}})
-        eventually(ceph_site.status, 1800, good=is_rotated, pause=5)
+        eventually(ceph_site.status, 1800, until=is_rotated, pause=5)
     record_property("longest_pause", client.longest_pause)
     ceph_site.restart_toolbox()  # it reads the admin's new key from the Secret
     witness.remove_pool_and_user(shell)

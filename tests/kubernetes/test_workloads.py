@@ -78,7 +78,7 @@ def until_status(site: Site, name: str, phase: str, words: str = "") -> None:
         return status.get("phase") == phase and has_words and (current or phase != "Ready")
 
     eventually(
-        lambda: site.get(name), good=reached, describe=lambda one: one.get("status"), pause=1
+        lambda: site.get(name), until=reached, describe=lambda one: one.get("status"), pause=1
     )
 
 

@@ -14,7 +14,7 @@ from tests.kubernetes.site import LONGEST_WAIT_SECONDS, Site, wait_until
 def run_on_workstation(
     site: Site, line: str, codes: tuple[int, ...] = (0,), *, kubectl: bool = False
 ) -> str:
-    """Run `run_on_workstation` with the arguments in `line`, and return its output.
+    """Run `orchestrator` with the arguments in `line`, and return its output.
 
     The exit code must be in `codes`, and the Jobs and pods that gathered facts must go away.
     `kubectl` puts that program on the PATH.

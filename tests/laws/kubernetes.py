@@ -72,7 +72,7 @@ class KubernetesPlatform:
     def apply(self, manifests: Sequence[Document]) -> None:
         self._write(manifests)
         # `status[0]` says whether all objects are ready.
-        eventually(self.status, PASS_SECONDS, good=lambda status: status[0], pause=2)
+        eventually(self.status, PASS_SECONDS, until=lambda status: status[0], pause=2)
 
     def refusal(self, manifests: Sequence[Document], mistake: InvalidEdit) -> None:
         def is_told(said: tuple[bool, str]) -> bool:
@@ -84,7 +84,7 @@ class KubernetesPlatform:
             if not names_mistake(str(error), mistake):
                 raise
         else:
-            eventually(self.status, PASS_SECONDS, good=is_told, pause=2)
+            eventually(self.status, PASS_SECONDS, until=is_told, pause=2)
 
     def plan(self, *, thorough: bool = False) -> None:
         """Return no plan, because the operator may have made the changes already."""
@@ -104,7 +104,7 @@ class KubernetesPlatform:
         eventually(
             lambda: self._site.kubectl(*plan),
             PASS_SECONDS,
-            good=lambda output: output.split()[-1] in {"0", "3"} and "\nstep 1:" not in output,
+            until=lambda output: output.split()[-1] in {"0", "3"} and "\nstep 1:" not in output,
             pause=5,
         )
 

@@ -81,7 +81,7 @@ def s3(platform, program, keys=NEW_KEYS):
 def sees(platform, program, expected, keys=NEW_KEYS):
     """Wait until the S3 program prints `expected`."""
     ask, seconds = partial(s3, platform, program, keys), 20 + platform.repair_seconds
-    eventually(ask, seconds, good=lambda output: output == expected, pause=3)
+    eventually(ask, seconds, until=lambda output: output == expected, pause=3)
 
 
 def keystone_keys(url, authority):
@@ -342,7 +342,7 @@ print(context.wrap_socket(plain, server_hostname="{address}").cipher()[0])"""
         eventually(
             partial(s3, platform, READ),
             30,
-            good=lambda output: "Allowed)" in output or "(405)" in output,
+            until=lambda output: "Allowed)" in output or "(405)" in output,
             pause=3,
         )
         options = platform.sh("ceph config dump; cat /etc/ceph/ceph.conf")

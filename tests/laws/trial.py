@@ -163,7 +163,7 @@ class Trial:
             eventually(
                 self._platform.status,
                 SPREAD_SECONDS + self._platform.repair_seconds,
-                good=lambda status: not status[0] and WAITS in status[1],
+                until=lambda status: not status[0] and WAITS in status[1],
                 pause=2,
             )
             assert self._platform.published(edited) == addresses
@@ -223,7 +223,7 @@ class Trial:
 
     def _fill(self, seconds: float) -> None:
         fill = partial(self._try, self.row.fill)
-        eventually(fill, seconds, good=lambda result: not isinstance(result, Unserved), pause=2)
+        eventually(fill, seconds, until=lambda result: not isinstance(result, Unserved), pause=2)
 
     def _assert_served(self, seconds: float = SPREAD_SECONDS) -> None:
         self._wait_for(self.row.use, self._expected, seconds + self.row.settle_seconds)
@@ -242,7 +242,7 @@ class Trial:
         eventually(
             partial(self._try, action),
             seconds,
-            good=lambda result: result == expected,
+            until=lambda result: result == expected,
             describe=lambda result: (
                 f"{kind_and_name(self.row.manifest)}: {result!r}, not {expected!r}"
             ),
@@ -252,7 +252,7 @@ class Trial:
     def _wait_for_status(self, seconds: float, words: str = "") -> None:
         """Wait until the status says that all is as described, and contains `words`."""
         status = self._platform.status
-        eventually(status, seconds, good=lambda status: status[0] and words in status[1], pause=2)
+        eventually(status, seconds, until=lambda status: status[0] and words in status[1], pause=2)
 
     def _do(self, action: Action) -> Any:
         if callable(action):

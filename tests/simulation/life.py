@@ -1,7 +1,7 @@
 """The life of a simulated cluster: what admins do and what fails, played by the real passes.
 
-An event is a name of a method of `Life` and a number, which picks its host, OSD or daemon. So any
-list of events is a life, and a failing one can be shortened.
+An event is a name of a method of `Simulation` and a number, which picks its host, OSD or daemon. So
+any list of events is a life, and a failing one can be shortened.
 
 `self.ceph` is the simulated cluster. An act is one change that the orchestrator makes to it, and
 `ceph.acts` is the log. `ceph.requests()` returns the requests in the mons' config-key store, such
@@ -53,7 +53,7 @@ def pick(items, number):
     return ordered[number % len(ordered)] if ordered else None
 
 
-class Life:
+class Simulation:
     """A cluster with `disks` disks on each of `hosts` hosts. `gently` throttles its backfills.
 
     Two workstations manage it. `_stations` has their stored state, and `_station` is the index of
@@ -63,12 +63,12 @@ class Life:
     MODEL, SPEC = Living, MappingProxyType({})
 
     def __init__(self, hosts, disks, mons, gently, pools=(REPLICATED,)):
-        self.ceph = self.MODEL(machines=clusters.room(hosts, disks).machines)
+        self.ceph = self.MODEL(machines=clusters.simulated_hosts(hosts=hosts, disks=disks).machines)
         self.ceph.data.pools = pools
         self.spec = {"mon": {"count": mons}, "mgr": {"count": 2}, **self.SPEC}
         self.pace = {"ceph-orchestrator/move-share": "20%"} if gently else {}
         self.overlaps = set()
-        self._stations = [stores.world(None, self.ceph) for _ in range(2)]
+        self._stations = [stores.make_world(None, self.ceph) for _ in range(2)]
         self._station = 0
         self._ledger = borrowing.Ledger(self.ceph)
         self.ceph.after_act = self._ledger.note
@@ -92,10 +92,10 @@ class Life:
 
         Each command begins with nothing but the state folder of its workstation.
         """
-        manifest = replace(clusters.cluster(**self.spec), annotations=self.pace)
+        manifest = replace(clusters.make_ceph_cluster(**self.spec), annotations=self.pace)
         stored_state = self._stations[self._station]
         return replace(
-            stores.world(manifest, self.ceph),
+            stores.make_world(manifest, self.ceph),
             statuses=stored_state.statuses,
             identities=stored_state.identities,
             owner=Owner(name="root@here", id=f"station-{self._station}"),

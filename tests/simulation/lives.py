@@ -5,7 +5,7 @@ prints each failure as a case for test_lives.py. With `full` after them, it uses
 `random_full_scenario`.
 
 A life is a shape (see `play_scenario`) and a list of events. An event is the name of a method of
-`Life`, and a number that picks its host, OSD or daemon.
+`Simulation`, and a number that picks its host, OSD or daemon.
 """
 
 import random
@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
 
 from tests.fakes.machines.commands import Crush
 from tests.fakes.machines.pools import POOLS, REPLICATED
-from tests.simulation.life import Life
+from tests.simulation.life import Simulation
 from tests.simulation.on_nodes import SimulationOnNodes
 from tests.simulation.with_clients import SimulationWithClients
 
@@ -82,7 +82,7 @@ def play_scenario(shape, events):
         if "nodes" in shape
         else SimulationWithClients
         if "clients" in shape
-        else Life
+        else Simulation
     )
     pools = POOLS if "erasure" in shape else (REPLICATED,)
     with mock.patch.object(maps, "CrushMap", Crush):

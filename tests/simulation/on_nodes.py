@@ -1,7 +1,7 @@
 """A life in Kubernetes, where others cordon and drain nodes, and only the budgets hold them up.
 
 The budgets are PodDisruptionBudgets. The operator updates them in a loop of their own, beside its
-passes. Each public method is an event of `Life`, whose `number` picks the node.
+passes. Each public method is an event of `Simulation`, whose `number` picks the node.
 """
 
 from types import MappingProxyType
@@ -10,10 +10,10 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.ansible.results.facts import build_facts
 from orchestrator.planning import budgets
 from tests.fakes.machines.nodes import Nodes
-from tests.simulation.life import Life, pick
+from tests.simulation.life import Simulation, pick
 
 
-class SimulationOnNodes(Life):
+class SimulationOnNodes(Simulation):
     MODEL = Nodes
     SPEC = MappingProxyType(
         {"disruptionManagement": {"managePodBudgets": True}, "network": {"provider": "host"}}

@@ -19,7 +19,7 @@ PLANNING = "orchestrator.planning"
 GATE = "orchestrator.planning.gate.Gate"
 
 
-def answer(value):
+def always_returning(value):
     """Return a function that ignores its arguments and returns `value`."""
     return lambda *_given, **_named: value
 
@@ -35,44 +35,52 @@ def only_noout(order, request):
 FAULTS = [
     (
         f"{GATE}.blocker",
-        answer(None),
+        always_returning(None),
         THREE_HOSTS,
         "maintenance:2 restart_mon:0 waiting_run",
         "in main",
     ),
     (
-        *(f"{UTILS}.cluster.restart_checks.objection", answer(""), THREE_HOSTS),
+        *(f"{UTILS}.cluster.restart_checks.objection", always_returning(""), THREE_HOSTS),
         *("edit_mons host_fails_after_look:2 run", "has cost the quorum"),
     ),
     (
-        *(f"{UTILS}.cluster.osds.stoppable.check_osds", answer(mock.Mock(ok=True)), THREE_HOSTS),
+        *(
+            f"{UTILS}.cluster.osds.stoppable.check_osds",
+            always_returning(mock.Mock(ok=True)),
+            THREE_HOSTS,
+        ),
         *("edit_osds host_fails_after_look:2 run", "has cost PG"),
     ),
     (
-        *(f"{GATE}.osd_needing_ok_to_stop", answer(None), THREE_HOSTS),
+        *(f"{GATE}.osd_needing_ok_to_stop", always_returning(None), THREE_HOSTS),
         *("restart_osd:0 host_fails:2 waiting_run", "would become inactive"),
     ),
     (
-        *(f"{CHECKS}.reasons_not_to_stop", answer(()), (4, 1, 3, False)),
+        *(f"{CHECKS}.reasons_not_to_stop", always_returning(()), (4, 1, 3, False)),
         *("maintenance:0 maintenance:2", "without the hosts in maintenance"),
     ),
     (
-        *(f"{CHECKS}.why_not_destroy", answer(""), (5, 1, 3, False)),
+        *(f"{CHECKS}.why_not_destroy", always_returning(""), (5, 1, 3, False)),
         *("host_fails:4 remove_osd:0 run", "has cost PG"),
     ),
     (
         *(
             f"{COMMAND}._unset_noout",
-            answer(None),
+            always_returning(None),
             THREE_HOSTS,
         ),
         *("maintenance:2 return_host run", "noout on store-3 is left at rest"),
     ),
     (
-        *("orchestrator.planning.upgrades.autoscaler.release_changes", answer(()), THREE_HOSTS),
+        *(
+            "orchestrator.planning.upgrades.autoscaler.release_changes",
+            always_returning(()),
+            THREE_HOSTS,
+        ),
         *("upgrade run", "noautoscale is left at rest"),
     ),
-    (f"{MOVE}._restore_option", answer(None), THROTTLED, "add_host run", "balancer"),
+    (f"{MOVE}._restore_option", always_returning(None), THROTTLED, "add_host run", "balancer"),
     (
         f"{MOVE}._addition_edits",
         [],
@@ -87,43 +95,65 @@ FAULTS = [
     (
         *(
             f"{CHECKS}._why_not_stop",
-            answer(""),
+            always_returning(""),
             ERASURE_CODED,
         ),
         *("disk_fails:0 maintenance:4", "has cost PG 2."),
     ),
     (
-        *(f"{CHECKS}.why_not_destroy", answer(""), ERASURE_CODED),
+        *(f"{CHECKS}.why_not_destroy", always_returning(""), ERASURE_CODED),
         "host_fails:4 status host_fails:3 host_fails:2 force_osd_out:3 force_osd_out:2 run",
         "has cost the data of PG 2.",
     ),
-    (f"{ORDER}._awaited", answer([]), WITH_CLIENTS, "edit_servers:0 run", "the CephFS client"),
-    (f"{ORDER}._awaited", answer([]), WITH_CLIENTS, "break_gateways run run", "the S3 client"),
     (
-        *(f"{GATE}._last_of_service_blockers", answer(()), WITH_CLIENTS),
+        f"{ORDER}._awaited",
+        always_returning([]),
+        WITH_CLIENTS,
+        "edit_servers:0 run",
+        "the CephFS client",
+    ),
+    (
+        f"{ORDER}._awaited",
+        always_returning([]),
+        WITH_CLIENTS,
+        "break_gateways run run",
+        "the S3 client",
+    ),
+    (
+        *(f"{GATE}._last_of_service_blockers", always_returning(()), WITH_CLIENTS),
         *("maintenance:1 restart_server:2 run", "NFS client, without the hosts in maintenance"),
     ),
     (
-        *(f"{HOST_SET}._absences", answer(()), WITH_CLIENTS),
+        *(f"{HOST_SET}._absences", always_returning(()), WITH_CLIENTS),
         *("server_crashes:1 maintenance:1", "nobody is told"),
     ),
     (
-        *(f"{HOST_SET}._repair", answer(None), WITH_CLIENTS),
+        *(f"{HOST_SET}._repair", always_returning(None), WITH_CLIENTS),
         *("server_crashes:2 server_crashes:5", "only ["),
     ),
     (
-        *(f"{PLANNING}.moves.power_off._services_without_spare", answer(()), WITH_CLIENTS),
+        *(
+            f"{PLANNING}.moves.power_off._services_without_spare",
+            always_returning(()),
+            WITH_CLIENTS,
+        ),
         *("maintenance:1 server_crashes:0 status", "clients need store-2"),
     ),
     (
-        *("orchestrator.kinds.daemon_sets.ports.served_port", answer(81), WITH_CLIENTS),
+        *("orchestrator.kinds.daemon_sets.ports.served_port", always_returning(81), WITH_CLIENTS),
         *("edit_gateway_port status", "nothing answers"),
     ),
     (
-        *(f"{PLANNING}.daemons.postponed_edits.reasons", answer(()), WITH_CLIENTS),
+        *(f"{PLANNING}.daemons.postponed_edits.reasons", always_returning(()), WITH_CLIENTS),
         *("edit_server_count:1 run maintenance:1 edit_servers:1 run", "lacks an edit"),
     ),
-    (f"{MOVE}._dispatch", answer(None), THROTTLED, "add_host run", "active is set without need"),
+    (
+        f"{MOVE}._dispatch",
+        always_returning(None),
+        THROTTLED,
+        "add_host run",
+        "active is set without need",
+    ),
     (
         *(
             f"{COMMAND}._begin_maintenance",

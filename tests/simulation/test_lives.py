@@ -2,8 +2,8 @@
 
 A life is a cluster's shape and a list of events. The shape has the numbers of hosts, disks per host
 and mons, and whether backfills (moves) are throttled. In an event such as `maintenance:2`, the name
-is a method of `Life`, and the number picks a host, OSD or daemon; for `killed_run` it is the number
-of changes before the kill.
+is a method of `Simulation`, and the number picks a host, OSD or daemon; for `killed_run` it is the
+number of changes before the kill.
 """
 
 from itertools import combinations
@@ -142,7 +142,7 @@ def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
 def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
     """During a maintenance, upmaps keep all PGs on the six old OSDs, away from the new host."""
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
-        life = lives.Life(*THROTTLED)
+        life = lives.Simulation(*THROTTLED)
         life.play(lives.parse_events("maintenance:0 add_host waiting_run"))
         assert {osd for osds in life.ceph.data.upmaps.values() for osd in osds} == {*range(6)}
         life.end()
@@ -151,7 +151,7 @@ def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
 @pytest.mark.parametrize("acts", [1, 2])
 def test_an_upgrade_that_is_killed_gives_the_autoscaler_back(acts):
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
-        life = lives.Life(*THREE_HOSTS)
+        life = lives.Simulation(*THREE_HOSTS)
         life.play(lives.parse_events(f"upgrade killed_run:{acts}"))
         life.end()
     assert "ceph osd set {'key': 'noautoscale'}" in life.ceph.acts

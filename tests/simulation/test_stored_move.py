@@ -1,6 +1,6 @@
 """The stored state of a throttled backfill: that of release 0.2, and one that cannot be written.
 
-`Life(3, 1, 3, ...)` is a simulated cluster with three hosts, one disk each, and three mons.
+`Simulation(3, 1, 3, ...)` is a simulated cluster with three hosts, one disk each, and three mons.
 `gently` throttles its backfills (moves). `life.end()` runs until it converges, and checks it.
 """
 
@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 
 from tests.fakes.machines import commands, crush
 from tests.simulation import lives
-from tests.simulation.life import Life
+from tests.simulation.life import Simulation
 
 KEY = "ceph-orchestrator/intents/move/current"
 
@@ -29,7 +29,7 @@ def test_a_move_of_format_3_gets_its_weights_and_ends(wish):
     has sent one PG (`seed`) to it. `known` and `sent` are hexadecimal bitmaps of OSDs and of PGs.
     """
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
-        life = Life(3, 1, 3, gently=False)
+        life = Simulation(3, 1, 3, gently=False)
         data, pace = life.ceph.data, {"ceph-orchestrator/move-share": "20%"}
         life.ceph.config["osd", "osd_crush_initial_weight"] = "0.000000"
         life.play(lives.parse_events("add_host run"))
@@ -61,7 +61,7 @@ def test_a_write_that_fails_leaves_no_flag_behind(good_writes):
         write(client, key, content)
 
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
-        life = Life(3, 1, 3, gently=True)
+        life = Simulation(3, 1, 3, gently=True)
         with mock.patch.object(commands.Client, "do_config_key_set", write_until_the_store_is_full):
             life.play(lives.parse_events("add_host run"))
         assert next(writes) > good_writes

@@ -1,6 +1,6 @@
 """A life on hosts whose cluster also has a filesystem, an object store and NFS servers.
 
-Public methods are events of `Life`. Their `number` picks the kind of server, and the daemon.
+Public methods are events of `Simulation`. Their `number` picks the kind of server, and the daemon.
 `ceph.clients_without(hosts)` returns the clients that would be served with these hosts off.
 """
 
@@ -14,7 +14,7 @@ from orchestrator.model import manifest
 from orchestrator.reconcile import one_round
 from tests.fakes.machines.serving import FATAL_OPTION, Serving
 from tests.simulation import promises
-from tests.simulation.life import Life, pick
+from tests.simulation.life import Simulation, pick
 
 _KINDS = ("mds", "rgw", "nfs")
 _POOL = {"replicated": {"size": 3}}
@@ -33,7 +33,7 @@ def _document(kind, name, spec):
     )
 
 
-class SimulationWithClients(Life):
+class SimulationWithClients(Simulation):
     MODEL = Serving
 
     def __init__(self, *shape, **named):

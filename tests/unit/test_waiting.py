@@ -14,11 +14,11 @@ def test_the_first_good_answer_is_given():
 def test_the_test_decides_which_answer_is_good():
     answers = iter([7, 8, 9])
 
-    assert eventually(lambda: next(answers), good=lambda answer: answer == 8, pause=0) == 8
+    assert eventually(lambda: next(answers), until=lambda answer: answer == 8, pause=0) == 8
 
 
 def test_a_timeout_fails_with_the_last_answer():
     with pytest.raises(AssertionError, match=r"not within 0\.01 s: still no OSD"):
         eventually(
-            lambda: "no OSD", 0.01, good=lambda _: False, describe="still {}".format, pause=0
+            lambda: "no OSD", 0.01, until=lambda _: False, describe="still {}".format, pause=0
         )

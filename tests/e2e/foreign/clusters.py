@@ -85,7 +85,7 @@ def expecting_osd_restarts(site: Site, host: str = "ceph-1") -> Iterator[None]:
 
     last = max(starts())
     yield
-    eventually(starts, 600, good=lambda epochs: min(epochs) > last, pause=5)
+    eventually(starts, 600, until=lambda epochs: min(epochs) > last, pause=5)
 
 
 def reboot(site: Site, *hosts: str) -> None:

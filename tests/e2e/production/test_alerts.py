@@ -55,7 +55,7 @@ def wait_for_alerts(admin, expected, began):
             (label_set["alertname"], value) for label_set in labels for value in label_set.values()
         }
 
-    eventually(missing, began + 180 - time.monotonic(), good=lambda names: not names, pause=3)
+    eventually(missing, began + 180 - time.monotonic(), until=lambda names: not names, pause=3)
     print(f"{sorted(expected)} arrived after {time.monotonic() - began:.0f} s")  # noqa: T201
 
 
@@ -64,7 +64,7 @@ def wait_for_count(admin, series, count):
     eventually(
         lambda: query_prometheus(admin, f"count({series})"),
         120,
-        good=lambda text: f"=> {count} " in text,
+        until=lambda text: f"=> {count} " in text,
         pause=3,
     )
 
@@ -122,7 +122,7 @@ def test_a_healthy_cluster_raises_no_alert(admin):
     wait_for_count(admin, units, 8)
     # An alert is pending for a minute before it fires. So if none is, none can come.
     active = f'ALERTS{{alertname!~"{OF_THE_MACHINE}.*"}}'
-    eventually(lambda: query_prometheus(admin, active), 60, good=lambda text: not text, pause=3)
+    eventually(lambda: query_prometheus(admin, active), 60, until=lambda text: not text, pause=3)
     names = {alert["labels"]["alertname"] for alert in delivered_alerts(admin)}
     assert {name for name in names if not name.startswith(OF_THE_MACHINE)} == set()
 

@@ -75,13 +75,13 @@ def test_targets_follow_the_cluster_and_are_printed(admin):
     eventually(
         lambda: query_prometheus(admin, 'count(up{job=~"node|ceph-mgr"})'),
         60,
-        good=lambda text: "=> 7 " in text,
+        until=lambda text: "=> 7 " in text,
         pause=3,
     )
     # Only the standby mgr need not answer. The job `ceph` is up if the active one sends samples.
     alive = 'sum(up{job=~"node|ceph"})'
     eventually(
-        lambda: query_prometheus(admin, alive), 60, good=lambda text: "=> 6 " in text, pause=3
+        lambda: query_prometheus(admin, alive), 60, until=lambda text: "=> 6 " in text, pause=3
     )
     eventually(
         lambda: "=> 5 " in query_prometheus(admin, "count(node_boot_time_seconds)"), 60, pause=3

@@ -37,7 +37,7 @@ def verify_backup(cluster, backup_file):
 
 
 def save_backup(cluster, backup_file):
-    """Write a backup to `backup_file`, encrypted for the key `key.pub` beside it."""
+    """Write a backup to a file, encrypted for the key `key.pub` beside it."""
     return cluster.orchestrator(
         "backup", "-o", str(backup_file), "-r", str(backup_file.with_name("key.pub"))
     )

@@ -155,7 +155,7 @@ def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(
 
 def wait_for_greeting(cluster: SmallCluster, path: str = "/files/greeting") -> None:
     """Wait until a client can read the file that the fixture `nfs_cluster` has written."""
-    eventually(lambda: Client(cluster).read(path), 200, good=lambda text: text == "hello", pause=2)
+    eventually(lambda: Client(cluster).read(path), 200, until=lambda text: text == "hello", pause=2)
 
 
 def test_a_server_that_dies_at_each_start_is_reported_and_repaired(
@@ -219,7 +219,7 @@ def test_one_run_repairs_a_server_that_does_not_try_again(nfs_cluster: SmallClus
     hosts.vanish(Lab.at(nfs_cluster.site.folder), nfs_cluster.host)
     nfs_cluster.site.lab("start", nfs_cluster.host)
     read = partial(Client(nfs_cluster).read, "/files/greeting")
-    eventually(read, 200, good=lambda text: "NFS4ERR_NOENT" in text, pause=2)
+    eventually(read, 200, until=lambda text: "NFS4ERR_NOENT" in text, pause=2)
     nfs_cluster.ssh(f"rm {drop_in}; systemctl daemon-reload")
 
     nfs_cluster.run([FILESYSTEM, SMALLEST])

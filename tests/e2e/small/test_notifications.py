@@ -40,7 +40,7 @@ ONLY_IN_KUBERNETES = [
 def manifests(east: SmallCluster) -> dict[str, Any]:
     """Return the guide's manifests by name.
 
-    `buckets` is the store, `uploads_client` the bucket claim.
+    `buckets` is the store, `uploads` the bucket claim.
     """
     by_name = events.guide_manifests(east.address)
     by_name["buckets"]["spec"]["gateway"]["rgwConfig"] = CLEARTEXT
@@ -66,7 +66,7 @@ def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def uploads_client(east: SmallCluster, first_run: str) -> Iterator[BucketClient]:
-    """Yield an S3 client with the bucket and the keys of the claim `uploads_client`."""
+    """Yield an S3 client with the bucket and the keys of the claim `uploads`."""
     application = BucketClient(
         buckets.parse_env_file(east.ssh("cat", "/etc/ceph/buckets/default/uploads.env"))
     )

@@ -85,7 +85,7 @@ class Zone:
 
     def until(self, health: str) -> dict[str, str]:
         """Wait until the replication has this health, and return its status entry."""
-        return eventually(self.replication, 300, good=lambda now: now["health"] == health, pause=5)
+        return eventually(self.replication, 300, until=lambda now: now["health"] == health, pause=5)
 
     def s3(self, keys: dict[str, str]) -> Any:
         return sites.s3_client(self.url, keys["access_key"], keys["secret_key"])

@@ -13,7 +13,7 @@ from lab.kubernetes import kubectl
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.controller.process import logs
 from orchestrator.stores.kubernetes.connection import Connection, connect
-from tests.integration.apiserver.site import Site, with_crd
+from tests.integration.apiserver.site import Site, install_crds
 
 NUMBERS = count(1)
 
@@ -22,14 +22,14 @@ NUMBERS = count(1)
 def connection(control_plane: ControlPlane) -> Connection:
     """Return an admin's connection to the API server, with our CRDs installed."""
     admin_connection = connect(control_plane.kubeconfig)
-    with_crd(admin_connection)
+    install_crds(admin_connection)
     return admin_connection
 
 
 @pytest.fixture
 def site(connection: Connection, tmp_path: Path) -> Site:
     """Create a new namespace for the test, and return its `Site`."""
-    return Site(connection, f"rook-ceph-{next(NUMBERS)}", tmp_path).begin()
+    return Site(connection, f"rook-ceph-{next(NUMBERS)}", tmp_path).create_namespace()
 
 
 @pytest.fixture(autouse=True)

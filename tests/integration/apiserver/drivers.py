@@ -3,7 +3,7 @@
 The server drops undefined fields, so a test notices a wrong field name. As in the real
 CRDs, the RADOS namespace cannot be changed.
 
-`made` creates an object unless it exists.
+`create_or_get` creates an object unless it exists.
 """
 
 from typing import Any
@@ -11,7 +11,7 @@ from typing import Any
 from orchestrator.stores.kubernetes.client_profiles import CEPH_CONNECTION, CLIENT_PROFILE
 from orchestrator.stores.kubernetes.connection import Connection, Kind, Object
 from tests.integration.apiserver.monitoring import STRING, STRINGS, object_schema
-from tests.integration.apiserver.site import CRD, made
+from tests.integration.apiserver.site import CRD, create_or_get
 from tests.waiting import eventually
 
 LISTED = {"type": "array", "items": STRING, "minItems": 1}
@@ -72,7 +72,7 @@ def make_crd(kind: Kind, spec: dict[str, Any]) -> Object:
 def install_crds(connection: Connection) -> None:
     """Create the CRDs of the CSI operator, and wait until the API server serves them."""
     for kind, spec in SPECS.items():
-        made(connection, CRD, make_crd(kind, spec))
+        create_or_get(connection, CRD, make_crd(kind, spec))
     eventually(lambda: set(SPECS) <= set(connection.served(CLIENT_PROFILE.api_version)))
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator.stores.kubernetes.connection import Kind, connect
-from tests.integration.apiserver.site import CRD, made
+from tests.integration.apiserver.site import CRD, create_or_get
 from tests.waiting import eventually
 
 SERVICE_MONITOR = Kind("monitoring.coreos.com/v1", "ServiceMonitor")
@@ -78,7 +78,7 @@ SERVICE_MONITOR_CRD = {
 def install_service_monitor_crd(kubeconfig: Path) -> None:
     """Create the ServiceMonitor CRD, and wait until the API server serves it."""
     connection = connect(kubeconfig)
-    made(connection, CRD, SERVICE_MONITOR_CRD)
+    create_or_get(connection, CRD, SERVICE_MONITOR_CRD)
     eventually(lambda: SERVICE_MONITOR in connection.served(SERVICE_MONITOR.api_version))
 
 

@@ -5,8 +5,8 @@
 While the file HOME/hold exists, each playbook waits. The Lease is a short one, unless the
 environment has USUAL_LEASE.
 
-`Runners` creates a fake Ansible runner (`Scripted`) for each cluster. Its playbooks wait while the
-file `gate` exists. `BRISK` is the timing of the short Lease.
+`ScriptedRunners` creates a fake Ansible runner (`ScriptedRunner`) for each cluster. Its playbooks
+wait while the file `gate` exists. `SHORT_LEASE_TIMES` is the timing of the short Lease.
 """
 
 import os
@@ -16,14 +16,14 @@ from pathlib import Path
 from orchestrator.controller import operator
 from orchestrator.controller.process.lease import LeaseTiming
 from orchestrator.stores import files
-from tests.fakes.operators import Runners, Scripted
-from tests.integration.apiserver.site import BRISK
+from tests.fakes.operators import ScriptedRunner, ScriptedRunners
+from tests.integration.apiserver.site import SHORT_LEASE_TIMES
 
 
 def main(home: Path, kubeconfig: Path, namespace: str) -> None:
     """Run the operator until SIGTERM. The operating system chooses its port."""
 
-    def prepare(runner: Scripted) -> None:
+    def prepare(runner: ScriptedRunner) -> None:
         runner.gate = home / "hold"
 
     settings = operator.Settings(
@@ -32,9 +32,9 @@ def main(home: Path, kubeconfig: Path, namespace: str) -> None:
         kubeconfig=kubeconfig,
         namespace=namespace,
         listen=("127.0.0.1", int(os.environ["PORT"])),
-        times=LeaseTiming() if os.environ.get("USUAL_LEASE") else BRISK,
+        times=LeaseTiming() if os.environ.get("USUAL_LEASE") else SHORT_LEASE_TIMES,
     )
-    operator.serve(settings, Runners(prepare=prepare))
+    operator.serve(settings, ScriptedRunners(prepare=prepare))
 
 
 if __name__ == "__main__":

@@ -1,8 +1,8 @@
 """A namespace of a real API server with an operator. Only its hosts are simulated.
 
-`Runners` holds a fake Ansible runner (`Scripted`) for each CephCluster. `BRISK` is a short timing
-of the Lease, in seconds. `eventually` repeats a call until its result is true, and returns that
-result.
+`ScriptedRunners` holds a fake Ansible runner (`ScriptedRunner`) for each CephCluster.
+`SHORT_LEASE_TIMES` is a short timing of the Lease, in seconds. `eventually` repeats a call until
+its result is true, and returns that result.
 """
 
 from collections.abc import Iterator
@@ -29,13 +29,13 @@ from orchestrator.stores.kubernetes.connection import (
     retry_on_conflict,
 )
 from tests.contract.paths import ROOT
-from tests.fakes.operators import Runners, Scripted
+from tests.fakes.operators import ScriptedRunner, ScriptedRunners
 from tests.waiting import eventually
 
 CRD = Kind("apiextensions.k8s.io/v1", "CustomResourceDefinition")
 NAMESPACE = Kind("v1", "Namespace")
-BRISK = LeaseTiming(duration=6, deadline=4, retry=1)
-SPEC = {
+SHORT_LEASE_TIMES = LeaseTiming(duration=6, deadline=4, retry=1)
+CLUSTER_SPEC = {
     "dataDirHostPath": "/var/lib/rook",
     "mon": {"count": 3},
     "mgr": {"count": 2},
@@ -43,15 +43,15 @@ SPEC = {
 }
 
 
-def with_crd(connection: Connection) -> None:
+def install_crds(connection: Connection) -> None:
     """Install the CustomResourceDefinitions and wait until all are served."""
     for path in (ROOT / "deploy" / "crds").iterdir():
-        made(connection, CRD, yaml.safe_load(path.read_text()))
+        create_or_get(connection, CRD, yaml.safe_load(path.read_text()))
     wanted = {Kind(kind.api_version, kind.name) for kind in KINDS}
     eventually(lambda: all(kind in connection.served(kind.api_version) for kind in wanted))
 
 
-def made(connection: Connection, kind: Kind, body: dict[str, Any]) -> Object:
+def create_or_get(connection: Connection, kind: Kind, body: dict[str, Any]) -> Object:
     """Create the object and return it. If it already exists, return the existing object."""
     try:
         return connection.create(kind, body)
@@ -67,13 +67,13 @@ class Site:
     connection: Connection
     namespace: str
     home: Path
-    runners: Runners = field(default_factory=Runners)
+    runners: ScriptedRunners = field(default_factory=ScriptedRunners)
     metrics: Metrics = field(default_factory=Metrics)
     environment: dict[str, str] = field(default_factory=dict)
 
-    def begin(self) -> "Site":
+    def create_namespace(self) -> "Site":
         """Create the namespace unless it exists, and return this site."""
-        made(
+        create_or_get(
             self.connection,
             NAMESPACE,
             {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}},
@@ -87,16 +87,16 @@ class Site:
             "operator_namespace": self.namespace,
             "namespace": self.namespace,
             "environment": self.environment,
-            "times": BRISK,
+            "times": SHORT_LEASE_TIMES,
             **more,
         }
         return operator.Settings(**values)
 
     def lease(self, identity: str) -> Lease:
-        return Lease(self.connection, self.namespace, identity, times=BRISK)
+        return Lease(self.connection, self.namespace, identity, times=SHORT_LEASE_TIMES)
 
     @contextmanager
-    def managed(self, **more: Any) -> Iterator[Manager]:
+    def running_operator(self, **more: Any) -> Iterator[Manager]:
         """Run a manager that holds the Lease during the block, and stop it afterwards."""
         lease = self.lease("the test")
         eventually(lease.confirm)
@@ -122,7 +122,7 @@ class Site:
             "apiVersion": CEPH_CLUSTER.api_version,
             "kind": CEPH_CLUSTER.name,
             "metadata": {"name": name, "namespace": space},
-            "spec": {**SPEC, **spec},
+            "spec": {**CLUSTER_SPEC, **spec},
         }
         return self.connection.create(CEPH_CLUSTER, body)
 
@@ -156,7 +156,7 @@ class Site:
         conditions = self.status(name).get("conditions") or ()
         return next((condition for condition in conditions if condition["type"] == kind), {})
 
-    def ready(self, name: str = "c1", generation: int = 1, namespace: str = "") -> bool:
+    def is_ready(self, name: str = "c1", generation: int = 1, namespace: str = "") -> bool:
         """Return whether the status has the phase Ready for this generation of the spec."""
         status = self.status(name, namespace)
         return status.get("phase") == "Ready" and status["observedGeneration"] == generation
@@ -170,12 +170,12 @@ class Site:
             if event["involvedObject"]["name"] == name
         ]
 
-    def runner(self, name: str = "c1", namespace: str = "") -> Scripted:
+    def runner(self, name: str = "c1", namespace: str = "") -> ScriptedRunner:
         """Wait until the operator has created the runner of a CephCluster, and return it."""
         uid = self.get(name, namespace)["metadata"]["uid"]
         return eventually(lambda: self.runners.made.get(uid))  # type: ignore[return-value]
 
-    def passes(self, result: str = "", name: str = "c1", namespace: str = "") -> int:
+    def count_passes(self, result: str = "", name: str = "c1", namespace: str = "") -> int:
         """Return the number of reconciles that have ended with this result.
 
         An empty `result` counts all reconciles.

@@ -1,8 +1,8 @@
 """The operator keeps the rules, the probe exporter and its own metrics, with a real API server.
 
-`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
-`site.apply(**spec)` creates or edits the CephCluster `c1`. `OBJECTS` has the kind and name of each
-object that the operator creates for alerting. `PROBE` names those of the probe exporter.
+`site` is the test's namespace. Within `site.running_operator()` the operator runs, with simulated
+hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `OBJECTS` has the kind and name
+of each object that the operator creates for alerting. `PROBE` names those of the probe exporter.
 """
 
 import json
@@ -25,7 +25,7 @@ from orchestrator.stores.kubernetes.connection import (
     Object,
 )
 from tests.integration.apiserver.monitoring import PROMETHEUS_RULE_CRD, SERVICE_MONITOR_CRD
-from tests.integration.apiserver.site import CRD, Site, made
+from tests.integration.apiserver.site import CRD, Site, create_or_get
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.kubernetes
@@ -41,7 +41,7 @@ def _prometheus_operator(
     monkeypatch.setattr(alerting, "CEPH_RULES", tmp_path)
     monkeypatch.setattr(alerting, "PAUSE_SECONDS", 0.2)
     for definition in (SERVICE_MONITOR_CRD, PROMETHEUS_RULE_CRD):
-        made(connection, CRD, definition)
+        create_or_get(connection, CRD, definition)
     eventually(lambda: len(set(connection.served(PROMETHEUS_RULE.api_version))) == 2)
     yield
     for definition in (SERVICE_MONITOR_CRD, PROMETHEUS_RULE_CRD):
@@ -67,7 +67,7 @@ def test_the_objects_follow_the_cluster_and_leave_with_the_field(site: Site) -> 
     def versions() -> list[str]:
         return [get(*pair)["metadata"]["resourceVersion"] for pair in OBJECTS]
 
-    with site.managed():
+    with site.running_operator():
         site.apply(
             cephVersion={"image": "quay.io/ceph/ceph:v20.2.4"},
             monitoring={"enabled": True},

@@ -1,6 +1,6 @@
 """Whatever is wrong with one object or one Secret, that object fails alone.
 
-The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
+The fixture `ready_site` is a `Site` (the test's namespace) with a running operator and a ready
 CephCluster on simulated hosts. A test that requests it late creates its objects before the operator
 starts. `pools` has the helpers of test_pools.py. `CHILDREN` are all kinds besides CephCluster, and
 `TENANTS` those that may be in another namespace than their cluster.
@@ -31,7 +31,7 @@ from tests.integration.apiserver import test_pools as pools
 from tests.unit.kinds.test_field_effects import VALID_SPECS
 from tests.waiting import eventually
 
-built = pools.built
+ready_site = pools.ready_site
 KINDS = {kind.name: kind for kind in CHILDREN}
 USER, TOPIC, CLAIM = "CephObjectStoreUser", "CephBucketTopic", "ObjectBucketClaim"
 TENANTS = [kind.name for kind in CHILDREN if kind.cluster_namespace]
@@ -78,7 +78,7 @@ class Scene:
 
     def expect(self, kind, name, words):
         """Wait until the object's `refusal` contains these words."""
-        eventually(partial(self.refusal, kind, name), good=lambda text: text and words in text)
+        eventually(partial(self.refusal, kind, name), until=lambda text: text and words in text)
 
     def serve_a_pool(self, name="good"):
         """Create a valid pool and wait until it is ready, to show that the operator works."""
@@ -144,7 +144,7 @@ def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch
     for number, ((kind, spec), name) in cases:
         scene.create(kind, f"bad-{number}", spec(name))
     scene.create(TOPIC, "largest", kafka_topic_spec("userSecretRef", "a" * 1_100_000))
-    request.getfixturevalue("built")
+    request.getfixturevalue("ready_site")
     scene.serve_a_pool()
 
     scene.expect(TOPIC, "largest", "has 1,100,000 characters")
@@ -184,7 +184,7 @@ def test_a_secret_that_cannot_be_read_fails_only_the_objects_that_name_it(
         scene.create(kind, f"bad-{number}", spec(name))
     for name in errors:
         scene.create(CLAIM, name)
-    request.getfixturevalue("built")
+    request.getfixturevalue("ready_site")
     scene.serve_a_pool()
 
     for number, ((kind, _), name) in cases:
@@ -220,7 +220,7 @@ def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_list
     scene.create(store, "s3")
     scene.create(USER, "tenant", {"store": "s3"})
     site.connection.delete(api_kind(store), site.namespace, "s3")
-    request.getfixturevalue("built")
+    request.getfixturevalue("ready_site")
 
     scene.serve_a_pool()
     scene.expect(store, "s3", trouble)
@@ -250,7 +250,7 @@ def test_a_status_that_a_tenant_wrote_stops_nobody(scene, request):
                 continue
         written.append((kind, f"bad-{number}"))
     assert not list(children.not_ready(site.connection, site.namespace))
-    request.getfixturevalue("built")
+    request.getfixturevalue("ready_site")
     scene.serve_a_pool()
 
     for kind, name in written:
@@ -258,10 +258,10 @@ def test_a_status_that_a_tenant_wrote_stops_nobody(scene, request):
     assert all(len(scene.get(kind, "bad-2")["status"]["mine"]) == 20_000 for kind in TENANTS)
 
 
-def test_an_object_with_the_longest_name_gets_its_event(scene, built):
+def test_an_object_with_the_longest_name_gets_its_event(scene, ready_site):
     name = "a" * 235 + "." + "b" * 17
     scene.create(CLAIM, name, {"storageClassName": ""})
-    assert eventually(lambda: built.events(name))[0][1] == "ReconcileFailed"
+    assert eventually(lambda: ready_site.events(name))[0][1] == "ReconcileFailed"
 
 
 STAGES = ("context", "check_context", "secrets", "called", "plan", "reported")
@@ -311,26 +311,26 @@ def test_an_exception_for_one_object_of_any_kind_fails_that_object(raising_kinds
     for kind in removable:
         scene.create(kind, "remove")
         site.connection.delete(api_kind(kind), site.namespace, "remove")
-    request.getfixturevalue("built")
+    request.getfixturevalue("ready_site")
     scene.serve_a_pool()
 
     for kind, name in (*cases, *product(removable, ("remove",))):
         words = "" if name == "remove" else DEFECT  # an unknown dependent may block it first
         scene.expect(kind, name, words)
-    assert site.ready()
+    assert site.is_ready()
     assert list(site.runner().machines.pools) == ["good"]
 
 
-def test_a_deleted_object_that_cannot_be_read_removes_nothing(raising_kinds, scene, built):
+def test_a_deleted_object_that_cannot_be_read_removes_nothing(raising_kinds, scene, ready_site):
     scene.serve_a_pool()
     scene.create(pools.POOL_KIND.name, "context", {"name": ".mgr"})
-    built.connection.delete(pools.POOL_KIND, built.namespace, "context")
-    eventually(lambda: pools.is_pool_in_phase(built, "context", "Deleting"))
+    ready_site.connection.delete(pools.POOL_KIND, ready_site.namespace, "context")
+    eventually(lambda: pools.is_pool_in_phase(ready_site, "context", "Deleting"))
     scene.expect(pools.POOL_KIND.name, "context", DEFECT)
 
-    built.connection.delete(pools.POOL_KIND, built.namespace, "good")
-    eventually(lambda: not pools.get_pool(built, "good"))
-    assert pools.get_pool(built, "context")["metadata"]["finalizers"] == [pools.FINALIZER]
+    ready_site.connection.delete(pools.POOL_KIND, ready_site.namespace, "good")
+    eventually(lambda: not pools.get_pool(ready_site, "good"))
+    assert pools.get_pool(ready_site, "context")["metadata"]["finalizers"] == [pools.FINALIZER]
 
 
 # Former names, until the last tests that use them are renamed.

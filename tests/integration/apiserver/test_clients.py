@@ -3,7 +3,7 @@
 The operator creates the Ceph user. It removes the user when the last CephClient that
 describes the user is deleted.
 
-The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
+The fixture `ready_site` is a `Site` (the test's namespace) with a running operator and a ready
 CephCluster on simulated hosts. `site.runner().machines.caps` has the caps of each user in the
 simulated Ceph.
 """
@@ -14,10 +14,10 @@ import pytest
 
 from orchestrator.stores.kubernetes.connection import Kind
 from tests.integration.apiserver.site import Site
-from tests.integration.apiserver.test_pools import built
+from tests.integration.apiserver.test_pools import ready_site
 from tests.waiting import eventually
 
-__all__ = ["built"]
+__all__ = ["ready_site"]
 
 CLIENT = Kind("ceph.rook.io/v1", "CephClient")
 USER = "client.app"
@@ -35,7 +35,7 @@ def client_phase(site: Site, name: str) -> str:
     return str((client.get("status") or {}).get("phase") or "")
 
 
-@pytest.mark.usefixtures("built")
+@pytest.mark.usefixtures("ready_site")
 @pytest.mark.empty_strings
 def test_a_user_goes_with_the_last_object_that_describes_it(site: Site) -> None:
     create_client(site, "app")

@@ -24,7 +24,7 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
 from tests import rook_examples
 from tests.contract.paths import ROOT
-from tests.integration.apiserver.site import CRD, NAMESPACE, SPEC, Site, made
+from tests.integration.apiserver.site import CLUSTER_SPEC, CRD, NAMESPACE, Site, create_or_get
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.kubernetes
@@ -56,7 +56,7 @@ def manifest(spec: Spec, kind: Kind = CEPH_CLUSTER, **metadata: Any) -> Spec:
         "apiVersion": kind.api_version,
         "kind": kind.name,
         "metadata": {"name": "c1", **metadata},
-        "spec": {**SPEC, **spec},
+        "spec": {**CLUSTER_SPEC, **spec},
     }
 
 
@@ -214,7 +214,9 @@ def test_rooks_examples_are_accepted(site: Site, control_plane: ControlPlane):
 
 def test_kubectl_validates_and_applies_the_definitions(site: Site, control_plane: ControlPlane):
     folder = ROOT / ("deploy" if MINOR >= 30 else "examples/kubernetes-1.20")
-    made(site.connection, NAMESPACE, yaml.safe_load((ROOT / "deploy/namespace.yaml").read_text()))
+    create_or_get(
+        site.connection, NAMESPACE, yaml.safe_load((ROOT / "deploy/namespace.yaml").read_text())
+    )
 
     output = kubectl.run(
         control_plane.kubeconfig, "apply", "--dry-run=server", "--kustomize", str(folder)

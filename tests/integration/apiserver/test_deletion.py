@@ -1,11 +1,11 @@
 """Tests what blocks the deletion of a CephCluster, what it removes, and that it always ends.
 
-`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
-`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake Ansible
-runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs` lists
-the playbooks that ran. A playbook pauses while the runner's event `held` is set, and the event
-`busy` is set during that pause. `canceled` counts the canceled runs. `site.runners.prepare` is
-called with each new cluster's runner. The label `nudged` only starts a reconcile.
+`site` is the test's namespace. Within `site.running_operator()` the operator runs, with simulated
+hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake
+Ansible runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs`
+lists the playbooks that ran. A playbook pauses while the runner's event `held` is set, and the
+event `busy` is set during that pause. `canceled` counts the canceled runs. `site.runners.prepare`
+is called with each new cluster's runner. The label `nudged` only starts a reconcile.
 """
 
 from collections.abc import Iterator
@@ -23,7 +23,7 @@ from orchestrator.stores.kubernetes.connection import (
     Kind,
 )
 from tests.fakes.operators import ScriptedRunner
-from tests.integration.apiserver.site import CRD, Site, made
+from tests.integration.apiserver.site import CRD, Site, create_or_get
 from tests.waiting import eventually
 
 POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
@@ -55,17 +55,17 @@ def minimal_crd(kind: str) -> dict[str, Any]:
 def _children(connection: Connection) -> None:
     """Make sure that the API server serves the kinds of pools and object stores."""
     for kind in (POOL, STORE):
-        made(connection, CRD, minimal_crd(kind.name))
+        create_or_get(connection, CRD, minimal_crd(kind.name))
     eventually(lambda: {POOL, STORE} <= set(connection.served(POOL.api_version)))
 
 
 @pytest.fixture
 def ready_site(site: Site) -> Iterator[Site]:
     """Yield the site with a running operator, after its CephCluster has become ready."""
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
-        eventually(lambda: site.passes("converged"))
+        eventually(site.is_ready)
+        eventually(lambda: site.count_passes("converged"))
         yield site
 
 
@@ -184,7 +184,7 @@ def test_with_the_confirmation_the_disks_are_cleared(ready_site: Site) -> None:
     machines = ready_site.runner().machines.machines.values()
     assert all(disk.osd for machine in machines for disk in machine.disks)
     ready_site.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
-    eventually(lambda: ready_site.passes("blocked"))
+    eventually(lambda: ready_site.count_passes("blocked"))
     ready_site.delete()
     eventually(lambda: not ready_site.get())
 
@@ -194,7 +194,7 @@ def test_with_the_confirmation_the_disks_are_cleared(ready_site: Site) -> None:
 def test_the_confirmation_alone_deletes_nothing(ready_site: Site) -> None:
     runs = list(ready_site.runner().machines.runs)
     ready_site.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
-    eventually(lambda: ready_site.passes("blocked"))
+    eventually(lambda: ready_site.count_passes("blocked"))
 
     assert "playbook" not in ready_site.status()["message"]
     assert [
@@ -208,7 +208,7 @@ def test_a_deletion_in_mid_run_cancels_it(site: Site) -> None:
         runner.held.set()
 
     site.runners.prepare = hold
-    with site.managed():
+    with site.running_operator():
         site.apply()
         runner = site.runner()
         eventually(runner.busy.is_set)
@@ -222,9 +222,9 @@ def test_a_deletion_in_mid_run_cancels_it(site: Site) -> None:
 
 def test_a_cluster_that_was_never_understood_can_be_deleted(site: Site) -> None:
     """A CephCluster whose spec was invalid from the start can be deleted."""
-    with site.managed():
+    with site.running_operator():
         site.apply(network={"addressRanges": {"public": ["10.0.0.0/99"]}})
-        eventually(lambda: site.passes("invalid"))
+        eventually(lambda: site.count_passes("invalid"))
         site.delete()
         eventually(lambda: not site.get())
 
@@ -232,7 +232,7 @@ def test_a_cluster_that_was_never_understood_can_be_deleted(site: Site) -> None:
 def test_an_invalid_cluster_that_lost_its_identity_keeps_its_finalizer(ready_site: Site) -> None:
     wrong = {"spec": {"network": {"addressRanges": {"public": ["10.0.0.0/99"]}}}}
     ready_site.connection.patch(CEPH_CLUSTER, ready_site.namespace, "c1", wrong)
-    eventually(lambda: ready_site.passes("invalid"))
+    eventually(lambda: ready_site.count_passes("invalid"))
     secret = (SECRET, ready_site.namespace, "rook-ceph-mon")
     ready_site.connection.patch(*secret, {"metadata": {"finalizers": None}})
     ready_site.connection.delete(*secret)
@@ -246,7 +246,7 @@ def test_an_invalid_cluster_that_lost_its_identity_keeps_its_finalizer(ready_sit
 
 def test_with_two_in_a_namespace_the_one_with_daemons_can_be_deleted(ready_site: Site) -> None:
     ready_site.apply("c2")
-    eventually(lambda: ready_site.passes("blocked", "c2"))
+    eventually(lambda: ready_site.count_passes("blocked", "c2"))
     first, second = ready_site.runner("c1"), ready_site.runner("c2")
     ready_site.delete("c1")
     eventually(lambda: not ready_site.get("c1"))

@@ -34,7 +34,7 @@ def test_without_nodes_no_name_is_allowed():
 def test_the_discovery_writes_the_disks_of_a_new_node_and_no_setting(
     connection, control_plane, monkeypatch, tmp_path, request
 ):
-    site = Site(connection, "rook-ceph", tmp_path).begin()
+    site = Site(connection, "rook-ceph", tmp_path).create_namespace()
     install = partial(kubectl.run, control_plane.kubeconfig, "apply", "--filename", str(RBAC))
     install()
     account = f"system:serviceaccount:{site.namespace}"
@@ -55,11 +55,11 @@ def test_the_discovery_writes_the_disks_of_a_new_node_and_no_setting(
 
     connection.create(CONFIG_MAP, {"metadata": {"name": STEERING[0], "namespace": site.namespace}})
     request.addfinalizer(lambda: connection.delete(CONFIG_MAP, site.namespace, STEERING[0]))
-    with Site(of_operator, site.namespace, tmp_path).managed():
+    with Site(of_operator, site.namespace, tmp_path).running_operator():
         assert "is forbidden" in refusal()
         site.connection.create(NODE, {"metadata": {"name": "plugged"}})
         request.addfinalizer(lambda: site.connection.delete(NODE, "", "plugged"))
-        eventually(refusal, good=lambda text: not text)
+        eventually(refusal, until=lambda text: not text)
     install()  # an update keeps the names
 
     assert refusal([{"name": "sdb"}]) == ""

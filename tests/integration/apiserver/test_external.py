@@ -1,10 +1,11 @@
 """The operator connects to an external cluster and shows its health, but never changes it.
 
-`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
-`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake Ansible
-runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs` lists
-the playbooks that ran. Its `answer` is what the external cluster reports. `site.runners.prepare` is
-called with each new cluster's runner. An event is a tuple of type, reason and message.
+`site` is the test's namespace. Within `site.running_operator()` the operator runs, with simulated
+hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake
+Ansible runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs`
+lists the playbooks that ran. Its `answer` is what the external cluster reports.
+`site.runners.prepare` is called with each new cluster's runner. An event is a tuple of type, reason
+and message.
 """
 
 from typing import Any
@@ -47,7 +48,7 @@ def make_ceph_answer(runner: ScriptedRunner) -> None:
 def test_it_is_connected_and_looked_at_and_nothing_is_deployed(site: Site) -> None:
     site.runners.prepare = make_ceph_answer
     create_imported_objects(site)
-    with site.managed():
+    with site.running_operator():
         site.apply(external={"enable": True})
         eventually(lambda: site.status().get("phase") == "Connected")
 
@@ -77,17 +78,17 @@ def mgr_service_endpoints(site: Site) -> tuple[Any, Any]:
 
 def reconcile_and_wait(site: Site) -> None:
     """Start a reconcile by changing a label, and wait until it has converged."""
-    before = site.passes("converged")
+    before = site.count_passes("converged")
     site.label("c1", again=str(before))
-    eventually(lambda: site.passes("converged") > before)
+    eventually(lambda: site.count_passes("converged") > before)
 
 
 def test_prometheus_finds_the_active_mgr(site: Site) -> None:
     site.runners.prepare = make_ceph_answer
     create_imported_objects(site)
-    with site.managed():
+    with site.running_operator():
         site.apply(external={"enable": True}, monitoring=MONITORED)
-        eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
         port = ("http-external-metrics", 9283)
         assert mgr_service_endpoints(site) == ([port], ["10.9.0.1"])
         service = site.connection.get(SERVICE, site.namespace, "rook-ceph-mgr-external") or {}
@@ -116,16 +117,16 @@ def test_the_service_of_somebody_else_is_not_taken_away(site: Site) -> None:
     meta = {"name": "rook-ceph-mgr-external", "namespace": site.namespace}
     body = {"apiVersion": "v1", "kind": "Service", "metadata": meta}
     site.connection.create(SERVICE, {**body, "spec": {"ports": [{"name": "x", "port": 1}]}})
-    with site.managed():
+    with site.running_operator():
         site.apply(external={"enable": True})
-        eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
         assert mgr_service_endpoints(site) == ([("x", 1)], [])
 
 
 def test_a_silent_cluster_is_reported_and_asked_again(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply(external={"enable": True})
-        eventually(lambda: site.passes("failed"))
+        eventually(lambda: site.count_passes("failed"))
 
         assert "Secret rook-ceph-mon must hold fsid" in site.status()["message"]
         assert site.runner().machines.runs == []
@@ -136,7 +137,7 @@ def test_a_silent_cluster_is_reported_and_asked_again(site: Site) -> None:
 def test_its_deletion_removes_only_addresses_and_keys(site: Site) -> None:
     site.runners.prepare = make_ceph_answer
     create_imported_objects(site)
-    with site.managed():
+    with site.running_operator():
         site.apply(external={"enable": True})
         eventually(lambda: site.status().get("phase") == "Connected")
         runner = site.runner()

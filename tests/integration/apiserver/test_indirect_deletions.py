@@ -5,8 +5,8 @@ tests delete what the controllers of namespaces and of garbage would.
 
 An answer is the operator's decision about a deleted object, with its reason code. `AIMED` means
 that somebody deleted the object itself, so its data is removed. `INDIRECT` means that it went with
-its owner, namespace or CRD, so the operator waits. `made` creates an object unless it exists.
-Within `site.managed()` the operator runs, with simulated hosts.
+its owner, namespace or CRD, so the operator waits. `create_or_get` creates an object unless it
+exists. Within `site.running_operator()` the operator runs, with simulated hosts.
 """
 
 import operator
@@ -37,7 +37,14 @@ from orchestrator.stores.kubernetes.connection import (
     connect,
 )
 from orchestrator.stores.kubernetes.deletion_intent import DeletionIntent, DeletionIntents
-from tests.integration.apiserver.site import CRD, NAMESPACE, SPEC, Site, made, with_crd
+from tests.integration.apiserver.site import (
+    CLUSTER_SPEC,
+    CRD,
+    NAMESPACE,
+    Site,
+    create_or_get,
+    install_crds,
+)
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.empty_strings
@@ -45,7 +52,7 @@ pytestmark = pytest.mark.empty_strings
 KINDS = [kind for kind in table.KINDS if kind.has_finalizer]
 POOL = {"replicated": {"size": 3}}
 SPECS = {
-    "CephCluster": {**SPEC, "cleanupPolicy": {"confirmation": "yes-really-destroy-data"}},
+    "CephCluster": {**CLUSTER_SPEC, "cleanupPolicy": {"confirmation": "yes-really-destroy-data"}},
     "CephBlockPoolRadosNamespace": {"blockPoolName": "a"},
     "CephClient": {"caps": {"mon": "allow r"}},
     "CephFilesystem": {
@@ -82,20 +89,22 @@ class Scene:
         return kubectl.run(self.plane.kubeconfig, "--namespace", self.namespace, *words)
 
     def create(self, kinds: list[TableKind] = KINDS, **metadata: object) -> None:
-        made(self.api, NAMESPACE, {"metadata": {"name": self.namespace}})
+        create_or_get(self.api, NAMESPACE, {"metadata": {"name": self.namespace}})
         for kind in kinds:
             own = {"name": "a", "namespace": self.namespace, "finalizers": [kind.finalizer]}
             own["annotations"] = {"ceph-orchestrator/cluster-namespace": self.namespace}
             place = {"objectStoreNamespace": self.namespace} if "Topic" in kind.name else {}
             body = {"metadata": own | metadata, "spec": SPECS.get(kind.name, {}) | place}
-            self.api.create(asked(kind), {"apiVersion": kind.api_version, "kind": kind.name} | body)
+            self.api.create(
+                api_kind(kind), {"apiVersion": kind.api_version, "kind": kind.name} | body
+            )
 
     def delete(self) -> None:
         for kind in KINDS:
-            self.api.delete(asked(kind), self.namespace, "a")
+            self.api.delete(api_kind(kind), self.namespace, "a")
 
     def get(self, kind: TableKind) -> Object:
-        return self.api.get(asked(kind), self.namespace, "a") or {}
+        return self.api.get(api_kind(kind), self.namespace, "a") or {}
 
     def answers(self, api: Connection, cluster: str = "") -> set[tuple[DeletionIntent, str]]:
         """Return the distinct decisions about all objects, made with the rights of `api`.
@@ -121,7 +130,7 @@ class Scene:
         return connect(self.plane.user(name))
 
 
-def asked(kind: TableKind) -> Kind:
+def api_kind(kind: TableKind) -> Kind:
     """Convert an entry of the table of kinds to the `Kind` that a connection takes."""
     return Kind(kind.api_version, kind.name)
 
@@ -133,7 +142,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
     try:
         plane.up()
         api = connect(plane.kubeconfig)
-        with_crd(api)
+        install_crds(api)
         yield Scene(plane, api, "")
     finally:
         plane.down()
@@ -150,15 +159,17 @@ def accounts(server: Scene) -> list[Connection]:
     return [server.api, server.account(("create", "events"), ("get", "configmaps"))]
 
 
-def expect(scene: Scene, accounts: list[Connection], answer: tuple[DeletionIntent, str]) -> None:
+def wait_for_decisions(
+    scene: Scene, accounts: list[Connection], answer: tuple[DeletionIntent, str]
+) -> None:
     """Wait until each account gets this decision for the objects of all kinds."""
     for api in accounts:  # admission and discovery follow with a short delay
-        eventually(partial(scene.answers, api), good=lambda answers: answers == {answer})
+        eventually(partial(scene.answers, api), until=lambda answers: answers == {answer})
 
 
 def owner_in(scene: Scene) -> list[Object]:
     """Create the ConfigMap `owner`, and return `ownerReferences` that point to it."""
-    made(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
+    create_or_get(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
     body = {"metadata": {"name": "owner", "namespace": scene.namespace}}
     uid = uid_of(scene.api.create(CONFIG_MAP, body))
     return [{"apiVersion": "v1", "kind": "ConfigMap", "name": "owner", "uid": uid}]
@@ -169,12 +180,12 @@ def test_the_owner_and_the_namespace_decide_but_not_those_of_a_tenant(scene, acc
     """A deleted owner makes a deletion indirect. A tenant's deleted namespace does not."""
     scene.create(ownerReferences=owner_in(scene))
     scene.delete()
-    expect(scene, accounts, AIMED)
+    wait_for_decisions(scene, accounts, AIMED)
 
     scene.api.delete(CONFIG_MAP, scene.namespace, "owner", propagationPolicy="Foreground")
-    expect(scene, accounts, INDIRECT)
+    wait_for_decisions(scene, accounts, INDIRECT)
     scene.api.patch(CONFIG_MAP, scene.namespace, "owner", {"metadata": {"finalizers": None}})
-    expect(scene, accounts, INDIRECT)
+    wait_for_decisions(scene, accounts, INDIRECT)
 
     scene.api.delete(NAMESPACE, "", scene.namespace)
     assert [scene.answers(api, "default") for api in accounts] == [{AIMED}, {AIMED}]
@@ -185,7 +196,7 @@ def test_the_namespace_takes_no_data_along_and_no_plan_sees_that_deletion(scene,
     scene.api.delete(NAMESPACE, "", scene.namespace)
     scene.delete()
 
-    expect(scene, accounts, INDIRECT)
+    wait_for_decisions(scene, accounts, INDIRECT)
     cluster = scene.get(table.CEPH_CLUSTER)
     with pytest.raises(StoreError, match=f"the namespace {scene.namespace} was deleted"):
         OneCluster(scene.api, key_of(cluster), uid_of(cluster)).get(key_of(cluster))
@@ -195,18 +206,18 @@ def test_without_rights_nothing_is_known_until_a_person_decides(scene):
     scene.create()
     scene.delete()
     nobody = [scene.account()]
-    expect(scene, nobody, (DeletionIntent.WAIT, "DeletionCauseUnknown"))
+    wait_for_decisions(scene, nobody, (DeletionIntent.WAIT, "DeletionCauseUnknown"))
 
     for value, answer in (("keep-data", (DeletionIntent.KEEP, "")), ("delete-data", AIMED)):
         note = {"metadata": {"annotations": {"ceph-orchestrator/deletion": value}}}
         for kind in KINDS:
-            scene.api.patch(asked(kind), scene.namespace, "a", note)
-        expect(scene, nobody, answer)
+            scene.api.patch(api_kind(kind), scene.namespace, "a", note)
+        wait_for_decisions(scene, nobody, answer)
 
 
 def test_volumes_and_disk_keys_outlast_only_their_namespace(scene):
     """Protected PVCs and Secrets can be deleted, except along with their namespace."""
-    made(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
+    create_or_get(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     # Two objects for each of the three protected selectors.
     objects = [
@@ -233,15 +244,15 @@ def test_volumes_and_disk_keys_outlast_only_their_namespace(scene):
 
 
 def test_a_paused_cluster_gets_no_finalizer_and_a_key_goes_without_a_cluster(scene, tmp_path):
-    site = Site(scene.api, scene.namespace, tmp_path).begin()
+    site = Site(scene.api, scene.namespace, tmp_path).create_namespace()
     metadata = {"name": "key", "namespace": scene.namespace, "labels": {"pvc_name": "a"}}
     scene.api.create(SECRET, {"metadata": metadata})
     key = partial(scene.api.get, SECRET, scene.namespace, "key")
     site.apply("a")
     site.label("a", **{DO_NOT_RECONCILE: "true"})
 
-    with site.managed():
-        eventually(lambda: site.passes(name="a"))
+    with site.running_operator():
+        eventually(lambda: site.count_passes(name="a"))
         assert "finalizers" not in key()["metadata"]
         site.label("a", **{DO_NOT_RECONCILE: None})
         eventually(lambda: key()["metadata"].get("finalizers") == [data_protection.FINALIZER])
@@ -250,11 +261,11 @@ def test_a_paused_cluster_gets_no_finalizer_and_a_key_goes_without_a_cluster(sce
     scene.api.delete(SECRET, scene.namespace, "key")
     assert key()
 
-    with site.managed():
+    with site.running_operator():
         eventually(lambda: not key())
 
 
-def refuses(scene: Scene, *words: str) -> bool:
+def is_deletion_refused(scene: Scene, *words: str) -> bool:
     """Return whether an admission policy refuses `kubectl delete WORDS`."""
     try:
         scene.kubectl("delete", "--dry-run=server", *words)
@@ -283,17 +294,17 @@ def test_each_installation_refuses_them_while_there_is_a_cluster(scene, example)
     foreground = [(kind.crd, "a", "--cascade=foreground") for kind in KINDS]
 
     for words in (*guarded, *foreground):
-        eventually(partial(refuses, scene, *words), 90, pause=1)
-    assert not refuses(scene, "namespace", tenant.namespace)
-    assert not refuses(scene, ",".join(kind.crd for kind in KINDS), "a")
+        eventually(partial(is_deletion_refused, scene, *words), 90, pause=1)
+    assert not is_deletion_refused(scene, "namespace", tenant.namespace)
+    assert not is_deletion_refused(scene, ",".join(kind.crd for kind in KINDS), "a")
 
     for kind in KINDS:
-        scene.api.patch(asked(kind), "rook-ceph", "a", {"metadata": {"finalizers": None}})
+        scene.api.patch(api_kind(kind), "rook-ceph", "a", {"metadata": {"finalizers": None}})
     scene.delete()
-    eventually(lambda: not refuses(scene, *guarded[0]))
-    assert refuses(scene, *guarded[-1]) is (example != "deploy")
+    eventually(lambda: not is_deletion_refused(scene, *guarded[0]))
+    assert is_deletion_refused(scene, *guarded[-1]) is (example != "deploy")
     demo.remove_policies(scene.plane.kubeconfig)
-    eventually(lambda: not refuses(scene, *guarded[-1]))
+    eventually(lambda: not is_deletion_refused(scene, *guarded[-1]))
 
 
 def force_away_and_apply(scene: Scene, *names: str) -> None:
@@ -319,9 +330,9 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
     scene.delete()
 
     scene.api.delete(CRD, "", "objectbuckets.objectbucket.io")
-    expect(scene, accounts, INDIRECT)
+    wait_for_decisions(scene, accounts, INDIRECT)
     force_away_and_apply(scene, "objectbuckets.objectbucket.io")
-    expect(scene, accounts, AIMED)
+    wait_for_decisions(scene, accounts, AIMED)
 
     scene.api.delete(CRD, "", table.pools.BLOCK_POOL.crd)
     force_away_and_apply(scene, table.pools.BLOCK_POOL.crd)
@@ -332,7 +343,7 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
 
 def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_path):
     """After the CRDs are deleted, data and Secrets stay, and new objects adopt the Secrets."""
-    site = Site(scene.api, scene.namespace, tmp_path).begin()
+    site = Site(scene.api, scene.namespace, tmp_path).create_namespace()
     site.apply("a")
     secrets = {kind.name: kind.name.lower() for kind in KINDS if not kind.cluster_namespace}
     secrets |= {"ObjectBucketClaim": "a", "CephObjectStoreUser": "rook-ceph-object-user-a-a"}
@@ -348,8 +359,8 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
         blocked = find_condition(scene.get(kind).get("status") or {}, DELETION_IS_BLOCKED)
         return blocked.get("reason") != "IndirectDeletion"
 
-    with site.managed():
-        eventually(lambda: site.ready("a"))
+    with site.running_operator():
+        eventually(lambda: site.is_ready("a"))
     machines = site.runner("a").machines
     site.apply("a", **SPECS["CephCluster"])
     scene.create(KINDS[1:])
@@ -363,21 +374,21 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
     for kind in KINDS:
         scene.api.delete(CRD, "", kind.crd)
     scene.delete()  # the API server would take a minute for each five CRDs
-    with site.managed():
+    with site.running_operator():
         eventually(
-            lambda: [kind.name for kind in filter(is_silent, KINDS)], good=operator.not_, pause=0.3
+            lambda: [kind.name for kind in filter(is_silent, KINDS)], until=operator.not_, pause=0.3
         )
         eventually(lambda: not any(owners()))
     assert "ceph-orchestrator/deletion=keep-data" in site.status("a")["message"]
     force_away_and_apply(scene, *(kind.crd for kind in KINDS))
     eventually(lambda: all(map(scene.get, KINDS)))
 
-    with site.managed():
+    with site.running_operator():
         note = {"metadata": {"annotations": {"ceph-orchestrator/deletion": "keep-data"}}}
         for kind in reversed(KINDS):
-            scene.api.patch(asked(kind), scene.namespace, "a", note)
+            scene.api.patch(api_kind(kind), scene.namespace, "a", note)
         eventually(lambda: not any(map(scene.get, KINDS)))
         assert set(machines.runs[runs:]) <= {"facts.yml"}
         scene.create(finalizers=[])
         expected = [[uid_of(scene.get(kind))] for kind in owning]
-        eventually(owners, good=lambda owner_uids: owner_uids == expected)
+        eventually(owners, until=lambda owner_uids: owner_uids == expected)

@@ -2,7 +2,8 @@
 
 A shape is one way to make an object large. The fixture `scene` creates objects (see
 test_bad_objects.py), and `scene.expect` waits for an error in an object's status. The fixture
-`built` starts the operator with a ready cluster. `Operator` runs it as a separate process.
+`ready_site` starts the operator with a ready cluster. `OperatorProcess` runs it as a separate
+process.
 """
 
 import base64
@@ -25,12 +26,12 @@ from orchestrator.shared.well_known import PROVISIONER_LABEL
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, connect
 from tests.integration.apiserver import test_bad_objects as bad
 from tests.integration.apiserver import test_pools as pools
-from tests.integration.apiserver.site import Site, with_crd
+from tests.integration.apiserver.site import Site, install_crds
 from tests.integration.apiserver.test_bad_objects import CLAIM, TOPIC, USER, api_kind
-from tests.integration.apiserver.test_process import Operator
+from tests.integration.apiserver.test_process import OperatorProcess
 from tests.waiting import eventually
 
-built, scene = pools.built, bad.scene
+ready_site, scene = pools.ready_site, bad.scene
 NOTIFICATION = "CephBucketNotification"
 LIMIT_MIB = 1024
 WIDE = "\N{GRINNING FACE}"
@@ -44,7 +45,7 @@ def managed_fields(count):
     return [{**entry, "fieldsType": "FieldsV1", "fieldsV1": fields}]
 
 
-def shapes(share):
+def large_shapes(share):
     """Return (kind, spec, metadata, status) for each way to fill a share of 1.5 MiB."""
     maps = [{}] * int(450_000 * share)
     labels = {f"{number:063}": "v" * 63 for number in range(int(7_000 * share))}
@@ -70,7 +71,7 @@ operator pays for them only while it parses their page.
 """
 
 
-def create(scene, name, shape):
+def create_large_object(scene, name, shape):
     """Create an object of this shape, with its status and, for a claim, its other objects."""
     kind, spec, meta, status = shape
     connection = scene.site.connection
@@ -115,7 +116,7 @@ def store_in_etcd(plane, site, name, shape):
             "annotations": {bad.CLUSTER_NAMESPACE: site.namespace},
             **meta,
         },
-        "spec": {**bad.sound_spec(site, kind.name), **cluster, **spec},
+        "spec": {**bad.valid_spec(site, kind.name), **cluster, **spec},
         **({"status": status} if status else {}),
     }
     texts = {
@@ -129,7 +130,7 @@ def store_in_etcd(plane, site, name, shape):
 
 
 def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, request):
-    site, cases = scene.site, list(enumerate(shapes(0.05)))
+    site, cases = scene.site, list(enumerate(large_shapes(0.05)))
     kinds, event_sizes = {shape[0] for _, shape in cases}, []
     informers = [
         Informer(
@@ -151,7 +152,7 @@ def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, 
     # At this share, shapes 1 and 2 are within the limits, so the operator would not cut them.
     oversized = [(number, shape) for number, shape in cases if number not in {1, 2}]
     for number, shape in oversized:
-        create(scene, f"large-{number}", shape)
+        create_large_object(scene, f"large-{number}", shape)
     before = {number: scene.get(shape[0], f"large-{number}") for number, shape in oversized}
 
     listed = [raw for kind in kinds for raw in site.connection.list(api_kind(kind), site.namespace)]
@@ -166,7 +167,7 @@ def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, 
         < 2000
     )
 
-    request.getfixturevalue("built")
+    request.getfixturevalue("ready_site")
     for number, (kind, _, _, status) in oversized:
         eventually(lambda: scene.get(kind, f"large-{number}").get("status", {}).get("phase"))  # noqa: B023
         after = scene.get(kind, f"large-{number}")
@@ -197,23 +198,23 @@ def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
     monkeypatch.setenv("USUAL_LEASE", "yes")
     plane = new_control_plane()
     connection = connect(plane.kubeconfig)
-    with_crd(connection)
-    site = Site(connection, "rook-ceph", tmp_path).begin()
-    Site(connection, "tenant", tmp_path).begin()
+    install_crds(connection)
+    site = Site(connection, "rook-ceph", tmp_path).create_namespace()
+    Site(connection, "tenant", tmp_path).create_namespace()
     site.apply()
 
     def start(name):
-        operator = Operator(name, tmp_path / name, site, plane.kubeconfig).start()
+        operator = OperatorProcess(name, tmp_path / name, site, plane.kubeconfig).start()
         request.addfinalizer(lambda: (operator.process.kill(), operator.process.wait()))
         return operator
 
     def serve_a_pool(name):
         began = time.monotonic()
-        pools.apply(site, name, replicated={"size": 3})
-        eventually(lambda: pools.is_in(site, name, "Ready"), 300, pause=1)
+        pools.create_pool(site, name, replicated={"size": 3})
+        eventually(lambda: pools.is_pool_in_phase(site, name, "Ready"), 300, pause=1)
         print(f"{name}: ready after {time.monotonic() - began:.0f} s")  # noqa: T201
 
-    for number, shape in enumerate(map(shapes(1).__getitem__, MIX)):
+    for number, shape in enumerate(map(large_shapes(1).__getitem__, MIX)):
         raw = store_in_etcd(plane, site, f"large-{number}", shape)
         if number % 8 == 0:
             create_parts(connection, raw)
@@ -228,7 +229,7 @@ def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
     peak = peak_mib(Path(f"/proc/{operator.process.pid}/status").read_text())
     print(f"the operator: {peak} MiB at most")  # noqa: T201
     assert peak < LIMIT_MIB / 2  # Ansible runs in the same container
-    assert site.ready()
+    assert site.is_ready()
     words = [sys.executable, "-c", READER, plane.kubeconfig]
     reader = subprocess.run(words, capture_output=True, text=True, check=True)
     print(f"the command line: {peak_mib(reader.stdout)} MiB at most")  # noqa: T201

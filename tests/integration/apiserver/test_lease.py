@@ -2,7 +2,7 @@
 
 `confirm()` takes or renews the Lease, and returns whether this operator holds it. `LeaseTiming` are
 in seconds after the last renewal: the holder stops at `deadline`, and another may take over after
-`duration`. `BRISK` has a duration of 6 seconds. `site` is the test's namespace.
+`duration`. `SHORT_LEASE_TIMES` has a duration of 6 seconds. `site` is the test's namespace.
 """
 
 from dataclasses import dataclass
@@ -11,7 +11,7 @@ import pytest
 
 from orchestrator.controller.process.lease import NAME, Lease, LeaseTiming
 from orchestrator.stores.kubernetes.connection import LEASE
-from tests.integration.apiserver.site import BRISK, Site
+from tests.integration.apiserver.site import SHORT_LEASE_TIMES, Site
 from tests.waiting import eventually
 
 LONG = LeaseTiming(duration=600, deadline=500, retry=2)
@@ -64,9 +64,9 @@ def test_only_the_holder_can_release_it(site: Site) -> None:
 
 def test_a_holder_that_slept_too_long_has_lost_it(site: Site) -> None:
     clock = Clock()
-    sleeper = lease(site, "a", clock, BRISK)
+    sleeper = lease(site, "a", clock, SHORT_LEASE_TIMES)
     assert sleeper.confirm()
-    other = lease(site, "b", times=BRISK)
+    other = lease(site, "b", times=SHORT_LEASE_TIMES)
     eventually(other.confirm)
     clock.now += 40
 

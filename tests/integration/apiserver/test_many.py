@@ -1,10 +1,10 @@
 """Tests the operator with many clusters, many unrelated objects, and an API server restart.
 
-`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
-`site.apply(**spec)` creates or edits the CephCluster `c1`. `managed(namespace="")` watches all
-namespaces. `site.runner()` is the cluster's fake Ansible runner. `site.runners.prepare` is called
-with each new cluster's runner. A playbook pauses while the runner's event `held` is set, and the
-event `busy` is set during that pause. `canceled` counts the canceled runs.
+`site` is the test's namespace. Within `site.running_operator()` the operator runs, with simulated
+hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `managed(namespace="")` watches
+all namespaces. `site.runner()` is the cluster's fake Ansible runner. `site.runners.prepare` is
+called with each new cluster's runner. A playbook pauses while the runner's event `held` is set, and
+the event `busy` is set during that pause. `canceled` counts the canceled runs.
 `manager.liveness_error()` is empty while the operator is healthy.
 """
 
@@ -17,40 +17,42 @@ import pytest
 
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, connect
 from tests.conftest import NewControlPlane
-from tests.integration.apiserver.site import Site, with_crd
+from tests.integration.apiserver.site import Site, install_crds
 from tests.waiting import eventually
 
 TEN = [f"c{number}" for number in range(10)]
 
 
 @pytest.fixture
-def ten(site: Site) -> list[Site]:
+def ten_sites(site: Site) -> list[Site]:
     """Create ten namespaces that share the same metrics and runners."""
     return [
         Site(
             site.connection, f"{site.namespace}-{name}", site.home, site.runners, site.metrics
-        ).begin()
+        ).create_namespace()
         for name in TEN
     ]
 
 
-def test_ten_clusters_at_once_and_one_that_hangs_holds_up_none(site: Site, ten: list[Site]) -> None:
+def test_ten_clusters_at_once_and_one_that_hangs_holds_up_none(
+    site: Site, ten_sites: list[Site]
+) -> None:
     site.runners.prepare = lambda runner: (
-        runner.held.set() if runner.source.key.namespace == ten[0].namespace else None
+        runner.held.set() if runner.source.key.namespace == ten_sites[0].namespace else None
     )
-    with site.managed(namespace=""):
+    with site.running_operator(namespace=""):
         with ThreadPoolExecutor(10) as pool:
-            list(pool.map(lambda cluster_site: cluster_site.apply(), ten))
-        hung = ten[0].runner()
-        for cluster_site in ten[1:]:
-            eventually(cluster_site.ready)
+            list(pool.map(lambda cluster_site: cluster_site.apply(), ten_sites))
+        hung = ten_sites[0].runner()
+        for cluster_site in ten_sites[1:]:
+            eventually(cluster_site.is_ready)
 
-        assert not ten[0].ready()
+        assert not ten_sites[0].is_ready()
         hung.held.clear()
-        eventually(ten[0].ready)
-        fsids = {cluster_site.status()["ceph"]["fsid"] for cluster_site in ten}
+        eventually(ten_sites[0].is_ready)
+        fsids = {cluster_site.status()["ceph"]["fsid"] for cluster_site in ten_sites}
         assert len(fsids) == 10
-        for cluster_site in ten:
+        for cluster_site in ten_sites:
             assert cluster_site.runner().canceled == 0
 
 
@@ -67,17 +69,17 @@ def test_a_thousand_objects_of_others_make_no_pass(site: Site) -> None:
         if number % 10 == 0:
             site.connection.delete(kind, site.namespace, meta["name"])
 
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(lambda: site.passes("converged"))
-        before = site.passes()
+        eventually(lambda: site.count_passes("converged"))
+        before = site.count_passes()
         with ThreadPoolExecutor(16) as pool:
             list(pool.map(noise, range(1000)))
         site.apply(mgr={"count": 1})
-        eventually(lambda: site.ready(generation=2))
-        eventually(lambda: site.passes() > before)
+        eventually(lambda: site.is_ready(generation=2))
+        eventually(lambda: site.count_passes() > before)
 
-        assert site.passes() == before + 1
+        assert site.count_passes() == before + 1
 
 
 # Python's ssl module does not close a socket if the server disappears during the handshake.
@@ -87,24 +89,24 @@ def test_an_api_server_that_was_killed_is_found_again(
 ) -> None:
     plane = new_control_plane()
     connection = connect(plane.kubeconfig)
-    with_crd(connection)
-    site = Site(connection, "rook-ceph", tmp_path).begin()
-    other = Site(connection, "elsewhere", tmp_path, site.runners, site.metrics).begin()
-    with site.managed(namespace="") as manager:
+    install_crds(connection)
+    site = Site(connection, "rook-ceph", tmp_path).create_namespace()
+    other = Site(connection, "elsewhere", tmp_path, site.runners, site.metrics).create_namespace()
+    with site.running_operator(namespace="") as manager:
         site.apply()
         other.apply()
-        eventually(site.ready)
-        eventually(other.ready)
+        eventually(site.is_ready)
+        eventually(other.is_ready)
         plane.stop("kube-apiserver", signal.SIGKILL)
         plane.start("kube-apiserver")
         plane.wait()
         other.apply(mgr={"count": 1})
         site.delete()
         eventually(lambda: not site.get())
-        eventually(lambda: other.ready(generation=2))
+        eventually(lambda: other.is_ready(generation=2))
         eventually(lambda: len(manager.managed_clusters) == 1)
 
         assert manager.liveness_error() == ""
-        assert other.passes("failed") == 0
+        assert other.count_passes("failed") == 0
         assert other.runner().machines.fsids == {other.status()["ceph"]["fsid"]}
     gc.collect()  # so that such a socket is found in this test and in no other

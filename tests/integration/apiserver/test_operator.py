@@ -2,14 +2,14 @@
 
 The tests check what triggers a reconcile, what stops it, and what it reports.
 
-A pass is one reconcile. `site` is the test's namespace. Within `site.managed()` the operator runs,
-with simulated hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is
-the fake Ansible runner of the cluster: its `machines` are the simulated hosts and Ceph, and
-`machines.runs` lists the playbooks that ran. A playbook pauses while the runner's event `held` is
-set, and the event `busy` is set during that pause. `canceled` counts the canceled runs.
-`site.runners.prepare` is called with each new cluster's runner. An event is a tuple of type, reason
-and message. The label `again` only starts a pass. `CREATION` lists the playbooks that create a
-cluster.
+A pass is one reconcile. `site` is the test's namespace. Within `site.running_operator()` the
+operator runs, with simulated hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`.
+`site.runner()` is the fake Ansible runner of the cluster: its `machines` are the simulated hosts
+and Ceph, and `machines.runs` lists the playbooks that ran. A playbook pauses while the runner's
+event `held` is set, and the event `busy` is set during that pause. `canceled` counts the canceled
+runs. `site.runners.prepare` is called with each new cluster's runner. An event is a tuple of type,
+reason and message. The label `again` only starts a pass. `CREATION` lists the playbooks that create
+a cluster.
 """
 
 import threading
@@ -35,20 +35,20 @@ from orchestrator.stores.kubernetes.connection import (
     Kind,
 )
 from orchestrator.stores.kubernetes.statuses import StatusSubresource
-from tests.fakes.operators import Scripted
-from tests.integration.apiserver.monitoring import serve
-from tests.integration.apiserver.site import CRD, Site, made
+from tests.fakes.operators import ScriptedRunner
+from tests.integration.apiserver.monitoring import install_service_monitor_crd
+from tests.integration.apiserver.site import CRD, Site, create_or_get
 from tests.waiting import eventually
 
 CREATION = ["facts.yml", "site.yml"]
 
 
 def test_a_cluster_is_made_and_its_status_says_so(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
+        eventually(site.is_ready)
         eventually(lambda: (site.status().get("ceph") or {}).get("health"))
-        eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
 
         cluster = site.get()
         assert site.runner().machines.runs == CREATION
@@ -67,29 +67,29 @@ def test_a_cluster_is_made_and_its_status_says_so(site: Site) -> None:
 
 
 def test_the_operators_own_writes_start_no_pass(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(lambda: site.passes("converged"))
-        before = site.passes()
+        eventually(lambda: site.count_passes("converged"))
+        before = site.count_passes()
         for number in range(20):
             site.write_status(message=f"by hand {number}")
         site.apply(mgr={"count": 1})
-        eventually(lambda: site.ready(generation=2))
-        eventually(lambda: site.passes() > before)
+        eventually(lambda: site.is_ready(generation=2))
+        eventually(lambda: site.count_passes() > before)
 
-        assert site.passes() == before + 1
+        assert site.count_passes() == before + 1
 
 
 def test_missing_service_monitors_give_an_event_and_no_failure(site: Site) -> None:
-    def room(runner: Scripted) -> None:
+    def room(runner: ScriptedRunner) -> None:
         """Make each host report that the ServiceMonitor CRD is not installed."""
         for machine in runner.machines.machines.values():
             machine.services.append({"name": "monitors", "installed": False})
 
     site.runners.prepare = room
-    with site.managed():
+    with site.running_operator():
         site.apply(monitoring={"enabled": True})
-        eventually(site.ready)
+        eventually(site.is_ready)
         eventually(lambda: len(site.events()) > 1)
         kinds = [(kind, reason) for kind, reason, _message in site.events()]
         assert sorted(kinds) == [
@@ -111,9 +111,9 @@ def test_the_status_says_when_an_image_is_asked(site: Site) -> None:
 
 def test_the_status_counts_refusals_of_all_restarts(site: Site) -> None:
     """If Ceph refuses to let any OSD stop, the status says since when, and what comes next."""
-    with site.managed():
+    with site.running_operator():
         site.apply(continueUpgradeAfterChecksEvenIfNotHealthy=True)
-        eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
         machines = site.runner().machines
         machines.refusals = dict.fromkeys(range(3), "pg 11.3 would become inactive")
         for _machine, unit in machines.units("osd"):
@@ -129,8 +129,8 @@ def test_an_edit_in_mid_run_cancels_that_clusters_run_and_no_other(site: Site) -
     site.runners.prepare = lambda runner: runner.held.set()
     other = Site(
         site.connection, f"{site.namespace}-other", site.home, site.runners, site.metrics
-    ).begin()
-    with site.managed(namespace=""):
+    ).create_namespace()
+    with site.running_operator(namespace=""):
         site.apply()
         other.apply()
         mine, theirs = site.runner(), other.runner()
@@ -140,7 +140,7 @@ def test_an_edit_in_mid_run_cancels_that_clusters_run_and_no_other(site: Site) -
         site.apply(mgr={"count": 1})
         eventually(lambda: mine.canceled)
         mine.held.clear()
-        eventually(lambda: site.ready(generation=2))
+        eventually(lambda: site.is_ready(generation=2))
 
         assert site.status()["observedGeneration"] == 2
         assert len([unit for _, unit in mine.machines.units("mgr")]) == 1
@@ -149,13 +149,13 @@ def test_an_edit_in_mid_run_cancels_that_clusters_run_and_no_other(site: Site) -
         assert other.status()["phase"] == "Progressing"
 
         theirs.held.clear()
-        eventually(other.ready)
+        eventually(other.is_ready)
         assert theirs.machines.runs == CREATION
 
 
 def test_a_cancelled_run_is_no_error_of_the_cluster(site: Site) -> None:
     site.runners.prepare = lambda runner: runner.held.set()
-    with site.managed():
+    with site.running_operator():
         site.apply()
         runner = site.runner()
         eventually(runner.busy.is_set)
@@ -164,73 +164,75 @@ def test_a_cancelled_run_is_no_error_of_the_cluster(site: Site) -> None:
         eventually(lambda: runner.canceled and runner.busy.is_set())
 
         assert site.status()["state"] == "Creating"
-        assert site.passes("failed") == 0
+        assert site.count_passes("failed") == 0
         assert site.events() == []
         runner.held.clear()
-        eventually(lambda: site.ready(generation=2))
+        eventually(lambda: site.is_ready(generation=2))
 
 
 def test_an_invalid_spec_is_reported_and_a_corrected_one_is_applied(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply(mon={"count": 3}, network={"addressRanges": {"public": ["10.0.0.0/99"]}})
-        eventually(lambda: site.passes("invalid"))
+        eventually(lambda: site.count_passes("invalid"))
 
         assert "10.0.0.0/99" in site.status()["message"]
         assert site.condition("UpToDate")["reason"] == "ManifestInvalid"
         assert site.runner().machines.runs == []
 
         site.apply(network=None)
-        eventually(lambda: site.ready(generation=2))
+        eventually(lambda: site.is_ready(generation=2))
 
 
 def test_a_failed_run_is_tried_again_without_any_edit(site: Site) -> None:
-    def cut(runner: Scripted) -> None:
+    def cut(runner: ScriptedRunner) -> None:
         """Make the next run fail after its first operation."""
         runner.machines.cut_after = 1
 
     site.runners.prepare = cut
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
+        eventually(site.is_ready)
 
-        assert site.passes("failed") == 1
+        assert site.count_passes("failed") == 1
         assert ("Warning", "ReconcileFailed") in [event[:2] for event in site.events()]
         assert len(site.runner().machines.fsids) == 1
 
 
 def test_a_field_without_effect_gives_an_event(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply(security={"keyRotation": {"enabled": True}})
-        eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
 
         (text,) = (text for _, reason, text in site.events() if reason == "FieldWithoutEffect")
         assert "spec.security.keyRotation: is only for device sets" in text
 
 
 def test_the_label_do_not_reconcile_stops_all_passes(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
+        eventually(site.is_ready)
         site.label("c1", **{"ceph.rook.io/do-not-reconcile": "true"})
-        eventually(lambda: site.passes("skipped"))
+        eventually(lambda: site.count_passes("skipped"))
         runs = list(site.runner().machines.runs)
         site.apply(mgr={"count": 1})
-        eventually(lambda: site.passes("skipped") == 2)
+        eventually(lambda: site.count_passes("skipped") == 2)
 
         assert site.runner().machines.runs == runs
         assert ("Normal", "ReconcileSkipped") in [event[:2] for event in site.events()]
 
         site.label("c1", **{"ceph.rook.io/do-not-reconcile": None})
-        eventually(lambda: site.ready(generation=2))
+        eventually(lambda: site.is_ready(generation=2))
 
 
 def test_two_clusters_in_a_namespace_wait_for_each_other(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply("c1")
-        eventually(site.ready)
+        eventually(site.is_ready)
         fsid = site.status()["ceph"]["fsid"]
         site.apply("c2")
-        eventually(lambda: site.passes("blocked", "c1") and site.passes("blocked", "c2"))
+        eventually(
+            lambda: site.count_passes("blocked", "c1") and site.count_passes("blocked", "c2")
+        )
 
         assert "other CephClusters too: c2" in site.status("c1")["message"]
         assert "other CephClusters too: c1" in site.status("c2")["message"]
@@ -241,21 +243,21 @@ def test_two_clusters_in_a_namespace_wait_for_each_other(site: Site) -> None:
         site.delete("c2")
         eventually(lambda: not site.get("c2"))
         site.apply("c1", mgr={"count": 1})
-        eventually(lambda: site.ready(generation=2))
+        eventually(lambda: site.is_ready(generation=2))
 
         assert site.connection.get(SECRET, site.namespace, "rook-ceph-mon")
         assert site.status()["ceph"]["fsid"] == fsid
 
 
 def test_an_owned_object_that_was_changed_by_hand_wakes_a_pass(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(lambda: site.passes("converged"))
-        before = eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
+        before = eventually(lambda: site.count_passes("converged"))
         body = {"data": {"data": "somebody=else"}}
         site.connection.patch(CONFIG_MAP, site.namespace, "rook-ceph-mon-endpoints", body)
 
-        eventually(lambda: site.passes("converged") > before)
+        eventually(lambda: site.count_passes("converged") > before)
 
 
 POD = {
@@ -273,7 +275,7 @@ BESIDE: dict[Kind, dict[str, Any]] = {
 @pytest.fixture
 def _served(control_plane: ControlPlane, connection: Connection) -> Iterator[None]:
     """Install the ServiceMonitor CRD for one test. Other tests need a server without this CRD."""
-    serve(control_plane.kubeconfig)
+    install_service_monitor_crd(control_plane.kubeconfig)
     yield
     connection.delete(CRD, "", "servicemonitors.monitoring.coreos.com")
     eventually(lambda: not connection.served(SERVICE_MONITOR.api_version))
@@ -282,9 +284,9 @@ def _served(control_plane: ControlPlane, connection: Connection) -> Iterator[Non
 @pytest.mark.usefixtures("_served")
 @pytest.mark.parametrize("kind", BESIDE, ids=lambda kind: kind.name)
 def test_a_deleted_object_of_the_cluster_starts_a_pass(site: Site, kind: Kind) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
         cluster_metadata = site.get()["metadata"]
         meta = {
             "name": "beside",
@@ -295,22 +297,22 @@ def test_a_deleted_object_of_the_cluster_starts_a_pass(site: Site, kind: Kind) -
         version = site.connection.resource(kind).group_version
         body = {"apiVersion": version, "kind": kind.name, "metadata": meta, **BESIDE[kind]}
         site.connection.create(kind, body)
-        before = site.passes("converged")
+        before = site.count_passes("converged")
         site.connection.delete(kind, site.namespace, "beside")
 
-        eventually(lambda: site.passes("converged") > before)
+        eventually(lambda: site.count_passes("converged") > before)
 
 
 def test_a_node_that_comes_and_a_disk_that_is_found_wake_a_pass(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        before = eventually(lambda: site.passes("converged"))
+        before = eventually(lambda: site.count_passes("converged"))
         node = {"metadata": {"name": f"node-of-{site.namespace}"}}
         site.connection.create(NODE, {"apiVersion": "v1", "kind": "Node", **node})
-        eventually(lambda: site.passes("converged") > before)
+        eventually(lambda: site.count_passes("converged") > before)
 
-        before = site.passes("converged")
-        made(
+        before = site.count_passes("converged")
+        create_or_get(
             site.connection,
             CONFIG_MAP,
             {
@@ -323,22 +325,22 @@ def test_a_node_that_comes_and_a_disk_that_is_found_wake_a_pass(site: Site) -> N
                 },
             },
         )
-        eventually(lambda: site.passes("converged") > before)
+        eventually(lambda: site.count_passes("converged") > before)
 
 
 def test_a_new_operator_changes_nothing_and_watches_health_at_once(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
-        eventually(lambda: site.passes("converged"))  # the status is there a moment earlier
+        eventually(site.is_ready)
+        eventually(lambda: site.count_passes("converged"))  # the status is there a moment earlier
     runner = site.runner()
     runs = list(runner.machines.runs)
     runner.machines.store.config[("global", "x")] = "y"
-    with site.managed():
+    with site.running_operator():
         new_runner = eventually(lambda: site.runner() is not runner and site.runner())
         # `asked` counts the health checks.
         eventually(lambda: new_runner.asked)
-        eventually(lambda: site.passes("converged") >= 2)
+        eventually(lambda: site.count_passes("converged") >= 2)
 
         assert new_runner.machines.runs == [*runs, "facts.yml"]
         assert len(new_runner.machines.fsids) == 1
@@ -346,9 +348,9 @@ def test_a_new_operator_changes_nothing_and_watches_health_at_once(site: Site) -
 
 def test_health_is_updated_during_a_run_and_nothing_else_is(site: Site) -> None:
     site.environment["ROOK_CEPH_STATUS_CHECK_INTERVAL"] = "1s"
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
+        eventually(site.is_ready)
         runner = site.runner()
         runner.held.set()
         site.apply(mgr={"count": 1})
@@ -372,14 +374,14 @@ def test_health_is_updated_during_a_run_and_nothing_else_is(site: Site) -> None:
         eventually(lambda: site.status()["ceph"]["health"] == "HEALTH_OK")
         assert site.status()["ceph"]["previousHealth"] == "HEALTH_ERR"
         runner.held.clear()
-        eventually(lambda: site.ready(generation=2))
+        eventually(lambda: site.is_ready(generation=2))
 
 
 def test_a_mon_that_leaves_the_quorum_wakes_a_pass(site: Site) -> None:
     site.environment["ROOK_MON_HEALTHCHECK_INTERVAL"] = "1s"
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(lambda: site.passes("converged"))
+        eventually(lambda: site.count_passes("converged"))
         machines = site.runner().machines
         machine, mon = next(machines.units("mon"))
         mon.active = "failed"
@@ -390,9 +392,9 @@ def test_a_mon_that_leaves_the_quorum_wakes_a_pass(site: Site) -> None:
 
 
 def test_another_object_of_the_same_name_is_another_cluster(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
+        eventually(site.is_ready)
         first = site.runner()
         fsid = site.status()["ceph"]["fsid"]
         site.delete()
@@ -400,14 +402,14 @@ def test_another_object_of_the_same_name_is_another_cluster(site: Site) -> None:
         for name, kind in (("rook-ceph-mon", SECRET), ("rook-ceph-mon-endpoints", CONFIG_MAP)):
             site.connection.delete(kind, site.namespace, name)  # nobody collects garbage here
         site.apply()
-        eventually(site.ready)
+        eventually(site.is_ready)
 
         assert site.runner() is not first
         assert site.status()["ceph"]["fsid"] != fsid
         assert first.source.read() is None
 
 
-def lost(site: Site) -> None:
+def delete_owned_objects(site: Site) -> None:
     """Remove all objects of the cluster except the CephCluster itself."""
     simulation = site.runner().machines
     for machine in simulation.machines.values():
@@ -422,12 +424,12 @@ def lost(site: Site) -> None:
 
 
 def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(site: Site) -> None:
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
-        eventually(lambda: site.passes("converged"))
+        eventually(site.is_ready)
+        eventually(lambda: site.count_passes("converged"))
         fsid = site.status()["ceph"]["fsid"]
-        lost(site)
+        delete_owned_objects(site)
         site.label("c1", again="x")
         eventually(lambda: fsid in site.status()["message"])
 
@@ -441,7 +443,7 @@ def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(si
         consent = {"metadata": {"annotations": {DESPITE: fsid}}}
         site.connection.patch(CEPH_CLUSTER, site.namespace, "c1", consent)
         eventually(lambda: site.status()["ceph"]["fsid"] != fsid)
-        eventually(site.ready)
+        eventually(site.is_ready)
 
 
 def test_a_bug_in_one_cluster_does_not_affect_others(site: Site) -> None:
@@ -453,15 +455,15 @@ def test_a_bug_in_one_cluster_does_not_affect_others(site: Site) -> None:
 
     other = Site(
         site.connection, f"{site.namespace}-other", site.home, site.runners, site.metrics
-    ).begin()
-    with site.managed(namespace="") as manager:
+    ).create_namespace()
+    with site.running_operator(namespace="") as manager:
         site.apply()
-        eventually(site.ready)
+        eventually(site.is_ready)
         site.runner().members = broken
         site.apply(mgr={"count": 1})
-        eventually(lambda: site.passes("error") >= 1)
+        eventually(lambda: site.count_passes("error") >= 1)
         other.apply()
-        eventually(other.ready)
+        eventually(other.is_ready)
 
         assert manager.liveness_error() == ""
 
@@ -481,9 +483,9 @@ def test_a_status_that_somebody_else_writes_too_is_written_all_the_same(
         return replace(self, kind, body, subresource=subresource)
 
     monkeypatch.setattr(Connection, "replace", crowded)
-    with site.managed():
+    with site.running_operator():
         site.apply()
-        eventually(site.ready)
-        eventually(lambda: site.passes("converged"))
+        eventually(site.is_ready)
+        eventually(lambda: site.count_passes("converged"))
 
-        assert site.passes("error") == 0
+        assert site.count_passes("error") == 0

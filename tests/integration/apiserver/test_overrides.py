@@ -1,6 +1,6 @@
 """Tests with a real API server which ConfigMaps count as config overrides for single nodes.
 
-`site` is the test's namespace. `made` creates an object unless it exists.
+`site` is the test's namespace. `create_or_get` creates an object unless it exists.
 """
 
 import pytest
@@ -14,7 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views impor
 
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.stores.kubernetes.connection import Kind
-from tests.integration.apiserver.site import Site, made
+from tests.integration.apiserver.site import Site, create_or_get
 
 CONFIG_MAP = Kind("v1", "ConfigMap")
 
@@ -23,7 +23,7 @@ def put(site: Site, name: str, **labels: str) -> None:
     """Create an empty ConfigMap with these labels."""
     metadata = {"name": name, "namespace": site.namespace, "labels": labels}
     body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata}
-    made(site.connection, CONFIG_MAP, body)
+    create_or_get(site.connection, CONFIG_MAP, body)
 
 
 def test_those_of_nodes_are_found_among_all_others(
@@ -41,7 +41,7 @@ def test_those_of_nodes_are_found_among_all_others(
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(site.namespace))
     assert objects.overrides == frozenset()
 
-    made(site.connection, Kind("apps/v1", "Deployment"), osd_deployment(site.namespace))
+    create_or_get(site.connection, Kind("apps/v1", "Deployment"), osd_deployment(site.namespace))
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(site.namespace))
     assert objects.overrides == {"rook-config-override-node-1", "rook-config-override-node-2"}
 

@@ -114,7 +114,7 @@ def test_probes_metrics_and_logs(site: Site, start_replica: Callable) -> None:
     operator = start_replica("pod-a")
     eventually(lambda: operator.page("/readyz") == (200, "ok\n"))
     site.apply()
-    eventually(site.ready)
+    eventually(site.is_ready)
     labels = f'name="c1",namespace="{site.namespace}"'
     passes = f'ceph_orchestrator_passes_total{{{labels},result="converged"}}'
     eventually(lambda: passes in operator.page("/metrics")[1])
@@ -166,7 +166,7 @@ def test_sighup_cancels_all_runs_and_rebuilds_the_manager(
     eventually(lambda: len(operator.logged("the Lease is held")) == 2)
     eventually(lambda: len(operator.logged("step begins")) == 2)
     operator.hold.unlink()
-    eventually(site.ready)
+    eventually(site.is_ready)
 
     assert [entry["why"] for entry in operator.logged("the manager stops")] == [
         "SIGHUP: the manager is rebuilt"
@@ -188,7 +188,7 @@ def test_changed_settings_end_it_in_order_so_that_its_pod_starts_it_with_them(
     eventually(lambda: operator.page("/readyz") == (200, "ok\n"))
     site.connection.create(CONFIG_MAP, other)
     site.apply()
-    eventually(site.ready)
+    eventually(site.is_ready)
     assert operator.process.poll() is None
 
     changed = {"data": {"ROOK_LOG_LEVEL": "DEBUG"}}
@@ -211,7 +211,7 @@ def test_the_second_replica_waits_and_takes_over_at_once(
     assert first.process.wait(SECONDS) == 0
     eventually(lambda: lease_holder(site) == "pod-b")
     site.apply()
-    eventually(site.ready)
+    eventually(site.is_ready)
 
     assert first.logged("step begins") == []
     assert len(second.logged("step begins")) == 1
@@ -229,7 +229,7 @@ def test_a_replica_that_slept_stops_its_run_and_touches_nothing_more(
     eventually(lambda: other.page("/readyz")[0] == 200)
     sleeper.send(signal.SIGSTOP)
     eventually(lambda: lease_holder(site) == "pod-b")
-    eventually(lambda: site.ready() and other.logged("pass ended"))
+    eventually(lambda: site.is_ready() and other.logged("pass ended"))
     before = site.get()["metadata"]["resourceVersion"]
     sleeper.send(signal.SIGCONT)
     eventually(lambda: sleeper.logged("the manager stops"))

@@ -1,8 +1,8 @@
 """The permissions in deploy/rbac are enough for everything that the controller does.
 
-A `Site` is a namespace, accessed with the rights of one connection. Within `site.managed()` the
-operator runs, and `site.runner().machines` are its simulated hosts. `apply()` creates a
-CephCluster. An event is a tuple of type, reason and message.
+A `Site` is a namespace, accessed with the rights of one connection. Within
+`site.running_operator()` the operator runs, and `site.runner().machines` are its simulated hosts.
+`apply()` creates a CephCluster. An event is a tuple of type, reason and message.
 """
 
 import json
@@ -27,15 +27,15 @@ def test_the_operators_account_makes_tells_and_deletes_a_cluster(
     connection: Connection, control_plane: ControlPlane, tmp_path: Path
 ) -> None:
     """The operator's account can create a cluster, report its status, and delete it."""
-    admin = Site(connection, "rook-ceph", tmp_path).begin()
+    admin = Site(connection, "rook-ceph", tmp_path).create_namespace()
     kubectl.run(control_plane.kubeconfig, "apply", "--filename", str(ROOT / "deploy" / "rbac"))
     groups = ("system:serviceaccounts", "system:authenticated")
     own = connect(control_plane.user(ACCOUNT, groups))
     site = Site(own, "rook-ceph", tmp_path, environment={"ROOK_MON_HEALTHCHECK_INTERVAL": "1s"})
-    with site.managed():
+    with site.running_operator():
         admin.apply()
-        eventually(admin.ready)
-        eventually(lambda: site.passes("converged"))
+        eventually(admin.is_ready)
+        eventually(lambda: site.count_passes("converged"))
         eventually(lambda: (admin.status().get("ceph") or {}).get("health"))
         next(site.runner().machines.units("mon"))[1].active = "failed"
         eventually(lambda: len(site.runner().machines.quorum()) == 3)
@@ -46,7 +46,7 @@ def test_the_operators_account_makes_tells_and_deletes_a_cluster(
         admin.delete()
         eventually(lambda: not admin.get())
 
-        assert site.passes("error") == 0
+        assert site.count_passes("error") == 0
 
 
 def test_the_admission_policy_keeps_daemons_to_their_own_objects(
@@ -55,7 +55,7 @@ def test_the_admission_policy_keeps_daemons_to_their_own_objects(
     policy = Kind("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy")
     if policy not in connection.served(policy.api_version):
         pytest.skip("admission policies need Kubernetes 1.30")
-    Site(connection, "rook-ceph", tmp_path).begin()
+    Site(connection, "rook-ceph", tmp_path).create_namespace()
     for name in ("rbac", "admission.yaml"):
         kubectl.run(control_plane.kubeconfig, "apply", "--filename", str(ROOT / "deploy" / name))
     pod = {"serviceAccountName": "rook-ceph-default", "containers": [{"name": "a", "image": "a"}]}
@@ -98,7 +98,7 @@ def test_the_admission_policy_refuses_only_a_foreground_deletion(
     policy = Kind("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy")
     if policy not in connection.served(policy.api_version):
         pytest.skip("admission policies need Kubernetes 1.30")
-    site = Site(connection, "pruned", tmp_path).begin()
+    site = Site(connection, "pruned", tmp_path).create_namespace()
     call = partial(kubectl.run, control_plane.kubeconfig, "--namespace=pruned")
     call("apply", "--filename", str(ROOT / "deploy" / "admission.yaml"))
     site.apply()

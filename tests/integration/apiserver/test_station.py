@@ -2,11 +2,11 @@
 
 These commands follow the operator's rules and respect its Lease.
 
-`site` is the test's namespace. Within `site.managed()` the operator runs, with simulated hosts.
-`site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake Ansible
-runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs` lists
-the playbooks that ran. Exit code 2 means wrong usage, 3 that the run is blocked, and 10 that the
-plan has changes.
+`site` is the test's namespace. Within `site.running_operator()` the operator runs, with simulated
+hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `site.runner()` is the fake
+Ansible runner of the cluster: its `machines` are the simulated hosts and Ceph, and `machines.runs`
+lists the playbooks that ran. Exit code 2 means wrong usage, 3 that the run is blocked, and 10 that
+the plan has changes.
 """
 
 import json
@@ -22,7 +22,7 @@ from orchestrator import cli
 from orchestrator.controller import operator as composition
 from orchestrator.controller.process import lease
 from orchestrator.stores.kubernetes.connection import LEASE, Kind
-from tests.integration.apiserver.site import SPEC, Site
+from tests.integration.apiserver.site import CLUSTER_SPEC, Site
 from tests.waiting import eventually
 
 POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
@@ -56,7 +56,7 @@ def write_manifest(tmp_path: Path, site: Site, **spec: object) -> str:
                 "apiVersion": "ceph.rook.io/v1",
                 "kind": "CephCluster",
                 "metadata": {"name": "c1", "namespace": site.namespace},
-                "spec": {**SPEC, **spec},
+                "spec": {**CLUSTER_SPEC, **spec},
             }
         )
     )
@@ -78,7 +78,7 @@ def test_a_run_does_what_the_operator_does_and_hands_the_lease_back(
     assert done.exit_code == 0, done.output
     assert "converged, HEALTH_OK" in done.output
     assert site.runner().machines.runs[:2] == CREATION
-    assert site.ready()
+    assert site.is_ready()
     assert site.get()["metadata"]["finalizers"] == ["cephcluster.ceph.rook.io"]
     assert [event[1] for event in site.events()] == ["ReconcileSucceeded"]
     assert lease_holder(site) == ""
@@ -92,8 +92,8 @@ def test_while_the_operator_works_a_run_is_refused_and_a_plan_is_not(
     site: Site, orchestrator
 ) -> None:
     site.apply()
-    with site.managed():
-        eventually(lambda: site.passes("converged"))
+    with site.running_operator():
+        eventually(lambda: site.count_passes("converged"))
         refused = orchestrator("run")
         planned = orchestrator("plan")
 
@@ -134,7 +134,7 @@ def test_a_run_makes_the_pools_of_kubernetes_and_names_one_that_is_not_ready(
     assert "CephBlockPool" in done.output
     assert "cannot stand beside replicated" in done.output
     assert list(site.runner().machines.pools) == ["images"]
-    assert site.ready()
+    assert site.is_ready()
     shown = " ".join(orchestrator("status", operator=False).output.split())
     assert "not ready CephBlockPool mixed (Failure); `kubectl describe` says why" in shown
 

@@ -1,9 +1,9 @@
 """What one tenant writes holds up nobody else, on a real API server.
 
-The fixture `built` is a `Site` (the test's namespace) with a running operator and a ready
+The fixture `ready_site` is a `Site` (the test's namespace) with a running operator and a ready
 CephCluster on simulated hosts. `pools` has the helpers of test_pools.py.
-`built.runner().machines.pools` are the pools in the simulated Ceph. An event is a tuple of type,
-reason and message.
+`ready_site.runner().machines.pools` are the pools in the simulated Ceph. An event is a tuple of
+type, reason and message.
 """
 
 import json
@@ -26,7 +26,7 @@ from tests.waiting import eventually
 
 CLAIM = Kind("objectbucket.io/v1alpha1", "ObjectBucketClaim")
 WEBHOOKS = Kind("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration")
-built = pools.built
+ready_site = pools.ready_site
 
 
 def claim_manifest(site: Site, name: str, **spec: Any) -> dict[str, Any]:
@@ -38,7 +38,7 @@ def claim_manifest(site: Site, name: str, **spec: Any) -> dict[str, Any]:
 
 @pytest.fixture
 def unwritable_pool(site: Site) -> Iterator[None]:
-    """Make the pool `unwritable_pool`.
+    """Make the pool `frozen`.
 
     Its updates fail, because the Service of a webhook is missing.
     """
@@ -67,29 +67,29 @@ def unwritable_pool(site: Site) -> Iterator[None]:
     site.connection.delete(WEBHOOKS, "", "frozen")
 
 
-def test_an_object_that_cannot_be_written_holds_up_no_other(unwritable_pool, built):
-    pools.create_pool(built, "good", replicated={"size": 3})
-    eventually(lambda: pools.is_pool_in_phase(built, "good", "Ready"))
-    assert list(built.runner().machines.pools) == ["good"]
-    assert "cannot write CephBlockPool" in eventually(lambda: built.events("frozen"))[0][2]
+def test_an_object_that_cannot_be_written_holds_up_no_other(unwritable_pool, ready_site):
+    pools.create_pool(ready_site, "good", replicated={"size": 3})
+    eventually(lambda: pools.is_pool_in_phase(ready_site, "good", "Ready"))
+    assert list(ready_site.runner().machines.pools) == ["good"]
+    assert "cannot write CephBlockPool" in eventually(lambda: ready_site.events("frozen"))[0][2]
 
 
-def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, tmp_path):
-    built.connection.create(
-        CLAIM, claim_manifest(built, "long", generateBucketName="{" * 1_000_000)
+def test_oversized_claims_are_refused_and_hold_up_no_pool(ready_site, control_plane, tmp_path):
+    ready_site.connection.create(
+        CLAIM, claim_manifest(ready_site, "long", generateBucketName="{" * 1_000_000)
     )
-    deep = json.dumps(claim_manifest(built, "deep", additionalConfig={"a": "NESTED"}))
+    deep = json.dumps(claim_manifest(ready_site, "deep", additionalConfig={"a": "NESTED"}))
     (tmp_path / "deep.json").write_text(deep.replace('"NESTED"', '{"a":' * 1100 + "1" + "}" * 1100))
     kubectl.run(control_plane.kubeconfig, "create", "--filename", str(tmp_path / "deep.json"))
-    pools.create_pool(built, "good", replicated={"size": 3})
-    eventually(lambda: pools.is_pool_in_phase(built, "good", "Ready"))
+    pools.create_pool(ready_site, "good", replicated={"size": 3})
+    eventually(lambda: pools.is_pool_in_phase(ready_site, "good", "Ready"))
     for name, words in (("long", "has 1,000,000 characters"), ("deep", "more than 32 levels")):
         # Each kind has its own watch, so the pool's pass may come before that of the claims.
-        read = partial(built.connection.get, CLAIM, built.namespace, name)
+        read = partial(ready_site.connection.get, CLAIM, ready_site.namespace, name)
         assert words in str(
-            eventually(read, good=lambda raw: "status" in raw, describe=list)["status"]
+            eventually(read, until=lambda raw: "status" in raw, describe=list)["status"]
         )
-        built.connection.delete(CLAIM, built.namespace, name)
+        ready_site.connection.delete(CLAIM, ready_site.namespace, name)
 
 
 def test_an_annotation_does_not_get_a_claim_past_the_switch(site):
@@ -113,6 +113,6 @@ def test_a_status_write_keeps_what_another_wrote_meanwhile(site, monkeypatch):
 
     monkeypatch.setattr(status, "build_status", overtaken)
     site.apply()
-    with site.managed():
-        eventually(site.ready)
+    with site.running_operator():
+        eventually(site.is_ready)
     assert site.status()["storage"]["deprecatedOSDs"] == {"other": [7]}

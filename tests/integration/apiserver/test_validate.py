@@ -116,7 +116,7 @@ def is_parsed(manifest):
 
 @pytest.mark.long
 def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path):
-    """If the server refuses a variant, `run_validate` refuses it or warns of a missing cluster."""
+    """If the server refuses a variant, `validate` refuses it or warns of a missing cluster."""
     sound = {row.kind: row.manifest for row in ROWS} | {"CephCluster": cluster_with_image()}
     tried = set()
     edited = (

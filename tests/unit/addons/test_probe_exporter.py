@@ -62,7 +62,7 @@ def scrape(tmp_path):
 
     def scrape_targets(targets, mgrs):
         (tmp_path / probe.TARGETS).write_text(probe.targets_file(targets, mgrs))
-        return eventually(read_page, good=lambda page: page is not None)
+        return eventually(read_page, until=lambda page: page is not None)
 
     command = [sys.executable, probe.PROGRAM, str(port), probe.TARGETS, "."]
     with subprocess.Popen(command, cwd=tmp_path) as exporter:

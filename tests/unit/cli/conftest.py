@@ -10,7 +10,7 @@ from tests.fakes.commands import CLUSTER_MANIFEST, FakeRunner
 
 
 @pytest.fixture
-def fake(monkeypatch):
+def fake_runner(monkeypatch):
     """Replace the Ansible runner with one for three simulated hosts, each with one disk.
 
     Return its class. The attribute `machines` holds the hosts, store-1 to store-3.
@@ -23,7 +23,7 @@ def fake(monkeypatch):
 
 
 @pytest.fixture
-def orchestrator(tmp_path, monkeypatch, fake):
+def orchestrator(tmp_path, monkeypatch, fake_runner):
     """Return a function that runs the `orchestrator` command with its own state folder.
 
     Among the arguments, "F" and "I" stand for the paths of the manifest and the inventory.
@@ -40,7 +40,7 @@ def orchestrator(tmp_path, monkeypatch, fake):
 
 
 @pytest.fixture
-def built(orchestrator):
+def orchestrator_with_cluster(orchestrator):
     """Return the `orchestrator` fixture after a successful run has built the cluster."""
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
     return orchestrator

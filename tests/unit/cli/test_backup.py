@@ -1,9 +1,10 @@
 """`orchestrator backup` with the real age, and mons that answer from a table.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
-replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. `fake_runner` replaces the Ansible runner; `fake_runner.machines` simulates the hosts, and
+its `runs` lists the playbooks that ran. Exit code 2 means wrong input, 3 blocked, and 10 changes
+pending.
 """
 
 import copy
@@ -41,7 +42,7 @@ def public_key(tmp_path, monkeypatch):
 
 
 @pytest.fixture
-def mon_answers(built, fake, public_key, monkeypatch):
+def mon_answers(orchestrator_with_cluster, fake_runner, public_key, monkeypatch):
     """Make the backup `saved`. Return the answers of the mons, for a test to change them."""
     answers = copy.deepcopy(ANSWERS)
     client = SimpleNamespace(command=answers.get, read_bytes=lambda prefix, **_: prefix.encode())
@@ -52,19 +53,19 @@ def mon_answers(built, fake, public_key, monkeypatch):
         Path(variables.extra["backup_file"]).write_text(text)
         return Outcome(ok=True, run="1", playbook=variables.playbook)
 
-    monkeypatch.setattr(fake, "apply", apply)
+    monkeypatch.setattr(fake_runner, "apply", apply)
     Path("team").write_text(f"# admins\r\n{age.new_key()[1]}\r\n\r\n{public_key}\r\n", "utf-16")
-    assert built("backup", "-o", "saved", "-r", "team", *HOSTS).exit_code == 0
+    assert orchestrator_with_cluster("backup", "-o", "saved", "-r", "team", *HOSTS).exit_code == 0
     return answers
 
 
-def test_changes_are_named_without_their_values(built, mon_answers):
+def test_changes_are_named_without_their_values(orchestrator_with_cluster, mon_answers):
     mon_answers["config-key dump"]["mgr/progress/completed"] = "2"
-    assert built(*VERIFY, *HOSTS).exit_code == 0
+    assert orchestrator_with_cluster(*VERIFY, *HOSTS).exit_code == 0
     mon_answers["auth ls"]["auth_dump"][0]["key"] = "hidden-2"
     mon_answers["fs dump"]["filesystems"][0]["id"] = 2
     mon_answers["config-key dump"] = {"dm-crypt/osd/u3/luks": "hidden-3"}
-    result = built(*VERIFY, *HOSTS)
+    result = orchestrator_with_cluster(*VERIFY, *HOSTS)
     assert (result.exit_code, "hidden" in result.output) == (10, False)
     assert result.stdout.splitlines()[2:-1] == [
         "  changed  filesystem files",
@@ -74,15 +75,15 @@ def test_changes_are_named_without_their_values(built, mon_answers):
     ]
 
 
-def test_a_backup_of_another_cluster_is_refused(built, mon_answers):
+def test_a_backup_of_another_cluster_is_refused(orchestrator_with_cluster, mon_answers):
     mon_answers["mon dump"]["fsid"] = "theirs"
-    assert built(*VERIFY).exit_code == 0
-    result = built(*VERIFY, *HOSTS)
+    assert orchestrator_with_cluster(*VERIFY).exit_code == 0
+    result = orchestrator_with_cluster(*VERIFY, *HOSTS)
     assert (result.exit_code, "another cluster" in result.stderr) == (1, True)
 
 
 @pytest.mark.usefixtures("mon_answers")
-def test_a_file_that_cannot_be_used_gets_its_reason(built, public_key):
+def test_a_file_that_cannot_be_used_gets_its_reason(orchestrator_with_cluster, public_key):
     good = {name: Path(name).read_text() for name in ("saved", "key")}
     newer = backup_archive.pack({"backup.json": b'{"format": 2}'})
     for name, text, words in (
@@ -95,7 +96,7 @@ def test_a_file_that_cannot_be_used_gets_its_reason(built, public_key):
         ("key", public_key, "not a private key"),
     ):
         Path(name).write_text(text)
-        result = built(*VERIFY)
+        result = orchestrator_with_cluster(*VERIFY)
         assert (result.exit_code, words in result.stderr) == (1, True), result.output
         assert "AGE-SECRET" not in result.output
         Path(name).write_text(good[name])
@@ -116,14 +117,16 @@ def test_a_file_that_cannot_be_used_gets_its_reason(built, public_key):
         ("verify key --identity key", "after `verify`"),
     ],
 )
-def test_a_mistake_is_told_before_any_host_is_asked(orchestrator, fake, public_key, words, error):
+def test_a_mistake_is_told_before_any_host_is_asked(
+    orchestrator, fake_runner, public_key, words, error
+):
     private = Path("key").read_text().splitlines()[-1]
     result = orchestrator(
         "backup", *HOSTS, *words.format(public=public_key, private=private).split()
     )
     assert (result.exit_code, error in result.stderr) == (2, True), result.output
     assert private not in result.output
-    assert not fake.machines.runs
+    assert not fake_runner.machines.runs
 
 
 def test_without_mons_nothing_is_called_saved(orchestrator, public_key):

@@ -1,9 +1,10 @@
 """Other objects in the CephCluster's file are read, checked and named in the plan.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
-replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. `fake_runner` replaces the Ansible runner; `fake_runner.machines` simulates the hosts, and
+its `runs` lists the playbooks that ran. Exit code 2 means wrong input, 3 blocked, and 10 changes
+pending.
 """
 
 import json
@@ -95,9 +96,11 @@ def test_a_mistake_in_a_pool_is_told_with_its_place_before_any_host_is_touched(
     ) in result.stderr
 
 
-def test_a_deletion_speaks_of_no_pool_that_was_never_made(built, add_to_manifest):
+def test_a_deletion_speaks_of_no_pool_that_was_never_made(
+    orchestrator_with_cluster, add_to_manifest
+):
     add_to_manifest(POOL_MANIFEST)
-    result = built("delete", "-f", "F", "-i", "I", "--yes")
+    result = orchestrator_with_cluster("delete", "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 0
     assert "CephBlockPool" not in result.output
@@ -117,15 +120,17 @@ spec:
 
 
 def test_a_user_and_its_keyring_are_made_beside_a_pool_in_one_run(
-    orchestrator, add_to_manifest, fake
+    orchestrator, add_to_manifest, fake_runner
 ):
     add_to_manifest(POOL_MANIFEST + CLIENT_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
-    assert list(fake.machines.machines["store-2"].keyrings) == ["/etc/ceph/ceph.client.app.keyring"]
+    assert list(fake_runner.machines.machines["store-2"].keyrings) == [
+        "/etc/ceph/ceph.client.app.keyring"
+    ]
 
     result = orchestrator("plan", "-f", "F", "-i", "I")
     assert (result.exit_code, "app" in result.stdout) == (0, False)
-    assert fake.machines.runs.count("objects.yml") == 1
+    assert fake_runner.machines.runs.count("objects.yml") == 1
 
 
 RUN = ("run", "-f", "F", "-i", "I")
@@ -133,13 +138,13 @@ WARNING = "warning: with the new size of pool replicapool, any failed disk loses
 
 
 @pytest.fixture
-def pool_with_data(orchestrator, add_to_manifest, fake):
+def pool_with_data(orchestrator, add_to_manifest, fake_runner):
     """Return a pool with data and three copies, whose manifest now asks for one."""
     add_to_manifest(POOL_MANIFEST)
     assert orchestrator(*RUN).exit_code == 0
-    fake.machines.pools["replicapool"]["stored"] = 4096
+    fake_runner.machines.pools["replicapool"]["stored"] = 4096
     add_to_manifest(POOL_MANIFEST.replace("size: 3", "size: 1"))
-    return fake.machines.pools["replicapool"]
+    return fake_runner.machines.pools["replicapool"]
 
 
 def test_without_a_terminal_one_copy_is_told_everywhere_and_applied(orchestrator, pool_with_data):

@@ -1,8 +1,8 @@
 """Test `orchestrator credentials`: each output format, and the errors it reports.
 
-Fixtures of conftest.py: `built` runs the command on a built cluster. "F" and "I" stand for the
-paths of the manifest and the inventory. `fake.machines` simulates the hosts, and its `caps` holds
-the Ceph users that exist. Exit code 2 means wrong input, and 3 blocked.
+Fixtures of conftest.py: `orchestrator_with_cluster` runs the command on a built cluster. "F" and
+"I" stand for the paths of the manifest and the inventory. `fake_runner.machines` simulates the
+hosts, and its `caps` holds the Ceph users that exist. Exit code 2 means wrong input, and 3 blocked.
 """
 
 import json
@@ -31,16 +31,16 @@ spec:
 
 
 @pytest.fixture
-def run_credentials(built, fake, tmp_path):
+def run_credentials(orchestrator_with_cluster, fake_runner, tmp_path):
     """Return a function that runs `credentials` on a cluster with the user client.glance."""
     (tmp_path / "cluster.yaml").write_text((tmp_path / "cluster.yaml").read_text() + OBJECTS)
-    fake.machines.caps["client.glance"] = {"mon": "profile rbd"}
-    return lambda *words: built("credentials", *words, "-f", "F", "-i", "I")
+    fake_runner.machines.caps["client.glance"] = {"mon": "profile rbd"}
+    return lambda *words: orchestrator_with_cluster("credentials", *words, "-f", "F", "-i", "I")
 
 
-def test_the_text_is_a_configuration_with_the_key(run_credentials, fake):
+def test_the_text_is_a_configuration_with_the_key(run_credentials, fake_runner):
     result = run_credentials("CephClient/glance")
-    (fsid,) = fake.machines.fsids
+    (fsid,) = fake_runner.machines.fsids
 
     assert (result.exit_code, result.stderr) == (0, "")
     assert result.stdout.splitlines() == [
@@ -57,9 +57,9 @@ def test_the_text_is_a_configuration_with_the_key(run_credentials, fake):
     ]
 
 
-def test_a_pool_is_reached_as_the_user_who_may_use_it(run_credentials, fake):
+def test_a_pool_is_reached_as_the_user_who_may_use_it(run_credentials, fake_runner):
     credentials_json = json.loads(run_credentials("cephbp/images", "-o", "json").stdout)
-    (fsid,) = fake.machines.fsids
+    (fsid,) = fake_runner.machines.fsids
 
     assert credentials_json.pop("mon_host").startswith("[v2:10.0.0.1:3300,")
     key = "key-of-client.glance"
@@ -90,8 +90,8 @@ def test_a_wrong_name_is_told_with_the_right_ones(run_credentials, wanted, code,
     assert text in result.stderr
 
 
-def test_a_user_that_was_not_made_yet_is_named(run_credentials, fake):
-    del fake.machines.caps["client.glance"]
+def test_a_user_that_was_not_made_yet_is_named(run_credentials, fake_runner):
+    del fake_runner.machines.caps["client.glance"]
     result = run_credentials("CephClient/glance")
     assert (result.exit_code, result.stdout) == (3, "")
     assert "the cluster has no user client.glance yet; `orchestrator run` makes it" in result.stderr
@@ -105,9 +105,9 @@ def test_a_pool_without_a_user_says_which_one_to_add(run_credentials, tmp_path):
     assert "no CephClient of the manifest may use the pool images; add one" in result.stderr
 
 
-def test_a_cluster_that_does_not_answer_is_told_with_the_reason(run_credentials, fake):
+def test_a_cluster_that_does_not_answer_is_told_with_the_reason(run_credentials, fake_runner):
     for name in ("store-1", "store-2"):
-        fake.machines.machines[name].reachable = False
+        fake_runner.machines.machines[name].reachable = False
     result = run_credentials("CephClient/glance")
     assert (result.exit_code, result.stdout) == (3, "")
     assert "CephClient rook-ceph/glance: the cluster does not answer: " in result.stderr

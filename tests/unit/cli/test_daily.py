@@ -107,12 +107,12 @@ def test_the_slot_of_an_enclosure_is_lit(tmp_path, monkeypatch):
 
 def test_certificates_are_judged():
     """Each Secret's name is a part of the problem expected for it. The name "" has no problem."""
-    # `pem.secret(days)` is a certificate and its key, with so many of 90 days left.
-    good, old = pem.secret(9), pem.secret(-1)
+    # `pem.make_tls_secret(days)` is a certificate and its key, with so many of 90 days left.
+    good, old = pem.make_tls_secret(9), pem.make_tls_secret(-1)
     secrets = {
         "": {"cert": f"{good['tls.key']}{good['tls.crt']}{old['tls.crt']}".replace("\n", "\r\n")},
         "expired": old,
-        "not valid before": pem.secret(100),
+        "not valid before": pem.make_tls_secret(100),
         "does not fit": {**good, "tls.key": old["tls.key"]},
         "no key": {"tls.crt": good["tls.crt"]},
         "no certificate": {"cert": "/etc/ssl/gateway.pem"},
@@ -125,7 +125,7 @@ def test_certificates_are_judged():
 
 
 def test_radosgw_admin_guesses_no_store():
-    assert "--rgw-zone=a" in zones.of_only_store(["a"], facts.healthy())
+    assert "--rgw-zone=a" in zones.of_only_store(["a"], facts.healthy_cluster())
     for stores, words in ((["a", "b"], "--rgw-zone=b"), ([], "no object store")):
         with pytest.raises(click.UsageError, match=words):
-            zones.of_only_store(stores, facts.healthy())
+            zones.of_only_store(stores, facts.healthy_cluster())

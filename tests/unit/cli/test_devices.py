@@ -1,9 +1,9 @@
 """`orchestrator devices` lists every disk and says whether it is used.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
-replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. `fake_runner` replaces the Ansible runner; `fake_runner.machines` simulates the hosts, and
+its `runs` lists the playbooks that ran.
 """
 
 import json
@@ -15,12 +15,12 @@ from orchestrator.model.disks.smart import Smart
 from orchestrator.workstation.procedures import disks
 
 
-def test_devices_tells_of_every_disk_and_touches_nothing(orchestrator, fake):
-    fake.machines.machines["store-2"].disks[0].content = "ext4"
+def test_devices_tells_of_every_disk_and_touches_nothing(orchestrator, fake_runner):
+    fake_runner.machines.machines["store-2"].disks[0].content = "ext4"
 
     result = orchestrator("devices", "-f", "F", "-i", "I")
 
-    assert (result.exit_code, fake.machines.runs) == (0, ["facts.yml"])
+    assert (result.exit_code, fake_runner.machines.runs) == (0, ["facts.yml"])
     rows = [" ".join(line.split()) for line in result.stdout.splitlines() if "store-" in line]
     assert rows == [
         "store-1 /dev/disk/by-id/wwn-sda 10.0 GiB selected Selected matched by useAllDevices",
@@ -30,10 +30,12 @@ def test_devices_tells_of_every_disk_and_touches_nothing(orchestrator, fake):
 
 
 @pytest.mark.parametrize(("form", "load"), [("json", json.loads), ("yaml", yaml.safe_load)])
-def test_devices_as_a_document_with_the_hosts_that_did_not_answer(built, fake, form, load):
-    fake.machines.machines["store-3"].reachable = False
+def test_devices_as_a_document_with_the_hosts_that_did_not_answer(
+    orchestrator_with_cluster, fake_runner, form, load
+):
+    fake_runner.machines.machines["store-3"].reachable = False
 
-    result = built("devices", "-f", "F", "-i", "I", "-o", form)
+    result = orchestrator_with_cluster("devices", "-f", "F", "-i", "I", "-o", form)
 
     document = load(result.stdout)
     assert result.exit_code == 0
@@ -70,8 +72,8 @@ def test_missing_nodes_and_devices_of_the_manifest_are_listed(orchestrator, tmp_
     ]
 
 
-def test_devices_without_any_answer_exits_with_1(orchestrator, fake):
-    fake.broken = "ansible"
+def test_devices_without_any_answer_exits_with_1(orchestrator, fake_runner):
+    fake_runner.broken = "ansible"
 
     result = orchestrator("devices", "-f", "F", "-i", "I")
 
@@ -88,8 +90,8 @@ def test_devices_without_any_answer_exits_with_1(orchestrator, fake):
         ("--state failing", ["store-3"]),
     ],
 )
-def test_devices_takes_hosts_and_states(orchestrator, fake, monkeypatch, words, hosts):
-    fake.machines.machines["store-2"].disks[0].content = "ext4"
+def test_devices_takes_hosts_and_states(orchestrator, fake_runner, monkeypatch, words, hosts):
+    fake_runner.machines.machines["store-2"].disks[0].content = "ext4"
     health = {(f"store-{n}", "/dev/sda"): Smart(passed=n != 3, wear=0, defects=0) for n in (1, 3)}
     monkeypatch.setattr(disks, "health", lambda *_: health)
 

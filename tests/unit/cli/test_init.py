@@ -16,7 +16,7 @@ HOSTS = ("store-a", "store-b", "store-c")
 
 
 @pytest.fixture
-def said(monkeypatch):
+def render_checks(monkeypatch):
     """Return a function that takes facts and topics, and gives the checks of these topics as text.
 
     Its `answer` is what store-b prints when it probes the mons: the addresses it cannot reach.
@@ -25,7 +25,7 @@ def said(monkeypatch):
     def lines(seen, *topics, answer=""):
         monkeypatch.setattr(checks, "_clocks", lambda *_: ())
         monkeypatch.setattr(checks.shells, "outputs", lambda *_: ({"store-b": answer}, {}))
-        all_checks = checks.check_hosts_and_plan(plan_for(facts.spec(), seen), seen, None)
+        all_checks = checks.check_hosts_and_plan(plan_for(facts.make_spec(), seen), seen, None)
         return [f"{check.verdict} {check.text}" for check in all_checks if check.topic in topics]
 
     return lines
@@ -33,8 +33,8 @@ def said(monkeypatch):
 
 def with_first(**values):
     """Return the facts of three hosts without a cluster, with these fields of store-a replaced."""
-    empty_hosts = facts.empty(*HOSTS)
-    return facts.changed(empty_hosts, replace(empty_hosts.hosts["store-a"], **values))
+    empty_hosts = facts.empty_hosts(*HOSTS)
+    return facts.with_changes(empty_hosts, replace(empty_hosts.hosts["store-a"], **values))
 
 
 @pytest.mark.parametrize("name", ["{{ 7*7 }}", "a[1:3]", "a:22", "-a", "a\nb"])
@@ -43,22 +43,22 @@ def test_a_host_whose_name_is_syntax_in_an_inventory_fails(name):
     assert (check.verdict, check.topic) == ("FAILED", "names")
 
 
-def test_a_closed_port_fails_and_names_the_variable(said):
-    (line,) = said(with_first(closed_ports=("23-65535/tcp",)), "plan", "ports", "networks")
+def test_a_closed_port_fails_and_names_the_variable(render_checks):
+    (line,) = render_checks(with_first(closed_ports=("23-65535/tcp",)), "plan", "ports", "networks")
     assert line.startswith("FAILED PortsClosed: store-a: firewalld keeps 3300/tcp")
     assert "ceph_firewall: managed" in line
 
 
-def test_a_port_that_the_run_opens_is_not_tried(said):
+def test_a_port_that_the_run_opens_is_not_tried(render_checks):
     host_facts = with_first(closed_ports=("23-65535/tcp",), firewall_managed=True)
-    assert said(host_facts, "plan", "ports", "networks") == [
+    assert render_checks(host_facts, "plan", "ports", "networks") == [
         "ok all hosts reach 192.0.2.2, 192.0.2.3",
         "ok those of the mons are free, and the run opens the firewall of store-a",
     ]
 
 
-def test_a_firewall_that_we_do_not_know_fails_too(said):
-    assert said(with_first(), "ports", "networks", answer="192.0.2.1") == [
+def test_a_firewall_that_we_do_not_know_fails_too(render_checks):
+    assert render_checks(with_first(), "ports", "networks", answer="192.0.2.1") == [
         "FAILED store-b does not reach port 3300 of 192.0.2.1; look at routes and firewalls"
     ]
 
@@ -79,7 +79,7 @@ def test_the_first_application_gets_a_key_that_old_clients_can_use(tmp_path, cap
     assert manifest.children[-1].spec.security.cephx.key_type == "aes"
 
 
-def test_a_second_network_is_named_but_no_bridge_or_second_family(said):
+def test_a_second_network_is_named_but_no_bridge_or_second_family(render_checks):
     def wired(number, name):
         """Return a host with two shared IPv4 networks, an IPv6 network and a container bridge."""
         interfaces = {f"192.0.2.{number}/24": "eth0", f"198.51.100.{number}/24": "bond0"}
@@ -90,7 +90,7 @@ def test_a_second_network_is_named_but_no_bridge_or_second_family(said):
 
     hosts = [wired(number, name) for number, name in enumerate(HOSTS, 1)]
 
-    assert said(facts.changed(facts.empty(), *hosts), "networks")[1:] == [
+    assert render_checks(facts.with_changes(facts.empty_hosts(), *hosts), "networks")[1:] == [
         (
             "warning Ceph will use the network of 192.0.2.1, and the hosts also share "
             "198.51.100.0/24; if that is faster, set spec.network.addressRanges before "

@@ -1,10 +1,11 @@
 """Test what all commands share: usage errors, error messages, signals and exit codes.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
-replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran. `fake.broken` names the part that fails, and `fake.interrupt` the playbook before which
-SIGINT arrives. `home` returns the state folder.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. `fake_runner` replaces the Ansible runner; `fake_runner.machines` simulates the hosts, and
+its `runs` lists the playbooks that ran. `fake_runner.broken` names the part that fails, and
+`fake_runner.interrupt` the playbook before which SIGINT arrives. `state_home` returns the state
+folder.
 """
 
 import json
@@ -15,12 +16,12 @@ import pytest
 from orchestrator import cli
 from orchestrator.cli.common import reading
 from tests.fakes import kubeconfigs
-from tests.fakes.commands import KEY, MANIFEST, home
+from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
-def test_a_broken_ansible_exits_with_1_and_shows_its_error(orchestrator, fake, command):
-    fake.broken = "ansible"
+def test_a_broken_ansible_exits_with_1_and_shows_its_error(orchestrator, fake_runner, command):
+    fake_runner.broken = "ansible"
 
     result = orchestrator(command, "-f", "F", "-i", "I")
 
@@ -34,7 +35,7 @@ def test_a_broken_ansible_exits_with_1_and_shows_its_error(orchestrator, fake, c
 @pytest.mark.parametrize("manifest", [("-f", "F"), ()])
 def test_a_kubernetes_that_does_not_answer_exits_with_1(orchestrator, tmp_path, words, manifest):
     path = tmp_path / "kubeconfig"
-    path.write_text(kubeconfigs.CONFIG)
+    path.write_text(kubeconfigs.KUBECONFIG_TEXT)
 
     result = orchestrator(*words, *manifest, "--kubeconfig", str(path))
 
@@ -43,8 +44,8 @@ def test_a_kubernetes_that_does_not_answer_exits_with_1(orchestrator, tmp_path, 
 
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
-def test_an_inventory_that_ansible_refuses_exits_with_2(orchestrator, fake, command):
-    fake.broken = "inventory"
+def test_an_inventory_that_ansible_refuses_exits_with_2(orchestrator, fake_runner, command):
+    fake_runner.broken = "inventory"
 
     result = orchestrator(command, "-f", "F", "-i", "I")
 
@@ -53,22 +54,22 @@ def test_an_inventory_that_ansible_refuses_exits_with_2(orchestrator, fake, comm
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
 def test_a_manifest_that_is_not_understood_exits_with_2_and_touches_nobody(
-    orchestrator, fake, tmp_path, command
+    orchestrator, fake_runner, tmp_path, command
 ):
     path = tmp_path / "cluster.yaml"
-    path.write_text(MANIFEST.replace("count: 3", "count: many"))
+    path.write_text(CLUSTER_MANIFEST.replace("count: 3", "count: many"))
 
     result = orchestrator(command, "-f", "F", "-i", "I")
 
     assert result.exit_code == 2
     assert result.stderr.startswith(f'Error: {path}:6: spec.mon.count: "many": ')
     assert "remedy: " in result.stderr
-    assert fake.machines.runs == []
+    assert fake_runner.machines.runs == []
 
 
 def test_warnings_go_to_stderr_and_do_not_spoil_the_output(orchestrator, tmp_path):
     path = tmp_path / "cluster.yaml"
-    path.write_text(MANIFEST + "  monitoring: {enabled: true}\n")
+    path.write_text(CLUSTER_MANIFEST + "  monitoring: {enabled: true}\n")
 
     result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
 
@@ -96,13 +97,13 @@ def test_warnings_go_to_stderr_and_do_not_spoil_the_output(orchestrator, tmp_pat
         ("run", "-f", "F", "-i", "I", "--name", "other"),
     ],
 )
-def test_wrong_usage_exits_with_2_without_a_traceback(orchestrator, fake, words):
+def test_wrong_usage_exits_with_2_without_a_traceback(orchestrator, fake_runner, words):
     result = orchestrator(*words)
 
     assert result.exit_code == 2
     assert isinstance(result.exception, SystemExit)
     assert "Traceback" not in result.output
-    assert fake.machines.runs == []
+    assert fake_runner.machines.runs == []
 
 
 def test_a_manifest_that_is_no_text_exits_with_2(orchestrator, tmp_path):
@@ -114,21 +115,23 @@ def test_a_manifest_that_is_no_text_exits_with_2(orchestrator, tmp_path):
     assert "cluster.yaml: is no text in UTF-8; remedy: name a YAML file" in result.stderr
 
 
-def test_a_damaged_state_exits_with_3_and_is_named(built, tmp_path):
-    path = home(tmp_path).cluster_folder(KEY) / "status.json"
+def test_a_damaged_state_exits_with_3_and_is_named(orchestrator_with_cluster, tmp_path):
+    path = state_home(tmp_path).cluster_folder(CLUSTER_KEY) / "status.json"
     path.write_text("{")
 
-    result = built("status")
+    result = orchestrator_with_cluster("status")
 
     assert result.exit_code == 3
     assert result.stderr.startswith(f"Error: {path}: is not JSON (")
 
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
-def test_ctrl_c_exits_with_130_and_says_that_nothing_is_lost(built, fake, command):
-    fake.interrupt = "facts.yml"
+def test_ctrl_c_exits_with_130_and_says_that_nothing_is_lost(
+    orchestrator_with_cluster, fake_runner, command
+):
+    fake_runner.interrupt = "facts.yml"
 
-    result = built(command, "-f", "F", "-i", "I")
+    result = orchestrator_with_cluster(command, "-f", "F", "-i", "I")
 
     assert result.exit_code == 130
     assert isinstance(result.exception, SystemExit)
@@ -148,10 +151,10 @@ def test_an_early_ctrl_c_exits_with_130_too(orchestrator, monkeypatch):
     assert orchestrator("plan", "-f", "F", "-i", "I").exit_code == 130
 
 
-def test_handlers_of_signals_are_put_back(built):
+def test_handlers_of_signals_are_put_back(orchestrator_with_cluster):
     before = signal.getsignal(signal.SIGINT)
 
-    built("run", "-f", "F", "-i", "I")
+    orchestrator_with_cluster("run", "-f", "F", "-i", "I")
 
     assert signal.getsignal(signal.SIGINT) is before
 

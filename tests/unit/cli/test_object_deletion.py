@@ -1,9 +1,9 @@
 """`orchestrator delete KIND/NAME` deletes empty objects that the orchestrator created.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `fake` replaces the Ansible runner; `fake.machines` simulates the hosts,
-and its `runs` lists the playbooks that ran. Its `inside` says why a pool is not empty. Exit code 2
-means wrong input, 3 blocked, and 10 changes pending.
+manifest and the inventory. `fake_runner` replaces the Ansible runner; `fake_runner.machines`
+simulates the hosts, and its `runs` lists the playbooks that ran. Its `inside` says why a pool is
+not empty. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
 """
 
 import pytest
@@ -33,7 +33,7 @@ def orchestrator_with_pool(orchestrator, manifest):
 
 
 def test_a_pool_that_left_the_manifest_stays_and_the_plan_names_the_command(
-    orchestrator_with_pool, manifest, fake
+    orchestrator_with_pool, manifest, fake_runner
 ):
     manifest()
 
@@ -42,10 +42,10 @@ def test_a_pool_that_left_the_manifest_stays_and_the_plan_names_the_command(
     assert result.exit_code == 0
     assert f"`orchestrator delete {NAME}`" in result.stdout
     assert orchestrator_with_pool("run", "-f", "F", "-i", "I").exit_code == 0
-    assert list(fake.machines.pools) == ["replicapool"]
+    assert list(fake_runner.machines.pools) == ["replicapool"]
 
 
-def test_the_command_deletes_it_and_nothing_else(orchestrator_with_pool, manifest, fake):
+def test_the_command_deletes_it_and_nothing_else(orchestrator_with_pool, manifest, fake_runner):
     manifest()
 
     result = orchestrator_with_pool(
@@ -55,7 +55,7 @@ def test_the_command_deletes_it_and_nothing_else(orchestrator_with_pool, manifes
     assert (result.exit_code, result.stderr) == (0, f"{NAME}: deleted\n")
     assert "remove   pool replicapool" in result.stdout
     assert "no way back" in result.stdout
-    assert fake.machines.pools == {}
+    assert fake_runner.machines.pools == {}
     assert "nothing to do" in orchestrator_with_pool("plan", "-f", "F", "-i", "I").stdout
     assert NAME not in orchestrator_with_pool("plan", "-f", "F", "-i", "I").stdout
 
@@ -81,35 +81,35 @@ def test_several_that_are_still_in_the_manifest_share_one_note(orchestrator_with
     assert f"StillInManifest: {NAME}, CephBlockPool/other are still in" in result.stdout
 
 
-def test_what_is_inside_is_named_and_blocks_the_deletion(orchestrator_with_pool, fake):
-    fake.machines.inside["replicapool"] = "pool replicapool: it is not empty: 1 image (disk)"
+def test_what_is_inside_is_named_and_blocks_the_deletion(orchestrator_with_pool, fake_runner):
+    fake_runner.machines.inside["replicapool"] = "pool replicapool: it is not empty: 1 image (disk)"
 
     result = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 3
     assert "blocked: ObjectNotDeleted: pool replicapool: it is not empty" in result.stdout
-    assert list(fake.machines.pools) == ["replicapool"]
+    assert list(fake_runner.machines.pools) == ["replicapool"]
 
 
 @pytest.mark.parametrize(("words", "code"), [((), 2), (("--check",), 10)])
 def test_without_consent_the_plan_is_shown_and_nothing_done(
-    orchestrator_with_pool, fake, words, code
+    orchestrator_with_pool, fake_runner, words, code
 ):
     result = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", *words)
 
     assert result.exit_code == code
     assert "remove   pool replicapool" in result.stdout
-    assert list(fake.machines.pools) == ["replicapool"]
+    assert list(fake_runner.machines.pools) == ["replicapool"]
 
 
-def test_a_pool_that_somebody_else_made_is_not_deleted(orchestrator_with_pool, fake):
-    fake.machines.pools["replicapool"]["owner"] = ""
+def test_a_pool_that_somebody_else_made_is_not_deleted(orchestrator_with_pool, fake_runner):
+    fake_runner.machines.pools["replicapool"]["owner"] = ""
 
     result = orchestrator_with_pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 3
     assert "blocked: NotMadeHere: " in result.stdout
-    assert list(fake.machines.pools) == ["replicapool"]
+    assert list(fake_runner.machines.pools) == ["replicapool"]
 
 
 @pytest.mark.parametrize(
@@ -120,32 +120,34 @@ def test_a_pool_that_somebody_else_made_is_not_deleted(orchestrator_with_pool, f
         ("CephCluster/test", "is no object that can be deleted; use CephBlockPool/NAME"),
     ],
 )
-def test_a_wrong_name_is_refused_with_the_right_ones(orchestrator_with_pool, fake, name, why):
+def test_a_wrong_name_is_refused_with_the_right_ones(
+    orchestrator_with_pool, fake_runner, name, why
+):
     result = orchestrator_with_pool("delete", name, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 2
     assert why in result.stderr
-    assert list(fake.machines.pools) == ["replicapool"]
+    assert list(fake_runner.machines.pools) == ["replicapool"]
 
 
-def test_the_cluster_can_be_looked_at_before_its_deletion(orchestrator_with_pool, fake):
-    before = len(fake.machines.runs)
+def test_the_cluster_can_be_looked_at_before_its_deletion(orchestrator_with_pool, fake_runner):
+    before = len(fake_runner.machines.runs)
 
     result = orchestrator_with_pool("delete", "-f", "F", "-i", "I", "--check")
 
     assert (result.exit_code, "step 3: removal" in result.stdout) == (10, True)
-    assert fake.machines.runs[before:] == ["facts.yml"]
+    assert fake_runner.machines.runs[before:] == ["facts.yml"]
 
 
-def test_a_user_goes_with_its_keyring(orchestrator, manifest, fake):
+def test_a_user_goes_with_its_keyring(orchestrator, manifest, fake_runner):
     manifest(POOL_MANIFEST, CLIENT_MANIFEST)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
 
     result = orchestrator("delete", "cephcl/app", NAME, "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 0
-    assert "client.app" not in fake.machines.caps
-    assert fake.machines.machines["store-2"].keyrings == {}
+    assert "client.app" not in fake_runner.machines.caps
+    assert fake_runner.machines.machines["store-2"].keyrings == {}
 
 
 def test_a_check_does_not_read_like_a_deletion(orchestrator_with_pool):

@@ -1,9 +1,9 @@
 """Passwords are asked for once. Without a terminal the command ends and names a remedy.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `fake` replaces the Ansible runner; `fake.machines` simulates the hosts,
-and its `runs` lists the playbooks that ran. Exit code 2 means wrong input, 3 blocked, and 10
-changes pending.
+manifest and the inventory. `fake_runner` replaces the Ansible runner; `fake_runner.machines`
+simulates the hosts, and its `runs` lists the playbooks that ran. Exit code 2 means wrong input, 3
+blocked, and 10 changes pending.
 """
 
 import pytest
@@ -32,17 +32,17 @@ def typed_prompts(monkeypatch):
 
 
 @pytest.fixture
-def passed_passwords(fake, monkeypatch, tmp_path):
+def passed_passwords(fake_runner, monkeypatch, tmp_path):
     """Return a list that collects the passwords that are passed to the runner."""
     monkeypatch.chdir(tmp_path)
     passed = []
-    real_init = fake.__init__
+    real_init = fake_runner.__init__
 
     def noted(self, *, passwords, **others):
         passed.append(passwords)
         real_init(self, **others)
 
-    monkeypatch.setattr(fake, "__init__", noted)
+    monkeypatch.setattr(fake_runner, "__init__", noted)
     return passed
 
 
@@ -73,7 +73,7 @@ def test_passwords_that_ansible_cfg_demands_are_asked_for(
 
 @pytest.mark.parametrize("words", [("plan",), ("run",), ("run", "--watch")])
 def test_without_a_terminal_the_option_and_the_remedy_are_named(
-    words, orchestrator, fake, monkeypatch, tmp_path
+    words, orchestrator, fake_runner, monkeypatch, tmp_path
 ):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(passwords, "_is_interactive", lambda: False)
@@ -87,7 +87,7 @@ def test_without_a_terminal_the_option_and_the_remedy_are_named(
         "is no terminal to type it at; remedy: name a file with the password (--become-password-"
     )
     assert expected in result.stderr
-    assert fake.machines.runs == []
+    assert fake_runner.machines.runs == []
 
 
 def test_a_file_with_the_password_answers_the_question(

@@ -1,9 +1,9 @@
 """`orchestrator plan` shows everything that a run would do, and changes nothing.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
-replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. `fake_runner` replaces the Ansible runner; `fake_runner.machines` simulates the hosts, and
+its `runs` lists the playbooks that ran.
 """
 
 import json
@@ -17,12 +17,12 @@ from orchestrator.reconcile import planner
 from tests.fakes.commands import state_home
 
 
-def test_a_plan_with_changes_exits_with_10_and_changes_nothing(orchestrator, fake, tmp_path):
+def test_a_plan_with_changes_exits_with_10_and_changes_nothing(orchestrator, fake_runner, tmp_path):
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert result.exit_code == 10
     assert not state_home(tmp_path).root.exists()
-    assert fake.machines.runs == ["facts.yml"]
+    assert fake_runner.machines.runs == ["facts.yml"]
     assert result.stderr == ""
     lines = result.stdout.splitlines()
     assert lines[0] == "rook-ceph/test: 12 changes in 1 step"
@@ -33,14 +33,14 @@ def test_a_plan_with_changes_exits_with_10_and_changes_nothing(orchestrator, fak
     ]
 
 
-def test_a_plan_of_a_converged_cluster_exits_with_0(built):
-    result = built("plan", "-f", "F", "-i", "I")
+def test_a_plan_of_a_converged_cluster_exits_with_0(orchestrator_with_cluster):
+    result = orchestrator_with_cluster("plan", "-f", "F", "-i", "I")
 
     assert (result.exit_code, result.stdout) == (0, "rook-ceph/test: nothing to do\n")
 
 
-def test_a_plan_that_is_blocked_exits_with_3(orchestrator, fake):
-    fake.machines.machines["store-2"].reachable = False
+def test_a_plan_that_is_blocked_exits_with_3(orchestrator, fake_runner):
+    fake_runner.machines.machines["store-2"].reachable = False
 
     result = orchestrator("plan", "-f", "F", "-i", "I")
 

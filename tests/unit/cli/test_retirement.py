@@ -221,7 +221,7 @@ def test_with_json_standard_output_has_nothing_else(run_command):
     assert "OsdDraining" in str(waiting)
 
 
-def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
+def test_repeated_runs_do_not_wrap_the_stores_again(orchestrator_with_cluster, monkeypatch):
     run, stores = on_hosts.Workstation.run, []
 
     def run_twice(workstation, **limits):
@@ -231,7 +231,7 @@ def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
         return result
 
     monkeypatch.setattr(on_hosts.Workstation, "run", run_twice)
-    assert built("run", "-f", "F", "-i", "I").exit_code == 0
+    assert orchestrator_with_cluster("run", "-f", "F", "-i", "I").exit_code == 0
     assert stores[0] is stores[1]
 
 

@@ -1,10 +1,10 @@
 """Test the exit codes of `orchestrator run`, and which output goes to which stream.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
-replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran. Its `cut_after` makes a playbook fail after so many operations. `fake.interrupt` names the
-playbook before which SIGINT arrives.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. `fake_runner` replaces the Ansible runner; `fake_runner.machines` simulates the hosts, and
+its `runs` lists the playbooks that ran. Its `cut_after` makes a playbook fail after so many
+operations. `fake_runner.interrupt` names the playbook before which SIGINT arrives.
 """
 
 import json
@@ -26,7 +26,7 @@ def two_runs(orchestrator, tmp_path):
     return orchestrator
 
 
-def test_a_run_that_converges_exits_with_0_and_prints_plain_lines(two_runs, fake):
+def test_a_run_that_converges_exits_with_0_and_prints_plain_lines(two_runs, fake_runner):
     result = two_runs("run", "-f", "F", "-i", "I")
 
     assert result.exit_code == 0
@@ -48,12 +48,12 @@ def test_ansibles_tasks_are_shown_on_request(two_runs):
     )
 
 
-def test_a_second_run_looks_once_and_changes_nothing(built, fake):
-    fake.machines.runs.clear()
+def test_a_second_run_looks_once_and_changes_nothing(orchestrator_with_cluster, fake_runner):
+    fake_runner.machines.runs.clear()
 
-    result = built("run", "-f", "F", "-i", "I")
+    result = orchestrator_with_cluster("run", "-f", "F", "-i", "I")
 
-    assert (result.exit_code, fake.machines.runs) == (0, ["facts.yml"])
+    assert (result.exit_code, fake_runner.machines.runs) == (0, ["facts.yml"])
 
 
 def test_a_run_as_json_is_one_object_a_line(orchestrator):
@@ -66,8 +66,10 @@ def test_a_run_as_json_is_one_object_a_line(orchestrator):
     assert (events[-1]["ok"], events[-1]["steps"], events[-1]["failures"]) == (True, [], [])
 
 
-def test_a_run_that_fails_exits_with_1_and_says_where_to_read_on(orchestrator, fake, tmp_path):
-    fake.machines.cut_after = 1
+def test_a_run_that_fails_exits_with_1_and_says_where_to_read_on(
+    orchestrator, fake_runner, tmp_path
+):
+    fake_runner.machines.cut_after = 1
 
     result = orchestrator("run", "-f", "F", "-i", "I")
 
@@ -78,14 +80,14 @@ def test_a_run_that_fails_exits_with_1_and_says_where_to_read_on(orchestrator, f
     ]
 
 
-def test_a_failed_run_says_what_it_blocks(built, fake, tmp_path):
+def test_a_failed_run_says_what_it_blocks(orchestrator_with_cluster, fake_runner, tmp_path):
     (tmp_path / "cluster.yaml").write_text(f"{CLUSTER_MANIFEST}  skipUpgradeChecks: true\n")
     # An outdated config hash (`record`) makes each OSD restart, and `deadly` makes it crash then.
-    for _, unit in fake.machines.units("osd"):
+    for _, unit in fake_runner.machines.units("osd"):
         unit.record = "0000.net"
-    fake.machines.deadly = True
+    fake_runner.machines.deadly = True
 
-    result = built("run", "-f", "F", "-i", "I", "--timeout", "0")
+    result = orchestrator_with_cluster("run", "-f", "F", "-i", "I", "--timeout", "0")
 
     assert result.exit_code == 1
     failed, blocked = result.stderr.splitlines()[:2]
@@ -97,8 +99,8 @@ def test_a_failed_run_says_what_it_blocks(built, fake, tmp_path):
     )
 
 
-def test_a_failure_is_in_the_json_as_well(orchestrator, fake):
-    fake.machines.cut_after = 1
+def test_a_failure_is_in_the_json_as_well(orchestrator, fake_runner):
+    fake_runner.machines.cut_after = 1
 
     result = orchestrator("run", "-f", "F", "-i", "I", "-o", "json")
 
@@ -115,8 +117,8 @@ def test_a_failure_is_in_the_json_as_well(orchestrator, fake):
     ]
 
 
-def test_a_blocked_run_exits_with_3_and_shows_its_reasons(orchestrator, fake):
-    fake.machines.machines["store-2"].reachable = False
+def test_a_blocked_run_exits_with_3_and_shows_its_reasons(orchestrator, fake_runner):
+    fake_runner.machines.machines["store-2"].reachable = False
 
     result = orchestrator("run", "-f", "F", "-i", "I")
 
@@ -126,9 +128,9 @@ def test_a_blocked_run_exits_with_3_and_shows_its_reasons(orchestrator, fake):
     )
 
 
-def test_a_run_that_meets_another_exits_with_3(built, tmp_path):
+def test_a_run_that_meets_another_exits_with_3(orchestrator_with_cluster, tmp_path):
     with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
-        result = built("run", "-f", "F", "-i", "I")
+        result = orchestrator_with_cluster("run", "-f", "F", "-i", "I")
 
     assert result.exit_code == 3
     assert result.stderr == (
@@ -138,47 +140,50 @@ def test_a_run_that_meets_another_exits_with_3(built, tmp_path):
 
 
 @pytest.mark.parametrize("words", [("plan", "--diff"), ("run", "--check")])
-def test_a_rehearsal_exits_with_10_and_changes_nothing(two_runs, fake, tmp_path, words):
+def test_a_rehearsal_exits_with_10_and_changes_nothing(two_runs, fake_runner, tmp_path, words):
     result = two_runs(*words, "-f", "F", "-i", "I")
 
     assert result.exit_code == 10
-    assert fake.machines.runs == ["facts.yml", "site.yml --check", "mgr.yml --check"]
+    assert fake_runner.machines.runs == ["facts.yml", "site.yml --check", "mgr.yml --check"]
     assert "rook-ceph/test: 16 changes in 2 steps" in result.stdout
     assert "step 2: mgr modules\nno file and no option differs" in result.stdout
     assert not state_home(tmp_path).root.exists()
 
 
-def test_a_rehearsal_of_a_converged_cluster_exits_with_0(built, fake):
-    fake.machines.runs.clear()
+def test_a_rehearsal_of_a_converged_cluster_exits_with_0(orchestrator_with_cluster, fake_runner):
+    fake_runner.machines.runs.clear()
 
-    assert built("run", "--check", "-f", "F", "-i", "I", "-o", "json").exit_code == 0
-    assert fake.machines.runs == ["facts.yml"]
+    assert (
+        orchestrator_with_cluster("run", "--check", "-f", "F", "-i", "I", "-o", "json").exit_code
+        == 0
+    )
+    assert fake_runner.machines.runs == ["facts.yml"]
 
 
-def test_ctrl_c_between_two_runs_stops_before_the_next(two_runs, fake):
-    fake.interrupt = "mgr.yml"
+def test_ctrl_c_between_two_runs_stops_before_the_next(two_runs, fake_runner):
+    fake_runner.interrupt = "mgr.yml"
 
     result = two_runs("run", "-f", "F", "-i", "I")
 
     assert result.exit_code == 130
-    assert fake.machines.runs == ["facts.yml", "site.yml"]
+    assert fake_runner.machines.runs == ["facts.yml", "site.yml"]
 
 
-def test_a_watch_runs_until_it_is_ended(two_runs, fake):
-    fake.interrupt = "mgr.yml"
+def test_a_watch_runs_until_it_is_ended(two_runs, fake_runner):
+    fake_runner.interrupt = "mgr.yml"
 
     result = two_runs("run", "--watch", "-f", "F", "-i", "I")
 
     assert result.exit_code == 130
-    assert fake.machines.runs == ["facts.yml", "site.yml"]
+    assert fake_runner.machines.runs == ["facts.yml", "site.yml"]
     assert "rook-ceph/test: interrupted; nothing is undone" in result.stderr
 
 
 @pytest.mark.parametrize("more", [("--check",), ("--interval", "0")])
-def test_watch_refuses_options_that_do_not_fit(orchestrator, fake, more):
+def test_watch_refuses_options_that_do_not_fit(orchestrator, fake_runner, more):
     result = orchestrator("run", "--watch", "-f", "F", "-i", "I", *more)
 
-    assert (result.exit_code, fake.machines.runs) == (2, [])
+    assert (result.exit_code, fake_runner.machines.runs) == (2, [])
 
 
 def test_a_watch_of_a_bad_manifest_is_refused_as_a_run_is(orchestrator, tmp_path):

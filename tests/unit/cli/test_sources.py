@@ -1,7 +1,7 @@
 """`-f` reads what `kubectl apply -f` reads.
 
-Fixtures of conftest.py: `orchestrator` runs the command, and `built` does so after a run has built
-the cluster. "I" stands for the path of the inventory.
+Fixtures of conftest.py: `orchestrator` runs the command, and `orchestrator_with_cluster` does so
+after a run has built the cluster. "I" stands for the path of the inventory.
 """
 
 import json
@@ -63,24 +63,26 @@ def folder(tmp_path, monkeypatch):
         ("-Rf ceph", ["images", "vms", "deep"]),
     ],
 )
-def test_every_file_is_planned(built, words, pools):
-    assert planned_pools(built("plan", *words.split(), "-i", "I")) == pools
+def test_every_file_is_planned(orchestrator_with_cluster, words, pools):
+    assert planned_pools(orchestrator_with_cluster("plan", *words.split(), "-i", "I")) == pools
 
 
-def test_standard_input_is_one_of_several(built):
+def test_standard_input_is_one_of_several(orchestrator_with_cluster):
     words = ["plan", "-f", "-", "-f", "cluster.yaml", "-i", "hosts.yml"]
     assert planned_pools(CliRunner().invoke(cli.cli, words, input=pool_yaml("vms"))) == ["vms"]
 
 
-def test_a_later_file_replaces_an_object_but_a_copy_in_a_folder_is_refused(built):
+def test_a_later_file_replaces_an_object_but_a_copy_in_a_folder_is_refused(
+    orchestrator_with_cluster,
+):
     write("later.yaml", f"{CLUSTER_MANIFEST}---\n{pool_yaml('images', 2)}")
-    result = built("plan", "-f", "ceph", "-f", "later.yaml", "-i", "I")
+    result = orchestrator_with_cluster("plan", "-f", "ceph", "-f", "later.yaml", "-i", "I")
 
     assert "pool images 2 replicas" in " ".join(result.stdout.split())
     assert "images.yml:1: CephBlockPool rook-ceph/images is ignored: the one at" in result.stderr
 
     write("ceph/old.yaml", pool_yaml("images", 2))
-    assert built("plan", "-f", "ceph", "-i", "I").exit_code == 2
+    assert orchestrator_with_cluster("plan", "-f", "ceph", "-i", "I").exit_code == 2
 
 
 def manifest_commands(group, words=()):
@@ -146,7 +148,7 @@ def test_credentials_overwrite_no_file_of_a_folder(orchestrator):
     assert "is the manifest or an inventory" in orchestrator("credentials", *words).stderr
 
 
-def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
+def test_a_watch_follows_files_that_come_change_and_go(orchestrator_with_cluster, monkeypatch):
     edits = [
         lambda: write("ceph/new/a.yaml", pool_yaml("a")),
         lambda: write("extra.yaml", pool_yaml("c")),
@@ -166,7 +168,7 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
     monkeypatch.setattr(on_hosts.Workstation, "run", run)
     monkeypatch.setattr(loop, "POLL_SECONDS", 0.01)
     monkeypatch.setattr(loop.Pace, "delay", lambda *_: 3600)  # only a change starts a run
-    built("run", "--watch", "-f", "extra.yaml", "-Rf", "ceph", "-i", "I")
+    orchestrator_with_cluster("run", "--watch", "-f", "extra.yaml", "-Rf", "ceph", "-i", "I")
 
     assert runs == [
         "b images deep vms",
@@ -176,7 +178,7 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
     ]
 
 
-def test_a_folder_that_only_r_would_read_is_named(built):
+def test_a_folder_that_only_r_would_read_is_named(orchestrator_with_cluster):
     warning = "the files in ceph/more are not read; remedy: add -R"
-    assert warning in built("plan", "-f", "ceph", "-i", "I").stderr
-    assert warning not in built("plan", "-Rf", "ceph", "-i", "I").stderr
+    assert warning in orchestrator_with_cluster("plan", "-f", "ceph", "-i", "I").stderr
+    assert warning not in orchestrator_with_cluster("plan", "-Rf", "ceph", "-i", "I").stderr

@@ -1,9 +1,9 @@
 """`orchestrator status` shows the last stored status, or collects a new status.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. `fake`
-replaces the Ansible runner; `fake.machines` simulates the hosts, and its `runs` lists the playbooks
-that ran.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. `fake_runner` replaces the Ansible runner; `fake_runner.machines` simulates the hosts, and
+its `runs` lists the playbooks that ran.
 """
 
 import json
@@ -28,50 +28,59 @@ def test_the_status_of_a_killed_run_says_that_no_run_is_at_work(orchestrator, tm
     assert json.loads(result.stdout)["status"] == stale_status
 
 
-def test_the_status_is_the_last_known_one_of_the_only_cluster(built, fake):
-    fake.machines.runs.clear()
+def test_the_status_is_the_last_known_one_of_the_only_cluster(
+    orchestrator_with_cluster, fake_runner
+):
+    fake_runner.machines.runs.clear()
 
-    result = built("status", "-o", "json")
+    result = orchestrator_with_cluster("status", "-o", "json")
 
     document = json.loads(result.stdout)
-    assert (result.exit_code, fake.machines.runs) == (0, [])
+    assert (result.exit_code, fake_runner.machines.runs) == (0, [])
     assert (document["apiVersion"], document["kind"]) == ("ceph.rook.io/v1", "CephCluster")
     assert document["metadata"] == {"name": "test", "namespace": "rook-ceph"}
     assert document["status"]["phase"] == "Ready"
 
 
-def test_the_status_is_a_table_for_people(built):
-    result = built("status", "-f", "F")
+def test_the_status_is_a_table_for_people(orchestrator_with_cluster):
+    result = orchestrator_with_cluster("status", "-f", "F")
 
     assert result.exit_code == 0
     for text in ("NAMESPACE", "PHASE", "HEALTH_OK", "3 of 3 in quorum", "20.2.4"):
         assert text in result.stdout
 
 
-def test_the_status_is_yaml(built):
-    assert yaml.safe_load(built("status", "-o", "yaml").stdout)["status"]["state"] == "Created"
+def test_the_status_is_yaml(orchestrator_with_cluster):
+    assert (
+        yaml.safe_load(orchestrator_with_cluster("status", "-o", "yaml").stdout)["status"]["state"]
+        == "Created"
+    )
 
 
-def test_a_status_with_an_inventory_looks_first(built, fake):
-    fake.machines.machines["store-3"].units["mon.c"].active = "failed"
-    fake.machines.runs.clear()
+def test_a_status_with_an_inventory_looks_first(orchestrator_with_cluster, fake_runner):
+    fake_runner.machines.machines["store-3"].units["mon.c"].active = "failed"
+    fake_runner.machines.runs.clear()
 
-    result = built("status", "-f", "F", "-i", "I", "-o", "json")
+    result = orchestrator_with_cluster("status", "-f", "F", "-i", "I", "-o", "json")
 
-    assert fake.machines.runs == ["facts.yml"]
+    assert fake_runner.machines.runs == ["facts.yml"]
     assert result.exit_code == 0
     assert json.loads(result.stdout)["status"]["message"] == (
         "no run is active; `orchestrator run` continues with this: Configuring Ceph Mons"
     )
 
 
-def test_status_waits_for_health_and_exits_with_1_after_the_timeout(built, fake, monkeypatch):
-    assert built("status", "-f", "F", "-i", "I", "--wait", "5").exit_code == 0
+def test_status_waits_for_health_and_exits_with_1_after_the_timeout(
+    orchestrator_with_cluster, fake_runner, monkeypatch
+):
+    assert orchestrator_with_cluster("status", "-f", "F", "-i", "I", "--wait", "5").exit_code == 0
 
-    for machine in fake.machines.machines.values():
+    for machine in fake_runner.machines.machines.values():
         for unit in machine.units.values():
             unit.active = "failed"
-    assert built("status", "-f", "F", "-i", "I", "--wait", "0.01").exit_code == 1
+    assert (
+        orchestrator_with_cluster("status", "-f", "F", "-i", "I", "--wait", "0.01").exit_code == 1
+    )
 
 
 def test_a_cluster_of_which_nothing_is_known_exits_with_1(orchestrator):
@@ -83,17 +92,17 @@ def test_a_cluster_of_which_nothing_is_known_exits_with_1(orchestrator):
     )
 
 
-def test_which_cluster_is_asked_when_there_are_several(built, tmp_path):
+def test_which_cluster_is_asked_when_there_are_several(orchestrator_with_cluster, tmp_path):
     files.StatusFile(state_home(tmp_path)).put(ClusterKey("a", "b"), {"phase": "Ready"})
 
-    result = built("status")
+    result = orchestrator_with_cluster("status")
 
     assert result.exit_code == 2
     assert "clusters known here: a/b, rook-ceph/test; name the manifest with -f" in result.stderr
 
 
-def test_the_status_lists_the_devices_too(built):
-    document = yaml.safe_load(built("status", "-f", "F", "-o", "yaml").stdout)
+def test_the_status_lists_the_devices_too(orchestrator_with_cluster):
+    document = yaml.safe_load(orchestrator_with_cluster("status", "-f", "F", "-o", "yaml").stdout)
 
     storage = document["status"]["storage"]
     assert storage["deviceCounts"] == {"osd": 3, "selected": 0, "skipped": 0}

@@ -1,8 +1,8 @@
 """Test `orchestrator upgrade`. A pause is stored in the mons without taking the lock.
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
-manifest and the inventory. `built` is `orchestrator` after a run has built the cluster. Exit code 2
-means wrong input, 3 blocked, and 10 changes pending.
+manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
+cluster. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
 """
 
 import json
@@ -22,7 +22,7 @@ spec: {store: missing}
 
 
 @pytest.fixture
-def applied_extra_vars(built, fake, monkeypatch):
+def applied_extra_vars(orchestrator_with_cluster, fake_runner, monkeypatch):
     """Return a list that collects the extra vars of each applied playbook. None really runs."""
     extra_vars = []
 
@@ -30,7 +30,7 @@ def applied_extra_vars(built, fake, monkeypatch):
         extra_vars.append(variables.extra)
         return Outcome(ok=True, run="1", playbook=variables.playbook, changed=1)
 
-    monkeypatch.setattr(fake, "apply", apply)
+    monkeypatch.setattr(fake_runner, "apply", apply)
     return extra_vars
 
 
@@ -40,10 +40,14 @@ def manifest_with_pause(value):
     return CLUSTER_MANIFEST.replace("name: test", f"name: test, {annotations}")
 
 
-def test_a_pause_is_stored_while_another_run_works(built, applied_extra_vars, tmp_path):
+def test_a_pause_is_stored_while_another_run_works(
+    orchestrator_with_cluster, applied_extra_vars, tmp_path
+):
     with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
-        assert built("upgrade", "pause", "--before", "osd", *HOSTS).exit_code == 0
-    assert built("upgrade", "resume", *HOSTS).exit_code == 0
+        assert (
+            orchestrator_with_cluster("upgrade", "pause", "--before", "osd", *HOSTS).exit_code == 0
+        )
+    assert orchestrator_with_cluster("upgrade", "resume", *HOSTS).exit_code == 0
     stored = [
         (extra["upgrade_paused"], extra["upgrade_pause_before"]) for extra in applied_extra_vars
     ]
@@ -62,30 +66,39 @@ def test_without_mons_nothing_is_called_paused(orchestrator):
     ("value", "code", "words"), [("osd", 3, "still pauses"), ("osds", 2, "must be one of true,")]
 )
 @pytest.mark.usefixtures("applied_extra_vars")
-def test_resume_names_an_annotation_that_is_in_the_way(built, tmp_path, value, code, words):
+def test_resume_names_an_annotation_that_is_in_the_way(
+    orchestrator_with_cluster, tmp_path, value, code, words
+):
     (path := tmp_path / "paused.yaml").write_text(manifest_with_pause(value))
-    result = built("upgrade", "resume", "-f", str(path), "-i", "I")
+    result = orchestrator_with_cluster("upgrade", "resume", "-f", str(path), "-i", "I")
     assert result.exit_code == code
     assert words in result.stderr
 
 
-def test_the_status_without_an_upgrade(built):
-    assert built("upgrade", "status", *HOSTS).stdout == "no upgrade is in progress\n"
-    document = json.loads(built("upgrade", "status", "-o", "json", *HOSTS).stdout)
+def test_the_status_without_an_upgrade(orchestrator_with_cluster):
+    assert (
+        orchestrator_with_cluster("upgrade", "status", *HOSTS).stdout
+        == "no upgrade is in progress\n"
+    )
+    document = json.loads(
+        orchestrator_with_cluster("upgrade", "status", "-o", "json", *HOSTS).stdout
+    )
     assert document == {"upgrade": None, "blocked": []}
 
 
 @pytest.mark.parametrize(("value", "before"), [("osd", "osd"), ('"true"', "daemon")])
-def test_the_status_shows_a_pause_that_lies_ahead(built, tmp_path, value, before):
+def test_the_status_shows_a_pause_that_lies_ahead(
+    orchestrator_with_cluster, tmp_path, value, before
+):
     (path := tmp_path / "paused.yaml").write_text(manifest_with_pause(value))
-    result = built("upgrade", "status", "-f", str(path), "-i", "I")
+    result = orchestrator_with_cluster("upgrade", "status", "-f", str(path), "-i", "I")
     assert result.exit_code == 0
     assert f"upgrades pause before the next {before}; to end that, remove" in result.stdout
 
 
-def test_without_an_upgrade_a_blocked_resource_is_no_obstacle(built, tmp_path):
+def test_without_an_upgrade_a_blocked_resource_is_no_obstacle(orchestrator_with_cluster, tmp_path):
     (path := tmp_path / "user.yaml").write_text(f"{CLUSTER_MANIFEST}\n---\n{USER_WITHOUT_STORE}")
     target = ("-f", str(path), "-i", "I")
-    assert "blocked" in built("plan", *target).stdout
-    result = built("upgrade", "status", *target)
+    assert "blocked" in orchestrator_with_cluster("plan", *target).stdout
+    result = orchestrator_with_cluster("upgrade", "status", *target)
     assert (result.exit_code, result.stdout) == (0, "no upgrade is in progress\n")

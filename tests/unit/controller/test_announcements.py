@@ -12,7 +12,7 @@ from orchestrator.stores.kubernetes.events import REPEAT_INTERVAL, Events
 RAW = {"metadata": {"namespace": "ns", "name": "c1", "uid": "1"}}
 
 
-def events(**fields):
+def announced_events(**fields):
     """Return (type, reason, message) of each Event for a plan with these fields."""
     tell = Mock()
     announce_plan(tell, RAW, Plan(**fields))
@@ -23,19 +23,21 @@ def test_a_code_needs_no_list_to_become_a_warning():
     """Any code becomes a Warning. It does not have to be registered anywhere."""
     reasons = (Reason(code="AnyCode", host="node-1", message="sdb is not used"),)
     expected = [("Warning", "AnyCode", "node-1: sdb is not used")]
-    assert events(notices=reasons) == events(blocked=reasons) == expected
+    assert announced_events(notices=reasons) == announced_events(blocked=reasons) == expected
 
 
 def test_what_passes_by_itself_is_told_only_when_the_pass_waits_for_it():
     """A transient blocker becomes an Event only if the plan has no step to run."""
     reasons = (Reason(code="OsdStarting", message="osd.1", transient=True),)
-    assert events(blocked=reasons) == [("Normal", "OsdStarting", "osd.1")]
-    assert events(blocked=reasons, steps=(Mock(),)) == []
+    assert announced_events(blocked=reasons) == [("Normal", "OsdStarting", "osd.1")]
+    assert announced_events(blocked=reasons, steps=(Mock(),)) == []
 
 
 def test_many_notes_share_few_events_and_none_is_lost():
     texts = [f"claim-{number} is unused" for number in range(100)]
-    written = events(notices=tuple(Reason(code="ClaimUnused", message=text) for text in texts))
+    written = announced_events(
+        notices=tuple(Reason(code="ClaimUnused", message=text) for text in texts)
+    )
     assert len(written) == 2
     assert " ".join(text for _, _, text in written).split("; ") == texts
 

@@ -1,8 +1,9 @@
 """The budgets follow the cluster by themselves, and a quiet cluster costs no look.
 
 The budgets are PodDisruptionBudgets, and a look is one gathering of facts. The facts have osd.0 to
-osd.2 on store-a to store-c. The PGs are `CLEAN`, `WEAK` (degraded) or `MOVING` (backfilling).
-`with_budgets(..., **MADE)` adds budgets that exist; `record` identifies what was last written.
+osd.2 on store-a to store-c. The PGs are `CLEAN_PGS`, `DEGRADED_PGS` (degraded) or `BACKFILLING_PGS`
+(backfilling). `with_budgets(..., **MADE)` adds budgets that exist; `record` identifies what was
+last written.
 """
 
 from types import SimpleNamespace
@@ -18,7 +19,14 @@ from orchestrator.planning import budgets
 from orchestrator.reconcile.planner import Memory
 from orchestrator.stores import StoreError
 from tests.fakes import facts as fake
-from tests.unit.planning.osds.test_drains import CLEAN, MADE, MOVING, WEAK, room, with_budgets
+from tests.unit.planning.osds.test_drains import (
+    ACTIVE_SERVICE,
+    BACKFILLING_PGS,
+    CLEAN_PGS,
+    DEGRADED_PGS,
+    three_osd_facts,
+    with_budgets,
+)
 
 
 class Scene:
@@ -34,7 +42,7 @@ class Scene:
         self.labels, self.record, self.failures = {}, "", ()
         self.now, self.looks, self.written, self.events = 0.0, 0, [], []
         self.deleted = {}
-        self.show(room())
+        self.show(three_osd_facts())
         self.world = SimpleNamespace(
             memory=Memory(), on_step=lambda *_: self.written.append("step")
         )
@@ -68,7 +76,7 @@ class Scene:
 
     def facts(self, _question):
         self.looks += 1
-        return with_budgets(self.seen, **MADE, record=self.record)
+        return with_budgets(self.seen, **ACTIVE_SERVICE, record=self.record)
 
     def apply(self, variables):
         if not self.failures:
@@ -89,20 +97,20 @@ def scene():
 
 def test_only_a_change_that_matters_costs_a_look(scene):
     scrubbing = {"state_name": "active+clean+scrubbing", "count": 9}
-    scene.show(room(pgs={**CLEAN, "pgs_by_state": [scrubbing]}))
+    scene.show(three_osd_facts(pgs={**CLEAN_PGS, "pgs_by_state": [scrubbing]}))
     scene.loop.update_budgets()
     assert scene.looks == 1
 
-    scene.show(room(1, pgs=WEAK))
+    scene.show(three_osd_facts(1, pgs=DEGRADED_PGS))
     scene.loop.update_budgets()
-    scene.show(room(pgs=MOVING))
+    scene.show(three_osd_facts(pgs=BACKFILLING_PGS))
     scene.loop.update_budgets()
     assert (scene.looks, scene.written) == (3, ["", "store-b", ""])
 
 
 def test_a_wake_and_the_time_of_a_drain_bring_a_look(scene):
     """Facts are gathered after a wake, and again after a minute while a host drains."""
-    scene.show(room(1, pgs=WEAK))
+    scene.show(three_osd_facts(1, pgs=DEGRADED_PGS))
     scene.loop.update_budgets()
     scene.loop.wake()
     scene.loop.update_budgets()
@@ -112,7 +120,7 @@ def test_a_wake_and_the_time_of_a_drain_bring_a_look(scene):
 
 
 def test_a_failed_write_is_told_and_tried_again(scene):
-    scene.show(room(1, pgs=WEAK))
+    scene.show(three_osd_facts(1, pgs=DEGRADED_PGS))
     scene.failures = (Failure(host="n", task="", message="forbidden"),)
     with pytest.raises(StoreError, match="forbidden"):
         scene.loop.update_budgets()
@@ -125,7 +133,7 @@ def test_a_failed_write_is_told_and_tried_again(scene):
 
 def test_the_budgets_are_true_before_an_osd_restarts(scene):
     scene.loop.start()
-    scene.show(room(1, pgs=WEAK))
+    scene.show(three_osd_facts(1, pgs=DEGRADED_PGS))
     scene.world.on_step(None, SimpleNamespace(stops=("osd.1",), changes=()))
     assert scene.written == ["", "store-b", "step"]
     assert scene.world.memory.has_budget_loop
@@ -133,7 +141,7 @@ def test_the_budgets_are_true_before_an_osd_restarts(scene):
 
 def test_a_cluster_with_the_label_is_left_alone(scene):
     scene.labels = {"ceph.rook.io/do-not-reconcile": ""}
-    scene.show(room(1, pgs=WEAK))
+    scene.show(three_osd_facts(1, pgs=DEGRADED_PGS))
     scene.loop.wake()
     scene.loop.update_budgets()
     assert scene.looks == 1
@@ -154,18 +162,18 @@ def test_a_cordon_cancels_only_the_restart_of_a_daemon_on_that_node(scene):
     ("flags", "reasons"), [({"store-a": ("noout",)}, []), ({}, ["noout of store-a was unset"])]
 )
 def test_the_noout_of_a_drained_node_comes_back(scene, flags, reasons):
-    scene.show(room(0, pgs=WEAK, cordoned=["store-a"], osd_flags=flags))
+    scene.show(three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"], osd_flags=flags))
     scene.loop.update_budgets()
     notes = {"draining": "store-a", "noout": "true"}
-    drained_facts = with_budgets(scene.seen, **MADE, record=scene.record, notes=notes)
-    spec = fake.spec(disruptionManagement={"managePodBudgets": True})
+    drained_facts = with_budgets(scene.seen, **ACTIVE_SERVICE, record=scene.record, notes=notes)
+    spec = fake.make_spec(disruptionManagement={"managePodBudgets": True})
     steps = budgets.plan(spec, drained_facts).steps
     assert [change.reason for step in steps for change in step.changes] == reasons
 
 
 def test_the_budgets_follow_while_a_deletion_is_blocked_and_not_otherwise(scene):
     scene.deleted = {"metadata": {"deletionTimestamp": "2030-01-02T03:04:05Z"}}
-    scene.show(room(1, pgs=WEAK))
+    scene.show(three_osd_facts(1, pgs=DEGRADED_PGS))
     scene.loop.wake()
     scene.loop.update_budgets()
     assert scene.written == [""]

@@ -14,7 +14,7 @@ READY = {"status": {"availableReplicas": 1, "numberAvailable": 1}}
 OWN = [{"metadata": {"name": "own.rbd.csi.ceph.com"}}]
 
 
-def watch(*clusters, creates=False, listed=OWN, lacking=""):
+def make_driver_watch(*clusters, creates=False, listed=OWN, lacking=""):
     """Return a DriverWatch on a fake API server that serves both CRDs of ceph-csi-operator.
 
     `listed` are the existing Drivers. Objects of the kind `lacking` do not exist, and all others
@@ -45,7 +45,7 @@ def watch(*clusters, creates=False, listed=OWN, lacking=""):
 )
 def test_each_installation_is_told_once(answers, calls):
     """`answers` are the served CRDs at each check. `on_installed` is called when both appear."""
-    driver_watch = watch()
+    driver_watch = make_driver_watch()
     driver_watch.drivers.connection.served.side_effect = answers
     driver_watch.run(Mock(is_set=Mock(side_effect=[False] * len(answers) + [True])))
     assert driver_watch.on_installed.call_count == calls
@@ -55,7 +55,7 @@ def test_each_installation_is_told_once(answers, calls):
     ("creates", "made"), [(False, []), (True, ["storage.cephfs.csi.ceph.com"])]
 )
 def test_only_missing_drivers_are_made_and_only_on_request(creates, made):
-    driver_watch = watch(creates=creates)
+    driver_watch = make_driver_watch(creates=creates)
     driver_watch.check_drivers()
     calls = driver_watch.drivers.connection.create.call_args_list
     assert [call.args[1]["metadata"]["name"] for call in calls] == made
@@ -72,7 +72,7 @@ def test_only_missing_drivers_are_made_and_only_on_request(creates, made):
 )
 def test_the_condition_says_what_volumes_lack(state, status, words):
     managed = Mock(source=Mock(latest={}), world=Mock(now=lambda: datetime.now(UTC)))
-    watch(managed, **state).check_drivers()
+    make_driver_watch(managed, **state).check_drivers()
     change = managed.statuses.change.call_args.args[1]
     after = change({"phase": "Ready"})
     (condition,) = after["conditions"]

@@ -9,7 +9,7 @@ from orchestrator.controller.guard import CancelableStatusSink, GuardedRunner
 from orchestrator.controller.tokens import CanceledError, Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
-from tests.fakes.stores import Statuses
+from tests.fakes.stores import FakeStatuses
 
 KEY = ClusterKey("ns", "c")
 VARIABLES = Variables(playbook="osd.yml", targets=(), hosts={}, extra={})
@@ -45,7 +45,7 @@ def no_lease():
 
 
 @pytest.fixture
-def inner():
+def inner_runner():
     return Inner()
 
 
@@ -54,18 +54,20 @@ def cancellation():
     return Cancellation()
 
 
-def guarded(inner, cancellation, *, confirm_lease=lambda: None, on_outcome=lambda _outcome: None):
+def make_guarded_runner(
+    inner_runner, cancellation, *, confirm_lease=lambda: None, on_outcome=lambda _outcome: None
+):
     return GuardedRunner(
-        inner=inner,
+        inner=inner_runner,
         check_canceled=cancellation.check,
         confirm_lease=confirm_lease,
         on_outcome=on_outcome,
     )
 
 
-def test_runs_are_passed_on_and_reported(inner, cancellation):
+def test_runs_are_passed_on_and_reported(inner_runner, cancellation):
     outcomes = []
-    ansible = guarded(inner, cancellation, on_outcome=outcomes.append)
+    ansible = make_guarded_runner(inner_runner, cancellation, on_outcome=outcomes.append)
 
     assert ansible.observe().run == "1"
     assert ansible.apply(VARIABLES).run == "2"
@@ -73,36 +75,36 @@ def test_runs_are_passed_on_and_reported(inner, cancellation):
     assert [outcome.playbook for outcome in outcomes] == ["facts.yml", "osd.yml"]
 
 
-def test_a_cancelled_pass_starts_no_playbook(inner, cancellation):
+def test_a_cancelled_pass_starts_no_playbook(inner_runner, cancellation):
     cancellation.token.cancel("edited")
-    ansible = guarded(inner, cancellation)
+    ansible = make_guarded_runner(inner_runner, cancellation)
 
     for run in (ansible.observe, lambda: ansible.apply(VARIABLES)):
         with pytest.raises(CanceledError, match="edited"):
             run()
-    assert inner.asked == []
+    assert inner_runner.asked == []
 
 
-def test_without_the_lease_only_looks_are_allowed(inner, cancellation):
+def test_without_the_lease_only_looks_are_allowed(inner_runner, cancellation):
     """Without the Lease, facts may be gathered, but nothing may be applied."""
-    ansible = guarded(inner, cancellation, confirm_lease=no_lease)
+    ansible = make_guarded_runner(inner_runner, cancellation, confirm_lease=no_lease)
 
     ansible.observe()
     with pytest.raises(CanceledError, match="Lease"):
         ansible.apply(VARIABLES)
-    assert inner.asked == ["observe"]
+    assert inner_runner.asked == ["observe"]
 
 
-def test_a_lock_can_always_be_released(inner, cancellation):
+def test_a_lock_can_always_be_released(inner_runner, cancellation):
     cancellation.token.cancel("edited")
 
-    guarded(inner, cancellation, confirm_lease=no_lease).release(VARIABLES)
+    make_guarded_runner(inner_runner, cancellation, confirm_lease=no_lease).release(VARIABLES)
 
-    assert inner.asked == ["release"]
+    assert inner_runner.asked == ["release"]
 
 
 def test_a_cancelled_pass_writes_no_status(cancellation):
-    inner = Statuses(status={"phase": "Ready"})
+    inner = FakeStatuses(status={"phase": "Ready"})
     statuses = CancelableStatusSink(inner=inner, canceled=cancellation.canceled)
     statuses.put(KEY, {"phase": "Progressing"})
     cancellation.token.cancel("edited")

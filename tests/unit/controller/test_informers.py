@@ -27,22 +27,24 @@ from tests.waiting import eventually
 SECONDS = 20
 
 
-def item(name, uid, version, generation=1):
+def make_object(name, uid, version, generation=1):
     meta = {"name": name, "namespace": "ns", "uid": uid, "resourceVersion": version}
     return {"metadata": {**meta, "generation": generation}}
 
 
-def a_list(version, *items, null=False):
+def list_response(version, *items, null=False):
     """Return the answer to a list request. With `null`, its `items` is null."""
     return {"items": None if null else list(items), "metadata": {"resourceVersion": version}}
 
 
-def event(kind, found):
+def watch_event(kind, found):
     """Return a watch event of this type about the object `found`."""
     return {"type": kind, "object": found}
 
 
-GONE = event("ERROR", {"code": 410, "reason": "Expired", "message": "too old resource version"})
+GONE = watch_event(
+    "ERROR", {"code": 410, "reason": "Expired", "message": "too old resource version"}
+)
 
 
 @dataclass
@@ -136,9 +138,9 @@ def told_by(script):
 def test_missed_deletions_are_reported_and_a_new_uid_is_a_new_cluster():
     changes, asked, _ = told_by(
         [
-            a_list("95", item("c1", "u1", "90"), item("c2", "u2", "50")),
+            list_response("95", make_object("c1", "u1", "90"), make_object("c2", "u2", "50")),
             Answer(events=(GONE,)),
-            a_list("300", item("c1", "u9", "210")),
+            list_response("300", make_object("c1", "u9", "210")),
         ]
     )
 
@@ -153,8 +155,8 @@ def test_a_server_that_refuses_each_version_is_asked_for_lists_ever_more_slowly(
     monkeypatch.setattr(
         informers, "_backoff_seconds", lambda count: failure_counts.append(count) or 0.0
     )
-    refused = [a_list("95"), Answer(events=(GONE,))] * 3
-    _, asked, _ = told_by([*refused, a_list("95")])
+    refused = [list_response("95"), Answer(events=(GONE,))] * 3
+    _, asked, _ = told_by([*refused, list_response("95")])
 
     assert [kind for kind, _ in asked] == ["list", "watch"] * 4
     assert failure_counts == [0, 1, 2]
@@ -169,8 +171,8 @@ def test_the_pause_grows_to_a_limit(monkeypatch):
 def test_a_watch_goes_on_from_the_last_event_and_not_from_the_last_object_listed():
     _, asked, _ = told_by(
         [
-            a_list("300", item("c1", "u1", "90"), item("c2", "u2", "50")),
-            Answer(events=(event("MODIFIED", item("c1", "u1", "310", generation=2)),)),
+            list_response("300", make_object("c1", "u1", "90"), make_object("c2", "u2", "50")),
+            Answer(events=(watch_event("MODIFIED", make_object("c1", "u1", "310", generation=2)),)),
         ]
     )
 
@@ -181,11 +183,11 @@ def test_after_a_failed_list_no_object_counts_as_deleted(monkeypatch):
     monkeypatch.setattr(threading.Event, "wait", _impatient(threading.Event.wait))
     changes, asked, failures = told_by(
         [
-            a_list("95", item("c1", "u1", "90")),
+            list_response("95", make_object("c1", "u1", "90")),
             Answer(events=(GONE,)),
             ApiException(status=500, reason="etcd is away"),
             MaxRetryError(pool=None, url="/", reason=OSError("refused")),
-            a_list("300", item("c1", "u1", "90")),
+            list_response("300", make_object("c1", "u1", "90")),
         ]
     )
 
@@ -203,9 +205,9 @@ def _impatient(wait):
 def test_a_list_that_is_null_is_an_empty_one(null):
     changes, asked, failures = told_by(
         [
-            a_list("95", item("c1", "u1", "90")),
+            list_response("95", make_object("c1", "u1", "90")),
             Answer(events=(GONE,)),
-            a_list("300", null=null),
+            list_response("300", null=null),
         ]
     )
 
@@ -217,14 +219,14 @@ def test_a_list_that_is_null_is_an_empty_one(null):
 def test_each_change_is_reported_once():
     changes, _, _ = told_by(
         [
-            a_list("95"),
+            list_response("95"),
             Answer(
                 events=(
-                    event("ADDED", item("c1", "u1", "96")),
-                    event("MODIFIED", item("c1", "u1", "97")),
-                    event("BOOKMARK", {"metadata": {"resourceVersion": "98"}}),
-                    event("MODIFIED", item("c1", "u1", "99", generation=2)),
-                    event("DELETED", item("c1", "u1", "100", generation=2)),
+                    watch_event("ADDED", make_object("c1", "u1", "96")),
+                    watch_event("MODIFIED", make_object("c1", "u1", "97")),
+                    watch_event("BOOKMARK", {"metadata": {"resourceVersion": "98"}}),
+                    watch_event("MODIFIED", make_object("c1", "u1", "99", generation=2)),
+                    watch_event("DELETED", make_object("c1", "u1", "100", generation=2)),
                 )
             ),
         ]
@@ -241,7 +243,11 @@ def test_watches_that_fail_again_and_again_end_in_a_new_list():
     """
     refused = [ApiException(status=504, reason="Too large resource version")] * 3
     changes, asked, failures = told_by(
-        [a_list("900", item("c1", "u1", "890")), *refused, a_list("12", item("c1", "u1", "3"))]
+        [
+            list_response("900", make_object("c1", "u1", "890")),
+            *refused,
+            list_response("12", make_object("c1", "u1", "3")),
+        ]
     )
 
     assert changes == [("added", "c1", "u1")]
@@ -252,7 +258,7 @@ def test_watches_that_fail_again_and_again_end_in_a_new_list():
 def test_a_server_that_is_too_busy_for_a_watch_is_not_asked_for_a_list(monkeypatch):
     monkeypatch.setattr(informers, "_backoff_seconds", lambda _count: 0.0)
     busy = [ApiException(status=429, reason="storage is (re)initializing")] * 4
-    _, asked, _ = told_by([a_list("900"), *busy])
+    _, asked, _ = told_by([list_response("900"), *busy])
 
     assert asked == [("list", None), *[("watch", "900")] * 5]
 
@@ -260,9 +266,9 @@ def test_a_server_that_is_too_busy_for_a_watch_is_not_asked_for_a_list(monkeypat
 def test_the_periodic_list_repairs_what_was_missed():
     server = Server(
         [
-            a_list("95", item("c1", "u1", "90")),
+            list_response("95", make_object("c1", "u1", "90")),
             Answer(),
-            a_list("300"),
+            list_response("300"),
         ]
     )
     news = []
@@ -283,7 +289,7 @@ def test_the_periodic_list_repairs_what_was_missed():
 
 
 def test_a_stop_ends_a_watch_that_waits():
-    server = Server([a_list("95")])
+    server = Server([list_response("95")])
     informer = Informer(
         server,
         WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view, reports_initial_list=True),
@@ -298,7 +304,7 @@ def test_a_stop_ends_a_watch_that_waits():
 
 
 def test_it_is_synced_after_the_first_list():
-    server = Server([a_list("95")])
+    server = Server([list_response("95")])
     informer = Informer(
         server,
         WatchSpec(kind=CEPH_CLUSTER, compared_fields=cluster_view, reports_initial_list=True),
@@ -313,8 +319,11 @@ def test_it_is_synced_after_the_first_list():
 
 def test_objects_at_the_start_are_reported_only_if_announced():
     """Without `reports_initial_list`, the objects of the first list are not reported as added."""
-    later = (event("ADDED", item("c2", "u2", "96")), event("DELETED", item("c1", "u1", "97")))
-    server = Server([a_list("95", item("c1", "u1", "90")), Answer(events=later)])
+    later = (
+        watch_event("ADDED", make_object("c2", "u2", "96")),
+        watch_event("DELETED", make_object("c1", "u1", "97")),
+    )
+    server = Server([list_response("95", make_object("c1", "u1", "90")), Answer(events=later)])
     news = []
     informer = Informer(
         server,
@@ -336,7 +345,7 @@ LACKING = [
 ]
 
 
-def of_monitors(script, *, optional=True, resync_seconds=1):
+def monitor_informer(script, *, optional=True, resync_seconds=1):
     """Create an informer that watches ServiceMonitors on a scripted server.
 
     Return the informer, the server, and the lists that collect changes and failures.
@@ -355,9 +364,14 @@ def of_monitors(script, *, optional=True, resync_seconds=1):
 
 @pytest.mark.parametrize("error", LACKING)
 def test_an_optional_kind_may_be_missing_and_appear_later(error):
-    later = event("DELETED", item("m1", "u1", "97"))
-    script = [error, error, a_list("95", item("m1", "u1", "90")), Answer(events=(later,))]
-    informer, server, news, failures = of_monitors(script)
+    later = watch_event("DELETED", make_object("m1", "u1", "97"))
+    script = [
+        error,
+        error,
+        list_response("95", make_object("m1", "u1", "90")),
+        Answer(events=(later,)),
+    ]
+    informer, server, news, failures = monitor_informer(script)
     informer.start()
     assert informer.synced.wait(SECONDS)
     assert server.done.wait(SECONDS)
@@ -371,8 +385,13 @@ def test_an_optional_kind_may_be_missing_and_appear_later(error):
 def test_a_kind_that_comes_back_is_noticed_long_before_the_next_resync(monkeypatch):
     monkeypatch.setattr(informers, "LONGEST_PAUSE", 0.01)
     missing = ApiException(status=404, reason="Not Found")
-    script = [a_list("95"), Answer(), missing, a_list("99", item("m1", "u1", "98"))]
-    informer, _, news, _ = of_monitors(script, resync_seconds=600)
+    script = [
+        list_response("95"),
+        Answer(),
+        missing,
+        list_response("99", make_object("m1", "u1", "98")),
+    ]
+    informer, _, news, _ = monitor_informer(script, resync_seconds=600)
     informer.start()
     try:
         assert eventually(lambda: news, SECONDS) == [("added", "m1")]
@@ -382,8 +401,8 @@ def test_a_kind_that_comes_back_is_noticed_long_before_the_next_resync(monkeypat
 
 def test_a_kind_that_may_not_be_watched_is_listed_again_and_again():
     refused = ApiException(status=403, reason="Forbidden")
-    script = [a_list("95", item("m1", "u1", "90")), refused, a_list("99")]
-    informer, server, news, failures = of_monitors(script)
+    script = [list_response("95", make_object("m1", "u1", "90")), refused, list_response("99")]
+    informer, server, news, failures = monitor_informer(script)
     informer.start()
     assert server.done.wait(SECONDS)
     informer.stop()
@@ -392,7 +411,7 @@ def test_a_kind_that_may_not_be_watched_is_listed_again_and_again():
 
 
 def test_a_stop_does_not_wait_until_a_kind_is_looked_for_again():
-    informer, server, _news, _failures = of_monitors(
+    informer, server, _news, _failures = monitor_informer(
         [LACKING[0], LACKING[0]], resync_seconds=SECONDS
     )
     informer.start()
@@ -405,8 +424,8 @@ def test_a_stop_does_not_wait_until_a_kind_is_looked_for_again():
 
 def test_a_required_kind_never_counts_as_missing(monkeypatch):
     monkeypatch.setattr(threading.Event, "wait", _impatient(threading.Event.wait))
-    script = [LACKING[2], a_list("95", item("m1", "u1", "90"))]
-    informer, server, _news, failures = of_monitors(script, optional=False)
+    script = [LACKING[2], list_response("95", make_object("m1", "u1", "90"))]
+    informer, server, _news, failures = monitor_informer(script, optional=False)
     informer.start()
     assert server.done.wait(SECONDS)
     informer.stop()
@@ -415,8 +434,10 @@ def test_a_required_kind_never_counts_as_missing(monkeypatch):
 
 
 def test_a_change_whose_handling_failed_is_reported_again():
-    again = event("MODIFIED", item("c1", "u1", "96"))
-    server = Server([a_list("95", item("c1", "u1", "90")), Answer(events=(again, again))])
+    again = watch_event("MODIFIED", make_object("c1", "u1", "96"))
+    server = Server(
+        [list_response("95", make_object("c1", "u1", "90")), Answer(events=(again, again))]
+    )
     reported = []
 
     def full(what, raw):

@@ -15,7 +15,7 @@ from orchestrator.controller.process.signals import Signals
 from tests.waiting import eventually
 
 
-def leadership(confirm):
+def make_leadership(confirm):
     """Return a Leadership whose fake Lease calls `confirm` to acquire or renew itself."""
     lease = SimpleNamespace(
         is_held=False,
@@ -27,14 +27,14 @@ def leadership(confirm):
     return Leadership(lease=lease, make_manager=None, signals=Signals(), metrics=Metrics())
 
 
-def serving(one):
+def serve_in_thread(one):
     """Run the Leadership `one` in a new thread, and return the thread."""
     thread = threading.Thread(target=one.serve, daemon=True)
     thread.start()
     return thread
 
 
-def ended(one, thread):
+def end_and_join(one, thread):
     """Tell the Leadership `one` to end, and return whether its thread did so in time."""
     one.signals.ending = True
     one.signals.woken.set()
@@ -43,12 +43,12 @@ def ended(one, thread):
 
 
 def test_an_operator_that_waits_for_the_lease_is_healthy():
-    operator = leadership(lambda: False)
+    operator = make_leadership(lambda: False)
     assert operator.liveness_error() == ""
-    thread = serving(operator)
+    thread = serve_in_thread(operator)
     assert eventually(lambda: operator._renewing)
     assert operator.liveness_error() == ""
-    assert ended(operator, thread)
+    assert end_and_join(operator, thread)
 
     assert operator.liveness_error() == ""
 
@@ -58,8 +58,8 @@ def test_the_probe_fails_if_the_lease_is_not_renewed_any_more():
     def broken():
         raise RuntimeError
 
-    operator = leadership(broken)
-    thread = serving(operator)
+    operator = make_leadership(broken)
+    thread = serve_in_thread(operator)
 
     assert "neither asked for nor renewed" in eventually(operator.liveness_error)
-    assert ended(operator, thread)
+    assert end_and_join(operator, thread)

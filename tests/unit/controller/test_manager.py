@@ -32,7 +32,7 @@ class Clock:
         return self.now
 
 
-def inputs(**more):
+def manager_inputs(**more):
     return ManagerInputs(
         connection=None,
         metrics=Metrics(),
@@ -49,7 +49,7 @@ def inputs(**more):
 @pytest.fixture
 def manager():
     """Return a manager with a fake clock and one cluster, `KEY`, whose uid is "1"."""
-    new_manager = Manager(inputs())
+    new_manager = Manager(manager_inputs())
     new_manager.queue.clock = Clock()
     new_manager.managed_clusters[KEY] = SimpleNamespace(
         key=KEY, uid="1", source=SimpleNamespace(latest={})
@@ -57,20 +57,20 @@ def manager():
     return new_manager
 
 
-def owned(owner="c1"):
+def owned_object(owner="c1"):
     """Return an object that belongs to the CephCluster `owner`."""
     reference = {"kind": "CephCluster", "name": owner}
     return {"metadata": {"namespace": "ns", "name": "x", "ownerReferences": [reference]}}
 
 
-def due(manager, seconds):
+def advance_to_next_due(manager, seconds):
     """Advance the clock, and return the cluster whose pass is due then, or None."""
     manager.queue.clock.now += seconds
     return manager.queue.get(0)
 
 
 def test_all_that_a_cluster_is_made_of_is_watched():
-    manager = Manager(inputs())
+    manager = Manager(manager_inputs())
     watched = {
         informer.watch_spec.kind.name: informer.watch_spec
         for informer in reversed(manager.informers)
@@ -116,7 +116,7 @@ def test_all_that_a_cluster_is_made_of_is_watched():
 )
 def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
     """`clusters` and `disks` are the namespaces watched for each. "" means all namespaces."""
-    informers = Manager(inputs(**given)).informers
+    informers = Manager(manager_inputs(**given)).informers
     of_disks = [
         informer.watch_spec
         for informer in informers
@@ -137,11 +137,11 @@ def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_dele
 
     images = {"metadata": {"namespace": "ns", "name": "images"}}
     manager._on_child("CephBlockPool", news, images)
-    assert (woken, due(manager, NUDGE_SECONDS)) == ([1], None)
+    assert (woken, advance_to_next_due(manager, NUDGE_SECONDS)) == ([1], None)
 
     managed.source.latest = {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}
     manager._on_child("CephBlockPool", news, images)
-    assert due(manager, NUDGE_SECONDS) == KEY
+    assert advance_to_next_due(manager, NUDGE_SECONDS) == KEY
 
 
 @pytest.mark.parametrize(("current", "expected"), [(DaemonType.OSD, []), (DaemonType.MDS, [1])])
@@ -156,26 +156,26 @@ def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, c
 
 @pytest.mark.parametrize("news", [ChangeType.CHANGED, ChangeType.DELETED])
 def test_a_changed_object_starts_a_pass_of_its_cluster(manager, news):
-    manager._on_owned(news, owned())
+    manager._on_owned(news, owned_object())
 
-    assert due(manager, NUDGE_SECONDS) == KEY
+    assert advance_to_next_due(manager, NUDGE_SECONDS) == KEY
 
 
 @pytest.mark.parametrize(
     ("news", "raw"),
     [
-        (ChangeType.ADDED, owned()),
-        (ChangeType.DELETED, owned(owner="another")),
+        (ChangeType.ADDED, owned_object()),
+        (ChangeType.DELETED, owned_object(owner="another")),
         (ChangeType.DELETED, {"metadata": {"namespace": "ns", "name": "x"}}),
     ],
 )
 def test_new_objects_and_those_of_others_start_no_pass(manager, news, raw):
     manager._on_owned(news, raw)
 
-    assert due(manager, 60) is None
+    assert advance_to_next_due(manager, 60) is None
 
 
-def failed(manager):
+def mark_as_failed(manager):
     """Put the cluster in the state after a failed reconcile, with a retry in five minutes."""
     manager.queue.add(KEY)
     assert manager.queue.get(0) == KEY
@@ -183,29 +183,31 @@ def failed(manager):
 
 
 def test_a_new_node_ends_the_pause_after_a_failure(manager):
-    failed(manager)
+    mark_as_failed(manager)
     manager._on_node(ChangeType.ADDED, {"metadata": {"name": "n1"}})
 
-    assert due(manager, NODE_SECONDS) == KEY
+    assert advance_to_next_due(manager, NODE_SECONDS) == KEY
 
 
 def test_a_changed_object_does_not_end_the_pause_after_a_failure(manager):
-    failed(manager)
+    mark_as_failed(manager)
     manager._on_discovery(ChangeType.CHANGED, {"metadata": {"name": "local-device-n1"}})
-    manager._on_owned(ChangeType.CHANGED, owned())
+    manager._on_owned(ChangeType.CHANGED, owned_object())
 
-    assert due(manager, 299) is None
-    assert due(manager, 1) == KEY
+    assert advance_to_next_due(manager, 299) is None
+    assert advance_to_next_due(manager, 1) == KEY
 
 
 def test_changed_disks_start_a_pass(manager):
     manager._on_discovery(ChangeType.CHANGED, {"metadata": {"name": "local-device-n1"}})
 
-    assert due(manager, NODE_SECONDS) == KEY
+    assert advance_to_next_due(manager, NODE_SECONDS) == KEY
 
 
 def test_claims_are_watched_in_all_namespaces_also_by_an_operator_of_one():
-    subjects = [informer.watch_spec for informer in Manager(inputs(namespace="storage")).informers]
+    subjects = [
+        informer.watch_spec for informer in Manager(manager_inputs(namespace="storage")).informers
+    ]
     assert {subject.namespace for subject in subjects if subject.kind.name == CLAIM.name} == {
         "",
         "storage",
@@ -219,7 +221,7 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
     That is `own` if the operator manages only this namespace, and else the awaited ones.
     """
     released, woken = [], []
-    given = inputs(
+    given = manager_inputs(
         namespace=own, namespaces_with_pending_cleanup=lambda _kind: frozenset({"ns", "lost"})
     )
     manager = Manager(replace(given, release_orphans=released.append))
@@ -232,7 +234,7 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
 
 def test_a_namespace_that_fails_keeps_no_other_from_releasing_its_claims():
     asked = []
-    given = inputs(namespaces_with_pending_cleanup=lambda _kind: frozenset("abc"))
+    given = manager_inputs(namespaces_with_pending_cleanup=lambda _kind: frozenset("abc"))
     manager = Manager(replace(given, release_orphans=lambda name: asked.append(name) or 1 / 0))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
     with pytest.raises(ZeroDivisionError):

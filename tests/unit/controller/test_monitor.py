@@ -16,8 +16,8 @@ from orchestrator.controller.process.metrics import Metrics
 from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
-from tests.fakes.clusters import cluster, room
-from tests.fakes.stores import world
+from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
+from tests.fakes.stores import make_world
 from tests.waiting import eventually
 
 KEY = ClusterKey("rook-ceph", "test")
@@ -53,7 +53,7 @@ class Ceph:
         return self.view
 
 
-def a_view(quorum=("a", "b", "c"), down=(), health="HEALTH_OK"):
+def make_ceph_state(quorum=("a", "b", "c"), down=(), health="HEALTH_OK"):
     """Return Ceph's answer for three mons and three OSDs. `down` has the ids of OSDs."""
     return {
         "fsid": "4775d533-ceb4-44b1-bd6d-0ebf5e7f5f33",
@@ -69,7 +69,7 @@ def a_view(quorum=("a", "b", "c"), down=(), health="HEALTH_OK"):
 
 @pytest.fixture
 def ceph():
-    return Ceph(a_view())
+    return Ceph(make_ceph_state())
 
 
 @pytest.fixture
@@ -78,7 +78,7 @@ def statuses():
 
 
 @pytest.fixture
-def woken():
+def woken_clusters():
     """Return the list of the clusters for which the monitor has requested a pass."""
     return []
 
@@ -89,11 +89,11 @@ def clock():
 
 
 @pytest.fixture
-def monitor(ceph, statuses, woken, clock):
+def monitor(ceph, statuses, woken_clusters, clock):
     managed = ManagedCluster(
         source=SimpleNamespace(key=KEY, uid="u1", latest={}),
         statuses=statuses,
-        world=world(cluster(), room()),
+        world=make_world(make_ceph_cluster(), simulated_hosts()),
         cancellation=Cancellation(),
         child_runner=ChildRunner(
             inner=ceph, namespace="a", confirm_lease=lambda: None, on_outcome=lambda _outcome: None
@@ -103,7 +103,7 @@ def monitor(ceph, statuses, woken, clock):
     return Monitor(
         managed=managed,
         intervals=lambda: Intervals(status=60.0, mon=45.0, osd=60.0),
-        queue_pass=woken.append,
+        queue_pass=woken_clusters.append,
         is_mon_check_paused=lambda: False,
         metrics=Metrics(),
         clock=lambda: clock.now,
@@ -172,58 +172,60 @@ def test_a_missing_answer_is_reported_as_in_rook_and_the_rest_is_kept(
     assert statuses.status["ceph"]["previousHealth"] == "HEALTH_ERR"
 
 
-def test_before_there_is_a_cluster_nothing_is_written(monitor, ceph, statuses, woken):
+def test_before_there_is_a_cluster_nothing_is_written(monitor, ceph, statuses, woken_clusters):
     ceph.view = None
     monitor.check()
 
-    assert (statuses.written, woken) == (0, [])
+    assert (statuses.written, woken_clusters) == (0, [])
 
 
-def test_a_mon_out_of_quorum_wakes_a_pass_with_each_check(monitor, ceph, woken, clock):
-    ceph.view = a_view(quorum=("a", "c"))
+def test_a_mon_out_of_quorum_wakes_a_pass_with_each_check(monitor, ceph, woken_clusters, clock):
+    ceph.view = make_ceph_state(quorum=("a", "c"))
     monitor.check()
     clock.now += 45
     monitor.check()
 
-    assert woken == [KEY, KEY]
+    assert woken_clusters == [KEY, KEY]
 
 
-def test_mons_with_the_label_are_not_checked(monitor, ceph, woken):
-    ceph.view = a_view(quorum=("a", "c"))
+def test_mons_with_the_label_are_not_checked(monitor, ceph, woken_clusters):
+    ceph.view = make_ceph_state(quorum=("a", "c"))
     monitor.is_mon_check_paused = lambda: True
     monitor.check()
 
-    assert woken == []
+    assert woken_clusters == []
 
 
-def test_an_osd_wakes_a_pass_when_it_goes_down_and_when_it_comes_back(monitor, ceph, woken, clock):
+def test_an_osd_wakes_a_pass_when_it_goes_down_and_when_it_comes_back(
+    monitor, ceph, woken_clusters, clock
+):
     monitor.check()
     for down in ((1,), (1,), ()):
-        ceph.view = a_view(down=down)
+        ceph.view = make_ceph_state(down=down)
         clock.now += 60
         monitor.check()
 
-    assert woken == [KEY, KEY]
+    assert woken_clusters == [KEY, KEY]
 
 
-def test_data_that_gets_whole_wakes_a_pass(monitor, ceph, woken, clock):
+def test_data_that_gets_whole_wakes_a_pass(monitor, ceph, woken_clusters, clock):
     """A pass is requested when PGs become degraded, and again when they are clean."""
     for state in ("active+clean", "active+undersized+degraded", "active+clean"):
         pgmap = {"num_pgs": 1, "pgs_by_state": [{"state_name": state, "count": 1}]}
-        ceph.view = {**a_view(), "status": {**a_view()["status"], "pgmap": pgmap}}
+        ceph.view = {**make_ceph_state(), "status": {**make_ceph_state()["status"], "pgmap": pgmap}}
         monitor.check()
         clock.now += 60
 
-    assert woken == [KEY, KEY]
+    assert woken_clusters == [KEY, KEY]
 
 
-def test_an_osd_that_ceph_can_do_without_wakes_a_pass(monitor, ceph, woken, clock):
+def test_an_osd_that_ceph_can_do_without_wakes_a_pass(monitor, ceph, woken_clusters, clock):
     for safe_to_destroy in ([], [1], [1]):
-        ceph.view = {**a_view(down=(1,)), "safe_to_destroy": safe_to_destroy}
+        ceph.view = {**make_ceph_state(down=(1,)), "safe_to_destroy": safe_to_destroy}
         monitor.check()
         clock.now += 60
 
-    assert woken == [KEY, KEY]
+    assert woken_clusters == [KEY, KEY]
 
 
 def test_checks_that_are_off_are_not_made(monitor, ceph):
@@ -252,7 +254,7 @@ def test_once_the_cluster_is_gone_nothing_is_written(monitor, statuses):
 def test_a_thousand_checks_leave_a_status_of_the_same_size(monitor, ceph, statuses, clock):
     sizes = []
     for number in range(1000):
-        ceph.view = a_view(health=("HEALTH_OK", "HEALTH_WARN")[number % 2])
+        ceph.view = make_ceph_state(health=("HEALTH_OK", "HEALTH_WARN")[number % 2])
         clock.now += 60
         monitor.check()
         sizes.append(len(str(statuses.status)))

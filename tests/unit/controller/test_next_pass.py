@@ -15,11 +15,11 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.reconcile.one_round import Result
 
 
-def outcome(**more):
+def make_outcome(**more):
     return Outcome(run="1", playbook="osd.yml", **{"ok": True, **more})
 
 
-def judged(result):
+def pass_result_for(result):
     """Return the PassResult for a result, without its copy of that result."""
     pass_result = next_pass.from_result(result)
     assert pass_result.result is result
@@ -27,14 +27,14 @@ def judged(result):
 
 
 def test_a_converged_cluster_is_looked_at_again_at_the_resync():
-    pass_result = judged(Result(plan=Plan(), outcome=outcome()))
+    pass_result = pass_result_for(Result(plan=Plan(), outcome=make_outcome()))
 
     assert pass_result == PassResult(ending=Ending.CONVERGED, requeue_after=600.0)
 
 
 @pytest.mark.parametrize(("planned", "again"), [(0.1, 5.0), (60.0, 60.0), (3600.0, 600.0)])
 def test_the_plan_can_ask_for_an_earlier_pass(planned, again):
-    pass_result = judged(Result(plan=Plan(again=planned), outcome=outcome()))
+    pass_result = pass_result_for(Result(plan=Plan(again=planned), outcome=make_outcome()))
 
     assert pass_result == PassResult(ending=Ending.CONVERGED, requeue_after=again)
 
@@ -42,13 +42,17 @@ def test_the_plan_can_ask_for_an_earlier_pass(planned, again):
 def test_a_failed_run_backs_off_and_says_why():
     failure = Failure(host="n1", task="prepare", message="broken")
 
-    pass_result = judged(Result(plan=Plan(), outcome=outcome(ok=False, failures=(failure,))))
+    pass_result = pass_result_for(
+        Result(plan=Plan(), outcome=make_outcome(ok=False, failures=(failure,)))
+    )
 
     assert pass_result == PassResult(ending=Ending.FAILED, backoff=True, text="n1: broken")
 
 
 def test_a_cancelled_run_is_no_failure():
-    pass_result = judged(Result(plan=Plan(), outcome=outcome(ok=False, canceled=True)))
+    pass_result = pass_result_for(
+        Result(plan=Plan(), outcome=make_outcome(ok=False, canceled=True))
+    )
 
     assert pass_result == PassResult(ending=Ending.CANCELED)
 
@@ -56,7 +60,7 @@ def test_a_cancelled_run_is_no_failure():
 def test_a_transient_block_is_checked_soon_and_not_reported():
     reason = Reason(code="NoQuorum", message="electing", transient=True)
 
-    pass_result = judged(Result(plan=Plan(blocked=(reason,))))
+    pass_result = pass_result_for(Result(plan=Plan(blocked=(reason,))))
 
     assert pass_result == PassResult(ending=Ending.BLOCKED, requeue_after=5.0)
 
@@ -65,7 +69,7 @@ def test_a_lasting_block_is_reported_and_checked_less_often():
     passing = Reason(code="NoQuorum", message="electing", transient=True)
     lasting = Reason(code="NoDevices", message="no disk")
 
-    pass_result = judged(Result(plan=Plan(blocked=(passing, lasting))))
+    pass_result = pass_result_for(Result(plan=Plan(blocked=(passing, lasting))))
 
     assert pass_result == PassResult(
         ending=Ending.BLOCKED, requeue_after=60.0, text="electing; no disk"

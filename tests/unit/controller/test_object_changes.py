@@ -23,12 +23,12 @@ def an_object(name="c1", uid="u1", **more):
     return {"metadata": meta, "status": {}}
 
 
-def cluster(generation=1, **more):
+def cluster_object(generation=1, **more):
     return an_object(generation=generation, **more)
 
 
 @pytest.fixture
-def seen():
+def change_detector():
     """Return a change detector for CephClusters.
 
     Its method `observe` records a version of an object, and `forget` a deletion. Both return the
@@ -37,23 +37,26 @@ def seen():
     return SeenObjects(cluster_view)
 
 
-def test_an_object_is_added_once(seen):
-    assert seen.observe(cluster()) is ChangeType.ADDED
-    assert seen.observe(cluster()) is ChangeType.NONE
+def test_an_object_is_added_once(change_detector):
+    assert change_detector.observe(cluster_object()) is ChangeType.ADDED
+    assert change_detector.observe(cluster_object()) is ChangeType.NONE
 
 
-def test_our_own_status_is_no_change(seen):
-    seen.observe(cluster())
-    written = cluster(resourceVersion="91", managedFields=[{"manager": "us"}])
+def test_our_own_status_is_no_change(change_detector):
+    change_detector.observe(cluster_object())
+    written = cluster_object(resourceVersion="91", managedFields=[{"manager": "us"}])
     written["status"] = {"phase": "Progressing"}
 
-    assert seen.observe(written) is ChangeType.NONE
+    assert change_detector.observe(written) is ChangeType.NONE
 
 
-def test_a_finalizer_is_no_change(seen):
-    seen.observe(cluster())
+def test_a_finalizer_is_no_change(change_detector):
+    change_detector.observe(cluster_object())
 
-    assert seen.observe(cluster(finalizers=["cephcluster.ceph.rook.io"])) is ChangeType.NONE
+    assert (
+        change_detector.observe(cluster_object(finalizers=["cephcluster.ceph.rook.io"]))
+        is ChangeType.NONE
+    )
 
 
 @pytest.mark.parametrize(
@@ -65,26 +68,26 @@ def test_a_finalizer_is_no_change(seen):
         {"annotations": {"a": "b"}},
     ],
 )
-def test_edits_of_people_are_changes(seen, change):
-    seen.observe(cluster())
+def test_edits_of_people_are_changes(change_detector, change):
+    change_detector.observe(cluster_object())
 
-    assert seen.observe(cluster(**change)) is ChangeType.CHANGED
-
-
-def test_a_new_object_under_an_old_name_is_another_one(seen):
-    seen.observe(cluster(uid="u1"))
-
-    assert identity_text(cluster(uid="u1")) != identity_text(cluster(uid="u9"))
-    assert seen.forget(cluster(uid="u1")) is ChangeType.DELETED
-    assert seen.observe(cluster(uid="u9")) is ChangeType.ADDED
+    assert change_detector.observe(cluster_object(**change)) is ChangeType.CHANGED
 
 
-def test_a_deletion_is_reported_once(seen):
-    assert seen.forget(cluster()) is ChangeType.NONE
-    seen.observe(cluster())
+def test_a_new_object_under_an_old_name_is_another_one(change_detector):
+    change_detector.observe(cluster_object(uid="u1"))
 
-    assert seen.forget(cluster()) is ChangeType.DELETED
-    assert seen.forget(cluster()) is ChangeType.NONE
+    assert identity_text(cluster_object(uid="u1")) != identity_text(cluster_object(uid="u9"))
+    assert change_detector.forget(cluster_object(uid="u1")) is ChangeType.DELETED
+    assert change_detector.observe(cluster_object(uid="u9")) is ChangeType.ADDED
+
+
+def test_a_deletion_is_reported_once(change_detector):
+    assert change_detector.forget(cluster_object()) is ChangeType.NONE
+    change_detector.observe(cluster_object())
+
+    assert change_detector.forget(cluster_object()) is ChangeType.DELETED
+    assert change_detector.forget(cluster_object()) is ChangeType.NONE
 
 
 @pytest.mark.parametrize("metadata", [None, {}, {"name": None, "labels": None, "uid": None}])
@@ -111,16 +114,19 @@ def test_null_where_something_is_expected_breaks_nothing(metadata):
     ],
 )
 def test_a_run_is_cancelled_if_something_else_is_wanted(now, stops):
-    assert must_cancel_pass(cluster_view(cluster()), cluster_view(cluster(**now))) is stops
+    assert (
+        must_cancel_pass(cluster_view(cluster_object()), cluster_view(cluster_object(**now)))
+        is stops
+    )
 
 
 def test_taking_the_label_off_stops_no_run():
-    skipped = cluster_view(cluster(labels={"ceph.rook.io/do-not-reconcile": ""}))
+    skipped = cluster_view(cluster_object(labels={"ceph.rook.io/do-not-reconcile": ""}))
 
-    assert not must_cancel_pass(skipped, cluster_view(cluster()))
+    assert not must_cancel_pass(skipped, cluster_view(cluster_object()))
 
 
-def a_node(**more):
+def node_object(**more):
     return {
         "metadata": {
             "name": "n1",
@@ -155,7 +161,7 @@ def a_node(**more):
     ],
 )
 def test_a_nodes_heartbeat_is_no_change(change):
-    assert node_view(a_node(**change)) == node_view(a_node())
+    assert node_view(node_object(**change)) == node_view(node_object())
 
 
 @pytest.mark.parametrize(
@@ -169,7 +175,7 @@ def test_a_nodes_heartbeat_is_no_change(change):
     ],
 )
 def test_what_placement_needs_of_a_node_is_a_change(change):
-    assert node_view(a_node(**change)) != node_view(a_node())
+    assert node_view(node_object(**change)) != node_view(node_object())
 
 
 def test_only_the_spec_of_a_deployment_counts():

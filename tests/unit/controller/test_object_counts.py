@@ -10,7 +10,7 @@ from orchestrator.model.facts import USUAL_QUERY
 from orchestrator.model.manifest import parse_manifest
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
-from tests.fakes.commands import KEY, MANIFEST
+from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST
 
 RESOURCES = {
     "CephObjectStore": "{metadataPool: &p {replicated: {size: 3}}, dataPool: *p, "
@@ -21,7 +21,7 @@ RESOURCES = {
 
 
 def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan():
-    text = MANIFEST + "".join(
+    text = CLUSTER_MANIFEST + "".join(
         f"---\napiVersion: ceph.rook.io/v1\nkind: {kind}\n"
         f"metadata: {{name: mine, namespace: rook-ceph}}\nspec: {spec}\n"
         for kind, spec in RESOURCES.items()
@@ -30,7 +30,7 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
     wanted = Objects(cluster=manifest.cluster, children=manifest.children)
     status_history, results = [{"overview": {}}], []
     managed = SimpleNamespace(
-        key=KEY,
+        key=CLUSTER_KEY,
         world=SimpleNamespace(
             now=lambda: datetime(2030, 1, len(status_history), tzinfo=UTC),
             start_obstacles=lambda _question: {},
@@ -44,9 +44,9 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
     )
 
     # The same plan is reported twice. Each report appends a status, at a later time.
-    plan = make_plan(managed, wanted, (), facts.healthy(), USUAL_QUERY)
+    plan = make_plan(managed, wanted, (), facts.healthy_cluster(), USUAL_QUERY)
     for _ in range(2):
-        reporter.report_plan(wanted, facts.healthy(), plan)
+        reporter.report_plan(wanted, facts.healthy_cluster(), plan)
 
     rows = status_history[1]["overview"]["daemons"]
     counts = {row["type"]: (row["running"], row["wanted"]) for row in rows if "wanted" in row}

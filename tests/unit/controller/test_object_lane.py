@@ -15,7 +15,7 @@ from orchestrator.stores import StoreError
 from tests.waiting import eventually
 
 
-def lane(make_pass):
+def make_lane(make_pass):
     """Return the thread that reconciles a cluster's objects with `make_pass`. It is not started."""
     managed = SimpleNamespace(key="ns/c1", stopped=threading.Event())
     return ResourceThread(managed=managed, run_pass=make_pass)
@@ -28,7 +28,7 @@ def test_the_pause_grows_with_each_failure_until_an_object_changes(error):
     def fail(_managed, _claims):
         raise error
 
-    thread = lane(fail)
+    thread = make_lane(fail)
     assert [thread.run_once() for _ in range(3)] == [2.0, 4.0, 8.0]
     assert [thread.run_once() for _ in range(9)][-1] == LONGEST_PAUSE
     thread.wake()
@@ -37,13 +37,13 @@ def test_the_pause_grows_with_each_failure_until_an_object_changes(error):
 
 def test_a_success_ends_the_row_of_failures():
     answers = [None, 600.0, None]
-    thread = lane(lambda _managed, _claims: answers.pop(0))
+    thread = make_lane(lambda _managed, _claims: answers.pop(0))
     assert [thread.run_once() for _ in range(3)] == [2.0, 600.0, 2.0]
 
 
 def test_a_changed_object_starts_a_pass_and_the_end_of_the_cluster_ends_the_thread():
     passes = []
-    thread = lane(lambda _managed, _claims: passes.append(1) or 600.0)
+    thread = make_lane(lambda _managed, _claims: passes.append(1) or 600.0)
     thread.start()
     eventually(lambda: len(passes) == 1)
     thread.wake()
@@ -60,7 +60,7 @@ def test_a_wake_names_its_claims_and_the_clock_still_starts_a_pass_over_all():
         may_finish.wait()
         return 0.01 if claims == {"c"} else 600.0
 
-    thread = lane(make_pass)
+    thread = make_lane(make_pass)
     thread.start()
     eventually(lambda: passes == [None])
     thread.wake(frozenset({"a"}))
@@ -75,7 +75,9 @@ def test_a_wake_names_its_claims_and_the_clock_still_starts_a_pass_over_all():
 
 def test_a_wake_for_all_claims_is_not_narrowed_by_a_later_one():
     passes, may_finish = [], threading.Event()
-    thread = lane(lambda _managed, claims: passes.append(claims) or (may_finish.wait() and 600.0))
+    thread = make_lane(
+        lambda _managed, claims: passes.append(claims) or (may_finish.wait() and 600.0)
+    )
     thread.start()
     eventually(lambda: passes == [None])
     thread.wake()

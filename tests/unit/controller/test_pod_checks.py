@@ -24,7 +24,7 @@ def checks_of(pods, active="a"):
     return PodChecks(managed=managed, connection=connection, write_event=Mock()), status
 
 
-def waiting(reason):
+def waiting_pod_status(reason):
     """Return the status of a pod whose container waits for this reason."""
     return {"containerStatuses": [{"state": {"waiting": {"reason": reason}}}]}
 
@@ -33,8 +33,8 @@ def waiting(reason):
     ("pod_status", "expected"),
     [
         ({"conditions": [TAINTED]}, ["job-1: 0/3 nodes: untolerated taint"]),
-        (waiting("ImagePullBackOff"), ["job-1: ImagePullBackOff"]),
-        (waiting("ContainerCreating"), []),
+        (waiting_pod_status("ImagePullBackOff"), ["job-1: ImagePullBackOff"]),
+        (waiting_pod_status("ContainerCreating"), []),
     ],
 )
 def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, expected):
@@ -51,7 +51,7 @@ def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, exp
     assert status["conditions"] == [READY]
 
 
-def mgrs(**roles):
+def mgr_pods(**roles):
     """Return a pod for each named mgr, with the given value of the label `mgr_role`."""
     return [
         {"metadata": {"name": mgr, "uid": mgr, "labels": {"mgr": mgr, "mgr_role": role}}}
@@ -62,10 +62,10 @@ def mgrs(**roles):
 @pytest.mark.parametrize(
     ("pods", "active", "expected"),
     [
-        (mgrs(a="active", b="active"), "a", {"b": "standby"}),
-        (mgrs(a="standby", b="active"), "a", {"a": "active", "b": "standby"}),
-        (mgrs(a=""), "a", {"a": "active"}),
-        (mgrs(a="active", b="standby"), "", {}),
+        (mgr_pods(a="active", b="active"), "a", {"b": "standby"}),
+        (mgr_pods(a="standby", b="active"), "a", {"a": "active", "b": "standby"}),
+        (mgr_pods(a=""), "a", {"a": "active"}),
+        (mgr_pods(a="active", b="standby"), "", {}),
     ],
 )
 def test_a_wrong_role_is_corrected_if_ceph_names_the_active_mgr(pods, active, expected):
@@ -76,7 +76,7 @@ def test_a_wrong_role_is_corrected_if_ceph_names_the_active_mgr(pods, active, ex
 
 
 def test_ceph_is_not_asked_again_while_the_labels_stay():
-    checks, _ = checks_of(mgrs(a="active", b="standby"))
+    checks, _ = checks_of(mgr_pods(a="active", b="standby"))
     checks.correct_mgr_roles()
     checks.correct_mgr_roles()
     assert checks.managed.health.call_count == 1

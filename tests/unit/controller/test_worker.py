@@ -21,7 +21,7 @@ A, B = ClusterKey("ns", "a"), ClusterKey("ns", "b")
 SECONDS = 20
 
 
-def a_worker(make_pass, **more):
+def make_worker(make_pass, **more):
     managed_clusters = {
         key: SimpleNamespace(key=key, cancellation=Cancellation()) for key in (A, B)
     }
@@ -39,14 +39,14 @@ def a_worker(make_pass, **more):
 
 def at_work(make_pass, *keys):
     """Start a worker, add the given keys to its queue, and return the worker."""
-    worker = a_worker(make_pass)
+    worker = make_worker(make_pass)
     worker.start()
     for key in keys:
         worker.queue.add(key)
     return worker
 
 
-def endings(worker, key):
+def pass_counts_by_result(worker, key):
     """Return from the metrics how often the cluster's passes ended with each result."""
     samples = next(iter(worker.metrics.passes.collect())).samples
     return {
@@ -68,7 +68,7 @@ def test_a_pass_that_hangs_holds_up_no_other():
     assert b_passed.wait(SECONDS)
     go_on.set()
     assert worker.stop()
-    assert endings(worker, A) == {"converged": 1.0}
+    assert pass_counts_by_result(worker, A) == {"converged": 1.0}
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_whatever_a_pass_raises_the_worker_goes_on(error, ending):
     assert second.wait(SECONDS)
     assert worker.alive
     assert worker.stop()
-    assert endings(worker, A)[ending] >= 1.0
+    assert pass_counts_by_result(worker, A)[ending] >= 1.0
 
 
 def test_a_failed_pass_is_tried_again_and_a_cancelled_one_is_not():
@@ -130,17 +130,19 @@ def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
         passes.append("new")
         return PassResult(ending=Ending.CONVERGED)
 
-    first, second = a_worker(old, pass_locks=pass_locks), a_worker(new, pass_locks=pass_locks)
+    first, second = make_worker(old, pass_locks=pass_locks), make_worker(new, pass_locks=pass_locks)
     first.start()
     second.start()
     first.queue.add(A)
     assert began.wait(SECONDS)
     second.queue.add(A)
-    assert eventually(lambda: endings(second, A), SECONDS) == {"blocked": 1.0}
+    assert eventually(lambda: pass_counts_by_result(second, A), SECONDS) == {"blocked": 1.0}
     go_on.set()
     assert first.stop()
     both = {"blocked": 1.0, "converged": 1.0}
-    eventually(lambda: endings(second, A), SECONDS, good=lambda counts: counts == both)
+    eventually(
+        lambda: pass_counts_by_result(second, A), SECONDS, until=lambda counts: counts == both
+    )
     assert second.stop()
 
     assert passes == ["old", "new"]
@@ -150,7 +152,7 @@ def test_a_key_without_a_cluster_is_gone():
     key = ClusterKey("ns", "gone")
     worker = at_work(None, key)
 
-    assert eventually(lambda: endings(worker, key), SECONDS) == {"gone": 1.0}
+    assert eventually(lambda: pass_counts_by_result(worker, key), SECONDS) == {"gone": 1.0}
     assert worker.stop()
 
 
@@ -167,11 +169,11 @@ def test_a_cluster_deleted_during_a_pass_leaves_no_metric():
         worker.metrics.forget(A)
         raise CanceledError("the CephCluster is gone")
 
-    worker = a_worker(make, managed_cluster_of=managed_clusters.get)
+    worker = make_worker(make, managed_cluster_of=managed_clusters.get)
     worker.start()
     worker.queue.add(A)
 
-    assert eventually(lambda: endings(worker, A), SECONDS) == {"canceled": 1.0}
+    assert eventually(lambda: pass_counts_by_result(worker, A), SECONDS) == {"canceled": 1.0}
     assert worker.stop()
     assert b"cluster_up_to_date{" not in worker.metrics.text()
 

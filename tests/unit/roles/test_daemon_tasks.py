@@ -68,7 +68,7 @@ def copy_collection(target: Path) -> None:
             (actions.parent / path.name).symlink_to(path)
 
 
-def play(case: str) -> dict[str, Any]:
+def make_play(case: str) -> dict[str, Any]:
     """Return the play that runs the task files of a case on the host of the same name."""
     name = case.partition("_")[0]
     roles = ({"name": f"ceph_orchestrator.ceph.{name}", "tasks_from": file} for file in FILES[name])
@@ -82,7 +82,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Run all cases in one playbook, and return the folder with each case's module calls."""
     directory = tmp_path_factory.mktemp("roles")
     copy_collection(directory / "collections/ansible_collections/ceph_orchestrator/ceph")
-    (directory / "play.json").write_text(json.dumps([play(case) for case in CASES]))
+    (directory / "play.json").write_text(json.dumps([make_play(case) for case in CASES]))
     (directory / "ansible.cfg").touch()
     done = subprocess.run(
         [Path(sys.executable).with_name("ansible-playbook"), "-i", ",".join(CASES), "play.json"],

@@ -1,8 +1,8 @@
 """Only the user can read the state files on the workstation. Damaged files are reported.
 
-A cluster's identity is its fsid, such as `OURS` or `OTHER`. `begin(key, fsid)` chooses the fsid of
-a new cluster, and prefers the given one, which the hosts know. `establish` stores that the mons had
-a quorum, and `remembered` returns what is stored.
+A cluster's identity is its fsid, such as `OUR_FSID` or `FOREIGN_FSID`. `begin(key, fsid)` chooses
+the fsid of a new cluster, and prefers the given one, which the hosts know. `establish` stores that
+the mons had a quorum, and `remembered` returns what is stored.
 """
 
 import json
@@ -19,8 +19,8 @@ import pytest
 from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError, files
-from tests.fakes.clusters import cluster
-from tests.fakes.facts import OTHER, OURS
+from tests.fakes.clusters import make_ceph_cluster
+from tests.fakes.facts import FOREIGN_FSID, OUR_FSID
 
 KEY = ClusterKey("rook-ceph", "test")
 ME_IS_ROOT = os.geteuid() == 0
@@ -32,7 +32,7 @@ def home(tmp_path):
     return files.Home(tmp_path / "state" / "orchestrator")
 
 
-def mode(path):
+def permission_bits(path):
     """Return the permission bits of a file."""
     return stat.S_IMODE(path.stat().st_mode)
 
@@ -54,14 +54,14 @@ def test_only_the_owner_can_read_the_files(home):
     try:
         files.StatusFile(home).put(KEY, {"phase": "Ready"})
         files.IdentityFile(home).begin(KEY, None)
-        files.store_generation(home, cluster())
+        files.store_generation(home, make_ceph_cluster())
         with files.FileLock(home).hold(KEY):
             pass
     finally:
         os.umask(before)
 
     made = [home.root, *home.root.rglob("*")]
-    assert {path.name: oct(mode(path)) for path in made} == {
+    assert {path.name: oct(permission_bits(path)) for path in made} == {
         "orchestrator": "0o700",
         "rook-ceph": "0o700",
         "test": "0o700",
@@ -163,25 +163,25 @@ def test_two_clusters_are_two_identities(home):
 def test_an_identity_that_hosts_know_is_taken(home):
     identities = files.IdentityFile(home)
 
-    assert identities.begin(KEY, OURS) == OURS
-    assert identities.remembered(KEY) == StoredIdentity(fsid=OURS, established=False)
+    assert identities.begin(KEY, OUR_FSID) == OUR_FSID
+    assert identities.remembered(KEY) == StoredIdentity(fsid=OUR_FSID, established=False)
 
 
 def test_a_stored_identity_is_not_written_over(home):
     identities = files.IdentityFile(home)
-    identities.begin(KEY, OURS)
+    identities.begin(KEY, OUR_FSID)
 
-    assert identities.begin(KEY, OTHER) == OTHER
-    assert identities.remembered(KEY) == StoredIdentity(fsid=OURS, established=False)
+    assert identities.begin(KEY, FOREIGN_FSID) == FOREIGN_FSID
+    assert identities.remembered(KEY) == StoredIdentity(fsid=OUR_FSID, established=False)
 
 
 def test_an_established_identity_that_is_given_up_is_not_used_again(home):
     identities = files.IdentityFile(home)
-    identities.establish(KEY, OURS)
+    identities.establish(KEY, OUR_FSID)
 
     fsid = identities.begin(KEY, None)
 
-    assert fsid != OURS
+    assert fsid != OUR_FSID
     assert identities.remembered(KEY) == StoredIdentity(fsid=fsid, established=False)
     assert identities.begin(KEY, None) == fsid
 
@@ -201,9 +201,9 @@ def test_an_identity_is_established_once(home):
 def test_an_empty_workstation_learns_a_clusters_identity(home):
     identities = files.IdentityFile(home)
 
-    identities.establish(KEY, OURS)
+    identities.establish(KEY, OUR_FSID)
 
-    assert identities.remembered(KEY) == StoredIdentity(fsid=OURS, established=True)
+    assert identities.remembered(KEY) == StoredIdentity(fsid=OUR_FSID, established=True)
 
 
 def test_an_identity_without_its_fields_is_named(home):
@@ -222,33 +222,34 @@ def test_no_key_is_kept(home):
     assert set(stored) == {"fsid", "established"}
 
 
-def accepted(home, found):
+def store_generation(home, found):
     """Store the generation of the CephCluster `found`, and return its number."""
     files.store_generation(home, found)
     return files.with_generation(home, found).generation
 
 
 def test_the_generation_grows_with_the_spec_and_with_nothing_else(home):
-    three_mons, one_mon = cluster(mon={"count": 3}), cluster(mon={"count": 1})
+    three_mons, one_mon = make_ceph_cluster(mon={"count": 3}), make_ceph_cluster(mon={"count": 1})
 
     assert [
-        accepted(home, each) for each in (three_mons, three_mons, one_mon, one_mon, three_mons)
+        store_generation(home, each)
+        for each in (three_mons, three_mons, one_mon, one_mon, three_mons)
     ] == [1, 1, 2, 2, 3]
 
 
 def test_a_generation_is_written_only_by_accept(home):
     """`with_generation` computes the next generation; only `store_generation` writes it."""
-    accepted(home, cluster(mon={"count": 1}))
+    store_generation(home, make_ceph_cluster(mon={"count": 1}))
     before = (home.cluster_folder(KEY) / "generation.json").read_text()
 
-    assert files.with_generation(home, cluster(mon={"count": 3})).generation == 2
+    assert files.with_generation(home, make_ceph_cluster(mon={"count": 3})).generation == 2
     assert (home.cluster_folder(KEY) / "generation.json").read_text() == before
 
 
 def test_writing_out_a_default_gives_no_new_generation(home):
-    accepted(home, cluster())
+    store_generation(home, make_ceph_cluster())
 
-    assert accepted(home, cluster(mon={"count": 3}, mgr={"count": 0})) == 1
+    assert store_generation(home, make_ceph_cluster(mon={"count": 3}, mgr={"count": 0})) == 1
 
 
 HOLD = """
@@ -294,7 +295,7 @@ def test_a_lock_that_cannot_be_opened_is_named(home):
 
 
 def test_the_manifest_is_found_only_under_its_own_key():
-    source = files.OneSpec(cluster())
+    source = files.OneSpec(make_ceph_cluster())
 
     assert source.get(KEY) is source.cluster
     assert source.get(ClusterKey("a", "b")) is None

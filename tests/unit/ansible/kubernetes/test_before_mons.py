@@ -1,7 +1,8 @@
 """Before the first mons are created, only their nodes are checked for old mon data.
 
-A look is one search for mon data. `facts.OURS` and `facts.OTHER` are the fsids of this cluster and
-of another. The annotation `new-cluster-despite` gives up the cluster with the named fsid.
+A look is one search for mon data. `facts.OUR_FSID` and `facts.FOREIGN_FSID` are the fsids of this
+cluster and of another. The annotation `new-cluster-despite` gives up the cluster with the named
+fsid.
 """
 
 import base64
@@ -15,15 +16,15 @@ from orchestrator.ansible.kubernetes import jobs, nodes, reports
 from orchestrator.ansible.kubernetes.mon_folders import Folder
 from orchestrator.ansible.kubernetes.runner import ClusterRunner
 from tests.fakes import facts
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 NAMES = ("a", "b", "c", "d")
 SPEC = {"dataDirHostPath": "/data/", "mon": {"count": 3}}
-THEIRS = (Folder(mon="a", fsid=facts.OTHER, key="0" * 64),)
+THEIRS = (Folder(mon="a", fsid=facts.FOREIGN_FSID, key="0" * 64),)
 READY = {"conditions": [{"type": "Ready", "status": "True"}]}
 
 
-def node(name):
+def make_node(name):
     labels = {"kubernetes.io/hostname": name}
     return {"metadata": {"name": name, "labels": labels}, "status": READY}
 
@@ -39,7 +40,7 @@ class Cluster:
         metadata = {"name": "c", "namespace": "n", "uid": "u"}
         metadata["annotations"] = {"ceph-orchestrator/new-cluster-despite": despite}
         raw = {"metadata": metadata, "spec": SPEC, "status": {"ceph": {"fsid": fsid}}}
-        self.runner = cluster_runner(tmp_path, lambda: raw)
+        self.runner = make_cluster_runner(tmp_path, lambda: raw)
         self.mons = {"a": THEIRS, "b": (), "c": ()}
         self.looks = []
         self.searching = threading.Event()
@@ -58,8 +59,8 @@ class Cluster:
 
     def seen(self, searched=None):
         """Return the facts with foreign mons added. `searched` is an earlier search's result."""
-        all_nodes = nodes.read(map(node, NAMES))
-        host = {"mon_services": True, "binaries": facts.PROGRAMS}
+        all_nodes = nodes.read(map(make_node, NAMES))
+        host = {"mon_services": True, "binaries": facts.CEPH_PROGRAMS}
         answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
         outcome = reports.build_outcome(all_nodes, answer, {})
         return self.runner._mon_search.add_foreign_mons(all_nodes, outcome, searched or {})
@@ -70,22 +71,22 @@ def cluster(tmp_path, monkeypatch):
     return Cluster(tmp_path, monkeypatch)
 
 
-def others(outcome):
+def foreign_mons_by_node(outcome):
     """Return the mons of other clusters by node, or None for a node that was not searched."""
     return {name: report["host"].get("other_mons") for name, report in outcome.reports.items()}
 
 
 def test_one_look_tells_of_all_nodes_that_get_a_mon(cluster):
-    other_mons = others(cluster.seen())
-    theirs = {"id": "a", "fsid": facts.OTHER, "path": "/data/mon-a"}
+    other_mons = foreign_mons_by_node(cluster.seen())
+    theirs = {"id": "a", "fsid": facts.FOREIGN_FSID, "path": "/data/mon-a"}
     assert other_mons == {"a": [theirs], "b": [], "c": [], "d": None}
     assert cluster.looks == [(("a", "b", "c"), jobs.MON_SEARCH)]
 
 
 def test_what_an_interrupted_creation_left_is_not_anothers(cluster):
-    coded = base64.b64encode(facts.OTHER.encode()).decode()
+    coded = base64.b64encode(facts.FOREIGN_FSID.encode()).decode()
     cluster.secret = {"data": {"fsid": coded}}
-    assert others(cluster.seen())["a"] == []
+    assert foreign_mons_by_node(cluster.seen())["a"] == []
 
 
 def test_a_node_that_did_not_tell_is_unknown_and_not_empty(cluster):
@@ -97,30 +98,30 @@ def test_a_node_that_did_not_tell_is_unknown_and_not_empty(cluster):
     assert "reachable" not in outcome.reports["a"]["host"]
 
 
-@pytest.mark.parametrize(("despite", "looks"), [("", 0), (facts.OURS, 1)])
+@pytest.mark.parametrize(("despite", "looks"), [("", 0), (facts.OUR_FSID, 1)])
 def test_no_pod_starts_for_a_cluster_that_lost_its_identity_until_it_is_given_up(
     tmp_path, monkeypatch, despite, looks
 ):
-    cluster = Cluster(tmp_path, monkeypatch, fsid=facts.OURS, despite=despite)
+    cluster = Cluster(tmp_path, monkeypatch, fsid=facts.OUR_FSID, despite=despite)
     cluster.seen()
     assert len(cluster.looks) == looks
 
 
 @pytest.mark.parametrize(("answered", "looks"), [("abc", 0), ("ab", 1), ("abd", 1)])
 def test_an_early_search_counts_only_if_it_has_the_nodes_of_all_mons(cluster, answered, looks):
-    other_mons = others(cluster.seen({**dict.fromkeys(answered, ()), "a": THEIRS}))
+    other_mons = foreign_mons_by_node(cluster.seen({**dict.fromkeys(answered, ()), "a": THEIRS}))
     assert (len(other_mons["a"]), other_mons["c"], len(cluster.looks)) == (1, [], looks)
 
 
 def observe_with_image(cluster, monkeypatch, *, plausible, error="", check=lambda: None):
     """Run `observe`. The image check calls `check`, and then reports `error`."""
-    runner, host = cluster.runner, {"mon_services": True, "binaries": facts.PROGRAMS}
+    runner, host = cluster.runner, {"mon_services": True, "binaries": facts.CEPH_PROGRAMS}
     answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
     vars(runner._disks).update(delete_jobs_and_pods=lambda: None, notes=dict)
     runner._images = SimpleNamespace(
         is_unchecked_but_plausible=lambda: plausible, image_error=lambda: check() or error
     )
-    monkeypatch.setattr(runner, "_nodes", lambda: nodes.read(map(node, NAMES)))
+    monkeypatch.setattr(runner, "_nodes", lambda: nodes.read(map(make_node, NAMES)))
     monkeypatch.setattr(runner, "_query_cluster", lambda *_given: answer)
     monkeypatch.setattr(runner, "_nodes_to_rescan", lambda *_given, **_named: [])
     return runner.observe()
@@ -131,12 +132,12 @@ def test_the_search_runs_while_the_image_is_checked_and_is_not_repeated(cluster,
         assert cluster.searching.wait(60)
 
     outcome = observe_with_image(cluster, monkeypatch, plausible=True, check=check)
-    assert [mon["fsid"] for mon in others(outcome)["a"]] == [facts.OTHER]
+    assert [mon["fsid"] for mon in foreign_mons_by_node(outcome)["a"]] == [facts.FOREIGN_FSID]
     assert len(cluster.looks) == 1
 
 
 @pytest.mark.parametrize(
-    ("plausible", "fsid", "looks"), [(False, "", 0), (True, facts.OURS, 0), (True, "", 1)]
+    ("plausible", "fsid", "looks"), [(False, "", 0), (True, facts.OUR_FSID, 0), (True, "", 1)]
 )
 def test_a_refused_image_reaches_nodes_only_if_its_tag_was_wrong_and_the_cluster_is_new(
     tmp_path, monkeypatch, plausible, fsid, looks

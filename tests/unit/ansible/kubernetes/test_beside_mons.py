@@ -13,7 +13,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import runner
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 NODE = HostName("node-1")
 MONS = Variables(playbook=runner.MON_PLAYBOOK, targets=(), hosts={}, extra={})
@@ -35,7 +35,7 @@ class Machine:
         }
         self.heard = []
         self.refused = ""
-        self.runner = cluster_runner(tmp_path, lambda: {"metadata": {}})
+        self.runner = make_cluster_runner(tmp_path, lambda: {"metadata": {}})
         self.runner._nodes_to_scan_early = [NODE]
         self.mon_pods = ["a pod"]
         api = SimpleNamespace(pods=lambda _selector: self.mon_pods)

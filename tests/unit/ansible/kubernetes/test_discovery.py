@@ -15,12 +15,12 @@ from orchestrator.ansible.kubernetes import runner as runner_module
 from orchestrator.ansible.kubernetes.disk_notes import NodeState
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.model.names import HostName
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
 
 
-def rook(**devices):
+def parse_rook_devices(**devices):
     """Build a device list in Rook's format and return it parsed. `sda=True` is an empty sda."""
     listed = [
         {"name": name, "size": 4096, "type": "disk", "empty": empty, "devLinks": "/dev/x"}
@@ -42,7 +42,7 @@ def rook(**devices):
     ],
 )
 def test_a_new_or_emptied_disk_needs_a_look(before, now, news):
-    assert rook(**now).has_new_devices(rook(**before)) is news
+    assert parse_rook_devices(**now).has_new_devices(parse_rook_devices(**before)) is news
 
 
 def test_another_disk_of_the_same_name_needs_a_look():
@@ -60,21 +60,24 @@ def test_a_broken_text_gives_no_devices(text):
 
 
 def test_a_stored_text_is_read_back():
-    devices = rook(sda=True, sdb=False)
+    devices = parse_rook_devices(sda=True, sdb=False)
     assert discovery.parse(devices.text()) == devices
 
 
 @pytest.mark.parametrize(
     ("now", "stale"),
     [
-        (NodeState(signature="s", discovered=rook(sda=True)), False),
-        (NodeState(signature="s", discovered=rook(sda=False)), False),
-        (NodeState(signature="s", discovered=rook(sda=True, sdb=True)), True),
-        (NodeState(signature="t", discovered=rook(sda=True)), True),
+        (NodeState(signature="s", discovered=parse_rook_devices(sda=True)), False),
+        (NodeState(signature="s", discovered=parse_rook_devices(sda=False)), False),
+        (NodeState(signature="s", discovered=parse_rook_devices(sda=True, sdb=True)), True),
+        (NodeState(signature="t", discovered=parse_rook_devices(sda=True)), True),
     ],
 )
 def test_a_look_is_valid_until_its_basis_changes(now, stale):
-    assert NodeState(signature="s", discovered=rook(sda=True)).requires_rescan(now) is stale
+    assert (
+        NodeState(signature="s", discovered=parse_rook_devices(sda=True)).requires_rescan(now)
+        is stale
+    )
 
 
 class Server:
@@ -94,7 +97,7 @@ class Server:
 def test_a_note_is_read_back_with_its_basis():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    basis = NodeState(signature="s", discovered=rook(sda=True))
+    basis = NodeState(signature="s", discovered=parse_rook_devices(sda=True))
     disks.cache_scan(HostName("node-1"), basis, {"devices": ["d"], "daemons": ["not of disks"]})
     (cached_scan,) = disks.notes().values()
     assert cached_scan.node_state == basis
@@ -113,9 +116,15 @@ def test_a_list_of_disks_that_is_too_deep_counts_as_an_empty_one():
     assert discovery.parse_rook_devices("[" * 100_000) == discovery.parse_rook_devices("[]")
 
 
-@pytest.mark.parametrize("between", [rook(sda=False), rook()], ids=["filled", "pulled"])
+@pytest.mark.parametrize(
+    "between", [parse_rook_devices(sda=False), parse_rook_devices()], ids=["filled", "pulled"]
+)
 def test_a_disk_that_is_empty_again_as_at_the_last_scan_is_news(between):
-    server, node, empty = Server(), HostName("node-1"), NodeState(discovered=rook(sda=True))
+    server, node, empty = (
+        Server(),
+        HostName("node-1"),
+        NodeState(discovered=parse_rook_devices(sda=True)),
+    )
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
     disks.cache_scan(node, empty, {"devices": ["d"]})
 
@@ -145,7 +154,7 @@ def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, op
 
     monkeypatch.setattr(runner_module, "Api", Api)
     cluster = {"metadata": {"name": "c", "namespace": "storage", "uid": "u"}, "spec": {}}
-    runner = cluster_runner(tmp_path, lambda: cluster, operator_namespace=operators)
+    runner = make_cluster_runner(tmp_path, lambda: cluster, operator_namespace=operators)
     runner._disks.discovery_reports()
     runner._disks.notes()
 

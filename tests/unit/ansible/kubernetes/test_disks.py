@@ -15,14 +15,14 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import disks, reports
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 ONE, TWO = HostName("node-1"), HostName("node-2")
 CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
 NO_POD = "no pod came up to look into the disks; see the events of the node's Job"
 
 
-def node(name, *, ready):
+def make_node(name, *, ready):
     return {
         "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}},
         "status": {"conditions": [{"type": "Ready", "status": ready}]},
@@ -34,8 +34,8 @@ class Server:
     """A fake API server that accepts Jobs.
 
     A Job for a node in `with_pods` gets its pod at once. `ready` has each node's Ready status, and
-    `made` counts the created Jobs. `state` is that of each pod's container, and `steps` has the
-    statuses of its init containers.
+    `made` counts the created Jobs. `state` is that of each pod's container, and `steps`
+    has the statuses of its init containers.
     """
 
     ready: dict
@@ -48,7 +48,7 @@ class Server:
     steps: list = field(default_factory=list)
 
     def nodes(self):
-        return [node(name, ready=ready) for name, ready in self.ready.items()]
+        return [make_node(name, ready=ready) for name, ready in self.ready.items()]
 
     def create_job(self, body, _seconds, _canceled):
         name = body["spec"]["template"]["spec"]["nodeSelector"]["kubernetes.io/hostname"]
@@ -84,7 +84,7 @@ class Server:
         pass
 
 
-def reached(server):
+def pods_by_node(server):
     """Return the pods that a step on both nodes gets, by node."""
     disk_access = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
     with disk_access.access_pods([ONE, TWO]) as pods:
@@ -94,7 +94,7 @@ def reached(server):
 def test_a_node_that_is_lost_is_not_waited_for(monkeypatch):
     monkeypatch.setattr(disks, "PAUSE_SECONDS", 0.0)
     server = Server({"node-1": "True", "node-2": "Unknown"}, ("node-1",))
-    assert reached(server) == {"node-1": "pod-node-1"}
+    assert pods_by_node(server) == {"node-1": "pod-node-1"}
     assert server.jobs_ == {}
 
 
@@ -104,13 +104,13 @@ def test_a_pod_that_does_not_come_is_waited_for_on_a_node_that_is_ready(monkeypa
     server = Server({"node-1": "True", "node-2": "True"}, ("node-1",))
     waited = []
     monkeypatch.setattr(disks.time, "sleep", waited.append)
-    assert reached(server) == {"node-1": "pod-node-1"}
+    assert pods_by_node(server) == {"node-1": "pod-node-1"}
     assert len(waited) > 1
 
 
-def made(tmp_path, pods, *, canceled=False):
+def runner_with_pods(tmp_path, pods, *, canceled=False):
     """Return a runner whose steps get exactly these pods for disk access."""
-    runner = cluster_runner(tmp_path, lambda: CLUSTER, canceled=canceled)
+    runner = make_cluster_runner(tmp_path, lambda: CLUSTER, canceled=canceled)
 
     @contextmanager
     def reaching(_names, _purpose=None):
@@ -120,18 +120,18 @@ def made(tmp_path, pods, *, canceled=False):
     return runner
 
 
-def step(*names):
+def make_step(*names):
     return Variables(playbook="osd.yml", targets=names, hosts={}, extra={})
 
 
 def test_a_node_without_a_pod_fails_by_its_own_name(tmp_path):
-    outcome = made(tmp_path, {ONE: "pod-node-1"}).apply(step(ONE, TWO))
+    outcome = runner_with_pods(tmp_path, {ONE: "pod-node-1"}).apply(make_step(ONE, TWO))
     assert (outcome.ok, outcome.canceled) == (False, False)
     assert outcome.failures == (Failure(host=TWO, task=reports.DISK_ACCESS_TASK, message=NO_POD),)
 
 
 def test_pods_that_a_canceled_run_did_not_wait_for_are_no_failure_of_their_nodes(tmp_path):
-    assert made(tmp_path, {}, canceled=True).apply(step(ONE)).canceled
+    assert runner_with_pods(tmp_path, {}, canceled=True).apply(make_step(ONE)).canceled
 
 
 @pytest.fixture
@@ -141,36 +141,36 @@ def server(monkeypatch):
 
 
 @pytest.fixture
-def found(server):
+def disks_under_test(server):
     """Return the `Disks` under test, which uses the fake API server."""
     return disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
 
 
-def scan_pods(found, *names):
+def scan_pods(disks_under_test, *names):
     """Start and end a scan of these nodes, and return its pods by node."""
-    with found.scan_pods(names) as pods:
+    with disks_under_test.scan_pods(names) as pods:
         return dict(pods)
 
 
-def test_the_pods_of_a_look_are_gone_after_it(server, found):
-    assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
+def test_the_pods_of_a_look_are_gone_after_it(server, disks_under_test):
+    assert scan_pods(disks_under_test, ONE) == {ONE: "pod-node-1"}
     assert server.jobs_ == {}
 
 
-def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server, found):
-    with found.keeping_pods():
-        scan_pods(found, ONE, TWO)
+def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server, disks_under_test):
+    with disks_under_test.keeping_pods():
+        scan_pods(disks_under_test, ONE, TWO)
         begun = dict(server.jobs_)
-        with found.access_pods([ONE]) as pods:
+        with disks_under_test.access_pods([ONE]) as pods:
             assert (pods, server.jobs_) == ({ONE: "pod-node-1"}, begun)
             assert server.made == 2
         assert server.jobs_ == {}
 
 
-def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, found):
+def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, disks_under_test):
     def cut_off():
-        with found.keeping_pods():
-            scan_pods(found, ONE)
+        with disks_under_test.keeping_pods():
+            scan_pods(disks_under_test, ONE)
             assert server.jobs_
             raise RuntimeError
 
@@ -180,12 +180,12 @@ def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, found):
 
 
 @pytest.mark.parametrize("purpose", [disks.jobs.PREPARE, disks.jobs.CLEANUP])
-def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, found, purpose):
-    with found.keeping_pods():
-        scan_pods(found, ONE)
+def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, disks_under_test, purpose):
+    with disks_under_test.keeping_pods():
+        scan_pods(disks_under_test, ONE)
         if purpose is disks.jobs.PREPARE:
             server.going = True
-        with found.access_pods([ONE], purpose):
+        with disks_under_test.access_pods([ONE], purpose):
             assert server.made == 2
 
 
@@ -199,22 +199,22 @@ def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
     }
 
 
-def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
-    with found.keeping_pods():
-        with found.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
+def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, disks_under_test):
+    with disks_under_test.keeping_pods():
+        with disks_under_test.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
             assert pods == {ONE: "pod-node-1"}
-        assert scan_pods(found, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
+        assert scan_pods(disks_under_test, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
         assert server.made == 2
         server.going = True
-        assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
+        assert scan_pods(disks_under_test, ONE) == {ONE: "pod-node-1"}
         assert server.made == 3
     assert server.jobs_ == {}
 
 
-def test_every_look_for_mons_is_a_new_one(server, found):
-    with found.keeping_pods():
+def test_every_look_for_mons_is_a_new_one(server, disks_under_test):
+    with disks_under_test.keeping_pods():
         for made in (1, 2):
-            with found.scan_pods([ONE], disks.jobs.MON_SEARCH):
+            with disks_under_test.scan_pods([ONE], disks.jobs.MON_SEARCH):
                 assert server.made == made
 
 
@@ -238,19 +238,19 @@ def test_the_first_pod_on_a_node_is_waited_for_while_its_image_comes(
         assert (pods, clock[0]) == ({}, waited)
 
 
-def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, found):
+def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, disks_under_test):
     """The mon folders come from the init containers' messages. Without one, a node is left out."""
     state = {"terminated": {"message": "done"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": state}]
-    with found.scan_pods([ONE, TWO], disks.jobs.MON_SEARCH) as pods:
-        assert found.read_mon_folders(pods) == {ONE: (), TWO: ()}
+    with disks_under_test.scan_pods([ONE, TWO], disks.jobs.MON_SEARCH) as pods:
+        assert disks_under_test.read_mon_folders(pods) == {ONE: (), TWO: ()}
         server.steps = []
-        assert found.read_mon_folders(pods) == {}
+        assert disks_under_test.read_mon_folders(pods) == {}
 
 
 @pytest.mark.parametrize(("starts_after", "jobs_made"), [(2, 1), (60, 2)])
 def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_that_pod(
-    monkeypatch, server, found, starts_after, jobs_made
+    monkeypatch, server, disks_under_test, starts_after, jobs_made
 ):
     clock, running = [0], server.state
 
@@ -263,9 +263,9 @@ def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_tha
     monkeypatch.setattr(disks.time, "sleep", sleep)
     server.state = {"waiting": {"reason": "PodInitializing"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": {"terminated": {"message": "done"}}}]
-    with found.keeping_pods():
-        with found.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
-            assert (found.read_mon_folders(pods), clock[0]) == ({ONE: ()}, 0)
+    with disks_under_test.keeping_pods():
+        with disks_under_test.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
+            assert (disks_under_test.read_mon_folders(pods), clock[0]) == ({ONE: ()}, 0)
         server.steps = []
-        assert scan_pods(found, ONE) == {ONE: "pod-node-1"}
+        assert scan_pods(disks_under_test, ONE) == {ONE: "pod-node-1"}
         assert (clock[0], server.made) == (starts_after, jobs_made)

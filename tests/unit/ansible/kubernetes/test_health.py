@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.ansible.kubernetes import ClusterRunner
 from orchestrator.ansible.kubernetes.fact_gathering import FactsError
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 # The Secret `rook-ceph-mon`, as it is now and from an older import of an external cluster.
 SECRET = {"data": {"fsid": "eA==", "ceph-secret": "eA=="}}
@@ -40,9 +40,9 @@ class Api:
         return self.stored.get(name)
 
 
-def runner(monkeypatch, tmp_path, secret, endpoints, cluster=None):
+def make_runner(monkeypatch, tmp_path, secret, endpoints, cluster=None):
     """Return a runner with this Secret and these mon endpoints, to which Ceph answers `cluster`."""
-    fake_runner = cluster_runner(tmp_path)
+    fake_runner = make_cluster_runner(tmp_path)
     fake_runner._looker = Looker(cluster)
     stored = {"rook-ceph-mon": secret, "rook-ceph-mon-endpoints": endpoints}
     monkeypatch.setattr(ClusterRunner, "_api", Api(stored))
@@ -50,7 +50,7 @@ def runner(monkeypatch, tmp_path, secret, endpoints, cluster=None):
 
 
 def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
-    checker = runner(monkeypatch, tmp_path, SECRET, FORMED, {"fsid": "x"})
+    checker = make_runner(monkeypatch, tmp_path, SECRET, FORMED, {"fsid": "x"})
 
     assert checker.health() == {"fsid": "x"}
     assert checker._looker.asked == [
@@ -66,7 +66,7 @@ def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
 
 
 def test_the_user_of_an_older_import_is_handed_over_too(monkeypatch, tmp_path):
-    checker = runner(monkeypatch, tmp_path, OLDER, FOREIGN, {"fsid": "x"})
+    checker = make_runner(monkeypatch, tmp_path, OLDER, FOREIGN, {"fsid": "x"})
     checker._api.stored["rook-ceph-operator-creds"] = {"data": {"userKey": "eA=="}}
 
     assert checker.health() == {"fsid": "x"}
@@ -76,7 +76,7 @@ def test_the_user_of_an_older_import_is_handed_over_too(monkeypatch, tmp_path):
 
 @pytest.mark.parametrize(("secret", "endpoints"), [(None, None), (SECRET, None), (None, FORMED)])
 def test_without_an_identity_nobody_is_asked(monkeypatch, tmp_path, secret, endpoints):
-    checker = runner(monkeypatch, tmp_path, secret, endpoints)
+    checker = make_runner(monkeypatch, tmp_path, secret, endpoints)
 
     assert checker.health() is None
     assert checker._looker.asked == []
@@ -84,9 +84,9 @@ def test_without_an_identity_nobody_is_asked(monkeypatch, tmp_path, secret, endp
 
 def test_mons_that_once_had_a_quorum_and_are_silent_are_an_error(monkeypatch, tmp_path):
     with pytest.raises(FactsError, match="no mon in quorum answered"):
-        runner(monkeypatch, tmp_path, SECRET, FORMED).health()
+        make_runner(monkeypatch, tmp_path, SECRET, FORMED).health()
 
 
 @pytest.mark.parametrize("endpoints", [NOT_YET, FOREIGN])
 def test_before_the_first_quorum_silence_is_no_error(monkeypatch, tmp_path, endpoints):
-    assert runner(monkeypatch, tmp_path, SECRET, endpoints).health() is None
+    assert make_runner(monkeypatch, tmp_path, SECRET, endpoints).health() is None

@@ -8,12 +8,12 @@ IMAGE = "quay.io/ceph/ceph:v20.2.5"
 TAINT = {"key": "storage", "operator": "Exists"}
 
 
-def ended(message):
+def terminated_pod_status(message):
     """Return the status of a pod whose container has ended with this message."""
     return {"containerStatuses": [{"state": {"terminated": {"message": message}}}]}
 
 
-GOOD = ended("ceph version 20.2.5 (0123) tentacle (stable)")
+GOOD = terminated_pod_status("ceph version 20.2.5 (0123) tentacle (stable)")
 
 
 class Nodes:
@@ -73,7 +73,7 @@ class Nodes:
         self.cached.append(body["data"]["image"])
 
 
-def trouble(api, *, is_upgrade=True, **fields):
+def image_refusal(api, *, is_upgrade=True, **fields):
     """Check the image, and return why it is refused, or "". `fields` are added to the spec."""
     spec = {"cephVersion": {"image": IMAGE}, "placement": {"mon": {"nodeAffinity": {"x": 1}}}}
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}, "spec": spec | fields}
@@ -83,7 +83,7 @@ def trouble(api, *, is_upgrade=True, **fields):
 
 def test_each_ready_node_with_daemons_tries_the_image_once():
     api = Nodes()
-    assert (trouble(api), api.cached, api.present) == ("", [IMAGE], {})
+    assert (image_refusal(api), api.cached, api.present) == ("", [IMAGE], {})
     assert [job["metadata"]["name"] for job in api.created] == [
         "rook-ceph-detect-version",
         "rook-ceph-try-image-node-1",
@@ -99,7 +99,10 @@ def test_each_ready_node_with_daemons_tries_the_image_once():
 @pytest.mark.parametrize(
     ("status", "said"),
     [
-        (ended("CPU does not support x86-64-v3\n"), "CPU does not support x86-64-v3"),
+        (
+            terminated_pod_status("CPU does not support x86-64-v3\n"),
+            "CPU does not support x86-64-v3",
+        ),
         ({"phase": "Failed", "reason": "OutOfpods", "message": "no room"}, "OutOfpods no room"),
         ({"phase": "Pending"}, "its pod did not come up"),
     ],
@@ -107,11 +110,11 @@ def test_each_ready_node_with_daemons_tries_the_image_once():
 def test_one_node_that_fails_refuses_the_image(status, said, monkeypatch):
     monkeypatch.setattr(versions, "SECONDS", 1.0)
     api = Nodes(status)
-    assert trouble(api) == f"the image {IMAGE} does not run on node-2: {said}"
+    assert image_refusal(api) == f"the image {IMAGE} does not run on node-2: {said}"
     assert (api.cached, api.present) == ([], {})
 
 
 @pytest.mark.parametrize("case", [{"is_upgrade": False}, {"skipUpgradeChecks": True}])
 def test_a_new_cluster_and_an_unchecked_upgrade_get_only_one_job(case):
-    api = Nodes(ended("it fails"))
-    assert (trouble(api, **case), len(api.created)) == ("", 1)
+    api = Nodes(terminated_pod_status("it fails"))
+    assert (image_refusal(api, **case), len(api.created)) == ("", 1)

@@ -13,7 +13,7 @@ import pytest
 from orchestrator.ansible.kubernetes import ClusterRunner, fact_gathering
 from orchestrator.ansible.kubernetes.fact_gathering import FactsError, FactsReader
 from orchestrator.ansible.processes import find_process
-from tests.fakes.runners import cluster_runner
+from tests.fakes.runners import make_cluster_runner
 
 # Bodies for the function `answer(asked)`, which stands in for the fact gathering.
 ECHO = "time.sleep(0.3); return {'got': asked}"
@@ -23,7 +23,7 @@ PIDS = "return {'own': os.getpid(), 'server': os.getppid(), 'conf': os.getenv('C
 
 
 @pytest.fixture
-def looker(monkeypatch, tmp_path):
+def make_facts_reader(monkeypatch, tmp_path):
     """Return a function that creates a `FactsReader` that runs the given Python source."""
 
     def made(text):
@@ -34,13 +34,13 @@ def looker(monkeypatch, tmp_path):
     return made
 
 
-def test_it_is_asked_and_answers(looker):
+def test_it_is_asked_and_answers(make_facts_reader):
     big = {"nodes": ["n" * 100] * 10_000}
-    assert looker(ECHO).look(big) == {"got": big}
+    assert make_facts_reader(ECHO).look(big) == {"got": big}
 
 
-def test_an_answer_of_any_size_is_taken(looker):
-    assert len(looker(BULKY).look({})["a"]) == 10**6
+def test_an_answer_of_any_size_is_taken(make_facts_reader):
+    assert len(make_facts_reader(BULKY).look({})["a"]) == 10**6
 
 
 @pytest.mark.parametrize(
@@ -52,9 +52,9 @@ def test_an_answer_of_any_size_is_taken(looker):
         ("no Python", "SyntaxError"),
     ],
 )
-def test_the_reason_for_a_missing_answer_is_reported(looker, text, words):
+def test_the_reason_for_a_missing_answer_is_reported(make_facts_reader, text, words):
     with pytest.raises(FactsError, match=words):
-        looker(text).look({})
+        make_facts_reader(text).look({})
 
 
 def wait_until_ended(pid):
@@ -64,25 +64,25 @@ def wait_until_ended(pid):
         time.sleep(0.02)
 
 
-def test_clusters_share_the_server_but_no_process_and_no_environment(looker):
-    plain = looker(PIDS)
+def test_clusters_share_the_server_but_no_process_and_no_environment(make_facts_reader):
+    plain = make_facts_reader(PIDS)
     first, second = FactsReader({"CEPH_CONF": "a"}, plain._server).look({}), plain.look({})
     assert first["server"] == second["server"]
     assert first["own"] != second["own"]
     assert (first["conf"], second["conf"]) == ("a", None)
 
 
-def test_a_dead_server_is_replaced(looker):
-    reader = looker(PIDS)
+def test_a_dead_server_is_replaced(make_facts_reader):
+    reader = make_facts_reader(PIDS)
     server = reader.look({})["server"]
     os.kill(server, signal.SIGKILL)
     wait_until_ended(server)
     assert reader.look({})["server"] != server
 
 
-def test_a_hanging_look_holds_no_other_and_is_killed(looker, tmp_path):
+def test_a_hanging_look_holds_no_other_and_is_killed(make_facts_reader, tmp_path):
     """Each request writes its pid into a symlink. The second link cancels the first request."""
-    reader = looker(
+    reader = make_facts_reader(
         "os.symlink(str(os.getpid()), asked['mark']); time.sleep(asked['s']); return {}"
     )
     hangs, ends = tmp_path / "hangs", tmp_path / "ends"
@@ -100,26 +100,26 @@ def test_the_collection_answers_without_ansible(tmp_path):
     assert answer["cluster"] is None
 
 
-def test_a_cancel_ends_it_at_once(looker):
+def test_a_cancel_ends_it_at_once(make_facts_reader):
     asked = []
     began = time.monotonic()
     with pytest.raises(FactsError, match="cancelled"):
-        looker(SILENT).look({}, lambda: bool(asked.append(1)) or len(asked) > 3)
+        make_facts_reader(SILENT).look({}, lambda: bool(asked.append(1)) or len(asked) > 3)
 
     assert time.monotonic() - began < 30
 
 
-def test_it_is_waited_for_no_longer_than_its_limits_say(looker, monkeypatch):
+def test_it_is_waited_for_no_longer_than_its_limits_say(make_facts_reader, monkeypatch):
     monkeypatch.setattr(fact_gathering, "GRACE_SECONDS", 0.1)
     with pytest.raises(FactsError, match="did not answer within"):
-        looker(SILENT).look({"timeout": 0.01})
+        make_facts_reader(SILENT).look({"timeout": 0.01})
 
 
 @pytest.mark.parametrize("canceled", [True, False])
 def test_a_pass_whose_look_was_cut_off_was_cancelled_and_has_not_failed(
     monkeypatch, tmp_path, canceled
 ):
-    reader = cluster_runner(tmp_path)
+    reader = make_cluster_runner(tmp_path)
     monkeypatch.setattr(reader, "_alone", lambda: False)
     monkeypatch.setattr(reader, "_canceled", lambda: canceled)
 

@@ -64,7 +64,7 @@ class Told:
         return {"data": self.data} if self.data else None
 
 
-def image(**data):
+def cached_image_info(**data):
     """Return what is known about the image if the ConfigMap has this data."""
     cluster = {"spec": {"cephVersion": {"image": IMAGE}}}
     return versions.ImageDetector(lambda: Told(**data), lambda: cluster, lambda: False).detected()
@@ -82,12 +82,14 @@ def test_only_a_preview_trusts_the_tag(name, expected):
 
 def test_what_an_image_holds_is_remembered():
     output = "ceph version 20.2.4 (0123) tentacle (stable)"
-    assert image(image=IMAGE, stdout=output, programs="ceph-crash") == versions.Image(
+    assert cached_image_info(image=IMAGE, stdout=output, programs="ceph-crash") == versions.Image(
         version="20.2.4", programs=("ceph-crash",)
     )
-    assert image(image=IMAGE, stdout=output) == versions.Image(version="20.2.4", programs=None)
-    assert image(image="another", stdout=output, programs="") == versions.Image()
-    assert image() == versions.Image()
+    assert cached_image_info(image=IMAGE, stdout=output) == versions.Image(
+        version="20.2.4", programs=None
+    )
+    assert cached_image_info(image="another", stdout=output, programs="") == versions.Image()
+    assert cached_image_info() == versions.Image()
 
 
 def test_an_image_tells_which_programs_it_has():
@@ -124,7 +126,7 @@ class Asking(Told):
     def put_config_map(self, _body): ...
 
 
-def asked(**data):
+def check_image(**data):
     """Check the image with this cached data, and return the calls. "told" is the announcement."""
     meta = {"namespace": "rook-ceph", "name": "c", "uid": "u"}
     cluster = {"metadata": meta, "spec": {"cephVersion": {"image": IMAGE}}}
@@ -139,10 +141,10 @@ def asked(**data):
 
 
 def test_begun_is_called_only_before_an_image_is_asked():
-    assert asked()[0] == "told"
-    assert "create rook-ceph-detect-version" in asked()
+    assert check_image()[0] == "told"
+    assert "create rook-ceph-detect-version" in check_image()
     output = "ceph version 20.2.4 (0123) tentacle (stable)"
-    assert asked(image=IMAGE, stdout=output, programs="") == []
+    assert check_image(image=IMAGE, stdout=output, programs="") == []
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from orchestrator.ansible.launching import launcher
 MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.modules.ceph_lock-ZIP_DEFLATED"
 
 
-def packed(folder, *names):
+def create_packed_modules(folder, *names):
     """Create a folder with these files, which stand for packed modules, and return it."""
     folder.mkdir()
     for name in names:
@@ -20,7 +20,9 @@ def packed(folder, *names):
 
 def test_only_complete_modules_of_known_sources_reach_the_next_run(tmp_path):
     others = (f"{MODULE}.lock", f"{MODULE}-part", "ansible.legacy.theirs-ZIP_DEFLATED")
-    launcher.save_modules(packed(tmp_path / "first", MODULE, *others), tmp_path / "cache/a")
+    launcher.save_modules(
+        create_packed_modules(tmp_path / "first", MODULE, *others), tmp_path / "cache/a"
+    )
     launcher.restore_modules(tmp_path / "cache/a", tmp_path / "second")
     restored = {path.name: path.read_text() for path in (tmp_path / "second").iterdir()}
     assert restored == {MODULE: "packed"}
@@ -28,13 +30,15 @@ def test_only_complete_modules_of_known_sources_reach_the_next_run(tmp_path):
 
 def test_modules_of_the_oldest_sources_are_deleted(tmp_path):
     for age, name in enumerate("edcba"):
-        launcher.save_modules(packed(tmp_path / name, MODULE), tmp_path / "cache" / name)
+        launcher.save_modules(
+            create_packed_modules(tmp_path / name, MODULE), tmp_path / "cache" / name
+        )
         os.utime(tmp_path / "cache" / name, (age, age))
     assert sorted(path.name for path in (tmp_path / "cache").iterdir()) == list("abcd")
 
 
 def test_a_cache_that_others_can_write_is_not_used(tmp_path):
-    launcher.save_modules(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
+    launcher.save_modules(create_packed_modules(tmp_path / "first", MODULE), tmp_path / "cache/a")
     (tmp_path / "cache").chmod(0o777)
     launcher.restore_modules(tmp_path / "cache/a", tmp_path / "second")
     assert not (tmp_path / "second").exists()

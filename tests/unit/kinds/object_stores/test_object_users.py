@@ -32,7 +32,7 @@ META_POOL = next(pool for pool in STORE_POOLS if pool.name == "objects.rgw.meta"
 
 
 def user_alice(namespace="rook-ceph", **spec):
-    """Return the CephObjectStoreUser `user_alice` of the store `objects`."""
+    """Return the CephObjectStoreUser `alice` of the store `objects`."""
     key = ObjectKey("CephObjectStoreUser", namespace, "alice")
     return Child(key=key, spec=ObjectStoreUserSpec.model_validate({"store": "objects", **spec}))
 

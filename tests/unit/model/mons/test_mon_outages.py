@@ -20,7 +20,7 @@ def seconds_ago(seconds):
 
 
 def timestamp_ago(seconds):
-    """Return the timestamp of `outage_seconds` before `NOW`, as the status writes it."""
+    """Return the timestamp of `seconds` before `NOW`, as the status writes it."""
     return seconds_ago(seconds).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 

@@ -39,7 +39,7 @@ GENTLE = {pace.SHARE: "2%"}
 PREPARE, OUT = "prepare osd on /dev/disk/by-id/wwn-sdx", "set osd.2 out"
 
 
-def filled():
+def facts_with_data():
     """Return the facts of a cluster whose pool holds 1 GiB."""
     return with_ceph_state(
         three_host_facts(), pools=(replace(three_host_facts().cluster.pools[0], stored=1 << 30),)
@@ -51,7 +51,7 @@ def with_disk(found):
     return with_store_c(found, devices=(*found.hosts["store-c"].devices, facts.disk("sdx")))
 
 
-def plan(found, annotations=None, memory=None, **answer):
+def plan_with_forecast(found, annotations=None, memory=None, **answer):
     """Plan once to get the edits, then return the plan for the forecast `answer` to them."""
     wanted = Objects(
         cluster=replace(clusters.make_ceph_cluster(**BASE_SPEC), annotations=annotations or {})
@@ -62,7 +62,7 @@ def plan(found, annotations=None, memory=None, **answer):
     return planner.plan(wanted, with_forecast(found, questions, answer_of_ceph), memory)
 
 
-def lines(planned):
+def move_change_lines(planned):
     """Return the planned changes that are PREPARE or OUT, or belong to the gentle move."""
     every = [f"{change.action} {change.subject}" for change in planned.changes]
     move_subjects = {
@@ -76,23 +76,27 @@ def lines(planned):
     ]
 
 
-def codes(reasons):
+def is_transient_by_code(reasons):
     """Return for the code of each reason whether it is expected to pass by itself."""
     return {reason.code: reason.transient for reason in reasons}
 
 
-def moving(found, wish="", **progress):
+def facts_during_move(found, wish="", **progress):
     """Return the facts during a gentle move. `wish` is the user's request, such as "pause"."""
     stored = {MOVE_STATE_KEY: {"share": 0.02, "hours": ""}, MOVE_REQUEST: {"wish": wish}}
     return with_ceph_state(found, move=Move(**progress), intents=found.cluster.intents | stored)
 
 
 def test_ceph_is_not_asked_if_nothing_moves_or_the_pools_are_empty():
-    assert plan(filled()).edits == plan(with_disk(three_host_facts())).edits == ()
+    assert (
+        plan_with_forecast(facts_with_data()).edits
+        == plan_with_forecast(with_disk(three_host_facts())).edits
+        == ()
+    )
 
 
 def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
-    new, out = plan(with_osd2_request("remove", with_disk(filled()))).edits
+    new, out = plan_with_forecast(with_osd2_request("remove", with_disk(facts_with_data()))).edits
     assert (new["weight"], new["location"]) == (0.0098, {"root": "default", "host": "store-c"})
     assert out == {"key": edits.OUT, "osd": 2, "weight": 0, "reweight": 0}
 
@@ -108,17 +112,21 @@ def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
     ],
 )
 def test_only_what_may_do_harm_is_held_back(answer, left, blocked):
-    planned = plan(with_osd2_request("drain", with_disk(filled())), **answer)
-    assert (lines(planned), codes(planned.blocked)) == (left, blocked)
-    proposal = osd_requests.decommission(filled(), [2], osd_requests.OsdGoal.DRAIN)
+    planned = plan_with_forecast(with_osd2_request("drain", with_disk(facts_with_data())), **answer)
+    assert (move_change_lines(planned), is_transient_by_code(planned.blocked)) == (left, blocked)
+    proposal = osd_requests.decommission(facts_with_data(), [2], osd_requests.OsdGoal.DRAIN)
     assert bool(proposal.blocker(planned)) == (OUT not in left)
 
 
 def test_force_only_warns():
-    planned = plan(
-        with_osd2_request("replace", filled(), force=True), harms={"what is forced": "full"}
+    planned = plan_with_forecast(
+        with_osd2_request("replace", facts_with_data(), force=True),
+        harms={"what is forced": "full"},
     )
-    assert (lines(planned), "DataHasNoRoom" in codes(planned.notices)) == ([OUT], True)
+    assert (
+        move_change_lines(planned),
+        "DataHasNoRoom" in is_transient_by_code(planned.notices),
+    ) == ([OUT], True)
 
 
 def test_a_pool_keeps_its_size_if_the_copies_have_no_room():
@@ -130,7 +138,10 @@ def test_a_pool_keeps_its_size_if_the_copies_have_no_room():
     planned = pools.plan_pool(
         spec, with_ceph_state(cluster_facts, forecast=Forecast(harms={edit["key"]: "few"}))
     )
-    assert (planned.changes, codes(planned.blocked)) == ((), {"DataHasNoRoom": False})
+    assert (planned.changes, is_transient_by_code(planned.blocked)) == (
+        (),
+        {"DataHasNoRoom": False},
+    )
 
 
 def test_the_time_follows_the_pace_and_the_hours():
@@ -139,19 +150,23 @@ def test_the_time_follows_the_pace_and_the_hours():
         "pools": (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),),
         "osds": (OsdFill(id=1, place=("host b",), now=0.2, after=0.3),),
     }
-    cluster_facts = with_osd2_request("drain", filled())
-    assert "not known yet" in str([*forecasts.lines(plan(cluster_facts, **figures).forecast)])
-    planned = plan(replace(cluster_facts, pace=1), {pace.HOURS: "22:00-04:00"}, **figures)
+    cluster_facts = with_osd2_request("drain", facts_with_data())
+    assert "not known yet" in str(
+        [*forecasts.lines(plan_with_forecast(cluster_facts, **figures).forecast)]
+    )
+    planned = plan_with_forecast(
+        replace(cluster_facts, pace=1), {pace.HOURS: "22:00-04:00"}, **figures
+    )
     assert documents.plan_document(planned)["data"]["seconds"] == 4 * 3600
 
 
 def test_the_forecast_names_the_flags_that_hold_data_back():
     pools = (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),)
     flags = {"": ("noscrub", "nobackfill", "norebalance")}
-    held = plan(
-        with_ceph_state(with_osd2_request("drain", filled()), osd_flags=flags), pools=pools
+    held = plan_with_forecast(
+        with_ceph_state(with_osd2_request("drain", facts_with_data()), osd_flags=flags), pools=pools
     ).forecast
-    free = plan(with_osd2_request("drain", filled()), pools=pools).forecast
+    free = plan_with_forecast(with_osd2_request("drain", facts_with_data()), pools=pools).forecast
 
     assert dict(forecasts.summary(held))["flags"].startswith("nobackfill, norebalance: ")
     assert forecasts.document(held)["flags"] == ["nobackfill", "norebalance"]
@@ -163,36 +178,42 @@ def test_the_forecast_names_the_flags_that_hold_data_back():
     [((2,), "for osd.2: 75% done"), ((), "PGs return to the OSDs that CRUSH chooses: 75% done")],
 )
 def test_the_progress_says_where_the_pgs_go(osds, begins):
-    cluster_facts = moving(filled(), osds=osds, moving_pgs=1, bytes_left=1, most_bytes=4)
-    assert plan(cluster_facts, GENTLE).blocked[0].message.startswith(begins)
+    cluster_facts = facts_during_move(
+        facts_with_data(), osds=osds, moving_pgs=1, bytes_left=1, most_bytes=4
+    )
+    assert plan_with_forecast(cluster_facts, GENTLE).blocked[0].message.startswith(begins)
 
 
 def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
-    planned = plan(with_osd2_request("drain", with_disk(filled())), GENTLE)
-    assert lines(planned) == ["set backfill throttle", PREPARE, "start throttled drain"]
+    planned = plan_with_forecast(with_osd2_request("drain", with_disk(facts_with_data())), GENTLE)
+    assert move_change_lines(planned) == ["set backfill throttle", PREPARE, "start throttled drain"]
 
 
 def test_the_hold_stays_until_the_disk_has_come():
     option = Setting(section="osd", name="osd_crush_initial_weight", value="0")
-    cluster_facts = with_ceph_state(moving(with_disk(filled()), due=True), config=(option,))
-    assert lines(plan(cluster_facts, GENTLE)) == [PREPARE]
+    cluster_facts = with_ceph_state(
+        facts_during_move(with_disk(facts_with_data()), due=True), config=(option,)
+    )
+    assert move_change_lines(plan_with_forecast(cluster_facts, GENTLE)) == [PREPARE]
 
 
 def test_no_disk_comes_if_the_hold_has_failed():
     memory = planner.Memory(given_up={(MoveStep, "backfill throttle", None): "no mgr"})
-    assert lines(plan(with_disk(filled()), GENTLE, memory)) == []
+    assert move_change_lines(plan_with_forecast(with_disk(facts_with_data()), GENTLE, memory)) == []
 
 
 def test_a_drained_osd_returns_gently():
-    cluster_facts = with_osd2(with_osd2_request("drain", filled()), in_=False)
-    planned = plan(osd_requests.cancel(cluster_facts, [2]).predict_facts(cluster_facts), GENTLE)
+    cluster_facts = with_osd2(with_osd2_request("drain", facts_with_data()), in_=False)
+    planned = plan_with_forecast(
+        osd_requests.cancel(cluster_facts, [2]).predict_facts(cluster_facts), GENTLE
+    )
     assert planned.first.roles["move"]["move_replaced"] == [2]
     assert "osd.2 as before" not in {change.subject for change in planned.changes}
 
 
 def test_the_question_has_the_ratios_of_the_plan():
     cluster_facts = with_ceph_state(
-        filled(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
+        facts_with_data(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
     )
     wanted = Objects(cluster=clusters.make_ceph_cluster(storage={"backfillFullRatio": 0.92}))
     question = consequences.forecast_request(planner.plan(wanted, cluster_facts, planner.Memory()))
@@ -200,33 +221,54 @@ def test_the_question_has_the_ratios_of_the_plan():
 
 
 def test_a_dead_osd_goes_out_at_once():
-    assert lines(plan(with_osd2_request("replace", with_osd2(filled(), up=False)), GENTLE)) == [OUT]
+    assert move_change_lines(
+        plan_with_forecast(
+            with_osd2_request("replace", with_osd2(facts_with_data(), up=False)), GENTLE
+        )
+    ) == [OUT]
 
 
 def test_old_clients_block_only_a_gentle_move():
-    cluster_facts = with_osd2_request("drain", with_disk(filled()))
-    planned = plan(cluster_facts, GENTLE, no_upmaps="jewel")
-    assert (lines(planned), codes(planned.blocked)) == ([], {"ClientsTooOld": False})
-    assert lines(plan(cluster_facts, no_upmaps="jewel")) == [OUT, PREPARE]
+    cluster_facts = with_osd2_request("drain", with_disk(facts_with_data()))
+    planned = plan_with_forecast(cluster_facts, GENTLE, no_upmaps="jewel")
+    assert (move_change_lines(planned), is_transient_by_code(planned.blocked)) == (
+        [],
+        {"ClientsTooOld": False},
+    )
+    assert move_change_lines(plan_with_forecast(cluster_facts, no_upmaps="jewel")) == [OUT, PREPARE]
 
 
 def test_a_run_waits_while_data_moves_and_ends_while_it_rests():
-    assert codes(plan(moving(filled(), moving_pgs=1), GENTLE).blocked) == {"DataMoving": True}
-    assert codes(plan(moving(filled(), unborn=(2,)), GENTLE).blocked) == {"DataMoving": True}
-    paused = plan(moving(filled(), "pause", waiting_pgs=1), GENTLE)
-    assert (paused.blocked, lines(paused), "DataHeld" in codes(paused.notices)) == ((), [], True)
+    assert is_transient_by_code(
+        plan_with_forecast(facts_during_move(facts_with_data(), moving_pgs=1), GENTLE).blocked
+    ) == {"DataMoving": True}
+    assert is_transient_by_code(
+        plan_with_forecast(facts_during_move(facts_with_data(), unborn=(2,)), GENTLE).blocked
+    ) == {"DataMoving": True}
+    paused = plan_with_forecast(
+        facts_during_move(facts_with_data(), "pause", waiting_pgs=1), GENTLE
+    )
+    assert (
+        paused.blocked,
+        move_change_lines(paused),
+        "DataHeld" in is_transient_by_code(paused.notices),
+    ) == ((), [], True)
 
 
 def test_without_the_annotations_the_rest_is_sent():
     """If the manifest no longer asks for a throttle, all waiting PGs may move at once."""
-    planned = plan(moving(filled(), osds=(2,), waiting_pgs=5, is_time=False))
+    planned = plan_with_forecast(
+        facts_during_move(facts_with_data(), osds=(2,), waiting_pgs=5, is_time=False)
+    )
     assert planned.steps[-1].roles["move"]["move_share"] == 1
-    assert "DataHeld" not in codes(planned.notices)
+    assert "DataHeld" not in is_transient_by_code(planned.notices)
 
 
 def test_a_cluster_is_not_released_during_a_move():
-    planned = plan(moving(filled()), memory=planner.Memory(mode=planner.Release()))
-    assert codes(planned.blocked) == {"DataHeld": False}
+    planned = plan_with_forecast(
+        facts_during_move(facts_with_data()), memory=planner.Memory(mode=planner.Release())
+    )
+    assert is_transient_by_code(planned.blocked) == {"DataHeld": False}
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ DUMP = [
 
 
 def module_settings(*entries: tuple[str, str, object]) -> list[dict[str, object]]:
-    """Return the module's `module_settings` for entries of (section, name, value)."""
+    """Return the module's `settings` for entries of (section, name, value)."""
     return [{"section": section, "name": name, "value": value} for section, name, value in entries]
 
 

@@ -49,7 +49,7 @@ def addrs(rank: int) -> dict[str, object]:
 
 
 def absent_mons(*names: str) -> list[dict[str, str]]:
-    """Return the module's `mons` that remove these mons. The default state is `absent_mons`."""
+    """Return the module's `mons` that remove these mons. The default state is `absent`."""
     return [{"name": name} for name in names]
 
 

@@ -1,4 +1,4 @@
-"""Test the filters that sort a host's OSDs into lists for the steps of the role `listed_osd`.
+"""Test the filters that sort a host's OSDs into lists for the steps of the role `osd`.
 
 Arguments: `unknown` OSDs are not in the OSD map, `renewed` ones are to be redeployed, `rekeyed`
 ones have a new key, and `kept` has the daemons that were set up so far.

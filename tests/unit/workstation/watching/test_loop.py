@@ -21,7 +21,7 @@ from orchestrator.workstation.watching.loop import Callbacks, Conclusion, Unusab
 from orchestrator.workstation.watching.pace import Pace
 from orchestrator.workstation.watching.systemd import Notifier
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
+from tests.fakes.clusters import make_ceph_cluster
 
 DONE = Result(plan=Plan())
 CANCELED = Result(plan=Plan(), outcome=Outcome(ok=False, run="1", playbook="", canceled=True))
@@ -59,7 +59,7 @@ class Scene:
         text = self.manifest.read_text()
         if text == "bad":
             raise UnusableError("Error: bad")
-        ceph_cluster = cluster(mon={"count": int(text)})
+        ceph_cluster = make_ceph_cluster(mon={"count": int(text)})
         name = "other" if text == "5" else "test"
         return replace(ceph_cluster, key=ClusterKey("rook-ceph", name))
 
@@ -102,22 +102,22 @@ class Scene:
         return self.watch.run_until_signal()
 
 
-def done(_scene, _station):
+def converging_run(_scene, _station):
     """Play a run that converges."""
     return DONE
 
 
-def blocked(_scene, _station):
+def blocked_run(_scene, _station):
     """Play a run that does not converge: the scene counts only `DONE` itself as converged."""
     return Result(plan=Plan())
 
 
-def refused(_scene, _station):
+def locked_out_run(_scene, _station):
     """Play a run that cannot get the lock."""
     raise StoreError("held by another")
 
 
-def unusable(_scene, _station):
+def invalid_inventory_run(_scene, _station):
     """Play a run whose inventory is invalid."""
     raise InventoryError("hosts.yml: all.hosts: none")
 
@@ -127,7 +127,7 @@ def until_cut_off(workstation):
     return CANCELED if workstation.interruption.event.wait(10) else DONE
 
 
-def writes(text, *, inventory=False):
+def run_that_writes(text, *, inventory=False):
     """Return a fake run that writes a file and then waits until it is cancelled."""
 
     def run(scene, workstation):
@@ -138,7 +138,7 @@ def writes(text, *, inventory=False):
 
 
 @pytest.fixture
-def scene(tmp_path, monkeypatch):
+def make_scene(tmp_path, monkeypatch):
     """Return a function that makes a Scene from a script of runs, with one mon at first."""
     monkeypatch.setattr(loop, "POLL_SECONDS", 0.01)
 
@@ -151,16 +151,16 @@ def scene(tmp_path, monkeypatch):
     return make
 
 
-def test_it_runs_at_once_and_again_after_the_interval(scene):
-    watcher = scene(done, done)
+def test_it_runs_at_once_and_again_after_the_interval(make_scene):
+    watcher = make_scene(converging_run, converging_run)
 
     assert watcher.run_until_signal() == signal.SIGTERM
     assert watcher.starts == [0.0, pytest.approx(INTERVAL, abs=0.1)]
     assert watcher.told == ["converged", "converged"]
 
 
-def test_a_run_that_did_not_converge_is_repeated_sooner(scene):
-    watcher = scene(blocked, refused, done, done)
+def test_a_run_that_did_not_converge_is_repeated_sooner(make_scene):
+    watcher = make_scene(blocked_run, locked_out_run, converging_run, converging_run)
     watcher.run_until_signal()
 
     waits = [
@@ -170,17 +170,19 @@ def test_a_run_that_did_not_converge_is_repeated_sooner(scene):
     assert watcher.told == ["blocked", "Error: held by another", "converged", "converged"]
 
 
-def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(scene):
+def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(make_scene):
     # The timeout is 600 s, so 2.5 s of it are left.
-    cluster_facts = replace(facts.healthy(), outages={"c": Outage(since=None, seconds=597.5)})
-    watcher = scene(lambda *_: Result(plan=Plan(), facts=cluster_facts), done)
+    cluster_facts = replace(
+        facts.healthy_cluster(), outages={"c": Outage(since=None, seconds=597.5)}
+    )
+    watcher = make_scene(lambda *_: Result(plan=Plan(), facts=cluster_facts), converging_run)
     watcher.run_until_signal()
 
     assert watcher.starts == [0.0, pytest.approx(3, abs=0.1)]
 
 
-def test_it_runs_again_when_the_plan_asks_for_that(scene):
-    watcher = scene(lambda *_: Result(plan=Plan(again=4)), done)
+def test_it_runs_again_when_the_plan_asks_for_that(make_scene):
+    watcher = make_scene(lambda *_: Result(plan=Plan(again=4)), converging_run)
     watcher.run_until_signal()
 
     assert watcher.starts == [0.0, pytest.approx(4, abs=0.1)]
@@ -189,8 +191,18 @@ def test_it_runs_again_when_the_plan_asks_for_that(scene):
 UNUSABLE = "Error: hosts.yml: all.hosts: none"
 
 
-def test_the_same_reason_for_no_run_is_printed_once(scene):
-    watcher = scene(unusable, unusable, unusable, refused, refused, unusable, done, unusable, done)
+def test_the_same_reason_for_no_run_is_printed_once(make_scene):
+    watcher = make_scene(
+        invalid_inventory_run,
+        invalid_inventory_run,
+        invalid_inventory_run,
+        locked_out_run,
+        locked_out_run,
+        invalid_inventory_run,
+        converging_run,
+        invalid_inventory_run,
+        converging_run,
+    )
     watcher.run_until_signal()
 
     assert watcher.told == [
@@ -203,30 +215,37 @@ def test_the_same_reason_for_no_run_is_printed_once(scene):
     ]
 
 
-def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(scene):
+def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(make_scene):
     def write(text):
         return lambda scene: scene.inventory.write_text(text)
 
     waits = [lambda _scene: None] * 3
-    watcher = scene(unusable, unusable, done, resting=[write("1"), *waits, write("2")])
+    watcher = make_scene(
+        invalid_inventory_run,
+        invalid_inventory_run,
+        converging_run,
+        resting=[write("1"), *waits, write("2")],
+    )
     watcher.run_until_signal()
 
     assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
     assert watcher.starts[-1] < 10  # sooner than the first retry
 
 
-def test_sighup_repeats_the_reason_for_no_run(scene):
+def test_sighup_repeats_the_reason_for_no_run(make_scene):
     def ask(scene):
         scene.watch.signals.rerun_requested = True
 
-    watcher = scene(unusable, unusable, done, resting=[ask])
+    watcher = make_scene(
+        invalid_inventory_run, invalid_inventory_run, converging_run, resting=[ask]
+    )
     watcher.run_until_signal()
 
     assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
 
 
-def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(scene):
-    watcher = scene(writes("3"), done)
+def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(make_scene):
+    watcher = make_scene(run_that_writes("3"), converging_run)
     watcher.run_until_signal()
 
     assert watcher.started == [1, 3]
@@ -237,27 +256,27 @@ def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(scene):
     assert watcher.starts == [0.0, 0.0]
 
 
-def test_a_changed_inventory_cuts_the_run_off_too(scene):
-    watcher = scene(writes("all: {}", inventory=True), done)
+def test_a_changed_inventory_cuts_the_run_off_too(make_scene):
+    watcher = make_scene(run_that_writes("all: {}", inventory=True), converging_run)
     watcher.run_until_signal()
 
     assert watcher.started == [1, 1]
     assert "the inventory changed" in watcher.told[0]
 
 
-def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(scene):
+def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(make_scene):
     def same(scene, _station):
         scene.manifest.write_text("1 ")
         return DONE
 
-    watcher = scene(same, done)
+    watcher = make_scene(same, converging_run)
     watcher.run_until_signal()
 
     assert watcher.told == ["converged", "converged"]
     assert watcher.starts[1] < INTERVAL
 
 
-def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(scene):
+def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(make_scene):
     def spoil(scene, _station):
         scene.manifest.write_text("bad")
         return DONE
@@ -268,64 +287,68 @@ def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(scene):
     def mend(scene):
         scene.manifest.write_text("3")
 
-    watcher = scene(spoil, done, resting=[lambda _scene: None, much_later, much_later, mend])
+    watcher = make_scene(
+        spoil, converging_run, resting=[lambda _scene: None, much_later, much_later, mend]
+    )
     watcher.run_until_signal()
 
     assert watcher.started == [1, 3]
     assert watcher.told == ["converged", "Error: bad; waiting for a change", "converged"]
 
 
-def test_a_manifest_of_another_cluster_is_not_run(scene):
+def test_a_manifest_of_another_cluster_is_not_run(make_scene):
     def rename(scene, _station):
         scene.manifest.write_text("5")
         return DONE
 
-    watcher = scene(rename, done, resting=[*[lambda _scene: None] * 3, end])
+    watcher = make_scene(
+        rename, converging_run, resting=[*[lambda _scene: None] * 3, interrupt_loop]
+    )
     watcher.run_until_signal()
 
     assert watcher.started == [1]
     assert "is about rook-ceph/other now, and this watches rook-ceph/test" in watcher.told[1]
 
 
-def end(scene):
+def interrupt_loop(scene):
     """End the loop as SIGINT does."""
     scene.watch.signals.stop_signal = signal.SIGINT
 
 
-def test_sighup_runs_again_now(scene):
+def test_sighup_runs_again_now(make_scene):
     def ask(scene):
         scene.watch.signals.rerun_requested = True
 
-    watcher = scene(done, done, resting=[ask])
+    watcher = make_scene(converging_run, converging_run, resting=[ask])
     watcher.run_until_signal()
 
     assert watcher.starts[1] < 1
 
 
-def test_an_end_cuts_the_run_off(scene):
+def test_an_end_cuts_the_run_off(make_scene):
     def run(scene, workstation):
         scene.watch.signals.stop_signal = signal.SIGTERM
         return until_cut_off(workstation)
 
-    watcher = scene(run)
+    watcher = make_scene(run)
 
     assert watcher.run_until_signal() == signal.SIGTERM
     assert watcher.told == ["blocked"]
 
 
-def test_a_signal_that_the_run_took_ends_the_watch(scene):
+def test_a_signal_that_the_run_took_ends_the_watch(make_scene):
     def run(_scene, workstation):
         workstation.interruption.signal_number = signal.SIGINT
         return CANCELED
 
-    watcher = scene(run, done)
+    watcher = make_scene(run, converging_run)
 
     assert watcher.run_until_signal() == signal.SIGINT
     assert watcher.started == [1]
 
 
-def test_a_manifest_that_is_bad_from_the_beginning_is_refused(scene):
-    watcher = scene(done)
+def test_a_manifest_that_is_bad_from_the_beginning_is_refused(make_scene):
+    watcher = make_scene(converging_run)
     watcher.manifest.write_text("bad")
 
     with pytest.raises(UnusableError, match="Error: bad"):

@@ -18,7 +18,7 @@ from hypothesis import strategies as st
 SECONDS = 300.0
 
 
-def claim(owner="a", *, expires=SECONDS, held=True, seconds=SECONDS):
+def lock_claim(owner="a", *, expires=SECONDS, held=True, seconds=SECONDS):
     """Return a claim on the lock that expires at that time. Unless `held`, it is only pending."""
     return LockAttempt(f"root@{owner}", owner, seconds, expires, held)
 
@@ -46,7 +46,7 @@ class Memory:
         self.stored.pop(claim_id, None)
 
 
-def take(store, mine, now=0.0):
+def try_take_lock(store, mine, now=0.0):
     """Try to take the lock at the time `now`. Return None on success, or else the rival's claim."""
     return lock_attempts.acquire_lock(store, mine, lambda: now, lambda _seconds: None)
 
@@ -54,54 +54,56 @@ def take(store, mine, now=0.0):
 def test_a_free_lock_is_taken():
     store = Memory()
 
-    assert take(store, claim("a")) is None
+    assert try_take_lock(store, lock_claim("a")) is None
     assert store.log == ["put a asking", "put a held"]
     assert store.stored["a"].expires == SECONDS
 
 
 def test_the_holder_of_a_taken_lock_is_named():
-    store = Memory({"b": claim("b")})
+    store = Memory({"b": lock_claim("b")})
 
-    assert take(store, claim("a"), now=10.0) == claim("b")
+    assert try_take_lock(store, lock_claim("a"), now=10.0) == lock_claim("b")
     assert store.log == []
 
 
 def test_our_own_lock_can_be_extended():
-    store = Memory({"a": claim("a")})
+    store = Memory({"a": lock_claim("a")})
 
-    assert take(store, claim("a"), now=100.0) is None
+    assert try_take_lock(store, lock_claim("a"), now=100.0) is None
     assert store.log == ["put a held"]
     assert store.stored["a"].expires == 400.0
 
 
 def test_an_expired_lock_is_removed_and_taken():
-    store = Memory({"b": claim("b")})
+    store = Memory({"b": lock_claim("b")})
 
-    assert take(store, claim("a"), now=303.0) is None
+    assert try_take_lock(store, lock_claim("a"), now=303.0) is None
     assert set(store.stored) == {"a"}
 
 
 def test_others_respect_a_lock_a_little_longer_than_its_owner():
     """Others add two seconds, because the clocks of hosts may differ."""
-    assert lock_attempts.seconds_left(claim("b"), 301.0) == pytest.approx(1.0)
-    assert lock_attempts.seconds_left(claim("b"), 302.0) == 0.0
+    assert lock_attempts.seconds_left(lock_claim("b"), 301.0) == pytest.approx(1.0)
+    assert lock_attempts.seconds_left(lock_claim("b"), 302.0) == 0.0
 
 
 def test_a_clock_that_was_set_back_does_not_extend_a_lock():
-    assert lock_attempts.seconds_left(claim("b", expires=90_000.0), 0.0) == 0.0
+    assert lock_attempts.seconds_left(lock_claim("b", expires=90_000.0), 0.0) == 0.0
 
 
 def test_the_wait_for_a_rival_that_only_asks_is_short():
-    store = Memory({"b": claim("b", held=False, seconds=10.0, expires=10.0)})
+    store = Memory({"b": lock_claim("b", held=False, seconds=10.0, expires=10.0)})
 
-    assert take(store, claim("a"), now=1.0).id == "b"
-    assert take(store, claim("a"), now=13.0) is None
+    assert try_take_lock(store, lock_claim("a"), now=1.0).id == "b"
+    assert try_take_lock(store, lock_claim("a"), now=13.0) is None
 
 
 def test_a_rival_that_only_asks_does_not_stop_the_owner():
-    store = Memory({"a": claim("a"), "b": claim("b", held=False, seconds=10.0, expires=110.0)})
+    store = Memory(
+        {"a": lock_claim("a"), "b": lock_claim("b", held=False, seconds=10.0, expires=110.0)}
+    )
 
-    assert take(store, claim("a"), now=100.0) is None
+    assert try_take_lock(store, lock_claim("a"), now=100.0) is None
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "null", '{"owner": "x"}', '{"expires": "soon"}'])
@@ -110,7 +112,7 @@ def test_a_text_that_is_no_claim_is_ignored(text):
 
 
 def test_a_claim_can_be_written_and_read():
-    assert lock_attempts.parse_attempt(claim("a").text()) == claim("a")
+    assert lock_attempts.parse_attempt(lock_claim("a").text()) == lock_claim("a")
 
 
 class Turns:
@@ -160,9 +162,9 @@ def test_two_rivals_never_hold_the_lock_together(order, earlier):
     """`earlier` is the claim at the start: `ended` has expired, and `own` belongs to a."""
     before = {
         "none": {},
-        "ended": {"old": claim("old", expires=-5.0)},
-        "own": {"a": claim("a", expires=50.0)},
-        "ended own": {"a": claim("a", expires=-5.0)},
+        "ended": {"old": lock_claim("old", expires=-5.0)},
+        "own": {"a": lock_claim("a", expires=50.0)},
+        "ended own": {"a": lock_claim("a", expires=-5.0)},
     }[earlier]
     names, ended, results = ["a", "b", "c"], set(), {}
     turns, memory = Turns(order), Memory(dict(before))
@@ -170,7 +172,7 @@ def test_two_rivals_never_hold_the_lock_together(order, earlier):
     def contend(name):
         store = replace(memory, turn=lambda: turns.wait(name))
         results[name] = lock_attempts.acquire_lock(
-            store, claim(name), lambda: 0.0, lambda _seconds: None
+            store, lock_claim(name), lambda: 0.0, lambda _seconds: None
         )
         with turns.changed:
             ended.add(name)

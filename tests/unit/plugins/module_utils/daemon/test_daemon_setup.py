@@ -52,7 +52,7 @@ def daemon_with_limits(
 def test_a_record_is_kept_if_none_is_given(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, given: str, noted: object, expected: str
 ) -> None:
-    """`store_outdated_settings` is the content of the state file, or None if there is no file."""
+    """`noted` is the content of the state file, or None if there is no file."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     if noted is not None:
         (tmp_path / "mgr.a.json").write_text(json.dumps(noted))

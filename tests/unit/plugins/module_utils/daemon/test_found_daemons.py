@@ -253,7 +253,7 @@ def test_an_osds_key_is_shown_as_a_digest(host: Host) -> None:
     assert osd.result()["key_digest"] == digest
 
 
-def osd(osd_id: str) -> found_daemons.Daemon:
+def stopped_osd(osd_id: str) -> found_daemons.Daemon:
     """Return a stopped OSD whose uuid is not known yet."""
     return found_daemons.Daemon(
         type="osd",
@@ -267,15 +267,17 @@ def osd(osd_id: str) -> found_daemons.Daemon:
     )
 
 
-def label(osd_id: int, uuid: str, fsid: str) -> dict[str, Any]:
+def osd_label(osd_id: int, uuid: str, fsid: str) -> dict[str, Any]:
     """Return what a disk's BlueStore label says about its OSD."""
     return {"id": osd_id, "uuid": uuid, "fsid": fsid}
 
 
 @pytest.mark.parametrize("order", [1, -1])
 def test_two_clusters_on_one_host(order: int) -> None:
-    labels = [label(0, "ours", OURS), label(0, "theirs", OTHER), label(-1, "db", OURS)][::order]
-    daemon = osd("0")
+    labels = [osd_label(0, "ours", OURS), osd_label(0, "theirs", OTHER), osd_label(-1, "db", OURS)][
+        ::order
+    ]
+    daemon = stopped_osd("0")
     found_daemons.fill_osd_uuids([daemon], labels, OURS)
     assert (daemon.osd_uuid, daemon.fsid) == ("ours", OURS)
 
@@ -284,12 +286,12 @@ def test_two_clusters_on_one_host(order: int) -> None:
     "labels",
     [
         [],
-        [label(0, "theirs", OTHER)],
-        [label(0, "one", OURS), label(0, "two", OURS)],
+        [osd_label(0, "theirs", OTHER)],
+        [osd_label(0, "one", OURS), osd_label(0, "two", OURS)],
     ],
 )
 def test_an_osd_needs_a_single_matching_label_for_its_uuid(labels: list[dict[str, Any]]) -> None:
-    daemon = osd("0")
+    daemon = stopped_osd("0")
     found_daemons.fill_osd_uuids([daemon], labels, OURS)
     assert daemon.osd_uuid == ""
 

@@ -71,7 +71,7 @@ def test_a_budget_has_a_valid_name_for_any_domain():
 def drain_config_map(asked, live=None, now=NOON):
     """Return the drain's ConfigMap for the settings `asked`.
 
-    `applied_budgets` is the existing one.
+    `live` is the existing one.
     """
     return kubernetes_budgets.drain_config_map(CLUSTER, asked, "r1", live, now)
 

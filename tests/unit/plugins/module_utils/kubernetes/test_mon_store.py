@@ -69,7 +69,7 @@ def data_dir(tmp_path: Path) -> Path:
 
 
 def create_store(data_dir: Path, key: str, fsid: str) -> None:
-    """Put an existing store into `data_dir`. With an empty `fsid`, it has no monmap."""
+    """Put an existing store into the data folder. With an empty `fsid`, it has no monmap."""
     (data_dir / "store.db").mkdir()
     (data_dir / "keyring").write_text(key)
     (data_dir / "kv_backend").write_text("rocksdb")

@@ -59,7 +59,7 @@ class Host:
     A test sets:
 
     - `look`: the result of inspecting the disk
-    - `encode_label`: the label that is read after ceph-volume, or the error to raise
+    - `label`: the label that is read after ceph-volume, or the error to raise
     - `failure`, `changed`: the error of ceph-volume, and that of the last check before it
 
     The fake records:

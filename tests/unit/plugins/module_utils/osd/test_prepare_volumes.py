@@ -41,7 +41,7 @@ def test_lists() -> None:
     assert prepare_volumes.parse_group_disks(PVS) == {"ceph-a": ["/dev/sdb"]}
 
 
-def tags(uuid: str) -> list[str]:
+def lvm_tags(uuid: str) -> list[str]:
     """Return the LVM tags of an OSD's data volume."""
     return ["ceph.type=block", f"ceph.osd_fsid={uuid}"]
 
@@ -65,7 +65,7 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
         # the group existed before, so it is not removed
         ([BLOCK], [], [], {BLOCK: []}, [["lvremove", "--yes", BLOCK]]),
         # a complete OSD keeps its volumes and their group
-        ([BLOCK], ["ceph-a"], [UUID], {BLOCK: tags(UUID)}, []),
+        ([BLOCK], ["ceph-a"], [UUID], {BLOCK: lvm_tags(UUID)}, []),
         # our volume group stays, because it holds somebody else's volume
         ([BLOCK], ["ceph-a"], [], {BLOCK: [], "ceph-a/other": []}, [["lvremove", "--yes", BLOCK]]),
         # a DB on a shared device
@@ -73,7 +73,7 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
             [DATABASE],
             [],
             [],
-            {DATABASE: [], "ceph-db/osd-db-8": tags(OTHER)},
+            {DATABASE: [], "ceph-db/osd-db-8": lvm_tags(OTHER)},
             [["lvremove", "--yes", DATABASE]],
         ),
         # nothing is left

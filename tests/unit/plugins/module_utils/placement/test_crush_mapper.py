@@ -126,7 +126,7 @@ def random_case(seed):
     return crush_edits.add_rule(dump, "random", steps), pool, reweights
 
 
-def edited(crush, edit):
+def apply_edit(crush, edit):
     """Apply an edit as `what-if --move` and the forecast of a plan do."""
     hosts = sorted(name for name in crush.ids if name.startswith("host") and "~" not in name)
     racks = sorted(name for name in crush.ids if name.startswith("rack") and "~" not in name)
@@ -151,30 +151,30 @@ def checksum(places):
 
 
 @pytest.fixture(scope="module")
-def checksums():
+def stored_checksums():
     """Return the stored checksums by "SEED EDIT". With UPDATE_GOLDEN, write them first."""
     if os.environ.get("UPDATE_GOLDEN"):
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(program, "_PATH", os.environ["PATH"])
-            by_case = {f"{seed} {edit}": of_crushtool(seed, edit) for seed, edit in CASES}
+            by_case = {f"{seed} {edit}": crushtool_checksum(seed, edit) for seed, edit in CASES}
         CHECKSUMS.write_text(json.dumps(by_case, indent=0) + "\n")
     return json.loads(CHECKSUMS.read_text())
 
 
-def of_crushtool(seed, edit):
+def crushtool_checksum(seed, edit):
     """Return the checksum of the placement that the real crushtool computes for a case."""
     dump, pool, reweights = random_case(seed)
     crush = CrushMap(dumped_crush.DumpedCrush(dump).compiled)
-    return checksum(edited(crush, edit).map_pgs(pool, PGS, reweights))
+    return checksum(apply_edit(crush, edit).map_pgs(pool, PGS, reweights))
 
 
 @pytest.mark.parametrize(("seed", "edit"), CASES)
-def test_python_places_pgs_as_crushtool_does(checksums, seed, edit):
+def test_python_places_pgs_as_crushtool_does(stored_checksums, seed, edit):
     dump, pool, reweights = random_case(seed)
     # Half of the reweights are today's, so that the others remap only the PGs of their OSDs.
     crush = dumped_crush.DumpedCrush(dump, dict([*reweights.items()][::2]))
-    places = edited(crush, edit).map_pgs(pool, PGS, reweights)
-    assert checksum(places) == checksums[f"{seed} {edit}"]
+    places = apply_edit(crush, edit).map_pgs(pool, PGS, reweights)
+    assert checksum(places) == stored_checksums[f"{seed} {edit}"]
 
 
 def test_the_logarithms_are_those_of_cephs_tables():

@@ -42,7 +42,7 @@ class FirstThatAreIn(CrushMap):
         return [[osd for osd in range(4) if osd not in reweights][: pool["size"]] for _ in seeds]
 
 
-def cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
+def make_cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
     """Ten PGs of 4 bytes are on the first three of four OSDs. osd.3 has a rack of its own."""
     crush = FirstThatAreIn(b"")
     racks = ((-1, (0, 1, 2)), (-2, (3,)))
@@ -71,7 +71,7 @@ def cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
 
 
 def test_a_drain_moves_its_bytes_and_changes_the_room():
-    prediction = forecast.answer(cluster((40, 40, 40, 20)), [DRAIN])
+    prediction = forecast.answer(make_cluster((40, 40, 40, 20)), [DRAIN])
     (pool,) = prediction["pools"]
     assert (pool["moved_pgs"], pool["moved_bytes"], prediction["harms"]) == (10, 40, {})
     assert (pool["room_before"], pool["room_after"]) == pytest.approx((55, 35), abs=1)
@@ -84,14 +84,14 @@ def test_a_drain_moves_its_bytes_and_changes_the_room():
 )
 def test_an_overfull_osd_does_harm_unless_things_are_worse_without(used, harms):
     """`used` has each OSD's bytes of 100. The drain adds 40 to osd.3; backfillfull is at 90."""
-    assert bool(forecast.answer(cluster(used), [DRAIN])["harms"]) == harms
+    assert bool(forecast.answer(make_cluster(used), [DRAIN])["harms"]) == harms
 
 
 def test_a_dead_osd_has_lost_its_places_already():
     """Two drains leave too few OSDs, but that is no new harm if osd.0 is down anyway."""
     both = [DRAIN, {**DRAIN, "osd": 3}]
-    assert "too few OSDs" in forecast.answer(cluster(), both)["harms"]["drain"]
-    assert forecast.answer(cluster(down=[0]), both)["harms"] == {}
+    assert "too few OSDs" in forecast.answer(make_cluster(), both)["harms"]["drain"]
+    assert forecast.answer(make_cluster(down=[0]), both)["harms"] == {}
 
 
 @pytest.mark.parametrize(
@@ -106,13 +106,13 @@ def test_a_dead_osd_has_lost_its_places_already():
 )
 def test_a_loss_counts_the_copies_of_today(lost, down, inactive, gone, held_by):
     """`lost` fails while `down` is already down. `inactive` counts PGs, `gone` lost bytes."""
-    (loss,) = losses.Losses(cluster(down=down), losses.OPTIONS).together(lost)["losses"]
+    (loss,) = losses.Losses(make_cluster(down=down), losses.OPTIONS).together(lost)["losses"]
     assert (sum(loss["inactive_pgs"].values()), loss["lost_bytes"]) == (inactive, gone)
     assert loss["healing"]["held_by"].partition("(")[2] == held_by
 
 
 def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
-    cluster_maps = cluster()
+    cluster_maps = make_cluster()
     cluster_maps.pools[1].pgs[0] = maps.UNKNOWN
     (loss,) = losses.Losses(cluster_maps, losses.OPTIONS).together(["osd.3"])["losses"]
     assert (loss["inactive_pgs"], loss["lost_pgs"]) == ({}, {})
@@ -122,12 +122,12 @@ def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
 @pytest.mark.parametrize(
     ("found", "share", "sent"),
     [
-        (cluster(), 0.11, 3),
-        (cluster(), 0.001, 1),
-        (cluster(), 0, 0),
-        (cluster(state="active+recovering"), 0.11, 0),
-        (cluster(down=[3]), 1, 0),
-        (cluster(down=[0]), 0, 10),
+        (make_cluster(), 0.11, 3),
+        (make_cluster(), 0.001, 1),
+        (make_cluster(), 0, 0),
+        (make_cluster(state="active+recovering"), 0.11, 0),
+        (make_cluster(down=[3]), 1, 0),
+        (make_cluster(down=[0]), 0, 10),
     ],
 )
 def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(found, share, sent):
@@ -155,14 +155,14 @@ def test_only_clients_before_luminous_are_too_old():
 
 
 def test_a_pool_that_lacks_a_copy_gains_no_room():
-    (pool,) = forecast.answer(cluster((80, 40, 40, 0), down=[3]), [DRAIN, {**DRAIN, "osd": 3}])[
-        "pools"
-    ]
+    (pool,) = forecast.answer(
+        make_cluster((80, 40, 40, 0), down=[3]), [DRAIN, {**DRAIN, "osd": 3}]
+    )["pools"]
     assert pool["room_after"] == pool["room_before"]
 
 
 def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
-    cluster_maps = cluster(down=[1])
+    cluster_maps = make_cluster(down=[1])
     cluster_maps.crush.dump["choose_args"] = {"1": []}
     cluster_maps.crush.map_pgs = super(FirstThatAreIn, cluster_maps.crush).map_pgs
     (loss,) = losses.Losses(cluster_maps, losses.OPTIONS).together(["osd.0"])["losses"]
@@ -173,7 +173,7 @@ def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
 
 
 def test_a_pg_that_peers_and_waits_counts_once():
-    cluster_maps = cluster(state="peering")
+    cluster_maps = make_cluster(state="peering")
     pacing = Pacing(
         SimulatedMaps(cluster_maps), SimulatedMaps(cluster_maps, [DRAIN]), {1: range(10)}, {}
     )

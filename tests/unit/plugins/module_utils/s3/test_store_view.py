@@ -23,7 +23,7 @@ MONS = {"osd dump": {"pools": [{"pool_name": ".rgw.root"}]}, "status": {"health"
 
 
 class Pool:
-    """A fake librados I/O context that reads from `recorded_objects`."""
+    """A fake librados I/O context that reads from the recorded objects."""
 
     def __init__(self, places, name):
         self._places, self._name, self._objects = places, name, {}

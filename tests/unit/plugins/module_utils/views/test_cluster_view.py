@@ -176,7 +176,7 @@ class Client:
         return self.answers[prefix]
 
 
-def shaped(**changed: Any) -> tuple[dict[str, Any], list[str]]:
+def sections_and_errors(**changed: Any) -> tuple[dict[str, Any], list[str]]:
     """Return the sections and errors for `ANSWERS`. `osd_dump=X` replaces that of "osd dump"."""
     errors: list[str] = []
     answers = {**ANSWERS, **{name.replace("_", " "): value for name, value in changed.items()}}
@@ -184,7 +184,7 @@ def shaped(**changed: Any) -> tuple[dict[str, Any], list[str]]:
 
 
 def test_every_section() -> None:
-    sections, errors = shaped()
+    sections, errors = sections_and_errors()
     assert errors == []
     assert sections["df"] == {"total_bytes": 5, "pools": {}}
     assert sections["mgr"] == {
@@ -227,7 +227,7 @@ def test_an_osds_key_is_shown_as_a_digest() -> None:
     ],
 )
 def test_only_pools_of_users_with_objects_are_listed(pools: Any, expected: dict[str, int]) -> None:
-    sections, errors = shaped(df={"stats": {"total_bytes": 5}, "pools": pools})
+    sections, errors = sections_and_errors(df={"stats": {"total_bytes": 5}, "pools": pools})
     assert sections["df"] == {"total_bytes": 5, "pools": expected}
     assert errors == []
 
@@ -246,13 +246,13 @@ def test_only_pools_of_users_with_objects_are_listed(pools: Any, expected: dict[
     ids=repr,
 )
 def test_pools_that_cannot_be_read_are_left_out(pools: Any) -> None:
-    sections, errors = shaped(df={"stats": {"total_bytes": 5}, "pools": pools})
+    sections, errors = sections_and_errors(df={"stats": {"total_bytes": 5}, "pools": pools})
     assert sections["df"] == {"total_bytes": 5}
     assert errors == []
 
 
 def test_osds_have_their_host_and_device_class() -> None:
-    sections, _errors = shaped()
+    sections, _errors = sections_and_errors()
     keys = ("id", "uuid", "up", "in", "host", "device_class")
     assert [tuple(osd[key] for key in keys) for osd in sections["osds"]] == [
         (0, "u0", True, True, "ceph-1", "hdd"),
@@ -262,7 +262,7 @@ def test_osds_have_their_host_and_device_class() -> None:
 
 
 def test_osds_that_are_not_needed_are_listed() -> None:
-    assert shaped()[0]["safe_to_destroy"] == [1]
+    assert sections_and_errors()[0]["safe_to_destroy"] == [1]
     client, errors = Client(ANSWERS), []
     results = cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
     assert (results[cluster_view.SAFE_TO_DESTROY], errors) == ([1], [])
@@ -270,7 +270,7 @@ def test_osds_that_are_not_needed_are_listed() -> None:
 
 def test_osds_that_have_grown_are_listed() -> None:
     grown = [{"id": 0, "weight": 0.5, "size": 1.0}]
-    assert shaped()[0]["grown_osds"] == grown
+    assert sections_and_errors()[0]["grown_osds"] == grown
     client, errors = Client(ANSWERS), []
     results = cluster_view.run_queries(client, errors, 5.0, grown=True)  # type: ignore[arg-type]
     assert (results[cluster_view.GROWN_OSDS], errors) == (grown, [])
@@ -282,15 +282,15 @@ def test_the_mgr_is_asked_only_if_needed() -> None:
 
 
 def test_the_required_release_of_osds_is_shown() -> None:
-    assert shaped()[0]["required_osd_release"] == "squid"
+    assert sections_and_errors()[0]["required_osd_release"] == "squid"
 
 
 def test_the_mons_tell_their_limit_of_placement_groups() -> None:
-    assert shaped()[0]["pg_limit"] == 500
+    assert sections_and_errors()[0]["pg_limit"] == 500
 
 
 def test_ratios_are_rounded_as_they_were_set() -> None:
-    ratios = shaped()[0]["full_ratios"]
+    ratios = sections_and_errors()[0]["full_ratios"]
     assert ratios == {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 
 
@@ -299,18 +299,18 @@ def test_ratios_are_rounded_as_they_were_set() -> None:
     [("[fd00::1]:6801/7", "fd00::1"), (":/0", ""), ("-", ""), (None, ""), ("[::]:0/0", "")],
 )
 def test_the_address_of_the_active_mgr(text: str | None, expected: str) -> None:
-    sections, errors = shaped(mgr_dump={**ANSWERS["mgr dump"], "active_addr": text})
+    sections, errors = sections_and_errors(mgr_dump={**ANSWERS["mgr dump"], "active_addr": text})
     assert (sections["mgr"]["address"], errors) == (expected, [])
 
 
 def test_failure_domains_come_from_the_rules_of_pools() -> None:
-    assert shaped()[0]["failure_domains"] == ["host", "rack"]
-    empty, errors = shaped(osd_dump={**ANSWERS["osd dump"], "pools": []})
+    assert sections_and_errors()[0]["failure_domains"] == ["host", "rack"]
+    empty, errors = sections_and_errors(osd_dump={**ANSWERS["osd dump"], "pools": []})
     assert (empty["failure_domains"], errors) == ([], [])
 
 
 def test_pools_have_what_a_manifest_can_ask_for() -> None:
-    images, archive = shaped(
+    images, archive = sections_and_errors(
         df={"stats": {}, "pools": [{"id": 1, "name": "images", "stats": {"stored": 7}}]}
     )[0]["pools"]
     assert images == {
@@ -337,14 +337,16 @@ def test_pools_have_what_a_manifest_can_ask_for() -> None:
 
 
 def test_a_rule_has_its_root_disks_and_failure_domain() -> None:
-    rules = {rule.pop("name"): tuple(rule.values()) for rule in shaped()[0]["crush_rules"]}
+    rules = {
+        rule.pop("name"): tuple(rule.values()) for rule in sections_and_errors()[0]["crush_rules"]
+    }
     assert rules["replicated_rule"] == ("default", "", "host")
     steps = ["choose indep 0 type rack", "chooseleaf indep 0 type host", "emit"]
     assert rules["archive"] == ("default", "hdd", "rack", ["take default class hdd", *steps])
 
 
 def test_a_filesystem_has_its_pools_and_the_mds_that_serve_it() -> None:
-    assert shaped()[0]["filesystems"] == [
+    assert sections_and_errors()[0]["filesystems"] == [
         {
             "id": 1,
             "name": "files",
@@ -361,14 +363,14 @@ def test_a_filesystem_has_its_pools_and_the_mds_that_serve_it() -> None:
 
 
 def test_keys_and_secrets_are_left_out() -> None:
-    text = json.dumps(shaped()[0])
+    text = json.dumps(sections_and_errors()[0])
     assert KEY not in text
     assert '"key"' not in text
     assert "hunter2" not in text
 
 
 def test_a_secret_can_be_compared_by_its_digest() -> None:
-    (plain, secret) = shaped()[0]["config"]
+    (plain, secret) = sections_and_errors()[0]["config"]
     assert plain["value"] == "5"
     assert secret["value"].startswith("sha256:f52fbd32b2b3b86f")
 
@@ -378,7 +380,7 @@ def test_a_secret_can_be_compared_by_its_digest() -> None:
     [(["b"], ["b"]), ([{"name": "b"}], ["b"]), (None, []), ([], [])],
 )
 def test_standbys_are_objects_or_names(standbys: Any, expected: list[str]) -> None:
-    sections, errors = shaped(mgr_dump={**ANSWERS["mgr dump"], "standbys": standbys})
+    sections, errors = sections_and_errors(mgr_dump={**ANSWERS["mgr dump"], "standbys": standbys})
     assert sections["mgr"]["standbys"] == expected
     assert errors == []
 
@@ -408,7 +410,7 @@ def test_standbys_are_objects_or_names(standbys: Any, expected: list[str]) -> No
 def test_an_unreadable_answer_costs_only_its_own_section(
     command: str, answer: Any, lost: set[str]
 ) -> None:
-    sections, errors = shaped(**{command.replace(" ", "_"): answer})
+    sections, errors = sections_and_errors(**{command.replace(" ", "_"): answer})
     assert set(cluster_view._SECTIONS) - set(sections) == lost
     assert len(errors) == len(lost)
 
@@ -514,7 +516,7 @@ def test_types_of_keys_and_accepted_types_are_shown() -> None:
 
 
 def test_objects_that_we_made_are_known_by_their_records() -> None:
-    sections, errors = shaped()
+    sections, errors = sections_and_errors()
     assert (sections["made"], errors) == ({"CephObjectStoreUser/objects/alice": "5e"}, [])
 
 
