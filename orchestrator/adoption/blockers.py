@@ -85,7 +85,7 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
 def _cluster_problems(cluster: Cluster) -> Iterator[str]:
     running_versions = sorted(cluster_spec.running_versions(cluster))
     has_lists = cluster.pools is not None and cluster.filesystems is not None
-    has_all_answers = not cluster.unanswered and has_lists and cluster.auth and running_versions
+    has_all_answers = not cluster.failed_queries and has_lists and cluster.auth and running_versions
     if not has_all_answers:
         yield f"Ceph did not answer all questions ({'; '.join(cluster.errors)}); try again"
     if len(running_versions) > 1:

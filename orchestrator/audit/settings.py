@@ -100,7 +100,7 @@ def memory(inputs: CheckInputs) -> Iterator[Problem]:
     too little memory for the operating system, a mon and a mgr.
     """
     cluster = inputs.cluster
-    is_assumed = "config" in cluster.unanswered
+    is_assumed = "config" in cluster.failed_queries
     retired = {f"osd.{osd.id}" for osd in cluster.osds if not (osd.up or osd.in_)}
     for host in inputs.facts.hosts.values():
         daemons = tuple(daemon for daemon in host.daemons if daemon.name not in retired)

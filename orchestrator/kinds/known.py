@@ -50,7 +50,7 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, str]:
 
     For example, the entry `CephNFS/home` is returned under the key `home`.
     """
-    prefix, made = f"{kind}/", (cluster.made if cluster else None) or {}
+    prefix, made = f"{kind}/", (cluster.creation_markers if cluster else None) or {}
     keys = _with_prefix(prefix, _sorted_records(cluster))
     return {key.removeprefix(prefix): made[key] for key in keys}
 
@@ -62,7 +62,7 @@ def _sorted_users(cluster: Cluster | None) -> Sequence[str]:
 
 @derived
 def _sorted_records(cluster: Cluster | None) -> Sequence[str]:
-    return sorted(cluster.made or ()) if cluster else ()
+    return sorted(cluster.creation_markers or ()) if cluster else ()
 
 
 def _with_prefix(prefix: str, sorted_names: Sequence[str]) -> Sequence[str]:

@@ -47,7 +47,7 @@ def stored_record(key: str, cluster: Cluster | None) -> str:
     `key` names the resource, such as `CephClient/client.app`. The result is empty if there is no
     such entry.
     """
-    return (cluster.made or {}).get(key, "") if cluster else ""
+    return (cluster.creation_markers or {}).get(key, "") if cluster else ""
 
 
 def was_taken_over(key: str, cluster: Cluster | None) -> bool:

@@ -2,9 +2,9 @@
 
 A workload is one such Deployment. In the facts, it has these fields:
 
-- `held`: it is marked do-not-reconcile
 - `problem`: why its pod is not ready; empty if it is ready
-- `record`: the hash of the settings that we last applied; `described` has these settings as texts
+- `config_hash`: the hash of the settings that we last applied; `hashed_settings` has these settings
+  as texts
 - `drifted`: its parts that are missing or were edited by hand
 """
 
@@ -111,7 +111,7 @@ def plan(
     pending += [
         _removal(child, name)
         for name in sorted(surplus)
-        if not present[name].held and (all_ready or present[name].problem)
+        if not present[name].has_do_not_reconcile_label and (all_ready or present[name].problem)
     ]
     starting = [_waiting(workload) for workload in present.values() if _is_starting(workload)]
     postponed = _postponed_changes(wanted, present, may_restart=may_restart)
@@ -119,7 +119,11 @@ def plan(
         changes=tuple(change for change, _ in pending),
         roles=_roles([entry for _, entry in pending]),
         blocked=() if pending else (*starting, *postponed),
-        notices=tuple(_skipped_notice(workload) for workload in present.values() if workload.held),
+        notices=tuple(
+            _skipped_notice(workload)
+            for workload in present.values()
+            if workload.has_do_not_reconcile_label
+        ),
     )
 
 
@@ -163,20 +167,22 @@ def _postponed_changes(
     """Yield a reason for each Deployment that differs from the manifest and must stay as it is."""
     records = {entry["name"]: entry["record"] for entry in wanted}
     for name, workload in present.items():
-        is_edited = workload.record != records.get(name)
-        if workload.held and is_edited and workload.record:
+        is_edited = workload.config_hash != records.get(name)
+        if workload.has_do_not_reconcile_label and is_edited and workload.config_hash:
             yield postponed_edits.reason(f"Deployment {name}", Suspension.LABEL)
-        elif not (may_restart or workload.held) and (is_edited or workload.drifted):
+        elif not (may_restart or workload.has_do_not_reconcile_label) and (
+            is_edited or workload.drifted
+        ):
             yield postponed_edits.reason(f"Deployment {name}", postponed_edits.UPGRADE_ORDER)
 
 
 def _difference(workload: Workload, entry: Entry) -> str:
     """Return the plan's text for how a Deployment differs from `entry`, or "" if it does not."""
-    if workload.held:
+    if workload.has_do_not_reconcile_label:
         return ""
     wanted_hash, differences = entry["record"], []
-    if workload.record != wanted_hash:
-        differences.append(config_hashes.compare(wanted_hash, workload.described)[0])
+    if workload.config_hash != wanted_hash:
+        differences.append(config_hashes.compare(wanted_hash, workload.hashed_settings)[0])
     return ", ".join((*differences, *workload.drifted))
 
 
@@ -191,7 +197,7 @@ def _change(action: Action, name: str, reason: str) -> Change:
 
 
 def _is_starting(workload: Workload) -> bool:
-    return bool(workload.problem) and not workload.held
+    return bool(workload.problem) and not workload.has_do_not_reconcile_label
 
 
 def _waiting(workload: Workload) -> Reason:

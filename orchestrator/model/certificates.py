@@ -17,7 +17,7 @@ from orchestrator.shared.certificates import identity
 DASHBOARD = "rook-ceph-dashboard-certificate"
 """The default name of the dashboard's certificate Secret. Only this Secret is optional."""
 OF_GATEWAY = "given_files.certificate.name"
-"""The key in a gateway's stored settings (`Daemon.described`) that names its Secret."""
+"""The key in a gateway's stored settings (`Daemon.hashed_settings`) that names its Secret."""
 _SELF_SIGNED_NAMES = ("ceph-dashboard",)
 _SHOWN_NAMES = 8
 METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
@@ -57,7 +57,7 @@ def _expiries_on_hosts(facts: Facts) -> Iterator[tuple[str, str]]:
     """Yield the Secret and the expiry time for each gateway and proxy on a host."""
     secret_by_server: dict[str, str] = {}
     for _, gateway in facts.daemons(DaemonType.RGW):
-        if secret := gateway.described.get(OF_GATEWAY):
+        if secret := gateway.hashed_settings.get(OF_GATEWAY):
             store = gateway.id.rpartition(".")[0]
             secret_by_server |= {str(gateway.name): secret, f"haproxy.rgw.{store}": secret}
     for host in facts.hosts.values():

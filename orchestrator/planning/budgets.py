@@ -68,7 +68,7 @@ def missing_guard(spec: CephClusterSpec, facts: Facts, host: HostName) -> str:
     The protections are `noout` on its CRUSH bucket, and the budgets that guard the other nodes.
     """
     cluster, request = facts.cluster, decommissioning.host_request(facts, host)
-    if cluster is None or not facts.requests.are_known or "osd_flags" in cluster.unanswered:
+    if cluster is None or not facts.requests.are_known or "osd_flags" in cluster.failed_queries:
         return "Ceph does not say whether its maintenance is in force"
     if request is None or request.goal is not HostGoal.MAINTENANCE:
         return "its maintenance has ended"
@@ -91,7 +91,7 @@ def _are_in_force(spec: CephClusterSpec, facts: Facts) -> bool:
 def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
     """Return whether we set `noout` on the drained failure domain, and Ceph no longer has it."""
     was_set = service.notes.get("draining") == domain and service.notes.get("noout") == "true"
-    is_known = "osd_flags" not in cluster.unanswered
+    is_known = "osd_flags" not in cluster.failed_queries
     return was_set and is_known and "noout" not in cluster.osd_flags.get(domain, ())
 
 

@@ -207,8 +207,8 @@ def _unanswered_query_reasons(facts: Facts) -> Iterator[Reason]:
 
     Steps that need the answers are not planned.
     """
-    if facts.cluster and facts.cluster.unanswered:
-        sections = ", ".join(facts.cluster.unanswered)
+    if facts.cluster and facts.cluster.failed_queries:
+        sections = ", ".join(facts.cluster.failed_queries)
         why = "; ".join(facts.cluster.errors) or "no reason was given"
         text = f"Ceph did not answer these questions: {sections} ({why})"
         yield Reason(code="CephUnanswered", message=text, transient=True)

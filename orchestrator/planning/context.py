@@ -48,7 +48,7 @@ class Context:
     @cached_property
     def known_osds(self) -> KnownOsds:
         """All OSDs that Ceph lists, by id. None if Ceph did not answer."""
-        if self.view.cluster is None or "osds" in self.view.cluster.unanswered:
+        if self.view.cluster is None or "osds" in self.view.cluster.failed_queries:
             return None
         return {osd.id: osd for osd in self.view.cluster.osds}
 

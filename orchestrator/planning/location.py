@@ -199,7 +199,9 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
         if not host.reachable:
             text = f"nothing is done on this host: {host.error or 'unreachable'}"
             # `refusal` is the code for why the host gave no facts.
-            is_off = host.refusal == "HostUnreachable"  # the other codes are mistakes to correct
+            is_off = (
+                host.unreachable_code == "HostUnreachable"
+            )  # the other codes are mistakes to correct
             yield Reason(code=host.refusal, host=host.name, message=text, spares_others=is_off)
 
 

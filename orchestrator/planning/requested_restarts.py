@@ -118,7 +118,7 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     directive = view.directive(host, daemon)  # what an upgrade or a maintenance requires of it
     if suspension := directive.rest:  # why it is suspended, for example for maintenance
         yield suspension
-    elif not daemon.record:  # we have never set it up
+    elif not daemon.config_hash:  # we have never set it up
         yield "it is not taken over"
     # A restart would upgrade a pinned daemon too early.
     if directive.is_pinned or directive.upgrade_to:

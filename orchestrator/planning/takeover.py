@@ -38,8 +38,10 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
         candidates = [  # `kept` types are those of the CephCluster itself: mons, mgrs and OSDs
             daemon for daemon in host.daemons if adopts_all_types or daemon.type.about.kept
         ]
-        # A daemon has a `record`, the hash of its configuration, once we have set it up.
-        newly_adopted = [daemon for daemon in candidates if daemon.running and not daemon.record]
+        # A daemon has a `config_hash` once we have set it up.
+        newly_adopted = [
+            daemon for daemon in candidates if daemon.running and not daemon.config_hash
+        ]
         is_conf_ours = host.conf.ours == "all"
         if newly_adopted and not host.platform.owns_all_daemons and not is_conf_ours:
             written = "; ".join((*_files_to_write(context, host, newly_adopted), RECORDS))

@@ -1,7 +1,8 @@
 """Plans the removal of a CephClient: its user in Ceph, and the keyrings that we wrote for it.
 
 In Kubernetes (`deletes_like_rook`), a user that we neither created nor took over stays in Ceph. Our
-takeover markers are in `cluster.made`, which is None if they could not be read from the mons.
+takeover markers are in `cluster.creation_markers`, which is None if they could not be read from the
+mons.
 """
 
 from collections.abc import Iterator
@@ -34,7 +35,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
         and existing_user
         and not planning.is_managed(existing_user, facts.cluster)
     ):
-        if facts.cluster.made is None:
+        if facts.cluster.creation_markers is None:
             return ObjectPlan(blocked=(planning.UNKNOWN,))
         return takeover.leave_in_ceph(Subject(Noun.USER, entity), revoke=f"ceph auth rm {entity}")
     if not existing_user and not keyrings:

@@ -1,8 +1,8 @@
 """Plans the removal of the subvolume group of a deleted CephFilesystemSubVolumeGroup.
 
 We remove only a group that is marked as ours in the mons' config-key store. Such a mark is called a
-record, and has the key `CephFilesystemSubVolumeGroup/<filesystem>/<group>`. `cluster.made` has all
-records, or is None if they could not be read.
+record, and has the key `CephFilesystemSubVolumeGroup/<filesystem>/<group>`.
+`cluster.creation_markers` has all records, or is None if they could not be read.
 """
 
 from collections.abc import Iterator
@@ -25,7 +25,7 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     filesystem no longer exists.
     """
     cluster = facts.cluster
-    if cluster is None or cluster.made is None or cluster.filesystems is None:
+    if cluster is None or cluster.creation_markers is None or cluster.filesystems is None:
         return ObjectPlan(blocked=(groups.UNKNOWN,))
     if blockers := groups.mgr_module_blockers(child, facts):
         return ObjectPlan(blocked=blockers)

@@ -1,7 +1,7 @@
 """Plans the work for CephFilesystemSubVolumeGroups. Each group waits for its filesystem.
 
-An entry in the mons' config-key store (`cluster.made`) marks each group that we manage. The current
-settings of a group are read from an MDS (`cluster.files.trees`).
+An entry in the mons' config-key store (`cluster.creation_markers`) marks each group that we manage.
+The current settings of a group are read from an MDS (`cluster.files.trees`).
 
 A `child` is one resource of this kind. `about(key, reasons)` assigns reasons to a resource. A
 reason is `dangling` if the manifest refers to something that does not exist.
@@ -43,7 +43,7 @@ UNKNOWN = Reason(
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephFilesystemSubVolumeGroups."""
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    if view.cluster and None in (view.cluster.made, view.cluster.filesystems):
+    if view.cluster and None in (view.cluster.creation_markers, view.cluster.filesystems):
         return ObjectPlan(blocked=(UNKNOWN,) if children else ())
     usable = planning.usable_filesystem_names(wanted, view)
     changes, entries = [], []
@@ -91,7 +91,7 @@ def stored_records(cluster: Cluster) -> Mapping[str, str]:
     """
     ids = {existing.name: str(existing.id) for existing in cluster.filesystems or ()}
     hashes = {}
-    for key, text in (cluster.made or {}).items():
+    for key, text in (cluster.creation_markers or {}).items():
         kind, _, name = key.partition("/")
         settings_hash, _, filesystem_id = text.rpartition("-")
         if kind == KIND and filesystem_id == ids.get(name.partition("/")[0]):

@@ -26,14 +26,14 @@ def secret_names(store: Store) -> tuple[str, ...]:
 def plan(store: Store, facts: Facts) -> ObjectPlan:
     """Plan to store the URLs and the admin login of an external store in the mons.
 
-    The plan is empty if they are stored already, or if our entries in the mons (`cluster.made`)
-    could not be read. A missing Secret gives only a notice.
+    The plan is empty if they are stored already, or if our entries in the mons
+    (`cluster.creation_markers`) could not be read. A missing Secret gives only a notice.
 
     The admin login comes from the Secret `RGW_ADMIN_USER`. The facts have only digests of a
     Secret's values, so the module gets the Secret's name and key, and reads the value itself.
     """
     name, digests_by_secret = store.key.name, known.secrets(facts)
-    if facts.cluster and facts.cluster.made is None:
+    if facts.cluster and facts.cluster.creation_markers is None:
         return ObjectPlan()
     # Each part of the login is a pair (Secret, key). `trusted` is the TLS certificate to trust.
     login = {"access": (RGW_ADMIN_USER, "accessKey"), "secret": (RGW_ADMIN_USER, "secretKey")}

@@ -1,11 +1,11 @@
 """Plans the work for CephBlockPoolRadosNamespaces. A pool is created before its namespaces.
 
-We store an owner marker in the mons' config-key store (`cluster.made`) for each RADOS namespace
-that we create. Whether the namespace still exists is read from its pool.
+We store an owner marker in the mons' config-key store (`cluster.creation_markers`) for each RADOS
+namespace that we create. Whether the namespace still exists is read from its pool.
 
 A marker's key is `CephBlockPoolRadosNamespace/<pool>/<namespace>`, and its value is the pool's id.
 The value has the prefix `new-` until the creation is finished, and `taken-` if we took over an
-existing namespace. `cluster.made` and `cluster.pools` are None if Ceph did not answer.
+existing namespace. `cluster.creation_markers` and `cluster.pools` are None if Ceph did not answer.
 """
 
 from collections.abc import Iterator
@@ -41,7 +41,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     children = [child for child in wanted.of(KIND) if not child.deleting]
     if not children:
         return ObjectPlan()
-    if facts.cluster and None in (facts.cluster.made, facts.cluster.pools):
+    if facts.cluster and None in (facts.cluster.creation_markers, facts.cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
     # `about` marks each reason as belonging to this resource.
     blocked = {
@@ -71,7 +71,7 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     deletion is forced.
     """
     cluster = facts.cluster
-    if cluster is None or None in (cluster.made, cluster.pools):
+    if cluster is None or None in (cluster.creation_markers, cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
     pool, name = pool_and_namespace(child)
     if not _is_named(child):
@@ -185,7 +185,7 @@ def _managed_namespaces(
     prefixes = ("", f"{NEW_MARK}-") if unfinished else ("",)
     markers = (
         (key.split("/", 2), text)
-        for key, text in (cluster.made or {}).items()
+        for key, text in (cluster.creation_markers or {}).items()
         if key.startswith(f"{KIND}/")
     )
     return frozenset(

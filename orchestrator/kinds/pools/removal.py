@@ -48,7 +48,9 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         and exists
         and not owners.managed_pools(planning.KIND, name, facts.cluster)
     ):
-        if facts.cluster.made is None:  # our markers of what we created could not be read
+        if (
+            facts.cluster.creation_markers is None
+        ):  # our markers of what we created could not be read
             return ObjectPlan(blocked=(planning.UNKNOWN,))
         return takeover.leave_in_ceph(Subject(Noun.POOL, name))
     change = Change(

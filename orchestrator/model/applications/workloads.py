@@ -3,9 +3,11 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from orchestrator.model.daemons.configured import Configured
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Workload:
+class Workload(Configured):
     """A Deployment that runs a program other than a Ceph daemon, such as the COSI driver.
 
     - `kind`, `owner`: the kind and the name of the resource that owns the Deployment
@@ -23,3 +25,8 @@ class Workload:
     held: bool = False
     drifted: tuple[str, ...] = ()
     problem: str = ""
+
+    @property
+    def has_do_not_reconcile_label(self) -> bool:
+        """Whether it has Rook's label `do-not-reconcile`, so that we must not change it."""
+        return self.held

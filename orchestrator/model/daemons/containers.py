@@ -80,6 +80,16 @@ class Containers:
     scraped_mgrs: tuple[str, ...] | None = None
 
     @property
+    def with_our_start_script(self) -> tuple[str, ...]:
+        """The names of the containers that we created, as opposed to cephadm."""
+        return self.made_here
+
+    @property
+    def unmanaged_containers(self) -> tuple[OtherContainer, ...]:
+        """The containers of cephadm's other services, which we leave alone."""
+        return self.others
+
+    @property
     def unmanaged(self) -> list[str]:
         return [container.name for container in self.others]
 

@@ -15,7 +15,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
     """Build `status.mgr`. Keep the previous status if Ceph did not report on its mgrs."""
     cluster = facts.cluster
-    if cluster is None or "mgr" in cluster.unanswered:
+    if cluster is None or "mgr" in cluster.failed_queries:
         return dict(previous)
     if not cluster.mgr.available:
         return {**previous, "available": False} if previous else {}

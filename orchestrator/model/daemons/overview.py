@@ -44,10 +44,10 @@ def serving_by_maps(cluster: Cluster) -> dict[DaemonType, ServingById]:
     serving_by_type = {
         DaemonType.MON: {mon.name: mon.name in cluster.quorum_names for mon in cluster.mons}
     }
-    if "mgr" not in cluster.unanswered:
+    if "mgr" not in cluster.failed_queries:
         active = {cluster.mgr.active: cluster.mgr.available} if cluster.mgr.active else {}
         serving_by_type[DaemonType.MGR] = active | dict.fromkeys(cluster.mgr.standbys, True)
-    if "osds" not in cluster.unanswered:
+    if "osds" not in cluster.failed_queries:
         serving_by_type[DaemonType.OSD] = {
             str(osd.id): osd.up for osd in cluster.osds if osd.uuid != decommissioning.DESTROYED
         }

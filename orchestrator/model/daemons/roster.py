@@ -143,7 +143,11 @@ def addons(facts: Facts) -> list[Process]:
         if addon.ports or addon.name.startswith("keepalived.")
     )
     hosts = facts.hosts.values()
-    others = (_container(host, container) for host in hosts for container in host.containers.others)
+    others = (
+        _container(host, container)
+        for host in hosts
+        for container in host.containers.unmanaged_containers
+    )
     return sorted((*managed, *others), key=lambda process: process.name)
 
 
@@ -161,8 +165,8 @@ def auxiliary_processes(facts: Facts) -> list[Process]:
         )
         for host in facts.hosts.values()
         for service in host.services
-        # `record` is the hash of the applied configuration. It is empty unless we set it up.
-        if service.name == "crash" and service.unit and (service.running or service.record)
+        # It is empty unless we set it up.
+        if service.name == "crash" and service.unit and (service.running or service.config_hash)
     )
     return [*collectors, *addons(facts)]
 
@@ -189,8 +193,8 @@ def _container(host: Host, other: OtherContainer) -> Process:
 
 def _addon(host: Host, addon: FoundAddon) -> Process:
     program, _, rest = f"{addon.name}.{host.name}".partition(".")
-    # For keepalived, the stored settings (`described`) name the virtual IP.
-    address = addon.described.get("address", "")
+    # For keepalived, the stored settings (`hashed_settings`) name the virtual IP.
+    address = addon.hashed_settings.get("address", "")
     has_address = program == "keepalived" and addon_requests.holds(host, address)
     return Process(
         type=program,

@@ -371,6 +371,16 @@ class Cluster:
     ok_to_stop: tuple[StopAnswer, ...] | None = None
 
     @property
+    def creation_markers(self) -> Mapping[str, str] | None:
+        """Maps `<kind>/<name>` of each resource that we created to its hash; None if unknown."""
+        return self.made
+
+    @property
+    def failed_queries(self) -> tuple[str, ...]:
+        """The queries that Ceph did not answer. Their empty fields mean "unknown"."""
+        return self.unanswered
+
+    @property
     @derived  # caches the result
     def requests(self) -> StoredRequests:
         """The typed values of `intents`."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
+from orchestrator.model.daemons.configured import Configured
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.daemons.supervised import Supervised
 from orchestrator.model.names import NO_FSID, DaemonName, Fsid
@@ -36,7 +37,7 @@ class MonmapEntry:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Daemon(Supervised):
+class Daemon(Supervised, Configured):
     """The facts about one Ceph daemon on a host: its data, systemd unit and configuration.
 
     For all daemons:
@@ -145,6 +146,11 @@ class Daemon(Supervised):
         return Subject(self.type, self.id)
 
     @property
+    def has_do_not_reconcile_label(self) -> bool:
+        """Whether it has Rook's label `do-not-reconcile`, so that we must not change it."""
+        return self.left_alone
+
+    @property
     def serves(self) -> bool:
         """Whether an MDS, gateway, NFS server or mirror daemon has a process that answers."""
         return self.running and self.running_seconds >= 0 and not self.not_serving
@@ -190,7 +196,7 @@ class OtherMon:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Service(Supervised):
+class Service(Supervised, Configured):
     """An auxiliary service on a host, such as `crash` or `logrotate`.
 
     Fields such as `record` and `drifted` mean the same as in `Daemon`.
@@ -215,9 +221,14 @@ class Service(Supervised):
     notes: Mapping[str, str] = field(default_factory=dict)
     stays: tuple[str, ...] = ()
 
+    @property
+    def preexisting_items(self) -> tuple[str, ...]:
+        """What the host had before we set up the service, and keeps when we remove it."""
+        return self.stays
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FoundAddon(Supervised):
+class FoundAddon(Supervised, Configured):
     """A program that we run beside Ceph, such as haproxy. Its fields mean the same as in `Daemon`.
 
     `peers` maps each host that its config files name to that host's address.

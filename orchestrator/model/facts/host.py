@@ -286,6 +286,11 @@ class Host:
         return Platform.KUBERNETES if self.pods else Platform.HOSTS
 
     @property
+    def unreachable_code(self) -> str:
+        """The reason code to report if the host is unreachable, such as `HostFailed`."""
+        return self.refusal
+
+    @property
     def cordon(self) -> tuple[Taint, ...]:
         """The taints of `kubectl cordon`; empty if the node is not cordoned."""
         return tuple(taint for taint in self.taints if taint.key == UNSCHEDULABLE)

@@ -165,7 +165,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     step if nothing differs, or if Ceph did not answer the query for its options.
     """
     cluster = context.view.cluster
-    if cluster and "config" in cluster.unanswered:
+    if cluster and "config" in cluster.failed_queries:
         return
     owned = cluster.owned if cluster else Owned()
     current = _current_values(cluster)

@@ -46,8 +46,8 @@ class Stale:
 def steps(context: Context) -> Iterator[AdoptionStep]:
     """Yield the step that moves lines out of ceph.conf, and updates moved options in daemons."""
     cluster = context.view.cluster
-    # `unanswered` lists the queries that failed. Here it means that the database is unknown.
-    if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.view):
+    # The config database may be unknown.
+    if not cluster or "config" in cluster.failed_queries or not as_found.is_adopted(context.view):
         return
     settings = tuple(_settings_to_move(context))
     all_hosts = (_host_changes(context, host, settings) for host in context.view.hosts.values())

@@ -24,7 +24,7 @@ def release_to_require(cluster: Cluster | None) -> str:
     The current value is kept while an OSD is `in` but `down`. That OSD may have an older
     release, and must be able to start again.
     """
-    if cluster is None or not cluster.required_osd_release or "osds" in cluster.unanswered:
+    if cluster is None or not cluster.required_osd_release or "osds" in cluster.failed_queries:
         return ""
     osd_releases = _releases(cluster, "osd")
     if len(osd_releases) != 1 or _releases(cluster, "mon") != osd_releases:

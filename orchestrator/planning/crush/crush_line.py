@@ -76,7 +76,7 @@ def osd_move(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) ->
 
 def _is_map_unknown(facts: Facts) -> bool:
     """Return whether Ceph failed to answer the query for its OSDs or for its config database."""
-    return bool(facts.cluster and {"osds", "config"} & set(facts.cluster.unanswered))
+    return bool(facts.cluster and {"osds", "config"} & set(facts.cluster.failed_queries))
 
 
 def _host_in_location(line: str) -> str:

@@ -213,7 +213,7 @@ class Buckets:
     def _bucket_by_osd_uuid(self) -> Mapping[str, str]:
         """The bucket of each OSD in the CRUSH map, by the OSD's uuid."""
         cluster = self.facts.cluster
-        if cluster is None or "osds" in cluster.unanswered:
+        if cluster is None or "osds" in cluster.failed_queries:
             return {}
         # `osd.host` is the OSD's host bucket. An OSD without one counts only if it is up, and
         # only if the CRUSH map lists any hosts. Its bucket is then NO_HOST.

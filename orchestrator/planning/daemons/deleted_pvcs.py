@@ -37,7 +37,7 @@ def has_terminating_pvc(facts: Facts, daemon: Daemon) -> bool:
 def _needed_daemons(facts: Facts) -> Iterator[Daemon]:
     """Yield the mons and OSDs on PVCs, except OSDs that Ceph has purged."""
     cluster = facts.cluster
-    is_osd_map_known = cluster is not None and "osds" not in cluster.unanswered
+    is_osd_map_known = cluster is not None and "osds" not in cluster.failed_queries
     uuids_in_osd_map = {osd.uuid for osd in cluster.osds} if cluster else set()
     for host in facts.hosts.values():
         for daemon in (*host.daemons, *host.stranded):

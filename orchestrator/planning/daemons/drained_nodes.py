@@ -9,9 +9,11 @@ def awaits_uncordon(host: Host, daemon: Daemon) -> bool:
     """Return whether this mon or OSD was evicted, and waits until its node is uncordoned.
 
     Kubernetes starts the other types of daemons on another node. A daemon with Rook's
-    do-not-reconcile label (`left_alone`) does not count.
+    do-not-reconcile label does not count.
     """
-    is_host_bound = daemon.type in {DaemonType.MON, DaemonType.OSD} and not daemon.left_alone
+    is_host_bound = (
+        daemon.type in {DaemonType.MON, DaemonType.OSD} and not daemon.has_do_not_reconcile_label
+    )
     # `running` means that the Deployment is active, and `awaits_process` that no pod runs.
     is_evicted = daemon.running and supervisor.awaits_process(host, daemon)
     return is_host_bound and is_evicted and bool(host.cordon)

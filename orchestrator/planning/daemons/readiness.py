@@ -21,10 +21,10 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
     facts, cluster = context.view, context.view.cluster
     if cluster is None:
         return
-    if "mgr" not in cluster.unanswered:
+    if "mgr" not in cluster.failed_queries:
         for text in _messages(facts, "active or standby", _starting_mgrs(facts, cluster)):
             yield Reason(code="MgrStarting", message=text, transient=True)
-    if "osds" not in cluster.unanswered:
+    if "osds" not in cluster.failed_queries:
         out = {str(osd.id) for osd in cluster.osds if not osd.in_}
         # No PG waits for an OSD that is out, so those are reported apart, by host.
         for host, osds in grouped(

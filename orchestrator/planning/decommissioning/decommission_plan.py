@@ -36,7 +36,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
     # The view `usable` has the facts of the cluster's hosts, including those that are leaving.
     spec, layout, facts = context.spec, inputs.layout, inputs.views.usable
     cluster = facts.cluster
-    if cluster is None or "osds" in cluster.unanswered:  # Ceph did not report its OSDs
+    if cluster is None or "osds" in cluster.failed_queries:  # Ceph did not report its OSDs
         return NOTHING
     requested_osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
     # The ids of destroyed OSDs that the planned new OSDs will get.

@@ -10,7 +10,6 @@ is reachable. A request `destroys` if its goal is to remove or to replace the OS
 
 Here a `Daemon` is an OSD's Deployment:
 
-- `left_alone`: it has Rook's label `do-not-reconcile`
 - `replace_request`: the value of its annotation for a replacement
 - `replace_stage`: the progress of a replacement, which further annotations record
 - `claim`: the OSD's PVC, if it is on one
@@ -60,7 +59,7 @@ def _annotation_changes(
             yield _store(new_request, f"its Deployment has the annotation {ANNOTATION}")
     for host, daemon in leaving_osd.osd_units(facts):
         osd, request = osds_by_uuid.get(daemon.osd_uuid), requests_by_uuid.get(daemon.osd_uuid)
-        if osd is None or daemon.left_alone:
+        if osd is None or daemon.has_do_not_reconcile_label:
             continue
         is_annotated = _has_replace_annotation(daemon)
         replacing = request is not None and request.goal is OsdGoal.REPLACE
@@ -88,7 +87,11 @@ def _new_replacements(
     It is blocked if the new OSD (the successor) could not be created, or if the other OSDs have no
     room for the data meanwhile.
     """
-    daemons = (daemon for _, daemon in leaving_osd.osd_units(facts) if not daemon.left_alone)
+    daemons = (
+        daemon
+        for _, daemon in leaving_osd.osd_units(facts)
+        if not daemon.has_do_not_reconcile_label
+    )
     requests_by_uuid = {retiring.request.uuid: retiring.request for retiring in osds}
     annotated_uuids = {daemon.osd_uuid for daemon in daemons if _has_replace_annotation(daemon)}
     annotated_uuids -= {uuid for uuid, request in requests_by_uuid.items() if request.destroys}
@@ -147,7 +150,10 @@ def _osds_of_deleted_nodes(facts: Facts, cluster: Cluster, osds: Sequence[Leavin
     """
     hosts = facts.hosts.values()
     stranded_uuids = {
-        daemon.osd_uuid for host in hosts for daemon in host.stranded if not daemon.left_alone
+        daemon.osd_uuid
+        for host in hosts
+        for daemon in host.stranded
+        if not daemon.has_do_not_reconcile_label
     }
     stranded_uuids -= {retiring.request.uuid for retiring in osds}
     if not stranded_uuids or not all(host.reachable for host in hosts):

@@ -144,7 +144,7 @@ class LeavingOsd:
     @property
     def stop_blocker(self) -> str:
         """Why we cannot stop the OSD, or "" if we can."""
-        if self.unit and self.unit.daemon.left_alone:
+        if self.unit and self.unit.daemon.has_do_not_reconcile_label:
             return "its Deployment has the label ceph.rook.io/do-not-reconcile; remove the label"
         if self.old_osd and self.old_osd.up and not self.unit:
             return "it runs, but on no reachable host; bring the host back, or switch it off"
@@ -173,7 +173,7 @@ def find_all(facts: Facts) -> list[LeavingOsd]:
     The result is empty if Ceph did not list its OSDs.
     """
     cluster = facts.cluster
-    if cluster is None or "osds" in cluster.unanswered:
+    if cluster is None or "osds" in cluster.failed_queries:
         return []
     requests = decommissioning.osd_requests(facts)
     return [LeavingOsd(request=request, facts=facts, cluster=cluster) for request in requests]

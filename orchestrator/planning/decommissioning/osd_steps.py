@@ -147,8 +147,7 @@ def _unit_changes(osd: LeavingOsd, *, reused: bool) -> Iterator[DecommissionChan
     During a replacement in Kubernetes, the work updates the progress on the Deployment instead.
     `reused` is true if this plan gives the OSD's id to a new disk.
     """
-    # `left_alone` means that the Deployment has Rook's label `do-not-reconcile`.
-    if osd.unit is None or osd.may_be_destroyed or osd.unit.daemon.left_alone:
+    if osd.unit is None or osd.may_be_destroyed or osd.unit.daemon.has_do_not_reconcile_label:
         return
     (host, daemon), name = osd.unit, osd.request.name
     stage: ReplacementStage = "ready-for-swap" if osd.awaits_disk else "in-progress"
@@ -170,7 +169,7 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[
     The OSD's systemd unit or Deployment is removed, but only if its disk is gone too.
     """
     cluster = facts.cluster
-    if cluster is None or "osds" in cluster.unanswered:
+    if cluster is None or "osds" in cluster.failed_queries:
         return
     # These uuids are skipped: Ceph has the OSD, a request covers it, or the uuid is unknown.
     skipped_uuids = (
@@ -181,7 +180,7 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[
             continue
         uuids_on_disks = {disk.osd.uuid for disk in host.devices if disk.osd}
         uuids_on_disks |= {volume.uuid for volume in host.osds_lvm}
-        was_set_up_by_us = bool(daemon.record)  # the hash of the config that we applied
+        was_set_up_by_us = bool(daemon.config_hash)  # the hash of the config that we applied
         if was_set_up_by_us and daemon.osd_uuid not in uuids_on_disks:
             text = "its disk is gone, and Ceph no longer has this OSD"
             removal = _unit_removal(daemon.id, "aside")

@@ -196,7 +196,7 @@ def plan_lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
 
 def unsettled_reasons(facts: Facts) -> Iterator[str]:
     """Yield why the next group must wait: Ceph has not recovered from the last reboot yet."""
-    if not (cluster := facts.cluster) or not cluster.requests.are_known or cluster.unanswered:
+    if not (cluster := facts.cluster) or not cluster.requests.are_known or cluster.failed_queries:
         yield "Ceph does not answer"
         return
     if not cluster.mgr.available:

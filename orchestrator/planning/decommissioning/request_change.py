@@ -89,7 +89,7 @@ class RequestChange:
     def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
         """Return whether the orchestrator and Ceph have done all they can for this command."""
         cluster = facts.cluster
-        if cluster is None or not cluster.requests.are_known or "osds" in cluster.unanswered:
+        if cluster is None or not cluster.requests.are_known or "osds" in cluster.failed_queries:
             return False
         move, keys = cluster.move, {request.key for request in self.to_store}
         # `move` is the progress of a throttled backfill. `due` means that it has work for us now.
@@ -151,6 +151,6 @@ def require_cluster(facts: Facts) -> Cluster:
     cluster = facts.cluster
     if cluster is None:
         raise RefusedError("the mons do not answer; `orchestrator plan` says why")
-    if not cluster.requests.are_known or "osds" in cluster.unanswered:
+    if not cluster.requests.are_known or "osds" in cluster.failed_queries:
         raise RefusedError(f"Ceph did not answer: {'; '.join(cluster.errors)}; try again")
     return cluster

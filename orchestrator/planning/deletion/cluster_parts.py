@@ -3,9 +3,9 @@
 Two clusters may share a host, so we compare fsids. A mon or OSD has the fsid in its own data.
 For a mgr, we use the fsid in the host's ceph.conf.
 
-The `record` of a daemon or service is the hash of the configuration that we applied, and is empty
-if we did not set it up. `drifted` lists our configuration files that are missing or were changed.
-`host.put_aside` lists removed daemons whose data folder was renamed and kept.
+The `config_hash` of a daemon or service is empty if we did not set it up. `drifted` lists our
+configuration files that are missing or were changed. `host.put_aside` lists removed daemons whose
+data folder was renamed and kept.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -108,7 +108,7 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
     is_our_host = _is_host_of(host, fsid)
     # BUDGETS stands for the PodDisruptionBudgets. Kubernetes removes them with the CephCluster.
     services = [
-        service.name for service in host.services if service.record and service.name != BUDGETS
+        service.name for service in host.services if service.config_hash and service.name != BUDGETS
     ]
     if host.addons:
         services.append("addons")
@@ -141,7 +141,7 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
     )
     if labels:
         return labels == {fsid}
-    return _is_host_of(host, fsid) and (bool(host.conf.fsid or daemon.record) or daemon.data)
+    return _is_host_of(host, fsid) and (bool(host.conf.fsid or daemon.config_hash) or daemon.data)
 
 
 def _is_host_of(host: Host, fsid: Fsid) -> bool:
@@ -175,4 +175,4 @@ def installed_daemons(
 
 def _is_set_up(daemon: Daemon) -> bool:
     """Return whether the daemon runs, may start again, or still has its configuration."""
-    return not daemon.stopped or daemon.enabled or bool(daemon.record or daemon.drifted)
+    return not daemon.stopped or daemon.enabled or bool(daemon.config_hash or daemon.drifted)

@@ -137,17 +137,16 @@ def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Itera
     """Report the unreachable hosts that delay the deletion of the cluster.
 
     A lost Kubernetes node delays it only if disks must be wiped. Otherwise we can ignore the node,
-    because Kubernetes itself removes its pods. `places_daemons` is true in Kubernetes, and
-    `host.refusal` is the reason code of an unreachable host.
+    because Kubernetes itself removes its pods. `places_daemons` is true in Kubernetes.
     """
     for host in facts.hosts.values():
-        is_lost_node = host.platform.places_daemons and host.refusal == LOST
+        is_lost_node = host.platform.places_daemons and host.unreachable_code == LOST
         if not host.reachable and (destroy or not is_lost_node):
             text = (
                 f"it may still have parts of the cluster: {host.error or 'unreachable'}; the "
                 "deletion ends only when it is reachable, or leaves the inventory"
             )
-            yield Reason(code=host.refusal, host=host.name, message=text)
+            yield Reason(code=host.unreachable_code, host=host.name, message=text)
         elif destroy and host.volumes_error:
             yield osd_reasons.volumes_unknown_reason(host)
 

@@ -41,7 +41,7 @@ def apply_requests(
     """
     if cluster is None or not requests:
         return decisions
-    if "osds" in cluster.unanswered:
+    if "osds" in cluster.failed_queries:
         return skip_blank_disks(decisions)
     existing_uuids = {osd.uuid for osd in cluster.osds} - {DESTROYED}
     tree = Tree(host=host)

@@ -34,7 +34,7 @@ _MANAGED_USER_PREFIXES = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin",
 def is_untouched(host: Host) -> bool:
     """Return whether another tool has configured the host and we have not changed it yet."""
     # `owns_all_daemons` is true in Kubernetes, where we manage even daemons that we did not set up.
-    written = host.adoption.recorded or any(daemon.record for daemon in host.daemons)
+    written = host.adoption.recorded or any(daemon.config_hash for daemon in host.daemons)
     foreign = host.conf.present and host.conf.ours == "nothing"  # we wrote none of its ceph.conf
     return host.reachable and foreign and not written and not host.platform.owns_all_daemons
 
@@ -48,7 +48,7 @@ def is_adopted(facts: Facts) -> bool:
         daemon.data for host in hosts if is_untouched(host) for daemon in host.daemons
     )
     return is_built_by_others and not any(
-        daemon.record for host in hosts for daemon in host.daemons
+        daemon.config_hash for host in hosts for daemon in host.daemons
     )
 
 

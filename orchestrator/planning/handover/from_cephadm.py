@@ -2,13 +2,9 @@
 
 The takeover disables the mgr module `cephadm`. No other step runs while that module is enabled.
 
-A daemon has a `unit` only if it runs in a container. `host.containers` has these fields:
-
-- `services`: the cephadm service of each of the host's containers
-- `made_here`: the containers that have our start script, not cephadm's
-- `others`: the containers that we leave alone
-- `own_confs`: whether containers still have their own copy of ceph.conf
-- `obstacles`: what blocks the takeover on this host
+A daemon has a `unit` only if it runs in a container. In `host.containers`, `services` has the
+cephadm service of each container, and `own_confs` says whether containers still have their own copy
+of ceph.conf.
 """
 
 from collections.abc import Collection, Iterator
@@ -34,7 +30,7 @@ STILL_ON = Reason(
 _DISABLE_MODULE = Change(
     action=Action.DISABLE,
     subject=MODULE,
-    reason="its state is saved and stays; `orchestrator release` gives it the cluster back",
+    reason="cephadm's state is kept, so `orchestrator release` can give the cluster back to it",
 )
 
 
@@ -85,7 +81,7 @@ def blocking_reasons(facts: Facts) -> Iterator[Reason]:
         return
     for unreachable in (host for host in managed_hosts.values() if host and not host.reachable):
         text = f"a take-over needs all of cephadm's hosts: {unreachable.error}"
-        yield Reason(code=unreachable.refusal, host=unreachable.name, message=text)
+        yield Reason(code=unreachable.unreachable_code, host=unreachable.name, message=text)
     yield from whole_cluster.missing_daemons(facts, facts.cluster)
 
 
@@ -137,12 +133,12 @@ def _changes(host: Host, mgrs: Collection[str]) -> Iterator[Change]:
     """Yield the changes for what cephadm has maintained: ceph.conf copies and scrape targets."""
     containers = host.containers
     if containers.own_confs:
-        why = "each becomes a link to /etc/ceph/ceph.conf, which gets its options"
+        why = "each copy becomes a link to /etc/ceph/ceph.conf, and its options move into that file"
         subject = Subject(Noun.PART, "ceph.conf of the containers")
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
     scrapes_all_mgrs = set(mgrs) <= set(containers.scraped_mgrs or ())
     if "prometheus" in containers.services.values() and not scrapes_all_mgrs:
-        why = "it reads them from files, which name all mgrs; no restart"
+        why = "Prometheus reads its targets from files that name all mgrs; it does not restart"
         subject = Subject(Noun.PART, "targets of Prometheus")
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
 
@@ -154,12 +150,14 @@ def _unmanaged_service_notices(hosts: Collection[Host]) -> Iterator[Reason]:
         for name in host.containers.unmanaged
     }
     if names:
-        text = "cephadm has made these; they are neither stopped, moved nor upgraded"
+        text = (
+            "cephadm has made these services; the orchestrator does not stop, move or upgrade them"
+        )
         yield Reason(code="ServicesNotManaged", message=f"{', '.join(sorted(names))}: {text}")
     for host in hosts:
         yield from (
             _stopped_daemon_notice(host, container)
-            for container in host.containers.others
+            for container in host.containers.unmanaged_containers
             if not container.running
         )
         yield from (
@@ -172,11 +170,11 @@ def _unmanaged_service_notices(hosts: Collection[Host]) -> Iterator[Reason]:
 def is_left_stopped(host: Host, daemon: Daemon) -> bool:
     """Return whether this is an OSD of cephadm that was stopped before the take-over.
 
-    We never start such an OSD, because its disk may be faulty. `daemon.record` is the config hash
-    that we store when we set a daemon up, so it is empty if we never did.
+    We never start such an OSD, because its disk may be faulty. A daemon has no config hash if we
+    never set it up.
     """
-    is_cephadms = daemon.unit and daemon.name not in host.containers.made_here
-    is_untouched = not (daemon.record or daemon.running)
+    is_cephadms = daemon.unit and daemon.name not in host.containers.with_our_start_script
+    is_untouched = not (daemon.config_hash or daemon.running)
     return bool(daemon.type is DaemonType.OSD and is_cephadms and is_untouched)
 
 

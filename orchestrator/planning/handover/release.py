@@ -86,14 +86,13 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
 
 
 def _blockers(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iterator[Reason]:
-    if not cluster.requests.are_known or cluster.unanswered or not cluster.auth:
+    if not cluster.requests.are_known or cluster.failed_queries or not cluster.auth:
         yield NO_ANSWER
     yield from whole_cluster.missing_daemons(facts, cluster)
     for host in facts.hosts.values():
         if not host.reachable:
             text = f"a release needs all hosts: {host.error or 'unreachable'}"
-            # `host.refusal` is the reason code of an unreachable host.
-            yield Reason(code=host.refusal, host=host.name, message=text)
+            yield Reason(code=host.unreachable_code, host=host.name, message=text)
     if unfinished := ", ".join((*_unfinished_work(facts, cluster), *operations)):
         text = f"work is unfinished: {unfinished}; `orchestrator status` says how to end it"
         yield Reason(code="ReleaseWaits", message=text)
@@ -108,9 +107,9 @@ def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
 
 def _has_our_state(host: Host) -> bool:
     """Return whether we have saved the host's ceph.conf, or set up a daemon or service there."""
-    # `record` is the hash of the configuration that we applied. It is empty if we applied none.
-    has_our_daemon = any(daemon.record for daemon in host.daemons)
-    has_our_service = any(service.record for service in host.services)
+    # It is empty if we applied none.
+    has_our_daemon = any(daemon.config_hash for daemon in host.daemons)
+    has_our_service = any(service.config_hash for service in host.services)
     return host.adoption.recorded or has_our_daemon or has_our_service
 
 

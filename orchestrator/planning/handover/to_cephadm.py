@@ -34,8 +34,8 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     `requests.adoption` describes the cluster as it was when we adopted it; `as_found.build_record`
     describes it in the same way now, and `as_found.CRASH` is the crash collector's Ceph user.
 
-    In `host.containers`, `services` maps each container to its service, `made_here` lists the
-    containers that have our start script, and `in_use` says that new daemons run in containers.
+    In `host.containers`, `services` maps each container to its service, and `in_use` says that new
+    daemons run in containers.
     """
     taken_over = cluster.requests.cephadm
     if from_cephadm.is_in_charge(facts) and taken_over is None:
@@ -51,7 +51,9 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     changed = _changed_services(taken_over.daemons if taken_over else {}, daemons)
     adoption = cluster.requests.adoption or AdoptionRecord()
     runs_our_crash_collector = any(
-        name.startswith("crash.") for host in hosts for name in host.containers.made_here
+        name.startswith("crash.")
+        for host in hosts
+        for name in host.containers.with_our_start_script
     )
     keeps_crash_user = runs_our_crash_collector or adoption.had_crash_user
     variables = {
@@ -86,20 +88,24 @@ def _blockers(facts: Facts, cluster: Cluster) -> Iterator[str]:
         if daemon.running and not daemon.unit  # `unit` is set only for a container
     ]:
         yield (
-            f"cephadm knows only containers, and not {join_limited(names)}; give all hosts "
-            "ceph_runtime: podman, and let `orchestrator run` finish"
+            "cephadm manages only containers, but these daemons run from packages: "
+            f"{join_limited(names)}; set ceph_runtime: podman for all hosts, and let "
+            "`orchestrator run` finish"
         )
     if with_podman := [
         host.name for host in hosts if host.runtime is Runtime.DOCKER and host.containers.has_podman
     ]:
         yield (
-            f"cephadm would use podman on {join_limited(with_podman)}, and not find Docker's "
-            "containers; remove podman there"
+            f"cephadm would use podman on {join_limited(with_podman)}, and so would not find the "
+            "containers that Docker runs; remove podman there"
         )
     if from_cephadm.MODULE.name not in cluster.mgr_modules.available:
         yield "the mgrs cannot load the module cephadm; name an image that has it"
     if "ceph_orchestrator" in cluster.mgr_modules.enabled:
-        yield "`ceph orch` has our back end; remove ceph-orchestrator/orch-backend, and run once"
+        yield (
+            "`ceph orch` still uses this orchestrator as its back end; remove the annotation "
+            "ceph-orchestrator/orch-backend, and let `orchestrator run` finish"
+        )
 
 
 def _services(host: Host, cluster: Cluster) -> Iterator[tuple[str, str]]:
@@ -115,7 +121,7 @@ def _services(host: Host, cluster: Cluster) -> Iterator[tuple[str, str]]:
     }
     mds_services = [f"mds.{filesystem.name}" for filesystem in cluster.filesystems or ()]
     for name, service in host.containers.services.items():
-        is_our_mds = name.startswith("mds.") and name in host.containers.made_here
+        is_our_mds = name.startswith("mds.") and name in host.containers.with_our_start_script
         if name.startswith("osd.") and service in {"", "osd"}:
             yield name, _OSD_SERVICE
         elif is_our_mds and mds_services and service not in mds_services:
@@ -177,7 +183,10 @@ def _rgw_spec_settings(service: str, hosts: list[Host], cluster: Cluster) -> dic
 
 
 def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterator[Change]:
-    why = "it acts once it sees every daemon; a pause from before needs `ceph orch resume`"
+    why = (
+        "cephadm starts to act once it sees every daemon; if it was paused earlier, "
+        "run `ceph orch resume`"
+    )
     yield Change(action=Action.ENABLE, subject=from_cephadm.MODULE, reason=why)
     services_with_daemons = {
         service for services in daemons.values() for service in services.values()
@@ -188,14 +197,17 @@ def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterato
         if name in services_with_daemons:
             action = Action.SET
             why = (
-                f"unmanaged until `ceph orch set-managed {quote(name)}`, so that its daemons stay "
-                "as they are"
+                f"the service is unmanaged until you run `ceph orch set-managed {quote(name)}`, "
+                "so that its daemons stay as they are"
             )
         else:
-            action, why = Action.REMOVE, "it has no daemon"
+            action, why = Action.REMOVE, "the service has no daemon"
         yield Change(action=action, subject=Subject(Noun.PART, f"spec {name}"), reason=why)
     for host in hosts:
-        why = "cephadm's SSH key is authorized; drop-ins and records go; nothing restarts"
+        why = (
+            "cephadm's SSH key is authorized, and the orchestrator's systemd drop-ins and state "
+            "files are removed; nothing restarts"
+        )
         yield Change(
             action=Action.RELEASE, subject=Subject(Noun.PART, "host"), host=host.name, reason=why
         )

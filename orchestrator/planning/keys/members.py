@@ -94,8 +94,8 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
             for service in host.services
             if service.name == name
         }
-        # `record` is the config hash of a service or daemon. It is empty unless we have set it up.
-        if any(service.record for service in services.values()):
+        # It is empty unless we have set it up.
+        if any(service.config_hash for service in services.values()):
             hosts = tuple(host for host, service in services.items() if service.keyring)
             # The crash collector reads its keyring again for each report.
             yield Member(group=name, name=user, hosts=hosts, shared=True, restarts=name != "crash")
@@ -126,7 +126,7 @@ def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, obstacle:
     is_osd_in_pod = daemon.type is DaemonType.OSD and supervisor.restarts_osd_for_key(host)
     if suspension:
         obstacle = suspension
-    elif not daemon.record:
+    elif not daemon.config_hash:
         obstacle = "it is not taken over yet"
     elif not daemon.running or supervisor.awaits_process(host, daemon):
         obstacle = "it does not run"

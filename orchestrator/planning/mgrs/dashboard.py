@@ -68,7 +68,7 @@ def _current_state(cluster: Cluster | None) -> Seen | None:
     Return None if Ceph did not answer. The result has no certificate and no users while the
     dashboard is off.
     """
-    if cluster and "mgr_modules" in cluster.unanswered:
+    if cluster and "mgr_modules" in cluster.failed_queries:
         return None
     if cluster and NAME in cluster.mgr_modules.enabled:
         return cluster.dashboard

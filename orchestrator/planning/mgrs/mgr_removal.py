@@ -19,7 +19,7 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     - An unreachable host may have a mgr.
     """
     cluster = context.view.cluster
-    if cluster is None or "mgr" in cluster.unanswered or mgrs.ids_on_unreachable_hosts(context):
+    if cluster is None or "mgr" in cluster.failed_queries or mgrs.ids_on_unreachable_hosts(context):
         return
     count = context.spec.mgr.count
     by_priority = sorted(

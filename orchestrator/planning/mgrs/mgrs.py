@@ -195,7 +195,7 @@ def _exists(mgr: Daemon) -> bool:
     A leftover systemd unit alone is not enough. A mgr that has lost only its keyring still
     exists, so it is repaired and not replaced.
     """
-    return mgr.data or mgr.running or bool(mgr.record)
+    return mgr.data or mgr.running or bool(mgr.config_hash)
 
 
 def _new_mgrs(context: Context) -> Iterator[MgrChange]:
@@ -231,7 +231,7 @@ def _new_mgrs(context: Context) -> Iterator[MgrChange]:
 def _missing_count(context: Context) -> int:
     """Return how many mgrs to add. That is 0 if Ceph did not answer the query for the mgr map."""
     cluster = context.view.cluster
-    if cluster and "mgr" in cluster.unanswered:
+    if cluster and "mgr" in cluster.failed_queries:
         return 0
     staying = _existing_ids(context.view) - set(evicted_mgrs(context))
     return context.spec.mgr.count - len(staying) - len(_live_unreachable_mgrs(context.view))

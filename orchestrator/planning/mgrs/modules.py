@@ -53,7 +53,7 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
     The modules in `restarted` need no restart here, because an earlier step handles that.
     """
     cluster = context.view.cluster
-    if cluster and "mgr_modules" in cluster.unanswered:
+    if cluster and "mgr_modules" in cluster.failed_queries:
         return
     known = cluster.mgr_modules if cluster else MgrModules()
     for name, on in sorted(desired_states(context.spec).items()):

@@ -224,7 +224,7 @@ def postponed_changes(view: View, mons: Mons) -> Iterator[Reason]:
     """Report the mons that differ from the manifest, but are suspended, as for a maintenance."""
     wanted_hashes = {mon.name: mon_config_hash(mon, mons.limits) for mon in mons.existing}
     return postponed_edits.of_suspended(
-        view, DaemonType.MON, lambda _host, mon: wanted_hashes.get(mon.id, mon.record)
+        view, DaemonType.MON, lambda _host, mon: wanted_hashes.get(mon.id, mon.config_hash)
     )
 
 

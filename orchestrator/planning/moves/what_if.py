@@ -11,7 +11,7 @@ A `Healing` is Ceph's recovery after the loss. `short_pgs` counts, by pool, the 
 lack replicas, and `overfull` lists the OSDs that would get too full. `held_by` says why Ceph would
 not begin by itself, and `unknown` why the recovery could not be predicted.
 
-`Cluster.unanswered` names the facts that could not be read.
+`Cluster.failed_queries` names the facts that could not be read.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -34,7 +34,7 @@ Ask = Callable[[Mapping[str, Any]], Forecast]
 """Asks Ceph for a forecast. The argument is the option `question` of the module ceph_host_info."""
 
 OTHER_SERVICES = "other services"
-"""In `Cluster.unanswered`, this says that the NFS servers and proxies could not be listed."""
+"""In `Cluster.failed_queries`, this says that the NFS servers and proxies could not be listed."""
 
 _CLIENT_FACING_DAEMON_TYPES = frozenset({"nfs", "haproxy", "iscsi", "nvmeof", "smb"})
 
@@ -415,7 +415,7 @@ class LossEvaluator:
             mons=len(self._cluster.mons),
             mons_surely_left=at_worst.mons_left,
             pools_without_domains=self._pools_without_domains(lost, damage),
-            has_mgr=has_mgr if knows_mgrs or "mgr" not in self._cluster.unanswered else None,
+            has_mgr=has_mgr if knows_mgrs or "mgr" not in self._cluster.failed_queries else None,
             pools_losing_data=tuple(filter(self._has_data, sorted(damage.lost_pgs))),
             risks=tuple(_risks(damage)),
             blind_spots=tuple(self._blind_spots(lost, damage, stopped, at_worst)),
@@ -454,7 +454,7 @@ class LossEvaluator:
         if damage.recovering_pgs:
             groups = pluralize(damage.recovering_pgs, "PG")
             yield f"which replicas are whole, with {groups} in recovery"
-        if OTHER_SERVICES in self._cluster.unanswered and ".nfs" in self._pools:
+        if OTHER_SERVICES in self._cluster.failed_queries and ".nfs" in self._pools:
             # One text if any lost part has hosts; the set removes the repetitions.
             yield from {"where the NFS servers are" for part in lost if part.hosts}
 

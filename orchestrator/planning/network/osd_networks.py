@@ -119,7 +119,7 @@ def _is_overridden(network: str, spec: CephClusterSpec, facts: Facts, host: Host
 
 
 def _are_options_new(spec: CephClusterSpec, facts: Facts) -> bool:
-    if facts.cluster is None or "config" in facts.cluster.unanswered:
+    if facts.cluster is None or "config" in facts.cluster.failed_queries:
         return False
     stored = {(entry.who, entry.name): entry.value for entry in facts.cluster.config}
     wanted = {**network_options.range_options(spec), **network_options.bind_options(spec)}

@@ -45,7 +45,9 @@ def plan_mutes(
     wanted |= set(expected) - set(policies)
     muted_now = {mute.code for mute in cluster.mutes} if cluster else set()
     sticky = {mute.code for mute in cluster.mutes if mute.sticky} if cluster else set()
-    if cluster and (not cluster.status or "mutes" in cluster.unanswered):  # its mutes are unknown
+    if cluster and (
+        not cluster.status or "mutes" in cluster.failed_queries
+    ):  # its mutes are unknown
         return NO_MUTES
     on = wanted - sticky
     unmuted_in_manifest = {code for code in policies if code not in wanted} & muted_now

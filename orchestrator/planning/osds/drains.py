@@ -217,7 +217,7 @@ def eviction_rules(
     the drain), and `noout` (whether that flag was set).
     """
     cluster = facts.cluster
-    if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.unanswered):
+    if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.failed_queries):
         return None
     # Without the stored requests of users, we cannot know which hosts are in maintenance.
     if decommissioning.are_requests_unanswered(facts):

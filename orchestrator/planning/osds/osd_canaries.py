@@ -47,8 +47,8 @@ def needs_restart(daemon: Daemon, directive: Directive, expected: str) -> bool:
     It must for an upgrade, for a redeployment, or if the startup options in its stored
     configuration hash (`daemon.record`) differ from those in the hash `expected`.
     """
-    current, wanted = startup_options_hash(daemon.record), startup_options_hash(expected)
-    has_old_options = bool(daemon.record) and current != wanted
+    current, wanted = startup_options_hash(daemon.config_hash), startup_options_hash(expected)
+    has_old_options = bool(daemon.config_hash) and current != wanted
     has_old_version = bool(directive.upgrade_to or directive.redeploy_reason)
     return daemon.running and (has_old_version or has_old_options)
 
@@ -128,7 +128,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         expected_hash = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(expected_hash)
         has_new_options = (
-            bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
+            bool(daemon.config_hash) and startup_options_hash(daemon.config_hash) == wanted[osd.id]
         )
         upgrade = context.view.upgrade
         if directive.redeploy_reason or (upgrade and daemon.version not in {"", upgrade.target}):

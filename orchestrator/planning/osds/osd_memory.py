@@ -57,8 +57,10 @@ def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
     classes = _classes(cluster)
     targets = []
     for osd in host.daemons_of(DaemonType.OSD):
-        # `described` has the settings with which we deployed the OSD.
-        requested = mapping_at(osd.described, "resources").get("memory_request", DEFAULT_TARGET)
+        # `hashed_settings` has the settings with which we deployed the OSD.
+        requested = mapping_at(osd.hashed_settings, "resources").get(
+            "memory_request", DEFAULT_TARGET
+        )
         masks = (osd.name, *_masks(host, classes.get(osd.id, "")))
         targets.append(_target(host, masks, _stored_targets(cluster)) or int(requested))
     return MemoryDemand(host, targets)

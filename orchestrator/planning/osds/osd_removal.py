@@ -93,7 +93,7 @@ def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> s
     cluster = context.view.cluster
     if cluster is None or not _is_removal_enabled(context):
         return set()
-    if "osds" in cluster.unanswered:
+    if "osds" in cluster.failed_queries:
         return set(present)
     is_answered = cluster.safe_to_destroy is not None
     return set() if is_answered else {osd.id for osd in cluster.osds if _is_down_and_out(osd)}

@@ -133,8 +133,8 @@ class _Hashes:
         self._computed: dict[tuple[HostName, str], str] = {}
 
     def of(self, host: Host, daemon: Daemon) -> str:
-        if self._keep_stored and daemon.record:
-            return daemon.record
+        if self._keep_stored and daemon.config_hash:
+            return daemon.config_hash
         device_class = self._context.classes_with_own_resources.get(
             OsdId(int(daemon.id)), osd_classes.OTHER_CLASSES
         )
@@ -173,7 +173,7 @@ def plan_osds(context: Context) -> OsdPlan:
         Edits of the manifest are not applied to such a host, so they must not count as pending.
         """
         is_selected = daemon.claim or context.disk_inventory.selector(host) is not None
-        return expected_hash(host, daemon) if is_selected else daemon.record
+        return expected_hash(host, daemon) if is_selected else daemon.config_hash
 
     # New startup options are tried on one canary OSD. More OSDs restart only if it comes up.
     canaries = osd_canaries.evaluate_canaries(context, expected_hash)
@@ -517,7 +517,9 @@ def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Chan
         OsdId(int(daemon.id)), osd_classes.OTHER_CLASSES
     )
     limits = osd_classes.limits(context, host, device_class)
-    if daemon.record != osd_config_hash(context.spec, replace(host, name=HostName(bucket)), limits):
+    if daemon.config_hash != osd_config_hash(
+        context.spec, replace(host, name=HostName(bucket)), limits
+    ):
         return change
     reason = f"its host was renamed; the CRUSH bucket keeps the name {bucket}, so no data moves"
     return replace(change, reason=reason)

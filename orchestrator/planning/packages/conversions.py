@@ -4,7 +4,7 @@ A directive says what an operation requires of one daemon. Such a daemon gets a 
 `redeploy_reason` says why it is redeployed. Each planner then restarts it by its usual rules, so no
 planner has to handle containers itself.
 
-`daemon.record` is empty if another tool set the daemon up, and we have not adopted it yet.
+`daemon.config_hash` is empty if another tool set the daemon up, and we have not adopted it yet.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -43,7 +43,7 @@ def _daemons_on_container_hosts(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
     hosts = (
         host for host in facts.hosts.values() if host.containers.in_use or host.containers.image
     )
-    return ((host, daemon) for host in hosts for daemon in host.daemons if daemon.record)
+    return ((host, daemon) for host in hosts for daemon in host.daemons if daemon.config_hash)
 
 
 def _runtime_change(host: Host, daemon: Daemon) -> str:
@@ -69,7 +69,7 @@ def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
         why = daemon.outdated  # why its container must be recreated although no setting changed
     version = releases.parse_version(daemon.version)
     keeps_version = version is None or version == releases.parse_version(host.ceph_version)
-    is_osd_map_known = view.cluster is not None and "osds" not in view.cluster.unanswered
+    is_osd_map_known = view.cluster is not None and "osds" not in view.cluster.failed_queries
     may_stop = (is_osd_map_known and keeps_version) or not daemon.running
     return why if may_stop or view.directive(host, daemon).upgrade_to else ""
 
@@ -85,7 +85,7 @@ def propose(inputs: Inputs) -> Proposal:
         (host, daemon, why)
         for host in hosts
         for daemon in host.daemons
-        if daemon.running and not daemon.record and (why := _runtime_change(host, daemon))
+        if daemon.running and not daemon.config_hash and (why := _runtime_change(host, daemon))
     ]
     later = tuple(
         Change(action=Action.RESTART, subject=daemon.subject, host=host.name, reason=why)

@@ -89,14 +89,14 @@ def existing_pods(
     """Yield all daemons on the hosts, described as pods.
 
     Daemons that will be removed are left out. The list `leaving` has their names, such as `mon.a`.
-    A daemon counts if it has data, runs, or was set up by us (`record` is then its config hash).
+    A daemon counts if it has data, runs, or was set up by us, so that it has a config hash.
     """
     # The id of an adopted MDS does not show its filesystem. `adopted_by` maps the daemon's name to
     # the name of that filesystem.
     adopted_by = facts.adopted_by if isinstance(facts, View) else {}
     for host in facts.hosts.values():
         for daemon in host.daemons:
-            if daemon.name not in leaving and (daemon.data or daemon.running or daemon.record):
+            if daemon.name not in leaving and (daemon.data or daemon.running or daemon.config_hash):
                 daemon_pod = pod(spec, daemon.type, daemon.id, namespace)
                 if daemon.type is DaemonType.MDS and daemon.name in adopted_by:
                     labels = {**daemon_pod.labels, FILESYSTEM: adopted_by[daemon.name]}

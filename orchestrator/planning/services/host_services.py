@@ -4,8 +4,8 @@ As in Rook, every host with a Ceph daemon gets these services.
 
 `service` is the state that was found on a host, and `desired` is what the manifest wants. A
 `record` is the hash of the settings; it is empty for a service or daemon that we have not set up.
-`service.described` has the settings behind its hash, and `service.drifted` says which of our files
-are missing or were changed.
+`service.hashed_settings` has the settings behind its hash, and `service.drifted` says which of our
+files are missing or were changed.
 """
 
 from collections.abc import Iterator, Sequence
@@ -165,7 +165,7 @@ def _hosts_with_daemons(context: Context, outlook: Outlook) -> set[HostName]:
 def _ownership_of_daemons(host: Host, context: Context) -> Iterator[bool]:
     """Yield for each daemon of the host whether it counts as a daemon of this cluster."""
     for daemon in host.daemons:
-        yield daemon.running or bool(daemon.record) or daemon.fsid == context.fsid
+        yield daemon.running or bool(daemon.config_hash) or daemon.fsid == context.fsid
 
 
 def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> WantedService:
@@ -252,7 +252,7 @@ def change_of(
     action, reason = decision
     subject = Subject(Noun.SERVICE, service.name)
     differs = (
-        config_hashes.compare(desired.record, service.described)[1]
+        config_hashes.compare(desired.record, service.hashed_settings)[1]
         if action is Action.UPDATE
         else ()
     )
@@ -264,7 +264,7 @@ def change_of(
 def _setup_action(service: Service, desired: WantedService) -> tuple[Action, str] | None:
     if not service.installed:  # `notices` reports the missing program
         return None
-    if not service.record:
+    if not service.config_hash:
         return Action.CREATE, f"as {FIELDS[desired.name]} says"
     if not service.running or not service.enabled:
         enabled = "" if service.enabled else " and not enabled"
@@ -279,10 +279,10 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
         return Action.REPAIR, "a Secret of its users is missing"
     if service.drifted:
         return Action.REPAIR, "; ".join(service.drifted)
-    if service.record == desired.record and not (desired.name == CSI and desired.reason):
+    if service.config_hash == desired.record and not (desired.name == CSI and desired.reason):
         return None
     return Action.UPDATE, desired.reason or config_hashes.compare(
-        desired.record, service.described
+        desired.record, service.hashed_settings
     )[0]
 
 
@@ -294,7 +294,7 @@ def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] 
       collector (`forbidden=True`), disable the unit.
     - Otherwise return None. The service stays as it is.
     """
-    if service.record:
+    if service.config_hash:
         return (
             Action.REMOVE,
             f"the manifest does not ask for it here{kept_items_note(service, off=forbidden)}",
@@ -310,7 +310,7 @@ def kept_items_note(service: Service, *, off: bool = False) -> str:
     For example, a file stays if it is older than the orchestrator's setup of the service. With
     `off`, the service is turned off in any case, so only files (absolute paths) are listed.
     """
-    kept = [name for name in service.stays if not off or name.startswith("/")]
+    kept = [name for name in service.preexisting_items if not off or name.startswith("/")]
     if not kept:
         return ""
     was, stay = ("was", "stays") if len(kept) == 1 else ("were", "stay")

@@ -106,6 +106,6 @@ def _lacks_flag(cluster: Cluster) -> bool:
         version in known_versions.AUTOSCALER_FLAG for version in mon_versions
     ):
         return False
-    if "osd_flags" in cluster.unanswered:  # Ceph did not list its flags, so trust our own note
+    if "osd_flags" in cluster.failed_queries:  # Ceph did not list its flags, so trust our own note
         return not is_paused_by_us(cluster)
     return FLAG not in cluster.osd_flags.get("", ())  # the key "" has the cluster-wide flags

@@ -143,12 +143,11 @@ def _pin_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Directiv
 def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Directive:
     """Decide whether a daemon is upgraded now, is pinned, or is not affected by the upgrade.
 
-    `host.ceph_version` is the version that a restart would give it. `daemon.left_alone` means that
-    it has Rook's label `do-not-reconcile`.
+    `host.ceph_version` is the version that a restart would give it.
     """
     if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
         return Directive()
-    if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
+    if releases.parse_version(host.ceph_version) != wanted or daemon.has_do_not_reconcile_label:
         return Directive()  # a restart would not give it the new version
     down = supervisor.awaits_process(host, daemon)
     if down and (daemon.drifted or not daemon.keyring):

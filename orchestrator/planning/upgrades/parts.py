@@ -23,7 +23,7 @@ from orchestrator.planning.upgrades.releases import Version
 
 def is_managed(host: Host, daemon: Daemon) -> bool:
     """Return whether we manage the daemon. In Kubernetes, we manage every daemon in the facts."""
-    return host.platform.owns_all_daemons or bool(daemon.record)
+    return host.platform.owns_all_daemons or bool(daemon.config_hash)
 
 
 def is_outdated(daemon: Daemon, target_version: Version) -> bool:
@@ -35,7 +35,7 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
     ours = (
         daemon
         for host, daemon in facts.daemons(kind)
-        if daemon.record and not supervisor.runs_image(host)
+        if daemon.config_hash and not supervisor.runs_image(host)
     )
     return [daemon.name for daemon in ours if daemon.running and not daemon.version]
 

@@ -68,7 +68,7 @@ def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
     for host, daemon in facts.daemons(part.type):
         if daemon.name not in part.waiting:
             continue
-        if daemon.left_alone:
+        if daemon.has_do_not_reconcile_label:
             yield f"{daemon.name} (it is marked to be left alone)"
         elif releases.parse_version(host.ceph_version) != releases.parse_version(upgrade.target):
             yield f"{daemon.name} ({host.name} has the packages of {host.ceph_version})"

@@ -4,9 +4,9 @@ Wrong caps can stop us from setting up a daemon, because `ceph auth get-or-creat
 if the user exists with other caps. A repair changes only the caps. The key stays, and no
 daemon restarts.
 
-The `record` of a daemon or service is the hash of the config that we applied, so it is empty unless
-we have set it up. `DaemonType.about` has the constants of a daemon type, such as its `caps`, and
-`about.entity(id)` is the name of a daemon's Ceph user.
+The `config_hash` of a daemon or service is empty unless we have set it up. `DaemonType.about` has
+the constants of a daemon type, such as its `caps`, and `about.entity(id)` is the name of a daemon's
+Ceph user.
 """
 
 from collections.abc import Iterator, Mapping
@@ -100,7 +100,7 @@ def with_lost_user(daemon: Daemon, cluster: Cluster | None) -> Daemon:
     Such a daemon works only until its cephx tickets expire. The mark is a message in `drifted`.
     """
     user = daemon.type.about.entity(daemon.id)
-    if not daemon.record or not is_lost(user, cluster):
+    if not daemon.config_hash or not is_lost(user, cluster):
         return daemon
     lost = f"Ceph no longer has its user {user}, so it restarts with a new key"
     return replace(daemon, drifted=(*daemon.drifted, lost))
@@ -169,7 +169,7 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
         if not kind.about.caps:
             continue
         for _, daemon in facts.daemons(kind):
-            is_set_up_by_us = bool(daemon.record)
+            is_set_up_by_us = bool(daemon.config_hash)
             # `kept` is true for the daemon types that the CephCluster's own plan sets up. Existing
             # daemons of these types are taken over.
             will_be_taken_over = kind.about.kept and (daemon.data or daemon.running)
@@ -180,7 +180,7 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
         csi_users.latest_generation(existing_users, user): CAPS[user]
         for host in facts.hosts.values()
         for service in host.services
-        if service.record
+        if service.config_hash
         for user in COLLECTORS.get(service.name, ())
     }
     return {ADMIN: CAPS[ADMIN], **caps_of_services, **caps_of_daemons}

@@ -26,7 +26,7 @@ def has_only_run_mons(facts: Facts) -> bool:
     empty until the first mgr starts, and it stays filled even if that mgr is removed.
     """
     cluster = facts.cluster
-    if cluster is None or cluster.unanswered or cluster.osds or cluster.mgr_modules.available:
+    if cluster is None or cluster.failed_queries or cluster.osds or cluster.mgr_modules.available:
         return False
     # `conf.ours` is "all" if the host's whole ceph.conf comes from us.
     made_by_us = {host.conf.ours for host, _ in facts.daemons(DaemonType.MON)} == {"all"}

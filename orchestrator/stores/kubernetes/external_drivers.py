@@ -68,7 +68,7 @@ def map_warnings(spec: CephClusterSpec, ceph_state: Cluster) -> Iterator[Reason]
     if any(option.name == MAP_OPTIONS and "ms_mode=" in option.value for option in client_options):
         return
     option = f"ms_mode={'secure' if connections.encryption.enabled else 'prefer-crc'}"
-    verb = "may lack" if "config" in ceph_state.unanswered else "lacks"
+    verb = "may lack" if "config" in ceph_state.failed_queries else "lacks"
     text = f"spec.network.connections asks for msgr2, and the external cluster {verb} ms_mode in "
     text += f"{MAP_OPTIONS}, without which nodes cannot map RBD volumes. There, run `ceph config "
     text += f"set global {MAP_OPTIONS} {option}`, or give each StorageClass `mapOptions: {option}`"

@@ -93,7 +93,7 @@ def _gather_facts(workstation: on_hosts.Workstation) -> Facts:
             parse_host(name, reports[name]["host"]), allow_loop_devices=host.allow_loop_devices
         )
         for name, host in facts.hosts.items()
-        if host.refusal == "HostnameMismatch"
+        if host.unreachable_code == "HostnameMismatch"
     }
     return replace(facts, hosts={**facts.hosts, **hosts})
 
