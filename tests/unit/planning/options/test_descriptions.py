@@ -78,7 +78,7 @@ def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
         .state_file()
         .content
     )
-    on_host.path_of("mds", "a").write_text(text)
+    on_host.state_file_path("mds", "a").write_text(text)
 
     assert on_host.read("mds", "a").settings_to_store(record, {}) == {"port": "80"}
     assert json.loads(text)["process"] == plain.restart_hash

@@ -44,7 +44,7 @@ def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
     with pytest.raises(HostError, match=expected):
         provisioning.Provisioning(object_store, binding_records, entry).apply()
     assert (
-        object_store.change.mock_calls,
+        object_store.run_change.mock_calls,
         object_store.s3.mock_calls,
         binding_records.mock_calls,
     ) == ([], [], [])
@@ -62,7 +62,7 @@ def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
 def test_only_its_own_bucket_goes_with_a_claim(binding, owner, expected):
     object_store = mock_store(owner)
     reclaiming.reclaim(object_store, Mock(), BINDING | binding)
-    assert [call.args for call in object_store.change.mock_calls] == expected
+    assert [call.args for call in object_store.run_change.mock_calls] == expected
 
 
 def test_a_grant_comes_and_goes_beside_the_owners_statements():

@@ -100,9 +100,9 @@ def test_a_bucket_in_another_class_is_refused():
 def test_a_locked_bucket_is_never_purged(refusal, owner_after, kept):
     """If the bucket still has an owner after `bucket rm`, it is recorded as retained (`kept`)."""
     locked, records = mock_store(locked=True), Mock()
-    locked.owner.side_effect, locked.change.side_effect = ["u", owner_after], refusal
+    locked.owner.side_effect, locked.run_change.side_effect = ["u", owner_after], refusal
     reclaiming.reclaim(locked, records, BINDING)
-    assert locked.change.mock_calls == [call("bucket", "rm", "--bucket=b")]
+    assert locked.run_change.mock_calls == [call("bucket", "rm", "--bucket=b")]
     assert records.retain.mock_calls == kept
 
 

@@ -118,7 +118,7 @@ def test_volumes(
 
 def test_the_default_verdict_does_nothing() -> None:
     assert CleanupDecision() == CleanupDecision(
-        ids_to_purge=(), discarded_uuids=(), wipe=False, keep=False, why=""
+        ids_to_purge=(), discarded_uuids=(), wipe=False, keep_record=False, why=""
     )
 
 
