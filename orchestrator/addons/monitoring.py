@@ -6,7 +6,8 @@ others on the hosts that the user names. The probe exporter tests whether S3, NF
 Fields of `Addon` whose names do not explain them:
 
 - `probe`: a URL at which the add-on must respond; it is unrelated to the probe exporter
-- `shown`: settings that a plan names when they change. An installed add-on has them in `described`.
+- `shown_settings`: settings that a plan names when they change. An installed add-on has them in
+  `described`.
 - `given_files`: files whose content comes from Secrets
 - `peers`: the addresses of the hosts in its configuration, by host name
 """
@@ -55,7 +56,7 @@ down without harm.
 
 
 def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
-    """Yield the desired add-ons, in groups. A group with errors (`refused`) is left as it is."""
+    """Yield the desired add-ons, in groups. A group with errors is left as it is."""
     cluster = objects.cluster
     if addon_requests.has_host_metrics(cluster.annotations):
         hosts = (
@@ -64,12 +65,12 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
         expiry_dates = certificates.expiries(facts, certificates.of_dashboard(cluster.spec))
         yield Group(names=(EXPORTER,), addons=[_exporter(host, expiry_dates) for host in hosts])
     if errors := tuple(_validation_errors(cluster, facts)):
-        yield Group(names=(PROMETHEUS, ALERTMANAGER, PROBE), refused=errors)
+        yield Group(names=(PROMETHEUS, ALERTMANAGER, PROBE), validation_errors=errors)
         return
     servers = _prometheus_hosts(cluster, facts)
     peers = _addresses(servers, ALERTMANAGER, facts)
     if servers and (unreadable := unreadable_secrets.refusal(ROUTES.name, "Alertmanager", facts)):
-        yield Group(names=(ALERTMANAGER,), refused=[unreadable])
+        yield Group(names=(ALERTMANAGER,), validation_errors=[unreadable])
     else:
         yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in servers])
     yield Group(names=(PROBE,), addons=list(_probe_exporters(servers, objects, facts)))
@@ -99,7 +100,7 @@ def mgr_options(cluster: CephCluster, facts: Facts) -> Iterator[tuple[str, str]]
 def url(name: str, cluster: CephCluster, facts: Facts) -> str:
     """Return the URL of this program on the first reachable host that runs it, or ""."""
     hosts = sorted(_prometheus_hosts(cluster, facts), key=lambda host: not host.reachable)
-    return addresses.url("http", addresses.of_host(hosts[0]), PORTS[name]) if hosts else ""
+    return addresses.url("http", addresses.host_address(hosts[0]), PORTS[name]) if hosts else ""
 
 
 def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[str, Any]]:
@@ -132,7 +133,9 @@ def _scraped(cluster: CephCluster, facts: Facts) -> dict[str, str]:
 def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]:
     """Map host names to addresses. Add the unreachable hosts that the add-on `name` has now."""
     known = (
-        (host.name, addresses.of_host(host)) for host in hosts if host.reachable or host.address
+        (host.name, addresses.host_address(host))
+        for host in hosts
+        if host.reachable or host.address
     )
     return wanted.with_unreachable_peers(known, name, facts)
 
@@ -231,7 +234,7 @@ def _exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:
         files={
             f"{folder}/certificates.prom": f"# TYPE {certificates.METRIC} gauge\n{''.join(lines)}"
         },
-        shown={"expiry": expiry_dates},
+        shown_settings={"expiry": expiry_dates},
     )
 
 
@@ -283,7 +286,7 @@ def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> I
             reason=f"on port {probe.PORT}; it tells Prometheus whether S3, NFS and CephFS answer",
             unit=wanted.render("unit", about="probes of Ceph", command=command, service=service),
             files={f"{folder}/{name}": text for name, text in files.items()},
-            shown={"targets": probe_targets.to_text(probed), "mgrs": " ".join(mgr_urls)},
+            shown_settings={"targets": probe_targets.to_text(probed), "mgrs": " ".join(mgr_urls)},
             probe=f"http://localhost:{probe.PORT}/",
             ports=(probe.PORT,),
         )
@@ -339,7 +342,7 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
         _server(PROMETHEUS, host, flags),
         packages=(PROMETHEUS, "ceph-prometheus-alerts"),
         files={f"{folder}/{name}": yaml.safe_dump(content) for name, content in files.items()},
-        shown={
+        shown_settings={
             "mgrs": " ".join(scraped[0]["targets"]),
             "alertmanagers": " ".join(peers),
             "rules": config_hashes.config_hash(rules=rules)[:6],

@@ -59,12 +59,12 @@ def group(cluster: CephCluster, facts: Facts) -> Group:
     """Return the add-ons that install the module on each mgr host, until it is disabled.
 
     An add-on is a set of files or a program beside Ceph on one host. A group without add-ons
-    removes the installed ones, unless it has `refused` reasons.
+    removes the installed ones, unless it has `validation_errors` reasons.
     """
     if not (_is_requested(cluster) or is_on(facts)):
         return Group(names=(NAME,))
     if _is_requested(cluster) and (refused := tuple(_blockers(facts))):
-        return Group(names=(NAME,), refused=refused)
+        return Group(names=(NAME,), validation_errors=refused)
     files = {
         f"{_FOLDER}/module.py": wanted.source("orch_module.py"),
         f"{_FOLDER}/__init__.py": "from .module import Module\n",
@@ -141,7 +141,7 @@ def snapshot(
         f"host/{host.name}": {
             "seen": stamp,
             "hostname": host.hostname,
-            "address": addresses.of_host(host),
+            "address": addresses.host_address(host),
             "labels": sorted(set(host.groups) - {"all", "ungrouped"}),
             "memory": host.memory_bytes,
             "processors": host.processors,

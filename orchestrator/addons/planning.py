@@ -1,7 +1,7 @@
 """Plans the add-ons, such as haproxy, by comparing the desired ones with those on the hosts.
 
 They are deployed after Ceph's own daemons. A `Group` has the add-ons for one purpose, on all hosts.
-A group with errors (`refused`) is left as it is. A `View` has the gathered facts, together with
+A group with validation errors is left as it is. A `View` has the gathered facts, together with
 what is under way, such as an upgrade.
 """
 
@@ -68,7 +68,7 @@ def propose(inputs: Inputs) -> Proposal:
     if planned_daemons := new_daemons.with_own_ports(
         inputs.outlook.new_daemons, inputs.spec, layout.mons
     ):
-        refused = {name for group in groups if group.refused for name in group.names}
+        refused = {name for group in groups if group.validation_errors for name in group.names}
         return _with_later_work(
             proposal, refused, objects, new_daemons.with_daemons(view, planned_daemons)
         )
@@ -114,7 +114,7 @@ def _with_later_work(
         for change in (*addon_changes, *module_changes)
         if (change.subject, change.host) not in listed
     )
-    blocked = (why for group in groups for why in group.refused)
+    blocked = (why for group in groups for why in group.validation_errors)
     notices = (notice for group in groups for notice in _notices(group))
     return replace(
         proposal,
@@ -138,7 +138,9 @@ def _proposal_for_current_daemons(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
         later=tuple(change for _, later in parts for change, _ in later),
         package_queries=dict(_queries(groups, view)),
-        blocked=tuple(why for group in groups for why in group.refused or _outages(view, group)),
+        blocked=tuple(
+            why for group in groups for why in group.validation_errors or _outages(view, group)
+        ),
         notices=tuple(notice for group in groups for notice in _notices(group)),
     )
 
@@ -173,8 +175,8 @@ def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[Held
         for in_use in (*addon.host.held_ports, *reserved.get(addon.host.name, ())):
             if in_use.port in addon.ports and in_use.port not in own_ports:
                 field = _port_field(addon, in_use.port)
-                conflicts.append(ports.in_use(addon.host, addon.name, in_use, field))
-    return replace(group, addons=(), refused=conflicts) if conflicts else group
+                conflicts.append(ports.port_in_use_reason(addon.host, addon.name, in_use, field))
+    return replace(group, addons=(), validation_errors=conflicts) if conflicts else group
 
 
 def _port_field(addon: Addon, port: int) -> str:
@@ -183,8 +185,9 @@ def _port_field(addon: Addon, port: int) -> str:
     The monitoring ports are fixed, so there the other program's port must change.
     """
     fields = {"port": addon_requests.PORT, "secure_port": addon_requests.SECURE_PORT}
-    # `shown` has the add-on's settings that appear in a plan, among them its ports.
-    return next((fields[key] for key in fields if addon.shown.get(key) == port), "the manifest")
+    return next(
+        (fields[key] for key in fields if addon.shown_settings.get(key) == port), "the manifest"
+    )
 
 
 def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, PackageRequest]]:
@@ -221,7 +224,7 @@ def _with_missing_packages(group: Group) -> Group:
         for addon in group.addons
         if (text := _missing_text(addon))
     ]
-    return replace(group, addons=(), refused=missing) if missing else group
+    return replace(group, addons=(), validation_errors=missing) if missing else group
 
 
 def _missing_text(addon: Addon) -> str:
@@ -239,9 +242,9 @@ def _now_and_later(view: View, group: Group) -> tuple[list[Work], list[Work]]:
         for addon in group.addons
         if _is_usable(view, addon.host) and (change := _change(addon))
     ]
-    # A `late` add-on waits until the other add-ons of its group need no more work.
-    early: list[Work] = [(change, addon) for change, addon in pending if not addon.late]
-    late: list[Work] = [(change, addon) for change, addon in pending if addon.late]
+    # Such an add-on waits until the other add-ons of its group need no more work.
+    early: list[Work] = [(change, addon) for change, addon in pending if not addon.changes_last]
+    late: list[Work] = [(change, addon) for change, addon in pending if addon.changes_last]
     if early or any(addon.host.failed_in_run for addon in group.addons):
         return early, late
     return late, []
@@ -252,12 +255,14 @@ def _change(addon: Addon) -> Change | None:
     change = Change(
         action=Action.CREATE, subject=subject, host=addon.host.name, reason=addon.reason
     )
-    news = f"; {addon.news}" if addon.news else ""  # what has changed in its Secrets
+    news = (
+        f"; {addon.secret_changes_text}" if addon.secret_changes_text else ""
+    )  # what has changed in its Secrets
     if installed is None:
         packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
         return replace(change, reason=f"{addon.reason}{packages}{news}")
-    if installed.record != addon.record:  # the hashes of the applied and the desired config
-        text, differs = config_hashes.compare(addon.record, installed.described)
+    if installed.record != addon.config_hash:  # the hashes of the applied and the desired config
+        text, differs = config_hashes.compare(addon.config_hash, installed.described)
         return replace(change, action=Action.UPDATE, reason=text + news, differs=differs)
     if installed.drifted:
         return replace(change, action=Action.REPAIR, reason="; ".join(installed.drifted))
@@ -289,8 +294,8 @@ def _outages(view: View, group: Group) -> Iterator[Reason]:
 
 
 def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Work]:
-    protected_names = {name for group in groups if group.refused for name in group.names}
-    protected_names |= virtual_addresses.of_unlisted(objects, view)
+    protected_names = {name for group in groups if group.validation_errors for name in group.names}
+    protected_names |= virtual_addresses.addons_of_unlisted_resources(objects, view)
     desired = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
     for host in (host for host in view.hosts.values() if _is_usable(view, host)):
         for installed in reversed(host.addons):  # by name, so keepalived is removed before haproxy

@@ -120,7 +120,7 @@ def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str)
     address = listeners.get(port, "")
     # A virtual IP may move to another host, so the probe uses the host's own address instead.
     if not address or addon_requests.holds(host, address):
-        address = addresses.of_host(host)
+        address = addresses.host_address(host)
     return addresses.url(schemes.get(port, guessed_scheme), address, port)
 
 

@@ -5,8 +5,8 @@ address. The NFS server on the host with the virtual address is active, and the 
 
 An add-on is one program beside Ceph on one host, named like `haproxy.rgw.mystore`. Here these are
 keepalived, haproxy, and `drain`, which takes an RGW out of haproxy before the RGW stops. An
-add-on's `shown` settings are stored on its host, and come back in the facts as `described`.
-`wanted.render` fills the template of the given name.
+add-on's `shown_settings` are stored on its host, and come back in the facts as
+`described`. `wanted.render` fills the template of the given name.
 """
 
 import json
@@ -33,7 +33,7 @@ _NFS_TIMEOUT = 8
 """How many seconds the address waits for a restarting NFS server. A crashed one takes longer."""
 _HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
 """The ports that Red Hat's SELinux policy lets haproxy listen on and connect to."""
-# Entries for `shown`, by which a later run recognizes how an installed add-on was set up.
+# Entries for `shown_settings`, by which a later run recognizes how an installed add-on was set up.
 _CONFINED = {"selinux": "confined"}
 _PEERS_ONLY = {"VRRP from": "peers"}
 _SCRIPTS = "/usr/libexec/keepalived/ceph-orchestrator"
@@ -47,19 +47,19 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
         _Address(child, facts) for child in children if addon_requests.address(child.annotations)
     ]
     for address in requested_addresses:
-        refused = tuple(
+        errors = tuple(
             address.refusals([other for other in requested_addresses if other is not address])
         )
-        addons = () if refused else tuple(address.addons())
+        addons = () if errors else tuple(address.addons())
         yield Group(
             names=_names(address.service),
             addons=addons,
-            refused=refused,
+            validation_errors=errors,
             outages=tuple(address.outages()),
         )
 
 
-def of_unlisted(objects: Objects, facts: Facts) -> set[str]:
+def addons_of_unlisted_resources(objects: Objects, facts: Facts) -> set[str]:
     """Return the add-on names of resources that were dropped from the manifest but not deleted.
 
     Such a resource keeps its daemons, so it must keep its address too. A daemon's id, up to its
@@ -122,7 +122,7 @@ class _Address:
         return addon_requests.address(self.child.annotations)
 
     @property
-    def router(self) -> int:
+    def router_id(self) -> int:
         """The VRRP router id: the last byte of the address, or 255 if that is 0."""
         return int(ip_address(self.address)) % 256 or 255
 
@@ -168,8 +168,8 @@ class _Address:
 
     def _addresses(self, hosts: Iterable[Host], program: str) -> Mapping[str, str]:
         """Map each host's name to its own IP. Unreachable hosts that `program` knows are kept."""
-        present = ((host.name, self._own_address(host).partition("/")[0]) for host in hosts)
-        return wanted.with_unreachable_peers(present, f"{program}.{self.service}", self.facts)
+        own_addresses = ((host.name, self._own_address(host).partition("/")[0]) for host in hosts)
+        return wanted.with_unreachable_peers(own_addresses, f"{program}.{self.service}", self.facts)
 
     @cached_property
     def _keepalived_addresses(self) -> Mapping[str, str]:
@@ -237,7 +237,7 @@ class _Address:
             )
 
     def _validation_errors(self, others: Sequence["_Address"]) -> Iterator[str]:
-        for other in (other for other in others if other.router == self.router):
+        for other in (other for other in others if other.router_id == self.router_id):
             yield f"{other.service} has {other.address}; each needs one with another last byte"
         for host in (host for host in self._hosts_with_address if not self._is_set_up(host)):
             yield f"{host.name} has it already; choose a free address"
@@ -283,7 +283,7 @@ class _Address:
             yield Reason(code="NotServing", message=text, transient=True)
 
     def addons(self) -> Iterator[Addon]:
-        """Yield the add-ons of all hosts, and mark those that must wait as `late`.
+        """Yield the add-ons of all hosts, and mark those that must wait as `changes_last`.
 
         A new address is first tried on one host, while the others keep the old address. A host that
         joins later waits until the others send VRRP to it. Otherwise it would take over the
@@ -293,12 +293,12 @@ class _Address:
         daemons = {host.name: daemon for host, daemon in self._daemons_with_hosts}
         for index, host in enumerate(self._hosts):
             if is_new:
-                late, must_be_unused = index > 0, self.address
+                changes_last, must_be_unused = index > 0, self.address
             else:
                 joins = host.name in self._keepalived_addresses and not self._is_set_up(host)
-                late, must_be_unused = joins, ""
+                changes_last, must_be_unused = joins, ""
             for addon in self._addons_on_host(host, daemons.get(host.name)):
-                yield replace(addon, late=late, free_address=must_be_unused)
+                yield replace(addon, changes_last=changes_last, free_address=must_be_unused)
 
     def _addons_on_host(self, host: Host, daemon: Daemon | None) -> Iterator[Addon]:
         """Yield the add-ons of one host. `daemon` is its RGW or NFS server, if it has one.
@@ -351,7 +351,7 @@ class _Address:
             name=name,
             host=host,
             reason=f"it spreads the requests to {self.address} over the RGWs",
-            shown={"address": self.address, **ports, **(_CONFINED if confined else {})},
+            shown_settings={"address": self.address, **ports, **(_CONFINED if confined else {})},
             packages=("haproxy",),
             unit=wanted.render(
                 "unit",
@@ -362,7 +362,7 @@ class _Address:
             ),
             files={conf: text},
             # The plan describes the certificate if it differs from the one that haproxy serves.
-            news=certificates.describe_if_new(
+            secret_changes_text=certificates.describe_if_new(
                 spec.gateway.ssl_certificate_ref if ports["secure_port"] else "",
                 host.served_certificates.get(name, ""),
                 self.facts,
@@ -424,7 +424,7 @@ class _Address:
             address=self.address,
             prefix=cidr.partition("/")[2],
             interface=host.interfaces[cidr],
-            router=self.router,
+            router=self.router_id,
             own=self._keepalived_addresses[host.name],
             peers=self._keepalived_addresses,
             multicast=multicast,
@@ -452,7 +452,7 @@ class _Address:
             name=name,
             host=host,
             reason=reason,
-            shown={
+            shown_settings={
                 "address": self.address,
                 **({} if multicast else _PEERS_ONLY),
                 **(_CONFINED if confined else {}),

@@ -21,9 +21,11 @@ class Addon:
     These are not:
 
     - `reason`: why the host gets the add-on, for the plan
-    - `shown`: the settings that a plan names when they change
-    - `news`: a text that the plan adds to say what has changed in the add-on's Secrets
-    - `late`: the add-on is changed only when the other add-ons of its `Group` need no more work
+    - `shown_settings`: the settings that a plan names when they change
+    - `secret_changes_text`: a text that the plan adds to say what has changed in the add-on's
+      Secrets
+    - `changes_last`: the add-on is changed only when the other add-ons of its `Group` need no more
+      work
 
     Among the module's options, `given_files` maps each secret file to the values in Secrets that
     form its content. `check` is a command that validates the files, `probe` a URL that must
@@ -34,9 +36,9 @@ class Addon:
     name: str
     host: Host
     reason: str
-    shown: Mapping[str, object] = field(default_factory=dict)
-    news: str = ""
-    late: bool = False
+    shown_settings: Mapping[str, object] = field(default_factory=dict)
+    secret_changes_text: str = ""
+    changes_last: bool = False
     packages: Sequence[str] = ()
     unit: str = ""
     files: Mapping[str, str] = field(default_factory=dict)
@@ -50,7 +52,7 @@ class Addon:
     free_address: str = ""
 
     @property
-    def record(self) -> str:
+    def config_hash(self) -> str:
         """The hash of the add-on's config and Secrets, with the settings that a plan shows.
 
         A `Description` is the hash as a string, which carries these settings as an attribute.
@@ -61,7 +63,7 @@ class Addon:
         secret_hash = (
             {"its Secret": config_hashes.config_hash(digests=digests)[:6]} if digests else {}
         )
-        shown = {**self.shown, "hosts": " ".join(self.peers), **secret_hash}
+        shown = {**self.shown_settings, "hosts": " ".join(self.peers), **secret_hash}
         config_hash = config_hashes.config_hash(
             unit=self.unit, files=self.files, probe=self.probe, **secret_hash
         )
@@ -84,13 +86,14 @@ class Addon:
 class Group:
     """The add-ons for one purpose, on all hosts.
 
-    If there are validation errors (`refused`), the installed add-ons with these `names` are neither
-    changed nor removed. `outages` say what is not being served, and `notices` are warnings.
+    If there are validation errors (`validation_errors`), the installed add-ons with these `names`
+    are neither changed nor removed. `outages` say what is not being served, and `notices` are
+    warnings.
     """
 
     names: Sequence[str]
     addons: Sequence[Addon] = ()
-    refused: Sequence[Reason] = ()
+    validation_errors: Sequence[Reason] = ()
     outages: Sequence[Reason] = ()
     notices: Sequence[Reason] = ()
 

@@ -25,7 +25,7 @@ class Description:
 
     manifests: str = ""
     notes: str = ""
-    refused: tuple[Reason, ...] = ()
+    blockers: tuple[Reason, ...] = ()
 
 
 def describe(
@@ -39,15 +39,17 @@ def describe(
     facts, cluster = cluster_hosts.drop_unrelated_hosts(gathered), gathered.cluster
     refused = tuple(blockers.find_blockers(facts, take_options=take_options))
     if refused or cluster is None:
-        return Description(refused=refused)
+        return Description(blockers=refused)
     spec = cluster_spec.build_spec(facts, cluster, take_options=take_options)
-    main = Document(kind="CephCluster", name=name, spec=spec, annotations=addons.of_cluster(facts))
+    main = Document(
+        kind="CephCluster", name=name, spec=spec, annotations=addons.cluster_annotations(facts)
+    )
     others = resources.describe_resources(facts, cluster)
     if cluster.cephadm:
         main = running.with_placements(main, facts, cluster.cephadm)
         others = [running.with_placements(other, facts, cluster.cephadm) for other in others]
     if refused := tuple(trial.cluster_blockers(main, gathered)):
-        return Description(refused=refused)
+        return Description(blockers=refused)
     exact, left_out = trial.keep_exact_resources(main, others, facts)
     return Description(
         manifests=as_yaml(main, *exact),

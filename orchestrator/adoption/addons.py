@@ -9,7 +9,7 @@ from orchestrator.model import addon_requests
 from orchestrator.model.facts import Facts, FoundAddon
 
 
-def of_cluster(facts: Facts) -> Fields:
+def cluster_annotations(facts: Facts) -> Fields:
     """Return the annotations of the CephCluster: Prometheus, host metrics and `ceph orch`."""
     prometheus_hosts = _by_host("prometheus", facts)
     annotations: Fields = {}
@@ -24,7 +24,7 @@ def of_cluster(facts: Facts) -> Fields:
     return annotations
 
 
-def of_store(name: str, facts: Facts) -> Fields:
+def store_annotations(name: str, facts: Facts) -> Fields:
     """Return the annotations for the virtual IP address of the object store `name`.
 
     The address and the ports come from the settings that were stored with the store's haproxy

@@ -164,7 +164,7 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
             name=zone,
             spec=spec,
             daemons=daemons,
-            annotations=addons.of_store(zone, facts),  # for the store's virtual IP address
+            annotations=addons.store_annotations(zone, facts),  # for the store's virtual IP address
         )
 
 

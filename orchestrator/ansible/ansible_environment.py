@@ -181,7 +181,7 @@ class AnsibleEnvironment:
         """Return Ansible's search path for collections, with our own directory first."""
         variable = "ANSIBLE_COLLECTIONS_PATH"
         configured = self.config.get(variable, ("defaults", "collections_path"))
-        base_directory = self.config.start(variable, self.working_dir)
+        base_directory = self.config.base_directory(variable, self.working_dir)
         user_paths = [
             str(base_directory / config_file.expand_path(path)) for path in configured.split(":")
         ]

@@ -41,7 +41,7 @@ class Config:
             return self.environment[variable]
         return next((self.values[key] for key in reversed(keys) if key in self.values), "")
 
-    def wants(self, variable: str, *keys: Key) -> bool:
+    def boolean(self, variable: str, *keys: Key) -> bool:
         """Return a setting as a boolean."""
         return self.get(variable, *keys).strip().strip("'\"").lower() in YES
 
@@ -50,7 +50,7 @@ class Config:
         text = self.get(variable, *keys).strip()
         return int(text) if text.isdecimal() else 0
 
-    def start(self, variable: str, working_dir: Path) -> Path:
+    def base_directory(self, variable: str, working_dir: Path) -> Path:
         """Return the base directory for relative paths in an Ansible setting.
 
         This is the directory of ansible.cfg. If the setting comes from an environment variable, it

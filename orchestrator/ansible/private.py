@@ -28,8 +28,8 @@ def long_lived_directory(owner: object, processes: Processes) -> Path:
     """
     processes.end_leftovers()
     path = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=base_directory()))
-    # `keep` registers the directory, so that the next process can remove it after a crash.
-    weakref.finalize(owner, _remove, path, processes.keep(path))
+    # The next process can then remove the directory after a crash.
+    weakref.finalize(owner, _remove, path, processes.register_directory(path))
     return path
 
 
@@ -40,4 +40,4 @@ def base_directory() -> Path:
 
 def _remove(path: Path, registration: Run) -> None:
     shutil.rmtree(path, ignore_errors=True)
-    registration.forget()
+    registration.unregister()

@@ -69,12 +69,12 @@ class Processes:
         except BaseException:
             registered.end()
             raise
-        registered.forget()
+        registered.unregister()
 
-    def keep(self, private: Path) -> "Run":
+    def register_directory(self, private: Path) -> "Run":
         """Register a long-lived private directory, so that it is removed after a crash.
 
-        If the caller removes the directory itself, it must call `forget` on the returned Run.
+        If the caller removes the directory itself, it must call `unregister` on the returned Run.
         """
         return self._register_run(new_token("home"), private)
 
@@ -100,7 +100,7 @@ class Processes:
 
     def at_work(self) -> tuple[str, ...]:
         """Return the names of all active runs, including the runs of other processes."""
-        return tuple(run.name for run in self._runs() if not run.abandoned())
+        return tuple(run.name for run in self._runs() if not run.is_abandoned())
 
     def end_leftovers(self) -> int:
         """Stop Ansible runs that were left behind when their orchestrator process exited.
@@ -110,7 +110,7 @@ class Processes:
         """
         if find_process(os.getpid()) is None:
             raise AccessError(NOT_LINUX)
-        return sum(run.end(private=True) for run in self._runs() if run.abandoned())
+        return sum(run.end(private=True) for run in self._runs() if run.is_abandoned())
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,7 +132,7 @@ class Run:
         """Wrap a command in a shell that records its own pid and then execs the command."""
         return ["/bin/sh", "-c", _RECORD_PID_AND_EXEC, str(self.folder / "main"), *command]
 
-    def abandoned(self) -> bool:
+    def is_abandoned(self) -> bool:
         """Return whether the orchestrator process that started this run no longer exists."""
         parent_info = _read_json_object(self.folder / "parent.json")
         parent = parent_info.get("parent") or {}
@@ -153,7 +153,7 @@ class Run:
             time.sleep(0.02)
         if private:
             self._remove_private_directory()
-        self.forget()
+        self.unregister()
         return len(killed)
 
     def _remove_private_directory(self) -> None:
@@ -166,7 +166,7 @@ class Run:
         if path.name.startswith(PRIVATE):
             shutil.rmtree(path, ignore_errors=True)
 
-    def forget(self) -> None:
+    def unregister(self) -> None:
         """Unregister the run: remove its directory. This kills no process."""
         for name in ("main", "parent.json"):
             (self.folder / name).unlink(missing_ok=True)

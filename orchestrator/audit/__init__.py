@@ -174,7 +174,7 @@ def _findings(inputs: CheckInputs, ask: Ask, *, advises_hints: bool) -> Iterator
             ),
             commands=tuple(advice.commands),
             effects=tuple(advice.effects),
-            first=tuple(advice.first),
+            prerequisites=tuple(advice.prerequisites),
         )
 
 

@@ -85,8 +85,8 @@ class Check:
 class Finding:
     """All problems of the same severity that one check has found.
 
-    `commands` are safe to run now, and `effects` says what they move. `first` says what must be
-    done before the commands that were left out.
+    `commands` are safe to run now, and `effects` says what they move. `prerequisites` says what
+    must be done before the commands that were left out.
     """
 
     check: Check
@@ -95,4 +95,4 @@ class Finding:
     commands: tuple[str, ...]
     affected: tuple[str, ...] = ()
     effects: tuple[str, ...] = ()
-    first: tuple[str, ...] = ()
+    prerequisites: tuple[str, ...] = ()

@@ -18,11 +18,11 @@ from orchestrator.shared.wording import format_bytes
 
 @dataclass(slots=True)
 class Advice:
-    """A finding's commands that are safe now, their `effects`, and what must come `first`."""
+    """A finding's commands that are safe now, their effects, and what the others need first."""
 
     commands: list[str] = field(default_factory=list)
     effects: list[str] = field(default_factory=list)
-    first: list[str] = field(default_factory=list)
+    prerequisites: list[str] = field(default_factory=list)
 
 
 class RemedyReview:
@@ -45,7 +45,9 @@ class RemedyReview:
         obstacles |= self._forecast_obstacles(_without(remedies, obstacles))
         safe = _without(remedies, obstacles)
         self._approved |= {remedy.goal: remedy for remedy in safe if remedy.edits}
-        advice = Advice(first=[f"before {goal}: {text}" for goal, text in obstacles.items()])
+        advice = Advice(
+            prerequisites=[f"before {goal}: {text}" for goal, text in obstacles.items()]
+        )
         for item in suggestions:
             if isinstance(item, str):
                 advice.commands.append(item)

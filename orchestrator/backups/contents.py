@@ -27,10 +27,10 @@ class Item:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Backup:
-    """A decrypted backup. It contains the secrets of the cluster. `made` is its creation time."""
+    """A decrypted backup. It contains the secrets of the cluster."""
 
     fsid: str
-    made: str
+    created_at: str
     items: Mapping[Item, object] = field(repr=False)
     files: Mapping[str, bytes] = field(repr=False)
     archive: bytes = field(repr=False)
@@ -65,7 +65,7 @@ def read(archive: bytes) -> Backup:
             raise BackupError(f"it lacks {', '.join(missing)}")
         return Backup(
             fsid=summary["fsid"],
-            made=summary["made"],
+            created_at=summary["made"],
             items=dict(_items(files)),
             files=files,
             archive=archive,

@@ -16,7 +16,7 @@ def gather(objects: Objects, backup: Backup | None, lost: Collection[str]) -> Re
     """
     return RecoveryInputs(
         lost=lost,
-        backup_made=backup.made if backup else "",
+        backup_made=backup.created_at if backup else "",
         backup_epochs=backup.epochs if backup else (0, 0),
         caps={
             ceph_user_name(client): dict(client.spec.caps) for client in objects.of("CephClient")

@@ -87,10 +87,9 @@ def adopt(  # noqa: PLR0913 - one for each option
     description = adoption.describe(
         facts, name=name, take_options=take_options, variables=variable_names
     )
-    # `refused` has the reasons why the cluster cannot be adopted.
-    if description.refused:
-        lines = plans.blocked_lines(description.refused)
-        ending.print_to_stderr(escaping.lines((*lines, *links.help_lines(description.refused))))
+    if description.blockers:
+        lines = plans.blocked_lines(description.blockers)
+        ending.print_to_stderr(escaping.lines((*lines, *links.help_lines(description.blockers))))
         sys.exit(ending.BLOCKED)
     if generated_inventory:
         _refuse_to_overwrite(folder / INVENTORY)

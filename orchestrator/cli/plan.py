@@ -76,7 +76,7 @@ def plan(  # noqa: PLR0913 - one for each option
             # The page shows the fill of each OSD, so ask the cluster for a forecast now. `edits`
             # are the plan's changes that move data, and `pace` is the recent recovery rate.
             forecast = what_if.forecast(
-                sources.asker(workstation), list(computed_plan.edits), facts.pace
+                sources.forecaster(workstation), list(computed_plan.edits), facts.pace
             )
         rows = (
             *forecasts.summary(forecast),

@@ -75,11 +75,11 @@ def validate(  # noqa: PLR0913 - one for each option
     warnings = [*_lines(evaluation.warnings, objects, manifest)]
     if kubernetes:
         # Also apply the operator's own checks: `problems` are errors in the objects, and `reasons`
-        # say why it would ignore the cluster. `by_default` are errors only under its default
-        # settings, which are assumed if the files lack its ConfigMap.
+        # say why it would ignore the cluster. `default_settings_errors` are errors only under its
+        # default settings, which are assumed if the files lack its ConfigMap.
         admission = operator.admit(manifest.read(), manifest.named, parsed.cluster)
         errors += (*map(str, admission.problems), *_lines(admission.reasons, objects, manifest))
-        warnings += map(str, admission.by_default)
+        warnings += map(str, admission.default_settings_errors)
     for word, texts in (("Warning", warnings), ("Error", errors)):
         for text in texts:
             ending.print_to_stderr(escaping.line(f"{word}: {text}"))

@@ -101,8 +101,8 @@ def watch(
         where = texts.source_name(streams[0])
         message = f"--watch reads the manifest again and again, but {where} can be read only once"
         raise click.UsageError(f"{message}; save it to a file, and name that with -f")
-    # Prompt now, because later runs are unattended. `asked` says which passwords are needed.
-    ansible_passwords = passwords.prompt_for_passwords(target.asked)
+    # Prompt now, because later runs are unattended.
+    ansible_passwords = passwords.prompt_for_passwords(target.password_options)
     reader = Manifest(target=target)
     loop = Watch(
         manifest=str(target.manifest),

@@ -85,10 +85,10 @@ def what_if(  # noqa: PLR0913 - one for each option
     if sum(map(bool, (lose, levels, moves))) > 1:
         raise click.UsageError("use only one of --lose, --level and --move")
     # `named` is the command's argument: a report file or a host. `ssh_words` is --ssh-common-args.
-    with sources.opened(named, ssh_words, target) as source:
-        if source.lacks:
+    with sources.open_source(named, ssh_words, target) as source:
+        if source.unknowns:
             prefix = "not known: " if named else ""
-            ending.print_to_stderr(f"Warning: {prefix}{'; '.join(source.lacks)}")
+            ending.print_to_stderr(f"Warning: {prefix}{'; '.join(source.unknowns)}")
         evaluator = LossEvaluator(source.facts, source.cluster)
         try:
             parts = [evaluator.find(name) for text in lose for name in text.split(",")]
@@ -97,14 +97,14 @@ def what_if(  # noqa: PLR0913 - one for each option
         except UnknownPartError as error:
             raise click.UsageError(str(error)) from None
         if parts:
-            results = [_evaluate_loss(evaluator, parts, source.ask)]
+            results = [_evaluate_loss(evaluator, parts, source.forecast)]
         else:
             results = list(
                 _worst_loss_per_level(
-                    evaluator, levels or survival.levels(source.cluster), source.ask
+                    evaluator, levels or survival.levels(source.cluster), source.forecast
                 )
             )
-        today = audit.outages(source.facts, source.cluster, evaluator, source.ask)
+        today = audit.outages(source.facts, source.cluster, evaluator, source.forecast)
         results = [(replace(loss, today=today), predicted) for loss, predicted in results]
         losses = [loss for loss, _ in results]
         code = _exit_code(losses, must_heal=must_heal)
@@ -146,7 +146,7 @@ def _write_html_page(
 
     # The forecast for all losses of a level lacks the OSDs' fills, so ask about the worst alone.
     predicted = (
-        predicted if predicted.osds else _evaluate_loss(evaluator, worst.lost, source.ask)[1]
+        predicted if predicted.osds else _evaluate_loss(evaluator, worst.lost, source.forecast)[1]
     )
     rows, title = what_if_answers.rows(worst, source.facts.pace), what_if_answers.headline(worst)
     report.write_picture(page, source.cluster, f"{source.name} {title}", rows, predicted)
@@ -201,7 +201,7 @@ def _show_moves(
 ) -> NoReturn:
     from orchestrator.console import documents, forecasts
 
-    predicted = forecast(source.ask, edits, source.facts.pace)
+    predicted = forecast(source.forecast, edits, source.facts.pace)
     # A bucket is written as `root default`. An OSD's `place` lists its buckets from the root down.
     host_locations = source.cluster.crush_hosts.values()
     known_buckets = {" ".join(pair) for location in host_locations for pair in location.items()}

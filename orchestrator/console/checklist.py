@@ -73,7 +73,7 @@ class Checklist:
         return f"[{self.done:>{len(str(self.total))}}/{self.total}]"
 
     @property
-    def awaited(self) -> list[str]:
+    def pending_labels(self) -> list[str]:
         """The labels of the changes that have begun and are not done yet."""
         # Copy, because another thread may modify the dict.
         return [name for name, _ in tuple(self._unfinished_lines)]

@@ -130,9 +130,9 @@ def _in_full(finding: Finding, max_lines: int | None) -> Iterator[str]:
     """Yield the lines of one finding: its evidence, the danger, the remedy and the commands.
 
     `max_lines` limits the evidence and the commands; None shows everything. With a limit, only one
-    item is shown of `finding.first` (what must be done before further commands are safe) and of
-    `finding.effects` (what data the commands move). `check.field` is the manifest field that fixes
-    the problem.
+    item is shown of `finding.prerequisites` (what must be done before further commands are safe)
+    and of `finding.effects` (what data the commands move). `check.field` is the manifest field that
+    fixes the problem.
     """
     check = finding.check
     yield f"{finding.severity!s:<9}{check.name}: {finding.evidence[0]}"
@@ -143,7 +143,7 @@ def _in_full(finding: Finding, max_lines: int | None) -> Iterator[str]:
         ),
         ("danger", check.danger),
         ("remedy", check.remedy),
-        *(("first", step) for step in _first(finding.first, max_lines and 1)),
+        *(("first", step) for step in _first(finding.prerequisites, max_lines and 1)),
         *(("", command) for command in _first(finding.commands, max_lines)),
         *(("effect", effect) for effect in finding.effects[: max_lines and 1]),
         ("field", check.field),
@@ -181,7 +181,7 @@ def _document(finding: Finding) -> dict[str, Any]:
         "remedy": finding.check.remedy,
         "commands": list(finding.commands),
         "effects": list(finding.effects),
-        "first": list(finding.first),
+        "first": list(finding.prerequisites),
         "field": finding.check.field,
     }
 

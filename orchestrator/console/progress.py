@@ -129,8 +129,7 @@ class Plain:
         checklist = self._checklist = Checklist(self._clock, verbose=self._verbose)
         yield
         self._say_summary(force=True)
-        # `awaited` lists the changes that have begun, but that no facts have shown as done.
-        if names := wording.join_limited(checklist.awaited, 5 * MOST_NAMES):
+        if names := wording.join_limited(checklist.pending_labels, 5 * MOST_NAMES):
             self._say(
                 f"{checklist.done} of {checklist.total} done; not confirmed: {names}", "yellow"
             )

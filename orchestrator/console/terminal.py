@@ -47,7 +47,9 @@ class Terminal(Plain):
         state = "looking at the hosts"
         if checklist.total:
             state = f"{checklist.done} of {checklist.total} done"
-        names = wording.join_limited(checklist.awaited or tuple(self._busy_hosts), MOST_NAMES)
+        names = wording.join_limited(
+            checklist.pending_labels or tuple(self._busy_hosts), MOST_NAMES
+        )
         if reason:
             awaited = f"waiting: {reason_text(reason)}"
         else:

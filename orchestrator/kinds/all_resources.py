@@ -53,7 +53,9 @@ def propose(inputs: Inputs) -> Proposal:
     # Reserve the ports of daemons that are only planned, so that no resource is given one of them.
     planned_daemons = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
     view = new_daemons.with_ports(view, planned_daemons)
-    default_rule_plan = crush_roots.plan_default_rule(crush_roots.of_cluster(wanted), view.cluster)
+    default_rule_plan = crush_roots.plan_default_rule(
+        crush_roots.root_for_cluster(wanted), view.cluster
+    )
     kind_plans = [default_rule_plan, *plan_each_kind(wanted, view)]
     if waits_for_stretch_mode:
         kind_plans = [
@@ -72,7 +74,7 @@ def _without_impossible_pools(
 ) -> list[ObjectPlan]:
     """Block the resources of a new cluster whose pools need more OSDs than it will have."""
     crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(devices))
-    pool_check = first_pools.check(first_pools.described(wanted), crush_map)
+    pool_check = first_pools.check(first_pools.pools_in_manifests(wanted), crush_map)
     refused_resources = {reason.object for reason in pool_check.blocked}
     return [
         pool_check,

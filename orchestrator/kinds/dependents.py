@@ -6,8 +6,8 @@ that no manifest describes.
 
 Each `_of_*` function yields the dependents of one kind of resource. Its `name` is the resource's
 name in Ceph (`kind.called`), such as `POOL/NAMESPACE` or `FILESYSTEM/GROUP`. A `Target` is a pool,
-RADOS namespace or filesystem that can be mirrored. Its `record` has the mirroring settings that we
-applied, and its `subject` is the text that names its mirroring in messages.
+RADOS namespace or filesystem that can be mirrored. Its `stored_settings` has the mirroring settings
+that we applied, and its `subject` is the text that names its mirroring in messages.
 """
 
 import re
@@ -65,7 +65,7 @@ def _of_group(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
 def _of_pool_or_namespace(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
     pool, _, namespace = name.partition("/")
     mirroring = Target(POOL, pool, namespace)
-    if mirroring.record(facts):  # we have turned mirroring on
+    if mirroring.stored_settings(facts):  # we have turned mirroring on
         yield f"the clusters that take part in the {mirroring.subject}"
     restrictions = [f"pool={pool}"]
     if namespace:
@@ -77,7 +77,7 @@ def _of_nfs(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
     """Yield the exports of a CephNFS that we did not create, even if we took them over."""
     # We store a marker for each export that we manage. If we took the export over from somebody
     # else, the marker begins with `TAKEN_PREFIX`.
-    our_export_markers = exports.records(name, facts)
+    our_export_markers = exports.stored_hashes(name, facts)
     for path in NfsState(name, facts).exports:
         if path not in our_export_markers or our_export_markers[path].startswith(TAKEN_PREFIX):
             yield f"export {path} of {name}"
@@ -96,10 +96,10 @@ def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
     A binding is the stored record of a claim's bucket. `retain` means that the bucket outlives the
     claim, and `granted` that the claim only got access to a bucket that existed before.
     """
-    binding = bindings.existing(claim, facts)
+    binding = bindings.existing_binding(claim, facts)
     if binding is None or binding.retain or binding.granted:
         return  # the bucket is not deleted
-    for namespace, name, other in bindings.all_recorded(facts):
+    for namespace, name, other in bindings.all_stored_bindings(facts):
         if other.granted and (other.store, other.bucket) == (binding.store, binding.bucket):
             yield f"OBC {namespace}/{name}"
     for notification in records.read(records.NOTIFICATION, facts):
@@ -120,7 +120,7 @@ def _filesystem_facts(facts: Facts) -> Files:
 
 
 def _peers(target: Target, facts: Facts) -> Iterator[str]:
-    return (f"the mirror peer {peer.secret}" for peer in target.record(facts).peers)
+    return (f"the mirror peer {peer.secret}" for peer in target.stored_settings(facts).peers)
 
 
 def _exports(filesystem: str, directory: str, facts: Facts) -> Iterator[str]:

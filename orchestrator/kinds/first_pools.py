@@ -20,13 +20,13 @@ from orchestrator.model.plan import ObjectPlan, about
 from orchestrator.planning.crush import topology
 
 
-def described(wanted: Objects) -> Iterator[tuple[ObjectKey, WantedPool]]:
+def pools_in_manifests(wanted: Objects) -> Iterator[tuple[ObjectKey, WantedPool]]:
     """Yield each pool of the manifests, with the resource that describes it.
 
     `resolve` fills in defaults such as the CRUSH root. The arguments that are None stand for the
     existing pool and the cluster: neither exists yet.
     """
-    root = crush_roots.of_cluster(wanted)
+    root = crush_roots.root_for_cluster(wanted)
     for child in (child for child in wanted.children if not child.deleting):
         kind, name = child.key.kind, child.key.name
         child_pools: Iterable[WantedPool] = ()
@@ -65,7 +65,7 @@ def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
 
 def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:
     """Return a hypothetical cluster with only these OSDs. Host labels give the CRUSH locations."""
-    root, osd_hosts = crush_roots.of_cluster(wanted), {osd.host for osd in osds}
+    root, osd_hosts = crush_roots.root_for_cluster(wanted), {osd.host for osd in osds}
     crush_locations = {
         str(name): {feasible.ROOT: root, **_location(host)}
         for name, host in facts.hosts.items()

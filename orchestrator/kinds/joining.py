@@ -8,7 +8,7 @@ from orchestrator.model.plan import ObjectPlan
 Name = TypeVar("Name", bound=str)
 
 
-def joined(plans: Sequence[ObjectPlan]) -> ObjectPlan:
+def merge_plans(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     """Merge several plans into one. Roles run in the order in which they are first named."""
     return ObjectPlan(
         changes=tuple(change for plan in plans for change in plan.changes),

@@ -63,7 +63,7 @@ def deletable_resources(wanted: Objects, facts: Facts) -> Children:
     return tuple(resources.values())
 
 
-def report_unlisted(inputs: Inputs) -> Proposal:
+def report_removed_from_manifest(inputs: Inputs) -> Proposal:
     """Give one notice for the resources that were removed from the manifest.
 
     This covers only resources that we created and that still exist in Ceph.

@@ -42,27 +42,27 @@ class MultisiteEntry:
     """Our entry in the mons' config-key store for a realm, zone group, zone or object store.
 
     Only an object store that uses a CephObjectZone has such an entry. The parts of the entry
-    (`words`) depend on the kind:
+    (`parts`) depend on the kind:
 
     - Realm: a hash of its settings.
     - Zone group: the word `made`, and its realm.
     - Zone: a hash of its settings, its realm, its zone group, and a hash of its endpoints.
     - Object store: its realm, its zone group and its zone.
 
-    `taken` is true if somebody else created the resource and we took it over.
+    `was_taken_over` is true if somebody else created the resource and we took it over.
     """
 
-    words: tuple[str, ...]
-    taken: bool = False
+    parts: tuple[str, ...]
+    was_taken_over: bool = False
 
     @property
     def text(self) -> str:
-        return "/".join(self.words)
+        return "/".join(self.parts)
 
     @property
-    def finished(self) -> bool:
+    def is_complete(self) -> bool:
         """Whether the resource is complete. Until then, NEW_MARK stands in place of the hash."""
-        return self.words[0] != NEW_MARK
+        return self.parts[0] != NEW_MARK
 
 
 # `derived` caches the result.
@@ -81,7 +81,9 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
             # ZONE_STORE is the kind of an object store's entry. Such an entry begins with the
             # realm's name, which may look like the takeover prefix.
             content = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
-            entries[name] = MultisiteEntry(tuple(content.split("/")), taken=content != text)
+            entries[name] = MultisiteEntry(
+                tuple(content.split("/")), was_taken_over=content != text
+            )
     return entries
 
 
@@ -115,30 +117,32 @@ def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
     return next(iter(wanted.named(kind, name)), None)
 
 
-def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
+def site_of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
     """Return the names of a zone, its realm and its zone group.
 
     Normally, the names come from our entry for the zone in the mons. While the zone is still
     being created or changed, the names come from the manifests if possible.
     """
     record = records(ZONE, cluster).get(zone)
-    recorded = Site(record.words[1], record.words[2], zone) if record else None
-    if record and record.finished:
+    recorded = Site(record.parts[1], record.parts[2], zone) if record else None
+    if record and record.is_complete:
         return recorded
     child = find(ZONE, zone, wanted) if wanted else None
     group = find(GROUP, child.spec.zone_group, wanted) if child and wanted else None
     return Site(group.spec.realm, group.key.name, zone) if group else recorded
 
 
-def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
+def site_of_store(
+    store: str, cluster: Cluster | None, wanted: Objects | None = None
+) -> Site | None:
     """Return the realm, zone group and zone of an object store.
 
     Return None if the store does not use a CephObjectZone.
     """
     if record := records(ZONE_STORE, cluster).get(store):
-        return of_zone(record.words[-1], cluster, wanted) or Site(*record.words)
+        return site_of_zone(record.parts[-1], cluster, wanted) or Site(*record.parts)
     child = find("CephObjectStore", store, wanted) if wanted else None
-    return of_zone(child.spec.zone.name, cluster, wanted) if child else None
+    return site_of_zone(child.spec.zone.name, cluster, wanted) if child else None
 
 
 def meta_pool(store: str, cluster: Cluster | None) -> str:
@@ -151,7 +155,7 @@ def meta_pool(store: str, cluster: Cluster | None) -> str:
     """
     return (
         RGW_ROOT_POOL
-        if of_store(store, cluster) or shared_pool(store, cluster)
+        if site_of_store(store, cluster) or shared_pool(store, cluster)
         else f"{store}.rgw.meta"
     )
 
@@ -160,7 +164,7 @@ def shared_pool(store: str, cluster: Cluster | None) -> str:
     """Return the shared metadata pool of a standalone store that we set up, or ""."""
     # The entry of such a store has the form `<hash of sharedPools>/<metadata pool>`.
     record = records(STORE_LAYOUT, cluster).get(store)
-    return "/".join(record.words[1:]) if record else ""
+    return "/".join(record.parts[1:]) if record else ""
 
 
 def kind_with_name(name: str, cluster: Cluster | None, wanted: Objects | None = None) -> str:

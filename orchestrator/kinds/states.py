@@ -54,22 +54,24 @@ class State:
     """The state of one resource, such as a CephBlockPool.
 
     - `fields`: the status fields that only this kind of resource has
-    - `held`: status conditions about the deletion of the resource. Each condition is a tuple
-      (type, blocked, reason, message). `blocked` is True if something prevents the deletion.
+    - `deletion_conditions`: status conditions about the deletion of the resource. Each condition is
+      a tuple (type, blocked, reason, message). `blocked` is True if something prevents the
+      deletion.
     - `risks`: the condition that says which failures can lose the data of its pools
     - `replications`: the state of its mirroring or multisite sync
-    - `leaving`: True when its removal from Ceph begins
-    - `lost`: its recent data losses, such as a pool that had to be re-created; None if unknown
+    - `is_removal_starting`: True when its removal from Ceph begins
+    - `recent_losses`: its recent data losses, such as a pool that had to be re-created; None if
+      unknown
     """
 
     phase: Phase
     message: str = ""
     fields: Mapping[str, Any] = field(default_factory=dict)
-    held: tuple[tuple[str, bool, str, str], ...] = ()
+    deletion_conditions: tuple[tuple[str, bool, str, str], ...] = ()
     risks: tuple[str, bool, str, str] | None = None
     replications: tuple[Replication, ...] = ()
-    leaving: bool = False
-    lost: Sequence[Loss] | None = None
+    is_removal_starting: bool = False
+    recent_losses: Sequence[Loss] | None = None
 
 
 def compute_after_run(
@@ -106,7 +108,7 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
         fields=fields,
         risks=risks,
         replications=tuple(kind.replicated(child, facts)),
-        lost=lost,
+        recent_losses=lost,
     )
 
 
@@ -156,7 +158,9 @@ def deletion_blocked_state(
     )
     reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
     condition = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
-    return State(phase=Phase.DELETING, message=text, held=(condition,) if has_data else ())
+    return State(
+        phase=Phase.DELETING, message=text, deletion_conditions=(condition,) if has_data else ()
+    )
 
 
 def deleting_state(kind: Kind, child: Child[Any]) -> State:
@@ -172,8 +176,8 @@ def deleting_state(kind: Kind, child: Child[Any]) -> State:
     return State(
         phase=Phase.DELETING,
         message="it is being removed from Ceph",
-        held=(condition,),
-        leaving=True,
+        deletion_conditions=(condition,),
+        is_removal_starting=True,
     )
 
 
@@ -194,7 +198,7 @@ def blocked_by_dependents_state(
         f"until all dependents are removed: {listed}"
     )
     condition = (DEPENDENTS, True, "ObjectHasDependents", text)
-    return State(phase=Phase.DELETING, message=text, held=(condition,))
+    return State(phase=Phase.DELETING, message=text, deletion_conditions=(condition,))
 
 
 def _join_messages(reasons: Iterable[Reason]) -> str:
@@ -257,7 +261,7 @@ def build_status(
         condition_times.condition_entry(*condition) for condition in _conditions(state, before)
     ]
     types = {entry["type"] for entry in entries} | {redundancy.CONDITION, replication.CONDITION}
-    if state.lost is not None:
+    if state.recent_losses is not None:
         types.add(losses.CODE)
     status = {
         **previous,
@@ -283,12 +287,12 @@ def _conditions(
     if state.risks:
         name, safe, reason, text = state.risks
         yield name, str(safe), reason, text
-    if loss_condition := losses.condition((), state.lost or ()):
+    if loss_condition := losses.condition((), state.recent_losses or ()):
         yield loss_condition
     if replicating := replication.condition(state.replications):
         yield replicating
-    deletion_types = {condition[0] for condition in state.held}
-    for condition_type, blocked, reason, text in state.held:
+    deletion_types = {condition[0] for condition in state.deletion_conditions}
+    for condition_type, blocked, reason, text in state.deletion_conditions:
         yield condition_type, str(blocked), reason, text
     for condition in before:
         condition_type = str(condition.get("type"))

@@ -17,11 +17,11 @@ from orchestrator.planning.options import option_values
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Wanted:
+class WantedSecret:
     """The Kubernetes Secret that one Ceph or RGW user should have.
 
-    - `texts`: the fields that are not confidential, with their values
-    - `keys`: the confidential fields. Each value is only the name of a key. The Ansible role
+    - `public_values`: the fields that are not confidential, with their values
+    - `key_names`: the confidential fields. Each value is only the name of a key. The Ansible role
       replaces the name with the real key.
     - `digests`: the digest of each key that Ceph reported, by the name of the key
     - `keeps_other_secrets`: if True, the owner's other Secrets are not removed. For example, the
@@ -29,8 +29,8 @@ class Wanted:
     """
 
     name: str
-    texts: Mapping[str, str]
-    keys: Mapping[str, str]
+    public_values: Mapping[str, str]
+    key_names: Mapping[str, str]
     digests: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
     purpose: str = "applications read their key there"
@@ -47,7 +47,7 @@ class SecretChanges:
     changes: tuple[Change, ...] = ()
     entries: tuple[dict[str, Any], ...] = ()
 
-    def after(self, edits: Sequence[Change]) -> "SecretChanges":
+    def postpone_removals_during(self, edits: Sequence[Change]) -> "SecretChanges":
         """Return these changes, but postpone a Secret's removal while its user has `edits`.
 
         Ceph may refuse the edits, and the Secret is then still needed.
@@ -69,7 +69,7 @@ def _secrets_by_owner(facts: Facts) -> Mapping[str, Sequence[UserSecret]]:
 
 def plan_secret(
     child: Child[Any],
-    wanted: Wanted,
+    wanted: WantedSecret,
     facts: Facts,
     *,
     renewed: bool = False,
@@ -96,8 +96,8 @@ def plan_secret(
     entry = {
         "name": wanted.name,
         "owner": _owner(child),
-        "texts": dict(wanted.texts),
-        "keys": dict(wanted.keys),
+        "texts": dict(wanted.public_values),
+        "keys": dict(wanted.key_names),
         "labels": dict(wanted.labels),
     }
     changes = () if is_up_to_date else (_change(action, wanted.name, reason),)
@@ -125,14 +125,14 @@ def _owner(child: Child[Any]) -> dict[str, str]:
     return {"kind": child.key.kind, "name": child.key.name, "uid": child.uid}
 
 
-def _is_up_to_date(existing: UserSecret, wanted: Wanted) -> bool:
+def _is_up_to_date(existing: UserSecret, wanted: WantedSecret) -> bool:
     """Return whether the existing Secret has the desired values.
 
     Keys are compared by their digests. Sometimes the digest from Ceph is missing. Then we
     trust the key in the Secret, provided that the Secret is unchanged since we wrote it.
     """
-    digests = {name: wanted.digests.get(key, "") for name, key in wanted.keys.items()}
-    values = {**wanted.texts, **digests}
+    digests = {name: wanted.digests.get(key, "") for name, key in wanted.key_names.items()}
+    values = {**wanted.public_values, **digests}
     if set(existing.values) != set(values) or not (existing.intact or all(digests.values())):
         return False
     known = {name: value for name, value in values.items() if value}

@@ -93,7 +93,7 @@ PLANNERS: tuple[Planner, ...] = (
     *operations.PLANNERS,
     first_step.propose,
     from_cephadm.propose,
-    leaving.report_unlisted,
+    leaving.report_removed_from_manifest,
 )
 """The order matters: a planner sees the effects of earlier ones, and its messages follow theirs."""
 

@@ -46,7 +46,7 @@ class Recorder:
         self._planned_changes: tuple[Change, ...] = ()
         self._write_errors: list[str] = []
 
-    def trouble(self, text: str) -> None:
+    def record_write_error(self, text: str) -> None:
         """Remember the error message for a state file that could not be written."""
         self._write_errors.append(text)
 
@@ -115,7 +115,7 @@ class Recorder:
         try:
             self._write(record)
         except StoreError as error:
-            self.trouble(str(error))
+            self.record_write_error(str(error))
 
     def _current_timestamp(self) -> str:
         return self._now().isoformat(timespec="milliseconds")

@@ -44,7 +44,7 @@ class RunRow:
     """A table row for one playbook run.
 
     - `name`: the name of the playbook; `run` is the id of this run of it
-    - `known`: False if Ansible's artifacts for this run were deleted
+    - `has_artifacts`: False if Ansible's artifacts for this run were deleted
     - `changed_on`: the hosts on which a task changed something
     """
 
@@ -52,7 +52,7 @@ class RunRow:
     name: str
     run: str
     seconds: float
-    known: bool
+    has_artifacts: bool
     hosts: int
     changed_on: str
     changes: tuple[Change, ...]
@@ -85,7 +85,7 @@ def _run_row(
         name=span.name,
         run=playbook_run.run,
         seconds=span.end - span.start,
-        known=bool(results),
+        has_artifacts=bool(results),
         hosts=len({result.host for result in results}),
         changed_on=wording.join_limited(tuple(dict.fromkeys(changed)), NAMES),
         changes=playbook_run.changes,

@@ -25,11 +25,12 @@ _HIDDEN = "(hidden)"
 class Inventory:
     """The hosts of an inventory, and warnings about mistyped variables.
 
-    `tells` says which parts of its Secrets are known: the keys, the values, both or neither.
+    `known_secret_parts` says which parts of its Secrets are known: the keys, the values, both or
+    neither.
     """
 
     hosts: Sequence[Host]
-    tells: Collection[Input]
+    known_secret_parts: Collection[Input]
     typos: Sequence[Reason] = ()
 
 
@@ -48,7 +49,9 @@ def read(members: Iterable[facts.Member], variables: Mapping[str, Variables]) ->
         hosts.append(
             replace(host, **{name: getattr(member, name) for name in facts.INVENTORY_FIELDS})
         )
-    return Inventory(hosts=hosts, tells=known_inputs, typos=tuple(variable_names.typos(variables)))
+    return Inventory(
+        hosts=hosts, known_secret_parts=known_inputs, typos=tuple(variable_names.typos(variables))
+    )
 
 
 def _resolve(value: object, variables: Variables, depth: int = 0) -> Any:  # noqa: ANN401 - JSON

@@ -35,13 +35,13 @@ class Admission:
     """The result of `admit`.
 
     `problems` are errors in the objects. `reasons` say why the operator would ignore the cluster.
-    `by_default` are errors under the operator's default settings, reported if the files lack its
-    ConfigMap.
+    `default_settings_errors` are errors under the operator's default settings, reported if the
+    files lack its ConfigMap.
     """
 
     problems: tuple[Problem, ...]
     reasons: tuple[Reason, ...]
-    by_default: tuple[Problem, ...]
+    default_settings_errors: tuple[Problem, ...]
 
 
 def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCluster) -> Admission:
@@ -71,7 +71,7 @@ def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCl
     return Admission(
         problems=(*_server_problems(objects), *(forbidden if settings else ())),
         reasons=tuple(_blockers(cluster, objects)),
-        by_default=() if settings else tuple(default_problems),
+        default_settings_errors=() if settings else tuple(default_problems),
     )
 
 

@@ -41,15 +41,18 @@ def _failure_domains(objects: Objects, facts: Facts, disk_inventory: DiskInvento
     pool is certainly impossible only if even all hosts of the inventory are too few. Other blockers
     are marked as `dangling`, which turns them into warnings.
     """
-    # `first_pools.described` yields each pool of the manifest with the key of its resource.
-    pools = [(key, _without_device_class(pool)) for key, pool in first_pools.described(objects)]
+    # `first_pools.pools_in_manifests` yields each pool of the manifest with the key of its
+    # resource.
+    pools = [
+        (key, _without_device_class(pool)) for key, pool in first_pools.pools_in_manifests(objects)
+    ]
     pools = [(key, pool) for key, pool in pools if not _spreads_over_osds(pool)]
     all_hosts = list(facts.hosts.values())
     selected = [host for host in all_hosts if disk_inventory.selector(host)] or all_hosts
     planned = _check_with_one_osd_per_host(pools, objects, facts, selected)
     # Find the pools that are certainly impossible. Check only those with the failure domain `host`,
     # and assume an OSD on every host, all below the cluster's CRUSH root.
-    root = {"crush_root": crush_roots.of_cluster(objects)}
+    root = {"crush_root": crush_roots.root_for_cluster(objects)}
     pools_with_host_domain = [
         (key, replace(pool, spec=pool.spec.model_copy(update=root)))
         for key, pool in pools

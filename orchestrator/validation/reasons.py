@@ -31,14 +31,15 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
     if objects.cluster.deleting:
         return ValidationResult()
     objects = assumptions.without_host_dependencies(objects)
-    # `known_inputs` are the kinds of information that the user's files provide. `inventory.tells`
-    # adds the keys and values of Secrets, if the inventory shows them.
+    # `known_inputs` are the kinds of information that the user's files provide.
+    # `inventory.known_secret_parts` adds the keys and values of Secrets, if the inventory shows
+    # them.
     if inventory is None:
         objects, known_inputs = assumptions.without_placements(objects), {Input.MANIFESTS}
         facts = assumptions.facts(objects, assumptions.enough_hosts(objects, platform))
         plans: list[Plan | ObjectPlan] = [*_plans(objects, facts)]
     else:
-        known_inputs = {Input.MANIFESTS, Input.INVENTORY, *inventory.tells}
+        known_inputs = {Input.MANIFESTS, Input.INVENTORY, *inventory.known_secret_parts}
         facts = assumptions.facts(objects, inventory.hosts)
         plans = [*_plans(objects, facts), *osds.check(objects, facts)]
         all_reasons = (why for plan in plans for why in (*plan.blocked, *plan.notices))

@@ -140,7 +140,7 @@ class Workstation:
         The state files hold the cluster's status. They also record whether the mons have ever
         reached a quorum.
         """
-        world, report_error = self.world, self.recorder.trouble
+        world, report_error = self.world, self.recorder.record_write_error
         if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
             world.statuses = optional_writes.Statuses(world.statuses, report_error)
             world.identities = optional_writes.Identities(world.identities, report_error)
@@ -338,7 +338,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
         artifacts=home.runs(cluster.key),
         on_progress=recorder.on_progress,
         canceled=interruption.event.is_set,
-        on_trouble=recorder.trouble,
+        on_trouble=recorder.record_write_error,
         passwords=passwords,
         reads_secrets=reads_secrets,
         head_start=head_start,

@@ -49,7 +49,7 @@ def findings_by_check(report: Json, **answers: Any) -> dict[str, Finding]:
     """
     named = {command.replace("_", " "): answer for command, answer in answers.items()}
     source = sources._of_answers("-", {"report": report, **named})
-    worst_first = audit.audit(source.facts, source.cluster, source.ask).findings
+    worst_first = audit.audit(source.facts, source.cluster, source.forecast).findings
     return {finding.check.name: finding for finding in reversed(worst_first)}
 
 

@@ -44,7 +44,9 @@ def test_it_has_the_identity_and_the_status_tells_of_it(ceph_site: Site, backup_
     assert key.encode() in backup.files["keyring"]
     assert key not in ceph_site.kubectl("logs", demo.OPERATOR)
     wait_until(
-        lambda: f"'lastBackup': '{backup.made}'" in str(ceph_site.status()), 30, "the status has it"
+        lambda: f"'lastBackup': '{backup.created_at}'" in str(ceph_site.status()),
+        30,
+        "the status has it",
     )
 
 

@@ -116,7 +116,9 @@ DAMAGES = (
 def worst_severity(report):
     """Return the severity that decides the exit code. A hint counts as no finding."""
     source = sources._of_answers("-", {"report": report})
-    findings = audit.audit(source.facts, source.cluster, source.ask, advises_hints=False).findings
+    findings = audit.audit(
+        source.facts, source.cluster, source.forecast, advises_hints=False
+    ).findings
     return max((audit.Severity.HINT, *(finding.severity for finding in findings)))
 
 

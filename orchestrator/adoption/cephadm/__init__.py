@@ -117,8 +117,8 @@ class _Draft:
         For an OSD service this only adds notes on its hosts: `drive_groups` translates its disks.
         """
         kind, placement, untranslated = service.service_type, service.placement, service.settings()
-        hosts = placement.among(self.hosts)
-        if unknown := [name for name in placement.named if name not in hosts]:
+        hosts = placement.select_hosts(self.hosts)
+        if unknown := [name for name in placement.host_names if name not in hosts]:
             self.notes.append(f"{service.name}: {', '.join(unknown)} is not among the usable hosts")
         if not hosts:
             self.notes.append(f"{service.name}: left out, as no host fits its placement")
@@ -126,14 +126,14 @@ class _Draft:
             return
         if placement.count:
             count = placement.count
-        elif placement.selects:  # it names hosts, a label or a pattern
+        elif placement.restricts_hosts:  # it names hosts, a label or a pattern
             count = len(hosts)
         else:
             count = _DEFAULT_COUNTS.get(kind, 1)
         if (count > len(hosts) and placement.count) or placement.count_per_host > 1:
             self.notes.append(f"{service.name}: a host gets at most one daemon")
         count, node_placement = min(count, len(hosts)), self._affinity(hosts)
-        if kind == "ingress" and not placement.selects:
+        if kind == "ingress" and not placement.restricts_hosts:
             # The ingress may run anywhere. Pass no hosts, so that it uses the gateways' hosts.
             count = 0
         if resource := _resource(service, count, node_placement, untranslated):

@@ -39,7 +39,7 @@ def nodes(services: Sequence[Service], hosts: Sequence[Host]) -> tuple[list[Fiel
     """Return the entries of `storage.nodes`, and notes on skipped hosts and on differences."""
     by_host: dict[str, list[Service]] = {}
     for service in services:
-        for name in service.placement.among(hosts):
+        for name in service.placement.select_hosts(hosts):
             by_host.setdefault(name, []).append(service)
     entries, notes = [], []
     for name, host_services in by_host.items():
@@ -91,7 +91,7 @@ def _merge_selections(selections: Sequence[Fields]) -> Fields:
 def _selection(service: Service) -> Fields:
     """Translate one OSD spec into the fields of a node in `storage.nodes`."""
     # Refuse a placement that lets cephadm pick `count` hosts, or has no hosts, label or pattern.
-    if service.placement.count or not service.placement.selects:
+    if service.placement.count or not service.placement.restricts_hosts:
         raise _NoCounterpartError(f"the placement of {service.name}")
     given = service.settings().items()
     untranslated = {

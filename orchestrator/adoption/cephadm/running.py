@@ -62,12 +62,12 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
         ]
     except (KeyError, ValidationError):
         return {}
-    if not placements or not all(placement.selects for placement in placements):
+    if not placements or not all(placement.restricts_hosts for placement in placements):
         return {}
     chosen = (
         from_cephadm.find_host(name, facts)
         for placement in placements
-        for name in placement.among(cephadm_hosts)
+        for name in placement.select_hosts(cephadm_hosts)
     )
     selected_hosts = {str(host.name) for host in chosen if host}
     hosts_with_daemons = {

@@ -98,20 +98,20 @@ class Placement(_Model):
         return [entry.get("hostname") if isinstance(entry, Mapping) else entry for entry in value]
 
     @property
-    def selects(self) -> bool:
+    def restricts_hosts(self) -> bool:
         """Whether the placement restricts the hosts at all."""
         return bool(self.hosts or self.label or self.host_pattern)
 
     @property
-    def named(self) -> list[str]:
+    def host_names(self) -> list[str]:
         """The host names in `hosts`, whose entries may look like `host:network=id`."""
         return [entry.partition("=")[0].partition(":")[0] for entry in self.hosts]
 
-    def among(self, hosts: Sequence[Host]) -> list[str]:
+    def select_hosts(self, hosts: Sequence[Host]) -> list[str]:
         """Return the names of the given hosts that this placement selects."""
         usable = [host for host in hosts if "_no_schedule" not in host.labels]
         if self.hosts:
-            return [host.hostname for host in usable if host.hostname in self.named]
+            return [host.hostname for host in usable if host.hostname in self.host_names]
         return [
             host.hostname
             for host in usable

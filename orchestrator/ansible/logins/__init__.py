@@ -27,13 +27,13 @@ def host_key_checking(config: Config) -> bool | None:
     """Return Ansible's setting `host_key_checking`, or None if the user has not set it.
 
     `config.get` returns a setting's text from the environment or from ansible.cfg, and
-    `config.wants` returns the same as a boolean.
+    `config.boolean` returns the same as a boolean.
     """
     keys = [(section, "host_key_checking") for section in ("defaults", "ssh_connection")]
     variable = "ANSIBLE_SSH_HOST_KEY_CHECKING"
     if variable not in config.environment:
         variable = HOST_KEY_CHECKING
-    return config.wants(variable, *keys) if config.get(variable, *keys) else None
+    return config.boolean(variable, *keys) if config.get(variable, *keys) else None
 
 
 def install(private_dir: Path, config: Config, path: str) -> Wrapper:

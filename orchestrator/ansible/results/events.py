@@ -85,7 +85,7 @@ class EventCollector:
     - `reports`: the facts that each host has sent
     - `recovery`: the results of the modules that recover the mons, by host
     - `causes`: the errors that modules have reported about single objects, such as one pool
-    - `holder`: the lock on the cluster, if another orchestrator holds it
+    - `foreign_lock`: the lock on the cluster, if another orchestrator holds it
     - `differences`: in check mode, what the tasks would change
     - `shown_changes`: in check mode, how many tasks of each host have reported a change
     """
@@ -101,7 +101,7 @@ class EventCollector:
     failed_hosts: frozenset[str] = frozenset()
     unreachable_hosts: frozenset[str] = frozenset()
     malformed_hosts: set[HostName] = field(default_factory=set)
-    holder: Lock | None = None
+    foreign_lock: Lock | None = None
     differences: list[Difference] = field(default_factory=list)
     shown_changes: Counter[str] = field(default_factory=Counter)
     awaited: dict[HostName, str] = field(default_factory=dict)
@@ -137,7 +137,7 @@ class EventCollector:
         if kind != "failed" and str(data.get("task", "")).startswith(ARGUMENT_CHECK):
             return None
         self._record_task_result(kind, data)
-        is_lock_conflict = kind == "failed" and self.holder is not None
+        is_lock_conflict = kind == "failed" and self.foreign_lock is not None
         return None if is_lock_conflict else self._progress(kind, data)
 
     def _read_totals(self, data: Mapping[str, Any]) -> None:
@@ -162,7 +162,7 @@ class EventCollector:
         host = HostName(str(data.get("host", "")))
         module = _module_name(data)
         if module == LOCK_MODULE and result.get("holder"):
-            self.holder = _parse_lock(result["holder"])
+            self.foreign_lock = _parse_lock(result["holder"])
         if kind == "ok":
             self.changed += bool(result.get("changed"))
             if self.check and result.get("changed"):
@@ -251,7 +251,7 @@ class EventCollector:
             seconds=seconds,
             reports=dict(self.reports),
             recovery=dict(self.recovery),
-            holder=self.holder,
+            holder=self.foreign_lock,
             differences=tuple(self.differences),
         )
 

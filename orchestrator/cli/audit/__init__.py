@@ -75,13 +75,15 @@ def audit(  # noqa: PLR0913 - one for each option
         raise click.UsageError("only one report can be piped in; give the other as a file")
     earlier = since.read(earlier_path) if earlier_path else None
     # `ssh_words` is --ssh-common-args, and `target` has the options -f, -i and --kubeconfig.
-    with sources.opened(named, ssh_words, target, by_kubectl=True) as opened:
+    with sources.open_source(named, ssh_words, target, by_kubectl=True) as opened:
         if earlier:
             since.require_comparable(earlier, opened)
         source = sources.with_details(opened)
         # Hints get their commands only with --all (`whole`), --report (`page`), JSON or YAML.
         shows_hints = whole or bool(page) or output != "text"
-        audited = checks.audit(source.facts, source.cluster, source.ask, advises_hints=shows_hints)
+        audited = checks.audit(
+            source.facts, source.cluster, source.forecast, advises_hints=shows_hints
+        )
     audit_report = audit_history.DatedAuditReport(
         facts=source.facts,
         cluster=source.cluster,
@@ -89,8 +91,8 @@ def audit(  # noqa: PLR0913 - one for each option
             finding for finding in audited.findings if finding.check.name not in accepted_codes
         ],
         accepted=[finding for finding in audited.findings if finding.check.name in accepted_codes],
-        # `source.lacks` has texts about the facts that this source does not provide.
-        unknown=[*audited.unknown, *(["; ".join(source.lacks)] if source.lacks else [])],
+        # `source.unknowns` has texts about the facts that this source does not provide.
+        unknown=[*audited.unknown, *(["; ".join(source.unknowns)] if source.unknowns else [])],
         reported_at=report_files.made_at(source.report or {}),
         history=since.history(earlier, source, audited.findings) if earlier else None,
     )

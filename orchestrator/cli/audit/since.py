@@ -29,7 +29,7 @@ def history(earlier: sources.Source, today: sources.Source, findings: Sequence[F
         # new, so audit today's report alone for the comparison.
         findings = _findings(sources.of_report(today.name, today.report))
     # A forecast without any changes (`edits`) tells how full each OSD is now.
-    osds, full_ratio = today.ask({"edits": []}).osds, today.cluster.full_ratios["full"]
+    osds, full_ratio = today.forecast({"edits": []}).osds, today.cluster.full_ratios["full"]
     return History(
         changes=changes.compare(_findings(earlier), findings),
         growth=growth.predict(earlier_usage, usage, osds, full_ratio),
@@ -56,7 +56,7 @@ def require_comparable(earlier: sources.Source, today: sources.Source) -> None:
 
 
 def _findings(source: sources.Source) -> Sequence[Finding]:
-    return audit.audit(source.facts, source.cluster, source.ask, advises_hints=False).findings
+    return audit.audit(source.facts, source.cluster, source.forecast, advises_hints=False).findings
 
 
 def _usage(source: sources.Source) -> growth.Usage:

@@ -67,8 +67,8 @@ _UNVERIFIED_PG_PLACEMENT = (
 class Source:
     """The facts of a cluster, and ways to query it.
 
-    - `ask`: returns a forecast of where the data would be after a described change
-    - `lacks`: texts for the user that say what is not known
+    - `forecast`: returns a forecast of where the data would be after a described change
+    - `unknowns`: texts for the user that say what is not known
     - `query`: gathers facts again with a question, such as `{"details": True}`; None if the facts
       are derived from a report
     - `report`: the output of `ceph report`, if the facts are derived from it
@@ -78,8 +78,8 @@ class Source:
     name: str
     facts: Facts
     cluster: Cluster
-    ask: Ask
-    lacks: tuple[str, ...] = ()
+    forecast: Ask
+    unknowns: tuple[str, ...] = ()
     query: Query | None = None
     report: Mapping[str, Any] | None = None
     has_more_than_report: bool = False
@@ -98,7 +98,7 @@ def source_options(command: Callable[..., R]) -> Callable[..., R]:
 
 
 @contextmanager
-def opened(
+def open_source(
     named: str | None, ssh_words: str, target: options.Target, *, by_kubectl: bool = False
 ) -> Iterator[Source]:
     """Yield the cluster that the options name.
@@ -148,7 +148,9 @@ def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, An
             f"there is no file {named}; write {similar_files[0]}, or USER@{named} if it is a host"
         )
     login = init.parse_login(named)
-    login_passwords = passwords.prompt_for_passwords(target.asked) if target.asked else NONE
+    login_passwords = (
+        passwords.prompt_for_passwords(target.password_options) if target.password_options else NONE
+    )
     return _run_and_parse(
         named, partial(any_cluster.from_host, login, shlex.split(ssh_words), login_passwords)
     )
@@ -213,8 +215,8 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
         name=cluster.fsid if name == "-" else name,
         facts=facts,
         cluster=cluster,
-        ask=lambda question: parsing.parse_forecast(report.ask(question)),
-        lacks=tuple(lacks),
+        forecast=lambda question: parsing.parse_forecast(report.ask(question)),
+        unknowns=tuple(lacks),
         report=answers["report"],
         has_more_than_report=len(answers) > 1,
     )
@@ -234,7 +236,7 @@ def _source_from_manifest(target: options.Target) -> Source:
     )
 
 
-def asker(workstation: on_hosts.Workstation) -> Ask:
+def forecaster(workstation: on_hosts.Workstation) -> Ask:
     """Return a function that asks the cluster for a forecast of its data placement."""
     return partial(_forecast_with_retries, _querier(workstation))
 
@@ -256,7 +258,7 @@ def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
     from orchestrator.model.facts import FactsQuery
     from orchestrator.workstation.without_manifest import Hosts
 
-    login_passwords = passwords.prompt_for_passwords(target.asked)
+    login_passwords = passwords.prompt_for_passwords(target.password_options)
     hosts = Hosts(target.inventories, reading.quiet_progress_view(), login_passwords, scratch)
 
     @ending.report_user_errors
@@ -280,15 +282,15 @@ def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
         name=name,
         facts=_require_osds(facts),
         cluster=facts.cluster,
-        ask=partial(_forecast_with_retries, query),
-        lacks=lacks,
+        forecast=partial(_forecast_with_retries, query),
+        unknowns=lacks,
         query=query,
     )
 
 
 def with_details(source: Source) -> Source:
     """Add the facts that only the audit needs. A source that is a report has them already."""
-    cluster, lacks = source.cluster, source.lacks
+    cluster, lacks = source.cluster, source.unknowns
     if source.query:
         answer = source.query({"details": True})
         cluster = replace(cluster, details=answer.details) if answer else cluster
@@ -297,7 +299,7 @@ def with_details(source: Source) -> Source:
     if cluster.details.disks is None:
         lacks += ("the wear of the disks",)
     return replace(
-        source, facts=replace(source.facts, cluster=cluster), cluster=cluster, lacks=lacks
+        source, facts=replace(source.facts, cluster=cluster), cluster=cluster, unknowns=lacks
     )
 
 

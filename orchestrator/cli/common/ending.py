@@ -79,7 +79,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
     return wrapped
 
 
-def if_interrupted(advice: str) -> None:
+def set_interruption_advice(advice: str) -> None:
     """Set the advice to print if the user presses Ctrl-C from now on."""
     click.get_current_context().meta[_ADVICE_META_KEY] = advice
 

@@ -45,7 +45,7 @@ def is_targeted(target: Target) -> bool:
 def refuse_options_for_hosts(target: Target) -> None:
     if target.inventories:
         raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
-    if target.asked:  # the password options
+    if target.password_options:  # the password options
         raise click.UsageError("passwords are for hosts, and not for --kubeconfig")
 
 

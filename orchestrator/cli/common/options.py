@@ -161,8 +161,8 @@ operator_namespace_option = click.option(
 class Target:
     """The cluster that a command works on.
 
-    This is either a manifest with its hosts, or a CephCluster in Kubernetes. `asked` has the
-    password options. `head_start` is an Ansible process that is already gathering facts.
+    This is either a manifest with its hosts, or a CephCluster in Kubernetes. `head_start` is an
+    Ansible process that is already gathering facts.
     """
 
     manifest: Sources | None
@@ -171,7 +171,7 @@ class Target:
     kubeconfig: Path | None
     namespace: str
     operator_namespace: str
-    asked: PasswordOptions = NOTHING
+    password_options: PasswordOptions = NOTHING
     head_start: "Launch | None" = None
 
 
@@ -181,9 +181,9 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
     @wraps(command)
     def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
         asked = passwords.pop_password_options(given)
-        names = Target.__dataclass_fields__.keys() - {"asked", "head_start"}
+        names = Target.__dataclass_fields__.keys() - {"password_options", "head_start"}
         chosen = {name: given.pop(name) for name in names}
-        return command(target=Target(**chosen, asked=asked), **given)
+        return command(target=Target(**chosen, password_options=asked), **given)
 
     with_target: Callable[..., R] = called
     for option in reversed(TARGET):
@@ -198,7 +198,10 @@ def gathers_facts_early(command: Callable[..., R]) -> Callable[..., R]:
     def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options
         # `watching` is the option --watch. `named` is a report file or a host to ask instead.
         is_plain = not (
-            target.kubeconfig or target.asked or given.get("watching") or given.get("named")
+            target.kubeconfig
+            or target.password_options
+            or given.get("watching")
+            or given.get("named")
         )
         is_program = click.get_current_context().obj is PROGRAM
         if not (target.manifest and target.inventories and is_plain and is_program):

@@ -200,7 +200,7 @@ def _prompting_setting(kind: _Kind, options: PasswordOptions, config: Config) ->
     if getattr(options, kind.option):
         return f"--{kind.option.replace('_', '-')}"
     variable, section_and_option = kind.asks
-    if not config.wants(variable, section_and_option) or config.get(kind.file[0], kind.file[1]):
+    if not config.boolean(variable, section_and_option) or config.get(kind.file[0], kind.file[1]):
         return ""
     return (
         variable

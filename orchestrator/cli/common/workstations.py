@@ -35,7 +35,7 @@ def build_workstation(
     if not target.inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
     manifest = reading.manifest(target.manifest, target.name, warn=warn)
-    entered_passwords = passwords.prompt_for_passwords(target.asked)
+    entered_passwords = passwords.prompt_for_passwords(target.password_options)
     return on_hosts.build_workstation(
         manifest,
         target.inventories,

@@ -71,7 +71,7 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     if session.step or other_steps:
         confirm(yes=call.yes)
     session.store()
-    ending.if_interrupted(_STORED)  # the advice to print after Ctrl-C from now on
+    ending.set_interruption_advice(_STORED)  # the advice to print after Ctrl-C from now on
     session.finish(session.reconcile())
 
 
@@ -150,7 +150,7 @@ class _Session:
     def store(self) -> None:
         if self.step is None:
             return
-        ending.if_interrupted("`orchestrator status` shows whether the request was stored")
+        ending.set_interruption_advice("`orchestrator status` shows whether the request was stored")
         with self._view.showing(check=self._call.check):
             outcome = self.workstation.request(self.step, check=self._call.check)
         for cause in causes_of(outcome.failures):

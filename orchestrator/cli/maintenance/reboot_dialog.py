@@ -43,7 +43,7 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
         sys.exit(ending.PENDING)
     decommissioning.confirm(yes=yes)
     # After an interruption, the user sees the message GO_ON, which says how to continue.
-    ending.if_interrupted(GO_ON)
+    ending.set_interruption_advice(GO_ON)
     with signals.temporary_handler((signal.SIGTERM,), ending.exit_interrupted):
         reboot.carry_out(host_groups)
     echo("done")

@@ -79,7 +79,7 @@ def restart(  # noqa: PLR0913 - one for each option
     if cancel:
         ending.print_to_stderr("a restart that has already begun goes on")
         sys.exit(ending.CONVERGED)
-    ending.if_interrupted(
+    ending.set_interruption_advice(
         "`orchestrator run` or the operator restarts the rest. `orchestrator status` lists them, "
         "and `orchestrator restart --cancel` takes them back"
     )

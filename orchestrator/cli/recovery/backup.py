@@ -85,7 +85,7 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     try:
         saved = contents.read(age.decrypt(file, identity))
         counts = sorted(Counter(item.kind for item in saved.items).items())
-        echo_line(f"{file} opens and is whole: cluster {saved.fsid}, made {saved.made}")
+        echo_line(f"{file} opens and is whole: cluster {saved.fsid}, made {saved.created_at}")
         echo_line(f"it has {', '.join(pluralize(count, kind) for kind, count in counts)}")
         if save is None:
             echo("to compare it with the cluster, add -f and -i, or --kubeconfig")

@@ -26,13 +26,13 @@ FRESH_SECONDS = 30.0
 class Command:
     """One call of `orchestrator recover`, with its options.
 
-    `lost` names the mons, OSDs and hosts that are gone for good. `patience` is --timeout in
-    seconds.
+    `declared_lost` names the mons, OSDs and hosts that are gone for good. `patience` is --timeout
+    in seconds.
     """
 
     target: options.Target
     backup: Backup | None
-    lost: Sequence[str]
+    declared_lost: Sequence[str]
     patience: float
     lock_seconds: float
 
@@ -44,7 +44,7 @@ class Command:
         procedure = Recover(
             workstation=workstation,
             backup=self.backup,
-            declared_lost=self.lost,
+            declared_lost=self.declared_lost,
             timeout_seconds=self.patience,
             print_line=echo,
         )

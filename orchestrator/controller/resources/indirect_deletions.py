@@ -83,9 +83,12 @@ class IndirectDeletions:
             self.try_write(resource, lambda _: self.objects.release_and_keep(kind, raw))
             return False
         # It is not clear that the user wants the deletion, so keep the finalizer and wait.
-        # `held` lists conditions for the status, each as (type, status, reason, message).
+        # `deletion_conditions` lists conditions for the status, each as (type, status, reason,
+        # message).
         blocked = (DEPENDENTS, True, decision.code, decision.message)
-        state = State(phase=Phase.DELETING, message=decision.message, held=(blocked,))
+        state = State(
+            phase=Phase.DELETING, message=decision.message, deletion_conditions=(blocked,)
+        )
         self.write_status(resource, state)
         if decision.code == INDIRECT:  # disown now: somebody may remove the finalizer by hand
             self.try_write(resource, lambda _: orphans.disown(kind, raw))

@@ -108,7 +108,7 @@ class ObjectWriter:
             self.write_event(
                 resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}"
             )
-        elif state.leaving:  # its removal from Ceph begins
+        elif state.is_removal_starting:  # its removal from Ceph begins
             self.write_event(resource.raw, NORMAL, "Deleting", f"deleting {name}")
             self.write_event(
                 resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}"

@@ -14,7 +14,7 @@ def claim_access(claim: Claim, wanted: Objects, facts: Facts) -> Access:
     `claim` is an ObjectBucketClaim, and `wanted` has all resources of the manifest.
     """
     # The binding is the stored record of the claim's object store, bucket and S3 user.
-    binding = bindings.bound(claim, facts)
+    binding = bindings.ready_binding(claim, facts)
     if binding is None:
         return Access(problem="it has no bucket yet; `orchestrator run` makes it")
     return Access(

@@ -67,19 +67,19 @@ def context_of(claim: Claim) -> Context:
     return context
 
 
-def bound(claim: Claim, facts: Facts) -> Binding | None:
+def ready_binding(claim: Claim, facts: Facts) -> Binding | None:
     """Return the claim's binding (bucket and user), or None if the bucket is not created yet."""
-    binding = existing(claim, facts)
+    binding = existing_binding(claim, facts)
     return binding if binding and binding.ready else None
 
 
-def existing(claim: Claim, facts: Facts) -> Binding | None:
+def existing_binding(claim: Claim, facts: Facts) -> Binding | None:
     """Return the claim's binding (bucket and user) from the mons or from its ObjectBucket.
 
     The creation of the bucket and the user may be unfinished.
     """
     context = context_of(claim)
-    stored = recorded(claim, facts)
+    stored = stored_binding(claim, facts)
     if context.object_bucket is None:
         return stored
     from_object_bucket = _of_object_bucket(context.object_bucket, context.storage_class)
@@ -87,7 +87,7 @@ def existing(claim: Claim, facts: Facts) -> Binding | None:
     return replace(stored, retain=from_object_bucket.retain) if stored else from_object_bucket
 
 
-def recorded(claim: Claim, facts: Facts) -> Binding | None:
+def stored_binding(claim: Claim, facts: Facts) -> Binding | None:
     """Return the claim's binding (bucket and user), as it is stored in the mons.
 
     In Kubernetes, a claim can be deleted while its bucket remains, and then be re-created under the
@@ -108,7 +108,7 @@ def _asks_for(claim: Claim, binding: Binding) -> bool:
     return spec.storage_class_name == binding.storage_class and (binding.granted or generated)
 
 
-def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
+def all_stored_bindings(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
     """Yield (namespace, name, binding) for each claim whose binding is stored in the mons."""
     # The config-key entries of claims are named `ObjectBucketClaim/<namespace>/<name>`.
     for key, text in known.records(names.KIND, facts.cluster).items():
@@ -117,7 +117,7 @@ def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
             yield namespace, name, binding
 
 
-def new(claim: Claim, storage_class: BucketClass, facts: Facts) -> Binding:
+def new_binding(claim: Claim, storage_class: BucketClass, facts: Facts) -> Binding:
     """Choose the bucket and the user for a claim that is not bound yet.
 
     A StorageClass that names a bucket only grants access to that existing bucket.
@@ -126,7 +126,9 @@ def new(claim: Claim, storage_class: BucketClass, facts: Facts) -> Binding:
     generated = names.generated_bucket_name(claim, claim.spec.generate_bucket_name)
     bucket = storage_class.bucket or claim.spec.bucket_name or generated
     retained_binding = (
-        None if storage_class.bucket else retained(claim, storage_class.store, bucket, facts)
+        None
+        if storage_class.bucket
+        else find_retained_binding(claim, storage_class.store, bucket, facts)
     )
     if owner:
         user = owner
@@ -147,7 +149,7 @@ def new(claim: Claim, storage_class: BucketClass, facts: Facts) -> Binding:
     )
 
 
-def retained(claim: Claim, store: str, bucket: str, facts: Facts) -> Binding | None:
+def find_retained_binding(claim: Claim, store: str, bucket: str, facts: Facts) -> Binding | None:
     """Return the last binding (bucket and user) of a retained bucket, or None.
 
     A retained bucket still exists, although its old claim was deleted. Only old claims from the

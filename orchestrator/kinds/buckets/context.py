@@ -65,7 +65,7 @@ class Context:
     """The Kubernetes objects and settings that are needed to plan an ObjectBucketClaim.
 
     - `object_bucket`: the claim's own ObjectBucket
-    - `taken`: the kinds with a name conflict. For example, it contains "Secret" if an
+    - `conflicting_kinds`: the kinds with a name conflict. For example, it contains "Secret" if an
       unrelated Secret already has the claim's name.
     - `has_keys`: whether the claim's Secret exists and is unchanged
     - `key_digest`: the digest of the secret key in it
@@ -76,7 +76,7 @@ class Context:
     settings: OperatorSettings = field(default_factory=OperatorSettings)
     storage_class: BucketClass | None = None
     object_bucket: ObjectBucket | None = None
-    taken: tuple[str, ...] = ()
+    conflicting_kinds: tuple[str, ...] = ()
     has_keys: bool = False
     key_digest: str = ""
     config_map: Mapping[str, str] = field(default_factory=dict)
@@ -130,7 +130,9 @@ def read(claim: Raw, surroundings: Surroundings) -> Context:
         settings=surroundings.settings,
         storage_class=storage_class,
         object_bucket=_object_bucket(owned["ObjectBucket"]) if "ObjectBucket" in owned else None,
-        taken=tuple(kind for kind, raw in existing.items() if raw and kind not in owned),
+        conflicting_kinds=tuple(
+            kind for kind, raw in existing.items() if raw and kind not in owned
+        ),
         has_keys=_has_keys(owned.get("Secret")),
         key_digest=contents.digest_of_data(_data(owned.get("Secret")).get(KEYS[1], "")),
         config_map=_variables(_data(owned.get("ConfigMap"))),

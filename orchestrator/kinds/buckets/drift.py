@@ -52,7 +52,7 @@ def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
     """Return how the bucket and user in Ceph differ from the claim. Empty until both are made."""
     if not binding.ready:
         return Drift()
-    store = contents.of_store(binding.store, facts)
+    store = contents.store_contents(binding.store, facts)
     user, bucket = store.users.get(binding.user), store.buckets.get(binding.bucket)
     bucket_is_gone = contents.is_gone(binding.bucket, store.buckets)
     delivered_key_digest = bindings.context_of(claim).key_digest
@@ -151,5 +151,5 @@ def _statements(policy: str) -> list[Mapping[str, Any]]:
 
 @derived
 def _grantees_by_bucket(facts: Facts) -> Mapping[tuple[str, str], Sequence[Binding]]:
-    granted = (binding for _, _, binding in bindings.all_recorded(facts) if binding.granted)
+    granted = (binding for _, _, binding in bindings.all_stored_bindings(facts) if binding.granted)
     return grouped(granted, lambda binding: (binding.store, binding.bucket))

@@ -66,7 +66,10 @@ def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]
     """
     for adopted in foreign_gateways.find_gateways(facts):
         if adopted.zone == store.key.name:
-            yield adopted.bound_address or addresses.of_host(adopted.host), str(adopted.ports[0])
+            yield (
+                adopted.bound_address or addresses.host_address(adopted.host),
+                str(adopted.ports[0]),
+            )
     our_gateways = gateways.existing_gateways(store.key.name, facts)
     for host, gateway in sorted(our_gateways, key=lambda pair: not served.answers(pair[1])):
         listener = served.listener(host, gateway, store.spec)

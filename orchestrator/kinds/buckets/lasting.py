@@ -34,7 +34,7 @@ def validation_errors(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
         )
 
 
-def effects(claim: Claim, changed: Collection[str]) -> Iterator[str]:
+def permanent_effects(claim: Claim, changed: Collection[str]) -> Iterator[str]:
     """Yield the permanent effects of adding, editing or removing the `changed` keys."""
     config = claim.spec.additional_config
     for key in (key for key in (*OF_PLACE, BUCKET_VERSIONING, BUCKET_LOCK) if key in changed):

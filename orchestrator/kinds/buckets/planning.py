@@ -56,7 +56,7 @@ class _ClaimPlan:
     blocked: tuple[Reason, ...] = ()
     changes: tuple[Change, ...] = ()
     entry: Mapping[str, Any] | None = None
-    delivered: Delivery = field(default_factory=Delivery)
+    delivery: Delivery = field(default_factory=Delivery)
 
 
 def plan(wanted: Objects, view: View) -> ObjectPlan:
@@ -67,19 +67,19 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     changes = tuple(
         change
         for claim_plan in claim_plans
-        for change in about(claim_plan.claim.key, claim_plan.changes, claim_plan.delivered.changes)
+        for change in about(claim_plan.claim.key, claim_plan.changes, claim_plan.delivery.changes)
     )
     return ObjectPlan(
         changes=changes,
         roles={ROLE: _role_variables(claim_plans, view)} if changes else {},
         hosts=file_variables(
-            [(claim_plan.claim, claim_plan.delivered) for claim_plan in claim_plans]
+            [(claim_plan.claim, claim_plan.delivery) for claim_plan in claim_plans]
         ),
         blocked=tuple(
             reason
             for claim_plan in claim_plans
             for reason in about(
-                claim_plan.claim.key, claim_plan.blocked, claim_plan.delivered.blocked
+                claim_plan.claim.key, claim_plan.blocked, claim_plan.delivery.blocked
             )
         ),
         notices=tuple(
@@ -115,9 +115,7 @@ def _role_variables(claim_plans: Sequence[_ClaimPlan], facts: Facts) -> dict[str
         "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
         "buckets_wanted": [claim_plan.entry for claim_plan in claim_plans if claim_plan.entry],
         "buckets_objects": [
-            claim_plan.delivered.objects
-            for claim_plan in claim_plans
-            if claim_plan.delivered.objects
+            claim_plan.delivery.objects for claim_plan in claim_plans if claim_plan.delivery.objects
         ],
     }
 
@@ -127,8 +125,8 @@ def file_variables(
 ) -> dict[HostName, dict[str, list[str]]]:
     """Return for each host the claims whose credentials file is written or removed there."""
     variables: dict[HostName, dict[str, list[str]]] = {}
-    for claim, delivered in deliveries:
-        for host, present in delivered.files.items():
+    for claim, delivery_plan in deliveries:
+        for host, present in delivery_plan.files.items():
             variable = "buckets_files" if present else "buckets_files_removed"
             variables.setdefault(host, {}).setdefault(variable, []).append(names.qualified(claim))
     return variables
@@ -140,16 +138,22 @@ def _plan_claim(
     usability: Mapping[str, Usability],
     facts: Facts,
 ) -> _ClaimPlan:
-    before, storage_class = bindings.existing(claim, facts), claim.context.storage_class
-    if before is None and storage_class is None:
+    old_binding, storage_class = (
+        bindings.existing_binding(claim, facts),
+        claim.context.storage_class,
+    )
+    if old_binding is None and storage_class is None:
         text = f"there is no StorageClass {claim.spec.storage_class_name}"
         return _ClaimPlan(claim=claim, blocked=(replace(_impossible(claim, text), dangling=True),))
-    binding = before or bindings.new(claim, storage_class, facts)
-    errors = (*_validation_errors(claim, binding, before), *_bucket_errors(claim, binding, facts))
+    binding = old_binding or bindings.new_binding(claim, storage_class, facts)
+    errors = (
+        *_validation_errors(claim, binding, old_binding),
+        *_bucket_errors(claim, binding, facts),
+    )
     if errors:
         return _ClaimPlan(claim=claim, blocked=tuple(_impossible(claim, text) for text in errors))
     store = stores_by_name.get(binding.store)
-    claim_plan = _compare(claim, _updated(claim, binding, store, facts), before, facts)
+    claim_plan = _compare(claim, _updated(claim, binding, store, facts), old_binding, facts)
     if not claim_plan.entry:  # nothing is to be done in the store, so its state does not matter
         return claim_plan
     blockers = tuple(_store_blockers(claim, binding.store, store, usability, facts))
@@ -172,11 +176,13 @@ def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) 
     return replace(binding, host=host, port=port, retain=retain)
 
 
-def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Facts) -> _ClaimPlan:
-    """Plan the changes from the stored binding `before` to the wanted `binding`.
+def _compare(
+    claim: Claim, binding: Binding, old_binding: Binding | None, facts: Facts
+) -> _ClaimPlan:
+    """Plan the changes from the stored binding `old_binding` to the wanted `binding`.
 
-    `before` is None for a new claim. Manual changes in Ceph (drift) are reverted, but a bucket that
-    was given to another user blocks the claim.
+    `old_binding` is None for a new claim. Manual changes in Ceph (drift) are reverted, but a bucket
+    that was given to another user blocks the claim.
     """
     digests = additional_config.digests(claim.spec.additional_config)
     keys = sorted({*digests, *binding.config})
@@ -189,26 +195,26 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         text += "there. Delete the OBC, or give the bucket back: `radosgw-admin bucket link "
         text += f"--bucket {binding.bucket} --uid {binding.user}`"
         return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
-    changes = tuple(_changes(claim, binding, before, changed, drifted))
+    changes = tuple(_changes(claim, binding, old_binding, changed, drifted))
     changes = changes or tuple(_save_binding_changes(claim, binding, facts))
     # The module applies a setting again if its stored digest is cleared.
     binding = replace(binding, config={**binding.config, **dict.fromkeys(drifted.config, "")})
-    delivered = delivery.plan(
+    delivery_plan = delivery.plan(
         claim, binding, facts, is_changing=bool(changes), new_keys=drifted.lost_keys
     )
-    if not (changes or delivered.objects or any(delivered.files.values())):
-        return _ClaimPlan(claim=claim, delivered=delivered)
+    if not (changes or delivery_plan.objects or any(delivery_plan.files.values())):
+        return _ClaimPlan(claim=claim, delivery=delivery_plan)
     # The binding of a deleted claim whose bucket of this name was kept, or None.
-    retained = bindings.retained(claim, binding.store, binding.bucket, facts)
+    retained = bindings.find_retained_binding(claim, binding.store, binding.bucket, facts)
     entry = {
         **module_input(claim, binding),
-        "known": bool(before or retained),
+        "known": bool(old_binding or retained),
         "config": additional_config.converted(claim.spec.additional_config),
         "digests": digests,
         **({"grant_again": True} if drifted.lost_grant else {}),
     }
     return _ClaimPlan(
-        claim=claim, binding=binding, changes=changes, entry=entry, delivered=delivered
+        claim=claim, binding=binding, changes=changes, entry=entry, delivery=delivery_plan
     )
 
 
@@ -222,21 +228,21 @@ def module_input(claim: Claim, binding: Binding) -> dict[str, Any]:
 def _changes(
     claim: Claim,
     binding: Binding,
-    before: Binding | None,
+    old_binding: Binding | None,
     changed_keys: list[str],
     drifted: drift.Drift,
 ) -> Iterator[Change]:
     """Yield the change that creates or updates the claim's bucket and user, if one is needed.
 
-    `changed_keys` are keys of `additionalConfig`. `lasting.effects` describes their permanent
-    effects, such as "object lock can never be turned off".
+    `changed_keys` are keys of `additionalConfig`. `lasting.permanent_effects` describes their
+    permanent effects, such as "object lock can never be turned off".
     """
     subject, bucket = names.subject(claim), f"bucket {binding.bucket} in {binding.store}"
-    if before is None or not before.ready:
+    if old_binding is None or not old_binding.ready:
         reason = (
             f"it gets access to the existing {bucket}" if binding.granted else f"it gets {bucket}"
         )
-        effects = lasting.effects(claim, changed_keys)
+        effects = lasting.permanent_effects(claim, changed_keys)
         yield Change(action=Action.CREATE, subject=subject, reason="; ".join((reason, *effects)))
         return
     if drifted.lost_bucket:
@@ -247,14 +253,14 @@ def _changes(
         yield losses.mark(recreation, loss_text)
         return
     edited = list(changed_keys)
-    if (before.host, before.port) != (binding.host, binding.port):
+    if (old_binding.host, old_binding.port) != (binding.host, binding.port):
         edited.append("the endpoint")
-    if before.retain != binding.retain:
+    if old_binding.retain != binding.retain:
         edited.append("reclaimPolicy")
     reasons = [f"{', '.join(edited)} changed"] if edited else []
     if changed_by_hand := [name for name in drifted.fields if name not in edited]:
-        reasons.append(contents.differs(changed_by_hand))
-    reasons += lasting.effects(claim, changed_keys)
+        reasons.append(contents.drift_reason(changed_by_hand))
+    reasons += lasting.permanent_effects(claim, changed_keys)
     if reasons:
         yield Change(action=Action.UPDATE, subject=subject, reason="; ".join(reasons))
 
@@ -265,7 +271,7 @@ def _save_binding_changes(claim: Claim, binding: Binding, facts: Facts) -> Itera
     The ObjectBucket may be the only place that names a bucket created by Rook, or that has a
     reclaim policy `Retain` set by an admin.
     """
-    stored = bindings.recorded(claim, facts)
+    stored = bindings.stored_binding(claim, facts)
     if _is_object_bucket_deleted(claim) and (stored is None or stored.retain != binding.retain):
         reason = "its ObjectBucket is being deleted, so the mons keep what that says"
         yield Change(action=Action.UPDATE, subject=names.subject(claim), reason=reason)
@@ -276,16 +282,18 @@ def _is_object_bucket_deleted(claim: Claim) -> bool:
     return object_bucket is not None and object_bucket.deleting
 
 
-def _validation_errors(claim: Claim, binding: Binding, before: Binding | None) -> Iterator[str]:
+def _validation_errors(
+    claim: Claim, binding: Binding, old_binding: Binding | None
+) -> Iterator[str]:
     """Yield errors for name conflicts, for edits of immutable fields, and for others' buckets.
 
-    `context.taken` lists the kinds, such as Secret, for which the name that the claim needs is used
-    by an object that does not belong to the claim.
+    `context.conflicting_kinds` lists the kinds, such as Secret, for which the name that the claim
+    needs is used by an object that does not belong to the claim.
     """
     context = context_of(claim)
-    yield from (_name_is_taken(claim, kind) for kind in context.taken)
-    if before:
-        for name, value in _edited_fields(claim, before):
+    yield from (_name_is_taken(claim, kind) for kind in context.conflicting_kinds)
+    if old_binding:
+        for name, value in _edited_fields(claim, old_binding):
             undo = f"set it back to {value}" if value else "remove it"
             yield f"{name} cannot change after the bucket is chosen: {undo}, or make another OBC"
     digests = additional_config.digests(claim.spec.additional_config)
@@ -301,7 +309,7 @@ def _bucket_errors(claim: Claim, binding: Binding, facts: Facts) -> Iterator[str
 
     Yield nothing for a bucket that the claim has no right to, so as not to reveal its settings.
     """
-    bucket = contents.of_store(binding.store, facts).buckets.get(binding.bucket)
+    bucket = contents.store_contents(binding.store, facts).buckets.get(binding.bucket)
     if bucket and (binding.granted or (bucket.owner == binding.user and binding.ready)):
         yield from lasting.validation_errors(claim, binding.bucket, bucket)
 
@@ -316,20 +324,20 @@ def _name_is_taken(claim: Claim, kind: str) -> str:
     )
 
 
-def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
+def _edited_fields(claim: Claim, old_binding: Binding) -> Iterator[tuple[str, str]]:
     """Yield (field, original value) for each field that was edited after the claim was bound."""
     spec, storage_class = claim.spec, claim.context.storage_class
-    if spec.storage_class_name != before.storage_class:
-        yield "storageClassName", before.storage_class
+    if spec.storage_class_name != old_binding.storage_class:
+        yield "storageClassName", old_binding.storage_class
     elif storage_class and not claim.uid:  # a StorageClass is editable only in a manifest file
-        original_class_bucket = before.bucket if before.granted else ""
-        if storage_class.store != before.store:
-            yield f"objectStoreName of StorageClass {storage_class.name}", before.store
+        original_class_bucket = old_binding.bucket if old_binding.granted else ""
+        if storage_class.store != old_binding.store:
+            yield f"objectStoreName of StorageClass {storage_class.name}", old_binding.store
         if storage_class.bucket != original_class_bucket:
             yield f"bucketName of StorageClass {storage_class.name}", original_class_bucket
-    if not before.granted and spec.bucket_name not in {"", before.bucket}:
-        yield "bucketName", before.bucket
-    owner = "" if before.own_user else before.user
+    if not old_binding.granted and spec.bucket_name not in {"", old_binding.bucket}:
+        yield "bucketName", old_binding.bucket
+    owner = "" if old_binding.own_user else old_binding.user
     if spec.additional_config.get(additional_config.OWNER, "") != owner:
         yield additional_config.OWNER, owner
 
@@ -374,7 +382,7 @@ def _impossible(claim: Claim, text: str) -> Reason:
 
 
 def _notices(claim: Claim, facts: Facts) -> Iterator[Reason]:
-    if binding := bindings.bound(claim, facts):
+    if binding := bindings.ready_binding(claim, facts):
         yield from contents.suspension_notices(binding.user, binding.store, facts)
     if _is_object_bucket_deleted(claim):
         name = names.object_bucket_name(claim.key.namespace, claim.key.name)

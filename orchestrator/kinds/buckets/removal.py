@@ -33,16 +33,16 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     object_bucket = claim.context.object_bucket
     released = object_bucket is None or object_bucket.phase == "Released"
-    # `existing` takes the binding from the mons or else from the ObjectBucket. `recorded` looks
-    # only in the mons.
-    binding = bindings.existing(claim, facts)
-    if binding is None or (released and bindings.recorded(claim, facts) is None):
+    # `existing_binding` takes the binding from the mons or else from the ObjectBucket.
+    # `stored_binding` looks only in the mons.
+    binding = bindings.existing_binding(claim, facts)
+    if binding is None or (released and bindings.stored_binding(claim, facts) is None):
         return ObjectPlan()
     binding = replace(binding, retain=binding.retain or _file_says_retain(claim, facts))
     # The files on hosts through which applications got the claim's settings and keys.
     file_removals = delivery.plan_removal(claim, facts)
     location = foreign_gateways.realm_input(binding.store, facts)  # realm, zone group and zone
-    bucket = contents.of_store(binding.store, facts).buckets.get(binding.bucket)
+    bucket = contents.store_contents(binding.store, facts).buckets.get(binding.bucket)
     # `unlocked` saves the module from asking again whether the bucket has object lock.
     unlocked = {"unlocked": True} if bucket and not bucket.object_lock else {}
     variables = {
@@ -90,7 +90,7 @@ def _deletion_text(bucket: Bucket | None) -> str:
 
 def created_claims(facts: Facts) -> Iterator[Claim]:
     """Yield an ObjectBucketClaim, rebuilt from its binding, for each binding in the mons."""
-    for namespace, name, binding in bindings.all_recorded(facts):
+    for namespace, name, binding in bindings.all_stored_bindings(facts):
         storage_class = BucketClass(
             name=binding.storage_class,
             provisioner=names.PROVISIONER,

@@ -214,8 +214,10 @@ def _with_key_copies(
     - `existing_user`: the user in Ceph, or None if this run creates or rotates the key
     """
     if facts.platform.has_secrets:
-        # `after` postpones the removal of a Secret while the user has changes that Ceph may refuse.
-        secret_plan = secrets.plan_secret(client, existing_user, facts).after(user.changes)
+        # A Secret is not removed while the user has changes that Ceph may refuse.
+        secret_plan = secrets.plan_secret(client, existing_user, facts).postpone_removals_during(
+            user.changes
+        )
         notices = tuple(secrets.ignored_annotation_notices(client))
         changes = (*user.changes, *secret_plan.changes)
         return replace(user, changes=changes, secrets=secret_plan.entries, notices=notices)

@@ -36,7 +36,7 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     entity = access.ceph_user_name(client)
     wanted = key_generations.wanted_generation(client.spec.security.cephx)
     # If the mons store no generation for this key, the CephClient's status may have one.
-    present = (record(client, facts) or KeyRecord.parse(client.cephx_status)).generation
+    present = (stored_key_state(client, facts) or KeyRecord.parse(client.cephx_status)).generation
     if not managed:
         return Rotation(options={} if wanted == present else {"key_generation": wanted})
     if wanted <= present:
@@ -49,7 +49,7 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     return Rotation(options={"key_generation": wanted, "rotated": True}, changes=(change,))
 
 
-def record(client: Child[ClientSpec], facts: Facts) -> KeyRecord:
+def stored_key_state(client: Child[ClientSpec], facts: Facts) -> KeyRecord:
     """Return what the mons store about the client's key, such as its generation."""
     return key_generations.record(facts, f"client/{access.ceph_user_name(client)}")
 

@@ -7,7 +7,7 @@ from typing import Any
 from orchestrator.kinds import user_secrets
 from orchestrator.kinds.clients import access, keyrings, rotation
 from orchestrator.kinds.clients.spec import ClientSpec
-from orchestrator.kinds.user_secrets import SecretChanges, Wanted
+from orchestrator.kinds.user_secrets import SecretChanges, WantedSecret
 from orchestrator.model.facts import AuthEntity, Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
@@ -32,13 +32,14 @@ def plan_secret(
     entity = access.ceph_user_name(client)
     user = entity.removeprefix("client.")
     # The Secret has the cephx key in the field `userKey`, and also in a field named after the user
-    # if Kubernetes allows that name. `keys` maps each such field to the Ceph user, and the Ansible
-    # role fills in that user's key. `texts` are the fields that are not confidential.
+    # if Kubernetes allows that name. `key_names` maps each such field to the Ceph user, and the
+    # Ansible role fills in that user's key. `public_values` are the fields that are not
+    # confidential.
     names = ("userKey", user) if _KEY.fullmatch(user) else ("userKey",)
-    wanted = Wanted(
+    wanted = WantedSecret(
         name=secret_name(client),
-        texts={"userID": user},
-        keys=dict.fromkeys(names, entity),
+        public_values={"userID": user},
+        key_names=dict.fromkeys(names, entity),
         digests={entity: existing_user.key_digest} if existing_user else {},
     )
     # With `renewed`, the Secret is written even if it seems up to date: a new user has a new key.
@@ -59,6 +60,6 @@ def status_fields(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
     name = secret_name(client)
     exists = any(secret.name == name for secret in user_secrets.owned_secrets(client, facts))
     # The mons store details of the cephx key, such as its generation. They go into `status.cephx`.
-    key = rotation.record(client, facts)
+    key = rotation.stored_key_state(client, facts)
     cephx = {"cephx": dict(key.document)} if key else {}
     return {"info": {"secretName": name} if exists else {}, **cephx}

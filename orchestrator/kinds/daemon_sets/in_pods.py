@@ -1,6 +1,6 @@
 """Compares a set of daemons with their Deployments. The scheduler chooses their nodes.
 
-`wanted.describe(id)` returns the input for the Ansible role that sets up one daemon. Its key
+`wanted.role_input(id)` returns the input for the Ansible role that sets up one daemon. Its key
 `record` has the hash of the wanted configuration, and `daemon.record` is the hash that we deployed.
 
 A daemon's directive is what an upgrade or a maintenance requires of it. `directive.rest` says why
@@ -23,13 +23,13 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
     """Plan one Deployment for each id. `starting` is the reason to report if one has no pod."""
     ansible_host = pod_daemons.ansible_host(view)
     change_by_id = {
-        entry["id"]: DaemonChange(change=change, host=ansible_host, entry=entry)
-        for entry in map(wanted.describe, wanted.ids)
-        for change in pod_daemons.plan_change(wanted.type, entry, view, wanted.reason)
+        entry["id"]: DaemonChange(change=change, host=ansible_host, role_input=entry)
+        for entry in map(wanted.role_input, wanted.ids)
+        for change in pod_daemons.plan_change(wanted.type, entry, view, wanted.creation_reason)
     }
     members = [
         _member(wanted, view, (host, daemon), change_by_id.get(daemon.id), starting)
-        for host, daemon in wanted.present
+        for host, daemon in wanted.existing
         if daemon.id in wanted.ids
     ]
     reason = f"{wanted.owner} wants {wanted.count}"
@@ -37,16 +37,16 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         DaemonChange(
             change=Change(action=Action.REMOVE, subject=daemon.subject, reason=reason),
             host=ansible_host,
-            entry={"id": daemon.id},
+            role_input={"id": daemon.id},
         )
-        for host, daemon in wanted.present
+        for host, daemon in wanted.existing
         if daemon.id not in wanted.ids and not view.directive(host, daemon).rest
     ]
     creations = [work for work in change_by_id.values() if work.change.action is Action.CREATE]
     ordered = rollout.plan(wanted, members, creations, removals)
     postponed_removals = (
         postponed_edits.reason(f"{daemon.name} (its removal)", suspension)
-        for host, daemon in wanted.present
+        for host, daemon in wanted.existing
         if daemon.id not in wanted.ids and (suspension := view.directive(host, daemon).rest)
     )
     return replace(ordered, blocked=(*ordered.blocked, *postponed_removals))
@@ -61,27 +61,29 @@ def _member(
 ) -> rollout.Member:
     """Describe the state of an existing daemon for `rollout`, which orders the changes.
 
-    `work` is the change that the daemon needs, if any.
+    `needed_change` is the change that the daemon needs, if any.
     """
     host, daemon = placed
     down = daemon.running_seconds < 0  # it is -1 if no pod runs
-    why_not_serving = daemon.not_serving or ("no pod runs" if down else wanted.blocker(daemon))
+    why_not_serving = daemon.not_serving or (
+        "no pod runs" if down else wanted.why_not_working(daemon)
+    )
     outage = (
         rollout.outage(host, daemon, why_not_serving, view.namespace) if why_not_serving else None
     )
     if down:  # if it needs a change, the error of that change is more useful
         outage = None if work else starting or outage
     directive = pod_daemons.directive(view, host, daemon)
-    wanted_hash = wanted.describe(daemon.id)["record"]
+    wanted_hash = wanted.role_input(daemon.id)["record"]
     # A Deployment without a config hash was created by Rook. Taking it over only writes
     # annotations, and restarts nothing.
     return rollout.Member(
         daemon=daemon,
-        down=down,
+        is_down=down,
         outage=outage,
-        work=work,
+        needed_change=work,
         restarts=bool(daemon.record),
-        blocker=gate.start_blocker(view, daemon.name),
+        stop_blocker=gate.start_blocker(view, daemon.name),
         postponed=tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),
-        rest=directive.rest,
+        suspension=directive.rest,
     )

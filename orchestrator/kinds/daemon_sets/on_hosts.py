@@ -1,8 +1,8 @@
 """Plans a set of daemons on hosts: where to create new ones, and which to change or remove.
 
 A set is the daemons that one resource wants, such as the gateways of an object store. It has either
-fixed ids, or only a count. `Placed` is a pair (host, daemon). `view` is the facts, together with
-what is under way, such as an upgrade.
+fixed ids, or only a count. `view` is the facts, together
+with what is under way, such as an upgrade.
 
 A daemon's `record` is the hash of the configuration that we deployed it with, and `described` has
 the settings behind that hash, if they were stored. A daemon is `stuck` if its startup has failed
@@ -16,7 +16,7 @@ from functools import cached_property
 
 from orchestrator.kinds import known
 from orchestrator.kinds.daemon_sets import ports, rollout
-from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, HostAndDaemon, SetPlan
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.deltas import Delta
 from orchestrator.model.disks import decommissioning
@@ -45,7 +45,7 @@ def ids_with_keys(kind: DaemonType, prefix: str, facts: Facts) -> list[str]:
     return [user.removeprefix(kind.about.entity("")) for user in users]
 
 
-def unseen(
+def unreachable_ids(
     ids_with_cephx_keys: Iterable[str], present: Collection[str], facts: Facts
 ) -> tuple[str, ...]:
     """Return the ids of daemons that have a key but were not found, if a host is unreachable.
@@ -65,15 +65,14 @@ def unseen(
 class HostSet:
     """A set of daemons on hosts.
 
-    - `wanted`: the wanted `ids` or `count`, and the daemons that exist (`present`). Its function
-      `describe` returns the input for the Ansible role that sets up one daemon.
     - `labels`: the labels of its daemons, which affinity rules match
     - `ids_with_cephx_keys`: for a set without fixed ids, the ids that have a cephx key
     - `new_ids`: for such a set, takes the ids in use and returns ids for new daemons
-    - `adopted`: the ids of daemons that another tool created. Their hosts and ports never change.
-    - `may_add_daemons`: whether daemons may be added
-    - `shares_hosts`: whether several daemons may run on one host, if no other host is free
-    - `moves`: whether a daemon is replaced elsewhere when its host stops matching the placement
+    - `adopted_ids`: the ids of daemons that another tool created. Their hosts and ports never
+      change.
+    - `may_share_hosts`: whether several daemons may run on one host, if no other host is free
+    - `follows_placement`: whether a daemon is replaced elsewhere when its host stops matching the
+      placement
     - `ports`: where each daemon listens; `port_field` returns the manifest field of a port
     - `changed_options`: returns the names of the options for which a daemon must restart
     - `packages`: the packages that a host needs, if they differ from the program's name
@@ -86,10 +85,10 @@ class HostSet:
     labels: Mapping[str, str] = field(default_factory=dict)
     ids_with_cephx_keys: Sequence[str] = ()
     new_ids: Callable[[Collection[str]], Iterable[str]] = lambda _used: ()
-    adopted: Collection[str] = ()
+    adopted_ids: Collection[str] = ()
     may_add_daemons: bool = True
-    shares_hosts: bool = False
-    moves: bool = True
+    may_share_hosts: bool = False
+    follows_placement: bool = True
     ports: Sequence[HeldPort] = ()
     port_field: Callable[[int], str] = lambda _port: ""
     changed_options: Callable[[Host, Daemon], Sequence[str]] = lambda _host, _daemon: ()
@@ -103,29 +102,33 @@ class HostSet:
         creations = [self._creation(daemon_id, host) for daemon_id, host in self._new_hosts.items()]
         # A key alone does not prove that a daemon is missing: keys of former daemons remain, for
         # example after a host was reinstalled.
-        absent = self._unseen if len(members) < wanted.count else ()
+        missing_ids = self._unreachable_ids if len(members) < wanted.count else ()
         removals = list(self._removals())
-        ordered = self._with_removals_gated(
-            rollout.plan(wanted, members, creations, removals, absent)
+        rollout_plan = self._with_removals_gated(
+            rollout.plan(wanted, members, creations, removals, missing_ids)
         )
         count_without_host = max(
-            0, wanted.count - len(self._well_placed) - len(self._unseen) - len(self._new_hosts)
+            0,
+            wanted.count
+            - len(self._well_placed)
+            - len(self._unreachable_ids)
+            - len(self._new_hosts),
         )
-        no_daemon_left = tuple(self._absences(members, absent))
+        no_daemon_left = tuple(self._no_daemon_left_warnings(members, missing_ids))
         is_any_serving = any(member.serves for member in members)
         return replace(
-            ordered,
+            rollout_plan,
             blocked=(
                 *self._port_conflicts.values(),
-                *ordered.blocked,
+                *rollout_plan.blocked,
                 *(() if is_any_serving else no_daemon_left),
             ),
             notices=(*self._port_notices(), *(no_daemon_left if is_any_serving else ())),
-            new=self._new_hosts,
-            lacking=count_without_host,
+            new_daemon_hosts=self._new_hosts,
+            unplaced_count=count_without_host,
             rejected_host_reasons=tuple(self._placement_problems()) if count_without_host else (),
-            unseen=self._unseen,
-            ports_taken=bool(self._port_conflicts),
+            unreachable_ids=self._unreachable_ids,
+            has_port_conflict=bool(self._port_conflicts),
         )
 
     @property
@@ -152,7 +155,11 @@ class HostSet:
 
     def _eviction_reason(self, host: Host, daemon: Daemon) -> str:
         """Return why the placement no longer allows the daemon on its host, or ""."""
-        return self._rules.eviction(host) if self.moves and daemon.id not in self.adopted else ""
+        return (
+            self._rules.eviction(host)
+            if self.follows_placement and daemon.id not in self.adopted_ids
+            else ""
+        )
 
     @cached_property
     def _well_placed(self) -> Mapping[str, Host]:
@@ -160,20 +167,22 @@ class HostSet:
         ids = self.wanted.ids
         return {
             daemon.id: host
-            for host, daemon in reversed(self.wanted.present)
+            for host, daemon in reversed(self.wanted.existing)
             if (not ids or daemon.id in ids) and not self._eviction_reason(host, daemon)
         }
 
     @cached_property
-    def _unseen(self) -> tuple[str, ...]:
+    def _unreachable_ids(self) -> tuple[str, ...]:
         kind, ids = self.wanted.type, self.wanted.ids
         with_keys = self.ids_with_cephx_keys or (
             name for name in ids if name in ids_with_keys(kind, name, self.view)
         )
-        return unseen(with_keys, {daemon.id for _, daemon in self.wanted.present}, self.view)
+        return unreachable_ids(
+            with_keys, {daemon.id for _, daemon in self.wanted.existing}, self.view
+        )
 
     @cached_property
-    def _surplus(self) -> Sequence[Placed]:
+    def _surplus(self) -> Sequence[HostAndDaemon]:
         """The daemons to remove.
 
         With fixed ids, these are the daemons with other ids, and the old copy of a daemon that has
@@ -184,61 +193,63 @@ class HostSet:
         if wanted.ids:
             return [
                 (host, daemon)
-                for host, daemon in wanted.present
+                for host, daemon in wanted.existing
                 if daemon.id not in wanted.ids
-                or (self.moves and self._well_placed.get(daemon.id, host) is not host)
+                or (self.follows_placement and self._well_placed.get(daemon.id, host) is not host)
             ]
 
-        def rank(placed: Placed) -> tuple[bool, bool, int, str]:
+        def rank(placed: HostAndDaemon) -> tuple[bool, bool, int, str]:
             daemon = placed[1]
             return daemon.id not in self._well_placed, _is_down(daemon), len(daemon.id), daemon.id
 
-        not_adopted = (placed for placed in wanted.present if placed[1].id not in self.adopted)
+        not_adopted = (placed for placed in wanted.existing if placed[1].id not in self.adopted_ids)
         return sorted(not_adopted, key=rank, reverse=True)[
-            : max(0, len(wanted.present) - wanted.count)
+            : max(0, len(wanted.existing) - wanted.count)
         ]
 
     @cached_property
-    def _not_surplus(self) -> Sequence[Placed]:
-        return [placed for placed in self.wanted.present if placed not in self._surplus]
+    def _not_surplus(self) -> Sequence[HostAndDaemon]:
+        return [placed for placed in self.wanted.existing if placed not in self._surplus]
 
     def _removals(self) -> Iterator[DaemonChange]:
         surplus_reason = (
-            f"{self.wanted.count} wanted, {pluralize(len(self.wanted.present), 'exists', 'exist')}"
+            f"{self.wanted.count} wanted, {pluralize(len(self.wanted.existing), 'exists', 'exist')}"
         )
         for host, daemon in self._surplus:
             if host.reachable:
                 reason = self._eviction_reason(host, daemon) or surplus_reason
                 change = self._change(Action.REMOVE, daemon.id, host, reason)
-                yield DaemonChange(change=change, host=host.name, entry={"id": daemon.id})
+                yield DaemonChange(change=change, host=host.name, role_input={"id": daemon.id})
 
     # Where to create new daemons
 
     @cached_property
     def _new_hosts(self) -> Mapping[str, Host]:
         """The host for each daemon to create, by id. A daemon that fits no host is left out."""
-        wanted, placed = self.wanted, {*self._well_placed, *self._unseen}
-        missing = [name for name in wanted.ids if name not in placed and name not in self.adopted]
-        used = [host.name for host, _ in wanted.present]
+        wanted, placed = self.wanted, {*self._well_placed, *self._unreachable_ids}
+        missing = [
+            name for name in wanted.ids if name not in placed and name not in self.adopted_ids
+        ]
+        used = [host.name for host, _ in wanted.existing]
         hosts = host_choice.choose(
             len(missing) if wanted.ids else wanted.count - len(placed),
             [host for host in self._candidates if not self._why_unsuitable(host)],
             load=lambda host: used.count(host.name),
-            per_host=None if self.shares_hosts else 1,
+            per_host=None if self.may_share_hosts else 1,
             rules=self._rules,
         )
-        ids = missing or self.new_ids({*placed, *(daemon.id for _, daemon in wanted.present)})
+        ids = missing or self.new_ids({*placed, *(daemon.id for _, daemon in wanted.existing)})
         return dict(zip(ids, hosts, strict=False))
 
     @cached_property
     def _candidates(self) -> Sequence[Host]:
         """The hosts that may get a new daemon. `non_member_hosts` are not part of the cluster."""
-        used = () if self.shares_hosts else {host.name for host, _ in self.wanted.present}
+        used_hosts = () if self.may_share_hosts else {host.name for host, _ in self.wanted.existing}
         eligible = (
             host_choice.eligible_hosts(self.view, self.wanted.type) if self.may_add_daemons else ()
         )
-        taken = self.view.non_member_hosts.union(used)
-        return [host for host in eligible if host.reachable and host.name not in taken]
+        excluded = self.view.non_member_hosts.union(used_hosts)
+        return [host for host in eligible if host.reachable and host.name not in excluded]
 
     def _why_unsuitable(self, host: Host) -> Reason | None:
         about = self.wanted.type.about
@@ -251,7 +262,7 @@ class HostSet:
         return self._port_in_use(host, f"no place for {subject}", conflict) if conflict else None
 
     def _creation(self, daemon_id: str, host: Host) -> DaemonChange:
-        change = self._change(Action.CREATE, daemon_id, host, self.wanted.reason)
+        change = self._change(Action.CREATE, daemon_id, host, self.wanted.creation_reason)
         return self._daemon_change(replace(change, ports=tuple(self.ports)), daemon_id, host)
 
     def _placement_problems(self) -> Iterator[Reason]:
@@ -271,26 +282,29 @@ class HostSet:
     def _gate(self) -> gate.Gate:
         return gate.Gate(spec=self.cluster, view=self.view)
 
-    def _with_removals_gated(self, ordered: SetPlan) -> SetPlan:
+    def _with_removals_gated(self, rollout_plan: SetPlan) -> SetPlan:
         """Postpone the removals that the safety gate would not allow now.
 
         Otherwise the gate would delay the whole step, and with it the work of all other resources.
         """
-        names = [removal.change.subject for removal in ordered.surplus]
+        names = [removal.change.subject for removal in rollout_plan.to_remove]
         if not (why := self._gate.blocker_of_removal(names)):
-            return ordered
-        later = (*ordered.later, *(removal.change for removal in ordered.surplus))
-        blocked = (*ordered.blocked, gate.delay(names, why))
-        return replace(ordered, surplus=(), later=later, blocked=blocked)
+            return rollout_plan
+        later = (
+            *rollout_plan.later_changes,
+            *(removal.change for removal in rollout_plan.to_remove),
+        )
+        blocked = (*rollout_plan.blocked, gate.delay(names, why))
+        return replace(rollout_plan, to_remove=(), later_changes=later, blocked=blocked)
 
     def _member(self, host: Host, daemon: Daemon) -> rollout.Member:
-        """Return the state of a daemon that remains, and the change that it needs (`work`).
+        """Return the state of a daemon that remains, and the change that it needs.
 
         That change is a repair, or else opening the daemon's ports in the firewall.
         """
         # A daemon without a config hash is not taken over yet, and a takeover must restart nothing.
         why_not_serving = (
-            (daemon.not_serving or self.wanted.blocker(daemon))
+            (daemon.not_serving or self.wanted.why_not_working(daemon))
             if daemon.running and daemon.record
             else ""
         )
@@ -301,33 +315,35 @@ class HostSet:
         )
         directive = self.view.directive(host, daemon)
         member = rollout.Member(
-            daemon=daemon, down=_is_down(daemon), outage=outage, rest=directive.rest
+            daemon=daemon, is_down=_is_down(daemon), outage=outage, suspension=directive.rest
         )
         if directive.is_pinned or directive.rest:
-            record = self.wanted.describe(daemon.id)["record"]
+            record = self.wanted.role_input(daemon.id)["record"]
             postponed = postponed_edits.reasons(daemon, directive, record)
             return replace(member, postponed=tuple(postponed))
         if not host.reachable or daemon.id in self._port_conflicts:
             return member
         if repair := self._repair(host, daemon):
-            if self._port_conflicts and repair.restarts and not member.down:
+            if self._port_conflicts and repair.restarts and not member.is_down:
                 return member  # wait, or clients would see a mix of old and new ports
             work = self._daemon_change(repair.change, daemon.id, host)
             blocker = self._gate.blocker(daemon.name) if repair.restarts else None
-            return replace(member, work=work, restarts=repair.restarts, blocker=blocker)
-        closed = () if daemon.id in self.adopted else self._closed_ports(host)
+            return replace(
+                member, needed_change=work, restarts=repair.restarts, stop_blocker=blocker
+            )
+        closed = () if daemon.id in self.adopted_ids else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
         return (
-            replace(member, work=self._daemon_change(opening, daemon.id, host))
+            replace(member, needed_change=self._daemon_change(opening, daemon.id, host))
             if opening
             else member
         )
 
-    def _absences(
-        self, members: Sequence[rollout.Member], unseen: Sequence[str]
+    def _no_daemon_left_warnings(
+        self, members: Sequence[rollout.Member], unreachable_ids: Sequence[str]
     ) -> Iterator[Reason]:
         """Warn if all daemons are on hosts that are unreachable or in maintenance."""
-        if any(member.serves and not member.rest for member in members):
+        if any(member.serves and not member.suspension for member in members):
             return
         in_maintenance = {request.host for request in decommissioning.maintenances(self.view)}
         unavailable = [
@@ -335,7 +351,9 @@ class HostSet:
             for host, daemon in self._not_surplus
             if host.name in in_maintenance
         ]
-        unavailable += [f"no reachable host has {self.wanted.type}.{name}" for name in unseen]
+        unavailable += [
+            f"no reachable host has {self.wanted.type}.{name}" for name in unreachable_ids
+        ]
         if unavailable:
             text = (
                 f"{self.wanted.owner}: {'; '.join(unavailable)}. No other daemon serves its clients"
@@ -349,7 +367,7 @@ class HostSet:
         reason. A stuck daemon is restarted even if it needs no other repair.
         """
         fsid = self.view.cluster.fsid if self.view.cluster else None
-        record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.view)
+        record, mons = self.wanted.role_input(daemon.id)["record"], mon_members.members(self.view)
         # If Ceph has lost the daemon's cephx user, this marks the daemon for repair.
         daemon = caps.with_lost_user(daemon, self.view.cluster)
         directive = self.view.directive(host, daemon)
@@ -371,10 +389,10 @@ class HostSet:
 
         Changed resource limits are not reported here.
         """
-        if daemon.id in self.adopted:
+        if daemon.id in self.adopted_ids:
             return ""
         old, new = (
-            ports.of_daemon(host, daemon.name),
+            ports.current_ports(host, daemon.name),
             sorted({wanted_port.port for wanted_port in self.ports}),
         )
         if old and not set(new) <= set(old):
@@ -387,13 +405,15 @@ class HostSet:
         return Change(action=action, subject=subject, host=host.name, reason=reason)
 
     def _daemon_change(self, change: Change, daemon_id: str, host: Host) -> DaemonChange:
-        return DaemonChange(change=change, host=host.name, entry=self.wanted.describe(daemon_id))
+        return DaemonChange(
+            change=change, host=host.name, role_input=self.wanted.role_input(daemon_id)
+        )
 
     # Ports
 
     @property
-    def _not_adopted(self) -> Sequence[Placed]:
-        return [placed for placed in self._not_surplus if placed[1].id not in self.adopted]
+    def _not_adopted(self) -> Sequence[HostAndDaemon]:
+        return [placed for placed in self._not_surplus if placed[1].id not in self.adopted_ids]
 
     @cached_property
     def _port_conflicts(self) -> Mapping[str, Reason]:
@@ -405,7 +425,7 @@ class HostSet:
         }
 
     def _port_in_use(self, host: Host, subject: str, conflict: HeldPort) -> Reason:
-        return ports.in_use(host, subject, conflict, self.port_field(conflict.port))
+        return ports.port_in_use_reason(host, subject, conflict, self.port_field(conflict.port))
 
     def _closed_ports(self, host: Host) -> tuple[str, ...]:
         return firewall.blocked_ports(
@@ -419,9 +439,9 @@ class HostSet:
         ports that are closed in a firewall which we do not manage.
         """
         for host, daemon in () if self._port_conflicts else self._not_adopted:
-            conflicts = ports.rivals(host, daemon.name, self.ports)
+            conflicts = ports.conflicting_ports(host, daemon.name, self.ports)
             if conflict := next((other for other in conflicts if not other.listens), None):
-                yield ports.contested(host, daemon.name, conflict)
+                yield ports.duplicate_port_notice(host, daemon.name, conflict)
         for host in (*(host for host, _ in self._not_adopted), *self._new_hosts.values()):
             if not host.firewall_managed and (closed := self._closed_ports(host)):
                 yield firewall.closed_ports_notice(host, closed, f"{self.wanted.owner} is served")

@@ -15,7 +15,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 
 
-def of_daemon(host: Host, name: str) -> list[int]:
+def current_ports(host: Host, name: str) -> list[int]:
     """Return the ports that a daemon has now."""
     return sorted({port.port for port in host.held_ports if port.daemon == name})
 
@@ -42,7 +42,7 @@ def served_port(host: Host, daemon: Daemon, wanted: int, ignored: Collection[int
     return wanted
 
 
-def rivals(host: Host, name: str, wanted: Sequence[HeldPort]) -> Iterator[HeldPort]:
+def conflicting_ports(host: Host, name: str, wanted: Sequence[HeldPort]) -> Iterator[HeldPort]:
     """Yield the ports of other programs that conflict with those that the daemon wants."""
     for other in host.held_ports:
         if other.daemon != name and any(_overlap(other, port) for port in wanted):
@@ -61,7 +61,7 @@ def blocking_port(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort
         ]
         if any(taken.listens and taken.address == port.address for taken in own_ports):
             continue
-        for rival in rivals(host, name, [port]):
+        for rival in conflicting_ports(host, name, [port]):
             # A listener whose program is unknown may be the daemon itself.
             if not own_ports or (rival.listens and rival.program):
                 return rival
@@ -73,7 +73,7 @@ def _overlap(first: HeldPort, second: HeldPort) -> bool:
     return first.port == second.port and len({first.address, second.address} - {""}) <= 1
 
 
-def in_use(host: Host, subject: str, rival: HeldPort, field: str) -> Reason:
+def port_in_use_reason(host: Host, subject: str, rival: HeldPort, field: str) -> Reason:
     """Report that `subject` cannot get the port that the manifest's `field` asks for."""
     program = f" ({rival.program})" if rival.program and not rival.daemon else ""
     text = f"{subject}: {rival.daemon or 'another program'} uses port {rival.port}{program}; "
@@ -83,7 +83,7 @@ def in_use(host: Host, subject: str, rival: HeldPort, field: str) -> Reason:
     return Reason(code="PortInUse", host=host.name, message=text)
 
 
-def contested(host: Host, name: str, rival: HeldPort) -> Reason:
+def duplicate_port_notice(host: Host, name: str, rival: HeldPort) -> Reason:
     """Report that the daemon `name` and another daemon are configured with the same port."""
     text = f"{name} and {rival.daemon} both have port {rival.port}, and after a reboot either may "
     text += "get it; give one of them another port, or delete its resource"
@@ -100,7 +100,7 @@ def with_reserved_ports(
     changed = {}
     for host_name, name in daemons:
         host = view.hosts[host_name]
-        new = (port for port in wanted if port.port not in of_daemon(host, name))
+        new = (port for port in wanted if port.port not in current_ports(host, name))
         if more := [replace(port, daemon=name, listens=False) for port in new]:
             changed[host_name] = replace(host, held_ports=(*host.held_ports, *more))
     return view.with_predicted_hosts(changed)

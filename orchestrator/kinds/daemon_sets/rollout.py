@@ -20,26 +20,26 @@ from orchestrator.planning import gate
 class Member:
     """A daemon that remains in its set.
 
-    - `down`: no client can be using it. A daemon that merely fails to answer may just be busy.
+    - `is_down`: no client can be using it. A daemon that merely fails to answer may just be busy.
     - `outage`: the message for the user if it is not serving
-    - `work`: the change that it needs. `restarts` is True if that may stop its process.
-    - `blocker`: why the safety gate does not let it stop now
+    - `needed_change`: the change that it needs. `restarts` is True if that may stop its process.
+    - `stop_blocker`: why the safety gate does not let it stop now
     - `postponed`: messages about changes that it needs, but that are not allowed at the moment
-    - `rest`: set if the daemon is suspended, as on a host in maintenance
+    - `suspension`: set if the daemon is suspended, as on a host in maintenance
     """
 
     daemon: Daemon
-    down: bool
+    is_down: bool
     outage: Reason | None
-    work: DaemonChange | None = None
+    needed_change: DaemonChange | None = None
     restarts: bool = False
-    blocker: Reason | None = None
+    stop_blocker: Reason | None = None
     postponed: tuple[Reason, ...] = ()
-    rest: Suspension | None = None
+    suspension: Suspension | None = None
 
     @property
     def serves(self) -> bool:
-        return not self.down and not self.outage
+        return not self.is_down and not self.outage
 
 
 def plan(
@@ -47,32 +47,41 @@ def plan(
     members: Sequence[Member],
     creations: Sequence[DaemonChange],
     removals: Sequence[DaemonChange],
-    unseen: Sequence[str] = (),
+    unreachable_ids: Sequence[str] = (),
 ) -> SetPlan:
-    """Choose the changes for the next step, and list the others in `later`.
+    """Choose the changes for the next step, and list the others in `later_changes`.
 
     The step has all changes that interrupt no client. If there are none, it has one restart. If no
     restart is needed either, it has the removals. Daemons that do not serve restart first, and the
-    ids in `wanted.last` restart last. `unseen` has the ids of daemons on unreachable hosts.
+    ids in `wanted.restart_last` restart last. `unreachable_ids` has the ids of daemons on
+    unreachable hosts.
     """
     restart_queue = sorted(
-        (member for member in members if member.work and member.restarts and not member.down),
-        key=lambda member: (member.serves, member.daemon.id in wanted.last),
+        (
+            member
+            for member in members
+            if member.needed_change and member.restarts and not member.is_down
+        ),
+        key=lambda member: (member.serves, member.daemon.id in wanted.restart_last),
     )
-    restarts = [member.work for member in restart_queue if member.work]
+    restarts = [member.needed_change for member in restart_queue if member.needed_change]
     harmless_changes = (
         *creations,
-        *(member.work for member in members if member.work and member not in restart_queue),
+        *(
+            member.needed_change
+            for member in members
+            if member.needed_change and member not in restart_queue
+        ),
     )
-    awaited = _awaited(
-        members, restart_queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unseen]
+    awaited = _must_serve_first(
+        members, restart_queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unreachable_ids]
     )
     # Apply the safety gate's decision here. Otherwise the gate would later delay the whole step,
     # including the work of all other resources.
     delays = [
-        gate.delay([member.daemon.name], member.blocker)
+        gate.delay([member.daemon.name], member.stop_blocker)
         for member in restart_queue[:1]
-        if member.blocker
+        if member.stop_blocker
     ]
     work = harmless_changes or tuple(() if awaited or delays else restarts[:1])
     removals_now = () if work or awaited or delays else tuple(removals)
@@ -81,7 +90,7 @@ def plan(
         for pending in (*restarts, *removals)
         if pending not in (*work, *removals_now)
     )
-    blocked = [member.outage for member in members if member.outage and not member.rest]
+    blocked = [member.outage for member in members if member.outage and not member.suspension]
     blocked += [reason for member in members for reason in member.postponed]
     if later and awaited:
         names = ", ".join(change.subject for change in later)
@@ -89,16 +98,16 @@ def plan(
         transient = bool(blocked) and all(reason.transient for reason in blocked)
         blocked.append(Reason(code="RestartWaits", message=text, transient=transient))
     return SetPlan(
-        work=work,
-        surplus=removals_now,
+        to_set_up=work,
+        to_remove=removals_now,
         restarts=bool(work) and not harmless_changes,
-        later=later,
+        later_changes=later,
         blocked=tuple(dict.fromkeys((*blocked, *delays))),
     )
 
 
-def _awaited(
-    members: Sequence[Member], queue: Sequence[Member], unseen: Sequence[str]
+def _must_serve_first(
+    members: Sequence[Member], queue: Sequence[Member], unreachable_names: Sequence[str]
 ) -> list[str]:
     """Return the names of the daemons that must serve before another one may stop.
 
@@ -106,9 +115,13 @@ def _awaited(
     suspended or unreachable daemon only if no other daemon would serve in the meantime.
     """
     not_serving = [member for member in members if not member.serves and member not in queue]
-    failed = [str(member.daemon.name) for member in not_serving if not member.rest]
+    failed = [str(member.daemon.name) for member in not_serving if not member.suspension]
     another_serves = any(member.serves for member in members if member not in queue[:1])
-    return failed if another_serves else [*(member.daemon.name for member in not_serving), *unseen]
+    return (
+        failed
+        if another_serves
+        else [*(member.daemon.name for member in not_serving), *unreachable_names]
+    )
 
 
 def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:

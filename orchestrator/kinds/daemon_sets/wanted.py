@@ -9,8 +9,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Change, Reason
 
-Placed = tuple[Host, Daemon]
-"""An existing daemon with the host that it is on."""
+HostAndDaemon = tuple[Host, Daemon]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,67 +18,62 @@ class DaemonSet:
 
     - `owner`: the resource, for messages, such as "object store s3"
     - `ids`: the wanted ids; empty if any `count` daemons will do
-    - `present`: the daemons of the set that exist
-    - `describe`: takes a daemon's id, and returns the input for the Ansible role that sets it up.
+    - `role_input`: takes a daemon's id, and returns the input for the Ansible role that sets it up.
       The key `record` of that input has the hash of the daemon's configuration.
-    - `reason`: what the plan says about a new daemon
-    - `last`: the ids of daemons that restart after the others
-    - `blocker`: returns why Ceph's maps do not show a daemon as working, or ""
+    - `why_not_working`: returns why Ceph's maps do not show a daemon as working, or ""
     """
 
     type: DaemonType
     owner: str
     count: int
     ids: Sequence[str] = ()
-    present: Sequence[Placed]
-    describe: Callable[[str], Mapping[str, Any]]
-    reason: str
-    last: Collection[str] = ()
-    blocker: Callable[[Daemon], str] = lambda _daemon: ""
+    existing: Sequence[HostAndDaemon]
+    role_input: Callable[[str], Mapping[str, Any]]
+    creation_reason: str
+    restart_last: Collection[str] = ()
+    why_not_working: Callable[[Daemon], str] = lambda _daemon: ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DaemonChange:
-    """A change to one daemon. The daemon's Ansible role runs on `host`, with `entry` as input."""
+    """A change to one daemon. The daemon's Ansible role runs on `host`."""
 
     change: Change
     host: HostName
-    entry: Mapping[str, Any]
+    role_input: Mapping[str, Any]
 
     @property
     def id(self) -> str:
-        return str(self.entry["id"])
+        return str(self.role_input["id"])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetPlan:
     """The plan for a set of daemons.
 
-    - `work`, `surplus`: the daemons that the next step sets up, and those that it removes
-    - `restarts`: whether `work` may stop a daemon that clients use
-    - `later`: the changes that follow, one at a time
+    - `to_set_up`, `to_remove`: the daemons that the next step changes
+    - `restarts`: whether that step may stop a daemon that clients use
+    - `later_changes`: the changes that follow, one at a time
     - `blocked`: why the set cannot be completed. It blocks no other work of the resource.
-    - `new`: the host of each new daemon
-    - `lacking`: how many daemons have no host; `rejected_host_reasons` says why hosts were rejected
-    - `unseen`: the ids of daemons that may be on an unreachable host
-    - `ports_taken`: whether a daemon cannot get the ports of the manifest
+    - `unplaced_count`: how many daemons have no host; `rejected_host_reasons` says why
+    - `unreachable_ids`: the ids of daemons that may be on an unreachable host
     """
 
-    work: tuple[DaemonChange, ...] = ()
-    surplus: tuple[DaemonChange, ...] = ()
+    to_set_up: tuple[DaemonChange, ...] = ()
+    to_remove: tuple[DaemonChange, ...] = ()
     restarts: bool = False
-    later: tuple[Change, ...] = ()
+    later_changes: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
-    new: Mapping[str, Host] = field(default_factory=dict)
-    lacking: int = 0
+    new_daemon_hosts: Mapping[str, Host] = field(default_factory=dict)
+    unplaced_count: int = 0
     rejected_host_reasons: tuple[Reason, ...] = ()
-    unseen: tuple[str, ...] = ()
-    ports_taken: bool = False
+    unreachable_ids: tuple[str, ...] = ()
+    has_port_conflict: bool = False
 
     @property
     def changes(self) -> tuple[Change, ...]:
-        return tuple(daemon_change.change for daemon_change in (*self.work, *self.surplus))
+        return tuple(daemon_change.change for daemon_change in (*self.to_set_up, *self.to_remove))
 
 
 def host_variables(**lists: Iterable[DaemonChange]) -> dict[HostName, dict[str, Any]]:
@@ -88,13 +82,15 @@ def host_variables(**lists: Iterable[DaemonChange]) -> dict[HostName, dict[str, 
     for variable, daemon_changes in lists.items():
         for daemon_change in daemon_changes:
             variables.setdefault(daemon_change.host, {}).setdefault(variable, []).append(
-                dict(daemon_change.entry)
+                dict(daemon_change.role_input)
             )
     return variables
 
 
 @derived
-def by_resource(kind: DaemonType, separator: str, facts: Facts) -> Mapping[str, Sequence[Placed]]:
+def by_resource(
+    kind: DaemonType, separator: str, facts: Facts
+) -> Mapping[str, Sequence[HostAndDaemon]]:
     """Group the daemons of a type by their id without its last part: `files` for `files-a`.
 
     `@derived` caches the result for as long as `facts` exists.

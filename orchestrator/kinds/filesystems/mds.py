@@ -63,14 +63,14 @@ class Daemons:
     """
 
     @cached_property
-    def wanted(self) -> tuple[str, ...]:
+    def wanted_ids(self) -> tuple[str, ...]:
         """The ids of the wanted MDS: all adopted ones, then as many of our own as are needed."""
         count = self.spec.metadata_server.daemons
         own_ids = (f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
         return tuple(dict.fromkeys((*self.adopted, *own_ids)))[: max(count, len(self.adopted))]
 
     @cached_property
-    def present(self) -> Mapping[str, tuple[Host, Daemon]]:
+    def existing(self) -> Mapping[str, tuple[Host, Daemon]]:
         """The filesystem's existing MDS daemons by id, including any that we did not set up."""
         same_prefix = by_resource(DaemonType.MDS, "-", self.view).get(self.name, ())
         # An adopted MDS may have any name.
@@ -87,8 +87,8 @@ class Daemons:
         """Which MDS to create, restart or remove, and on which hosts.
 
         Several MDS may share a host if no other is free. An MDS is not replaced on another host
-        when its own stops matching the placement. In the result, `new` has the host of each new
-        MDS, and `later` the changes that must wait for their turn.
+        when its own stops matching the placement. In the result, `new_daemon_hosts` has the host of
+        each new MDS, and `later_changes` the changes that must wait for their turn.
         """
         return HostSet(
             wanted=self._daemon_set,
@@ -96,9 +96,10 @@ class Daemons:
             cluster=self.cluster,
             placement=self.spec.metadata_server.placement,
             labels={pods.FILESYSTEM: self.name},
-            adopted=self.adopted,
-            shares_hosts=True,
-            moves=False,  # two MDS with the same name would evict each other from the FSMap
+            adopted_ids=self.adopted,
+            may_share_hosts=True,
+            # Two MDS with the same name would evict each other from the FSMap.
+            follows_placement=False,
         ).plan
 
     @property
@@ -107,17 +108,17 @@ class Daemons:
         return DaemonSet(
             type=DaemonType.MDS,
             owner=f"filesystem {self.name}",
-            count=len(self.wanted),
-            ids=self.wanted,
-            present=[
+            count=len(self.wanted_ids),
+            ids=self.wanted_ids,
+            existing=[
                 (host, mds)
-                for host, mds in self.present.values()
-                if mds.record or mds.id in self.wanted
+                for host, mds in self.existing.values()
+                if mds.record or mds.id in self.wanted_ids
             ],
-            describe=self._entry,
-            reason=self.reason,
-            last=self._filesystem.active if self._filesystem else (),
-            blocker=self._why_not_working,
+            role_input=self._entry,
+            creation_reason=self.reason,
+            restart_last=self._filesystem.active if self._filesystem else (),
+            why_not_working=self._why_not_working,
         )
 
     @cached_property
@@ -163,7 +164,7 @@ class Daemons:
         upgrade = self.view.upgrade
         if upgrade is None:
             return False
-        placed = self.present.values()
+        placed = self.existing.values()
         versions = {mds.version for _, mds in placed if mds.version}
         has_unseen_old_mds = any(
             part.unseen for part in upgrade.parts if part.type is DaemonType.MDS
@@ -174,14 +175,14 @@ class Daemons:
     def settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""
         cache = self._cache_limit_bytes()
-        for daemon_id in self.wanted:
+        for daemon_id in self.wanted_ids:
             section = DaemonType.MDS.about.entity(daemon_id)
             if daemon_id not in self.adopted:
                 yield section, "mds_join_fs", self.name
             if cache:
                 yield section, "mds_cache_memory_limit", str(cache)
 
-    def differing(self) -> Iterator[tuple[str, str, str]]:
+    def differing_settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield the `settings` that have another value in Ceph's config database."""
         config = self.view.cluster.config if self.view.cluster else ()
         stored = {
@@ -212,13 +213,15 @@ class Daemons:
 
     def notices(self) -> Iterator[Reason]:
         """Warn about MDS daemons that have no host, share a host, or have no standby."""
-        if unplaced_count := self.plan.lacking:
-            text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {unplaced_count} of "
+        if unplaced_count := self.plan.unplaced_count:
+            text = (
+                f"filesystem {self.name} wants {len(self.wanted_ids)} MDS, and {unplaced_count} of "
+            )
             text += "them cannot be placed; add hosts, or lower metadataServer.activeCount"
             yield Reason(code="MdsPlacement", message=text)
             yield from self.plan.rejected_host_reasons
-        hosts = [host.name for host, _ in self.present.values()]
-        hosts += [host.name for host in self.plan.new.values()]
+        hosts = [host.name for host, _ in self.existing.values()]
+        hosts += [host.name for host in self.plan.new_daemon_hosts.values()]
         shared = sorted({str(name) for name in hosts if hosts.count(name) > 1})
         if shared:
             text = f"filesystem {self.name} has several MDS on {', '.join(shared)}: they stop "
@@ -229,11 +232,11 @@ class Daemons:
 
     def _delayed_restarts(self) -> Iterator[Reason]:
         """Report each MDS that did not come back from its restart, if others wait for it."""
-        waiting = ", ".join(change.subject for change in self.plan.later)
+        waiting = ", ".join(change.subject for change in self.plan.later_changes)
         if not waiting:
             return
-        for host, daemon in self.present.values():
-            if daemon.id not in self.wanted:
+        for host, daemon in self.existing.values():
+            if daemon.id not in self.wanted_ids:
                 continue
             wanted_hash = self._entry(daemon.id)["record"]
             if not did_not_come_back(daemon, wanted_hash, self.view.directive(host, daemon)):
@@ -243,7 +246,7 @@ class Daemons:
             yield Reason(code="MdsNotBack", host=host.name, message=text)
 
     def without_standby(self) -> Iterator[Reason]:
-        if len(self.wanted) <= self.spec.metadata_server.active_count:
+        if len(self.wanted_ids) <= self.spec.metadata_server.active_count:
             text = f"filesystem {self.name} has no standby MDS: nobody can use it while an active "
             text += "one is down. Set metadataServer.activeStandby to true"
             yield Reason(code="MdsNoStandby", message=text)

@@ -20,21 +20,21 @@ from orchestrator.planning.upgrades import directives
 class PodDaemons(Daemons):
     """Compares the existing MDS pods of a CephFilesystem with its manifest.
 
-    The base class provides `present`, the existing MDS daemons as (host, daemon) by id, and `view`,
-    the facts together with the state of an upgrade. `child` is the CephFilesystem.
+    The base class provides `existing`, the existing MDS daemons as (host, daemon) by id, and
+    `view`, the facts together with the state of an upgrade. `child` is the CephFilesystem.
     """
 
     child: Child[FilesystemSpec]
 
     @cached_property
-    def waits(self) -> bool:
+    def waits_for_upgrade(self) -> bool:
         """Whether the MDS daemons must keep their version until an upgrade reaches them.
 
         A daemon's directive says whether it keeps its version (`is_pinned`) or gets a new one now
         (`upgrade_to`). `core_daemons_differ_from_image` means that a mon, mgr or OSD does not run
         the version of the image.
         """
-        mds_directives = [self.view.directive(host, mds) for host, mds in self.present.values()]
+        mds_directives = [self.view.directive(host, mds) for host, mds in self.existing.values()]
         any_pinned = any(directive.is_pinned for directive in mds_directives)
         any_upgrading = any(directive.upgrade_to for directive in mds_directives)
         return (any_pinned and not any_upgrading) or directives.core_daemons_differ_from_image(
@@ -43,7 +43,7 @@ class PodDaemons(Daemons):
 
     @cached_property
     def plan(self) -> SetPlan:
-        return SetPlan() if self.waits else in_pods.plan(self._daemon_set, self.view)
+        return SetPlan() if self.waits_for_upgrade else in_pods.plan(self._daemon_set, self.view)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
         """Describe one MDS for Ansible. `min_available` daemons must run during a node drain."""

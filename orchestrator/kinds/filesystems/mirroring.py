@@ -167,11 +167,11 @@ def status_fields(child: Filesystem, facts: Facts) -> dict[str, Any]:
     disabled = child.spec.status_check.mirror.disabled
     name = {"fsMirrorBootstrapPeerSecretName": tokens.secret_name(child)}
     return {
-        **({} if disabled else reported.of_filesystem(target_of(child), facts)),
+        **({} if disabled else reported.filesystem_status_fields(target_of(child), facts)),
         **({"info": name} if tokens.has_secret(child, facts) else {}),
     }
 
 
 def replication(child: Filesystem, facts: Facts) -> Iterator[Replication]:
     """Return the health of the replication of the filesystem's mirrored directories."""
-    return health.of_directories(child.key, target_of(child), facts)
+    return health.directory_replication(child.key, target_of(child), facts)

@@ -8,7 +8,7 @@ from orchestrator.model.facts import Cluster, Filesystem
 from orchestrator.model.plan import Reason
 
 
-def closed(filesystem: Filesystem) -> Iterator[Reason]:
+def offline_blockers(filesystem: Filesystem) -> Iterator[Reason]:
     """Yield a blocker for each setting with which an admin has taken the filesystem offline.
 
     Ceph's repair tools need an offline filesystem. An MDS that joins during a repair would damage
@@ -23,7 +23,9 @@ def closed(filesystem: Filesystem) -> Iterator[Reason]:
         yield Reason(code="FilesystemClosed", message=text)
 
 
-def removed(name: str, pools: Sequence[str], cluster: Cluster | None) -> Iterator[Reason]:
+def removed_filesystem_blockers(
+    name: str, pools: Sequence[str], cluster: Cluster | None
+) -> Iterator[Reason]:
     """Refuse to create a filesystem on the pools of a removed one. `pools[0]` is for metadata.
 
     Ceph refuses it too, but advises `--force`, which loses all files.

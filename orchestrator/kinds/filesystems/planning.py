@@ -1,10 +1,8 @@
 """Plans the work for CephFilesystems.
 
-One run creates the pools, then the MDS daemons, and then the filesystem itself.
-
-A filesystem `is_ours` if we created it or took it over. In the plan of its MDS daemons, `work` has
-those to set up or restart now, `surplus` those to remove, and `later` the changes that follow one
-at a time. `about(key, ...)` attributes changes or reasons to the resource with that key.
+One run creates the pools, then the MDS daemons, and then the filesystem itself. A filesystem
+`is_ours` if we created it or took it over. `about(key, ...)` attributes changes or reasons to the
+resource with that key.
 
 `view.platform.places_daemons` is true in Kubernetes, where the MDS daemons run in pods.
 """
@@ -74,13 +72,13 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         ),
         roles=_roles(plannable),
         hosts=host_variables(
-            mds_daemons=(work for filesystem in plannable for work in filesystem.work),
-            mds_removed=(work for filesystem in plannable for work in filesystem.surplus),
+            mds_daemons=(mds for filesystem in plannable for mds in filesystem.mds_to_set_up),
+            mds_removed=(mds for filesystem in plannable for mds in filesystem.mds_to_remove),
         ),
         later=tuple(
             change
             for filesystem in plannable
-            for change in about(filesystem.key, filesystem.mds.plan.later)
+            for change in about(filesystem.key, filesystem.mds.plan.later_changes)
         ),
         placement_groups=sum(filesystem.pool_plan.placement_groups for filesystem in plannable),
         blocked=tuple(
@@ -124,7 +122,7 @@ def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
     for filesystem in (_ComparedFilesystem(child, wanted, view) for child in wanted.of(KIND)):
         reasons = (*filesystem.blocked, *filesystem.pool_plan.blocked)
         if not filesystem.is_ours and not all(reason.transient for reason in reasons):
-            yield from (f"mds.{name}" for name in filesystem.mds.wanted)
+            yield from (f"mds.{name}" for name in filesystem.mds.wanted_ids)
             existing_daemons = by_resource(DaemonType.MDS, "-", view).get(filesystem.name, ())
             yield from (daemon.name for _, daemon in existing_daemons)
 
@@ -185,7 +183,7 @@ class _ComparedFilesystem:
         self.name_comparison = PoolNameComparison(
             self.name, self.pools, self.existing, view.cluster
         )
-        self.pool_plan = self._pool_plan(view.cluster, crush_roots.of_cluster(wanted))
+        self.pool_plan = self._pool_plan(view.cluster, crush_roots.root_for_cluster(wanted))
         self.mds = _mds(child, wanted, view)
         self.ranks = RankChange(
             filesystem=self.name,
@@ -198,15 +196,17 @@ class _ComparedFilesystem:
         # We do not undo it if an admin has taken the filesystem offline, or has removed it and
         # left its metadata in the pool.
         self._admin_blockers = tuple(
-            outages.closed(self.existing)
+            outages.offline_blockers(self.existing)
             if self.existing
-            else outages.removed(self.name, [pool.name for pool in self.pools], view.cluster)
+            else outages.removed_filesystem_blockers(
+                self.name, [pool.name for pool in self.pools], view.cluster
+            )
         )
         self.in_pods = view.platform.places_daemons
-        self.work = self.mds.plan.work
+        self.mds_to_set_up = self.mds.plan.to_set_up
         self.is_blocked = bool(self.blocked or self.pool_plan.blocked)
-        self.surplus = () if self.is_blocked else self.mds.plan.surplus
-        self.settings = tuple(self.mds.differing())
+        self.mds_to_remove = () if self.is_blocked else self.mds.plan.to_remove
+        self.settings = tuple(self.mds.differing_settings())
         self.differences = () if self.is_blocked else tuple(self._differences())
 
     def _pool_plan(self, cluster: Cluster | None, crush_root: str) -> ObjectPlan:
@@ -240,7 +240,7 @@ class _ComparedFilesystem:
         Always true for a new filesystem. Also always true outside Kubernetes, where the plan checks
         each daemon instead.
         """
-        wanted: int = self.entry["max_mds"]
+        wanted: int = self.module_input["max_mds"]
         return not self.in_pods or self.existing is None or len(self.existing.active) >= wanted
 
     @property
@@ -249,7 +249,7 @@ class _ComparedFilesystem:
 
         This is needed if the run starts MDS pods, or restarts an MDS on a host.
         """
-        return bool(self.work) and (
+        return bool(self.mds_to_set_up) and (
             self.in_pods or (self.mds.plan.restarts and not self.is_blocked)
         )
 
@@ -267,12 +267,12 @@ class _ComparedFilesystem:
         yield from self.name_comparison.blocked
         yield from self.ranks.blocking_reasons()
         active = self.spec.metadata_server.active_count
-        placed = len(self.mds.wanted) - self.mds.plan.lacking  # `lacking` MDS have no host
+        placed = len(self.mds.wanted_ids) - self.mds.plan.unplaced_count
         if self.existing is None and not self.spec.data_pools:
             text = f"filesystem {self.name} is not there, and its manifest names no dataPools to "
             text += "make it with. Add dataPools"
             yield Reason(code="FilesystemImpossible", message=text, dangling=True)
-        elif self.in_pods and any(len(name) > LABEL_LIMIT for name in self.mds.wanted):
+        elif self.in_pods and any(len(name) > LABEL_LIMIT for name in self.mds.wanted_ids):
             text = f"filesystem {self.name}: the names of its MDS do not fit into the "
             text += f"{LABEL_LIMIT} characters of a label. Choose a shorter name"
             yield Reason(code="FilesystemImpossible", message=text)
@@ -280,21 +280,21 @@ class _ComparedFilesystem:
             text = f"filesystem {self.name} needs {active} active MDS, and there are places for "
             text += f"{placed}: it could not be used"
             yield Reason(code="FilesystemImpossible", message=text)
-        elif isinstance(self.mds, PodDaemons) and self.mds.waits:
+        elif isinstance(self.mds, PodDaemons) and self.mds.waits_for_upgrade:
             text = f"the MDS of filesystem {self.name} wait for their turn in the upgrade of Ceph"
             yield Reason(code="FilesystemWaits", message=text, transient=True)
 
     @property
     def changes(self) -> Iterator[Change]:
-        yield from (work.change for work in self.work)
+        yield from (mds.change for mds in self.mds_to_set_up)
         for section, name, value in self.settings:
             # The options of an MDS that is set up in this run are not listed as separate changes.
-            if section not in {work.change.subject for work in self.work}:
+            if section not in {mds.change.subject for mds in self.mds_to_set_up}:
                 reason = f"{value}, for filesystem {self.name}"
                 subject = Subject(Noun.OPTION, f"{section}/{name}")
                 yield Change(action=Action.SET, subject=subject, reason=reason)
         yield from self.differences
-        yield from (removal.change for removal in self.surplus)
+        yield from (removal.change for removal in self.mds_to_remove)
 
     def _differences(self) -> Iterator[Change]:
         subject, existing = self.subject, self.existing
@@ -306,26 +306,26 @@ class _ComparedFilesystem:
             yield takeover.announcement(subject)
         yield from self._setting_changes(existing, "max_mds", "standby_replay", "standbys_wanted")
         if not self._has_enough_active_mds:
-            reason = f"{len(existing.active)} of {self.entry['max_mds']} MDS are active"
+            reason = f"{len(existing.active)} of {self.module_input['max_mds']} MDS are active"
             yield Change(action=Action.START, subject=subject, reason=reason)
 
     def _setting_changes(self, existing: Filesystem, *settings: str) -> Iterator[Change]:
-        subject, entry = self.subject, self.entry
-        for pool in entry["data_pools"]:
+        subject, module_input = self.subject, self.module_input
+        for pool in module_input["data_pools"]:
             if pool not in existing.data_pools:
                 reason = "it is one of its dataPools"
                 yield Change(
                     action=Action.SET, subject=Subject(Noun.POOL, pool, subject), reason=reason
                 )
         for name in settings:
-            if entry[name] != getattr(existing, name):
-                reason = f"{entry[name]} instead of {getattr(existing, name)}"
+            if module_input[name] != getattr(existing, name):
+                reason = f"{module_input[name]} instead of {getattr(existing, name)}"
                 if self.mds.is_upgrade and name in SINGLE_MDS:
                     reason += ", until its MDS are upgraded"
                 yield Change(action=Action.SET, subject=subject.part(name), reason=reason)
 
     @property
-    def entry(self) -> dict[str, Any]:
+    def module_input(self) -> dict[str, Any]:
         """The filesystem as input for the Ansible module `ceph_filesystem`."""
         server = self.spec.metadata_server
         names = [pool.name for pool in self.pools]
@@ -346,7 +346,7 @@ class _ComparedFilesystem:
         }
 
     @property
-    def single_mds_entry(self) -> dict[str, Any]:
+    def single_mds_input(self) -> dict[str, Any]:
         """The temporary filesystem settings for an MDS upgrade: one active MDS, no standby-replay.
 
         Empty if there is no upgrade, or if the filesystem already has these settings. A later
@@ -356,10 +356,10 @@ class _ComparedFilesystem:
         if not existing:
             return {}
         has_several_mds = max(existing.max_mds, existing.ranks) > 1 or existing.standby_replay
-        upgrades_mds = any(work.change.action is Action.UPGRADE for work in self.work)
+        upgrades_mds = any(mds.change.action is Action.UPGRADE for mds in self.mds_to_set_up)
         if not (has_several_mds and upgrades_mds):
             return {}
-        return {**self.entry, **SINGLE_MDS, "data_pools": list(existing.data_pools)}
+        return {**self.module_input, **SINGLE_MDS, "data_pools": list(existing.data_pools)}
 
     @property
     def notices(self) -> Iterator[Reason]:
@@ -425,17 +425,17 @@ def _roles(filesystems: list[_ComparedFilesystem]) -> dict[str, dict[str, Any]]:
         for section, name, value in filesystem.settings
     ]
     changed = [
-        filesystem.entry
+        filesystem.module_input
         for filesystem in filesystems
-        if filesystem.differences or filesystem.surplus or filesystem.interrupts_mds
+        if filesystem.differences or filesystem.mds_to_remove or filesystem.interrupts_mds
     ]
-    pool_entries = [pool for filesystem in filesystems for pool in _pool_entries(filesystem)]
+    pool_inputs = [pool for filesystem in filesystems for pool in _pool_inputs(filesystem)]
     roles: dict[str, dict[str, Any]] = {}
-    if pool_entries:
-        roles[pools.ROLE] = {pools.VARIABLE: pool_entries}
-    if settings or any(filesystem.work for filesystem in filesystems):
+    if pool_inputs:
+        roles[pools.ROLE] = {pools.VARIABLE: pool_inputs}
+    if settings or any(filesystem.mds_to_set_up for filesystem in filesystems):
         single_mds = [
-            filesystem.single_mds_entry for filesystem in filesystems if filesystem.single_mds_entry
+            filesystem.single_mds_input for filesystem in filesystems if filesystem.single_mds_input
         ]
         roles["mds"] = {
             "mds_settings": settings,
@@ -456,12 +456,15 @@ def _mds_pods_variable(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]
     If a filesystem does not become active, the Ansible role inspects these pods to find out why.
     """
     names = [
-        name for filesystem in filesystems if filesystem.in_pods for name in filesystem.mds.wanted
+        name
+        for filesystem in filesystems
+        if filesystem.in_pods
+        for name in filesystem.mds.wanted_ids
     ]
     return {"filesystems_mds": [{"type": "mds", "id": name} for name in names]} if names else {}
 
 
-def _pool_entries(filesystem: _ComparedFilesystem) -> list[dict[str, Any]]:
+def _pool_inputs(filesystem: _ComparedFilesystem) -> list[dict[str, Any]]:
     entries: list[dict[str, Any]] = filesystem.pool_plan.roles.get(pools.ROLE, {}).get(
         pools.VARIABLE, []
     )
@@ -471,7 +474,7 @@ def _pool_entries(filesystem: _ComparedFilesystem) -> list[dict[str, Any]]:
 def _removal_variables(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]:
     """Return the role variables that remove the Ceph users and options of surplus MDS daemons."""
     # The subject of the change, such as `mds.files-a`, is also the name of the daemon's Ceph user.
-    users = [work.change.subject for filesystem in filesystems for work in filesystem.surplus]
+    users = [mds.change.subject for filesystem in filesystems for mds in filesystem.mds_to_remove]
     settings = [
         setting for filesystem in filesystems for setting in filesystem.mds.leftover_settings(users)
     ]

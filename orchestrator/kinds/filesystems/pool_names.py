@@ -19,8 +19,9 @@ from orchestrator.model.plan import Reason
 class PoolNameComparison:
     """Compares a filesystem's pool names in the manifest with its pool names in Ceph.
 
-    - `left`: data pools that are only in Ceph
-    - `new`: data pools that are only in the manifest; empty unless `left` has entries
+    - `only_in_ceph`: data pools that are only in Ceph
+    - `only_in_manifest`: data pools that are only in the manifest; empty unless `only_in_ceph` has
+      entries
 
     If both lists have entries, the user may have renamed a pool in the manifest.
 
@@ -45,14 +46,18 @@ class PoolNameComparison:
         our_pools = [
             pool for pool in attached if pool in managed_names or pool.startswith(f"{name}-")
         ]
-        self.left = [pool for pool in our_pools if pool not in wanted_names]
-        self.new: list[str] = []
-        if filesystem and self.left:
-            self.new = [pool for pool in wanted_names[1:] if pool not in attached]
+        self.only_in_ceph = [pool for pool in our_pools if pool not in wanted_names]
+        self.only_in_manifest: list[str] = []
+        if filesystem and self.only_in_ceph:
+            self.only_in_manifest = [pool for pool in wanted_names[1:] if pool not in attached]
         self._first_data_pool = attached[0] if attached else ""
         # Without a new name there was no rename: the user has dropped these from the manifest.
-        self._dropped = [] if self.new else [pool for pool in self.left if pool in managed_names]
-        self._skipped = set(self.new)
+        self._dropped = (
+            []
+            if self.only_in_manifest
+            else [pool for pool in self.only_in_ceph if pool in managed_names]
+        )
+        self._skipped = set(self.only_in_manifest)
         if filesystem and wanted_names and filesystem.metadata_pool != wanted_names[0]:
             self._skipped.add(wanted_names[0])  # Ceph cannot move the metadata to another pool
 
@@ -81,9 +86,9 @@ class PoolNameComparison:
 
     @property
     def blocked(self) -> tuple[Reason, ...]:
-        if not self.new:
+        if not self.only_in_manifest:
             return ()
-        old, new = self.left[0], self.new[0]
+        old, new = self.only_in_ceph[0], self.only_in_manifest[0]
         text = (
             f"filesystem {self._name} has the pool {old}, which the manifest no longer names, and "
             f"{new} is not there: it would be new and empty. If it is the same pool, give it its "

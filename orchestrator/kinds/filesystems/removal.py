@@ -59,8 +59,12 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         "name": name if storage or existing else "",
         "preserve": is_preserved,
         "pools": [subject.name for subject in storage if subject.noun is Noun.POOL],
-        # If we have set up mirroring (`record` has its settings), the role turns it off first.
-        **({"mirrored": True} if storage and mirroring.target_of(child).record(facts) else {}),
+        # If we have set up mirroring, the role turns it off first.
+        **(
+            {"mirrored": True}
+            if storage and mirroring.target_of(child).stored_settings(facts)
+            else {}
+        ),
         **_mds_leftovers(name, facts, cluster),
     }
     entities = (*role_input["users"], *(option["section"] for option in role_input["settings"]))

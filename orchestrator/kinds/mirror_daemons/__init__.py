@@ -42,7 +42,7 @@ def _kind(daemon_type: DaemonType) -> Kind:
         has_finalizer=False,
         plan=partial(planning.plan, daemon_type),
         remove=partial(planning.plan_removal, daemon_type),
-        made=partial(planning.created, daemon_type),
+        made=partial(planning.created_mirrors, daemon_type),
         called=lambda _child: daemon_type.about.program,
         reported=lambda _child, facts: key_generations.daemon_status(facts, daemon_type),
     )

@@ -4,8 +4,7 @@ To move a daemon, we first start a second daemon with the same id on the new hos
 works because two mirror daemons may use the same key at the same time.
 
 A daemon's `record` is the hash of the configuration that we deployed it with. It is empty for a
-foreign daemon, which somebody else has set up. `describe(...)` computes such a hash, whereas the
-field `describe` of a `DaemonSet` returns a daemon's whole input for its Ansible role.
+foreign daemon, which somebody else has set up. `describe(...)` computes such a hash.
 
 `kind.about` has the fixed properties of a daemon type, such as the names of its program and of its
 entry in Ceph's service map.
@@ -57,17 +56,17 @@ def plan_hosts(
         owner=f"{child.key.kind} {child.key.name}",
         count=len(ids),
         ids=ids,
-        present=present,
-        describe=partial(_host_entry, kind, child.spec),
-        reason=f"{len(ids)} wanted, {pluralize(len(present), 'exists', 'exist')}",
-        blocker=partial(_why_not_working, view),
+        existing=present,
+        role_input=partial(_host_entry, kind, child.spec),
+        creation_reason=f"{len(ids)} wanted, {pluralize(len(present), 'exists', 'exist')}",
+        why_not_working=partial(_why_not_working, view),
     )
     plan = HostSet(wanted=wanted, view=view, cluster=cluster, placement=child.spec.placement).plan
-    if not plan.lacking:
+    if not plan.unplaced_count:
         return plan
     text = (
         f"{len(ids)} {kind.about.program} wanted, and "
-        f"{pluralize(plan.lacking, 'of them has', 'of them have')} no host. A host "
+        f"{pluralize(plan.unplaced_count, 'of them has', 'of them have')} no host. A host "
         "gets at most one. Add hosts, or ask for fewer daemons"
     )
     too_few_hosts = Reason(code="MirrorPlacement", message=text)
@@ -91,10 +90,10 @@ def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan
         owner=f"{child.key.kind} {child.key.name}",
         count=1,
         ids=ids,
-        present=[placed for placed in view.daemons(kind) if placed[1].id in ids],
-        describe=partial(pod_daemons.describe_daemon, kind, object=owner),
-        reason=f"{child.spec.daemons} wanted",
-        blocker=partial(_why_not_working, view),
+        existing=[placed for placed in view.daemons(kind) if placed[1].id in ids],
+        role_input=partial(pod_daemons.describe_daemon, kind, object=owner),
+        creation_reason=f"{child.spec.daemons} wanted",
+        why_not_working=partial(_why_not_working, view),
     )
     text = f"no pod of {kind.about.program} runs yet: "
     text += supervisor.pods_command(view.namespace, f"app=rook-ceph-{kind}")

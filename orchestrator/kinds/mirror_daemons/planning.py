@@ -1,7 +1,7 @@
 """Plans the daemons of a CephRBDMirror or CephFilesystemMirror, and their removal.
 
-A `SetPlan` is the plan for a set of daemons: `work` has those to set up or restart now, and
-`surplus` those to remove.
+A `SetPlan` is the plan for a set of daemons: `to_set_up` has those to set up or restart now, and
+`to_remove` those to remove.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -63,8 +63,8 @@ def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] 
 
     def with_type(daemon_changes: Iterable[DaemonChange]) -> Iterator[DaemonChange]:
         return (
-            # `entry` is the daemon's item in the role's variables.
-            replace(daemon_change, entry={"type": str(kind), **daemon_change.entry})
+            # `role_input` is the daemon's item in the role's variables.
+            replace(daemon_change, role_input={"type": str(kind), **daemon_change.role_input})
             for daemon_change in daemon_changes
         )
 
@@ -72,19 +72,19 @@ def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] 
     removed_users = sorted(
         {
             kind.about.entity(daemon_change.id)
-            for daemon_change in set_plan.surplus
+            for daemon_change in set_plan.to_remove
             if daemon_change.id not in wanted_ids
         }
     )
-    variables = {"mirror_daemons_removed_users": removed_users} if set_plan.surplus else {}
+    variables = {"mirror_daemons_removed_users": removed_users} if set_plan.to_remove else {}
     return ObjectPlan(
         changes=set_plan.changes,
         roles={ROLE: variables} if set_plan.changes else {},
         hosts=host_variables(
-            mirror_daemons_present=with_type(set_plan.work),
-            mirror_daemons_removed=with_type(set_plan.surplus),
+            mirror_daemons_present=with_type(set_plan.to_set_up),
+            mirror_daemons_removed=with_type(set_plan.to_remove),
         ),
-        later=set_plan.later,
+        later=set_plan.later_changes,
         blocked=set_plan.blocked,
     )
 
@@ -101,14 +101,14 @@ def plan_removal(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> Ob
                 action=Action.REMOVE, subject=daemon.subject, host=host.name, reason=reason
             ),
             host=host.name,
-            entry={"id": daemon.id},
+            role_input={"id": daemon.id},
         )
         for host, daemon in daemons.managed_daemons(kind, facts)
     )
-    return _object_plan(kind, SetPlan(surplus=surplus))
+    return _object_plan(kind, SetPlan(to_remove=surplus))
 
 
-def created(kind: DaemonType, facts: Facts) -> Iterator[Child[MirrorSpec]]:
+def created_mirrors(kind: DaemonType, facts: Facts) -> Iterator[Child[MirrorSpec]]:
     """Yield a CephRBDMirror or CephFilesystemMirror for our existing mirror daemons.
 
     `kind` selects the daemon type. If we manage no such daemon, nothing is yielded. The

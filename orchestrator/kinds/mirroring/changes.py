@@ -1,8 +1,8 @@
 """Compares the mirroring settings in a manifest with the stored settings and with Ceph's state.
 
-A `Target` is the mirrored pool, RADOS namespace or filesystem. `target.record` returns the settings
-that we last applied, from the mons' config-key store. `target.state` returns what Ceph reports now.
-To "release" something means that we stop managing it, and leave it as it is in Ceph.
+A `Target` is the mirrored pool, RADOS namespace or filesystem. `target.stored_settings` returns the
+settings that we last applied, from the mons' config-key store. `target.state` returns what Ceph
+reports now. To "release" something means that we stop managing it, and leave it as it is in Ceph.
 
 An `entry` has the settings that the manifest asks for, as input for the Ansible module
 `ceph_mirroring`. A `Subject` names a thing in the plan's text, and `subject.part(...)` names a part
@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds.joining import joined
+from orchestrator.kinds.joining import merge_plans
 from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.facts import Facts
@@ -61,7 +61,7 @@ def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
     blockers = failed_modules.blocking_reasons(facts, "rbd_support", purpose)
     if blockers and target.kind == POOL and entry.get("schedules"):
         return ObjectPlan(blocked=blockers)
-    if _interrupts(target.record(facts), entry):
+    if _interrupts(target.stored_settings(facts), entry):
         image_blockers = _mirrored_image_blockers(target, facts)
         if image_blockers:
             return ObjectPlan(blocked=image_blockers)
@@ -81,7 +81,7 @@ def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
 
     `asked` is true if the manifest explicitly says `enabled: false`.
     """
-    record = target.record(facts)
+    record = target.stored_settings(facts)
     if not record:
         return ObjectPlan()
     # `is_taken`: somebody else had enabled the mirroring, and we took it over.
@@ -104,12 +104,12 @@ def after_deletion(target: Target, facts: Facts) -> dict[str, dict[str, Any]]:
     Use this when the same run deletes the pool or the RADOS namespace.
     """
     entry = {"name": target.key, "state": "deleted"}
-    return {ROLE: {VARIABLE: [entry]}} if target.record(facts) else {}
+    return {ROLE: {VARIABLE: [entry]}} if target.stored_settings(facts) else {}
 
 
 def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
     """Merge several plans. Two of them may ask for the same change."""
-    plan = joined(list(plans))
+    plan = merge_plans(list(plans))
     return replace(plan, changes=tuple(dict.fromkeys(plan.changes)))
 
 
@@ -141,7 +141,7 @@ def _mirrored_image_blockers(target: Target, facts: Facts) -> tuple[Reason, ...]
 
 
 def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change]:
-    record, state, subject = target.record(facts), target.state(facts), target.subject
+    record, state, subject = target.stored_settings(facts), target.state(facts), target.subject
     if not record:
         how = f"in mode {entry['mode']}" if target.kind == POOL else "for snapshots of directories"
         takeover_note = "and changed" if entry.get("take_over") else "only if its settings agree"
@@ -163,7 +163,7 @@ def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Cha
 
 
 def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change]:
-    record = target.record(facts)
+    record = target.stored_settings(facts)
     stored: Mapping[str, Sequence[object]] = {
         "directories": record.directories,
         "schedules": record.schedules,
@@ -189,7 +189,7 @@ def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator
     the token. It is empty if the token is missing, and then no peer at all is removed. `kept` marks
     a peer that a CephRBDMirror names. Such a peer is released instead of removed.
     """
-    stored_peers = {peer.secret: peer for peer in target.record(facts).peers}
+    stored_peers = {peer.secret: peer for peer in target.stored_settings(facts).peers}
     lost = target.state(facts).lost_peers  # we imported them, but Ceph no longer has them
 
     def change(action: Action, secret: str, reason: str) -> Change:

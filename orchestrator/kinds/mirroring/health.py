@@ -1,7 +1,7 @@
 """Evaluates whether the images of a pool and the directories of a filesystem are being copied.
 
-`target.record` returns the mirroring settings that we last applied, and `target.state` what Ceph
-reports now. Each check yields a `_Result`, and the worst result is reported.
+`target.stored_settings` returns the mirroring settings that we last applied, and `target.state`
+what Ceph reports now. Each check yields a `_Result`, and the worst result is reported.
 
 An `ImageGroup` stands for all images with the same pair of mirror states: `here` in this cluster,
 and `there` in the peer. The state `down` means that this side's rbd-mirror reports nothing.
@@ -10,8 +10,8 @@ and `there` in the peer. The state `down` means that this side's rbd-mirror repo
 for example `refused` if the peer rejects our key, or `silent` if no answer came. For a group or a
 directory, `copied` is the time of the last copy.
 
-`owner` is the resource that asks for the mirroring. `target.thing` is how messages name the pool,
-RADOS namespace or filesystem.
+`owner` is the resource that asks for the mirroring. `target.parent_subject` is how messages name
+the pool, RADOS namespace or filesystem.
 """
 
 from collections.abc import Iterable, Iterator
@@ -44,14 +44,14 @@ _FINE = _Result(Health.OK)
 _LOST_PEER = _Result(Health.STUCK, "Ceph has lost a peer. The next run imports its token again")
 
 
-def of_images(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
+def image_replication(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
     """Yield the health of a pool or namespace, unless it has no peer and no mirrored image."""
     pool_target = Target(POOL, target.name)
     state, pool = target.state(facts), pool_target.state(facts)
-    has_peer = pool.info.get("peers") or pool_target.record(facts).peers
-    if target.record(facts) and (has_peer or state.images or state.error):
+    has_peer = pool.info.get("peers") or pool_target.stored_settings(facts).peers
+    if target.stored_settings(facts) and (has_peer or state.images or state.error):
         times = (group.copied for group in state.copies.groups)
-        yield _worst(owner, target.thing, _image_results(target, state, pool), times)
+        yield _worst(owner, target.parent_subject, _image_results(target, state, pool), times)
 
 
 def _image_results(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[_Result]:
@@ -97,9 +97,9 @@ def _group_health(group: ImageGroup, details: str, *, peer_reports: bool) -> _Re
     return _Result(Health.STUCK, f"{why}. {details}")
 
 
-def of_directories(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
+def directory_replication(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
     """Yield the health of each mirrored directory. Only the source cluster can list them."""
-    state, record = target.state(facts), target.record(facts)
+    state, record = target.state(facts), target.stored_settings(facts)
     if not (record.peers or (record and state.peers)):
         return
     for path in sorted({*state.directories, *record.directories}):
@@ -108,7 +108,7 @@ def of_directories(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[R
             for peer in state.peers.values()
         )
         results = _directory_results(target.name, path, state)
-        yield _worst(owner, f"directory {path} of {target.thing}", results, times)
+        yield _worst(owner, f"directory {path} of {target.parent_subject}", results, times)
 
 
 def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[_Result]:

@@ -2,9 +2,10 @@
 
 The tokens of the peers are in Secrets. A plan contains only digests of the tokens.
 
-A `Target` is a mirrored pool, RADOS namespace or filesystem. Its `record(facts)` is what we have
-stored about it, including the peers whose tokens we have imported. Its `state(facts)` is what Ceph
-reports now; `lost_peers` there has the Secret names of imported peers that Ceph no longer has.
+A `Target` is a mirrored pool, RADOS namespace or filesystem. Its `stored_settings(facts)` is what
+we have stored about it, including the peers whose tokens we have imported. Its `state(facts)` is
+what Ceph reports now; `lost_peers` there has the Secret names of imported peers that Ceph no longer
+has.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -50,7 +51,7 @@ def from_daemons(pool: Target, wanted: Objects, facts: Facts) -> list[str]:
 
     An unreadable Secret still counts if we have imported its token for this pool before.
     """
-    imported = {peer.secret for peer in pool.record(facts).peers}
+    imported = {peer.secret for peer in pool.stored_settings(facts).peers}
     return [
         name
         for name in _secrets_of_daemons(wanted)
@@ -94,7 +95,7 @@ def missing_tokens(
 
     Skip peers that we have imported and Ceph still has, because they no longer need their Secret.
     """
-    imported = {peer.secret for peer in target.record(facts).peers}
+    imported = {peer.secret for peer in target.stored_settings(facts).peers}
     working = imported - set(target.state(facts).lost_peers)
     for peer in peers:
         if not peer["digest"] and peer["secret"] not in working:

@@ -1,6 +1,6 @@
 """Converts Ceph's mirroring status into Rook's status fields and into notices.
 
-A `Target` is the mirrored pool, RADOS namespace or filesystem. `target.record` returns the
+A `Target` is the mirrored pool, RADOS namespace or filesystem. `target.stored_settings` returns the
 mirroring settings that we last applied, and `target.state` what Ceph reports now.
 """
 
@@ -24,7 +24,7 @@ def poll_seconds(check: DaemonCheck = _DEFAULT_CHECK) -> float | None:
     return None if check.disabled else max(_SHORTEST_SECONDS, seconds)
 
 
-def of_images(target: Target, facts: Facts) -> dict[str, Any]:
+def image_status_fields(target: Target, facts: Facts) -> dict[str, Any]:
     """Return the mirroring status fields of a pool or RADOS namespace."""
     state = target.state(facts)
     info = _pick(state.info, "mode", "site_name")
@@ -44,7 +44,7 @@ def of_images(target: Target, facts: Facts) -> dict[str, Any]:
     )
 
 
-def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
+def filesystem_status_fields(target: Target, facts: Facts) -> dict[str, Any]:
     state = target.state(facts)
     daemons = [
         {
@@ -66,7 +66,7 @@ def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
 
 def notices(target: Target, facts: Facts) -> Iterator[Reason]:
     """Yield a notice if there is a peer, and no mirror daemon."""
-    state, peers = target.state(facts), target.record(facts).peers
+    state, peers = target.state(facts), target.stored_settings(facts).peers
     kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
     if peers and not state.error and not _has_daemon(target, state, facts):
         text = f"the {target.subject} has a peer, and no daemon of a {kind} runs here yet"
@@ -96,7 +96,7 @@ def _with_check_time(target: Target, facts: Facts, **fields: Mapping[str, Any]) 
 
     If Ceph did not answer, each field has the error message instead of its values.
     """
-    if not target.record(facts):
+    if not target.stored_settings(facts):
         return {}
     state = target.state(facts)
     time = {"lastChecked": state.checked} if state.checked else {}

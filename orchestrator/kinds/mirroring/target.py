@@ -30,15 +30,15 @@ class Target:
     @property
     def subject(self) -> Subject:
         """How plans and messages name the mirroring of this target."""
-        return self.thing.part("mirroring")
+        return self.parent_subject.part("mirroring")
 
     @property
-    def thing(self) -> Subject:
+    def parent_subject(self) -> Subject:
         """How plans and messages name the pool, RADOS namespace or filesystem itself."""
         parent = Subject(Noun.POOL if self.kind == POOL else Noun.FILESYSTEM, self.name)
         return Subject(Noun.NAMESPACE, self.namespace, parent) if self.namespace else parent
 
-    def record(self, facts: Facts) -> MirroringRecord:
+    def stored_settings(self, facts: Facts) -> MirroringRecord:
         """Return the stored mirroring settings of this pool, RADOS namespace or filesystem.
 
         Ignore settings that were stored for an earlier pool or filesystem with the same name.

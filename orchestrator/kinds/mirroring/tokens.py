@@ -45,10 +45,10 @@ def plan_secret(child: Child[Any], target: Target, facts: Facts, *, renewed: boo
     # The plan never holds the token. It has only this name for it, such as `pool/images/token`,
     # and the token's digest. The Ansible role replaces the name with the real token.
     token_name = f"{target.key}/token"
-    wanted = user_secrets.Wanted(
+    wanted = user_secrets.WantedSecret(
         name=secret_name(child),
-        texts={_SHORT_KIND_NAMES[child.key.kind]: child.key.name},
-        keys={"token": token_name},
+        public_values={_SHORT_KIND_NAMES[child.key.kind]: child.key.name},
+        key_names={"token": token_name},
         digests={token_name: target.state(facts).token},
         purpose="a peer needs its token",
         keeps_other_secrets=True,
@@ -72,7 +72,7 @@ def plan_secret_removal(child: Child[Any], facts: Facts) -> ObjectPlan:
 
 def access(child: Child[Any], target: Target, facts: Facts) -> Access:
     """Return which token `orchestrator credentials` must read, or why there is none yet."""
-    if not target.record(facts):  # we have stored no mirroring settings for it
+    if not target.stored_settings(facts):  # we have stored no mirroring settings for it
         text = "it is not mirrored yet; set spec.mirroring.enabled, and run `orchestrator run`"
         return Access(problem=text)
     return Access(

@@ -34,7 +34,7 @@ NFS = Kind(
     first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
     remove=removal.plan,
-    made=removal.created,  # lists the NFS clusters that we created
+    made=removal.created_clusters,  # lists the NFS clusters that we created
     # The status fields that only this kind has: the generation of its daemons' cephx keys.
     reported=lambda _child, facts: key_generations.daemon_status(facts, "nfs"),
 )

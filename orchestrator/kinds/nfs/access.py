@@ -29,7 +29,7 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
         placed for placed in serving if addon_requests.holds(placed[0], virtual_ip)
     ]
     host, daemon = (on_virtual_ip_host or serving)[0]
-    server = virtual_ip if on_virtual_ip_host else addresses.of_host(host)
+    server = virtual_ip if on_virtual_ip_host else addresses.host_address(host)
     port = ports.served_port(host, daemon, child.spec.server.port)
     source = bracket_ipv6(server)
     example = f"mount -t nfs -o nfsvers=4.1,port={port} {source}:/EXPORT /mnt"

@@ -32,7 +32,7 @@ class ExportChange:
     entry: Mapping[str, Any]
 
 
-def records(name: str, facts: Facts) -> dict[str, str]:
+def stored_hashes(name: str, facts: Facts) -> dict[str, str]:
     """Return the config hashes of a CephNFS's exports, by pseudo path.
 
     The hashes are in the mons' config-key store.
@@ -50,7 +50,7 @@ def to_write(
     number of NFS servers that must load the exports.
     """
     name = child.key.name
-    stored, in_ceph = records(name, facts), NfsState(name, facts)
+    stored, in_ceph = stored_hashes(name, facts), NfsState(name, facts)
     for export in child.spec.exports:
         if export.filesystem_name not in filesystems:
             continue
@@ -95,7 +95,7 @@ def has_export_waiting_for_filesystem(
 
     No export is removed meanwhile, because the new one may be meant to replace it.
     """
-    stored = records(child.key.name, facts)
+    stored = stored_hashes(child.key.name, facts)
     return any(
         export.pseudo_path not in stored and export.filesystem_name not in filesystems
         for export in child.spec.exports
@@ -107,7 +107,7 @@ def to_remove(
 ) -> Iterator[ExportChange]:
     """Yield a change for each export that was removed from the manifest."""
     wanted = {export.pseudo_path for export in wanted_exports}
-    for path, record in records(name, facts).items():
+    for path, record in stored_hashes(name, facts).items():
         if path not in wanted:
             action, reason = Action.REMOVE, "it is no longer wanted; its files stay"
             if record.startswith(TAKEN_PREFIX):
@@ -116,7 +116,7 @@ def to_remove(
             yield ExportChange(change, {"cluster": name, "pseudo_path": path, "state": "absent"})
 
 
-def without_filesystem(
+def missing_filesystem_blockers(
     child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]
 ) -> Iterator[Reason]:
     """Yield a blocker for each export whose filesystem is not among the usable ones."""
@@ -124,7 +124,7 @@ def without_filesystem(
         if export.filesystem_name not in filesystems:
             text = f"{_subject(child.key.name, export.pseudo_path)} needs the filesystem "
             text += f"{export.filesystem_name}. Add a CephFilesystem, or correct filesystemName"
-            if export.pseudo_path not in records(child.key.name, facts):
+            if export.pseudo_path not in stored_hashes(child.key.name, facts):
                 text += ". Until then, no export is removed"
             yield Reason(
                 code="NfsExportWaits",

@@ -1,13 +1,7 @@
 """Plans the work for CephNFS resources.
 
-The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the servers.
-
-A `child` is one CephNFS resource. `about(key, ...)` assigns changes or reasons to that resource. An
-`entry` is the input that the Ansible role gets for one CephNFS, export or server.
-
-`_Nfs.servers` is the plan for the daemons of one CephNFS: `work` has those to set up or restart
-now, `later` the changes that follow one at a time, `surplus` those to remove, and `unseen` the ids
-of those that may be on an unreachable host. `lacking` counts the servers that have no host.
+The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the servers. A `child`
+is one CephNFS resource. `about(key, ...)` assigns changes or reasons to that resource.
 """
 
 import re
@@ -75,8 +69,8 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     variables = {
         "nfs_create_pool": bool(pool.changes),
         "nfs_enable_module": bool(module_changes),
-        "nfs_clusters": [nfs.entry for nfs in with_servers if nfs.changes],
-        "nfs_exports": [dict(work.entry) for nfs in with_servers for work in nfs.exports],
+        "nfs_clusters": [nfs.module_input for nfs in with_servers if nfs.changes],
+        "nfs_exports": [dict(export.entry) for nfs in with_servers for export in nfs.exports],
         "nfs_former_servers": [name for nfs in with_servers for name in nfs.former_server_ids],
         "nfs_evict_dead_sessions": [nfs.key.name for nfs in with_servers if nfs.may_evict_sessions],
     }
@@ -86,15 +80,17 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         if changes
         else {},
         hosts=host_variables(
-            nfs_servers=(work for nfs in with_servers for work in nfs.servers.work),
-            nfs_removed=(work for nfs in with_servers for work in nfs.servers.surplus),
+            nfs_servers=(server for nfs in with_servers for server in nfs.servers.to_set_up),
+            nfs_removed=(server for nfs in with_servers for server in nfs.servers.to_remove),
         ),
         blocked=(
             *(replace(_invalid_name_reason(child), object=child.key) for child in badly_named),
             *(reason for nfs in compared for reason in about(nfs.key, nfs.blocked())),
         ),
         notices=tuple(notice for nfs in compared for notice in about(nfs.key, nfs.notices())),
-        later=tuple(change for nfs in with_servers for change in about(nfs.key, nfs.servers.later)),
+        later=tuple(
+            change for nfs in with_servers for change in about(nfs.key, nfs.servers.later_changes)
+        ),
     )
 
 
@@ -121,7 +117,9 @@ def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
         yield Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, MODULE), reason=reason)
 
 
-def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, view: View) -> Iterator["_Nfs"]:
+def _compare(
+    children: Sequence[Child[NfsSpec]], wanted: Objects, view: View
+) -> Iterator["_ComparedNfs"]:
     """Compare each CephNFS with its current state in the cluster.
 
     Two NFS servers on one host cannot share a port. So a new server is placed on a host where its
@@ -132,15 +130,15 @@ def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, view: View) ->
         view = new_daemons.with_ports(view, stores.plan(wanted, view).changes)
     for child in children:
         if view.platform.places_daemons:
-            yield _Nfs(child, servers.plan_pods(child, view), wanted, view, filesystems)
+            yield _ComparedNfs(child, servers.plan_pods(child, view), wanted, view, filesystems)
             continue
         host_set = servers.host_set(child, wanted.cluster.spec, view)
-        yield _Nfs(child, host_set.plan, wanted, view, filesystems)
+        yield _ComparedNfs(child, host_set.plan, wanted, view, filesystems)
         view = host_set.view_with_ports
 
 
-class _Nfs:
-    """The work for one CephNFS."""
+class _ComparedNfs:
+    """Compares one CephNFS with the cluster. `servers` is the plan for its daemons."""
 
     def __init__(
         self,
@@ -159,7 +157,7 @@ class _Nfs:
         # `valid_text` returns None unless the pool with that id still exists.
         record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
         has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
-        is_settled = has_pool and not server_plan.changes and not server_plan.later
+        is_settled = has_pool and not server_plan.changes and not server_plan.later_changes
         serving = servers.count_serving(child, facts) if is_settled else 0
         self._export_changes = tuple(exports.to_write(child, facts, filesystems, serving))
         if not exports.has_export_waiting_for_filesystem(child, facts, filesystems):
@@ -169,21 +167,24 @@ class _Nfs:
         self.exports = (
             () if self._module_is_forbidden or self._module_blockers else self._export_changes
         )
-        leaving = [removal.id for removal in server_plan.surplus]
-        ids = {*servers.existing(self._name, facts), *(server.id for server in server_plan.work)}
-        self._remaining_ids = sorted(ids - set(leaving))
-        known_ids = {*ids, *server_plan.unseen}
+        removed_ids = [removal.id for removal in server_plan.to_remove]
+        ids = {
+            *servers.existing(self._name, facts),
+            *(server.id for server in server_plan.to_set_up),
+        }
+        self._remaining_ids = sorted(ids - set(removed_ids))
+        known_ids = {*ids, *server_plan.unreachable_ids}
         self.has_servers = bool(known_ids)
         # We have set up these servers and their Ceph users remain, but their daemons are gone.
         self._vanished_ids = [
             server_id
-            for server_id in servers.recorded(self._name, facts)
+            for server_id in servers.deployed_ids(self._name, facts)
             if server_id not in known_ids
         ]
-        self.former_server_ids = [*leaving, *self._vanished_ids]
+        self.former_server_ids = [*removed_ids, *self._vanished_ids]
 
     @property
-    def entry(self) -> dict[str, Any]:
+    def module_input(self) -> dict[str, Any]:
         """The CephNFS as input for the module `ceph_nfs`."""
         principal = self._child.spec.principal
         fields = {"name": self._name, "servers": self._remaining_ids, "principal": principal}
@@ -197,16 +198,16 @@ class _Nfs:
         remaining servers will be running: the session of a server that is merely down protects the
         locks of its clients.
         """
-        present = servers.existing(self._name, self._facts)
-        changed = {work.id for work in self.servers.work} & set(present)
+        existing = servers.existing(self._name, self._facts)
+        changed = {server.id for server in self.servers.to_set_up} & set(existing)
         down = {
             name
-            for name, (host, daemon) in present.items()
+            for name, (host, daemon) in existing.items()
             if not (host.reachable and daemon.serves)
         }
         if self._facts.platform.places_daemons:
             down |= changed  # a run does not wait for the new pod
-        not_running = {*down, *self.servers.unseen} - set(self.former_server_ids)
+        not_running = {*down, *self.servers.unreachable_ids} - set(self.former_server_ids)
         return bool(changed or self.former_server_ids) and not not_running
 
     @property
@@ -221,37 +222,37 @@ class _Nfs:
     def _rados_object_changes(self) -> Iterator[Change]:
         """Yield a change if the CephNFS's objects in `.nfs` are missing, outdated or damaged."""
         subject = Subject(Noun.NFS_CLUSTER, self._name)
-        present = servers.existing(self._name, self._facts)
+        existing = servers.existing(self._name, self._facts)
         stored = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
-        if stored != shared_pool.record(self.entry["record"], self._facts):
+        if stored != shared_pool.record(self.module_input["record"], self._facts):
             reason = f"its settings are in the pool {shared_pool.NAME}; existing exports stay"
             action = Action.UPDATE if stored else Action.CREATE
             yield Change(action=action, subject=subject, reason=reason)
-        elif why := self._in_ceph.damage(present.keys() & self._remaining_ids):
+        elif why := self._in_ceph.damage(existing.keys() & self._remaining_ids):
             yield Change(action=Action.REPAIR, subject=subject, reason=why)
 
     def _placement_problems(self) -> Iterator[Reason]:
         server = self._child.spec.server
         text = (
             f"CephNFS {self._name} wants {pluralize(server.active, 'server')}, but can place "
-            f"{server.active - self.servers.lacking}. A host can have one server on port "
+            f"{server.active - self.servers.unplaced_count}. A host can have one server on port "
             f"{server.port}; add hosts, or change spec.server"
         )
         yield Reason(code="NfsPlacement", message=text)
         yield from self.servers.rejected_host_reasons
 
     def notices(self) -> Iterator[Reason]:
-        if 0 < self.servers.lacking < self._child.spec.server.active:
+        if 0 < self.servers.unplaced_count < self._child.spec.server.active:
             yield from self._placement_problems()
         yield from self.servers.notices
-        export_hashes = exports.records(self._name, self._facts)
+        export_hashes = exports.stored_hashes(self._name, self._facts)
         yield from self._in_ceph.notices(self._child.spec.exports, export_hashes)
 
     def blocked(self) -> Iterator[Reason]:
-        if self.servers.lacking >= self._child.spec.server.active:
+        if self.servers.unplaced_count >= self._child.spec.server.active:
             yield from self._placement_problems()
         yield from self.servers.blocked
-        yield from exports.without_filesystem(self._child, self._facts, self._filesystems)
+        yield from exports.missing_filesystem_blockers(self._child, self._facts, self._filesystems)
         if self._export_changes:
             yield from self._module_blockers
         if self._module_is_forbidden and self._export_changes:

@@ -23,8 +23,9 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     # Nothing is planned if the mons did not answer, or left out pools, filesystems or users.
     if facts.cluster is None or planning.is_unknown(facts):
         return ObjectPlan(blocked=(planning.UNKNOWN,))
-    # `unseen` has the ids of servers that have a Ceph user, but were not found on any host.
-    if unseen := servers.unseen(name, facts):
+    # `unreachable_ids` has the ids of servers that have a Ceph user, but were not found on any
+    # host.
+    if unseen := servers.unreachable_ids(name, facts):
         text = f"{child.key} is not deleted while {', '.join(unseen)} may be on an unreachable host"
         return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=text),))
     existing_servers = servers.existing(name, facts)
@@ -39,7 +40,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     # These servers were set up by us and no longer exist, but their Ceph users do.
     leftover_user_ids = [
         server_id
-        for server_id in servers.recorded(name, facts)
+        for server_id in servers.deployed_ids(name, facts)
         if server_id not in existing_servers
     ]
     export_removals = list(exports.to_remove(name, (), facts))  # `()`: no export is wanted
@@ -65,7 +66,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     )
 
 
-def created(facts: Facts) -> Iterator[Child[NfsSpec]]:
+def created_clusters(facts: Facts) -> Iterator[Child[NfsSpec]]:
     """Yield a CephNFS for each NFS cluster that the mons' config-key store marks as ours."""
     for name in known.records(KIND, facts.cluster):
         spec = NfsSpec(server=Server(active=1))

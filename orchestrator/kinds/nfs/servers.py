@@ -42,24 +42,24 @@ def existing(name: str, facts: Facts) -> dict[str, tuple[Host, Daemon]]:
     return {server.id: (host, server) for host, server in ordered}
 
 
-def with_keys(name: str, facts: Facts) -> list[str]:
+def ids_with_keys(name: str, facts: Facts) -> list[str]:
     """Return the ids of the servers for which Ceph has a user and its key."""
     ids = on_hosts.ids_with_keys(NFS, f"{name}.", facts)
     return [server_id for server_id in ids if belongs_to(name, server_id)]
 
 
-def recorded(name: str, facts: Facts) -> list[str]:
+def deployed_ids(name: str, facts: Facts) -> list[str]:
     """Return the ids of the servers that we have set up. Each must still have its Ceph user.
 
     The mons' config-key store has an entry for each of them, such as `NfsServer/shares.a`.
     """
     stored = known.records("NfsServer", facts.cluster)
-    return [server_id for server_id in with_keys(name, facts) if server_id in stored]
+    return [server_id for server_id in ids_with_keys(name, facts) if server_id in stored]
 
 
-def unseen(name: str, facts: Facts) -> list[str]:
+def unreachable_ids(name: str, facts: Facts) -> list[str]:
     """Return the ids of servers that may be on an unreachable host."""
-    return list(on_hosts.unseen(with_keys(name, facts), existing(name, facts), facts))
+    return list(on_hosts.unreachable_ids(ids_with_keys(name, facts), existing(name, facts), facts))
 
 
 def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
@@ -102,7 +102,7 @@ def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
     host_name = None if host.platform.places_daemons else host.name
     subject = Subject(NFS, server_id)
     change = Change(action=Action.REMOVE, subject=subject, host=host_name, reason=reason)
-    return DaemonChange(change=change, host=host.name, entry={"id": server_id})
+    return DaemonChange(change=change, host=host.name, role_input={"id": server_id})
 
 
 def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, view: View) -> HostSet:
@@ -112,10 +112,9 @@ def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, view: View) -> Hos
         type=NFS,
         owner=f"{KIND} {name}",
         count=server.active,
-        present=tuple(existing(name, view).values()),
-        # `describe` takes a server's id, and returns its input for the role.
-        describe=partial(_host_entry, child, view),
-        reason=f"{server.active} wanted for {KIND} {name}, on port {server.port}",
+        existing=tuple(existing(name, view).values()),
+        role_input=partial(_host_entry, child, view),
+        creation_reason=f"{server.active} wanted for {KIND} {name}, on port {server.port}",
     )
     return HostSet(
         wanted=wanted,
@@ -123,7 +122,7 @@ def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, view: View) -> Hos
         cluster=cluster,
         placement=server.placement,
         labels={"ceph_nfs": name},
-        ids_with_cephx_keys=with_keys(name, view),
+        ids_with_cephx_keys=ids_with_keys(name, view),
         new_ids=partial(_free_ids, name),
         ports=[HeldPort(port=server.port)],
         port_field=lambda _port: "spec.server.port",
@@ -160,12 +159,12 @@ def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
         owner=f"{KIND} {name}",
         count=active,
         ids=[f"{name}.{names.daemon_letter(index)}" for index in range(active)],
-        present=tuple(existing(name, view).values()),
-        describe=partial(_pod_entry, child, view),
-        reason=f"{active} wanted for {KIND} {name}",
+        existing=tuple(existing(name, view).values()),
+        role_input=partial(_pod_entry, child, view),
+        creation_reason=f"{active} wanted for {KIND} {name}",
     )
     # `running_seconds` is negative if the server has no running pod.
-    down = ", ".join(server.id for _, server in wanted.present if server.running_seconds < 0)
+    down = ", ".join(server.id for _, server in wanted.existing if server.running_seconds < 0)
     text = f"{KIND} {name} waits for {down}: "
     text += supervisor.pods_command(view.namespace, f"ceph_nfs={name}")
     return in_pods.plan(wanted, view, Reason(code="NfsServersStart", message=text, transient=True))

@@ -13,7 +13,7 @@ _MISREPORTED_EVENT = ("s3:ObjectLifecycle:Expiration:Abort", "s3:UnknownEvent")
 """Two spellings of one event. It is not compared, because Ceph reports its name incorrectly."""
 
 
-def of_topic(
+def differing_topic_settings(
     settings: Mapping[str, Any], login: Mapping[str, str], present: Mapping[str, str]
 ) -> list[str]:
     """Return the names of the topic's settings that differ between the manifest and Ceph.
@@ -35,7 +35,7 @@ def of_topic(
     return [name for name, digest in wanted.items() if present.get(name) != digest]
 
 
-def of_notification(
+def differing_notification_fields(
     spec: NotificationSpec, notifications_named: Sequence[Notification]
 ) -> list[str]:
     """Return the names of the fields that differ.

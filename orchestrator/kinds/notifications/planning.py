@@ -4,10 +4,9 @@ An ObjectBucketClaim (OBC) selects a notification with a label. Both must be in 
 `records` reads our entries in the mons' config-key store, which say what we have set up so far.
 
 A "claim" is an OBC. Its `Binding` names its store, bucket and S3 user; `granted` means that it only
-has access to another owner's bucket. The module `work` builds single changes, attributes them to
-their resource (`work.of`), and joins them into a plan. `about` attributes notices in the same way.
-`contents` has the buckets and notifications that fact gathering found in RGW. `@derived` caches a
-function's result.
+has access to another owner's bucket. `about` attributes notices to their resource. `contents` has
+the buckets and notifications that fact gathering found in RGW. `@derived` caches a function's
+result.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -47,7 +46,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         (
             step
             for notification in notifications
-            for step in work.of(
+            for step in work.assign_to_resource(
                 notification.child, notification.removals(), notification.additions()
             )
         ),
@@ -104,15 +103,15 @@ def _described_buckets(
 
 
 def _bound_buckets(claims: Sequence[Claim], facts: Facts) -> set[tuple[str, str]]:
-    bound = (bindings.bound(claim, facts) for claim in claims)
-    return {(binding.store, binding.bucket) for binding in bound if binding}
+    ready = (bindings.ready_binding(claim, facts) for claim in claims)
+    return {(binding.store, binding.bucket) for binding in ready if binding}
 
 
 @derived
 def _claimed_buckets(facts: Facts) -> frozenset[tuple[str, str]]:
     """Return (store, bucket) for each claim that is stored in the mons."""
     return frozenset(
-        (binding.store, binding.bucket) for _, _, binding in bindings.all_recorded(facts)
+        (binding.store, binding.bucket) for _, _, binding in bindings.all_stored_bindings(facts)
     )
 
 
@@ -131,7 +130,7 @@ class _Notification:
     @cached_property
     def _records(self) -> Mapping[tuple[str, str, str], NotificationRecord]:
         """Our entries for this notification, one for each bucket and topic that we set it up on."""
-        stored = records.of_resource(self.child.key, self.facts)
+        stored = records.find_for_resource(self.child.key, self.facts)
         return {(record.store, record.topic, record.bucket): record for record in stored}
 
     @property
@@ -155,13 +154,13 @@ class _Notification:
     def _ready_topic(self) -> NotificationRecord | None:
         """The stored entry of the notification's topic, or None if the topic is not up to date.
 
-        Topics have the same type of entry as notifications. `settings` is a hash of the settings.
+        Topics have the same type of entry as notifications.
         """
         if self._topic is None or topics.is_gone(self._topic, self.facts):
             return None
-        stored = topics.recorded(self._topic, self.facts)
-        settings = topics.wanted_record(self._topic, self.facts).settings
-        return stored if stored and stored.settings == settings else None
+        stored = topics.find_stored_record(self._topic, self.facts)
+        settings = topics.wanted_record(self._topic, self.facts).settings_hash
+        return stored if stored and stored.settings_hash == settings else None
 
     def additions(self) -> Iterator[NotificationChange | Reason]:
         """Yield the changes that write this notification to buckets, and what blocks them."""
@@ -169,7 +168,7 @@ class _Notification:
         if self._topic is None:
             text = f"its namespace has no valid topic {name}; correct spec.topic"
             # `dangling` marks a reference to a resource that the manifests do not define.
-            yield replace(self._impossible(text), dangling=True)
+            yield replace(self._impossible_reason(text), dangling=True)
         elif self._ready_topic is None:
             store = self._topic.spec.object_store_name
             yield from (
@@ -177,7 +176,7 @@ class _Notification:
                 for claim in self._subscribed_claims
                 for why in self._incompatibilities(claim, store)
             )
-            yield self._waits(f"its topic {name}")
+            yield self._waiting_reason(f"its topic {name}")
         else:
             for claim in self._subscribed_claims:
                 yield from self._plan_claim(claim, self._ready_topic)
@@ -185,13 +184,13 @@ class _Notification:
     def _plan_claim(
         self, claim: Claim, topic: NotificationRecord
     ) -> Iterator[NotificationChange | Reason]:
-        bound, name = bindings.bound(claim, self.facts), claim.key.name
+        binding, name = bindings.ready_binding(claim, self.facts), claim.key.name
         if incompatibilities := list(self._incompatibilities(claim, topic.store)):
             yield from incompatibilities
-        elif bound is None or contents.is_gone(bound.bucket, self._buckets_in(bound.store)):
-            yield self._waits(f"the bucket of OBC {name}")
+        elif binding is None or contents.is_gone(binding.bucket, self._buckets_in(binding.store)):
+            yield self._waiting_reason(f"the bucket of OBC {name}")
         else:
-            yield from self._plan_bucket(claim, bound, topic)
+            yield from self._plan_bucket(claim, binding, topic)
 
     def _incompatibilities(self, claim: Claim, topic_store: str) -> Iterator[Reason]:
         """Yield why the claim's bucket cannot send events to the topic.
@@ -200,72 +199,73 @@ class _Notification:
         that names a bucket gives access to that existing bucket, which the claim does not own.
         """
         name, storage_class = claim.key.name, claim.context.storage_class
-        if bound := bindings.bound(claim, self.facts):
-            store = bound.store
-            foreign_bucket = bound.bucket if bound.granted else ""
+        if binding := bindings.ready_binding(claim, self.facts):
+            store = binding.store
+            foreign_bucket = binding.bucket if binding.granted else ""
         elif storage_class:
             store, foreign_bucket = storage_class.store, storage_class.bucket
         else:
             return
         if store != topic_store:
             stores = f"is in object store {store}, and the topic is in {topic_store}"
-            yield self._impossible(f"the bucket of OBC {name} {stores}; use one store")
+            yield self._impossible_reason(f"the bucket of OBC {name} {stores}; use one store")
         elif foreign_bucket:
             text = f"OBC {name} does not own bucket {foreign_bucket}"
-            yield self._impossible(f"{text}; remove its label {self._label}")
+            yield self._impossible_reason(f"{text}; remove its label {self._label}")
 
     def _plan_bucket(
-        self, claim: Claim, bound: Binding, topic: NotificationRecord
+        self, claim: Claim, binding: Binding, topic: NotificationRecord
     ) -> Iterator[NotificationChange]:
         """Yield a change if the notification on this bucket is new, edited, lost or altered.
 
         Our stored entry shows whether the manifests have changed. If they have not, the bucket's
         live notifications show whether somebody else has deleted or altered ours.
-        `write.because` returns the same change with another action and reason.
         """
-        settings = {"user": bound.user, **_settings(self.child.spec)}
+        settings = {"user": binding.user, **_settings(self.child.spec)}
         wanted_record = NotificationRecord(
-            store=bound.store,
+            store=binding.store,
             namespace=topic.namespace,
             name=self.child.key.name,
             topic=topic.name,
-            bucket=bound.bucket,
-            settings=config_hash(**settings, topic=topic.settings, claim=claim.uid),
+            bucket=binding.bucket,
+            settings_hash=config_hash(**settings, topic=topic.settings_hash, claim=claim.uid),
         )
         stored_record = self._records.get(
             (wanted_record.store, wanted_record.topic, wanted_record.bucket)
         )
         module_input = {**wanted_record.module_input(self.facts), **settings}
-        write = work.writing(
+        write = work.create_or_update(
             self.child,
             stored_record,
             wanted_record,
             module_input,
             f"events go to topic {topic.name}",
         )
-        bucket = self._buckets_in(bound.store).get(bound.bucket)
+        bucket = self._buckets_in(binding.store).get(binding.bucket)
         live_notifications = (
             [other for other in bucket.notifications if other.name == wanted_record.name]
             if bucket
             else []
         )
         differing_fields = (
-            drift.of_notification(self.child.spec, live_notifications) if live_notifications else []
+            drift.differing_notification_fields(self.child.spec, live_notifications)
+            if live_notifications
+            else []
         )
-        if stored_record is None or stored_record.settings != wanted_record.settings:
+        if stored_record is None or stored_record.settings_hash != wanted_record.settings_hash:
             is_edit = differing_fields and write.change.action is Action.UPDATE
             yield (
-                write.because(Action.UPDATE, contents.edited(differing_fields))
+                write.with_reason(Action.UPDATE, contents.edit_reason(differing_fields))
                 if is_edit
                 else write
             )
         elif bucket and not live_notifications:
-            yield write.because(Action.CREATE, contents.GONE)
+            yield write.with_reason(Action.CREATE, contents.GONE)
         elif differing_fields:
-            yield write.because(Action.UPDATE, contents.differs(differing_fields))
+            yield write.with_reason(Action.UPDATE, contents.drift_reason(differing_fields))
 
     def _buckets_in(self, store: str) -> Mapping[str, Bucket | None]:
-        return contents.of_store(store, self.facts).buckets
+        return contents.store_contents(store, self.facts).buckets
 
     def removals(self) -> Iterator[NotificationChange]:
         """Yield the changes that remove this notification from buckets that no longer need it.
@@ -303,10 +303,10 @@ class _Notification:
     def _subject(self) -> str:
         return f"notification {self.child.key.namespace}/{self.child.key.name}"
 
-    def _impossible(self, text: str) -> Reason:
+    def _impossible_reason(self, text: str) -> Reason:
         return Reason(code="NotificationImpossible", message=f"{self._subject}: {text}")
 
-    def _waits(self, what: str) -> Reason:
+    def _waiting_reason(self, what: str) -> Reason:
         text = f"{self._subject} waits for {what}"
         return Reason(code="NotificationWaits", message=text, transient=True)
 

@@ -32,9 +32,9 @@ UNKNOWN = Reason(
 class NotificationRecord:
     """Our entry for one topic or one bucket notification in the mons' config-key store.
 
-    - `settings`: a hash of the settings, or `new` while the creation is unfinished
+    - `settings_hash`: a hash of the settings, or `new` while the creation is unfinished
     - `zonegroup`: needed to build a topic's ARN
-    - `taken`: True if somebody else created the topic or notification, and we took it over
+    - `was_taken_over`: True if somebody else created the topic or notification, and we took it over
 
     Only a notification has the fields `bucket` (where events happen) and `topic` (where they go).
     """
@@ -44,9 +44,9 @@ class NotificationRecord:
     name: str
     topic: str = ""
     bucket: str = ""
-    settings: str = ""
+    settings_hash: str = ""
     zonegroup: str = ""
-    taken: bool = False
+    was_taken_over: bool = False
 
     @property
     def subject(self) -> Subject:
@@ -72,12 +72,12 @@ def are_unknown(facts: Facts) -> bool:
     return facts.cluster is not None and None in (facts.cluster.made, facts.cluster.pools)
 
 
-def named(kind: str, name: str, facts: Facts) -> Sequence[NotificationRecord]:
+def find_by_name(kind: str, name: str, facts: Facts) -> Sequence[NotificationRecord]:
     """Return the entries with this name, from all stores and namespaces."""
     return _by_name(kind, facts).get(name, ())
 
 
-def of_resource(key: ObjectKey, facts: Facts) -> Sequence[NotificationRecord]:
+def find_for_resource(key: ObjectKey, facts: Facts) -> Sequence[NotificationRecord]:
     return _by_resource(key.kind, facts).get((key.namespace, key.name), ())
 
 
@@ -100,4 +100,6 @@ def read(kind: str, facts: Facts) -> Iterator[NotificationRecord]:
     for name, text, taken in sites.records_in_stores(kind, facts.cluster):
         settings, _, zonegroup = text.partition(":")
         parts = dict(zip(_NAME_PARTS, name.split("/"), strict=False))
-        yield NotificationRecord(**parts, settings=settings, zonegroup=zonegroup, taken=taken)
+        yield NotificationRecord(
+            **parts, settings_hash=settings, zonegroup=zonegroup, was_taken_over=taken
+        )

@@ -1,7 +1,8 @@
 """Plans the removal of a deleted CephBucketTopic or CephBucketNotification from Ceph.
 
 `records` reads our entries in the mons' config-key store, which say what we have set up. A topic
-without such an entry stays in Ceph. `taken` marks one that somebody else created and we took over.
+without such an entry stays in Ceph. `was_taken_over` marks one that somebody else created and we
+took over.
 """
 
 from collections.abc import Iterator
@@ -29,7 +30,7 @@ def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
     """
     if facts.cluster is None or records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    stored_topic = topics.recorded(topic, facts)
+    stored_topic = topics.find_stored_record(topic, facts)
     if stored_topic is None:
         return takeover.leave_in_ceph(Subject(Noun.TOPIC, topic.key.name))
     notification_removals = (
@@ -47,7 +48,7 @@ def plan_notification(child: Child[NotificationSpec], facts: Facts) -> ObjectPla
         return ObjectPlan(blocked=(records.UNKNOWN,))
     return work.to_plan(
         work.removal(notification, _NO_EVENTS, facts)
-        for notification in records.of_resource(child.key, facts)
+        for notification in records.find_for_resource(child.key, facts)
     )
 
 
@@ -66,7 +67,7 @@ def created_topics(facts: Facts) -> Iterator[topics.Topic]:
             object_store_name=topic.store,
             object_store_namespace=facts.namespace,
         )
-        if not topic.taken:
+        if not topic.was_taken_over:
             yield Child(key=ObjectKey(TOPIC, topic.namespace, topic.name), spec=spec)
 
 

@@ -3,8 +3,8 @@
 A `NotificationRecord` is our entry for a topic in the mons' config-key store. It has a hash of the
 settings that we last applied.
 
-The module `work` builds single changes, attributes them to their resource (`work.of`), and joins
-them into a plan.
+The module `work` builds single changes, attributes them to their resource
+(`work.assign_to_resource`), and joins them into a plan.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -39,7 +39,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     return work.to_plan(
         step
         for topic in topics
-        for step in work.of(topic, _plan_topic(topic, usable, wanted, view))
+        for step in work.assign_to_resource(topic, _plan_topic(topic, usable, wanted, view))
     )
 
 
@@ -50,11 +50,13 @@ def _plan_topic(
 
     `usable` says for each object store whether it is usable now, soon (`COMING`), or not at all.
     """
-    stored_record, new_record = recorded(topic, facts), wanted_record(topic, facts)
+    stored_record, new_record = find_stored_record(topic, facts), wanted_record(topic, facts)
     if missing := list(_missing_secrets(topic, facts)):
         return missing
     gone, differing_settings = is_gone(topic, facts), _drift(topic, facts)
-    was_spec_applied = stored_record is not None and stored_record.settings == new_record.settings
+    was_spec_applied = (
+        stored_record is not None and stored_record.settings_hash == new_record.settings_hash
+    )
     if was_spec_applied and not gone and not differing_settings:
         return []
     blockers = [
@@ -67,38 +69,42 @@ def _plan_topic(
     # existing topic that has other settings.
     if facts.platform.has_tenants and topic.key.namespace != wanted.cluster.key.namespace:
         topic = replace(topic, annotations={})  # a tenant cannot allow a takeover
-    # `work.writing` gives a creation, or an update if we have created the topic before. `because`
-    # replaces its action and its text in the plan.
-    topic_change = work.writing(topic, stored_record, new_record, module_input, purpose)
+    # `work.create_or_update` gives a creation, or an update if we have created the topic before.
+    # `with_reason` replaces its action and its text in the plan.
+    topic_change = work.create_or_update(topic, stored_record, new_record, module_input, purpose)
     if gone and topic_change.change.action is Action.UPDATE:
-        topic_change = topic_change.because(Action.CREATE, f"{contents.GONE}; {purpose}")
+        topic_change = topic_change.with_reason(Action.CREATE, f"{contents.GONE}; {purpose}")
         if topic.spec.persistent:
             topic_change = replace(
                 topic_change, change=losses.mark(topic_change.change, "queued events are lost")
             )
     elif was_spec_applied:
-        topic_change = topic_change.because(
-            Action.UPDATE, f"{contents.differs(differing_settings)}; {purpose}"
+        topic_change = topic_change.with_reason(
+            Action.UPDATE, f"{contents.drift_reason(differing_settings)}; {purpose}"
         )
     elif topic_change.change.action is Action.UPDATE:
-        topic_change = topic_change.because(
-            Action.UPDATE, f"{contents.edited(differing_settings)}; {purpose}"
+        topic_change = topic_change.with_reason(
+            Action.UPDATE, f"{contents.edit_reason(differing_settings)}; {purpose}"
         )
     return blockers or [topic_change]
 
 
 def is_gone(topic: Topic, facts: Facts) -> bool:
     """Return whether fact gathering looked for the topic in Ceph, and found it missing."""
-    store = contents.of_store(topic.spec.object_store_name, facts)
+    store = contents.store_contents(topic.spec.object_store_name, facts)
     return contents.is_gone(topic.key.name, store.topics)
 
 
 def _drift(topic: Topic, facts: Facts) -> list[str]:
     """Return the names of the settings in which the topic in Ceph differs from the manifest."""
-    present = contents.of_store(topic.spec.object_store_name, facts).topics.get(topic.key.name)
+    present = contents.store_contents(topic.spec.object_store_name, facts).topics.get(
+        topic.key.name
+    )
     if present is None:
         return []
-    return drift.of_topic(_settings(topic, facts), logins.digests_in_ceph(topic, facts), present)
+    return drift.differing_topic_settings(
+        _settings(topic, facts), logins.digests_in_ceph(topic, facts), present
+    )
 
 
 def identity(topic: Topic) -> NotificationRecord:
@@ -107,14 +113,14 @@ def identity(topic: Topic) -> NotificationRecord:
     return NotificationRecord(store=store, namespace=topic.key.namespace, name=topic.key.name)
 
 
-def recorded(topic: Topic, facts: Facts) -> NotificationRecord | None:
-    stored = records.of_resource(topic.key, facts)
+def find_stored_record(topic: Topic, facts: Facts) -> NotificationRecord | None:
+    stored = records.find_for_resource(topic.key, facts)
     return next((entry for entry in stored if entry.store == topic.spec.object_store_name), None)
 
 
 def wanted_record(topic: Topic, facts: Facts) -> NotificationRecord:
     settings = config_hash(**_settings(topic, facts), login=logins.digests(topic, facts))
-    return replace(identity(topic), settings=settings)
+    return replace(identity(topic), settings_hash=settings)
 
 
 def _settings(topic: Topic, facts: Facts) -> dict[str, Any]:
@@ -210,7 +216,7 @@ def _name_conflicts(topic: Topic, wanted: Objects, facts: Facts) -> Iterator[Rea
     would be one topic, so one namespace would receive the events of the other.
     """
     this_topic = identity(topic)
-    stored = records.named(TOPIC, this_topic.name, facts)
+    stored = records.find_by_name(TOPIC, this_topic.name, facts)
     described = map(identity, wanted.named(TOPIC, this_topic.name))
     stored_namespaces = [other.namespace for other in stored if other.store == this_topic.store]
     # A topic that is already set up keeps the name. Among new ones, the first namespace gets it.
@@ -226,7 +232,7 @@ def _impossible(topic: Topic, text: str) -> Reason:
 
 
 def status_fields(topic: Topic, facts: Facts) -> Mapping[str, Any]:
-    stored = recorded(topic, facts)
+    stored = find_stored_record(topic, facts)
     arn = (
         {"ARN": f"arn:aws:sns:{stored.zonegroup}::{stored.name}"}
         if stored and stored.zonegroup

@@ -20,12 +20,12 @@ class NotificationChange:
     change: Change
     entry: Mapping[str, Any]
 
-    def because(self, action: Action, reason: str) -> "NotificationChange":
+    def with_reason(self, action: Action, reason: str) -> "NotificationChange":
         """Return a copy with another action and another text for the plan."""
         return replace(self, change=replace(self.change, action=action, reason=reason))
 
 
-def writing(
+def create_or_update(
     child: Child[Any],
     before: NotificationRecord | None,
     after: NotificationRecord,
@@ -35,18 +35,18 @@ def writing(
     """Return the change that creates or updates a topic or a notification.
 
     `before` is our record of it in the mons' config-key store, and `after` is the wanted record.
-    `before.settings` is `NEW_MARK` if its creation was interrupted. `entry` is the module's input,
-    and `purpose` is the plan's text. `takeover` adds to both what happens if a topic or
+    `before.settings_hash` is `NEW_MARK` if its creation was interrupted. `entry` is the module's
+    input, and `purpose` is the plan's text. `takeover` adds to both what happens if a topic or
     notification of this name exists that we did not create.
     """
-    exists = before is not None and before.settings != NEW_MARK
+    exists = before is not None and before.settings_hash != NEW_MARK
     change = Change(
         action=Action.UPDATE if exists else Action.CREATE,
         subject=after.subject,
         reason=purpose if exists else f"{purpose}; {takeover.if_exists_message(child)}",
     )
     return NotificationChange(
-        change, {**entry, "record": after.settings, **takeover.module_option(child)}
+        change, {**entry, "record": after.settings_hash, **takeover.module_option(child)}
     )
 
 
@@ -55,7 +55,7 @@ def removal(record: NotificationRecord, reason: str, facts: Facts) -> Notificati
     return NotificationChange(change, {**record.module_input(facts), "state": "absent"})
 
 
-def of(
+def assign_to_resource(
     child: Child[Any], *groups: Iterable[NotificationChange | Reason]
 ) -> Iterator[NotificationChange | Reason]:
     """Yield the changes and reasons, each marked as belonging to the resource `child`."""

@@ -111,7 +111,9 @@ OBJECT_STORE_USER = Kind(
     cluster_namespace=user_context.cluster_namespace,
     context=user_context.read,
     poll_seconds=lambda user: (
-        _SECRET_SECONDS if user.spec.keys or user_context.of(user).tenant else None
+        _SECRET_SECONDS
+        if user.spec.keys or user_context.context_of(user).tenant_namespace
+        else None
     ),
     plan=users.plan,
     remove=user_removal.plan,

@@ -41,13 +41,8 @@ class ComparedStore:
     `child` is the CephObjectStore, and `wanted` has all resources of the cluster. `view` has the
     facts. If `root` is true, the plan for this store includes the shared pool `.rgw.root`.
 
-    - `stored`: the plan for the store's pools
-    - `adopted`: the ids of gateways that another tool created
+    - `adopted_ids`: the ids of gateways that another tool created
     - `site`: the store's realm, zone group and zone, if it uses a CephObjectZone
-    - `gateways.present`: the existing gateways, as (host, daemon) pairs
-    - `gateways.lacking`: how many of the wanted gateways are missing, as when no host fits
-    - `gateways.plan`: `work` has the gateways that the next step sets up, `later` the changes that
-      follow one at a time, and `new` the host of each new gateway
 
     `platform.places_daemons` is true in Kubernetes, where the scheduler chooses the nodes.
     """
@@ -61,30 +56,32 @@ class ComparedStore:
         root: bool,
     ) -> None:
         self.name, self.spec, self._view = child.key.name, child.spec, view
-        self.adopted = (
+        self.adopted_ids = (
             () if view.platform.places_daemons else adoption.daemon_ids(child.annotations)
         )
         self._child, self._wanted = child, wanted
         self.key, self.subject = child.key, Subject(Noun.OBJECT_STORE, self.name)
         zone = self.spec.zone.name
-        self.site = sites.of_zone(zone, view.cluster, wanted) if zone else None
+        self.site = sites.site_of_zone(zone, view.cluster, wanted) if zone else None
         own_pools = iter(()) if zone else self._own_pools(root=root)
-        self._has_own_zone = not (zone or self.adopted)
+        self._has_own_zone = not (zone or self.adopted_ids)
         self._layout = StoreLayout(self.name, self.spec.shared_pools, view.cluster)
         self.wanted_pools = [
             replace(pool, take_over=takeover.is_allowed(child))
-            for pool in (_adopted_pools(own_pools, self.spec, view) if self.adopted else own_pools)
+            for pool in (
+                _adopted_pools(own_pools, self.spec, view) if self.adopted_ids else own_pools
+            )
         ]
-        self.stored = pools.plan_pools(
-            self.wanted_pools, view.cluster, crush_roots.of_cluster(wanted)
+        self.pools_plan = pools.plan_pools(
+            self.wanted_pools, view.cluster, crush_roots.root_for_cluster(wanted)
         )
         self._platform = view.platform
         self.gateways = self._gateways(self.spec)
         self.refused_pools: tuple[Reason, ...] = ()
         all_pools_exist = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
-        if self.stored.blocked and self.gateways.present and all_pools_exist:
+        if self.pools_plan.blocked and self.gateways.existing and all_pools_exist:
             # A refused pool change must not block a store that works.
-            self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
+            self.refused_pools, self.pools_plan = self.pools_plan.blocked, ObjectPlan()
         self._ignored_fields = self._ignore_newer_fields()
         self.secrets = GatewaySecrets(self.name, self.gateways.spec, view)
 
@@ -92,9 +89,9 @@ class ComparedStore:
         facts, cluster = self._view, self._wanted.cluster.spec
         if self._platform.places_daemons:
             return PodGateways(child=replace(self._child, spec=spec), view=facts, site=self.site)
-        if self.adopted:
+        if self.adopted_ids:
             return AdoptedGateways(
-                store=self.name, spec=spec, cluster=cluster, view=facts, ids=self.adopted
+                store=self.name, spec=spec, cluster=cluster, view=facts, ids=self.adopted_ids
             )
         return Gateways(store=self.name, spec=spec, cluster=cluster, view=facts, site=self.site)
 
@@ -108,19 +105,19 @@ class ComparedStore:
         hash. Those releases refused stores with Vault, so such a store is not affected.
         """
         # `record` is a daemon's config hash, and `described` has the settings stored with it.
-        daemons = [daemon for _, daemon in self.gateways.present]
+        daemons = [daemon for _, daemon in self.gateways.existing]
         is_from_older_release = daemons and all(
             daemon.record and not daemon.described for daemon in daemons
         )
         # With the take-over annotation, the user allows the restart.
-        restart_is_allowed = takeover.is_allowed(self._child) or vault.of_store(self.spec)
-        if not self.adopted and (restart_is_allowed or not is_from_older_release):
+        restart_is_allowed = takeover.is_allowed(self._child) or vault.configured_vaults(self.spec)
+        if not self.adopted_ids and (restart_is_allowed or not is_from_older_release):
             return []
         without_newer_fields = self._gateways(
             unbuilt.without_newer_fields(self.spec, self._platform)
         )
         # Apply the newer fields if the gateways change anyway, or if these fields change nothing.
-        if not self.adopted and (
+        if not self.adopted_ids and (
             without_newer_fields.plan.changes or not self.gateways.plan.changes
         ):
             return []
@@ -149,27 +146,29 @@ class ComparedStore:
         if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, self._platform)):
             yield from unsupported  # the other remedies would lead away from this one
             return
-        yield from self.stored.blocked
-        yield from zone_blockers.of_store(self._child, self._wanted, self._view)
+        yield from self.pools_plan.blocked
+        yield from zone_blockers.find_store_blockers(self._child, self._wanted, self._view)
         # The layout's `as_input` is empty unless the store uses shared pools.
-        if self.adopted and (self.spec.zone.name or self._layout.as_input):
+        if self.adopted_ids and (self.spec.zone.name or self._layout.as_input):
             text = f"object store {self.name}: adopted RGWs keep their zone; remove spec."
             text += "zone" if self.spec.zone.name else "sharedPools"
             yield Reason(code="ObjectStoreImpossible", message=text)
         if self._has_own_zone:
             yield from self._own_zone_blockers()
-        yield from self.secrets.missing()
+        yield from self.secrets.missing_secret_blockers()
         # A new certificate must have all host names that are served now, except those that the
         # user has given up in an annotation.
-        yield from self.secrets.lost_names(confirmations.names_to_lose(self._child.annotations))
-        if self.gateways.plan.work:  # an expired certificate must not block new users
+        yield from self.secrets.lost_host_name_blockers(
+            confirmations.names_to_lose(self._child.annotations)
+        )
+        if self.gateways.plan.to_set_up:  # an expired certificate must not block new users
             yield from self.secrets.certificate_errors()
         # This blocks only if all gateways are missing. Otherwise `notices` reports it.
-        if self.gateways.lacking >= self.gateways.count:
+        if self.gateways.missing_count >= self.gateways.count:
             yield from self.gateways.missing_gateway_reasons()
 
     def _own_zone_blockers(self) -> Iterator[Reason]:
-        if not self.gateways.present:
+        if not self.gateways.existing:
             yield from foreign_gateways.new_realm_blockers(f"object store {self.name}", self._view)
         yield from list(self._layout.refusals()) or zone_blockers.pool_blockers(
             self.subject, "ObjectStoreImpossible", self._child, self._wanted, self._view
@@ -178,16 +177,16 @@ class ComparedStore:
     @property
     def changes(self) -> tuple[Change, ...]:
         gateways = map(self.secrets.with_new_certificate, self.gateways.plan.changes)
-        return (*self.stored.changes, *self._store_changes(), *gateways)
+        return (*self.pools_plan.changes, *self._store_changes(), *gateways)
 
     def _store_changes(self) -> Iterator[Change]:
         # `all_ids` also has the gateways of which only the cephx key is known.
         on_unreachable_hosts = self.gateways.all_ids and not self.gateways.plan.changes
-        if not (self.gateways.present or on_unreachable_hosts):
+        if not (self.gateways.existing or on_unreachable_hosts):
             gateway = self.spec.gateway
             reason = f"served on port {gateway.port or gateway.secure_port}"
             yield Change(action=Action.CREATE, subject=self.subject, reason=reason)
-        elif self.site and not sites.of_store(self.name, self._view.cluster):
+        elif self.site and not sites.site_of_store(self.name, self._view.cluster):
             reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
         elif missing_parts := self._missing_zone_parts():
@@ -223,23 +222,31 @@ class ComparedStore:
     def is_rolled_out(self) -> bool:
         """Whether all gateways serve, with the configuration of the manifest."""
         plan = self.gateways.plan
-        all_serve = all(gateway.serves for _, gateway in self.gateways.present)
-        return all_serve and not (plan.work or plan.later or plan.blocked)
+        all_serve = all(gateway.serves for _, gateway in self.gateways.existing)
+        return all_serve and not (plan.to_set_up or plan.later_changes or plan.blocked)
 
     @property
     def endpoints(self) -> list[str] | None:
         """The URLs at which other zones reach the gateways. None if they are not certain yet."""
         if isinstance(self.gateways, PodGateways):
             return [secrets.endpoint(served.store_for_clients(self._child, self._view))]
-        if advertised := addresses.advertised(self.spec):
+        if advertised := addresses.advertised_url(self.spec):
             return [advertised]
         urls = [
-            served.listener(host, gateway, self.spec).url for host, gateway in self.gateways.present
+            served.listener(host, gateway, self.spec).url
+            for host, gateway in self.gateways.existing
         ]
-        urls += [addresses.of_gateway(host, self.spec) for host in self.gateways.plan.new.values()]
-        # The list is uncertain if a gateway may be on an unreachable host (`unseen`), or cannot get
+        urls += [
+            addresses.gateway_url(host, self.spec)
+            for host in self.gateways.plan.new_daemon_hosts.values()
+        ]
+        # The list is uncertain if a gateway may be on an unreachable host, or cannot get
         # the ports of the manifest.
-        return None if self.gateways.plan.unseen or self.gateways.plan.ports_taken else urls
+        return (
+            None
+            if self.gateways.plan.unreachable_ids or self.gateways.plan.has_port_conflict
+            else urls
+        )
 
     def _api_notices(self) -> Iterator[Reason]:
         apis = options.given_options(self.spec).get("rgw_enable_apis", "")
@@ -251,20 +258,20 @@ class ComparedStore:
     @property
     def notices(self) -> Iterator[Reason]:
         yield from self._api_notices()
-        yield from self.stored.notices
+        yield from self.pools_plan.notices
         if self._ignored_fields:
             text = f"object store {self.name}: its RGWs keep their settings for "
             text += f"{', '.join(self._ignored_fields)}"
             text += (
                 ", because they are adopted; change them there by hand"
-                if self.adopted
+                if self.adopted_ids
                 else " until their next change or upgrade. To restart them now, add the annotation "
                 f"`{takeover.ANNOTATION}: {takeover.CONFIRMATION}`"
             )
             yield Reason(code="ObjectStoreIncomplete", message=text)
         yield from contents.unread_notices(self.name, self._view)
         yield from unbuilt.ignored_field_notices(self.name, self.spec, self._platform)
-        if self.gateways.lacking < self.gateways.count:
+        if self.gateways.missing_count < self.gateways.count:
             yield from self.gateways.missing_gateway_reasons()
 
     @property

@@ -21,7 +21,7 @@ _UNREAD = Contents()
 _KIB = 1024
 
 
-def of_store(store: str, facts: Facts) -> Contents:
+def store_contents(store: str, facts: Facts) -> Contents:
     return facts.cluster.object_stores.stores.get(store, _UNREAD) if facts.cluster else _UNREAD
 
 
@@ -41,12 +41,12 @@ def digest_of_data(encoded: str) -> str:
         return ""
 
 
-def edited(fields: list[str]) -> str:
+def edit_reason(fields: list[str]) -> str:
     """Return the plan's text for an edited manifest. It names the fields, but not the values."""
     return f"new {', '.join(fields)}" if fields else NOT_APPLIED
 
 
-def differs(fields: list[str]) -> str:
+def drift_reason(fields: list[str]) -> str:
     """Return the plan's text for a change that reverts these fields to the manifest."""
     return f"Ceph differs in {', '.join(fields)}"
 
@@ -88,7 +88,7 @@ def suspension_notices(name: str, store: str, facts: Facts) -> Iterator[Reason]:
 
     We do not undo that: no manifest has a field for it, and the admin had a reason.
     """
-    user = of_store(store, facts).users.get(name)
+    user = store_contents(store, facts).users.get(name)
     if user and user.suspended:
         text = f"user {name} of object store {store} is suspended, so its requests are refused; "
         text += "`radosgw-admin user enable` ends that"
@@ -96,7 +96,9 @@ def suspension_notices(name: str, store: str, facts: Facts) -> Iterator[Reason]:
 
 
 def unread_notices(store: str, facts: Facts) -> Iterator[Reason]:
-    if facts.cluster and (why := facts.cluster.object_stores.error or of_store(store, facts).error):
+    if facts.cluster and (
+        why := facts.cluster.object_stores.error or store_contents(store, facts).error
+    ):
         text = f"object store {store}: its users, buckets and topics could not be read, so their "
         text += f"drift is not in this plan: {why}"
         yield Reason(code="ObjectStoreUnread", message=text)

@@ -41,8 +41,8 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     }
     ids = sorted({*gateway_hosts, *_gateway_ids_with_keys(store, cluster)})
     shared_pool = sites.shared_pool(store, cluster)
-    # `sites.of_store` finds our stored entry that ties the store to a CephObjectZone.
-    if not (pools_to_delete or ids or shared_pool or sites.of_store(store, cluster)):
+    # `sites.site_of_store` finds our stored entry that ties the store to a CephObjectZone.
+    if not (pools_to_delete or ids or shared_pool or sites.site_of_store(store, cluster)):
         return ObjectPlan()
     data_stays_text = (
         f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
@@ -74,8 +74,8 @@ def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site |
     """
     store = child.key.name
     has_own_pools = owners.managed_pools(planning.KIND, store, cluster)
-    site_in_manifest = None if has_own_pools else sites.of_zone(child.spec.zone.name, cluster)
-    return sites.of_store(store, cluster) or site_in_manifest
+    site_in_manifest = None if has_own_pools else sites.site_of_zone(child.spec.zone.name, cluster)
+    return sites.site_of_store(store, cluster) or site_in_manifest
 
 
 def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
@@ -101,15 +101,16 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     """
     if facts.cluster is None:
         return
-    # Such an entry is `<realm>/<zone group>/<zone>`, and `words` has these three parts.
+    # Such an entry is `<realm>/<zone group>/<zone>`, and `parts` has these three parts.
     stores_in_zones = sites.records(ZONE_STORE, facts.cluster)
     for name, record in stores_in_zones.items():
-        key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.words[-1])
+        key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.parts[-1])
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
-    # A store with `sharedPools` has a layout entry. `taken` means that we only adopted the store.
+    # A store with `sharedPools` has a layout entry. `was_taken_over` means that we only adopted the
+    # store.
     layouts = sites.records(STORE_LAYOUT, facts.cluster)
     on_shared_pools = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
-    created = (name for name in on_shared_pools if not layouts[name].taken)
+    created = (name for name in on_shared_pools if not layouts[name].was_taken_over)
     for name in (*created, *known.records(EXTERNAL_STORE, facts.cluster)):
         yield Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=ObjectStoreSpec())
     # The remaining stores have pools of their own. The removal ignores the settings of the pools,

@@ -1,15 +1,9 @@
 """Plans the work for CephObjectStores: first the pools, then realm and zone, then the gateways.
 
-A `ComparedStore` holds the comparison of one store with the cluster:
-
-- `stored`: the plan for its pools
-- `entry`: its input for the role `object_stores`, which creates realm and zone
-- `adopted`: the ids of gateways that another tool created; such a store keeps its zone
-- `gateways.present`: the existing gateways, each as (host, daemon)
-- `gateways.plan`: the gateways to deploy (`work`) and to remove (`surplus`), and the changes that
-  follow in a later plan (`later`)
-
-`about` assigns changes, reasons or a plan to the resource with the given key.
+A `ComparedStore` holds the comparison of one store with the cluster. Its `entry` is the input for
+the role `object_stores`, which creates realm and zone. A store with adopted gateways, which another
+tool created, keeps its zone. `about` assigns changes, reasons or a plan to the resource with the
+given key.
 """
 
 from collections.abc import Iterator, Mapping
@@ -18,7 +12,7 @@ from typing import Any
 
 from orchestrator.kinds import sites
 from orchestrator.kinds.daemon_sets.wanted import host_variables
-from orchestrator.kinds.joining import joined
+from orchestrator.kinds.joining import merge_plans
 from orchestrator.kinds.object_stores import external, zone_blockers, zone_pools
 from orchestrator.kinds.object_stores.comparison import ComparedStore
 from orchestrator.kinds.object_stores.reported import is_external
@@ -44,16 +38,16 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         changes=tuple(change for store in changed for change in about(store.key, store.changes)),
         roles=_roles(changed),
         hosts=host_variables(
-            rgw_daemons=(work for store in changed for work in store.gateways.plan.work),
-            rgw_removed=(work for store in changed for work in store.gateways.plan.surplus),
+            rgw_daemons=(rgw for store in changed for rgw in store.gateways.plan.to_set_up),
+            rgw_removed=(rgw for store in changed for rgw in store.gateways.plan.to_remove),
         ),
         later=tuple(
             change
             for store in compared
             if not store.blocked
-            for change in about(store.key, store.gateways.plan.later)
+            for change in about(store.key, store.gateways.plan.later_changes)
         ),
-        placement_groups=sum(store.stored.placement_groups for store in changed),
+        placement_groups=sum(store.pools_plan.placement_groups for store in changed),
         blocked=tuple(
             reason
             for store in compared
@@ -77,7 +71,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         for store in compared
         if not store.blocked and not any(store.secrets.certificate_errors())
     )
-    return joined(
+    return merge_plans(
         [
             store_plan,
             *certificate_plans,
@@ -122,7 +116,7 @@ def _usability(store: ComparedStore) -> Usability:
     blocked = [
         reason
         for reason in store.blocked
-        if not (store.gateways.present and _concerns_only_gateways(reason))
+        if not (store.gateways.existing and _concerns_only_gateways(reason))
     ]
     if not blocked:
         return Usability.COMING if store.awaits_service else Usability.USABLE
@@ -152,7 +146,7 @@ def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
     """Yield the running gateways that we leave untouched because their store is blocked."""
     for store in (store for store in _compare_stores(wanted, view) if store.blocked):
         yield from (
-            daemon.name for _, daemon in store.gateways.present if daemon.running_seconds >= 0
+            daemon.name for _, daemon in store.gateways.existing if daemon.running_seconds >= 0
         )
 
 
@@ -184,7 +178,7 @@ def _compare_stores(wanted: Objects, view: View) -> Iterator[ComparedStore]:
         provided_pools.add(RGW_ROOT_POOL)
     for child in children:
         store = ComparedStore(child, wanted, view, root=RGW_ROOT_POOL not in provided_pools)
-        if is_external(child.spec) and not store.gateways.present:
+        if is_external(child.spec) and not store.gateways.existing:
             continue
         yield store
         if not store.blocked:
@@ -207,12 +201,12 @@ def _roles(stores: list[ComparedStore]) -> Mapping[str, Mapping[str, Any]]:
     pool_entries = [
         pool
         for store in stores
-        for pool in store.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
+        for pool in store.pools_plan.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
     ]
     roles: dict[str, Mapping[str, Any]] = (
         {pools.ROLE: {pools.VARIABLE: pool_entries}} if pool_entries else {}
     )
-    if zones := [store.entry for store in stores if not store.adopted]:
+    if zones := [store.entry for store in stores if not store.adopted_ids]:
         roles[ROLE] = {"object_stores_wanted": zones}
     if secret_settings := [
         setting for store in stores for setting in store.secret_settings.values()

@@ -45,7 +45,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
 def _plan_in_kubernetes(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
     """Plan the removal in Kubernetes. If the store uses a CephObjectZone, its pools stay."""
     if site := host_removal.served_site(child, cluster):
-        has_leftovers = _has_leftovers(child.key.name, [], cluster) or sites.of_store(
+        has_leftovers = _has_leftovers(child.key.name, [], cluster) or sites.site_of_store(
             child.key.name, cluster
         )
         return (

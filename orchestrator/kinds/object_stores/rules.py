@@ -94,12 +94,12 @@ def _check_ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def _check_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    for vault_settings in vault.of_store(spec):
+    for vault_settings in vault.configured_vaults(spec):
         yield from vault_settings.mistakes()
 
 
 def _warn_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    for vault_settings in vault.of_store(spec):
+    for vault_settings in vault.configured_vaults(spec):
         yield from vault_settings.warnings()
 
 

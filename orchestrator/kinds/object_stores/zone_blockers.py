@@ -2,10 +2,11 @@
 
 A zone waits for its zone group, and a zone group waits for its realm.
 
-The functions `of_realm`, `of_group`, `of_zone` and `of_store` yield the blockers of one resource.
-`sites.records` reads our entries in the mons' config-key store, which say what we have created. An
-entry's `words` are `made/REALM` for a zone group and `HASH/REALM/ZONEGROUP/HASH` for a zone, split
-at the slashes. An entry is `finished` once the creation is complete.
+The functions `find_realm_blockers`, `find_group_blockers`, `find_zone_blockers` and
+`find_store_blockers` yield the blockers of one resource. `sites.records` reads our entries in the
+mons' config-key store, which say what we have created. An entry's `parts` are `made/REALM` for a
+zone group and `HASH/REALM/ZONEGROUP/HASH` for a zone, split at the slashes. An entry is
+`is_complete` once the creation is complete.
 
 A `transient` blocker may go away by itself. In Kubernetes that is true of a missing resource, which
 may still be applied (`objects_may_follow`). `dangling` marks a reference to an undefined resource.
@@ -69,7 +70,7 @@ def needed_pools(zone: Child[Any]) -> list[str]:
     return [*own_pools, *shared_pools.pool_names(shared)]
 
 
-def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reason]:
+def find_realm_blockers(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reason]:
     name, cluster = realm.key.name, facts.cluster
     # `cluster.made` has our config-key entries. None means that Ceph did not answer.
     if cluster and (cluster.made is None or cluster.pools is None):
@@ -91,17 +92,19 @@ def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reas
         yield from foreign_gateways.new_realm_blockers(f"{REALM} {name}", facts)
 
 
-def of_group(group: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+def find_group_blockers(group: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
     subject = f"zone group {group.key.name}"
     yield from _parent_change_blockers(group, 1, group.spec.realm, facts)
     yield from wait_for(subject, REALM, group.spec.realm, wanted, facts)
 
 
-def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+def find_zone_blockers(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
     subject, described = f"zone {zone.key.name}", described_pools(zone)
     yield from _parent_change_blockers(zone, 2, zone.spec.zone_group, facts)
     yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
-    yield from pools.plan_pools(described, facts.cluster, crush_roots.of_cluster(wanted)).blocked
+    yield from pools.plan_pools(
+        described, facts.cluster, crush_roots.root_for_cluster(wanted)
+    ).blocked
     yield from pool_blockers(subject, "ZoneImpossible", zone, wanted, facts)
 
 
@@ -159,11 +162,11 @@ def _parent_change_blockers(
     we stored when `child` was created. `index` is the position of that name in the stored record.
     """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
-    if record and record.finished and record.words[index] != parent:
+    if record and record.is_complete and record.parts[index] != parent:
         text = (
-            f"{Subject(NOUNS[child.key.kind], child.key.name)} belongs to {record.words[index]}, "
+            f"{Subject(NOUNS[child.key.kind], child.key.name)} belongs to {record.parts[index]}, "
             "and cannot "
-            f"move to {parent}. Write {record.words[index]} again, or delete it first"
+            f"move to {parent}. Write {record.parts[index]} again, or delete it first"
         )
         yield Reason(code="ZoneImpossible", message=text)
 
@@ -180,7 +183,7 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
             dangling=True,
         )
         return
-    check = {REALM: of_realm, GROUP: of_group, ZONE: of_zone}[kind]
+    check = {REALM: find_realm_blockers, GROUP: find_group_blockers, ZONE: find_zone_blockers}[kind]
     if blockers := list(check(parent, wanted, facts)):
         text = f"{subject} waits for its {Subject(NOUNS[kind], name)}"
         yield Reason(
@@ -188,7 +191,7 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
         )
 
 
-def of_store(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+def find_store_blockers(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
     """Yield the reasons why an object store cannot get its zone.
 
     That zone is `spec.zone`, or by default a zone with the store's name.
@@ -204,13 +207,13 @@ def of_store(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reaso
     elif not zone and (kind := sites.kind_with_name(name, cluster, wanted)):
         text = f"{subject} cannot have a realm and a zone of its own, because a {kind} has its "
         yield Reason(code="ObjectStoreImpossible", message=f"{text}name. Set spec.zone.name")
-    elif zone and not (record and record.finished):
+    elif zone and not (record and record.is_complete):
         yield from wait_for(subject, ZONE, zone, wanted, facts)
 
 
 def _served_zone(store: str, facts: Facts) -> str:
     """Return the zone that the store serves now. Empty for a new store."""
-    if site := sites.of_store(store, facts.cluster):
+    if site := sites.site_of_store(store, facts.cluster):
         return site.zone
     # A standalone store has a zone with its own name. Its metadata pool shows that it exists.
     has_own_zone = f"{store}.rgw.meta" in known.pools(facts.cluster) or sites.shared_pool(

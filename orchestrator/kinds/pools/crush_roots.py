@@ -11,11 +11,11 @@ from orchestrator.shared.stored import DEFAULT_RULE
 DEFAULT = topology.ROOT
 
 
-def of_cluster(wanted: Objects) -> str:
+def root_for_cluster(wanted: Objects) -> str:
     return topology.root(wanted.cluster.spec)
 
 
-def of_pool(cluster_root: str, existing: Pool | None, cluster: Cluster | None) -> str:
+def root_for_pool(cluster_root: str, existing: Pool | None, cluster: Cluster | None) -> str:
     """Return the CRUSH root for a pool whose manifest sets none.
 
     An existing pool keeps its root, because only the pool's own manifest may move its data. Hosts

@@ -240,21 +240,29 @@ def namespace_poll_seconds(child: Namespace) -> float | None:
 
 def pool_status(child: Pool, facts: Facts) -> dict[str, Any]:
     target = pool_target(child)
-    if not target.record(facts):  # the mons have no entry of ours, so we do not mirror this pool
+    if not target.stored_settings(
+        facts
+    ):  # the mons have no entry of ours, so we do not mirror this pool
         return {}
-    polled = {} if child.spec.status_check.mirror.disabled else reported.of_images(target, facts)
+    polled = (
+        {}
+        if child.spec.status_check.mirror.disabled
+        else reported.image_status_fields(target, facts)
+    )
     return {**polled, "cephx": {"peerToken": dict(key_generations.peer_status(facts).document)}}
 
 
 def namespace_status(child: Namespace, facts: Facts) -> dict[str, Any]:
-    return reported.of_images(namespace_target(child), facts) if child.spec.mirroring else {}
+    return (
+        reported.image_status_fields(namespace_target(child), facts) if child.spec.mirroring else {}
+    )
 
 
 def pool_replication(child: Pool, facts: Facts) -> Iterable[Replication]:
-    return health.of_images(child.key, pool_target(child), facts)
+    return health.image_replication(child.key, pool_target(child), facts)
 
 
 def namespace_replication(child: Namespace, facts: Facts) -> Iterable[Replication]:
     """Return the health of a named RADOS namespace. The pool reports the default namespace."""
     target = namespace_target(child)
-    return health.of_images(child.key, target, facts) if target.namespace else ()
+    return health.image_replication(child.key, target, facts) if target.namespace else ()

@@ -5,7 +5,7 @@ if it has such settings.
 
 Each pool has an owner tag that names its resource. A pool without this resource's tag is foreign:
 it is changed only if it matches the manifest, or if the takeover is allowed. A setting that the
-manifest no longer has (`dropped`) gets its earlier value back.
+manifest no longer has (`dropped_settings`) gets its earlier value back.
 """
 
 from collections.abc import Mapping
@@ -69,8 +69,8 @@ class WantedPool:
     statistics: bool | None = None
     take_over: bool = False
     """Whether we may change the pool's settings even if somebody else created the pool."""
-    dropped: earlier_values.Dropped = earlier_values.NOTHING
-    autoscaled: bool = False
+    dropped_settings: earlier_values.Dropped = earlier_values.NOTHING
+    autoscaled_parameters: bool = False
     """Whether the `pg_num` of the manifest is left out, because the autoscaler decides."""
 
 
@@ -91,7 +91,7 @@ def plan_without_mirroring(wanted: Objects, facts: Facts) -> ObjectPlan:
     return plan_pools(
         [wanted_pool(child, facts.cluster) for child in wanted.of(KIND)],
         facts.cluster,
-        crush_roots.of_cluster(wanted),
+        crush_roots.root_for_cluster(wanted),
     )
 
 
@@ -163,7 +163,7 @@ def resolve(
     """
     spec = crush_steps.in_stretch_mode(wanted.spec, cluster)
     values: dict[str, Any] = {
-        "crush_root": spec.crush_root or crush_roots.of_pool(root, existing, cluster)
+        "crush_root": spec.crush_root or crush_roots.root_for_pool(root, existing, cluster)
     }
     parameters = dict(spec.parameters)
     if spec.is_replicated and (size := parameters.pop("size", "")):
@@ -179,7 +179,9 @@ def resolve(
             name: value for name, value in spec.parameters.items() if name not in autoscaled_names
         }
         spec = spec.model_copy(update={"parameters": remaining})
-    return replace(wanted, spec=spec, dropped=dropped, autoscaled=bool(autoscaled_names))
+    return replace(
+        wanted, spec=spec, dropped_settings=dropped, autoscaled_parameters=bool(autoscaled_names)
+    )
 
 
 def _reserve_placement_groups(
@@ -220,7 +222,11 @@ class _ComparedPool:
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
         self.notices = (
             *undersized,
-            *([changes.autoscaler_notice(existing)] if existing and wanted.autoscaled else ()),
+            *(
+                [changes.autoscaler_notice(existing)]
+                if existing and wanted.autoscaled_parameters
+                else ()
+            ),
             *(() if is_block_pool else changes.ignored_field_notices(name, spec)),
         )
         if existing and cluster:
@@ -243,14 +249,16 @@ class _ComparedPool:
         self.wanted = replace(wanted, owner=owner)
         self.rule = changes.new_crush_rule_name(wanted.spec, existing, cluster)
         # `moves` describes a change of size or CRUSH rule, for the forecast of where data goes.
-        if self.changes and (moves := pool_edits.of_pool(wanted.spec, existing, self.rule)):
+        if self.changes and (
+            moves := pool_edits.data_moving_edits(wanted.spec, existing, self.rule)
+        ):
             # All changes of a pool are applied together, so attach the data movement to the first.
             self.changes = (replace(self.changes[0], moves=moves), *self.changes[1:])
         self.changes += (
             *changes.owner_tag_changes(owner, existing, cluster),
             *statistics.changes(wanted.name, wanted.statistics),
             # Settings that left the manifest, keep their value, and are no longer managed by us.
-            *wanted.dropped.releases(Subject(Noun.POOL, wanted.name).part),
+            *wanted.dropped_settings.releases(Subject(Noun.POOL, wanted.name).part),
         )
         if not self.rule:  # no new CRUSH rule is needed, so too few OSDs are only a notice
             self.notices, self.blocked = (*self.blocked, *self.notices), ()
@@ -312,7 +320,7 @@ def module_input(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
         "application": wanted.application,
         "owner": wanted.owner,
         "parameters": changes.parameters(spec),
-        "released": list(wanted.dropped.names),
+        "released": list(wanted.dropped_settings.names),
     }
     values_that_may_be_zero = {
         "max_bytes": changes.quota_bytes(spec),

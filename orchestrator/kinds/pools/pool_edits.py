@@ -9,7 +9,7 @@ from orchestrator.model.facts import Pool
 from orchestrator.model.subjects import Noun, Subject
 
 
-def of_pool(spec: PoolSpec, existing: Pool, new_rule: str) -> tuple[Edit, ...]:
+def data_moving_edits(spec: PoolSpec, existing: Pool, new_rule: str) -> tuple[Edit, ...]:
     """Return an edit if the pool has data, and its size or its CRUSH rule changes.
 
     An edit is a dict such as `{"key": "pool images", "pool": "images", "copies": 3}`. The forecast

@@ -24,7 +24,7 @@ def realm_in_ceph(name: str, facts: Facts) -> Realm | None:
     return facts.cluster.realms.get(name) if facts.cluster else None
 
 
-def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
+def realm_differences(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
     realm = realm_in_ceph(child.key.name, facts)
     if realm is None:
         return ""
@@ -40,12 +40,12 @@ def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
     return "it is no longer the default realm" if is_only_default and not realm.default else ""
 
 
-def of_group(child: Child[ZoneGroupSpec], facts: Facts) -> str:
+def group_differences(child: Child[ZoneGroupSpec], facts: Facts) -> str:
     realm = realm_in_ceph(child.spec.realm, facts)
     return GONE if realm and realm.exists and child.key.name not in realm.groups else ""
 
 
-def of_zone(entry: Mapping[str, Any], facts: Facts) -> str:
+def zone_differences(entry: Mapping[str, Any], facts: Facts) -> str:
     """Return how a zone differs from `entry`, its input for the module `ceph_object_zone`."""
     realm = realm_in_ceph(entry["realm"], facts)
     if realm is None or entry["zonegroup"] not in realm.groups:

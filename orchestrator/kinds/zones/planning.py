@@ -43,8 +43,8 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 def _plan_zone(
     zone: Child[ZoneSpec], urls: list[str], wanted: Objects, facts: Facts
 ) -> list[ObjectPlan]:
-    blocked = tuple(zone_blockers.of_zone(zone, wanted, facts))
-    site = sites.of_zone(zone.key.name, facts.cluster, wanted)
+    blocked = tuple(zone_blockers.find_zone_blockers(zone, wanted, facts))
+    site = sites.site_of_zone(zone.key.name, facts.cluster, wanted)
     realm = sites.find(REALM, site.realm, wanted) if site else None
     if blocked or site is None or realm is None:
         return [ObjectPlan(blocked=blocked)]
@@ -52,11 +52,11 @@ def _plan_zone(
     why = f"in zone group {site.zonegroup}"
     why += f", reached at {' '.join(entry['endpoints'])}" if entry["endpoints"] else ""
     # `drifted` says what somebody has changed in Ceph since the settings were last applied.
-    drifted = drift.of_zone(entry, facts)
+    drifted = drift.zone_differences(entry, facts)
     changes = tuple(realms.changes_for(zone, entry["record"], why, drifted, facts))
     return [
         pools.plan_pools(
-            zone_blockers.described_pools(zone), facts.cluster, crush_roots.of_cluster(wanted)
+            zone_blockers.described_pools(zone), facts.cluster, crush_roots.root_for_cluster(wanted)
         ),
         ObjectPlan(
             changes=changes, roles={realms.ROLE: {"zones_wanted": [entry] if changes else []}}
@@ -91,7 +91,7 @@ def _module_input(
     endpoints = list(zone.spec.custom_endpoints) or urls
     stored = sites.records(ZONE, facts.cluster).get(site.zone)
     if stored and not endpoints:
-        endpoints_hash = stored.words[3]  # the last part of the stored `record`
+        endpoints_hash = stored.parts[3]  # the last part of the stored `record`
     else:
         endpoints_hash = config_hash(urls=sorted(endpoints))
     layout = shared_pools.layout(site.zone, zone.spec.shared_pools)

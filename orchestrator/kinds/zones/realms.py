@@ -2,7 +2,7 @@
 
 A `record` is a text that stands for a resource's settings: a hash for a realm, and `made/<realm>`
 for a zone group. The role `zones` stores it in the mons' config-key store, and `sites.records`
-reads it back. A stored record is `finished` once the role has completed the change.
+reads it back. A stored record is `is_complete` once the role has completed the change.
 
 `plan.about(key)` assigns a plan's changes and reasons to the resource with that key.
 """
@@ -12,11 +12,11 @@ from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import sites, takeover, user_secrets
-from orchestrator.kinds.joining import joined
+from orchestrator.kinds.joining import merge_plans
 from orchestrator.kinds.object_stores import zone_blockers
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM
-from orchestrator.kinds.user_secrets import SecretChanges, Wanted
+from orchestrator.kinds.user_secrets import SecretChanges, WantedSecret
 from orchestrator.kinds.zones import drift, root_pool
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec
 from orchestrator.model.applications.access import Access
@@ -42,7 +42,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
-    if blocked := tuple(zone_blockers.of_realm(realm, wanted, facts)):
+    if blocked := tuple(zone_blockers.find_realm_blockers(realm, wanted, facts)):
         return ObjectPlan(blocked=blocked)
     # `key_digests` is empty unless the user has provided the realm's keys in a Secret.
     spec, key_digests = realm.spec, zone_blockers.given_keys(realm, facts)
@@ -50,7 +50,9 @@ def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> Objec
     record = config_hash(**values, keys=dict(key_digests))
     entry = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
     why = f"pulled from {spec.pull.endpoint}" if spec.pull.endpoint else "with keys for its zones"
-    changes = tuple(changes_for(realm, record, why, drift.of_realm(realm, wanted, facts), facts))
+    changes = tuple(
+        changes_for(realm, record, why, drift.realm_differences(realm, wanted, facts), facts)
+    )
     secret = SecretChanges() if key_digests else _plan_secret(realm, facts)
     variables = {
         "zones_realms": [entry | takeover.module_option(realm)] if changes else [],
@@ -75,7 +77,7 @@ def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
     name = realm.key.name
     # These values only name the keys. The Ansible role replaces them with the real keys.
     keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_blockers.KEYS}
-    secret = Wanted(name=zone_blockers.secret_name(name), texts={}, keys=keys)
+    secret = WantedSecret(name=zone_blockers.secret_name(name), public_values={}, key_names=keys)
     secret_plan = user_secrets.plan_secret(realm, secret, facts)
     why = "other clusters join the realm with these keys"
     return replace(
@@ -90,11 +92,11 @@ def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
-    if blocked := tuple(zone_blockers.of_group(group, wanted, facts)):
+    if blocked := tuple(zone_blockers.find_group_blockers(group, wanted, facts)):
         return ObjectPlan(blocked=blocked)
     realm = group.spec.realm
     entry = {"name": group.key.name, "realm": realm, "record": f"made/{realm}"}
-    drifted = drift.of_group(group, facts)
+    drifted = drift.group_differences(group, facts)
     changes = tuple(changes_for(group, entry["record"], f"in realm {realm}", drifted, facts))
     return ObjectPlan(changes=changes, roles={ROLE: {"zones_groups": [entry] if changes else []}})
 
@@ -113,7 +115,7 @@ def changes_for(
         reason = f"{why_new}; {takeover.if_exists_message(child)}"
         yield Change(action=Action.CREATE, subject=subject, reason=reason)
     elif stored.text != record:
-        reason = why_new if stored.finished else "its last change is not finished"
+        reason = why_new if stored.is_complete else "its last change is not finished"
         yield Change(action=Action.UPDATE, subject=subject, reason=reason)
     elif drifted:
         action = Action.CREATE if drifted in {drift.GONE, drift.REALM_GONE} else Action.UPDATE
@@ -129,7 +131,7 @@ def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     The role `pools` is listed even when it has no work. Another plan may add pools to the same
     Ansible run, and the order must still be right then.
     """
-    plan = joined([ObjectPlan(roles={pools.ROLE: {}, ROLE: {}}), *plans])
+    plan = merge_plans([ObjectPlan(roles={pools.ROLE: {}, ROLE: {}}), *plans])
     roles = {
         role: {name: entries for name, entries in variables.items() if entries}
         for role, variables in plan.roles.items()
@@ -147,6 +149,6 @@ def access(realm: Child[RealmSpec], _wanted: Objects, facts: Facts) -> Access:
     """
     name = realm.key.name
     record = sites.records(REALM, facts.cluster).get(name)
-    if not (record and record.finished):
+    if not (record and record.is_complete):
         return Access(problem=f"the cluster has no realm {name} yet; `orchestrator run` makes it")
     return Access(user=name, realm_secret=zone_blockers.secret_name(name))

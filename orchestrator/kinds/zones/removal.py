@@ -3,9 +3,9 @@
 The Ansible role refuses to remove a master zone while other zones depend on it. The role also
 refuses to delete the pools of a zone while they may have the only copy of an object.
 
-A `record` is our entry for the resource in the mons' config-key store. `record.words` has its
-parts. For a zone group and a zone, `words[1]` is the realm. For a zone, `words[2]` is the zone
-group. `record.taken` means that somebody else created the resource, and we took it over.
+A `record` is our entry for the resource in the mons' config-key store. `record.parts` has its
+parts. For a zone group and a zone, `parts[1]` is the realm. For a zone, `parts[2]` is the zone
+group. `record.was_taken_over` means that somebody else created the resource, and we took it over.
 """
 
 from collections.abc import Iterator
@@ -40,7 +40,7 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     subject = Subject(zone_blockers.NOUNS[kind], name)
     if record is None:
         return takeover.leave_in_ceph(subject)
-    parent_names = record.words[1:3]  # none for a realm, one for a zone group, two for a zone
+    parent_names = record.parts[1:3]  # none for a realm, one for a zone group, two for a zone
     names = (*parent_names, name)
     entry: dict[str, Any] = dict(zip(("realm", "zonegroup", "zone"), names, strict=False))
     reason = "this cluster forgets it"
@@ -104,7 +104,7 @@ def created_realms(facts: Facts) -> Iterator[Child[RealmSpec]]:
 
 def created_groups(facts: Facts) -> Iterator[Child[ZoneGroupSpec]]:
     for key, record in _created(GROUP, facts):
-        yield Child(key=key, spec=ZoneGroupSpec(realm=record.words[1]))
+        yield Child(key=key, spec=ZoneGroupSpec(realm=record.parts[1]))
 
 
 def created_zones(facts: Facts) -> Iterator[Child[ZoneSpec]]:
@@ -113,11 +113,11 @@ def created_zones(facts: Facts) -> Iterator[Child[ZoneSpec]]:
         pools = owners.created_pools(ZONE, key.name, facts.cluster) if facts.cluster else ()
         preserve = owners.must_preserve(pools) or not pools
         yield Child(
-            key=key, spec=ZoneSpec(zone_group=record.words[2], preserve_pools_on_delete=preserve)
+            key=key, spec=ZoneSpec(zone_group=record.parts[2], preserve_pools_on_delete=preserve)
         )
 
 
 def _created(kind: str, facts: Facts) -> Iterator[tuple[ObjectKey, sites.MultisiteEntry]]:
     for name, record in sites.records(kind, facts.cluster).items():
-        if not record.taken:
+        if not record.was_taken_over:
             yield ObjectKey(kind, facts.namespace, name), record

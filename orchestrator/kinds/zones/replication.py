@@ -39,15 +39,15 @@ _HEALTH_BY_STATE = {
 }
 
 
-def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
+def zone_replication(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
     """Yield the state of a zone, unless it has no other zone to copy from."""
     name = child.key.name
     record = sites.records(sites.ZONE, facts.cluster).get(name)
     if record is None:
         return
     replication = partial(Replication, object=child.key, subject=f"zone {name}")
-    # `words` are the fields of our entry. The second is the name of the realm.
-    realm = drift.realm_in_ceph(record.words[1], facts)
+    # `parts` are the fields of our entry. The second is the name of the realm.
+    realm = drift.realm_in_ceph(record.parts[1], facts)
     if realm is None:
         yield replication(
             health=Health.UNKNOWN, why="`radosgw-admin` could not read its realm in time"

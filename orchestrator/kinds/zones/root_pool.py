@@ -20,4 +20,4 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     owner = owners.build_tag(sites.REALM, wanted.of(sites.REALM)[0].key.name)
     pool = zone_pools.metadata_pool(RGW_ROOT_POOL, zone_pools.root_settings(wanted, facts), owner)
-    return pools.plan_pools([pool], facts.cluster, crush_roots.of_cluster(wanted))
+    return pools.plan_pools([pool], facts.cluster, crush_roots.root_for_cluster(wanted))

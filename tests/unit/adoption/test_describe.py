@@ -1,6 +1,6 @@
 """`adopt` must describe a cluster exactly, or say why it cannot.
 
-A description has `manifests`, `notes` for the admin, and the reasons why it was `refused`.
+A description has `manifests`, `notes` for the admin, and the reasons why it was `blockers`.
 `facts_before_adoption()` returns the facts (`seen`, `state`) of a healthy cluster that we do not
 manage yet. `with_host_fields(state, "ab", ...)` sets fields of store-a and store-b, and
 `with_conf_line` gives them a line in ceph.conf. `facts.unreachable_host` is an unreachable host,
@@ -34,7 +34,7 @@ RULES = (
 def describe_cluster(seen, **options):
     """Return the description of a cluster, and assert that it is not refused."""
     description = adoption.describe(seen, name="ceph", **options)
-    assert description.refused == ()
+    assert description.blockers == ()
     return description
 
 
@@ -299,7 +299,7 @@ REFUSED = {
 @pytest.mark.parametrize("words", REFUSED)
 def test_what_is_not_understood_is_refused_with_the_reason(words):
     description = adoption.describe(REFUSED[words], name="ceph")
-    assert words in description.refused[0].message
+    assert words in description.blockers[0].message
     assert not description.manifests
 
 

@@ -97,10 +97,10 @@ def test_a_user_without_a_home_has_no_file_there(monkeypatch):
 def test_a_variable_wins_over_the_file(tmp_path, text, asks):
     config = write_and_load_config(tmp_path, f"[defaults]\nask_pass = {text}\n")
 
-    assert config.wants(*ASKS) == asks
+    assert config.boolean(*ASKS) == asks
     assert not write_and_load_config(
         tmp_path, "[defaults]\nask_pass = yes\n", {ASKS[0]: "False"}
-    ).wants(*ASKS)
+    ).boolean(*ASKS)
 
 
 def test_a_file_in_a_folder_that_everybody_may_write_to_counts_only_if_it_is_named(tmp_path):

@@ -139,7 +139,7 @@ def test_a_pid_of_an_earlier_boot_is_another_process(run_register):
     set_parent_fields(run, boot="another")
 
     assert run._main_process() is None
-    assert run.abandoned()
+    assert run.is_abandoned()
     run.end()
     assert was_killed(child)  # by its token, which no other process can have
 
@@ -173,12 +173,12 @@ def test_half_a_note_names_no_process(text, run_register):
     (run.folder / "main").write_text(text)
 
     assert run._main_process() is None
-    run.forget()
+    run.unregister()
 
 
 def test_no_notes_are_no_leftovers(run_register):
     assert run_register.end_leftovers() == 0
-    assert Run(run_register._folder / "x").abandoned()
+    assert Run(run_register._folder / "x").is_abandoned()
 
 
 def test_a_run_that_is_just_being_noted_is_no_leftover(run_register, monkeypatch):
@@ -193,7 +193,7 @@ def test_a_run_that_is_just_being_noted_is_no_leftover(run_register, monkeypatch
 
 def test_a_workstation_without_proc_is_refused_and_ends_no_run(run_register, tmp_path, monkeypatch):
     (private := tmp_path / f"{processes.PRIVATE}live").mkdir()
-    run_register.keep(private)
+    run_register.register_directory(private)
     monkeypatch.setattr(processes, "PROC", tmp_path / "none")
 
     with pytest.raises(AccessError, match="the orchestrator needs Linux"):

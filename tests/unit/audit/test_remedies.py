@@ -130,7 +130,7 @@ WITHHELD = [
 @pytest.mark.parametrize(("code", "first", "report"), WITHHELD, ids=[case[0] for case in WITHHELD])
 def test_a_harmful_command_is_replaced_by_what_must_come_first(code, first, report):
     finding = findings_by_check(report)[code]
-    assert (finding.commands, first in " ".join(finding.first)) == ((), True), finding
+    assert (finding.commands, first in " ".join(finding.prerequisites)) == ((), True), finding
 
 
 PROFILE = "osd erasure-code-profile set"
@@ -158,7 +158,7 @@ PRINTED = [
 @pytest.mark.parametrize(("code", "command", "report"), PRINTED, ids=[case[0] for case in PRINTED])
 def test_a_safe_command_is_printed(code, command, report):
     finding = findings_by_check(report)[code]
-    assert (finding.commands[:1], finding.first) == ((f"ceph {command}",), ()), finding
+    assert (finding.commands[:1], finding.prerequisites) == ((f"ceph {command}",), ()), finding
 
 
 @pytest.mark.parametrize(
@@ -205,7 +205,7 @@ def test_a_remedy_says_what_moves_and_how_full_the_osds_get(code, report, moved,
 def test_remedies_that_fit_only_alone_are_not_both_printed():
     finding = findings_by_check(with_two_replicas(0.62, pools={"a": 256, "b": 256}))["TooFewCopies"]
     assert finding.commands == ("ceph osd pool set a size 3", "ceph osd pool set a min_size 2")
-    assert finding.first[0].startswith("before more replicas for pool b: add disks")
+    assert finding.prerequisites[0].startswith("before more replicas for pool b: add disks")
 
 
 def test_a_new_rule_does_not_take_the_name_of_another():
@@ -229,4 +229,4 @@ def test_cephx_is_not_tightened_while_that_locks_clients_out():
     report = add_health_check(add_health_check(synthetic_report(), RECLAIM), f"{RECLAIM}_ALLOWED")
     without_cephx = {"section": "global", "name": "auth_client_required", "value": "none"}
     finding = findings_by_check(report, config_dump=[without_cephx])["CephxInsecure"]
-    assert (finding.commands, len(finding.first)) == (("ceph health detail",), 2)
+    assert (finding.commands, len(finding.prerequisites)) == (("ceph health detail",), 2)

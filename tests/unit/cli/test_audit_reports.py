@@ -127,7 +127,7 @@ def test_the_worst_loss_of_all_is_found():
     report = report_of(shape=reports.Shape(hosts=5, osds_per_host=3, pools={"a": 64}, fill=0.6))
     names = [*(f"osd.{osd}" for osd in range(15)), *(f"h{host}" for host in range(5))]
     source = sources.of_report("", report)
-    healings = [source.ask({"lose": [name]}).losses[0].healing for name in names]
+    healings = [source.forecast({"lose": [name]}).losses[0].healing for name in names]
     worst = max(healing.fullest.after for healing in healings)
     lacking = {name for name, healing in zip(names, healings, strict=True) if healing.overfull}
     (finding,) = findings_with_code(report, "NoRoomToRecover")
@@ -168,11 +168,11 @@ def test_a_machine_with_two_buckets_is_lost_as_a_whole(failure_domain):
     report = with_two_buckets_on_each_machine(report_of(shape=shape, crush_rule=rule))
     source = sources.of_report("", report)
     evaluator = LossEvaluator(source.facts, source.cluster)
-    results = evaluator.each("host", source.ask(evaluator.question_about_each(["host"])))
+    results = evaluator.each("host", source.forecast(evaluator.question_about_each(["host"])))
     machines = [result for result in results if len(result.lost[0].osds) == 4]
     assert len(machines) == 4
     for machine in machines:
-        alone = evaluator.lose(machine.lost, source.ask)[0]
+        alone = evaluator.lose(machine.lost, source.forecast)[0]
         assert replace(machine.damage, name="") == alone.damage
         assert machine.damage.inactive_pgs
 
@@ -187,7 +187,7 @@ def test_a_pool_is_mapped_once_for_each_rule_that_remedies_try(monkeypatch):
     def moved_pgs(level):
         steps = ["take default", f"chooseleaf firstn 0 type {level}", "emit"]
         edit = {"key": "a", "pool": "data", "rule": "new", "steps": steps}
-        return source.ask({"edits": [edit]}).pools[0].moved_pgs
+        return source.forecast({"edits": [edit]}).pools[0].moved_pgs
 
     assert moved_pgs("osd") == moved_pgs("osd") > 0
     assert moved_pgs("host") == 0

@@ -21,7 +21,7 @@ SPLITTING = Forecast(error="PGs of pool images have not reported", transient=Tru
 def ask_forecast(monkeypatch, *answers):
     monkeypatch.setattr(one_round, "ask", Mock(side_effect=[Mock(forecast=x) for x in answers]))
     monkeypatch.setattr(sources, "time", Mock())
-    return what_if.forecast(sources.asker(MagicMock()), [], 0)
+    return what_if.forecast(sources.forecaster(MagicMock()), [], 0)
 
 
 def test_it_waits_for_new_pgs(monkeypatch):

@@ -4,8 +4,8 @@
 filesystem FILES. We know what we created by a pool's `owner` tag, and by our markers in the mons
 (`made`). `make_subvolume_group()` is the subvolume group that MADE marks. `plan_of_planner` runs a
 single planner, and KNOWN tells it on which host Ceph's commands run. `deletion_plan(to delete,
-manifest, facts, layout)` plans a deletion. `report_unlisted` warns about what we created and the
-manifest no longer has.
+manifest, facts, layout)` plans a deletion. `report_removed_from_manifest` warns about what we
+created and the manifest no longer has.
 """
 
 from dataclasses import replace
@@ -56,7 +56,7 @@ def test_an_object_of_the_manifest_gets_no_notice():
     cluster_facts = facts_with_filesystem(made=MADE, pools=())
     assert (
         plan_of_planner(
-            leaving.report_unlisted,
+            leaving.report_removed_from_manifest,
             cluster_with_resources(make_subvolume_group()),
             cluster_facts,
             KNOWN,
@@ -64,7 +64,7 @@ def test_an_object_of_the_manifest_gets_no_notice():
         == ()
     )
     (notice,) = plan_of_planner(
-        leaving.report_unlisted, cluster_with_resources(), cluster_facts, KNOWN
+        leaving.report_removed_from_manifest, cluster_with_resources(), cluster_facts, KNOWN
     ).notices
     assert notice.code == "NotInManifest"
 
@@ -74,7 +74,7 @@ def test_in_kubernetes_users_delete_objects_themselves():
     pods = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
     assert (
         plan_of_planner(
-            leaving.report_unlisted,
+            leaving.report_removed_from_manifest,
             cluster_with_resources(),
             replace(cluster_facts, hosts=pods),
             KNOWN,
@@ -128,6 +128,6 @@ def test_what_needs_others_goes_first():
 def test_several_that_have_left_are_one_notice_with_one_command():
     cluster_facts = pool_facts(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
     (notice,) = plan_of_planner(
-        leaving.report_unlisted, cluster_with_resources(), cluster_facts, KNOWN
+        leaving.report_removed_from_manifest, cluster_with_resources(), cluster_facts, KNOWN
     ).notices
     assert "`orchestrator delete CephBlockPool/images CephBlockPool/more`" in notice.message

@@ -285,7 +285,7 @@ def test_a_virtual_address_is_published_with_the_port_of_haproxy(problem, url):
     holder = facts.host("store-a", addons=(proxy,), moving_addresses=("192.0.2.9/32",))
     annotations = {addon_requests.ADDRESS: "192.0.2.9", addon_requests.PORT: "81"}
     store = replace(on_hosts.make_store("s3", on_hosts.MINIMAL_STORE_SPEC), annotations=annotations)
-    assert addresses.virtual(store, facts.with_changes(facts.healthy_cluster(), holder)) == url
+    assert addresses.virtual_url(store, facts.with_changes(facts.healthy_cluster(), holder)) == url
 
 
 OLD, NEW = (pem.make_tls_secret(days)["tls.crt"] for days in (9, 89))

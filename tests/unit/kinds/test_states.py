@@ -1,8 +1,8 @@
 """Test the status of an object after a reconcile pass.
 
 `pool_facts(*pools)` returns the facts of a healthy cluster with these pools. A `Cause` is the
-failure of one item in a run: its subject, a code and a message. `State.held` has the conditions
-about a deletion, each as (type, is blocked, reason, message).
+failure of one item in a run: its subject, a code and a message. `State.deletion_conditions` has the
+conditions about a deletion, each as (type, is blocked, reason, message).
 """
 
 from dataclasses import replace
@@ -128,17 +128,19 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
     ):
         assert not states.state_after_removal(
             BLOCK_POOL, make_pool("images"), pool_facts(pool), task_failures(cause)
-        ).held
+        ).deletion_conditions
 
     cause, text = Cause("pool images", "NotEmpty", "any words"), "pool images: any words"
     state = states.state_after_removal(
         BLOCK_POOL, make_pool("images"), pool_facts(pool), task_failures(cause)
     )
     assert state
-    assert state.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
+    assert state.deletion_conditions == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
 
     blocked_status = states.build_status(state, {}, 1, NOON)
-    unblocked_status = states.build_status(replace(state, held=()), blocked_status, 1, LATER)
+    unblocked_status = states.build_status(
+        replace(state, deletion_conditions=()), blocked_status, 1, LATER
+    )
     conditions = {
         condition["type"]: (condition["status"], condition["reason"])
         for condition in unblocked_status["conditions"]

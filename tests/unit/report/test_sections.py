@@ -52,7 +52,7 @@ def test_a_run_without_artifacts_is_marked():
     spans = sections.spans(record, {})
     (row,) = sections.run_rows(record, {}, spans)
 
-    assert (row.known, row.seconds, row.tasks) == (False, 0.0, ())
+    assert (row.has_artifacts, row.seconds, row.tasks) == (False, 0.0, ())
 
 
 def test_tasks_are_added_up_over_their_hosts():

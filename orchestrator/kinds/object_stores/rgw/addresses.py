@@ -9,7 +9,7 @@ from orchestrator.model.objects import Child
 from orchestrator.shared.ips import bracket_ipv6
 
 
-def advertised(spec: ObjectStoreSpec) -> str:
+def advertised_url(spec: ObjectStoreSpec) -> str:
     """Return the URL in `advertiseEndpoint`. Empty if the store has none."""
     endpoint = spec.hosting and spec.hosting.advertise_endpoint
     return (
@@ -19,7 +19,7 @@ def advertised(spec: ObjectStoreSpec) -> str:
     )
 
 
-def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:
+def virtual_url(store: Child[ObjectStoreSpec], facts: Facts) -> str:
     """Return the URL of the store's virtual IP address, if haproxy answers there. Otherwise "".
 
     The store's annotations give the address and its HTTP and HTTPS ports. Only the haproxy on the
@@ -35,11 +35,11 @@ def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:
     return ""
 
 
-def of_gateway(host: Host, spec: ObjectStoreSpec) -> str:
-    return url("http", of_host(host), options.http_port(spec))
+def gateway_url(host: Host, spec: ObjectStoreSpec) -> str:
+    return url("http", host_address(host), options.http_port(spec))
 
 
-def of_host(host: Host) -> str:
+def host_address(host: Host) -> str:
     """Return the inventory's address, else the IP at which Ansible reached it, else its name."""
     return host.address or host.reached_at or str(host.name)
 

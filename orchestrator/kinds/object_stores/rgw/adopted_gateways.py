@@ -35,7 +35,7 @@ class AdoptedGateways(Gateways):
         return max(len(self.ids), self.spec.gateway.instances)
 
     @cached_property
-    def present(self) -> tuple[tuple[Host, Daemon], ...]:
+    def existing(self) -> tuple[tuple[Host, Daemon], ...]:
         adopted = (pair for pair in self.view.daemons(RGW) if pair[1].id in self.ids)
         return (*adopted, *self._created_by_us)
 
@@ -67,15 +67,15 @@ class AdoptedGateways(Gateways):
         }
         return defaults | options.given_options(self.spec)
 
-    def record(self, name: str) -> str:
+    def config_hash(self, name: str) -> str:
         """Return a gateway's config hash. For an adopted one, it covers only its resources."""
         if name not in self.ids:
-            return super().record(name)
+            return super().config_hash(name)
         return describe(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
 
-    def entry(self, name: str) -> dict[str, Any]:
+    def role_input(self, name: str) -> dict[str, Any]:
         """Return a gateway as input for the role `rgw`. An adopted one gets no ports or options."""
-        entry = super().entry(name)
+        entry = super().role_input(name)
         if name in self.ids:
             entry.pop("port", None)
             entry.pop("more_ports", None)
@@ -84,8 +84,7 @@ class AdoptedGateways(Gateways):
 
     def missing_gateway_reasons(self) -> Iterator[Reason]:
         """Yield why no gateway can be added, and which fields of the manifest have no effect."""
-        # `lacking` is the number of wanted gateways that got no host.
-        blockers = list(self._growth_blockers()) if self.lacking else []
+        blockers = list(self._growth_blockers()) if self.missing_count else []
         for text in (*blockers[:1], *self._fields_without_effect()):
             yield Reason(code="AdoptedStore", message=f"object store {self.store}: {text}")
         if not blockers:
@@ -93,7 +92,7 @@ class AdoptedGateways(Gateways):
 
     def _growth_blockers(self) -> Iterator[str]:
         """Yield the reasons why no gateway may be added to the adopted store."""
-        if missing := sorted({*self.ids} - {daemon.id for _, daemon in self.present}):
+        if missing := sorted({*self.ids} - {daemon.id for _, daemon in self.existing}):
             yield (
                 f"no reachable host has {', '.join(missing)}; check {adoption.DAEMONS} "
                 "against `orchestrator daemons`"

@@ -75,7 +75,7 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
 
     If the store might not exist yet, pass the manifests as `wanted`.
     """
-    if site := sites.of_store(store, facts.cluster, wanted):
+    if site := sites.site_of_store(store, facts.cluster, wanted):
         return site.as_input
     store_resource = sites.find("CephObjectStore", store, wanted) if wanted else None
     if sites.is_external(store, facts.cluster) or (

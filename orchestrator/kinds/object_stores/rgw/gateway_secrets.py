@@ -46,7 +46,9 @@ def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
 
 
 def _vault_and_ca_files(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
-    files = {name: source for use in vault.of_store(spec) for name, source in use.files.items()}
+    files = {
+        name: source for use in vault.configured_vaults(spec) for name, source in use.files.items()
+    }
     if secret := spec.gateway.ca_bundle_ref:
         files[AUTHORITIES] = SecretValue(name=secret, key=AUTHORITIES)
     return files
@@ -105,7 +107,7 @@ class GatewaySecrets:
         name, optional = text_at(source, "secretName"), bool(source.get("optional"))
         keys = {item["path"]: item["key"] for item in source.get("items") or ()}
         # Without `items`, all keys are mounted. The key "" stands in for those of a missing Secret,
-        # so that `missing` reports it.
+        # so that `missing_secret_blockers` reports it.
         keys = keys or {key: key for key in known.secrets(self.facts).get(name, [""])}
         return {
             f"{mount_path(mount)}/{path}": SecretValue(name=name, key=key, optional=optional)
@@ -201,7 +203,7 @@ class GatewaySecrets:
             else change
         )
 
-    def lost_names(self, confirmed: Collection[str]) -> Iterator[Reason]:
+    def lost_host_name_blockers(self, confirmed: Collection[str]) -> Iterator[Reason]:
         """Yield a blocker if the Secret's certificate lacks a host name that is served now.
 
         `confirmed` has the names that the admin has allowed to go, in an annotation.
@@ -234,7 +236,7 @@ class GatewaySecrets:
         is_named = self._certificate_name and self.spec.gateway.ssl_certificate_ref
         return bool(is_named and gateway and gateway.ready_pods and not gateway.served_secret)
 
-    def missing(self) -> Iterator[Reason]:
+    def missing_secret_blockers(self) -> Iterator[Reason]:
         """Yield a blocker for each needed value whose Secret or key is missing or unreadable."""
         platform = self.facts.platform
         for option_or_file, source in (self._options | self._files).items():

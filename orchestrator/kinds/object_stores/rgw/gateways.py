@@ -52,7 +52,7 @@ class Gateways:
         return max(1, self.spec.gateway.instances)
 
     @cached_property
-    def present(self) -> tuple[tuple[Host, Daemon], ...]:
+    def existing(self) -> tuple[tuple[Host, Daemon], ...]:
         """The store's existing gateways, each with its host."""
         return tuple(existing_gateways(self.store, self.view))
 
@@ -95,9 +95,11 @@ class Gateways:
             type=RGW,
             owner=f"object store {self.store}",
             count=self.count,
-            present=self.present,
-            describe=self.entry,
-            reason=f"{self.count} wanted, {pluralize(len(self.present), 'exists', 'exist')}",
+            existing=self.existing,
+            role_input=self.role_input,
+            creation_reason=(
+                f"{self.count} wanted, {pluralize(len(self.existing), 'exists', 'exist')}"
+            ),
         )
         return HostSet(
             wanted=wanted,
@@ -106,7 +108,7 @@ class Gateways:
             placement=self.spec.gateway.placement,
             ids_with_cephx_keys=self._ids_with_keys,
             new_ids=self._new_ids,
-            adopted=self.ids,
+            adopted_ids=self.ids,
             may_add_daemons=self._may_add_gateways,
             ports=self._ports,
             port_field=self._port_field,
@@ -117,21 +119,27 @@ class Gateways:
     def plan(self) -> SetPlan:
         """The plan for the daemons. Each removal lists the options to delete from ceph.conf."""
         plan, settings = self.on_hosts.plan, self._conf_options
-        # `plan.surplus` lists the gateways to remove. `entry` is the input for the Ansible role.
+        # `plan.to_remove` lists the gateways to remove. `role_input` is the input for the Ansible
+        # role.
         surplus = (
-            replace(work, entry={"id": work.id, "settings": settings}) for work in plan.surplus
+            replace(work, role_input={"id": work.id, "settings": settings})
+            for work in plan.to_remove
         )
-        return replace(plan, surplus=tuple(surplus))
+        return replace(plan, to_remove=tuple(surplus))
 
     @property
-    def lacking(self) -> int:
+    def missing_count(self) -> int:
         """The number of gateways for which no host was found."""
-        return self.plan.lacking
+        return self.plan.unplaced_count
 
     @property
     def all_ids(self) -> set[str]:
         """The ids of all gateways that have a cephx key, exist, or are planned."""
-        return {*self._ids_with_keys, *(daemon.id for _, daemon in self.present), *self.plan.new}
+        return {
+            *self._ids_with_keys,
+            *(daemon.id for _, daemon in self.existing),
+            *self.plan.new_daemon_hosts,
+        }
 
     @property
     def _ids_with_keys(self) -> list[str]:
@@ -174,7 +182,7 @@ class Gateways:
         parts = {"environment": environment, "given_files": secrets.files, "mounts": mounts}
         return {part: value for part, value in parts.items() if value}
 
-    def record(self, name: str) -> str:
+    def config_hash(self, name: str) -> str:
         """Return a gateway's config hash, with the settings that a plan shows when it changes."""
         limits = resources.config_hash_fields(self._limits)
         # `describe` returns a `Description`: a hash string that also carries the hashed `settings`.
@@ -193,11 +201,15 @@ class Gateways:
             shown.pop(options.FRONTENDS, None)
         return Description(record, shown)
 
-    def entry(self, name: str) -> dict[str, Any]:
+    def role_input(self, name: str) -> dict[str, Any]:
         """Return one gateway as input for the Ansible role `rgw`."""
         limits = self._limits.limits
         settings = self._conf_options
-        fields: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
+        fields: dict[str, Any] = {
+            "id": name,
+            "record": self.config_hash(name),
+            "settings": settings,
+        }
         fields |= self._optional_fields(name)
         if ports := [listener.port for listener in self._ports]:
             fields["port"] = ports[0]
@@ -209,11 +221,11 @@ class Gateways:
         """Report why gateways are missing or unreachable: too few hosts, or a closed port."""
         yield from self.plan.rejected_host_reasons
         yield from self.plan.notices
-        if not self.lacking:
+        if not self.missing_count:
             return
         text = (
             f"object store {self.store}: {pluralize(self.count, 'RGW is', 'RGWs are')} "
-            f"wanted and {pluralize(self.count - self.lacking, 'has', 'have')} a place, "
+            f"wanted and {pluralize(self.count - self.missing_count, 'has', 'have')} a place, "
             "at most one on a host; add hosts or lower spec.gateway.instances"
         )
         yield Reason(code="GatewayPlacement", message=text)

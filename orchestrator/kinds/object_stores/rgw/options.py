@@ -127,7 +127,7 @@ def _options_at_start(spec: ObjectStoreSpec, files: str, log: str) -> Iterator[t
 
     `files` is the path prefix of the files from Secrets, and `log` is the path of the ops log.
     """
-    for vault_config in vault.of_store(spec):
+    for vault_config in vault.configured_vaults(spec):
         yield from vault_config.options.items()
         yield from ((option, f"{files}{option}") for option in vault_config.files)
     if spec.auth.keystone:  # set at start, because Ceph 20's mons refuse this option

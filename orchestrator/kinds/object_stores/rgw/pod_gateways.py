@@ -11,7 +11,7 @@ from typing import Any
 
 from orchestrator.kinds import pod_daemons, takeover
 from orchestrator.kinds.daemon_sets import in_pods
-from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, HostAndDaemon, SetPlan
 from orchestrator.kinds.object_stores.rgw import gateway_secrets, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
@@ -51,7 +51,7 @@ class PodGateways:
         return max(1, self.spec.gateway.instances)
 
     @property
-    def lacking(self) -> int:
+    def missing_count(self) -> int:
         """The number of missing gateways.
 
         All gateways count as missing while the Deployment waits for its first running pod.
@@ -68,7 +68,7 @@ class PodGateways:
         return {self._id}
 
     @cached_property
-    def present(self) -> tuple[Placed, ...]:
+    def existing(self) -> tuple[HostAndDaemon, ...]:
         """The existing Deployment as one (host, daemon) pair, or () if there is none."""
         placed = pod_daemons.existing_daemons(RGW, self.view).get(self._id)
         return (placed,) if placed else ()
@@ -82,29 +82,34 @@ class PodGateways:
             owner=owner,
             count=1,
             ids=(self._id,),
-            present=self.present,
-            describe=self.entry,
-            reason=f"{self.count} wanted for {owner}",
+            existing=self.existing,
+            role_input=self.role_input,
+            creation_reason=f"{self.count} wanted for {owner}",
         )
         plan = in_pods.plan(wanted, self.view, self._no_pod_yet_reason)
         # We do not start a Deployment that has Rook's do-not-reconcile label (`left_alone`).
-        if any(gateway.left_alone and not gateway.ready_pods for _, gateway in self.present):
+        if any(gateway.left_alone and not gateway.ready_pods for _, gateway in self.existing):
             stopped = postponed_edits.reason(f"{RGW}.{self._id} (its start)", Suspension.LABEL)
             plan = replace(plan, blocked=(*plan.blocked, stopped))
         changed_options = [*(name for _, name, _ in self.settings), *self._dropped_options()]
-        if plan.work or not changed_options:
+        if plan.to_set_up or not changed_options:
             return plan
         reason = f"options {', '.join(changed_options)}"
         # Changing options also rewrites the Deployment. So wait while the gateways are suspended,
         # or pinned to their version: only an upgrade may give them a new image.
-        directives = (pod_daemons.directive(self.view, *placed) for placed in self.present)
+        directives = (pod_daemons.directive(self.view, *placed) for placed in self.existing)
         if cause := next(map(postponed_edits.cause_of, directives), ""):
             postponed = postponed_edits.reason(f"{RGW}.{self._id} ({reason})", cause)
             return replace(plan, blocked=(*plan.blocked, postponed))
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         ansible_host = pod_daemons.ansible_host(self.view)
         return replace(
-            plan, work=(DaemonChange(change=change, host=ansible_host, entry=self.entry(self._id)),)
+            plan,
+            to_set_up=(
+                DaemonChange(
+                    change=change, host=ansible_host, role_input=self.role_input(self._id)
+                ),
+            ),
         )
 
     @cached_property
@@ -138,7 +143,7 @@ class PodGateways:
         dropped = sorted(set(record.split()) - set(self.own_options))
         return [f"{option.partition('/')[2]} (unset)" for option in dropped]
 
-    def entry(self, name: str) -> dict[str, Any]:
+    def role_input(self, name: str) -> dict[str, Any]:
         """Describe the gateway daemon `name` in the format that the Ansible role `rgw` expects."""
         # All gateways but one must keep running while nodes are drained.
         owner = pod_daemons.describe_owner(self.child, self.spec.gateway, self.count - 1)
@@ -192,5 +197,5 @@ class PodGateways:
 
     def missing_gateway_reasons(self) -> Iterator[Reason]:
         """Yield a reason to wait if the gateways' Deployment exists but no pod runs yet."""
-        if not self.plan.work and self._no_pod_yet_reason in self.plan.blocked:
+        if not self.plan.to_set_up and self._no_pod_yet_reason in self.plan.blocked:
             yield self._no_pod_yet_reason

@@ -97,7 +97,7 @@ def listener(host: Host, gateway: Daemon, spec: ObjectStoreSpec) -> Listener:
         for held_port in host.held_ports
         if (held_port.daemon, held_port.port) == (gateway.name, port)
     )
-    return Listener(scheme, next(bound_addresses, "") or addresses.of_host(host), port)
+    return Listener(scheme, next(bound_addresses, "") or addresses.host_address(host), port)
 
 
 def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
@@ -119,7 +119,7 @@ def advertised_on_hosts(store: Store, facts: Facts) -> str:
         _is_advertised_endpoint_served(store.spec, _ports_on_host(host, gateway, store), gateway)
         for host, gateway in placed
     ]
-    return addresses.advertised(store.spec) if any(checks) or not checks else ""
+    return addresses.advertised_url(store.spec) if any(checks) or not checks else ""
 
 
 def _ports_on_host(host: Host, gateway: Daemon, store: Store) -> dict[str, int]:

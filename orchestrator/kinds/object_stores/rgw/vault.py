@@ -99,6 +99,6 @@ class Vault:
             yield Finding(path, "has no effect on RGWs, as in Rook", remedy)
 
 
-def of_store(spec: ObjectStoreSpec) -> list[Vault]:
+def configured_vaults(spec: ObjectStoreSpec) -> list[Vault]:
     uses = {"kms": spec.security.kms, "s3": spec.security.s3} if spec.security else {}
     return [Vault(field, given) for field, given in uses.items() if given.connection_details]

@@ -25,13 +25,14 @@ def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts
 def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Access:
     """Return the connection details for an account, with the keys of its root user."""
     # The mons store `<config hash>/<account id>/<root user id>` for each account that we have set
-    # up. `record.words` has these three parts. It is not `finished` after an interrupted creation.
+    # up. `record.parts` has these three parts. It is not `is_complete` after an interrupted
+    # creation.
     record = accounts.records(facts.cluster).get(accounts.qualified_name(child))
     if child.spec.root_user.skip_create:
         return Access(problem="it has no root user; remove rootUser.skipCreate")
-    if not (record and record.finished):
+    if not (record and record.is_complete):
         return Access(problem="the account is not there yet; `orchestrator run` makes it")
-    root_user = record.words[2]
+    root_user = record.parts[2]
     return _access(root_user, child.spec.store, wanted, facts)
 
 
@@ -66,7 +67,9 @@ def store_endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
     if not (gateway_url or has_unreachable_hosts):
         return ""
     return (
-        served.advertised_on_hosts(child, facts) or addresses.virtual(child, facts) or gateway_url
+        served.advertised_on_hosts(child, facts)
+        or addresses.virtual_url(child, facts)
+        or gateway_url
     )
 
 
@@ -92,5 +95,5 @@ def _gateway_urls(child: Child[ObjectStoreSpec], facts: Facts) -> Iterator[str]:
 
 def _adopted_url(adopted: foreign_gateways.ForeignGateway) -> str:
     scheme = "https" if adopted.has_only_tls else "http"
-    address = adopted.bound_address or addresses.of_host(adopted.host)
+    address = adopted.bound_address or addresses.host_address(adopted.host)
     return addresses.url(scheme, address, adopted.ports[0])

@@ -19,7 +19,7 @@ from orchestrator.kinds.object_stores.rgw import foreign_gateways
 from orchestrator.kinds.object_stores.s3_users import secrets
 from orchestrator.kinds.object_stores.s3_users.account_spec import AccountSpec
 from orchestrator.kinds.sites import MultisiteEntry
-from orchestrator.kinds.user_secrets import SecretChanges, Wanted
+from orchestrator.kinds.user_secrets import SecretChanges, WantedSecret
 from orchestrator.model import deltas
 from orchestrator.model.applications import losses
 from orchestrator.model.deltas import Delta
@@ -53,11 +53,11 @@ def qualified_name(account: Account) -> str:
 def records(cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
 
-    A record reads `<config hash>/<account id>/<root user id>`, and `words` has these three parts.
-    `taken` means that somebody else created the account, and we took it over.
+    A record reads `<config hash>/<account id>/<root user id>`, and `parts` has these three parts.
+    `was_taken_over` means that somebody else created the account, and we took it over.
     """
     return {
-        name: MultisiteEntry(tuple(text.split("/")), taken=taken)
+        name: MultisiteEntry(tuple(text.split("/")), was_taken_over=taken)
         for name, text, taken in sites.records_in_stores(KIND, cluster)
     }
 
@@ -68,7 +68,7 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
     In Kubernetes, we choose the ids in the same way as Rook.
     """
     if record := records(facts.cluster).get(qualified_name(account)):
-        return record.words[1], record.words[2]
+        return record.parts[1], record.parts[2]
     # In Kubernetes, the resource has a uid.
     if facts.platform.stores_objects and account.uid:
         digits, root = account.uid[-12:] + account.uid[:2], account.uid
@@ -145,8 +145,11 @@ def _plan_account(
     location |= foreign_gateways.realm_input(account.spec.store, facts, wanted)
     entry = {**_module_input(account, facts), **location, **takeover.module_option(account)}
     changes = list(_changes(account, entry, facts))
-    # `after` postpones a removal of the Secret while the account has changes, which may fail.
-    secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).after(changes)
+    # `postpone_removals_during` postpones a removal of the Secret while the account has changes,
+    # which may fail.
+    secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).postpone_removals_during(
+        changes
+    )
     needs_root_keys = secret.entries and entry["root_display_name"]
     return [*changes, *secret.changes], {
         "object_users_accounts": [entry] if changes else [],
@@ -174,11 +177,11 @@ def _subject(account: Account) -> Subject:
 
 def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterator[Change]:
     stored = records(facts.cluster).get(qualified_name(account))
-    # A record is not `finished` if the creation was interrupted.
-    if not (stored and stored.finished):
+    # A record is not `is_complete` if the creation was interrupted.
+    if not (stored and stored.is_complete):
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(account)}"
         yield Change(action=Action.CREATE, subject=_subject(account), reason=reason)
-    elif contents.is_gone(entry["id"], contents.of_store(account.spec.store, facts).accounts):
+    elif contents.is_gone(entry["id"], contents.store_contents(account.spec.store, facts).accounts):
         recreation = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
         # `mark` adds the warning that something is lost: here the old keys and buckets.
         yield losses.mark(recreation, contents.NEW_KEYS)
@@ -188,13 +191,13 @@ def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterat
         yield Change(
             action=Action.UPDATE, subject=_subject(account), reason=reason, differs=differs
         )
-    elif reason := "; ".join(_drift(entry, facts, taken=stored.taken)):
+    elif reason := "; ".join(_drift(entry, facts, taken=stored.was_taken_over)):
         yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
 
 
 def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
     """Return the fields in which the edited manifest differs from the account in Ceph."""
-    store = contents.of_store(entry["store"], facts)
+    store = contents.store_contents(entry["store"], facts)
     account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
     name_deltas = (
         Delta("name", entry["display_name"], account.name if account else None),
@@ -207,16 +210,16 @@ def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
 
 def _drift(entry: Mapping[str, Any], facts: Facts, *, taken: bool) -> Iterator[str]:
     """Yield a text for each manual change in Ceph. `taken` means that we took the account over."""
-    store = contents.of_store(entry["store"], facts)
+    store = contents.store_contents(entry["store"], facts)
     account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
     if account and account.name != entry["display_name"]:
-        yield contents.differs(["name"])
+        yield contents.drift_reason(["name"])
     if not entry["root_display_name"]:
         return
     if contents.is_gone(entry["root_user"], store.users):
         yield "its root user is gone from Ceph, and comes back with new keys"
     if root and root.display_name != entry["root_display_name"]:
-        yield contents.differs(["rootUser.displayName"])
+        yield contents.drift_reason(["rootUser.displayName"])
     if root and not root.keys and not taken:
         yield "its root user has no key left, and gets a new one"
 
@@ -233,10 +236,10 @@ def _plan_secret(
     if not facts.platform.has_secrets or store is None or account.spec.root_user.skip_create:
         return user_secrets.plan_removal(account, facts)
     user = ids(account, facts)[1]
-    secret = Wanted(
+    secret = WantedSecret(
         name=_secret_name(account),
-        texts=secrets.public_values(store, facts),
-        keys=secrets.key_names(store.key.name, user),
+        public_values=secrets.public_values(store, facts),
+        key_names=secrets.key_names(store.key.name, user),
         digests=secrets.key_digests(account, user, facts),
         labels={
             "cephObjectStoreAccountName": kube_names.label_value(account.key.name),
@@ -251,7 +254,7 @@ def status_fields(account: Account, facts: Facts) -> Mapping[str, Any]:
     record = records(facts.cluster).get(qualified_name(account))
     owned = user_secrets.owned_secrets(account, facts)
     return {
-        **({"accountID": record.words[1]} if record else {}),
+        **({"accountID": record.parts[1]} if record else {}),
         "rootAccountSecretName": _secret_name(account) if owned else "",
     }
 
@@ -278,5 +281,5 @@ def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
 def created_accounts(facts: Facts) -> Iterator[Account]:
     for qualified, record in records(facts.cluster).items():
         store, _, name = qualified.partition("/")
-        if not record.taken:
+        if not record.was_taken_over:
             yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=AccountSpec(store=store))

@@ -1,8 +1,8 @@
 """Plans the Secret of a CephObjectStoreUser. It has the same name and content as in Rook.
 
 A tenant is a Kubernetes namespace other than the CephCluster's. The facts lack its Secrets, so the
-Secret that we wrote there comes from the field `delivered` of the user's context. The context has
-the Kubernetes objects that were read together with the CephObjectStoreUser.
+Secret that we wrote there comes from the field `delivered_secret` of the user's context. The
+context has the Kubernetes objects that were read together with the CephObjectStoreUser.
 """
 
 from collections.abc import Mapping
@@ -15,7 +15,7 @@ from orchestrator.kinds.object_stores.rgw import options, served
 from orchestrator.kinds.object_stores.s3_users import user_context
 from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.kinds.user_secrets import SecretChanges, Wanted
+from orchestrator.kinds.user_secrets import SecretChanges, WantedSecret
 from orchestrator.model.facts import Facts, UserSecret
 from orchestrator.model.objects import Child
 from orchestrator.shared import kube_names
@@ -26,7 +26,9 @@ def secret_name(user: Child[ObjectStoreUserSpec]) -> str:
 
 
 def _existing_secrets(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
-    return user_secrets.owned_secrets(owner, facts) or user_context.of(owner).delivered
+    return (
+        user_secrets.owned_secrets(owner, facts) or user_context.context_of(owner).delivered_secret
+    )
 
 
 def key_names(store: str, user: str) -> dict[str, str]:
@@ -47,11 +49,10 @@ def plan_secret(
     if not facts.platform.has_secrets:
         return SecretChanges()
     name = user.key.name
-    # `texts` are the Secret's public fields, and `keys` are its confidential fields.
-    secret = Wanted(
+    secret = WantedSecret(
         name=secret_name(user),
-        texts=public_values(store, facts),
-        keys=key_names(user.spec.store, name),
+        public_values=public_values(store, facts),
+        key_names=key_names(user.spec.store, name),
         digests=key_digests(user, name, facts),
         labels={
             "app": "rook-ceph-rgw",
@@ -59,18 +60,18 @@ def plan_secret(
             "rook_object_store": kube_names.label_value(store.key.name),
         },
     )
-    context = user_context.of(user)
+    context = user_context.context_of(user)
     planned = user_secrets.plan_secret(
-        user, secret, facts, renewed=renewed, elsewhere=context.delivered
+        user, secret, facts, renewed=renewed, elsewhere=context.delivered_secret
     )
-    tenant_namespace = {"namespace": context.tenant} if context.tenant else {}
+    tenant_namespace = {"namespace": context.tenant_namespace} if context.tenant_namespace else {}
     # Each of the `entries` describes one Secret for the Ansible role.
     return replace(planned, entries=tuple(entry | tenant_namespace for entry in planned.entries))
 
 
 def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
     """Return the digest of the key that the Secret must get, or {} if its key is still valid."""
-    user_in_ceph = contents.of_store(owner.spec.store, facts).users.get(user)
+    user_in_ceph = contents.store_contents(owner.spec.store, facts).users.get(user)
     # We see only digests of keys: in the Secrets' `values`, and in the `keys` of Ceph's user.
     digests_in_secrets = {
         secret.values.get("SecretKey") for secret in _existing_secrets(owner, facts)
@@ -106,6 +107,8 @@ def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str
     """Return the fields of the status that only CephObjectStoreUsers have."""
     name = secret_name(user)
     exists = any(secret.name == name for secret in _existing_secrets(user, facts))
-    # `given` has the keys that the user supplies in other Secrets, through `spec.keys`.
-    keys = given_secrets.for_status(user_context.of(user).given.values(), user.key.namespace)
+    # `given_keys` has the keys that the user supplies in other Secrets, through `spec.keys`.
+    keys = given_secrets.for_status(
+        user_context.context_of(user).given_keys.values(), user.key.namespace
+    )
     return {"info": {"secretName": name} if exists else {}, "keys": keys}

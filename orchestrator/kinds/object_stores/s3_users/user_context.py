@@ -23,17 +23,18 @@ MOST_FIELDS = 64
 class Context:
     """The Secrets that concern a CephObjectStoreUser in Kubernetes. Empty on hosts.
 
-    - `given`: the values of `spec.keys`, by the Secret's name and key
-    - `tenant`: the user's namespace, if it is not the cluster's
-    - `delivered`: the Secret that we wrote for a tenant. The facts lack other namespaces' Secrets.
+    - `given_keys`: the values of `spec.keys`, by the Secret's name and key
+    - `tenant_namespace`: the user's namespace, if it is not the cluster's
+    - `delivered_secret`: the Secret that we wrote for a tenant. The facts lack other namespaces'
+      Secrets.
     """
 
-    given: Mapping[tuple[str, str], given_secrets.SecretDigests] = field(default_factory=dict)
-    tenant: str = ""
-    delivered: tuple[UserSecret, ...] = ()
+    given_keys: Mapping[tuple[str, str], given_secrets.SecretDigests] = field(default_factory=dict)
+    tenant_namespace: str = ""
+    delivered_secret: tuple[UserSecret, ...] = ()
 
 
-def of(user: Child[Any]) -> Context:
+def context_of(user: Child[Any]) -> Context:
     return user.context or Context()
 
 
@@ -55,8 +56,10 @@ def read(raw: Raw, around: Surroundings) -> Context:
     }
     namespace = text_at(raw, "metadata", "namespace")
     if not around.platform.has_tenants or namespace == cluster_namespace(raw, around):
-        return Context(given=given)
-    return Context(given=given, tenant=namespace, delivered=_delivered(raw, around))
+        return Context(given_keys=given)
+    return Context(
+        given_keys=given, tenant_namespace=namespace, delivered_secret=_delivered(raw, around)
+    )
 
 
 def _items(raw: Raw | None, *path: str) -> list[Raw]:

@@ -26,12 +26,12 @@ def _digest(user: User, source: SecretValue, facts: Facts) -> str:
     """Return the digest of the value to which `source` refers, or "" if there is no such value.
 
     On hosts, the values come from the inventory, and the facts have their digests. In Kubernetes
-    (`has_secrets`), the Secrets were read with the user and are in `given`. There, `in_ceph` is
-    the digest that the facts show once Ceph has this value.
+    (`has_secrets`), the Secrets were read with the user and are in `given_keys`. There, `in_ceph`
+    is the digest that the facts show once Ceph has this value.
     """
     if not facts.platform.has_secrets:
         return known.secrets(facts).get(source.name, {}).get(source.key, "")
-    secret_value = user_context.of(user).given.get((source.name, source.key))
+    secret_value = user_context.context_of(user).given_keys.get((source.name, source.key))
     return secret_value.in_ceph if secret_value else ""
 
 
@@ -50,12 +50,12 @@ def as_input(user: User) -> list[dict[str, dict[str, str]]]:
     ]
 
 
-def missing(user: User, facts: Facts) -> Iterator[Reason]:
+def missing_secret_blockers(user: User, facts: Facts) -> Iterator[Reason]:
     """Yield a blocker for each key whose Secret is missing or unreadable."""
     place = facts.platform.place_of_secrets(user.key.namespace)
     may_follow = facts.platform.objects_may_follow  # in Kubernetes, the Secret may be applied later
     for source in (source for pair in _pairs(user) for source in pair):
-        secret_value = user_context.of(user).given.get((source.name, source.key))
+        secret_value = user_context.context_of(user).given_keys.get((source.name, source.key))
         if refused := given_secrets.unusable_reason(
             source.name, secret_value, f"user {user.key.name}", facts
         ):

@@ -42,13 +42,13 @@ def _owners(cluster: Cluster | None) -> Mapping[str, str]:
 
 
 def is_owner(user: User, cluster: Cluster | None) -> bool:
-    return _owners(cluster).get(_name(user)) == user_context.of(user).tenant
+    return _owners(cluster).get(_name(user)) == user_context.context_of(user).tenant_namespace
 
 
 def is_restricted(user: User, store: Child[ObjectStoreSpec]) -> bool:
     """Return whether the user belongs to a tenant that the store does not list as trusted."""
     trusted = store.annotations.get(TRUSTED, "").replace(",", " ").split()
-    return user_context.of(user).tenant not in {"", *trusted}
+    return user_context.context_of(user).tenant_namespace not in {"", *trusted}
 
 
 def _is_allowed(user: User, store: Child[ObjectStoreSpec]) -> bool:
@@ -74,8 +74,12 @@ def _wins_name(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts
 
     def rank(rival: User) -> tuple[bool, bool, str]:
         namespace = rival.key.namespace
-        # The lowest rank wins. `delivered` has the Secret that we wrote for the user.
-        return namespace != store.key.namespace, not user_context.of(rival).delivered, namespace
+        # The lowest rank wins. `delivered_secret` has the Secret that we wrote for the user.
+        return (
+            namespace != store.key.namespace,
+            not user_context.context_of(rival).delivered_secret,
+            namespace,
+        )
 
     return min(competitors, key=rank, default=user).key == user.key
 

@@ -47,7 +47,10 @@ def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
     A tenant is a Kubernetes namespace other than the cluster's. Without the prefix, a tenant's
     resource with the same name could block the deletion of another namespace's user.
     """
-    name, tenant = f"{child.spec.store}/{child.key.name}", user_context.of(child).tenant
+    name, tenant = (
+        f"{child.spec.store}/{child.key.name}",
+        user_context.context_of(child).tenant_namespace,
+    )
     return f"{tenant}:{name}" if tenant else name
 
 

@@ -4,8 +4,8 @@ An entry in the mons' config-key store (`cluster.made`) marks each user that we 
 hash of its settings (its `record`). A tenant is a Kubernetes namespace other than the
 CephCluster's. `about(key, ...)` attributes changes or reasons to the resource with that key.
 
-A user's `entry` is its input for the Ansible module. `contents.of_store` returns the users that an
-object store really has now. A `dangling` reason is about a reference to something that the
+A user's `entry` is its input for the Ansible module. `contents.store_contents` returns the users
+that an object store really has now. A `dangling` reason is about a reference to something that the
 manifests do not define. A store that is `Usability.COMING` is expected to become usable.
 """
 
@@ -108,7 +108,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         for user in unblocked
         # Write a tenant's Secret only in a later run, after the mons' config-key store says that
         # this tenant owns the user.
-        if not (user_context.of(user).tenant and user.key in changed_keys)
+        if not (user_context.context_of(user).tenant_namespace and user.key in changed_keys)
     ]
     variables = _variables(changed, secret_plans, wanted, view)
     return ObjectPlan(
@@ -166,7 +166,10 @@ def _access_options(
     user: Child[ObjectStoreUserSpec], objects: Objects, facts: Facts
 ) -> dict[str, Any]:
     """Return the module options that say which Secrets to read, and when a takeover is allowed."""
-    store, tenant = objects.named(planning.KIND, user.spec.store)[0], user_context.of(user).tenant
+    store, tenant = (
+        objects.named(planning.KIND, user.spec.store)[0],
+        user_context.context_of(user).tenant_namespace,
+    )
     key_options = {
         "namespace": user.key.namespace if facts.platform.has_secrets and user.spec.keys else "",
         "keys_from": user_keys.as_input(user),
@@ -212,7 +215,7 @@ def _change(
     change = partial(Change, subject=Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store)))
     stored_hash, store_contents = (
         records.get(record_key(child), NEW_MARK),
-        contents.of_store(store, facts),
+        contents.store_contents(store, facts),
     )
     if stored_hash == NEW_MARK:
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(child)}"
@@ -229,7 +232,7 @@ def _change(
         reason = deltas.text(differs) or contents.NOT_APPLIED
         return change(action=Action.UPDATE, reason=reason, differs=differs)
     if differs:
-        reason = contents.differs([delta.name for delta in differs])
+        reason = contents.drift_reason([delta.name for delta in differs])
         return change(action=Action.UPDATE, reason=reason, differs=differs)
     if (
         existing_user
@@ -243,7 +246,7 @@ def _change(
 def _notices(child: Child[ObjectStoreUserSpec], facts: Facts) -> Iterator[Reason]:
     name, store = child.key.name, child.spec.store
     yield from contents.suspension_notices(name, store, facts)
-    user = contents.of_store(store, facts).users.get(name)
+    user = contents.store_contents(store, facts).users.get(name)
     if user and user.account_id and not child.spec.account_ref:
         text = f"user {name} of object store {store} stays in the account {user.account_id}, "
         text += "because Ceph lets no user leave one; name the account in spec.accountRef"
@@ -286,7 +289,7 @@ def _blocking_reasons(
         for text, is_coming in placements.blockers(*asked, store, facts):
             code = "ObjectUserWaits" if is_coming else "ObjectUserImpossible"
             yield Reason(code=code, message=f"{label}: {text}", transient=is_coming, dangling=True)
-    yield from user_keys.missing(child, facts)
+    yield from user_keys.missing_secret_blockers(child, facts)
     if spec.op_mask == ():
         text = f"{label}: spec.opMask: [] is not built yet, so the user is not made. "
         text += "Without this field, a new user may read, write and delete"

@@ -302,7 +302,7 @@ def test_no_pod_restarts_while_another_one_has_not_come_back():
 
 def test_a_deletion_removes_servers_and_exports_of_the_manifest():
     cluster_facts = facts_with_nfs()
-    (resource,) = removal.created(cluster_facts)
+    (resource,) = removal.created_clusters(cluster_facts)
 
     assert change_lines(removal.plan(resource, cluster_facts)) == [
         "remove export /files of shares",

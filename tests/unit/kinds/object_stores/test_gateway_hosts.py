@@ -1,8 +1,8 @@
 """Test object gateways on hosts: placement, resources and the firewall port.
 
-The planner's `plan.work` has the gateways to create or change, and `plan.surplus` those to remove.
-`entry(id)` returns a gateway's Ansible variables, and `record(id)` the hash of its configuration.
-`missing_gateway_reasons()` yields its warnings, also those about closed ports.
+The planner's `plan.to_set_up` has the gateways to create or change, and `plan.to_remove` those to
+remove. `role_input(id)` returns a gateway's Ansible variables, and `config_hash(id)` the hash of
+its configuration. `missing_gateway_reasons()` yields its warnings, also those about closed ports.
 """
 
 import json
@@ -45,14 +45,16 @@ def gateway_planner(gateway=None, **hosts):
 
 def host_with_gateway(name):
     """Return the host facts for one running gateway with the default settings."""
-    return {"daemons": (facts.daemon(DaemonType.RGW, name, record=gateway_planner().record(name)),)}
+    return {
+        "daemons": (facts.daemon(DaemonType.RGW, name, record=gateway_planner().config_hash(name)),)
+    }
 
 
 def change_lines(found):
     """Return the action, gateway and host of each change of the planner `found`."""
     return [
         f"{work.change.action} {work.id} on {work.host}"
-        for work in (*found.plan.work, *found.plan.surplus)
+        for work in (*found.plan.to_set_up, *found.plan.to_remove)
     ]
 
 
@@ -75,14 +77,14 @@ def test_new_limits_restart_one_gateway_at_a_time():
     spec = {"instances": 2, "resources": {"limits": {"memory": "2Gi"}}}
     planner = gateway_planner(spec, a=host_with_gateway("s.a"), b=host_with_gateway("s.b"))
     assert change_lines(planner) == ["update s.a on store-a"]
-    assert planner.entry("s.a")["resources"] == {"memory_limit": 2147483648}
+    assert planner.role_input("s.a")["resources"] == {"memory_limit": 2147483648}
 
 
 def test_equal_quantities_restart_nothing():
     in_gibibytes, in_mebibytes = (
         gateway_planner({"resources": {"limits": {"memory": m}}}) for m in ("2Gi", "2048Mi")
     )
-    assert in_gibibytes.record("s.a") == in_mebibytes.record("s.a")
+    assert in_gibibytes.config_hash("s.a") == in_mebibytes.config_hash("s.a")
 
 
 def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
@@ -101,8 +103,8 @@ def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
 
 def test_a_managed_firewall_is_opened_for_a_running_gateway():
     planner = gateway_planner(a={**CLOSED, **host_with_gateway("s.a"), "firewall_managed": True})
-    assert [work.change.reason for work in planner.plan.work] == ["open 80/tcp for rgw.s.a"]
-    assert planner.entry("s.a") == gateway_planner().entry("s.a")
+    assert [work.change.reason for work in planner.plan.to_set_up] == ["open 80/tcp for rgw.s.a"]
+    assert planner.role_input("s.a") == gateway_planner().role_input("s.a")
     assert list(planner.missing_gateway_reasons()) == []
 
 
@@ -111,4 +113,7 @@ def test_the_ports_of_the_users_own_frontend_are_checked_in_the_firewall():
         {"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED
     )
     assert "keeps 81/tcp, 443/tcp closed" in next(planner.missing_gateway_reasons()).message
-    assert (planner.entry("s.a")["port"], planner.entry("s.a")["more_ports"]) == (81, [443])
+    assert (planner.role_input("s.a")["port"], planner.role_input("s.a")["more_ports"]) == (
+        81,
+        [443],
+    )

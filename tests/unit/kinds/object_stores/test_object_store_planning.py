@@ -81,7 +81,7 @@ def running_gateway(name, spec=MINIMAL_STORE_SPEC, store="objects", **values):
         cluster=make_ceph_cluster().spec,
         view=Facts(hosts={}),
     )
-    record = planner.record(name)
+    record = planner.config_hash(name)
     return facts.daemon(
         DaemonType.RGW, name, **{"record": record, "described": record.settings, **values}
     )

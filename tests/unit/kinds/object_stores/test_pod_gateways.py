@@ -80,7 +80,9 @@ def node_facts(*pools, daemons=(), config=(), users=()):
 
 def running_gateway_pods(spec=MINIMAL_STORE_SPEC, seconds=60.0):
     """Return the facts of the gateway daemon as it runs after a reconcile pass."""
-    record = PodGateways(child=make_pod_store(spec), view=node_facts()).entry(GATEWAY_ID)["record"]
+    record = PodGateways(child=make_pod_store(spec), view=node_facts()).role_input(GATEWAY_ID)[
+        "record"
+    ]
     return facts.daemon(DaemonType.RGW, GATEWAY_ID, record=record, running_seconds=seconds)
 
 

@@ -33,7 +33,9 @@ OF_SHOP = USER_MARKERS | {"UserNamespace/objects/alice": "shop"}
 def tenant_user(namespace="shop", name="alice", **spec):
     """Return a CephObjectStoreUser in a tenant's namespace."""
     user = user_alice(namespace, **spec)
-    return replace(user, key=replace(user.key, name=name), context=Context(tenant=namespace))
+    return replace(
+        user, key=replace(user.key, name=name), context=Context(tenant_namespace=namespace)
+    )
 
 
 def plan_users(*wanted, made=(), store=STORE):
