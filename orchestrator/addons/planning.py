@@ -53,8 +53,7 @@ def with_options(objects: Objects, facts: Facts) -> Objects:
 def propose(inputs: Inputs) -> Proposal:
     """Propose the steps for the add-ons, and announce those that new daemons will need."""
     objects, layout = inputs.objects, inputs.layout
-    # `all_in_service` has all hosts that are not decommissioned. `exclude` marks those that belong
-    # to another cluster as unreachable.
+    # `exclude` marks those that belong to another cluster as unreachable.
     view, _ = foreign_hosts.exclude(inputs.views.all_in_service)
     ignored = tuple(_ignored_annotation_notices(objects, view))
     if view.platform.has_services or layout.admin_host is None:

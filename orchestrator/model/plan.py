@@ -758,7 +758,7 @@ class Plan:
     - `map_edits`, `forecast`: the changes that move data, and their consequences once Ceph was
       asked
     - `resources`: the changes and reasons of each resource, if only resources were planned
-    - `again`: plan again after this many seconds, even if nothing changes; None if unknown
+    - `replan_seconds`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons, and the host on which `ceph` commands run. The steps for pools
       and other resources also use these two values. Both are empty if unknown.
     """
@@ -776,7 +776,7 @@ class Plan:
     edits: tuple[Edit, ...] = ()
     forecast: Forecast | None = None
     resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)
-    again: float | None = None
+    replan_seconds: float | None = None
     mons: tuple[PlacedMon, ...] = ()
     admin_host: HostName | None = None
 

@@ -28,10 +28,7 @@ from orchestrator.shared.wording import join_limited
 
 
 def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
-    """Plan the step that updates the budgets. While Ceph's state is unknown, they stay as is.
-
-    The proposal's `again` is the number of seconds after which to plan again.
-    """
+    """Plan the step that updates the budgets. While Ceph's state is unknown, they stay as is."""
     host, service = next(_reported_budgets(facts), (None, None))
     if host is None or service is None or facts.cluster is None:
         return NOTHING
@@ -40,7 +37,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
     if spec.disruption_management.manage_pod_budgets:
         rules = drains.eviction_rules(spec, in_service.without_decommissioned(facts), service.notes)
         if rules is None:  # the facts do not suffice to decide, so ask again soon
-            return Proposal(again=drains.UNKNOWN_SECONDS)
+            return Proposal(replan_seconds=drains.UNKNOWN_SECONDS)
         wanted = _service(rules)
         if rules.noout and _has_lost_noout(service, rules.draining, facts.cluster):
             # `drifted` lists changes made by others. It makes `change_of` apply the budgets again.
@@ -50,7 +47,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
         # The budgets were turned off during a drain: unset the `noout` that we have set.
         wanted = replace(wanted, settings={"released": [service.notes["draining"]]})
     if (change := change_of(host, service, wanted)) is None:
-        return Proposal(again=recheck_seconds)
+        return Proposal(replan_seconds=recheck_seconds)
     step = HostStep(
         phase=Phase.BUDGETS,
         changes=(change,),
@@ -59,7 +56,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
         admin_host=host.name,
         services=(HostServices(host=host.name, services=(wanted,)),),
     )
-    return Proposal(steps=(step,), again=recheck_seconds)
+    return Proposal(steps=(step,), replan_seconds=recheck_seconds)
 
 
 def missing_guard(spec: CephClusterSpec, facts: Facts, host: HostName) -> str:

@@ -187,7 +187,7 @@ def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
     osd_steps = early_starts.with_starts_first(osd_plan.steps, context, present_mons)
     return Proposal(
         steps=(
-            *osd_plan.claims,  # the steps for PVCs
+            *osd_plan.pvc_steps,  # the steps for PVCs
             *autoscaler.with_pause(osd_steps, context.view),
             *osd_moves.steps(context),
             *osd_removal.steps(context),

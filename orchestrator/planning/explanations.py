@@ -77,8 +77,8 @@ def _finding(
 ) -> Finding:
     """Explain why a reachable host does or does not have a mon or mgr.
 
-    `rules.eviction` says why a daemon must leave the host, and `rules.refusal` why the host may not
-    get a new one. Both are empty if there is no such reason.
+    `rules.eviction` says why a daemon must leave the host, and `rules.refusal_reason` why the host
+    may not get a new one. Both are empty if there is no such reason.
     """
     existing = [
         str(daemon.name) for daemon in host.daemons_of(rules.kind) if daemon.data or daemon.running
@@ -91,7 +91,7 @@ def _finding(
         )
     if host.name in new_daemons_by_host:
         return PlacementResult.CHOSEN, ", ".join(new_daemons_by_host[host.name])
-    why = rules.refusal(host, chosen_hosts) or _missing_program(rules.kind, host)
+    why = rules.refusal_reason(host, chosen_hosts) or _missing_program(rules.kind, host)
     return (PlacementResult.EXCLUDED, why) if why else (PlacementResult.FITS, "not needed")
 
 

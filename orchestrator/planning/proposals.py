@@ -22,7 +22,7 @@ class Proposal:
     - `report_first`: list our `blocked` reasons first, because they cause other planners' reasons
     - `hidden_reasons`: (code, host) of other planners' reasons that would mislead, and are hidden
     - `blocks_all_steps`: no step of any planner may run
-    - `again`: plan again after this many seconds, even if nothing changes
+    - `replan_seconds`: plan again after this many seconds, even if nothing changes
     - `needs_ok_to_stop`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be
       stopped
     """
@@ -34,7 +34,7 @@ class Proposal:
     report_first: bool = False
     hidden_reasons: frozenset[tuple[str, HostName | None]] = frozenset()
     blocks_all_steps: bool = False
-    again: float | None = None
+    replan_seconds: float | None = None
     needs_ok_to_stop: bool = False
     restarts: Restarts | None = None
     upgrade: Upgrade | None = None
@@ -64,7 +64,9 @@ def combine(proposals: Sequence[Proposal], layout: Layout) -> Plan:
         steps=in_order(steps),
         later=tuple(change for part in proposals for change in part.later),
         notices=tuple(notice for part in proposals for notice in part.notices),
-        again=min((part.again for part in proposals if part.again), default=None),
+        replan_seconds=min(
+            (part.replan_seconds for part in proposals if part.replan_seconds), default=None
+        ),
         needs_ok_to_stop=any(part.needs_ok_to_stop for part in proposals),
         restarts=next((part.restarts for part in proposals if part.restarts), None),
         devices=tuple(device for part in proposals for device in part.devices),

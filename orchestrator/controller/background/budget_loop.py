@@ -162,9 +162,8 @@ class BudgetLoop:
                     self.managed.source.latest, WARNING, "ReconcileFailed", text, "budgets"
                 )
                 raise StoreError(text)
-        # `plan.again` is the delay that the planner asks for. `facts.cluster` is None if the mons
-        # did not answer.
-        return plan.again or (RESYNC_SECONDS if facts.cluster else drains.UNKNOWN_SECONDS)
+        # `facts.cluster` is None if the mons did not answer.
+        return plan.replan_seconds or (RESYNC_SECONDS if facts.cluster else drains.UNKNOWN_SECONDS)
 
 
 def _budget_settings(raw: Raw) -> CephClusterSpec:

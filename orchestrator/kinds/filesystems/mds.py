@@ -2,8 +2,8 @@
 
 An MDS is named after its filesystem, plus a letter: `files-a`, `files-b`.
 
-A daemon's `record` is the hash of the configuration that we deployed it with; it is empty for a
-daemon that we did not set up. Its `directive` is what an operation, such as an upgrade, asks of it.
+A daemon's `record` is empty if we did not set it up. Its `directive` is what an operation, such as
+an upgrade, asks of it.
 """
 
 from collections.abc import Collection, Iterator, Mapping

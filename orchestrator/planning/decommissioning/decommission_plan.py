@@ -65,7 +65,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         # A host in maintenance may be switched off, so hide the blocker that it is unreachable.
         hidden_reasons=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
         notices=notices,
-        again=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
+        replan_seconds=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
     )
 
 

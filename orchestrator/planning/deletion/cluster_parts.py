@@ -24,10 +24,9 @@ class ClusterParts:
     - `disks`: the path and the OSD id of each disk
     - `devices`, `volumes`: the paths of the raw OSDs, and the uuids of the LVM OSDs
     - `services`: the names of the auxiliary services that we set up, such as `crash`
-    - `conf`: whether the host has a ceph.conf of this cluster that is at least partly ours
-    - `keys`: whether the host has the cluster's admin keyring
-    - `old_data`: the data of daemons that were removed earlier
-    - `crashes`: the number of crash dumps
+    - `has_our_conf`: whether the host has a ceph.conf of this cluster that is at least partly ours
+    - `removed_daemon_data`: the data of daemons that were removed earlier
+    - `crash_dumps`: the number of crash dumps
     """
 
     host: Host
@@ -36,23 +35,29 @@ class ClusterParts:
     devices: tuple[str, ...]
     volumes: tuple[str, ...]
     services: tuple[str, ...]
-    conf: bool
-    keys: bool
-    old_data: tuple[PutAside, ...]
-    crashes: int
+    has_our_conf: bool
+    has_admin_keyring: bool
+    removed_daemon_data: tuple[PutAside, ...]
+    crash_dumps: int
 
     @property
-    def configured(self) -> bool:
-        return self.conf or bool(self.services)
+    def is_configured(self) -> bool:
+        return self.has_our_conf or bool(self.services)
 
     @property
-    def with_data(self) -> tuple[Daemon, ...]:
+    def daemons_with_data(self) -> tuple[Daemon, ...]:
         return tuple(daemon for daemon in self.daemons if daemon.data)
 
     @property
     def holds_data(self) -> bool:
         has_disks = self.devices or self.volumes
-        return bool(self.with_data or has_disks or self.keys or self.old_data or self.crashes)
+        return bool(
+            self.daemons_with_data
+            or has_disks
+            or self.has_admin_keyring
+            or self.removed_daemon_data
+            or self.crash_dumps
+        )
 
 
 def fsid_of(facts: Facts) -> Fsid | None:
@@ -119,10 +124,10 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
         devices=tuple(raw_osd_id_by_path),
         volumes=tuple(volumes),
         services=tuple(services) if is_our_host else (),
-        conf=host.conf.fsid == fsid and host.conf.ours != "nothing",  # we wrote some of it
-        keys=host.admin_keyring and is_our_host,
-        old_data=old_data,
-        crashes=host.crash_dumps if has_traces_of_cluster and is_our_host else 0,
+        has_our_conf=host.conf.fsid == fsid and host.conf.ours != "nothing",  # we wrote some of it
+        has_admin_keyring=host.admin_keyring and is_our_host,
+        removed_daemon_data=old_data,
+        crash_dumps=host.crash_dumps if has_traces_of_cluster and is_our_host else 0,
     )
 
 

@@ -173,7 +173,7 @@ def _cleanup_steps(
     to_clean = [
         host_parts
         for host_parts in parts
-        if host_parts.configured or (destroy and host_parts.holds_data)
+        if host_parts.is_configured or (destroy and host_parts.holds_data)
     ]
     if to_clean:
         yield CleanupStep(
@@ -196,7 +196,7 @@ def _clean_host(parts: ClusterParts, destroy: Sanitizing | None) -> CleanHost:
     return CleanHost(
         host=parts.host.name,
         services=parts.services,
-        daemons=tuple((daemon.type, daemon.id) for daemon in parts.with_data),
+        daemons=tuple((daemon.type, daemon.id) for daemon in parts.daemons_with_data),
         devices=parts.devices,
         osds=parts.volumes,
     )
@@ -220,7 +220,7 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
             why = f"{DELETED}{host_services.kept_items_note(service)}"
             subject = Subject(Noun.PART, f"service {service.name}")
             yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
-    if parts.conf:
+    if parts.has_our_conf:
         # `ours` says how much of the file we have written: "all", some "lines", or "nothing".
         only_our_lines = parts.host.conf.ours == "lines"
         subject = CONF.part("lines") if only_our_lines else CONF
@@ -229,15 +229,15 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
 
 
 def _destroyed_files(parts: ClusterParts) -> Iterator[Subject]:
-    yield from (daemon.subject.part("data") for daemon in parts.with_data)
-    for old_directory in parts.old_data:
+    yield from (daemon.subject.part("data") for daemon in parts.daemons_with_data)
+    for old_directory in parts.removed_daemon_data:
         yield Subject(
             Noun.PART, f"data of {old_directory.type}.{old_directory.id} that was put aside"
         )
-    if parts.keys:
+    if parts.has_admin_keyring:
         yield Subject(Noun.PART, "keys of the cluster")
-    if parts.crashes:
-        yield Subject(Noun.PART, f"{parts.crashes} dump(s) of crashes")
+    if parts.crash_dumps:
+        yield Subject(Noun.PART, f"{parts.crash_dumps} dump(s) of crashes")
 
 
 def _describe_wipe(destroy: Sanitizing) -> str:

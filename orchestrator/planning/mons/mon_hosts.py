@@ -146,9 +146,12 @@ class Places:
         hosts = []
         if not self.facts.platform.assigns_addresses:
             installed_hosts = filter(_has_programs, self.candidates)
-            # `Rules.unfit` gives the reason why a host may not get a new mon, such as a taint.
+            # `Rules.exclusion_reason` gives the reason why a host may not get a new mon, such as a
+            # taint.
             hosts = [
-                host for host in installed_hosts if not self._rules_for(host, rules).unfit(host)
+                host
+                for host in installed_hosts
+                if not self._rules_for(host, rules).exclusion_reason(host)
             ]
         members = self.facts.cluster.mons if self.facts.cluster else ()
         return MonNetworks(

@@ -76,7 +76,7 @@ def steps(
     deferred_conf_changes = mon_messengers.deferred_ceph_conf_changes(with_current_ports)
     batches = _repairs(view, fsid, mons)
     main_steps: list[MonStep | AbsentStep] = [
-        _repair_step(view, fsid, mons, batch) for batch in batches.first
+        _repair_step(view, fsid, mons, batch) for batch in batches.before_new_mons
     ]
     # `view.cluster` is what Ceph reports, so it is missing without a quorum.
     if view.cluster:
@@ -94,7 +94,9 @@ def steps(
     # Last, update ceph.conf on the hosts where no earlier step has written it. If mons get their
     # msgr2 port in this plan (`readdressed`), this adds the v2 addresses.
     conf_batches = (
-        [deferred_conf_changes] if deferred_conf_changes and mons.readdressed else batches.last
+        [deferred_conf_changes]
+        if deferred_conf_changes and mons.readdressed
+        else batches.after_new_mons
     )
     for batch in conf_batches:
         # `rejected_mon` is a running mon that the other mons keep out of the quorum.
@@ -133,13 +135,11 @@ Batch = list[tuple[Change, PlacedMon]]
 class Batches:
     """Groups of mons. Each group is repaired in one step.
 
-    - `first`: groups that are repaired before new mons are added
-    - `last`: groups that are repaired after new mons were added
-    - `waiting`: mons that cannot be repaired now
+    The `waiting` mons cannot be repaired now.
     """
 
-    first: list[Batch]
-    last: list[Batch]
+    before_new_mons: list[Batch]
+    after_new_mons: list[Batch]
     waiting: tuple[str, ...] = ()
 
 
@@ -214,8 +214,8 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
             else:
                 together.append((repair.change, mon))
     return Batches(
-        first=[together, *one_by_one] if together else one_by_one,
-        last=[conf_only] if conf_only else [],
+        before_new_mons=[together, *one_by_one] if together else one_by_one,
+        after_new_mons=[conf_only] if conf_only else [],
         waiting=tuple(waiting),
     )
 

@@ -177,8 +177,7 @@ def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
     """
     if (move := cluster.move) is None:
         return plan
-    # `plan.again` is the number of seconds until the next pass.
-    plan = replace(plan, again=min(plan.again or _POLL_SECONDS, _POLL_SECONDS))
+    plan = replace(plan, replan_seconds=min(plan.replan_seconds or _POLL_SECONDS, _POLL_SECONDS))
     text = pace.progress_text(move, cluster, rate)
     # The backfill pauses on request, outside its allowed hours, and for hosts in maintenance.
     is_paused = pace.requested_state(cluster) == "pause" or not move.is_time or move.maintenances

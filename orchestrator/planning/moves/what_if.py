@@ -48,7 +48,7 @@ class Part:
     """An OSD or a CRUSH bucket (host, rack, ...) that can be lost. `item` is its CRUSH name.
 
     - `possible_hosts`: hosts that may be in this bucket; they are not in the CRUSH map
-    - `unseen`: the bucket's hosts in the CRUSH map for which no facts were gathered
+    - `hosts_without_facts`: the bucket's hosts in the CRUSH map for which no facts were gathered
     """
 
     level: str
@@ -57,7 +57,7 @@ class Part:
     osds: frozenset[OsdId] = frozenset()
     hosts: frozenset[HostName] = frozenset()
     possible_hosts: frozenset[HostName] = frozenset()
-    unseen: tuple[str, ...] = ()
+    hosts_without_facts: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         return self.name if self.level == "osd" else f"{self.level}/{self.name}"
@@ -268,7 +268,7 @@ class LossEvaluator:
                 possible_hosts=frozenset(
                     name for name in hosts_outside_crush if level not in locations[name]
                 ),
-                unseen=tuple(
+                hosts_without_facts=tuple(
                     sorted(
                         {
                             self._leaves[osd_id].location["host"]
@@ -438,7 +438,7 @@ class LossEvaluator:
         self, lost: Sequence[Part], damage: Damage, stopped: _Stopped, at_worst: _Stopped
     ) -> Iterator[str]:
         """Yield what we do not know. `at_worst` also loses the daemons whose place is unknown."""
-        if names := join_limited([host for part in lost for host in part.unseen]):
+        if names := join_limited([host for part in lost for host in part.hosts_without_facts]):
             yield f"which daemons run on {names}, as the inventory lacks these hosts"
         if 2 * at_worst.mons_left <= len(self._cluster.mons) < 2 * stopped.mons_left:
             mons = (

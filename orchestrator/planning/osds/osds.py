@@ -65,12 +65,12 @@ from orchestrator.shared import wording
 class OsdPlan:
     """The part of the plan that concerns OSDs.
 
-    - `claims`: the steps for PVCs, which run first
+    - `pvc_steps`: the steps for PVCs, which run first
     - `later`: the restarts that must wait for a later plan
     - `needs_ok_to_stop`: whether the restarts still need an answer from `ceph osd ok-to-stop`
     """
 
-    claims: tuple[PvcStep, ...] = ()
+    pvc_steps: tuple[PvcStep, ...] = ()
     steps: tuple[OsdStep, ...] = ()
     later: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
@@ -84,23 +84,23 @@ class OsdChanges:
     """The OSD work that one step does on one host.
 
     - `devices`: the empty devices on which to create OSDs
-    - `cleaning`: the cleanups after interrupted preparations
+    - `cleanups`: the cleanups after interrupted preparations
     - `osds`: the existing OSDs to activate, repair or restart
-    - `ignored`: the uuids of the OSDs that the step leaves alone
+    - `ignored_uuids`: the uuids of the OSDs that the step leaves alone
     - `restarts`: the only OSDs that the step may stop
     """
 
     host: Host
     devices: tuple[tuple[Change, WantedDevice], ...] = ()
-    cleaning: tuple[Change, ...] = ()
+    cleanups: tuple[Change, ...] = ()
     osds: tuple[tuple[Change, OsdId], ...] = ()
-    ignored: tuple[str, ...] = ()
+    ignored_uuids: tuple[str, ...] = ()
     restarts: tuple[OsdId, ...] = ()
 
     @property
     def changes(self) -> tuple[Change, ...]:
         osds = (change for change, _ in self.osds)
-        return (*osds, *self.cleaning, *(change for change, _ in self.devices))
+        return (*osds, *self.cleanups, *(change for change, _ in self.devices))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,7 +115,7 @@ class HostWork:
 
     without_restart: OsdChanges
     restarts: Mapping[OsdId, Change]
-    present: Mapping[OsdId, str]
+    present_uuids: Mapping[OsdId, str]
     forbidden_uuids: frozenset[str]
     blocked: tuple[Reason, ...] = ()
 
@@ -181,7 +181,7 @@ def plan_osds(context: Context) -> OsdPlan:
         context, waiting, None if known_osds is None else len(known_osds), canaries
     )
     return OsdPlan(
-        claims=(*pvc_steps.steps(context, groups), *pvc_keys.steps(context, groups)),
+        pvc_steps=(*pvc_steps.steps(context, groups), *pvc_keys.steps(context, groups)),
         steps=tuple(_steps(context, works, needs, restart_round)),
         later=tuple(
             pending_restarts[osd] for osd in waiting if osd not in restart_round.batch.osds
@@ -243,13 +243,13 @@ def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
     because a dead disk would make the step fail.
     """
     restarting = {osd: change for osd, change in work.restarts.items() if osd in batch}
-    waiting_uuids = {work.present[osd] for osd in work.restarts if osd not in batch}
+    waiting_uuids = {work.present_uuids[osd] for osd in work.restarts if osd not in batch}
     osds_of_host = work.without_restart.host.daemons_of(DaemonType.OSD)
     stopped = {osd.osd_uuid for osd in osds_of_host if osd.osd_uuid and not osd.running}
     return OsdChanges(
         host=work.without_restart.host,
         osds=tuple((change, osd) for osd, change in restarting.items()),
-        ignored=tuple(sorted(work.forbidden_uuids | waiting_uuids | stopped)),
+        ignored_uuids=tuple(sorted(work.forbidden_uuids | waiting_uuids | stopped)),
         restarts=tuple(restarting),
     )
 
@@ -276,7 +276,7 @@ def _with_edits(work: OsdChanges, osd_host: OsdHost, cluster: Cluster | None) ->
     for change, _ in work.osds:
         moves = tuple(osd_edits.activation_edits(change, location))
         yield replace(change, moves=moves) if moves else change
-    yield from work.cleaning
+    yield from work.cleanups
     for change, device in work.devices:
         moves = (
             tuple(osd_edits.new_osd_edits(device, work.host, location, cluster)) if cluster else ()
@@ -308,7 +308,7 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         record=osd_config_hash(context.spec, work.host),
         devices=tuple(device for _, device in work.devices),
         osds=tuple(osd for _, osd in work.osds),
-        ignored_uuids=work.ignored,
+        ignored_uuids=work.ignored_uuids,
         restarts=work.restarts,
         restart_on=startup_network_options(context.spec),
         rekeyed=keys_to_write,
@@ -398,14 +398,14 @@ def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
                 for decision in decisions
                 if decision.wanted
             ),
-            cleaning=tuple(_cleanup_changes(context, host, decisions)),
+            cleanups=tuple(_cleanup_changes(context, host, decisions)),
             osds=tuple(
                 (need.change, need.osd) for need in needs if need.change and not need.restarts
             ),
-            ignored=tuple(sorted(must_not_run | {present[osd] for osd in restarts})),
+            ignored_uuids=tuple(sorted(must_not_run | {present[osd] for osd in restarts})),
         ),
         restarts=restarts,
-        present=present,
+        present_uuids=present,
         forbidden_uuids=frozenset(must_not_run),
         blocked=tuple(need.blocked for need in needs if need.blocked),
     )

@@ -78,7 +78,7 @@ class Need:
     host: Host
     change: Change
     restarts: bool = False
-    renewed: bool = False
+    restarts_for_key: bool = False
 
 
 def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict[str, Wanted]:
@@ -165,7 +165,7 @@ def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Ite
     if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
         stops = restarts or osd_keys.needs_ok_to_stop(context, host, wanted.osd.id)
         change = osd_keys.change(host, daemon, restarts=stops)
-        yield Need(wanted=wanted, host=host, change=change, restarts=stops, renewed=True)
+        yield Need(wanted=wanted, host=host, change=change, restarts=stops, restarts_for_key=True)
         return
     repair = needed_repair(
         host, daemon, directive, record=wanted.record, fsid=context.fsid, mons=context.mons
@@ -195,7 +195,7 @@ def _host(host_needs: Sequence[Need]) -> OsdHost:
         record="",
         osds=tuple(need.wanted.osd.id for need in host_needs),
         restarts=tuple(need.wanted.osd.id for need in host_needs if need.restarts),
-        renewed=tuple(need.wanted.osd.id for need in host_needs if need.renewed),
+        renewed=tuple(need.wanted.osd.id for need in host_needs if need.restarts_for_key),
         pvc_osds=tuple(map(_variables, host_needs)),
     )
 

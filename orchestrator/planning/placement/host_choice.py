@@ -51,7 +51,7 @@ def choose(
             if per_host is None or _daemon_count(host, chosen_hosts, load) < per_host
         ]
         if rules:
-            free = [host for host in free if not rules.refusal(host, chosen_hosts)]
+            free = [host for host in free if not rules.refusal_reason(host, chosen_hosts)]
         if not free:
             break
         chosen_hosts.append(_best_host(free, chosen_hosts, load, rules))

@@ -136,15 +136,15 @@ class Rules:
             or _taint_reason(tolerations.evicting_taints(host.taints, self.placement.tolerations))
         )
 
-    def refusal(self, host: Host, added: Sequence[Host] = ()) -> str:
+    def refusal_reason(self, host: Host, added: Sequence[Host] = ()) -> str:
         """Return the reason why this host may not get a new daemon.
 
         The result is empty if it may. The list `added` has the hosts that were just chosen for
         other new daemons.
         """
-        return self.unfit(host) or self._inter_pod_reason(host, added)
+        return self.exclusion_reason(host) or self._inter_pod_reason(host, added)
 
-    def unfit(self, host: Host) -> str:
+    def exclusion_reason(self, host: Host) -> str:
         """Return the reason why this host may not get a new daemon.
 
         The result is empty if it may. Pod affinities and topology spread constraints are not
@@ -272,7 +272,7 @@ def excluded_host_reasons(
     """
     hosts_by_reason: dict[str, list[str]] = {}
     for host in hosts:
-        why = rules.refusal(host, added) if host.reachable else ""
+        why = rules.refusal_reason(host, added) if host.reachable else ""
         if why:
             hosts_by_reason.setdefault(why, []).append(str(host.name))
     for why, names in hosts_by_reason.items():

@@ -36,13 +36,14 @@ class Remains:
 
     - `stores`: the usable stores of the mons in the newest monmap
     - `scans`: what was found on each reachable host, such as its OSDs
-    - `unknown`: the other mons that may still have a store, such as `mon.b`, each with its host
+    - `unscanned_mons`: the other mons that may still have a store, such as `mon.b`, each with its
+      host
     - `unreachable`: the hosts and addresses that could not be scanned
     """
 
     stores: Sequence[MonStore]
     scans: Mapping[HostName, HostScan]
-    unknown: Mapping[str, str | None] = field(default_factory=dict)
+    unscanned_mons: Mapping[str, str | None] = field(default_factory=dict)
     unreachable: Collection[str] = ()
     is_stretched: bool = False
 
@@ -75,7 +76,7 @@ def choose(remains: Remains, inputs: RecoveryInputs) -> Method:
         return method
     if remains.is_stretched:
         raise RefusedError("a stretch cluster cannot go on with one mon; recover it by hand")
-    must_be_lost = dict(remains.unknown)
+    must_be_lost = dict(remains.unscanned_mons)
     if method is Method.REBUILD:  # any host or OSD that we could not read may have newer maps
         unread = (osd.name for _, osd in osds_in(remains.scans) if osd.problem)
         must_be_lost |= dict.fromkeys((*remains.unreachable, *unread))

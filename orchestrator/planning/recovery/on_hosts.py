@@ -202,7 +202,7 @@ class _Planner:
         return choice.Remains(
             stores=stores,
             scans=self.scans,
-            unknown={
+            unscanned_mons={
                 counted.name: counted.mon.host
                 for counted in self.mons
                 if counted.state in census.UNKNOWN

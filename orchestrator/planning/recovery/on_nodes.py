@@ -92,7 +92,7 @@ def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     remains = choice.Remains(
         stores=surviving,
         scans=node_facts.scans,
-        unknown={
+        unscanned_mons={
             f"mon.{mon}": node_facts.mon_nodes.get(mon)
             for mon in missing
             if mon not in without_store

@@ -144,12 +144,12 @@ class Watch:
             self._handle_result(workstation, result)
             if warning:
                 self._report_status(warning)
-            # `plan.again` is set if the plan asks for another run after that many seconds. The
-            # pause may be shortened further, so that a failed mon is replaced in time.
+            # `plan.replan_seconds` is set if the plan asks for another run after that many seconds.
+            # The pause may be shortened further, so that a failed mon is replaced in time.
             return failover_notices.pause_before_next_run(
                 cluster.spec,
                 result.facts,
-                usual=min(self._usual_pause(), result.plan.again or math.inf),
+                usual=min(self._usual_pause(), result.plan.replan_seconds or math.inf),
                 run_seconds=self.callbacks.clock() - began,
             )
         return self._usual_pause()

@@ -34,7 +34,7 @@ def test_a_converged_cluster_is_looked_at_again_at_the_resync():
 
 @pytest.mark.parametrize(("planned", "again"), [(0.1, 5.0), (60.0, 60.0), (3600.0, 600.0)])
 def test_the_plan_can_ask_for_an_earlier_pass(planned, again):
-    pass_result = pass_result_for(Result(plan=Plan(again=planned), outcome=make_outcome()))
+    pass_result = pass_result_for(Result(plan=Plan(replan_seconds=planned), outcome=make_outcome()))
 
     assert pass_result == PassResult(ending=Ending.CONVERGED, requeue_after=again)
 

@@ -70,7 +70,7 @@ def notice_messages(part):
 
 
 def test_a_job_gets_only_the_known_settings_of_the_store():
-    (step,) = plan_with_security(facts_with_claims(known=False), VAULT).claims
+    (step,) = plan_with_security(facts_with_claims(known=False), VAULT).pvc_steps
 
     assert claim_tasks([step])[0]["job"]["key_store"] == IN_VAULT
     assert step.changes[-1].reason.endswith("; encrypted, with the key in Vault")
@@ -101,12 +101,12 @@ def test_a_new_address_of_the_store_needs_a_restart():
 
 
 def test_a_cron_job_is_written_once_and_removed_when_rotation_is_off():
-    (order,) = claim_tasks(plan_with_security(facts_with_vault_osd(), ROTATED).claims)
+    (order,) = claim_tasks(plan_with_security(facts_with_vault_osd(), ROTATED).pvc_steps)
     cluster_facts = facts_with_vault_osd(Rotation(name="cron", record=order["record"]))
 
     assert (order["action"], order["schedule"], order["id"]) == ("rotate", "@weekly", 3)
-    assert plan_with_security(cluster_facts, ROTATED).claims == ()
-    assert claim_tasks(plan_with_security(cluster_facts, VAULT).claims) == [
+    assert plan_with_security(cluster_facts, ROTATED).pvc_steps == ()
+    assert claim_tasks(plan_with_security(cluster_facts, VAULT).pvc_steps) == [
         {"action": "remove_rotation", "name": "cron"}
     ]
 

@@ -119,7 +119,7 @@ def test_unknown_claims_are_not_missing_claims():
     """`claims=None` means that the PVCs could not be listed, so none is created."""
     cluster_facts = facts_with_claims()
     cluster_facts = facts.with_changes(
-        cluster_facts, replace(cluster_facts.hosts["store-a"], claims=None)
+        cluster_facts, replace(cluster_facts.hosts["store-a"], pvc_steps=None)
     )
     assert change_lines(cluster_facts, device_set_storage()) == []
 
@@ -286,7 +286,7 @@ def test_new_mons_prefer_nodes_with_a_free_volume():
 
 def pending_claim_and_job(index, **more):
     """Return a claim of `device_set_storage()` without a volume, with its Job."""
-    (step,) = plan_claims(facts_with_claims(), device_set_storage()).claims
+    (step,) = plan_claims(facts_with_claims(), device_set_storage()).pvc_steps
     (order,) = step.roles["volume_claims"]["volume_claims_orders"]
     job = PrepareJob(
         name=f"job-{index}",

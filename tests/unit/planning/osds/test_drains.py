@@ -349,8 +349,8 @@ def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
     }
     made = with_budgets(found, **ACTIVE_SERVICE, notes=notes)
 
-    assert budgets.plan(facts.make_spec(**asked), made).again == seconds
-    assert budgets.plan(facts.make_spec(), made).again is None
+    assert budgets.plan(facts.make_spec(**asked), made).replan_seconds == seconds
+    assert budgets.plan(facts.make_spec(), made).replan_seconds is None
 
 
 @pytest.mark.parametrize(("interval", "seconds"), [("1m30s", 90.0), ("0s", 60.0)])

@@ -131,8 +131,8 @@ def test_a_toleration_under_all_applies_to_each_kind():
     }
     given = make_host("a", "dedicated=db:NoExecute", a="1")
 
-    assert rules(every, given).refusal(given) == ""
-    assert rules(every, given, kind=DaemonType.MGR).refusal(given) == ""
+    assert rules(every, given).refusal_reason(given) == ""
+    assert rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
 
 
 def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
@@ -142,8 +142,11 @@ def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
         "mgr": node_affinity(match_expression("mgr", "Exists")),
     }
 
-    assert rules(every, given, kind=DaemonType.MGR).refusal(given) == ""
-    assert rules(every, given).refusal(given) == "nodeAffinity asks for mon Exists (it has none)"
+    assert rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
+    assert (
+        rules(every, given).refusal_reason(given)
+        == "nodeAffinity asks for mon Exists (it has none)"
+    )
 
 
 def test_a_host_outside_the_group_is_refused_with_that_reason():
@@ -178,7 +181,7 @@ def test_a_daemon_that_will_leave_keeps_no_other_away():
     mon = make_host("a", zone="x", daemons=(facts.mon("a"),))
     other = make_host("b", zone="x")
 
-    assert rules({"mon": pod_anti_affinity(ZONE)}, mon, other).refusal(other) != ""
+    assert rules({"mon": pod_anti_affinity(ZONE)}, mon, other).refusal_reason(other) != ""
     placement_rules = rules(
         {"mon": pod_anti_affinity(ZONE)}, mon, other, leaving=frozenset({"mon.a"})
     )
@@ -292,7 +295,7 @@ def test_a_term_only_selects_daemons_in_its_namespaces(term, expected):
         spec=facts.make_spec(placement={"mgr": asked}), facts=cluster_facts, kind=DaemonType.MGR
     )
 
-    assert bool(placement_rules.refusal(make_host("b", zone="x"))) is expected
+    assert bool(placement_rules.refusal_reason(make_host("b", zone="x"))) is expected
 
 
 def test_labels_in_the_manifest_are_added_to_the_daemons():
@@ -304,6 +307,6 @@ def test_labels_in_the_manifest_are_added_to_the_daemons():
 
     placement_rules = Rules(spec=spec, facts=facts_with_hosts(there, other), kind=DaemonType.MGR)
 
-    assert placement_rules.refusal(other) == (
+    assert placement_rules.refusal_reason(other) == (
         f"mon.a is in the same {ZONE} (x), and podAntiAffinity keeps them apart"
     )

@@ -182,7 +182,7 @@ def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(make_scene):
 
 
 def test_it_runs_again_when_the_plan_asks_for_that(make_scene):
-    watcher = make_scene(lambda *_: Result(plan=Plan(again=4)), converging_run)
+    watcher = make_scene(lambda *_: Result(plan=Plan(replan_seconds=4)), converging_run)
     watcher.run_until_signal()
 
     assert watcher.starts == [0.0, pytest.approx(4, abs=0.1)]
