@@ -136,7 +136,7 @@ def _gather_identity(parameters: dict[str, Any]) -> dict[str, Any]:
     if problem:
         raise managed_file.HostError(problem)
     version_config_map = api.get("ConfigMap", DETECT_VERSION)
-    only_aes = kubernetes_versions.knows_only_aes(cluster.image, version_config_map)
+    only_aes = kubernetes_versions.supports_only_aes_keys(cluster.image, version_config_map)
     offer = keyring.generate_identity(identity.mon_key, identity.admin_key, only_aes=only_aes)
     return result(identity, mon_map, parameters["node"], offer)
 

@@ -87,7 +87,7 @@ def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
         live = api.get("Deployment", name)
         if live is None:
             continue
-        wanted = kubernetes_replacement.at_stage(live, osd["stage"])
+        wanted = kubernetes_replacement.deployment_for_stage(live, osd["stage"])
         if wanted != live:
             actions.append(f"change Deployment {name}")
             if not check:

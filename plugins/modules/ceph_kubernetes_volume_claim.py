@@ -107,7 +107,7 @@ class PvcReconciler:
             if role in existing_by_role:
                 claims[role] = existing_by_role[role]
             else:
-                new_pvc = kubernetes_volume_claims.for_osd(
+                new_pvc = kubernetes_volume_claims.osd_claim(
                     self._cluster, device_set, index, template
                 )
                 claims[role] = self._create(new_pvc)
@@ -136,7 +136,7 @@ class PvcReconciler:
 
     def grow(self, request: Mapping[str, Any]) -> None:
         self._change(
-            request, lambda live: kubernetes_volume_claims.with_size(live, request["size"])
+            request, lambda live: kubernetes_volume_claims.resized_claim(live, request["size"])
         )
 
     def delete(self, request: Mapping[str, Any]) -> None:

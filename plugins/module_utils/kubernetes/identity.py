@@ -341,7 +341,9 @@ def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
     )
 
 
-def with_credentials(current: Identity, credentials_secret: Mapping[str, Any] | None) -> Identity:
+def add_operator_credentials(
+    current: Identity, credentials_secret: Mapping[str, Any] | None
+) -> Identity:
     """Add a Ceph user and its key to the identity `current`, if `current` has no user key yet.
 
     The user and the key come from the Secret `rook-ceph-operator-creds`. Older versions of Rook's

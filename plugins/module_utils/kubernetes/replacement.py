@@ -47,7 +47,7 @@ def report(deployment: Mapping[str, Any]) -> dict[str, str]:
     return {name: value for name, value in fields.items() if value}
 
 
-def at_stage(deployment: Mapping[str, Any], stage: str) -> dict[str, Any]:
+def deployment_for_stage(deployment: Mapping[str, Any], stage: str) -> dict[str, Any]:
     """Return a copy of the Deployment with the annotations and replicas of the given stage."""
     stage_annotations, spec = STAGES[stage]
     annotations = deployment["metadata"].get("annotations") or {}

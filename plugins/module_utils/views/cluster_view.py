@@ -140,15 +140,13 @@ def collect(
 
 
 def _placement_facts(
-    client: ceph_client.CephClient, stored_requests: object, question: Mapping[str, Any] | None
+    client: ceph_client.CephClient, requests_dump: object, question: Mapping[str, Any] | None
 ) -> dict[str, Any]:
     """Return facts about data placement, if they are asked for or a throttled backfill runs.
 
     `question` is a what-if query. With the key `details`, it asks for an audit's details instead.
     """
-    is_moving = (
-        isinstance(stored_requests, dict) and f"{intents.PREFIX}move/current" in stored_requests
-    )
+    is_moving = isinstance(requests_dump, dict) and f"{intents.PREFIX}move/current" in requests_dump
     if not (is_moving or question):
         return {}
     if question and "details" in question:

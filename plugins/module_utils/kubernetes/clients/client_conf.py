@@ -115,7 +115,7 @@ def load_and_write_conf(
     identity = kubernetes_identity.read_identity(mon_secret)
     if mon_secret and not identity.user_key:
         credentials = api.get("Secret", OPERATOR_CREDENTIALS)
-        identity = kubernetes_identity.with_credentials(identity, credentials)
+        identity = kubernetes_identity.add_operator_credentials(identity, credentials)
     mons = read_mon_map(api)
     namespace = str(((mon_secret or {}).get("metadata") or {}).get("namespace") or "")
     # The ConfigMap may be stale, for example after a restore, and correcting it needs a connection

@@ -36,7 +36,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
     resources = kubernetes_pod.resources(cluster, "mds")
     pod = {
-        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mds")),
+        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mds")),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "mds"),
         "serviceAccountName": "rook-ceph-default",
@@ -51,7 +51,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         cluster,
         "mds",
         mds,
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mds", required=False),
+        pod=kubernetes_scheduling.add_anti_affinity(cluster, pod, "mds", required=False),
         record=str(daemon.get("record") or ""),
     )
 

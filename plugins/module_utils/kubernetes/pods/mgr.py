@@ -48,7 +48,7 @@ def deployment(
     has_standby = cluster.count("mgr", 1) >= _MGRS_FOR_A_STANDBY
     host_network = cluster.section("mgr").get("hostNetwork")
     pod = {
-        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
+        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
         **kubernetes_pod.network(cluster, host_network),
         **kubernetes_scheduling.priority(cluster, "mgr"),
         "serviceAccountName": "rook-ceph-mgr",
@@ -76,7 +76,7 @@ def deployment(
         cluster,
         "mgr",
         mgr,
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mgr", required=one_per_node),
+        pod=kubernetes_scheduling.add_anti_affinity(cluster, pod, "mgr", required=one_per_node),
         record=str(daemon.get("record") or ""),
         annotations={kubernetes_cluster.HOST: node},
         pod_annotations=_prometheus_annotations(cluster),

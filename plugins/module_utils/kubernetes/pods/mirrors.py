@@ -34,7 +34,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     mounted = kubernetes_pod.mounts(keyring)
     resources = kubernetes_pod.resources(cluster, kind)
     pod = {
-        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, kind)),
+        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, kind)),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, kind),
         "serviceAccountName": "rook-ceph-default",
@@ -53,7 +53,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         cluster,
         kind,
         daemon_id,
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, kind, required=False),
+        pod=kubernetes_scheduling.add_anti_affinity(cluster, pod, kind, required=False),
         record=str(daemon.get("record") or ""),
     )
     built["spec"]["replicas"] = int((daemon.get("object") or {}).get("replicas") or 1)

@@ -177,7 +177,7 @@ def deployment(
         cluster,
         "mon",
         mon,
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mon", required=one_per_node),
+        pod=kubernetes_scheduling.add_anti_affinity(cluster, pod, "mon", required=one_per_node),
         record=str(daemon.get("record") or ""),
         labels={
             "mon_cluster": cluster.namespace,

@@ -47,7 +47,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     server_id, server = str(daemon["id"]), daemon["object"]["server"]
     network = kubernetes_pod.network(cluster, server.get("host_network"))
     pod = {
-        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "nfs")),
+        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "nfs")),
         **network,
         **kubernetes_scheduling.priority(cluster, "nfs"),
         # All servers have the same host name, so that they can share one Kerberos principal.
@@ -57,7 +57,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         "containers": [_ganesha(cluster, server), _dbus(cluster, server)],
         "volumes": _volumes(server_id),
     }
-    pod = kubernetes_nfs_security.added(cluster, pod, server.get("security") or {})
+    pod = kubernetes_nfs_security.add_kerberos_and_sssd(cluster, pod, server.get("security") or {})
     # The server reads these values only at its start. Their hash in the pod template restarts it.
     # `remount` changes if the server must restart, for example when its filesystem was re-created.
     read_at_start = f"{_config(daemon)}{server.get('principal') or ''}{server.get('remount', '')}"
@@ -65,7 +65,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         cluster,
         "nfs",
         server_id,
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "nfs", required=False),
+        pod=kubernetes_scheduling.add_anti_affinity(cluster, pod, "nfs", required=False),
         record=str(daemon.get("record") or ""),
         pod_annotations={"config-hash": hashlib.sha256(read_at_start.encode()).hexdigest()[:32]},
     )

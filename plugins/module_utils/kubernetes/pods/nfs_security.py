@@ -43,7 +43,7 @@ class _Additions:
         return {"name": name, "mountPath": path, **({"subPath": file} if file else {})}
 
 
-def added(cluster: Cluster, pod: Object, security: Mapping[str, Any]) -> Object:
+def add_kerberos_and_sssd(cluster: Cluster, pod: Object, security: Mapping[str, Any]) -> Object:
     """Return the pod spec with Kerberos and SSSD added, as `spec.security` requests.
 
     Ganesha must be the first container of the pod.

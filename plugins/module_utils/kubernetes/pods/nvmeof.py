@@ -155,7 +155,7 @@ def _pod(owner: Cluster, workload: Mapping[str, Any], fsid: str) -> Object:
     }
     return {
         "topologySpreadConstraints": [spread],
-        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(owner, _TYPE)),
+        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(owner, _TYPE)),
         **kubernetes_scheduling.priority(owner, _TYPE),
         **kubernetes_pod.network(owner, settings["host_network"]),
         "hostname": name,

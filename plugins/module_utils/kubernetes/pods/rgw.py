@@ -80,7 +80,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     # These pod fields are empty unless the gateway uses the host network.
     network = kubernetes_pod.network(cluster, gateway.get("host_network"))
     pod = {
-        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
+        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
         **network,
         **kubernetes_scheduling.priority(cluster, "rgw"),
         "serviceAccountName": "rook-ceph-rgw",
@@ -99,7 +99,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         "rgw",
         str(daemon["id"]),
         # With host networking, two gateways on one node would need the same port.
-        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "rgw", required=bool(network)),
+        pod=kubernetes_scheduling.add_anti_affinity(cluster, pod, "rgw", required=bool(network)),
         # `record` is the hash of the settings, by which a later plan detects changes.
         record=str(daemon.get("record") or ""),
     )

@@ -116,7 +116,7 @@ def mon_placement(cluster: Cluster, arguments: str) -> Object:
     return placement(cluster, "mon")
 
 
-def with_fast_eviction(placement: Object) -> Object:
+def add_fast_eviction(placement: Object) -> Object:
     """Return the placement with a toleration that evicts the pod from an unreachable node.
 
     The eviction happens after 5 seconds. As in Rook, this is for pods that can run on any node. A
@@ -128,7 +128,7 @@ def with_fast_eviction(placement: Object) -> Object:
     return {**placement, "tolerations": [*given, _UNREACHABLE]}
 
 
-def with_anti_affinity(
+def add_anti_affinity(
     cluster: Cluster, spec: Object, daemon_type: str, *, required: bool
 ) -> Object:
     """Return the pod spec with anti-affinity, so that daemons of one type use different nodes.

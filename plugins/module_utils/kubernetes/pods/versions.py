@@ -21,7 +21,7 @@ OPERATOR = "0.3.0"
 _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 
 
-def knows_only_aes(image: str, detected: Mapping[str, Any] | None) -> bool:
+def supports_only_aes_keys(image: str, detected: Mapping[str, Any] | None) -> bool:
     """Return whether the Ceph version in the image supports only cephx keys of the type `aes`.
 
     This matters because the Ceph tools in the operator's pod create keys of a newer type by

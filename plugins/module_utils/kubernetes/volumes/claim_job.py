@@ -73,7 +73,10 @@ def job(
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
-        "metadata": {**metadata, "ownerReferences": [kubernetes_volume_claims.as_owner(claim)]},
+        "metadata": {
+            **metadata,
+            "ownerReferences": [kubernetes_volume_claims.owner_reference(claim)],
+        },
         "spec": {
             "backoffLimit": 0,
             "ttlSecondsAfterFinished": RETRY_SECONDS,

@@ -62,7 +62,10 @@ def cron_job(
     return {
         "apiVersion": version,
         "kind": kubernetes_cluster.CRON_JOB,
-        "metadata": {**metadata, "ownerReferences": [kubernetes_volume_claims.as_owner(claim)]},
+        "metadata": {
+            **metadata,
+            "ownerReferences": [kubernetes_volume_claims.owner_reference(claim)],
+        },
         "spec": {
             "schedule": request["schedule"],
             "concurrencyPolicy": "Forbid",

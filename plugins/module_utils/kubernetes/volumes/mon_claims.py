@@ -51,7 +51,7 @@ def with_store(
         daemon = {**daemon, "restart": False}
     pinned = not deployment or bool(kubernetes_cluster.pinned_node(pod))
     new_claim = (
-        None if template is None else kubernetes_volume_claims.for_mon(cluster, mon, template)
+        None if template is None else kubernetes_volume_claims.mon_claim(cluster, mon, template)
     )
     return {**daemon, "claim": {"name": name, "pinned": pinned}}, new_claim
 

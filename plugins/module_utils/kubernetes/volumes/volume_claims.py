@@ -53,7 +53,7 @@ def role_of(claim: Mapping[str, Any]) -> str:
     return ids.get(labels.get(ID, ""), DATA)
 
 
-def for_osd(cluster: Cluster, device_set: str, index: int, template: Mapping[str, Any]) -> Object:
+def osd_claim(cluster: Cluster, device_set: str, index: int, template: Mapping[str, Any]) -> Object:
     """Return a new PVC for a device set. Kubernetes adds a random suffix to the PVC's name."""
     given = template.get("metadata") or {}
     name = claim_id(device_set, given.get("name") or DATA, index)
@@ -62,7 +62,7 @@ def for_osd(cluster: Cluster, device_set: str, index: int, template: Mapping[str
     return _claim(cluster, metadata, template["spec"])
 
 
-def for_mon(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object:
+def mon_claim(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object:
     given, spec = template.get("metadata") or {}, template.get("spec") or {}
     mon_labels = kubernetes_cluster.labels(cluster, "mon", mon)
     metadata = {
@@ -96,7 +96,7 @@ def _claim(cluster: Cluster, metadata: Object, spec: Mapping[str, Any]) -> Objec
     }
 
 
-def with_size(live: Mapping[str, Any], size: str) -> Object:
+def resized_claim(live: Mapping[str, Any], size: str) -> Object:
     resources = live["spec"].get("resources") or {}
     resources = {**resources, "requests": {**(resources.get("requests") or {}), "storage": size}}
     return {**live, "spec": {**live["spec"], "resources": resources}}
@@ -125,7 +125,7 @@ def without_cluster_as_owner(live: Mapping[str, Any]) -> Object:
     return {**live, "metadata": {**metadata, **changed}}
 
 
-def as_owner(claim: Mapping[str, Any]) -> Object:
+def owner_reference(claim: Mapping[str, Any]) -> Object:
     metadata = claim["metadata"]
     return {"apiVersion": "v1", "kind": KIND, "name": metadata["name"], "uid": metadata["uid"]}
 

@@ -15,7 +15,7 @@ from orchestrator.planning.upgrades import known_versions, releases
 )
 def test_older_images_know_only_aes(version, expected):
     detected = {"data": {"image": "ceph", "stdout": f"ceph version {version}"}}
-    assert versions.knows_only_aes("ceph", detected) is expected
+    assert versions.supports_only_aes_keys("ceph", detected) is expected
 
 
 def test_the_module_agrees_with_the_table_of_versions_which_it_cannot_import():
@@ -23,7 +23,7 @@ def test_the_module_agrees_with_the_table_of_versions_which_it_cannot_import():
     for version in product(releases.NAMES, [2], range(16)):
         detected = {"image": "ceph", "stdout": f"ceph version {releases.format_version(version)}"}
         is_older = version not in known_versions.KEY_TYPES
-        assert versions.knows_only_aes("ceph", {"data": detected}) is is_older
+        assert versions.supports_only_aes_keys("ceph", {"data": detected}) is is_older
 
 
 def test_they_get_two_different_keys_of_that_type():

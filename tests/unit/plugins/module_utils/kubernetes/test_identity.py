@@ -104,7 +104,7 @@ def test_an_older_import_has_the_user_in_another_secret(monkeypatch, tmp_path, u
 @pytest.mark.parametrize("creds", [None, {"data": {"userID": "eA=="}}, {"data": None}])
 def test_a_user_without_a_key_is_ignored(creds):
     identity = kubernetes_identity.read_identity(imported_secret())
-    assert kubernetes_identity.with_credentials(identity, creds) == identity
+    assert kubernetes_identity.add_operator_credentials(identity, creds) == identity
 
 
 def test_the_key_in_the_first_secret_comes_first():
@@ -113,7 +113,7 @@ def test_the_key_in_the_first_secret_comes_first():
     other = kubernetes_identity.secret(
         parsed_cluster(), "x", {"userID": "client.x", "userKey": "L"}
     )
-    assert kubernetes_identity.with_credentials(identity, other) == identity
+    assert kubernetes_identity.add_operator_credentials(identity, other) == identity
 
 
 def test_rooks_map_of_mons_is_read_and_written():
