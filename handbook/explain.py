@@ -41,6 +41,6 @@ def _spec_texts(kind: Kind, spec: type[Section]) -> Iterator[tuple[str, str]]:
 
 def _has_effect(kind: Kind, field: Field) -> bool:
     if kind.name != KIND:
-        return kind.effects.acts_on(field.path, Platform.KUBERNETES)
+        return kind.supported_fields.acts_on(field.path, Platform.KUBERNETES)
     effect = field.effects[Platform.KUBERNETES]
     return effect.acted_on or bool(effect.keys)

@@ -80,6 +80,10 @@ def _pool_row(kind: Kind, pool: Field) -> str:
 
 def _limit(kind: Kind, path: str) -> str:
     """Return the sentence that says where a field has no effect, or "" if it always has one."""
-    if kind.effects.acts_on(path, Platform.HOSTS):
+    if kind.supported_fields.acts_on(path, Platform.HOSTS):
         return ""
-    return "No effect on hosts." if kind.effects.acts_on(path, Platform.KUBERNETES) else NO_EFFECT
+    return (
+        "No effect on hosts."
+        if kind.supported_fields.acts_on(path, Platform.KUBERNETES)
+        else NO_EFFECT
+    )

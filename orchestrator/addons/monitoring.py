@@ -7,7 +7,7 @@ Fields of `Addon` whose names do not explain them:
 
 - `probe`: a URL at which the add-on must respond; it is unrelated to the probe exporter
 - `shown_settings`: settings that a plan names when they change. An installed add-on has them in
-  `described`.
+  `hashed_settings`.
 - `given_files`: files whose content comes from Secrets
 - `peers`: the addresses of the hosts in its configuration, by host name
 """
@@ -264,7 +264,7 @@ def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> I
         return
     installed = (addon for host in facts.hosts.values() for addon in host.addons)
     stored_texts = [
-        addon.described.get("targets", "") for addon in installed if addon.name == PROBE
+        addon.hashed_settings.get("targets", "") for addon in installed if addon.name == PROBE
     ]
     probed = probe_targets.find(objects, facts, stored_texts)
     # The first entry of `targets` lists the mgrs.

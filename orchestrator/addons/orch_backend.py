@@ -107,7 +107,7 @@ def enable_or_disable_changes(cluster: CephCluster, facts: Facts) -> Iterator[Ch
 
 
 def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonStep]:
-    is_known = facts.cluster and not facts.cluster.unanswered
+    is_known = facts.cluster and not facts.cluster.failed_queries
     if (
         layout.admin_host
         and is_known
@@ -195,6 +195,6 @@ def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
             name: getattr(disk, name)
             for name in ("path", "size", "rotational", "vendor", "model", "serial")
         },
-        "osds": list(tree.ours(disk, fsid)),
+        "osds": list(tree.our_osd_ids(disk, fsid)),
         "rejected": [f"is {decision.standing}"] if decision.state is State.OSD else rejections[:2],
     }

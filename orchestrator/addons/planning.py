@@ -260,8 +260,10 @@ def _change(addon: Addon) -> Change | None:
     if installed is None:
         packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
         return replace(change, reason=f"{addon.reason}{packages}{news}")
-    if installed.record != addon.config_hash:  # the hashes of the applied and the desired config
-        text, differs = config_hashes.compare(addon.config_hash, installed.described)
+    if (
+        installed.config_hash != addon.config_hash
+    ):  # the hashes of the applied and the desired config
+        text, differs = config_hashes.compare(addon.config_hash, installed.hashed_settings)
         return replace(change, action=Action.UPDATE, reason=text + news, differs=differs)
     if installed.drifted:
         return replace(change, action=Action.REPAIR, reason="; ".join(installed.drifted))

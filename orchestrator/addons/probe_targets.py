@@ -119,7 +119,7 @@ def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str)
     guessed_scheme = "nfs" if is_nfs else "https" if port in _USUAL_TLS_PORTS else "http"
     address = listeners.get(port, "")
     # A virtual IP may move to another host, so the probe uses the host's own address instead.
-    if not address or addon_requests.holds(host, address):
+    if not address or addon_requests.has_virtual_ip(host, address):
         address = addresses.host_address(host)
     return addresses.url(schemes.get(port, guessed_scheme), address, port)
 
@@ -149,7 +149,7 @@ def _virtual_ips(objects: Objects, facts: Facts) -> Iterator[Target]:
     """Yield the virtual IPs as they are installed, or else as the manifest asks for them."""
     # The settings with which each add-on was installed, by a name such as `haproxy.rgw.objects`.
     installed = {
-        addon.name: addon.described for host in facts.hosts.values() for addon in host.addons
+        addon.name: addon.hashed_settings for host in facts.hosts.values() for addon in host.addons
     }
     for store in objects.of("CephObjectStore"):
         service = f"rgw.{store.key.name}"

@@ -86,7 +86,7 @@ def _is_confined(host: Host, name: str) -> bool:
     server.
     """
     # `described` has the settings with which the installed add-on was set up.
-    described = next((addon.described for addon in host.addons if addon.name == name), None)
+    described = next((addon.hashed_settings for addon in host.addons if addon.name == name), None)
     return "selinux" in described if described else host.system.selinux
 
 
@@ -97,7 +97,9 @@ def _uses_multicast(host: Host, name: str) -> bool:
     address for some seconds, and restart the NFS server.
     """
     return any(
-        addon.name == name and len(addon.peers) == 1 and _PEERS_ONLY.keys() - addon.described.keys()
+        addon.name == name
+        and len(addon.peers) == 1
+        and _PEERS_ONLY.keys() - addon.hashed_settings.keys()
         for addon in host.addons
     )
 
@@ -196,7 +198,8 @@ class _Address:
         """Return whether keepalived is installed on the host for this virtual address."""
         installed = (addon for addon in host.addons if addon.name == f"keepalived.{self.service}")
         return any(
-            addon.described.get("address", self.address) == self.address for addon in installed
+            addon.hashed_settings.get("address", self.address) == self.address
+            for addon in installed
         )
 
     @property

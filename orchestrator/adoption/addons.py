@@ -28,8 +28,8 @@ def store_annotations(name: str, facts: Facts) -> Fields:
     """Return the annotations for the virtual IP address of the object store `name`.
 
     The address and the ports come from the settings that were stored with the store's haproxy
-    (`described`). The hosts that run keepalived for the address are listed only if they differ from
-    the hosts of the gateways.
+    (`hashed_settings`). The hosts that run keepalived for the address are listed only if they
+    differ from the hosts of the gateways.
     """
     annotations: Fields = {}
     keepalived_hosts = _by_host(f"keepalived.rgw.{name}", facts).keys()
@@ -43,7 +43,7 @@ def store_annotations(name: str, facts: Facts) -> Fields:
     }
     for haproxy in _by_host(f"haproxy.rgw.{name}", facts).values():
         for annotation, setting in haproxy_settings.items():
-            value = haproxy.described.get(setting, "0")
+            value = haproxy.hashed_settings.get(setting, "0")
             if value != "0":  # "0" means that it is not set
                 annotations[annotation] = value
     return annotations

@@ -77,13 +77,13 @@ def _pool(pool: Pool, cluster: Cluster) -> Fields:
 def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     pools = {pool.name: {"name": pool.name, **_pool(pool, cluster)} for pool in cluster.pools or ()}
     for filesystem in cluster.filesystems or ():
-        # The MDS daemons to adopt. Those that we deployed have a config hash (`record`) and an id
-        # that is derived from the filesystem's name, so they need not be listed.
+        # The MDS daemons to adopt. Those that we deployed have a config hash (`config_hash`) and an
+        # id that is derived from the filesystem's name, so they need not be listed.
         daemons = tuple(
             daemon.name
             for host, daemon in facts.daemons(DaemonType.MDS)
             if daemon.running and _filesystem_of(host, daemon, cluster) == filesystem.name
-            if not (daemon.record and mds.belongs_to_filesystem(filesystem.name, daemon.id))
+            if not (daemon.config_hash and mds.belongs_to_filesystem(filesystem.name, daemon.id))
         )
         spec = {
             "preservePoolNames": True,
@@ -142,9 +142,9 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
             if not foreign_gateways.was_created_by_us(gateway.daemon)
         ]
         daemons = tuple(gateway.daemon.name for gateway in foreign)
-        # `described` has the settings with which we deployed a gateway. Foreign gateways lack it.
-        # Its key `OF_GATEWAY` names the Secret with the TLS certificate.
-        deployed_with = {} if foreign else zone_gateways[0].daemon.described
+        # `hashed_settings` has the settings with which we deployed a gateway. Foreign gateways lack
+        # it. Its key `OF_GATEWAY` names the Secret with the TLS certificate.
+        deployed_with = {} if foreign else zone_gateways[0].daemon.hashed_settings
         our_daemons = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
         options = _common_options(foreign) if foreign else _options_without_realm(zone_gateways)
         spec = without_empty(

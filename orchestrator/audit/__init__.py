@@ -65,7 +65,7 @@ def audit(
     # First estimate each loss from the CRUSH rules. A `part` is an OSD or a bucket, and OSDs that
     # the rules treat alike have one representative.
     losses = {
-        level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
+        level: [evaluator.estimate_from_rules([part]) for part in evaluator.representatives(level)]
         for level in levels
     }
     # Ask for a forecast if a recovery may not fit, a pool may stop, or the estimate is in `doubt`.
@@ -114,7 +114,7 @@ def outages(facts: Facts, cluster: Cluster, evaluator: LossEvaluator, ask: Ask) 
 
 def _without_loss(cluster: Cluster, evaluator: LossEvaluator, ask: Ask) -> LossResult:
     """Evaluate the cluster as it is. The PGs are queried only if some of them may be stopped."""
-    by_rules = evaluator.by_rules([])
+    by_rules = evaluator.estimate_from_rules([])
     if all(osd.up for osd in cluster.osds) and not by_rules.damage.may_stop:
         return by_rules
     return evaluator.lose([], ask)[0]
@@ -153,8 +153,10 @@ def _may_fill(cluster: Cluster) -> bool:
 def _findings(inputs: CheckInputs, ask: Ask, *, advises_hints: bool) -> Iterator[Finding]:
     """Yield the findings, the worst first. Their remedies get the free capacity in that order."""
     # If we manage the cluster, omit `ceph orch` commands: the user edits the manifest instead.
-    # A daemon has a `record`, the hash of its configuration, only if we have set it up.
-    is_ours = any(daemon.record for host in inputs.facts.hosts.values() for daemon in host.daemons)
+    # A daemon has a `config_hash` only if we have set it up.
+    is_ours = any(
+        daemon.config_hash for host in inputs.facts.hosts.values() for daemon in host.daemons
+    )
     allows_cephadm = not is_ours and inputs.cluster.details.has_cephadm is not False
     review = RemedyReview(inputs.cluster, ask, allows_cephadm=allows_cephadm)
     groups = [

@@ -194,7 +194,7 @@ def metrics(labels: Mapping[str, str], facts: Facts | None) -> str:
     unmanaged_daemons = [
         ({**labels, "host": host.name, "daemon": daemon.name}, int(daemon.running))
         for host in (facts.hosts.values() if facts else ())
-        for daemon in host.containers.others
+        for daemon in host.containers.unmanaged_containers
     ]
     findings_text = prometheus.gauge(audit.METRIC, audit.METRIC_HELP, severities)
     return findings_text + prometheus.gauge(*_UNMANAGED_METRIC, unmanaged_daemons)

@@ -148,7 +148,9 @@ def placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tu
 def secret_names(children: Children) -> frozenset[str]:
     """Return the names of the Secrets that the Ansible roles must read for these resources."""
     kinds = {kind.name: kind for kind in CHILDREN}
-    return frozenset(name for child in children for name in kinds[child.key.kind].secrets(child))
+    return frozenset(
+        name for child in children for name in kinds[child.key.kind].needed_secrets(child)
+    )
 
 
 def plan_each_kind(wanted: Objects, view: View) -> list[ObjectPlan]:

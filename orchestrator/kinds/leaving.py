@@ -10,7 +10,6 @@ Each `Kind` supplies the functions that are used here: `made` lists the resource
 dependent kind to its field that refers to this kind, and `refers_to` reads such a field.
 
 A `Child` is a resource that belongs to a CephCluster, and `CHILDREN` lists the kinds of these.
-`inputs.views.all_in_service` is the version of the facts that is used to plan such resources.
 """
 
 from collections.abc import Iterator, Sequence

@@ -156,8 +156,12 @@ def deletion_blocked_state(
         _explain(causes, failures, remaining),
         NOT_EMPTY in {cause.code for cause in causes},
     )
-    reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
-    condition = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
+    reason = (
+        f"{kind.data_condition_prefix}NotEmpty"
+        if kind.data_condition_prefix
+        else "ObjectHasDependents"
+    )
+    condition = (f"{kind.data_condition_prefix}{DEPENDENTS}", True, reason, text)
     return State(
         phase=Phase.DELETING, message=text, deletion_conditions=(condition,) if has_data else ()
     )
@@ -170,7 +174,9 @@ def deleting_state(kind: Kind, child: Child[Any]) -> State:
     """
     label = _resource_label(kind, child)
     text = (
-        f"no other object depends on {label}" if kind.contents else f"{label} can be deleted safely"
+        f"no other object depends on {label}"
+        if kind.data_condition_prefix
+        else f"{label} can be deleted safely"
     )
     condition = (DEPENDENTS, False, "ObjectHasNoDependents", text)
     return State(

@@ -39,7 +39,7 @@ def address(annotations: Annotations) -> str:
     return ""
 
 
-def holds(host: Host, virtual: str) -> bool:
+def has_virtual_ip(host: Host, virtual: str) -> bool:
     """Return whether the virtual IP address is currently assigned to this host."""
     return any(text.partition("/")[0] == virtual for text in host.moving_addresses)
 

@@ -94,7 +94,7 @@ def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step for the budgets, unless no host can run Ceph's commands (`admin_host`)."""
-    return plan(inputs.spec, inputs.views.inventory) if inputs.layout.admin_host else NOTHING
+    return plan(inputs.spec, inputs.views.all_hosts) if inputs.layout.admin_host else NOTHING
 
 
 def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:

@@ -77,14 +77,14 @@ def _finding(
 ) -> Finding:
     """Explain why a reachable host does or does not have a mon or mgr.
 
-    `rules.eviction` says why a daemon must leave the host, and `rules.refusal_reason` why the host
-    may not get a new one. Both are empty if there is no such reason.
+    `rules.eviction_reason` says why a daemon must leave the host, and `rules.refusal_reason` why
+    the host may not get a new one. Both are empty if there is no such reason.
     """
     existing = [
         str(daemon.name) for daemon in host.daemons_of(rules.kind) if daemon.data or daemon.running
     ]
     if existing:
-        why = rules.eviction(host)
+        why = rules.eviction_reason(host)
         names = ", ".join(existing)
         return (
             (PlacementResult.LEAVES, f"{names}: {why}") if why else (PlacementResult.HOLDS, names)

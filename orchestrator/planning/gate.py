@@ -363,7 +363,7 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     The preparatory steps (`Step.prepared_by`) are inserted only for the steps that may run.
     """
     # This view covers all hosts of the inventory.
-    gate = Gate(spec=inputs.spec, view=inputs.views.inventory)
+    gate = Gate(spec=inputs.spec, view=inputs.views.all_hosts)
     added_mons, removed_mons = set[str](), set[str]()
     admitted: list[Step] = []
     delayed: list[Step] = []
@@ -409,7 +409,7 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     # If a planner has already reported that the stored requests are unreadable, do not repeat it.
     reported_codes = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
     reasons = (
-        delay(names, why)
+        delay_reason(names, why)
         for why, names in daemons_by_blocker.items()
         if why.code not in reported_codes
     )
@@ -445,7 +445,7 @@ def _obstacles_on_hosts(facts: Facts) -> Mapping[str, StartObstacle]:
     }
 
 
-def delay(names: Sequence[str], blocker: Reason) -> Reason:
+def delay_reason(names: Sequence[str], blocker: Reason) -> Reason:
     """Return the message that the change of these daemons waits for `blocker`."""
     text = f"the change of {join_limited(names)} waits while {blocker.message}"
     return replace(blocker, message=text)

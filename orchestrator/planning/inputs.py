@@ -24,18 +24,19 @@ if TYPE_CHECKING:
 class Views:
     """Four views of the same facts and decisions. They differ in their hosts and daemons.
 
-    - `inventory`: all hosts. The gate, which delays steps that would stop a needed daemon, must
-      count every daemon that exists.
-    - `usable`: the hosts of the cluster; those that hold another cluster count as unreachable
-    - `in_service`: `usable` without decommissioned OSDs and hosts. The planners of mons, mgrs and
-      OSDs use it.
-    - `all_in_service`: `inventory` without decommissioned OSDs and hosts. The planners of child
+    - `all_hosts`: the whole inventory. The gate, which delays steps that would stop a needed
+      daemon, must count every daemon that exists.
+    - `cluster_hosts`: the hosts of the cluster; those that hold another cluster count as
+      unreachable
+    - `in_service`: `cluster_hosts` without decommissioned OSDs and hosts. The planners of mons,
+      mgrs and OSDs use it.
+    - `all_in_service`: `all_hosts` without decommissioned OSDs and hosts. The planners of child
       resources, such as a CephClient, use it. They need all hosts, because any host may get a
       client's keyring, and any unreachable host may have an RGW.
     """
 
-    inventory: View
-    usable: View
+    all_hosts: View
+    cluster_hosts: View
     in_service: View
     all_in_service: View
 

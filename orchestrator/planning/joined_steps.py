@@ -24,7 +24,7 @@ ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 def choose_playbooks(plan: Plan, inputs: Inputs) -> Plan:
     """Return the plan with the same changes, in as few and as short playbooks as possible."""
     # In this view of the facts, hosts that hold another cluster count as unreachable.
-    view = inputs.views.usable
+    view = inputs.views.cluster_hosts
     steps = merge_creation_steps(_merge_host_services(plan.steps), view)
     # Mark the steps that only restart daemons, and so need a shorter playbook. Also note in each
     # step which of its daemons get another runtime or image.

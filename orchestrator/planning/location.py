@@ -1,8 +1,8 @@
 """Finds the cluster before any step is planned: its fsid, its mons and its admin host.
 
-The admin host is the host that runs `ceph` commands. Three views of the facts are used here:
+The admin host is the host that runs `ceph` commands. The views of the facts:
 
-- `views.inventory`: all hosts
+- `views.all_hosts`: the whole inventory
 - `views.cluster_hosts`: the hosts of the cluster; those that hold another cluster count as
   unreachable
 - `views.in_service`: `cluster_hosts` without decommissioned OSDs and hosts
@@ -55,7 +55,7 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
     `excluded` has a reason for each host that belongs to another cluster or another tool. We never
     change these hosts, so it does not matter whether they are reachable.
     """
-    facts = views.inventory
+    facts = views.all_hosts
     notices = tuple(deleted_pvcs.notices(facts))
     if errors := tuple(_cluster_blockers(cluster.spec, facts, deleting=False)):
         return Location(findings=Proposal(blocked=errors, notices=notices), is_refused=True)
@@ -88,12 +88,12 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
 
 def locate_for_deletion(spec: CephClusterSpec, views: Views) -> Location:
     """Return the fsid of a cluster that is deleted. A deletion needs neither mons nor a quorum."""
-    if errors := tuple(_cluster_blockers(spec, views.inventory, deleting=True)):
-        notices = tuple(deleted_pvcs.notices(views.inventory))
+    if errors := tuple(_cluster_blockers(spec, views.all_hosts, deleting=True)):
+        notices = tuple(deleted_pvcs.notices(views.all_hosts))
         return Location(findings=Proposal(blocked=errors, notices=notices), is_refused=True)
-    if conflict := fsid_conflict(views.usable):
+    if conflict := fsid_conflict(views.cluster_hosts):
         return Location(findings=Proposal(blocked=(conflict,)), is_refused=True)
-    return Location(layout=Layout(fsid=cluster_parts.fsid_of(views.usable)))
+    return Location(layout=Layout(fsid=cluster_parts.fsid_of(views.cluster_hosts)))
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -109,7 +109,7 @@ def _locate_mons(
     Two confirmations come from the CephCluster's annotations: `tolerated_fsids` are other clusters
     that may exist on the hosts, and `names_to_lose` are DNS names that a new certificate may drop.
     """
-    spec, view = host_names.resolve_in_spec(cluster.spec, views.usable), views.in_service
+    spec, view = host_names.resolve_in_spec(cluster.spec, views.cluster_hosts), views.in_service
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     candidates = host_choice.eligible_hosts(view, DaemonType.MON)
     mon_hosts_to_query = [host for host in candidates if host.name not in excluded]
@@ -202,7 +202,9 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
             is_off = (
                 host.unreachable_code == "HostUnreachable"
             )  # the other codes are mistakes to correct
-            yield Reason(code=host.refusal, host=host.name, message=text, spares_others=is_off)
+            yield Reason(
+                code=host.unreachable_code, host=host.name, message=text, spares_others=is_off
+            )
 
 
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[DiskInventory, tuple[Reason, ...]]:

@@ -56,7 +56,7 @@ def _has_pools_of_users(cluster: Cluster) -> bool:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that turns stretch mode on, or say what that waits for."""
-    spec, layout, facts = inputs.spec, inputs.layout, inputs.views.usable
+    spec, layout, facts = inputs.spec, inputs.layout, inputs.views.cluster_hosts
     zones, cluster = mon_zones.stretch_zones(spec), facts.cluster
     if cluster and cluster.tiebreaker:  # stretch mode is already on
         return NOTHING if zones else Proposal(notices=(NOT_IN_MANIFEST,))

@@ -86,7 +86,7 @@ class Cache:
     expired: dict[ClusterKey, tuple[Facts, Collection[HostName]]] = field(default_factory=dict)
     pending_restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
     restarts_refused_since: dict[ClusterKey, datetime | None] = field(default_factory=dict)
-    locks: dict[ClusterKey, Variables] = field(default_factory=dict)
+    held_locks: dict[ClusterKey, Variables] = field(default_factory=dict)
 
 
 @dataclass(slots=True, kw_only=True)
@@ -177,8 +177,8 @@ def reconcile(key: ClusterKey, world: World) -> Result:
             and plan.converged
             and (leftover_lock := locking.leftover_lock_variables(plan, facts, world.owner))
         ):
-            world.cache.locks[key] = locking.merge_locked_hosts(
-                leftover_lock, world.cache.locks.get(key)
+            world.cache.held_locks[key] = locking.merge_locked_hosts(
+                leftover_lock, world.cache.held_locks.get(key)
             )
         return _finish_round(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
@@ -539,10 +539,10 @@ def _record_lock_state(
     Normally the playbook of a plan's last step releases the lock. If we still hold the lock,
     `release_lock` releases it later.
     """
-    before = world.cache.locks.pop(key, None)
+    before = world.cache.held_locks.pop(key, None)
     is_released = outcome.ok and run_variables.extra["lock_release_hosts"]
     if not is_released and not outcome.holder:
-        world.cache.locks[key] = locking.merge_locked_hosts(run_variables, before)
+        world.cache.held_locks[key] = locking.merge_locked_hosts(run_variables, before)
 
 
 def release_lock(key: ClusterKey, world: World) -> None:
@@ -550,7 +550,7 @@ def release_lock(key: ClusterKey, world: World) -> None:
 
     If the release fails, the lock expires by itself.
     """
-    lock_variables = world.cache.locks.pop(key, None)
+    lock_variables = world.cache.held_locks.pop(key, None)
     if lock_variables is not None:
         world.ansible.release(locking.unlock_variables(lock_variables))
 

@@ -7,8 +7,8 @@ which postpones steps that would stop a daemon at an unsafe time. No argument is
 `Memory` is the state of the current run. Its `mode` is None for a normal run, or else names a
 special task. The mode `Resources` plans only pools and the other resources, for the operator.
 
-`inputs.views` has the facts for different sets of hosts: `inventory` has all hosts, and `usable`
-treats those that hold another cluster as unreachable.
+`inputs.views` has the facts for different sets of hosts: `all_hosts` has all hosts, and
+`cluster_hosts` treats those that hold another cluster as unreachable.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -204,8 +204,8 @@ def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
 
 
 def _release(inputs: Inputs) -> Proposal:
-    unfinished = operations.unfinished(inputs.spec, inputs.views.inventory)
-    return release.plan(inputs.layout, inputs.views.usable, unfinished)
+    unfinished = operations.unfinished(inputs.spec, inputs.views.all_hosts)
+    return release.plan(inputs.layout, inputs.views.cluster_hosts, unfinished)
 
 
 def _list_moves(plan: Plan, _inputs: Inputs) -> Plan:
@@ -232,7 +232,7 @@ def _explain_delayed_resources(plan: Plan, _inputs: Inputs) -> Plan:
 
 def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
     """Add the fallback messages, which are shown only if no planner gave a more specific reason."""
-    view = inputs.views.inventory
+    view = inputs.views.all_hosts
     return replace(
         plan,
         blocked=(*plan.blocked, *upgrade_reasons.waiting_reasons(plan, view)),

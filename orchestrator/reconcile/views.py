@@ -78,8 +78,8 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     }
     # `all_in_service` keeps unrelated hosts, because any host may get a client's keyring.
     views = Views(
-        inventory=view,
-        usable=usable,
+        all_hosts=view,
+        cluster_hosts=usable,
         in_service=in_service.without_decommissioned(usable),
         all_in_service=replace(
             in_service.without_decommissioned(view), non_member_hosts=frozenset(outside_hosts)
@@ -111,7 +111,7 @@ def _for_mode(cluster_location: Location, views: Views, memory: Memory) -> Locat
     """
     if not isinstance(memory.mode, Resources | Validation):
         return cluster_location
-    cluster, hosts = views.inventory.cluster, views.inventory.hosts
+    cluster, hosts = views.all_hosts.cluster, views.all_hosts.hosts
     admin_host = cluster_location.layout.admin_host or next(iter(hosts), None)
     layout = replace(
         cluster_location.layout, fsid=cluster.fsid if cluster else None, admin_host=admin_host

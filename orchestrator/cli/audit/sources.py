@@ -205,7 +205,7 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
     # Without the output of `ceph orch ps`, NFS servers and proxies are unknown. `unanswered` lists
     # the parts of the facts that could not be read.
     if not answers.get("orch ps"):
-        cluster = replace(cluster, unanswered=(*cluster.unanswered, OTHER_SERVICES))
+        cluster = replace(cluster, unanswered=(*cluster.failed_queries, OTHER_SERVICES))
     hosts = {host: parsing.parse_host(host, raw_host) for host, raw_host in raw["hosts"].items()}
     facts = _require_osds(Facts(hosts=hosts, cluster=cluster))
     lacks = [text for command, text in _UNKNOWN_WITHOUT.items() if command not in answers]

@@ -167,7 +167,7 @@ def exit_code_and_messages(
         lock_warning = (
             f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
         )
-        is_locked = key in workstation.world.cache.locks
+        is_locked = key in workstation.world.cache.held_locks
         earlier_lines = (
             failure_text(result.outcome),
             *state_notes,

@@ -61,9 +61,9 @@ class IndirectDeletions:
             is_new = not (has_our_finalizer or was_reported_invalid)
             if resource.kind.has_finalizer and is_new:
                 adopted = self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
-                if adopted and resource.kind.context:
-                    # A kind with a `context` function reads other objects, such as a Secret, for
-                    # its planner. They were read before the adoption, so read them again.
+                if adopted and resource.kind.read_context:
+                    # A kind with a `read_context` function reads other objects, such as a Secret,
+                    # for its planner. They were read before the adoption, so read them again.
                     self.to_retry.add(resource.child.key)
         postponed = self.to_retry - already_in_retry
         return [resource for resource in resources if resource.child.key not in postponed]

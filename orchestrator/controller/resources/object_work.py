@@ -160,9 +160,11 @@ class ObjectWork:
         Return each of the `groups` again, with the reloaded resources in place of the old ones.
         """
         reloaded = self.writer.objects.read_again(
-            self.cluster, [resource for resource in changed if resource.kind.context]
+            self.cluster, [resource for resource in changed if resource.kind.read_context]
         )
-        fresh = {resource.child.uid: resource for resource in reloaded if resource.kind.context}
+        fresh = {
+            resource.child.uid: resource for resource in reloaded if resource.kind.read_context
+        }
         return [[_fresh_or_same(resource, fresh) for resource in group] for group in groups]
 
 

@@ -3,8 +3,8 @@
 The fields of `Kind` whose names do not explain them:
 
 - `opened`: the paths in the spec where the API server keeps unknown fields; "" is the whole spec
-- `effects`: the fields that have an effect `everywhere`, or only in Kubernetes (`in_pods`)
-- `phases`: maps our usual values of `status.phase` to the names that this kind uses
+- `supported_fields`: the fields that have an effect `everywhere`, or only in Kubernetes (`in_pods`)
+- `phase_names`: maps our usual values of `status.phase` to the names that this kind uses
 - `lasting_phase`: once an object has this phase, only its deletion changes it
 - `companions`: related kinds that only the operator writes
 - `context`: reads the other objects that a claim depends on, such as its StorageClass
@@ -37,7 +37,7 @@ OBJECT_BUCKET = Kind(
         AGE,
     ),
     opened=frozenset({"", "additionalState", "claimRef", "endpoint.additionalConfig"}),
-    effects=FieldEffects(everywhere=("reclaimPolicy",)),
+    supported_fields=FieldEffects(everywhere=("reclaimPolicy",)),
 )
 
 CLAIM = Kind(
@@ -51,16 +51,16 @@ CLAIM = Kind(
     status=ClaimStatus,
     columns=(_CLASS, PHASE, AGE),
     opened=frozenset({"additionalConfig"}),
-    effects=FieldEffects(
+    supported_fields=FieldEffects(
         everywhere=("additionalConfig", "bucketName", "generateBucketName", "storageClassName"),
         in_pods=("objectBucketName",),
     ),
-    phases={"Progressing": "Pending", "Failure": "Pending", "Ready": "Bound"},
+    phase_names={"Progressing": "Pending", "Failure": "Pending", "Ready": "Bound"},
     lasting_phase="Bound",
     finalizer_name=names.FINALIZER,
     companions=(OBJECT_BUCKET,),
     cluster_namespace=context.cluster_namespace,
-    context=context.read,
+    read_context=context.read,
     check_context=lambda claim, _cluster: rules.check(claim),
     plan=planning.plan,
     remove=removal.plan,

@@ -1,10 +1,11 @@
 """Plans the work for ObjectBucketClaims. A problem with one claim does not block the others.
 
 A claim's `Binding` names its store, bucket and S3 user. `granted` in it means that the claim only
-got access to an existing bucket. The binding is saved in the mons' config-key store; `cluster.made`
-has our entries there, or is None if they could not be read. A `Delivery` is the plan for giving
-applications the bucket's address and keys. `about(key, ...)` attributes changes or reasons to the
-resource with that key. A `dangling` reason is about a reference to something that does not exist.
+got access to an existing bucket. The binding is saved in the mons' config-key store;
+`cluster.creation_markers` has our entries there, or is None if they could not be read. A `Delivery`
+is the plan for giving applications the bucket's address and keys. `about(key, ...)` attributes
+changes or reasons to the resource with that key. A `dangling` reason is about a reference to
+something that does not exist.
 
 `platform.stores_objects` is true in Kubernetes, whose API server stores the claims. It has nothing
 to do with S3 objects.
@@ -61,7 +62,7 @@ class _ClaimPlan:
 
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     claims = [claim for claim in wanted.of(names.KIND) if not claim.deleting]
-    if view.cluster is not None and view.cluster.made is None and claims:
+    if view.cluster is not None and view.cluster.creation_markers is None and claims:
         return ObjectPlan(blocked=(UNKNOWN,))
     claim_plans = _plan_claims(wanted, view)
     changes = tuple(

@@ -2,7 +2,7 @@
 
 The plan either deletes the bucket, or only removes the claim's access to the bucket. The claim's
 binding (its store, bucket and user) is saved in the mons' config-key store, which the facts have in
-`cluster.made`.
+`cluster.creation_markers`.
 """
 
 from collections.abc import Iterator
@@ -29,7 +29,7 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
     - the claim's binding is gone from the mons' config-key store, and
     - the claim's ObjectBucket is gone or has the phase `Released`.
     """
-    if facts.cluster is None or facts.cluster.made is None:
+    if facts.cluster is None or facts.cluster.creation_markers is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     object_bucket = claim.context.object_bucket
     released = object_bucket is None or object_bucket.phase == "Released"

@@ -4,8 +4,6 @@ Some arguments of `Kind`:
 
 - `opened`: the spec fields in which the API server keeps unknown fields
 - `refusals`: the validation rules of the spec
-- `effects`: the fields that have an effect; setting any other causes a warning
-- `first_status`: default status fields, which are added when a resource is ready
 - `access`: returns the connection details for `orchestrator credentials`
 - `reported`: returns the status fields that are specific to this kind
 - `made`: lists the resources that we created
@@ -26,9 +24,9 @@ CLIENT = Kind(
     status=ClientStatus,
     opened=frozenset({"caps"}),
     refusals=rules.REFUSALS,
-    effects=field_effects.CLIENT,
+    supported_fields=field_effects.CLIENT,
     immutable=("secretName",),
-    first_status={"cephx": {"keyGeneration": 1}},
+    default_status={"cephx": {"keyGeneration": 1}},
     plan=planning.plan,
     access=access.client_access,
     remove=removal.plan,

@@ -26,7 +26,7 @@ COSI_DRIVER = Kind(
     ),
     # These fields have an effect only in Kubernetes (`in_pods`). On hosts they get no generic
     # warning about that, because the planner gives its own (`in_plan`).
-    effects=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),
+    supported_fields=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),
     plan=planning.plan,
     remove=workloads.plan_removal,
     has_finalizer=False,

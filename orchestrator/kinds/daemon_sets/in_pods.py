@@ -1,10 +1,10 @@
 """Compares a set of daemons with their Deployments. The scheduler chooses their nodes.
 
 `wanted.role_input(id)` returns the input for the Ansible role that sets up one daemon. Its key
-`record` has the hash of the wanted configuration, and `daemon.record` is the hash that we deployed.
+`record` has the hash of the wanted configuration, and `daemon.config_hash` is the hash that we
+deployed.
 
-A daemon's directive is what an upgrade or a maintenance requires of it. `directive.rest` says why
-the daemon is suspended, and is None if it is not.
+A daemon's directive is what an upgrade or a maintenance requires of it.
 """
 
 from dataclasses import replace
@@ -82,7 +82,7 @@ def _member(
         is_down=down,
         outage=outage,
         needed_change=work,
-        restarts=bool(daemon.record),
+        restarts=bool(daemon.config_hash),
         stop_blocker=gate.start_blocker(view, daemon.name),
         postponed=tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),
         suspension=directive.rest,

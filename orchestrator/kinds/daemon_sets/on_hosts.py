@@ -4,10 +4,9 @@ A set is the daemons that one resource wants, such as the gateways of an object 
 fixed ids, or only a count. `view` is the facts, together
 with what is under way, such as an upgrade.
 
-A daemon's `record` is the hash of the configuration that we deployed it with, and `described` has
-the settings behind that hash, if they were stored. A daemon is `stuck` if its startup has failed
-but its process has not exited. Its `directive` says whether it is pinned to its version
-(`is_pinned`) or suspended (`rest`). The safety gate decides whether a daemon may stop now.
+A daemon is `stuck` if its startup has failed but its process has not exited. Its `directive` says
+whether it is pinned to its version or suspended. The safety gate decides whether a daemon may stop
+now.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -156,7 +155,7 @@ class HostSet:
     def _eviction_reason(self, host: Host, daemon: Daemon) -> str:
         """Return why the placement no longer allows the daemon on its host, or ""."""
         return (
-            self._rules.eviction(host)
+            self._rules.eviction_reason(host)
             if self.follows_placement and daemon.id not in self.adopted_ids
             else ""
         )
@@ -243,7 +242,7 @@ class HostSet:
 
     @cached_property
     def _candidates(self) -> Sequence[Host]:
-        """The hosts that may get a new daemon. `non_member_hosts` are not part of the cluster."""
+        """The hosts that may get a new daemon."""
         used_hosts = () if self.may_share_hosts else {host.name for host, _ in self.wanted.existing}
         eligible = (
             host_choice.eligible_hosts(self.view, self.wanted.type) if self.may_add_daemons else ()
@@ -294,7 +293,7 @@ class HostSet:
             *rollout_plan.later_changes,
             *(removal.change for removal in rollout_plan.to_remove),
         )
-        blocked = (*rollout_plan.blocked, gate.delay(names, why))
+        blocked = (*rollout_plan.blocked, gate.delay_reason(names, why))
         return replace(rollout_plan, to_remove=(), later_changes=later, blocked=blocked)
 
     def _member(self, host: Host, daemon: Daemon) -> rollout.Member:
@@ -305,7 +304,7 @@ class HostSet:
         # A daemon without a config hash is not taken over yet, and a takeover must restart nothing.
         why_not_serving = (
             (daemon.not_serving or self.wanted.why_not_working(daemon))
-            if daemon.running and daemon.record
+            if daemon.running and daemon.config_hash
             else ""
         )
         outage = (
@@ -375,7 +374,9 @@ class HostSet:
         restart_reason = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
             restart_reason = self._changed_setting(host, daemon)
-            if restart_reason and daemon.described:  # the repair's text also has the old values
+            if (
+                restart_reason and daemon.hashed_settings
+            ):  # the repair's text also has the old values
                 return replace(repair, change=replace(repair.change, action=Action.RESTART))
         elif not repair and daemon.stuck:
             restart_reason = daemon.not_serving

@@ -34,7 +34,7 @@ def served_port(host: Host, daemon: Daemon, wanted: int, ignored: Collection[int
     """
     own_ports = [port for port in host.held_ports if port.daemon == daemon.name]
     listening = [port.port for port in own_ports if port.listens]
-    last_started = [stored_port(daemon.described)]
+    last_started = [stored_port(daemon.hashed_settings)]
     configured = [port.port for port in own_ports]
     for candidates in (listening, last_started, configured):
         if usable := sorted(set(candidates) - {0, *ignored}):

@@ -79,7 +79,7 @@ def plan(
     # Apply the safety gate's decision here. Otherwise the gate would later delay the whole step,
     # including the work of all other resources.
     delays = [
-        gate.delay([member.daemon.name], member.stop_blocker)
+        gate.delay_reason([member.daemon.name], member.stop_blocker)
         for member in restart_queue[:1]
         if member.stop_blocker
     ]
@@ -147,10 +147,12 @@ def other_outages(facts: Facts, reported: Sequence[Reason]) -> Iterator[Reason]:
     An example is a gateway of an object store that was dropped from the manifest.
 
     In Kubernetes (`stores_objects`) there are no such outages, because daemons are deleted with
-    their resource. Only daemons that we have set up count: they have a config hash in `record`.
+    their resource. Only daemons that we have set up count: they have a config hash.
     """
     for host in (host for host in facts.hosts.values() if not host.platform.stores_objects):
-        for daemon in (daemon for daemon in host.daemons if daemon.not_serving and daemon.record):
+        for daemon in (
+            daemon for daemon in host.daemons if daemon.not_serving and daemon.config_hash
+        ):
             if (
                 reason := outage(host, daemon, daemon.not_serving, facts.namespace)
             ) not in reported:

@@ -3,10 +3,6 @@
 The fields of `Kind` whose names need an explanation:
 
 - `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
-- `effects`: the spec fields that have an effect. Setting another one causes a warning.
-- `first_status`: default status fields, which are added when a resource is ready
-- `polled`: the status fields that are refreshed every `poll_seconds`
-- `secrets`: returns the names of the Secrets that the Ansible roles must read
 - `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring
 - `made`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
 - `needed_by`: the kinds that depend on this one, each with the field that refers to it
@@ -49,16 +45,16 @@ FILESYSTEM = Kind(
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     fits=rules.check_against_cluster,
-    effects=field_effects.FILESYSTEM,
-    first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
+    supported_fields=field_effects.FILESYSTEM,
+    default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
     reported=lambda child, facts: {
         **key_generations.daemon_status(facts, "mds"),
         **mirroring.status_fields(child, facts),
     },
-    secrets=peers.secret_names,
+    needed_secrets=peers.secret_names,
     peer_access=mirroring.peer_access,
-    polled=(*reported.FIELDS, "info"),
+    polled_fields=(*reported.FIELDS, "info"),
     poll_seconds=mirroring.poll_seconds,
     replicated=mirroring.replication,
     remove=removal.plan,
@@ -81,7 +77,7 @@ SUB_VOLUME_GROUP = Kind(
         AGE,
     ),
     refusals=group_spec.REFUSALS,
-    effects=field_effects.SUB_VOLUME_GROUP,
+    supported_fields=field_effects.SUB_VOLUME_GROUP,
     immutable=("clusterID", "csiMetadataRadosNamespace", "filesystemName", "name"),
     plan=groups.plan,
     remove=group_removal.plan,

@@ -2,8 +2,8 @@
 
 An MDS is named after its filesystem, plus a letter: `files-a`, `files-b`.
 
-A daemon's `record` is empty if we did not set it up. Its `directive` is what an operation, such as
-an upgrade, asks of it.
+A daemon's `config_hash` is empty if we did not set it up. Its `directive` is what an operation,
+such as an upgrade, asks of it.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -79,7 +79,7 @@ class Daemons:
             daemon.id: (host, daemon)
             for host, daemon in candidates
             if (belongs_to_filesystem(self.name, daemon.id) or daemon.id in self.adopted)
-            and (daemon.data or daemon.running or daemon.record)
+            and (daemon.data or daemon.running or daemon.config_hash)
         }
 
     @cached_property
@@ -113,7 +113,7 @@ class Daemons:
             existing=[
                 (host, mds)
                 for host, mds in self.existing.values()
-                if mds.record or mds.id in self.wanted_ids
+                if mds.config_hash or mds.id in self.wanted_ids
             ],
             role_input=self._entry,
             creation_reason=self.reason,

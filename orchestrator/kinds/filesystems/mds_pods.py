@@ -31,8 +31,7 @@ class PodDaemons(Daemons):
         """Whether the MDS daemons must keep their version until an upgrade reaches them.
 
         A daemon's directive says whether it keeps its version (`is_pinned`) or gets a new one now
-        (`upgrade_to`). `core_daemons_differ_from_image` means that a mon, mgr or OSD does not run
-        the version of the image.
+        (`upgrade_to`). The core daemons are the mons, mgrs and OSDs.
         """
         mds_directives = [self.view.directive(host, mds) for host, mds in self.existing.values()]
         any_pinned = any(directive.is_pinned for directive in mds_directives)

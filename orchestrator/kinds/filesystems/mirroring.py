@@ -135,7 +135,7 @@ def _module_problems(names: Sequence[str], wanted: Objects, facts: Facts) -> Ite
 
 def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:
     """Plan to enable these mgr modules. The plan is empty if Ceph did not list its modules."""
-    if facts.cluster is not None and "mgr_modules" in facts.cluster.unanswered:
+    if facts.cluster is not None and "mgr_modules" in facts.cluster.failed_queries:
         return ObjectPlan()
     modules = _known_modules(facts)
     disabled = [name for name in names if name not in (*modules.enabled, *modules.always_on)]

@@ -340,8 +340,8 @@ class _ComparedFilesystem:
             "standby_replay": server.active_standby,
             "standbys_wanted": standbys,
             **(SINGLE_MDS if self.mds.is_upgrade else {}),
-            **({"max_mds": self.ranks.present} if self.ranks.waits else {}),
-            **({"confirm_max_mds": True} if self.ranks.confirmed else {}),
+            **({"max_mds": self.ranks.present} if self.ranks.must_wait else {}),
+            **({"confirm_max_mds": True} if self.ranks.needs_confirmation_flag else {}),
             **({"taken_over": True} if self.existing and not self.is_ours else {}),
         }
 

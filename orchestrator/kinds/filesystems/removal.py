@@ -96,7 +96,9 @@ def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> Ob
     the resource.
     """
     name = filesystem.name
-    if cluster.made is None:  # our markers of the resources that we created could not be read
+    if (
+        cluster.creation_markers is None
+    ):  # our markers of the resources that we created could not be read
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     if filesystem.ranks and not filesystem.active and _mds_leftovers(name, facts, cluster)["mds"]:
         text = f"filesystem {name} has no active MDS, which could tell whether it has subvolumes"

@@ -24,7 +24,6 @@ def _kind(daemon_type: DaemonType) -> Kind:
 
     - `opened`: the spec fields in which the API server keeps unknown fields
     - `refusals`: the validation rules of the spec
-    - `first_status`: default status fields, which are added when a resource is ready
     - `made`: lists the resources that we created
     - `called`: a resource's name in Ceph. Here all have the name of the program, so nothing is
       removed from Ceph until the last one is deleted.
@@ -37,8 +36,8 @@ def _kind(daemon_type: DaemonType) -> Kind:
         status=MirrorStatus,
         opened=frozenset({"annotations", "labels", "placement", "resources"}),
         refusals=(Rule(lambda spec: check_resources(spec.resources), ("resources.**",)),),
-        effects=_EFFECTS,
-        first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
+        supported_fields=_EFFECTS,
+        default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
         has_finalizer=False,
         plan=partial(planning.plan, daemon_type),
         remove=partial(planning.plan_removal, daemon_type),
@@ -53,10 +52,12 @@ RBD_MIRROR = replace(
     short_names=("cephrbdm",),
     about="The daemons that copy images from another cluster into this one (rbd-mirror).",
     spec=RbdMirrorSpec,
-    effects=replace(_EFFECTS, everywhere=(*_EFFECTS.everywhere, "count", "peers.secretNames")),
-    secrets=peers.daemon_secrets,
+    supported_fields=replace(
+        _EFFECTS, everywhere=(*_EFFECTS.everywhere, "count", "peers.secretNames")
+    ),
+    needed_secrets=peers.daemon_secrets,
     # This kind shows `Failed` in `status.phase` where others show `Failure`.
-    phases={"Failure": "Failed"},
+    phase_names={"Failure": "Failed"},
 )
 
 FILESYSTEM_MIRROR = replace(

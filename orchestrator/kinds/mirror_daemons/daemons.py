@@ -3,8 +3,8 @@
 To move a daemon, we first start a second daemon with the same id on the new host. This
 works because two mirror daemons may use the same key at the same time.
 
-A daemon's `record` is the hash of the configuration that we deployed it with. It is empty for a
-foreign daemon, which somebody else has set up. `describe(...)` computes such a hash.
+It is empty for a foreign daemon, which somebody else has set up. `describe(...)` computes such a
+hash.
 
 `kind.about` has the fixed properties of a daemon type, such as the names of its program and of its
 entry in Ceph's service map.
@@ -40,7 +40,7 @@ def daemon_ids(kind: DaemonType, count: int) -> tuple[str, ...]:
 
 
 def managed_daemons(kind: DaemonType, facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
-    return tuple((host, daemon) for host, daemon in facts.daemons(kind) if daemon.record)
+    return tuple((host, daemon) for host, daemon in facts.daemons(kind) if daemon.config_hash)
 
 
 def plan_hosts(
@@ -49,7 +49,9 @@ def plan_hosts(
     """Plan at most one daemon on each host. A foreign daemon with a wanted id is taken over."""
     ids = daemon_ids(kind, child.spec.daemons)
     present = [
-        (host, daemon) for host, daemon in view.daemons(kind) if daemon.record or daemon.id in ids
+        (host, daemon)
+        for host, daemon in view.daemons(kind)
+        if daemon.config_hash or daemon.id in ids
     ]
     wanted = DaemonSet(
         type=kind,

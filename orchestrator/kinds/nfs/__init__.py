@@ -29,9 +29,9 @@ NFS = Kind(
         }
     ),
     refusals=rules.REFUSALS,  # the validation rules of the spec
-    effects=effects.NFS,  # the spec fields that have an effect; any other causes a warning
+    supported_fields=effects.NFS,  # the spec fields that have an effect; any other causes a warning
     # Default status fields, which are added when a CephNFS is ready.
-    first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
+    default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
     remove=removal.plan,
     made=removal.created_clusters,  # lists the NFS clusters that we created

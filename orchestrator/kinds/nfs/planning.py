@@ -38,15 +38,16 @@ _NAME = re.compile(r"[a-z0-9][-a-z0-9]{0,45}")
 
 
 def is_unknown(facts: Facts) -> bool:
-    """Return whether Ceph failed to list its pools, filesystems, users or `cluster.made`.
+    """Return whether Ceph failed to list its pools, filesystems or users, or our markers.
 
-    `cluster.made` has our config-key entries about the resources that we created.
+    `cluster.creation_markers` has our config-key entries about the resources that we created.
     """
     cluster = facts.cluster
     if cluster is None:
         return False
     return (
-        None in (cluster.pools, cluster.filesystems, cluster.made) or "auth" in cluster.unanswered
+        None in (cluster.pools, cluster.filesystems, cluster.creation_markers)
+        or "auth" in cluster.failed_queries
     )
 
 

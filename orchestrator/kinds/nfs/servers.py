@@ -72,7 +72,7 @@ def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
     hosts = [host for host, server in placed if host.reachable and server.serves]
     if _has_failover(child, facts):
         address = addon_requests.address(child.annotations)
-        return int(any(addon_requests.holds(host, address) for host in hosts))
+        return int(any(addon_requests.has_virtual_ip(host, address) for host in hosts))
     return len(hosts)
 
 

@@ -1,7 +1,7 @@
 """The entries for CephBucketTopic and CephBucketNotification in the table of kinds.
 
-In a `Kind`, `effects` lists the spec fields that are supported (`everywhere`: on hosts and in
-Kubernetes). `made` lists the objects that we created, `called` returns an object's name in Ceph,
+In a `Kind`, `supported_fields` lists the spec fields that are supported (`everywhere`: on hosts and
+in Kubernetes). `made` lists the objects that we created, `called` returns an object's name in Ceph,
 and `reported` returns its status fields.
 """
 
@@ -54,7 +54,7 @@ TOPIC = Kind(
     spec=TopicSpec,
     status=TopicStatus,
     refusals=rules.TOPIC_REFUSALS,
-    effects=FieldEffects(
+    supported_fields=FieldEffects(
         everywhere=(
             *("objectStoreName", "objectStoreNamespace", "opaqueData", "persistent"),
             *(
@@ -65,9 +65,9 @@ TOPIC = Kind(
         )
     ),
     immutable=("objectStoreName", "objectStoreNamespace"),
-    phases=RECONCILE_PHASES,
+    phase_names=RECONCILE_PHASES,
     cluster_namespace=_cluster_of_topic,
-    context=context.read,
+    read_context=context.read,
     check_context=topic_names.check,
     plan=topics.plan,
     remove=removal.plan_topic,
@@ -84,7 +84,7 @@ NOTIFICATION = Kind(
     status=NotificationStatus,
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
-    effects=FieldEffects(
+    supported_fields=FieldEffects(
         everywhere=(
             *("events", "topic"),
             *(
@@ -94,7 +94,7 @@ NOTIFICATION = Kind(
             ),
         )
     ),
-    phases=RECONCILE_PHASES,
+    phase_names=RECONCILE_PHASES,
     cluster_namespace=_cluster_of_notification,
     plan=planning.plan,
     remove=removal.plan_notification,

@@ -68,8 +68,11 @@ class NotificationRecord:
 
 
 def are_unknown(facts: Facts) -> bool:
-    """Return whether our config-key entries (`made`) or the list of pools could not be read."""
-    return facts.cluster is not None and None in (facts.cluster.made, facts.cluster.pools)
+    """Return whether our creation markers or the list of pools could not be read."""
+    return facts.cluster is not None and None in (
+        facts.cluster.creation_markers,
+        facts.cluster.pools,
+    )
 
 
 def find_by_name(kind: str, name: str, facts: Facts) -> Sequence[NotificationRecord]:

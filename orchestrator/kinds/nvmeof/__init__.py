@@ -24,7 +24,7 @@ NVMEOF_GATEWAY = Kind(
     warnings=rules.WARNINGS,
     # The fields work only in Kubernetes (`in_pods`). On hosts, the general warning that a field has
     # no effect is left out, because the planner reports that itself (`in_plan`).
-    effects=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),
+    supported_fields=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),
     plan=planning.plan,
     remove=workloads.plan_removal,
 )

@@ -4,11 +4,9 @@
 
 - `opened`: the paths in the spec where the API server keeps unknown fields
 - `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
-- `effects`: the fields that have an effect; setting any other field causes a warning
-- `first_status`: default status fields; `reported` returns the status fields of this kind
 - `made`: lists the resources that we created; `called` returns a resource's name in Ceph
 - `needed_by`: the dependent kinds, each with its reference field, which `refers_to` reads
-- `context`: reads data for the planner from other resources
+- `read_context`: reads data for the planner from other resources
 - `access`: returns the connection details for `orchestrator credentials`
 """
 
@@ -80,9 +78,9 @@ OBJECT_STORE = Kind(
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     fits=rules.check_against_cluster,
-    effects=field_effects.OBJECT_STORE,
-    first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
-    secrets=gateway_secrets.names,
+    supported_fields=field_effects.OBJECT_STORE,
+    default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
+    needed_secrets=gateway_secrets.names,
     poll_seconds=lambda store: _SECRET_SECONDS if gateway_secrets.names(store) else None,
     plan=planning.plan,
     remove=removal.plan,
@@ -105,11 +103,11 @@ OBJECT_STORE_USER = Kind(
     about="A user of an object store: what the user may do, and how much the user may store.",
     spec=ObjectStoreUserSpec,
     status=ObjectStoreUserStatus,
-    effects=field_effects.OBJECT_STORE_USER,
-    phases=RECONCILE_PHASES,
+    supported_fields=field_effects.OBJECT_STORE_USER,
+    phase_names=RECONCILE_PHASES,
     refusals=users.REFUSALS,
     cluster_namespace=user_context.cluster_namespace,
-    context=user_context.read,
+    read_context=user_context.read,
     poll_seconds=lambda user: (
         _SECRET_SECONDS
         if user.spec.keys or user_context.context_of(user).tenant_namespace
@@ -131,11 +129,11 @@ OBJECT_STORE_ACCOUNT = Kind(
     "user manages them with the IAM API.",
     spec=AccountSpec,
     status=AccountStatus,
-    effects=FieldEffects(
+    supported_fields=FieldEffects(
         everywhere=("accountID", "name", "rootUser.displayName", "rootUser.skipCreate", "store")
     ),
     immutable=("store",),
-    phases=RECONCILE_PHASES,
+    phase_names=RECONCILE_PHASES,
     plan=accounts.plan,
     remove=accounts.plan_removal,
     made=accounts.created_accounts,

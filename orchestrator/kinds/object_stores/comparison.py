@@ -104,10 +104,9 @@ class ComparedStore:
         We recognize a gateway of an older release because no settings are stored with its config
         hash. Those releases refused stores with Vault, so such a store is not affected.
         """
-        # `record` is a daemon's config hash, and `described` has the settings stored with it.
         daemons = [daemon for _, daemon in self.gateways.existing]
         is_from_older_release = daemons and all(
-            daemon.record and not daemon.described for daemon in daemons
+            daemon.config_hash and not daemon.hashed_settings for daemon in daemons
         )
         # With the take-over annotation, the user allows the restart.
         restart_is_allowed = takeover.is_allowed(self._child) or vault.configured_vaults(self.spec)

@@ -3,7 +3,8 @@
 The plan removes the store's gateways, its realm and zone, and its pools.
 
 - A "site" is the realm, zone group and zone of a store that uses a CephObjectZone.
-- `cluster.made` has our markers of the resources that we created, or None if they are unknown.
+- `cluster.creation_markers` has our markers of the resources that we created, or None if they are
+  unknown.
 - `UNKNOWN` is the reason to wait when such facts are missing.
 """
 
@@ -31,7 +32,11 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     manifest describes. Any other pool existed before the store, so it stays.
     """
     cluster = facts.cluster
-    if cluster is None or cluster.pools is None or (child.spec.zone.name and cluster.made is None):
+    if (
+        cluster is None
+        or cluster.pools is None
+        or (child.spec.zone.name and cluster.creation_markers is None)
+    ):
         return ObjectPlan(blocked=(UNKNOWN,))
     if sites.is_external(child.key.name, cluster):
         return external.plan_removal(child)
@@ -95,7 +100,7 @@ def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     resource.
     """
     store, spec = child.key.name, child.spec
-    if cluster.made is None:
+    if cluster.creation_markers is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     if spec.zone.name and _has_leftovers(store, [], cluster):
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))

@@ -72,8 +72,8 @@ def needed_pools(zone: Child[Any]) -> list[str]:
 
 def find_realm_blockers(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reason]:
     name, cluster = realm.key.name, facts.cluster
-    # `cluster.made` has our config-key entries. None means that Ceph did not answer.
-    if cluster and (cluster.made is None or cluster.pools is None):
+    # `cluster.creation_markers` has our config-key entries. None means that Ceph did not answer.
+    if cluster and (cluster.creation_markers is None or cluster.pools is None):
         yield UNKNOWN
     given = given_keys(realm, facts)
     if unreadable := unreadable_secrets.refusal(secret_name(name), f"realm {name}", facts):

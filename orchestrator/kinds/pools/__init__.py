@@ -4,13 +4,11 @@ The fields of `Kind` whose names need an explanation:
 
 - `opened`: the paths in the spec where the API server keeps unknown fields
 - `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
-- `effects`: the spec fields that have an effect. Setting another one causes a warning.
 - `access`: returns the connection details for `orchestrator credentials`
 - `made`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
 - `needed_by`: the kinds that depend on this one, each with the field that refers to it
-- `contents`: the prefix of the condition that data blocks a deletion, as in `PoolDeletionIsBlocked`
-- `polled`: the status fields that are refreshed every `poll_seconds`
-- `secrets`: returns the names of the Secrets that the Ansible roles must read
+- `data_condition_prefix`: the prefix of the condition that data blocks a deletion, as in
+  `PoolDeletionIsBlocked`
 - `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring
 - `profile`: returns the ClientProfile for the CSI drivers
 """
@@ -43,7 +41,7 @@ BLOCK_POOL = Kind(
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     fits=rules.check_against_cluster,
-    effects=field_effects.BLOCK_POOL,
+    supported_fields=field_effects.BLOCK_POOL,
     plan=planning.plan,
     access=access.pool_access,
     remove=removal.plan,
@@ -54,11 +52,11 @@ BLOCK_POOL = Kind(
         "CephObjectStore": "sharedPools",
         "CephObjectZone": "sharedPools",
     },
-    contents="Pool",
+    data_condition_prefix="Pool",
     reported=removal.status_fields,
-    secrets=peers.secret_names,
+    needed_secrets=peers.secret_names,
     peer_access=mirroring.peer_access,
-    polled=reported.FIELDS,
+    polled_fields=reported.FIELDS,
     poll_seconds=mirroring.pool_poll_seconds,
     replicated=mirroring.pool_replication,
 )
@@ -76,16 +74,16 @@ RADOS_NAMESPACE = Kind(
     ),
     refusals=namespace_spec.REFUSALS,
     warnings=namespace_spec.WARNINGS,
-    effects=field_effects.RADOS_NAMESPACE,
+    supported_fields=field_effects.RADOS_NAMESPACE,
     immutable=("blockPoolName", "clusterID", "name"),
     plan=namespaces.plan,
     remove=namespaces.plan_removal,
     made=namespaces.created_namespaces,
     called=namespaces.qualified_name,
-    contents="RadosNamespace",
+    data_condition_prefix="RadosNamespace",
     profile=namespaces.client_profile,
     reported=mirroring.namespace_status,
-    polled=reported.FIELDS,
+    polled_fields=reported.FIELDS,
     poll_seconds=mirroring.namespace_poll_seconds,
     replicated=mirroring.namespace_replication,
 )

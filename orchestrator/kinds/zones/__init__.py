@@ -5,7 +5,6 @@ The less obvious fields of a `Kind`:
 - `refusals`, `warnings`: the validation rules that give errors, and those that give warnings
 - `fits`: checks that a spec is compatible with its CephCluster
 - `opened`: the paths in the spec where the API server keeps unknown fields
-- `effects`: the fields that have an effect. Setting any other field causes a warning.
 - `access`: returns the connection details for `orchestrator credentials`
 - `made`: lists the objects that we created; on hosts, only these can be deleted
 - `needed_by`: the kinds that depend on this kind, each with the field that refers to it
@@ -27,11 +26,11 @@ REALM = Kind(
     needs_spec=False,
     status=SiteStatus,
     refusals=rules.REALM_REFUSALS,
-    effects=FieldEffects(everywhere=("defaultRealm", "pull.endpoint")),
-    phases=RECONCILE_PHASES,
+    supported_fields=FieldEffects(everywhere=("defaultRealm", "pull.endpoint")),
+    phase_names=RECONCILE_PHASES,
     plan=realms.plan,
     access=realms.access,
-    secrets=lambda child: (zone_blockers.secret_name(child.key.name),),
+    needed_secrets=lambda child: (zone_blockers.secret_name(child.key.name),),
     remove=removal.plan,
     has_finalizer=False,
     made=removal.created_realms,
@@ -45,8 +44,8 @@ ZONE_GROUP = Kind(
     spec=ZoneGroupSpec,
     status=SiteStatus,
     refusals=rules.GROUP_REFUSALS,
-    effects=FieldEffects(everywhere=("realm",)),
-    phases=RECONCILE_PHASES,
+    supported_fields=FieldEffects(everywhere=("realm",)),
+    phase_names=RECONCILE_PHASES,
     plan=realms.plan_groups,
     remove=removal.plan,
     has_finalizer=False,
@@ -69,8 +68,8 @@ ZONE = Kind(
     refusals=rules.ZONE_REFUSALS,
     warnings=rules.ZONE_WARNINGS,
     fits=store_rules.check_against_cluster,
-    effects=field_effects.OBJECT_ZONE,
-    phases=RECONCILE_PHASES,
+    supported_fields=field_effects.OBJECT_ZONE,
+    phase_names=RECONCILE_PHASES,
     plan=planning.plan,
     replicated=replication.zone_replication,
     poll_seconds=lambda _zone: replication.POLL_SECONDS,

@@ -33,8 +33,9 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     resource stays.
     """
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
-    # `cluster.made` has our entries. Like `cluster.pools`, it is None if Ceph did not answer.
-    if cluster is None or cluster.made is None or cluster.pools is None:
+    # `cluster.creation_markers` has our entries. Like `cluster.pools`, it is None if Ceph did not
+    # answer.
+    if cluster is None or cluster.creation_markers is None or cluster.pools is None:
         return ObjectPlan(blocked=(zone_blockers.UNKNOWN,))
     record = sites.records(kind, cluster).get(name)
     subject = Subject(zone_blockers.NOUNS[kind], name)

@@ -195,7 +195,7 @@ def _addon(host: Host, addon: FoundAddon) -> Process:
     program, _, rest = f"{addon.name}.{host.name}".partition(".")
     # For keepalived, the stored settings (`hashed_settings`) name the virtual IP.
     address = addon.hashed_settings.get("address", "")
-    has_address = program == "keepalived" and addon_requests.holds(host, address)
+    has_address = program == "keepalived" and addon_requests.has_virtual_ip(host, address)
     return Process(
         type=program,
         id=rest,

@@ -94,7 +94,7 @@ def cluster_namespace(document: Document, kind: Kind, surroundings: Surroundings
 
 
 def _context(kind: Kind, raw: Raw, surroundings: Surroundings) -> object:
-    return kind.context(raw, surroundings) if kind.context else None
+    return kind.read_context(raw, surroundings) if kind.read_context else None
 
 
 def from_api_object(
@@ -154,7 +154,7 @@ def _all_warnings(
     A field that already has its own warning is not listed again.
     """
     yield from resource.place.problems(warnings)
-    unsupported = resource.kind.effects.unsupported(child.spec, resource.platform)
+    unsupported = resource.kind.supported_fields.unsupported(child.spec, resource.platform)
     # A warning's path begins with "spec", and the paths in `unsupported` do not.
     warned_paths = [warning.path[1:] for warning in warnings if warning.path[1:]]
     paths = tuple(

@@ -78,18 +78,19 @@ class Kind:
     - `needs_spec`: False if an object may omit its `spec`
     - `opened`, `open_status_paths`: paths in the spec and in the status where the API server keeps
       unknown fields
-    - `effects`: the fields that have an effect. Setting any other field causes a warning.
+    - `supported_fields`: the fields that have an effect. Setting any other field causes a warning.
     - `immutable`: top-level string fields of the spec; the operator refuses changes to them
     - `fits`: checks that an object's spec is compatible with its CephCluster
     - `cluster_namespace`: returns the namespace of an object's CephCluster, or "" if the object
       does not say. If this function is set, objects may be in any namespace.
-    - `context`: reads data for the planner from other resources; the result is `Child.context`
+    - `read_context`: reads data for the planner from other resources; the result is `Child.context`
     - `check_context`: finds mistakes with the help of `Child.context` and the cluster's spec
 
     Planning and use:
 
     - `plan`: plans the work for the objects; the CephCluster and companions have no such function
-    - `secrets`: returns the Secrets in the cluster's namespace that the Ansible roles must read
+    - `needed_secrets`: returns the Secrets in the cluster's namespace that the Ansible roles must
+      read
     - `access`: returns the connection details for `orchestrator credentials`
     - `peer_access`: like `access`, but for `--peer-token`, which another cluster uses for mirroring
     - `profile`: returns the CSI ClientProfile; its clusterID is written into `status.info`
@@ -101,12 +102,13 @@ class Kind:
 
     Status:
 
-    - `phases`: this kind's own names for values of `status.phase`
+    - `phase_names`: this kind's own names for values of `status.phase`
     - `lasting_phase`: once an object has this phase, only deletion changes it. A failure does not.
-    - `first_status`: default status fields, which are added when an object is ready
+    - `default_status`: default status fields, which are added when an object is ready
     - `reported`: returns the status fields that are specific to this kind
     - `replicated`: returns the state of all that an object copies to or from other sites
-    - `polled`: status fields that are refreshed regularly from new facts; changes cause no Event
+    - `polled_fields`: status fields that are refreshed regularly from new facts; changes cause no
+      Event
     - `poll_seconds`: the interval between these refreshes; None means never
 
     Deletion:
@@ -120,8 +122,8 @@ class Kind:
     - `needed_by`: the kinds that depend on this kind, each with its reference field, such as
       `{"CephObjectStore": "zone"}`
     - `refers_to`: reads such a reference field from an object of the dependent kind
-    - `contents`: the prefix of the condition that says that data prevents the deletion. For
-      example, `Pool` gives `PoolDeletionIsBlocked`.
+    - `data_condition_prefix`: the prefix of the condition that says that data prevents the
+      deletion. For example, `Pool` gives `PoolDeletionIsBlocked`.
     - `has_finalizer`: False if Kubernetes can clean up after an object without us. `remove` is
       then used only on hosts.
     - `finalizer_name`: the finalizer, if its name is not the usual one
@@ -141,30 +143,30 @@ class Kind:
     open_status_paths: frozenset[str] = frozenset({""})
     refusals: tuple[Rule[Any], ...] = ()
     warnings: tuple[Rule[Any], ...] = ()
-    effects: FieldEffects = field(default_factory=FieldEffects)
+    supported_fields: FieldEffects = field(default_factory=FieldEffects)
     needs_spec: bool = True
     immutable: tuple[str, ...] = ()
-    phases: Mapping[str, str] = field(default_factory=dict)
-    first_status: Mapping[str, Any] = field(default_factory=dict)
+    phase_names: Mapping[str, str] = field(default_factory=dict)
+    default_status: Mapping[str, Any] = field(default_factory=dict)
     fits: Callable[[Any, CephClusterSpec], Iterator[Finding]] = lambda _spec, _cluster: iter(())
     plan: Planning = lambda _objects, _facts: ObjectPlan()
     access: Granting | None = None
     peer_access: Granting | None = None
-    secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
-    polled: tuple[str, ...] = ()
+    needed_secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
+    polled_fields: tuple[str, ...] = ()
     poll_seconds: Callable[[Child[Any]], float | None] = lambda _child: None
     remove: Removing | None = None
     made: Made | None = None
     called: Callable[[Child[Any]], str] = lambda child: child.key.name
     needed_by: Mapping[str, str] = field(default_factory=dict)
-    contents: str = ""
+    data_condition_prefix: str = ""
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
     reported: Reported = lambda _child, _facts: {}
     replicated: Callable[[Child[Any], Facts], Iterable[Replication]] = lambda _child, _facts: ()
     profile: Callable[[Child[Any]], ClientProfile] | None = None
     cluster_namespace: Callable[[Raw, Surroundings], str] | None = None
-    context: Callable[[Raw, Surroundings], Any] | None = None
+    read_context: Callable[[Raw, Surroundings], Any] | None = None
     check_context: Callable[[Child[Any], CephClusterSpec], Iterator[Finding]] = lambda *_: iter(())
     refers_to: Callable[[Child[Any], str], object] = _field_of_spec
     has_finalizer: bool = True

@@ -33,8 +33,9 @@ For example, an OSD waits for a new disk. No event tells us when the disk arrive
 @needs_admin_host
 def propose(inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that drain, remove or replace OSDs, and for host drains and maintenance."""
-    # The view `usable` has the facts of the cluster's hosts, including those that are leaving.
-    spec, layout, facts = context.spec, inputs.layout, inputs.views.usable
+    # The view `cluster_hosts` has the facts of the cluster's hosts, including those that are
+    # leaving.
+    spec, layout, facts = context.spec, inputs.layout, inputs.views.cluster_hosts
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.failed_queries:  # Ceph did not report its OSDs
         return NOTHING

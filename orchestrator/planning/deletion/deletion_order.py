@@ -59,8 +59,8 @@ def propose(inputs: Inputs) -> Proposal:
     """
     if inputs.location.is_refused:  # the manifest cannot be applied at all
         return NOTHING
-    # In the view `usable`, hosts that hold another cluster count as unreachable.
-    spec, facts, fsid = inputs.spec, inputs.views.usable, inputs.layout.fsid
+    # In the view `cluster_hosts`, hosts that hold another cluster count as unreachable.
+    spec, facts, fsid = inputs.spec, inputs.views.cluster_hosts, inputs.layout.fsid
     destroy = _sanitize_settings(spec)
     unreachable = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:

@@ -107,7 +107,9 @@ class DeviceEvaluator:
     def verdict(self, disk: Disk) -> Decision:
         """Return the decision about one device: it has an OSD, gets one, or is skipped."""
         request = self.requests.get(disk.name)
-        osds = self.tree.ours(disk, self.fsid)  # the ids of this cluster's OSDs on the device
+        osds = self.tree.our_osd_ids(
+            disk, self.fsid
+        )  # the ids of this cluster's OSDs on the device
         if osds and not disk.unfinished and not disk.multipath_member:
             return self._existing_osd_decision(disk, osds, request)
         why_not = self._unusable_reason(disk)

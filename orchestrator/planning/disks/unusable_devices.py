@@ -107,7 +107,7 @@ class Tree:
             if names_and_paths & {osd.db, osd.wal, *osd.db_devices, *osd.wal_devices}
         )
 
-    def ours(self, disk: Disk, fsid: Fsid | None) -> tuple[OsdId, ...]:
+    def our_osd_ids(self, disk: Disk, fsid: Fsid | None) -> tuple[OsdId, ...]:
         """Return the ids of this cluster's OSDs on the device."""
         ids = {label.id for label in self.labels(disk) if label.fsid == fsid and label.id >= 0}
         return tuple(sorted(ids))

@@ -32,7 +32,7 @@ def propose(inputs: Inputs) -> Proposal:
     `inputs.outlook` describes the steps that other planners have proposed. Without any, nothing
     needs saving. A host `is_untouched` if another tool configured it and we have not changed it.
     """
-    facts, layout = inputs.views.usable, inputs.layout_for_prerequisites
+    facts, layout = inputs.views.cluster_hosts, inputs.layout_for_prerequisites
     if not (inputs.outlook.has_steps and layout.fsid and layout.admin_host):
         return NOTHING
     if not as_found.is_adopted(facts):

@@ -243,7 +243,8 @@ def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
     They are removed after other mgrs have replaced them.
     """
     existing = (
-        (host, mgr, rules(context).eviction(host)) for host, mgr in _existing_mgrs(context.view)
+        (host, mgr, rules(context).eviction_reason(host))
+        for host, mgr in _existing_mgrs(context.view)
     )
     return {mgr.id: (host.name, why) for host, mgr, why in existing if why and host.reachable}
 

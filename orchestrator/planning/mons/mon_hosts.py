@@ -72,7 +72,7 @@ class Places:
 
         The result is empty if it may stay.
         """
-        why = self._rules_for(host, self.rules()).eviction(host)
+        why = self._rules_for(host, self.rules()).eviction_reason(host)
         return f"its host {host.name} may not keep it: {why}" if why else ""
 
     def exclusion_reasons(

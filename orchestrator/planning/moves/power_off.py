@@ -19,7 +19,7 @@ def dependents(view: View, cluster: Cluster, host: HostName) -> Iterator[str]:
     evaluator = LossEvaluator(view, cluster)
     # Simulate the loss of the host's failure domain, from the pools' CRUSH rules alone.
     own_domains = [domain for domain in evaluator.representatives("host") if host in domain.hosts]
-    outcome = evaluator.by_rules(own_domains)
+    outcome = evaluator.estimate_from_rules(own_domains)
     if not outcome.has_quorum:
         yield "the quorum needs it"
     if pools := join_limited(outcome.damage.may_stop):

@@ -37,13 +37,15 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     """
     evaluator = LossEvaluator(facts, cluster)
     # `rules.alike` groups the pools that have the same CRUSH rule and sizes. `domain` is a group's
-    # failure domain. `by_rules` estimates from the CRUSH rules what the loss of some buckets does.
+    # failure domain.
     rule_domains = {group.domain for group in evaluator.rules.alike} - {""}
-    without_loss = evaluator.by_rules([])
+    without_loss = evaluator.estimate_from_rules([])
     # For each level, narrowest first, the result of losing each of its buckets.
     results_by_level = {}
     for level in dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains))):
-        results = [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
+        results = [
+            evaluator.estimate_from_rules([part]) for part in evaluator.representatives(level)
+        ]
         results_by_level[level] = results or [without_loss]
     widest_survived, unknown = "", ""
     for level, results in results_by_level.items():

@@ -326,7 +326,7 @@ class LossEvaluator:
         """Evaluate the loss of these parts at the same time."""
         forecast = ask({"lose": [item for part in parts for item in self.items(part)]})
         if forecast.error:
-            return self.by_rules(parts, forecast.error), forecast
+            return self.estimate_from_rules(parts, forecast.error), forecast
         return self._from_pg_placement(parts, forecast.losses[0], forecast.estimate), forecast
 
     def question_about_each(self, levels: Sequence[str]) -> dict[str, Any]:
@@ -350,7 +350,7 @@ class LossEvaluator:
 
         def evaluate(part: Part) -> LossResult:
             if forecast.error:
-                return self.by_rules([part], forecast.error)
+                return self.estimate_from_rules([part], forecast.error)
             return self._from_pg_placement(
                 [part], damage_by_item.get(part.item, Damage()), forecast.estimate
             )
@@ -379,7 +379,7 @@ class LossEvaluator:
             f"osd.{group[0].id}": [self.parts[f"osd.{osd.id}"] for osd in group] for group in groups
         }
 
-    def by_rules(self, parts: Sequence[Part], why: str = "") -> LossResult:
+    def estimate_from_rules(self, parts: Sequence[Part], why: str = "") -> LossResult:
         """Evaluate a loss from the pools' CRUSH rules alone.
 
         `why` is the reason why the PGs were not queried. If it is empty, recovery is not estimated.

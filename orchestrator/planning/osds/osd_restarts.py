@@ -144,7 +144,7 @@ def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     """
     names = [f"osd.{osd}" for osd in waiting]
     blocker = gate.Gate(spec=context.spec, view=context.view).blocker_of_all(names)
-    return gate.delay(names, blocker) if blocker else None
+    return gate.delay_reason(names, blocker) if blocker else None
 
 
 def _progress_reason(

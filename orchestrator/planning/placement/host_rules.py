@@ -122,7 +122,7 @@ class Rules:
     def _groups(self) -> frozenset[str]:
         return inventory_groups.group_names(self.facts.hosts.values())
 
-    def eviction(self, host: Host) -> str:
+    def eviction_reason(self, host: Host) -> str:
         """Return the reason why a running daemon must leave this host.
 
         The result is empty if it may stay.
@@ -151,7 +151,7 @@ class Rules:
         checked here.
         """
         return (
-            self.eviction(host)
+            self.eviction_reason(host)
             or decommissioning.out_of_service_reason(self.facts, host.name)
             or self._unknown_requests_reason
             or inventory_groups.exclusion_message(host, self.similar_groups)

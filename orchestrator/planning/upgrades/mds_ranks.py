@@ -30,7 +30,7 @@ class RankChange:
     accepted: bool = False
 
     @property
-    def waits(self) -> bool:
+    def must_wait(self) -> bool:
         """Whether this is a decrease that must wait until the warnings end or are accepted.
 
         It waits only if a mon has a version that requires the confirmation flag.
@@ -41,12 +41,12 @@ class RankChange:
         return any(version in known_versions.GUARDED_MAX_MDS for version in mons)
 
     @property
-    def confirmed(self) -> bool:
+    def needs_confirmation_flag(self) -> bool:
         """Whether `max_mds` changes now, so that we pass the confirmation flag."""
-        return self.wanted != self.present and not self.waits
+        return self.wanted != self.present and not self.must_wait
 
     def blocking_reasons(self) -> Iterator[Reason]:
-        if self.waits:
+        if self.must_wait:
             text = (
                 f"filesystem {self.filesystem} does not go {self._description}; repair that, or "
                 "accept it with `ceph health mute CODE`"
@@ -54,7 +54,7 @@ class RankChange:
             yield Reason(code="MdsUnhealthy", message=text, transient=True)
 
     def notices(self) -> Iterator[Reason]:
-        if self.confirmed and self._warnings:
+        if self.needs_confirmation_flag and self._warnings:
             text = f"filesystem {self.filesystem} goes {self._description}; moving metadata "
             yield Reason(code="MdsUnhealthy", message=f"{text}between ranks adds load for a while")
 

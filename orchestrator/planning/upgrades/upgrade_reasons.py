@@ -22,8 +22,8 @@ def propose(inputs: Inputs) -> Proposal:
     """Report the upgrade's progress and blockers, and give notices about versions."""
     if inputs.location.is_refused:  # the manifest cannot be applied at all
         return NOTHING
-    # `views.usable` has the facts of this cluster's hosts, and the state of the upgrade.
-    spec, view = inputs.spec, inputs.views.usable
+    # `views.cluster_hosts` has the facts of this cluster's hosts, and the state of the upgrade.
+    spec, view = inputs.spec, inputs.views.cluster_hosts
     blockers = view.upgrade.obstacles if view.upgrade else ()
     return Proposal(
         # `stops_upgrade` means that a host cannot get its packages, so the upgrade cannot begin.

@@ -106,7 +106,7 @@ class ChildResource:
     @property
     def ready(self) -> bool:
         condition = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
-        ready_phase = self.kind.phases.get(Phase.READY, Phase.READY)
+        ready_phase = self.kind.phase_names.get(Phase.READY, Phase.READY)
         return self.phase == ready_phase and condition.get("status") != "False"
 
     @property
@@ -428,7 +428,7 @@ class Objects:
             after = self._status(resource, state, before)
             if after == before:
                 return current
-            polled = resource.kind.polled
+            polled = resource.kind.polled_fields
             written = _without(after, polled) != _without(before, polled)
             updated = {**current, "status": after}
             return self.connection.replace(resource.api_kind, updated, subresource="status")
@@ -445,12 +445,12 @@ class Objects:
                 state, message="; ".join(filter(None, (state.message, resource.warnings)))
             )
             if not resource.kind.is_external(resource.child.spec):
-                # `first_status` has the defaults for the status of a ready object.
-                before = {**resource.kind.first_status, **before}
-        before = _without(before, resource.kind.polled)
+                # `default_status` has the defaults for the status of a ready object.
+                before = {**resource.kind.default_status, **before}
+        before = _without(before, resource.kind.polled_fields)
         status = states.build_status(state, before, resource.generation, self.now())
         # Some kinds have their own names for phases, or a phase that only a deletion ends.
-        status["phase"] = resource.kind.phases.get(status["phase"], status["phase"])
+        status["phase"] = resource.kind.phase_names.get(status["phase"], status["phase"])
         if before.get("phase") == resource.kind.lasting_phase and not resource.deleting:
             status["phase"] = before["phase"]
         if original_values := immutable.values_to_store(

@@ -24,14 +24,16 @@ def virtual_url(store: Child[ObjectStoreSpec], facts: Facts) -> str:
 
     The store's annotations give the address and its HTTP and HTTPS ports. Only the haproxy on the
     host that now has the address counts. The URL has the port with which that haproxy last started
-    (from `described`, its stored settings), or the annotation's HTTP port if that is unknown.
+    (from `hashed_settings`, its stored settings), or the annotation's HTTP port if that is unknown.
     """
     address, name = addon_requests.address(store.annotations), f"haproxy.rgw.{store.key.name}"
-    holders = (host for host in facts.hosts.values() if addon_requests.holds(host, address))
+    holders = (
+        host for host in facts.hosts.values() if addon_requests.has_virtual_ip(host, address)
+    )
     for proxy in (addon for host in holders for addon in host.addons if addon.name == name):
         if proxy.running and not proxy.not_serving:
             wanted_port = addon_requests.ports(store.annotations)[0]
-            return url("http", address, ports.stored_port(proxy.described) or wanted_port)
+            return url("http", address, ports.stored_port(proxy.hashed_settings) or wanted_port)
     return ""
 
 

@@ -131,10 +131,10 @@ def new_realm_blockers(subject: str, facts: Facts) -> Iterator[Reason]:
 def was_created_by_us(daemon: Daemon) -> bool:
     """Return whether a gateway has an id like ours, and has our config hash or is stopped.
 
-    Our ids begin with the store's name and a dot. `daemon.record` is the config hash.
+    Our ids begin with the store's name and a dot.
     """
     store = daemon.id.rpartition(".")[0]
-    ours = daemon.record or not daemon.running  # an interrupted creation leaves no config hash
+    ours = daemon.config_hash or not daemon.running  # an interrupted creation leaves no config hash
     return bool(store and ours and belongs_to_store(store, daemon.id))
 
 

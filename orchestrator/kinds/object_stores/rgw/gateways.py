@@ -243,5 +243,7 @@ def belongs_to_store(store: str, gateway_id: str) -> bool:
 def existing_gateways(store: str, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
     """Yield the store's gateways that have a data directory, run, or have a stored config hash."""
     for host, daemon in by_resource(RGW, ".", facts).get(store, ()):
-        if belongs_to_store(store, daemon.id) and (daemon.data or daemon.running or daemon.record):
+        if belongs_to_store(store, daemon.id) and (
+            daemon.data or daemon.running or daemon.config_hash
+        ):
             yield host, daemon

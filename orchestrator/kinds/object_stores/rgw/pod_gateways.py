@@ -87,8 +87,11 @@ class PodGateways:
             creation_reason=f"{self.count} wanted for {owner}",
         )
         plan = in_pods.plan(wanted, self.view, self._no_pod_yet_reason)
-        # We do not start a Deployment that has Rook's do-not-reconcile label (`left_alone`).
-        if any(gateway.left_alone and not gateway.ready_pods for _, gateway in self.existing):
+        # We do not start a Deployment that has Rook's do-not-reconcile label.
+        if any(
+            gateway.has_do_not_reconcile_label and not gateway.ready_pods
+            for _, gateway in self.existing
+        ):
             stopped = postponed_edits.reason(f"{RGW}.{self._id} (its start)", Suspension.LABEL)
             plan = replace(plan, blocked=(*plan.blocked, stopped))
         changed_options = [*(name for _, name, _ in self.settings), *self._dropped_options()]

@@ -104,8 +104,8 @@ def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
     """Return the gateway's HTTPS ports, in ceph.conf and at its last successful start."""
     section = host.conf.sections.get(DaemonType.RGW.about.entity(gateway.id), {})
     endpoints = frontends.endpoints(section.get(options.FRONTENDS, ""))
-    # `described` has the settings of the gateway's last successful start.
-    last_started = ports.stored_port(gateway.described, "securePort")
+    # `hashed_settings` has the settings of the gateway's last successful start.
+    last_started = ports.stored_port(gateway.hashed_settings, "securePort")
     return {last_started, *(endpoint.port for endpoint in endpoints if endpoint.tls)} - {0}
 
 
@@ -143,7 +143,7 @@ def _is_advertised_endpoint_served(
     if "rgw_dns_name" in options.given_options(spec):
         return not lacks_port  # the user has chosen the names, and no rollout will add this one
     # If `rgw_dns_name` is set, a gateway treats any other host name as the name of a bucket.
-    dns_names = str(gateway.described.get("rgw_dns_name", endpoint.dns_name)).split(",")
+    dns_names = str(gateway.hashed_settings.get("rgw_dns_name", endpoint.dns_name)).split(",")
     return not lacks_port and endpoint.dns_name in dns_names
 
 

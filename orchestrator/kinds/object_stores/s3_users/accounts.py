@@ -1,7 +1,7 @@
 """Plans the work for CephObjectStoreAccounts, and their removal.
 
-We track each account in the mons' config-key store. `cluster.made` has those entries, or is None if
-they could not be read.
+We track each account in the mons' config-key store. `cluster.creation_markers` has those entries,
+or is None if they could not be read.
 
 In the code, `record` is what the mons store, and `entry` is an account's input for the Ansible
 module (`_module_input`).
@@ -117,7 +117,7 @@ def blocking_reasons(
     `usable` says for each object store whether it is usable now, soon (`COMING`), or not at all.
     """
     spec, subject = account.spec, f"account {account.key.name}"
-    if facts.cluster and (facts.cluster.made is None or facts.cluster.pools is None):
+    if facts.cluster and (facts.cluster.creation_markers is None or facts.cluster.pools is None):
         yield UNKNOWN
     elif spec.store not in usable:
         remedy = immutable.remedy_for_typo("store", facts.platform)
@@ -265,7 +265,7 @@ def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
     Later, the Ansible role refuses the removal if the account still has buckets or users.
     """
     cluster, store = facts.cluster, account.spec.store
-    if cluster is None or cluster.made is None or cluster.pools is None:
+    if cluster is None or cluster.creation_markers is None or cluster.pools is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     if qualified_name(account) not in records(cluster):
         revoke = "radosgw-admin user suspend --uid USER"

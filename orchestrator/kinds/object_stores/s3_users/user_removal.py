@@ -21,8 +21,9 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
     longer exists.
     """
     cluster = facts.cluster
-    # `made` has our records, in the mons, of what we created. None means that Ceph did not answer.
-    if cluster is None or cluster.made is None or cluster.pools is None:
+    # `creation_markers` has our records, in the mons, of what we created. None means that Ceph did
+    # not answer.
+    if cluster is None or cluster.creation_markers is None or cluster.pools is None:
         return ObjectPlan(blocked=(users.UNKNOWN,))
     name, store = child.key.name, child.spec.store
     subject = Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store))

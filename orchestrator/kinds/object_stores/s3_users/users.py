@@ -1,7 +1,7 @@
 """Plans the work for CephObjectStoreUsers. Each user waits for its object store.
 
-An entry in the mons' config-key store (`cluster.made`) marks each user that we manage, and has the
-hash of its settings (its `record`). A tenant is a Kubernetes namespace other than the
+An entry in the mons' config-key store (`cluster.creation_markers`) marks each user that we manage,
+and has the hash of its settings (its `record`). A tenant is a Kubernetes namespace other than the
 CephCluster's. `about(key, ...)` attributes changes or reasons to the resource with that key.
 
 A user's `entry` is its input for the Ansible module. `contents.store_contents` returns the users
@@ -78,7 +78,7 @@ REFUSALS = (
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStoreUsers."""
     children = [user for user in wanted.of(KIND) if not user.deleting]
-    if view.cluster is not None and view.cluster.made is None and children:
+    if view.cluster is not None and view.cluster.creation_markers is None and children:
         return ObjectPlan(blocked=(UNKNOWN,))
     stored_hashes = stored_records(view.cluster) if view.cluster else {}
     usability_by_store = planning.usability_by_store(wanted, view)
