@@ -166,13 +166,7 @@ def manager_inputs(
     metrics: Metrics,
     ansible_for: AnsibleFor,
 ) -> ManagerInputs:
-    """Build the dependencies of the controller's Manager, such as its reconcilers.
-
-    - `run_cluster_pass` reconciles a CephCluster, and `run_resource_pass` its child resources.
-    - `list_timeout` limits the seconds that a pass waits for the list of tenants' resources, such
-      as the ObjectBucketClaims of other namespaces.
-    - `make_budget_loop` creates the loop that maintains a cluster's PodDisruptionBudgets.
-    """
+    """Build the dependencies of the controller's Manager, such as its reconcilers."""
     clusters = ManagedClusterFactory(
         settings=settings,
         connection=connection,
@@ -250,7 +244,7 @@ def event_writer(connection: Connection) -> EventWriter:
     """
     events = Events(connection, _now)
 
-    def tell(raw: Raw, kind: str, reason: str, message: str, topic: str = "") -> None:
+    def write_event(raw: Raw, kind: str, reason: str, message: str, topic: str = "") -> None:
         try:
             events.write(raw, kind, reason, message, topic)
         except StoreError as error:
@@ -258,7 +252,7 @@ def event_writer(connection: Connection) -> EventWriter:
         except Exception:  # noqa: BLE001 - logged; no pass ends because of an Event
             log.exception("the event could not be written", reason=reason)
 
-    return tell
+    return write_event
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -356,7 +350,7 @@ def _report_version_detection(statuses: StatusSubresource, key: ClusterKey) -> N
 def log_and_metrics(metrics: Metrics) -> Listeners:
     """Return Listeners that report the progress of a reconcile pass in logs and metrics."""
 
-    def ended(key: ClusterKey, outcome: Outcome) -> None:
+    def on_outcome(key: ClusterKey, outcome: Outcome) -> None:
         phase = outcome.playbook.removesuffix(".yml")
         metrics.phase_seconds.labels(key.namespace, key.name, phase).observe(outcome.seconds)
         if not outcome.ok and not outcome.canceled:
@@ -373,7 +367,7 @@ def log_and_metrics(metrics: Metrics) -> Listeners:
             failed_tasks=[failure.task for failure in outcome.failures],
         )
 
-    return Listeners(on_step=_log_step_start, on_outcome=ended)
+    return Listeners(on_step=_log_step_start, on_outcome=on_outcome)
 
 
 _STEP_NAMES: Mapping[type[Step], str] = {PvcStep: "claim", DecommissionStep: "retirement"}

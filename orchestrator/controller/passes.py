@@ -8,7 +8,7 @@ The pass starts with these checks:
 - If the CephCluster is being deleted, do other resources still depend on it?
 
 Then the pass calls `converge`, as the command line does, and reports the result. This module
-also adds the finalizer (`source.add_finalizer`) and removes it (`source.remove_finalizer`).
+also adds and removes the finalizer.
 
 If a CephCluster was deleted only indirectly, `Orphans.disown` removes the owner references of its
 objects, so that Kubernetes does not delete them. `Orphans.adopt` sets these references again.
@@ -163,8 +163,8 @@ class Passes:
         self.write_event(raw, WARNING, decision.code, decision.message)
         if decision.code == INDIRECT:
             orphans.disown(CLUSTER_KIND, raw)
-        again = next_pass.DEPENDENTS_SECONDS
-        return PassResult(ending=Ending.BLOCKED, requeue_after=again, text=decision.message)
+        delay = next_pass.DEPENDENTS_SECONDS
+        return PassResult(ending=Ending.BLOCKED, requeue_after=delay, text=decision.message)
 
     def _connect_external(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object
@@ -269,8 +269,8 @@ class Passes:
                 self.write_event(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
             self._write_condition(managed, status.deleting_condition())
             self._write_condition(managed, blocked)
-            again = next_pass.DEPENDENTS_SECONDS
-            return PassResult(ending=Ending.BLOCKED, requeue_after=again, text=blocked.message)
+            delay = next_pass.DEPENDENTS_SECONDS
+            return PassResult(ending=Ending.BLOCKED, requeue_after=delay, text=blocked.message)
         before = managed.statuses.get(managed.key)
         if condition_times.find_condition(before, condition_times.DELETION_IS_BLOCKED):
             self._write_condition(managed, condition_times.deletion_allowed_condition(managed.key))

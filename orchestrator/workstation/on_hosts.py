@@ -57,7 +57,7 @@ class Interruption:
     """Remembers that Ctrl-C or SIGTERM arrived, so that the run can stop cleanly."""
 
     event: threading.Event = field(default_factory=threading.Event)
-    signal_number: int = 0  # the number of the signal, or 0 if none has arrived
+    signal_number: int = 0  # 0 if none has arrived
 
     def catch_signals(self) -> AbstractContextManager[None]:
         """Catch SIGINT and SIGTERM inside a `with` block."""
@@ -204,7 +204,7 @@ class Workstation:
         return leaving.deletable_resources(objects, facts), gathering
 
     def dry_run(self) -> tuple[tuple[Step, Outcome], ...]:
-        """Do a dry run: run all steps in Ansible's check mode to show their changes."""
+        """Run all steps in Ansible's check mode to show their changes."""
         with self.interruption.catch_signals():
             steps = one_round.dry_run(self.cluster.key, self.world)
             return tuple((step, outcome) for _, step, outcome in steps)

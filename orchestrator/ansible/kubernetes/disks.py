@@ -51,7 +51,7 @@ class Disks:
     """Starts Jobs that access the disks of a cluster's nodes, and caches the disk scans.
 
     A pod that scans a node's disks also searches the node for mon data, in its first container.
-    `purpose` is the type of Job to start. The default, `jobs.PREPARE`, scans and prepares disks.
+    The default `job_type`, `jobs.PREPARE`, scans and prepares disks.
 
     The callback `discovery()` returns the API client that reads the discovery daemon's reports.
     """
@@ -85,7 +85,7 @@ class Disks:
 
     @contextmanager
     def scan_pods(
-        self, node_names: Iterable[HostName], purpose: JobType = jobs.PREPARE
+        self, node_names: Iterable[HostName], job_type: JobType = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
         """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
 
@@ -94,7 +94,7 @@ class Disks:
         """
         pods = dict[HostName, str]()
         try:
-            pods = self._reuse_or_start_pods(list(dict.fromkeys(node_names)), purpose)
+            pods = self._reuse_or_start_pods(list(dict.fromkeys(node_names)), job_type)
             yield pods
         finally:
             if self._keeps_pods and pods:
@@ -104,7 +104,7 @@ class Disks:
 
     @contextmanager
     def access_pods(
-        self, wanted: Iterable[HostName], purpose: JobType = jobs.PREPARE
+        self, wanted: Iterable[HostName], job_type: JobType = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
         """Provide a pod with disk access on each given node, and yield the pod names.
 
@@ -116,7 +116,7 @@ class Disks:
             yield {}
             return
         try:
-            yield self._reusable_pods(names, purpose) or self._start_pods(names, purpose)
+            yield self._reusable_pods(names, job_type) or self._start_pods(names, job_type)
         finally:
             self.delete_jobs_and_pods()
 
@@ -133,27 +133,27 @@ class Disks:
         by_node = ((name, folders_by_pod.get(pod)) for name, pod in pods.items())
         return {name: folders for name, folders in by_node if folders is not None}
 
-    def _reuse_or_start_pods(self, names: list[HostName], purpose: JobType) -> dict[HostName, str]:
+    def _reuse_or_start_pods(self, names: list[HostName], job_type: JobType) -> dict[HostName, str]:
         """Return a running pod for each given node. Pods of the last disk scan are reused."""
         nodes_with_pod = [name for name in names if name in self._retained_pods]
-        reused = self._reusable_pods(nodes_with_pod, purpose) if nodes_with_pod else {}
+        reused = self._reusable_pods(nodes_with_pod, job_type) if nodes_with_pod else {}
         if not reused:
-            return self._start_pods(names, purpose)
+            return self._start_pods(names, job_type)
         remaining = [name for name in names if name not in reused]
         if not remaining:
             return reused
-        return reused | self._wait_for_pods(self._create_jobs(remaining, purpose), purpose)
+        return reused | self._wait_for_pods(self._create_jobs(remaining, job_type), job_type)
 
-    def _reusable_pods(self, names: list[HostName], purpose: JobType) -> dict[HostName, str]:
+    def _reusable_pods(self, names: list[HostName], job_type: JobType) -> dict[HostName, str]:
         """Return the pods of the last disk scan, if they can be reused on all given nodes.
 
-        Reuse has two conditions. The purpose must be to prepare OSDs (`jobs.PREPARE`), and every
+        Reuse has two conditions. The Job must be one that prepares OSDs (`jobs.PREPARE`), and every
         node must still have its running pod. Otherwise the result is empty.
         """
         retained = {
             name: self._retained_pods[name] for name in names if name in self._retained_pods
         }
-        if purpose is not jobs.PREPARE or len(retained) < len(names):
+        if job_type is not jobs.PREPARE or len(retained) < len(names):
             return {}
         return retained if self._wait_until_running(set(retained.values())) else {}
 
@@ -190,20 +190,20 @@ class Disks:
     def _namespace(self) -> str:
         return str(self._cluster()["metadata"]["namespace"])
 
-    def _start_pods(self, names: list[HostName], purpose: JobType) -> dict[HostName, str]:
+    def _start_pods(self, names: list[HostName], job_type: JobType) -> dict[HostName, str]:
         self.delete_jobs_and_pods()
-        return self._wait_for_pods(self._create_jobs(names, purpose), purpose)
+        return self._wait_for_pods(self._create_jobs(names, job_type), job_type)
 
-    def _create_jobs(self, names: list[HostName], purpose: JobType) -> dict[HostName, JobWatch]:
+    def _create_jobs(self, names: list[HostName], job_type: JobType) -> dict[HostName, JobWatch]:
         api, cluster = self._api(), self._cluster()
-        bodies = {name: jobs.job(cluster, name, purpose) for name in names}
+        bodies = {name: jobs.job(cluster, name, job_type) for name in names}
         return {
             name: JobWatch(api, api.create_job(body, START_SECONDS, self._canceled))
             for name, body in bodies.items()
         }
 
     def _wait_for_pods(
-        self, watches: Mapping[HostName, JobWatch], purpose: JobType
+        self, watches: Mapping[HostName, JobWatch], job_type: JobType
     ) -> dict[HostName, str]:
         """Wait until the pods of the given Jobs are running. Return each node's pod name.
 
@@ -217,11 +217,13 @@ class Disks:
             pods = {node: pods_by_job[watch.uid] for node, watch in watches.items()}
             ready = _ready_pods(pods)
             self.why_stuck |= {node: watches[node].why_stuck(pods[node]) for node in watches}
-            awaited = {node for node in watches if node not in ready and not self.why_stuck[node]}
-            are_starting = all(any(map(_is_starting, pods[node])) for node in awaited)
-            timeout = IMAGE_SECONDS if purpose.searches_mon_data and are_starting else START_SECONDS
+            pending = {node for node in watches if node not in ready and not self.why_stuck[node]}
+            are_starting = all(any(map(_is_starting, pods[node])) for node in pending)
+            timeout = (
+                IMAGE_SECONDS if job_type.searches_mon_data and are_starting else START_SECONDS
+            )
             timed_out = time.monotonic() - began >= timeout
-            if not awaited or timed_out or self._canceled() or not self._is_any_node_ready(awaited):
+            if not pending or timed_out or self._canceled() or not self._is_any_node_ready(pending):
                 return ready
             time.sleep(PAUSE_SECONDS)
 
@@ -245,11 +247,11 @@ class Disks:
                 report = json.loads(data["report"])
             except (KeyError, ValueError):
                 continue
-            basis = NodeState(
+            node_state = NodeState(
                 signature=str(data.get("signature", "")),
                 discovered=discovery.parse(str(data.get("discovered", ""))),
             )
-            scans[HostName(data["node"])] = CachedScan(node_state=basis, report=report)
+            scans[HostName(data["node"])] = CachedScan(node_state=node_state, report=report)
         return scans
 
     def cache_scan(self, node: HostName, node_state: NodeState, report: Raw) -> None:
@@ -324,8 +326,8 @@ def _accesses_node_disks(raw: Raw) -> bool:
 
 def _node_name(raw: Raw) -> str:
     metadata = raw["metadata"]
-    named = (metadata.get("labels") or {}).get("rook.io/node")
-    return str(named or str(metadata["name"]).removeprefix("local-device-"))
+    label = (metadata.get("labels") or {}).get("rook.io/node")
+    return str(label or str(metadata["name"]).removeprefix("local-device-"))
 
 
 def _ready_pods(pods_by_node: Mapping[HostName, Iterable[Raw]]) -> dict[HostName, str]:

@@ -5,13 +5,12 @@ daemons as usual. No playbook is used, because this code handles secret keys.
 
 A recovery is needed when the mons have lost their quorum or their data. The work is done by the
 program `kubernetes_recovery` of the collection: either on the namespace's objects
-(`_step`), or in a pod that has access to a node's disks (`_on_node`). Both get the
+(`_run_in_namespace`), or in a pod that has access to a node's disks (`_run_on_node`). Both get the
 name of one of the program's steps or tasks, and its arguments.
 
 `recovery.kept` lists the mon stores that the cluster continues with, newest first. If
 `recovery.forced` is set, the mons in `recovery.others` are removed from the monmap. `node.member`
-has a node's name and address, and `node.not_ready_reason` says why the node is not ready, or is
-empty.
+has a node's name and address.
 """
 
 import base64
@@ -82,7 +81,7 @@ class NodeRecoveryRunner:
         `fsid` is empty if the mon Secret is gone. An OSD's `node` is empty if it is not pinned to
         one, and `on_claim` is true if it is on a PVC. `used` lists all names that mons have had.
         """
-        return self._step("read", self._object_in_backup(MON_ENDPOINTS))
+        return self._run_in_namespace("read", self._object_in_backup(MON_ENDPOINTS))
 
     @property
     def mons_in_endpoints(self) -> Raw:
@@ -104,12 +103,11 @@ class NodeRecoveryRunner:
         nodes_to_scan = [node for name, node in self._nodes.items() if name in daemon_nodes]
         tolerate_all_taints = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
         cluster = {**self.cluster, "spec": {**self.cluster["spec"], **tolerate_all_taints}}
-        # `access_pods` starts a pod on each node, and gives the pod names by node. The third
-        # argument of `Disks` says that the scan is never cancelled.
-        disks = Disks(lambda: self.api, lambda: cluster, lambda: False, self.settings)
-        with disks.access_pods(
-            node.member.name for node in nodes_to_scan if not node.not_ready_reason
-        ) as pods:
+        disks = Disks(
+            lambda: self.api, lambda: cluster, canceled=lambda: False, settings=self.settings
+        )
+        ready_nodes = [node.member.name for node in nodes_to_scan if not node.not_ready_reason]
+        with disks.access_pods(ready_nodes) as pods:
             self._pod_names = {str(name): pod for name, pod in pods.items()}
             self.unreachable = {
                 node.member.name: node.not_ready_reason or "no pod has started there"
@@ -122,7 +120,7 @@ class NodeRecoveryRunner:
 
     def _scan_mon_stores(self, node: str) -> None:
         try:
-            report = self._on_node(node, task="look")
+            report = self._run_on_node(node, task="look")
         except FactsError as error:
             self.unreachable[node] = str(error)
             return
@@ -140,7 +138,8 @@ class NodeRecoveryRunner:
 
         def scan_node(node: str) -> tuple[HostName, HostScan]:
             osds = (
-                ScannedOsd(**osd) for osd in self._on_node(node, task="osds", **arguments)["osds"]
+                ScannedOsd(**osd)
+                for osd in self._run_on_node(node, task="osds", **arguments)["osds"]
             )
             return HostName(node), HostScan(osds=tuple(osds), users=users)
 
@@ -160,35 +159,35 @@ class NodeRecoveryRunner:
     @cached_property
     def _users(self) -> Raw:
         """The `names` and `keys` of the Ceph users that the namespace's Secrets hold."""
-        return self._step("users", {})
+        return self._run_in_namespace("users", {})
 
     def rebuild(
-        self, plan: Rebuild, fsid: str, inputs: RecoveryInputs, copy: str
+        self, plan: Rebuild, fsid: str, inputs: RecoveryInputs, copy_folder: str
     ) -> tuple[MonStore, list[str]]:
         """Rebuild the mon store from the OSDs. Return the new store, and notes for the user.
 
         All daemons stay stopped until `carry_out`, except the encrypted OSDs in `plan.kept`, which
         must keep running. `plan.source` is the OSD whose maps are used. If the mon still has an
-        older store (`plan.outdated`), that store is renamed to `copy`.
+        older store (`plan.outdated`), that store is renamed to `copy_folder`.
         """
         lost_node_addresses = [
             node.member.address for node in self._nodes.values() if node.not_ready_reason
         ]
-        self._step("stop", {"kept": [plan.mon]})
-        self._step(
+        self._run_in_namespace("stop", {"kept": [plan.mon]})
+        self._run_in_namespace(
             "stop_others", {"kept": [osd.id for osd in plan.kept], "lost": lost_node_addresses}
         )
         source = {
             "uuid": plan.source.uuid,
             "passphrase": self.passphrases.get(plan.source.uuid, ""),
         }
-        maps = self._on_node(plan.source_node, task="export", fsid=fsid, **source)
+        maps = self._run_on_node(plan.source_node, task="export", fsid=fsid, **source)
         # Copy the file with the exported OSD maps to the mon's node. `starts` has the offsets of
         # its pieces; the task "give" reads one piece, and "take" writes it.
         if plan.source_node != plan.node:
             for start in maps["starts"]:
-                piece = self._on_node(plan.source_node, task="give", start=start)
-                self._on_node(plan.node, task="take", **piece)
+                piece = self._run_on_node(plan.source_node, task="give", start=start)
+                self._run_on_node(plan.node, task="take", **piece)
         options = {
             "fsid": fsid,
             "epoch": plan.source.epoch,
@@ -199,16 +198,20 @@ class NodeRecoveryRunner:
             "several_ranks": inputs.several_ranks,
         }
         mon = {"mon": plan.mon, "addrs": self.recorded_cluster["addrs"][plan.mon]}
-        notes = self._on_node(plan.node, task="build", copy=copy, given=options, **mon)["notes"]
-        stores = {store["mon"]: store for store in self._on_node(plan.node, task="look")["stores"]}
+        notes = self._run_on_node(plan.node, task="build", copy=copy_folder, given=options, **mon)[
+            "notes"
+        ]
+        stores = {
+            store["mon"]: store for store in self._run_on_node(plan.node, task="look")["stores"]
+        }
         return MonStore(node=plan.node, **stores[plan.mon]), notes
 
-    def missing_objects(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
-        """Return the backup's objects that match `wanted` and do not exist in the namespace."""
+    def missing_objects(self, predicate: Callable[[Raw], bool]) -> list[Raw]:
+        """Return the backup's objects that match `predicate` and do not exist in the namespace."""
         get, namespace = self.api.connection.get, self.api.namespace
         return [
             body
-            for body in filter(wanted, self.backup_objects)
+            for body in filter(predicate, self.backup_objects)
             if not get(Kind("v1", body["kind"]), namespace, body["metadata"]["name"])
         ]
 
@@ -249,7 +252,7 @@ class NodeRecoveryRunner:
         if self.recorded_cluster["fsid"]:
             return {}
         try:
-            return self._on_node(newest.node, task="keys", mon=newest.mon)
+            return self._run_on_node(newest.node, task="keys", mon=newest.mon)
         except FactsError as error:
             data = self._object_in_backup(MON_SECRET).get("data", {})
             if "ceph-secret" not in data:
@@ -261,24 +264,28 @@ class NodeRecoveryRunner:
     def reserve_addresses(self, recovery: Recovery) -> None:
         """Create the mons' Services with their old addresses. Raises FactsError if that fails."""
         try:
-            self._step("reserve", self.services(recovery))
+            self._run_in_namespace("reserve", self.services(recovery))
         except FactsError as error:
             raise FactsError(
                 f"{error}\nThe mons need their old addresses: these must be in the range of "
                 "Kubernetes' Services, and no other Service may have them"
             ) from error
 
-    def carry_out(self, recovery: Recovery, keys: Raw, copy: str) -> None:
+    def carry_out(self, recovery: Recovery, keys: Raw, copy_folder: str) -> None:
         """Stop the mons, prepare the kept stores, and restore the namespace's objects.
 
-        Each store is first copied to the folder `copy`. That name is empty for a newly rebuilt
-        store, which needs no copy.
+        Each store is first copied to the folder `copy_folder`. That name is empty for a newly
+        rebuilt store, which needs no copy.
         """
-        self._step("stop", {"kept": [store.mon for store in recovery.kept]})
-        if copy:
+        self._run_in_namespace("stop", {"kept": [store.mon for store in recovery.kept]})
+        if copy_folder:
             for store in recovery.kept:
-                self._on_node(
-                    store.node, task="prepare", mon=store.mon, copy=copy, alone=recovery.forced
+                self._run_on_node(
+                    store.node,
+                    task="prepare",
+                    mon=store.mon,
+                    copy=copy_folder,
+                    alone=recovery.forced,
                 )
         mons_with_folders = (
             *(store.mon for store in self.mon_stores),
@@ -296,7 +303,7 @@ class NodeRecoveryRunner:
             "fsid": recovery.kept[0].fsid,
             "keys": keys,
         }
-        self._step("restore", restore_arguments)
+        self._run_in_namespace("restore", restore_arguments)
 
     def _mons(self, recovery: Recovery) -> list[dict[str, Any]]:
         """Return the name, address and node of each mon that the cluster continues with."""
@@ -320,7 +327,7 @@ class NodeRecoveryRunner:
     def _object_in_backup(self, name: str) -> Raw:
         return next((body for body in self.backup_objects if body["metadata"]["name"] == name), {})
 
-    def _on_node(self, node: str, **given: object) -> Raw:
+    def _run_on_node(self, node: str, **given: object) -> Raw:
         """Run a task of the program in the node's scan pod, and return its result."""
         container = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
         try:
@@ -328,7 +335,7 @@ class NodeRecoveryRunner:
         except FactsError as error:
             raise FactsError(f"{node}, in the step `{given['task']}`: {error}") from error
 
-    def _step(self, name: str, given: Raw) -> Raw:
+    def _run_in_namespace(self, name: str, given: Raw) -> Raw:
         """Run a step of the program on the namespace's objects, and return its result."""
         return self._call(cluster=self.cluster, step=name, given=given)
 

@@ -54,8 +54,8 @@ def to_write(
     for export in child.spec.exports:
         if export.filesystem_name not in filesystems:
             continue
-        entry = _entry(name, export)
-        settings_hash, stored_hash = config_hash(**entry), stored.get(export.pseudo_path, "")
+        module_input = _module_input(name, export)
+        settings_hash, stored_hash = config_hash(**module_input), stored.get(export.pseudo_path, "")
         # The record is current if neither the settings nor the id of the pool `.nfs` have changed.
         is_current = stored_hash.removeprefix(TAKEN_PREFIX) == shared_pool.record(
             settings_hash, facts
@@ -77,9 +77,9 @@ def to_write(
             # Mark the change as one that creates again, empty, what Ceph has lost.
             change = losses.mark(change, loss_text)
         extra_options = {"servers": serving, "new_filesystem": in_ceph.has_lost_filesystem(export)}
-        entry |= {option: value for option, value in extra_options.items() if value}
+        module_input |= {option: value for option, value in extra_options.items() if value}
         yield ExportChange(
-            change, {**entry, "record": settings_hash, **takeover.module_option(child)}
+            change, {**module_input, "record": settings_hash, **takeover.module_option(child)}
         )
 
 
@@ -140,7 +140,7 @@ def _subject(name: str, pseudo_path: str) -> Subject:
     return Subject(Noun.EXPORT, pseudo_path, Subject(Noun.PART, name))
 
 
-def _entry(name: str, export: Export) -> dict[str, Any]:
+def _module_input(name: str, export: Export) -> dict[str, Any]:
     """Return an export's settings for `ceph_nfs_export`. `name` is the name of the CephNFS."""
     return {
         "cluster": name,

@@ -2,7 +2,7 @@
 
 A `record` is a text that stands for a resource's settings: a hash for a realm, and `made/<realm>`
 for a zone group. The role `zones` stores it in the mons' config-key store, and `sites.records`
-reads it back. A stored record is `is_complete` once the role has completed the change.
+reads it back. A stored record is complete once the role has completed the change.
 
 `plan.about(key)` assigns a plan's changes and reasons to the resource with that key.
 """
@@ -48,14 +48,14 @@ def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> Objec
     spec, key_digests = realm.spec, zone_blockers.given_keys(realm, facts)
     values: dict[str, Any] = {"pull": spec.pull.endpoint, "default": spec.default_realm}
     record = config_hash(**values, keys=dict(key_digests))
-    entry = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
+    module_input = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
     why = f"pulled from {spec.pull.endpoint}" if spec.pull.endpoint else "with keys for its zones"
     changes = tuple(
         changes_for(realm, record, why, drift.realm_differences(realm, wanted, facts), facts)
     )
     secret = SecretChanges() if key_digests else _plan_secret(realm, facts)
     variables = {
-        "zones_realms": [entry | takeover.module_option(realm)] if changes else [],
+        "zones_realms": [module_input | takeover.module_option(realm)] if changes else [],
         "zones_secrets": list(secret.entries),
     }
     return ObjectPlan(changes=(*changes, *secret.changes), roles={ROLE: variables})
@@ -95,10 +95,12 @@ def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> O
     if blocked := tuple(zone_blockers.find_group_blockers(group, wanted, facts)):
         return ObjectPlan(blocked=blocked)
     realm = group.spec.realm
-    entry = {"name": group.key.name, "realm": realm, "record": f"made/{realm}"}
+    module_input = {"name": group.key.name, "realm": realm, "record": f"made/{realm}"}
     drifted = drift.group_differences(group, facts)
-    changes = tuple(changes_for(group, entry["record"], f"in realm {realm}", drifted, facts))
-    return ObjectPlan(changes=changes, roles={ROLE: {"zones_groups": [entry] if changes else []}})
+    changes = tuple(changes_for(group, module_input["record"], f"in realm {realm}", drifted, facts))
+    return ObjectPlan(
+        changes=changes, roles={ROLE: {"zones_groups": [module_input] if changes else []}}
+    )
 
 
 def changes_for(

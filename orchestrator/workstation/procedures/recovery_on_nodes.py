@@ -2,10 +2,9 @@
 
 There are two kinds of plan. A `Recovery` restores the cluster from mon stores that still exist on
 the nodes (`kept`), and drops the other mons (`others`). A `Rebuild` first creates a new mon store
-from the OSDs. `runner.recorded_cluster` has what the namespace still knows of the cluster; its
-"fsid" is empty if the Secret rook-ceph-mon is lost. `runner.mons_in_endpoints` has the mons in the
-ConfigMap rook-ceph-mon-endpoints, `runner.mon_stores` the mon stores that the scan has found, and
-`runner.backup_objects` the Kubernetes objects in the backup.
+from the OSDs.
+`runner.recorded_cluster` has what the namespace still knows of the cluster; its "fsid" is empty if
+the Secret rook-ceph-mon is lost.
 """
 
 import json
@@ -159,9 +158,8 @@ def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str
         yield f"{api.namespace} lacks the accounts of Ceph's pods; install the operator first"
     if backup and _fsid(runner) not in {"", backup.fsid}:
         yield f"the backup is of another cluster ({backup.fsid}) than {_fsid(runner)}"
-    for namespace in {body["metadata"]["namespace"] for body in runner.backup_objects} - {
-        api.namespace
-    }:
+    backup_namespaces = {body["metadata"]["namespace"] for body in runner.backup_objects}
+    for namespace in backup_namespaces - {api.namespace}:
         yield f"the backup is of the namespace {namespace}, and volumes name their cluster by it"
     if "volumeClaimTemplate" in json.dumps(spec.get("mon")):
         yield f"mons on PVCs must be brought back by hand; {_BY_HAND}"
@@ -210,9 +208,8 @@ def _scan_result_lines(runner: NodeRecoveryRunner) -> Iterator[str]:
         state += ", and knows no OSD" if store.epoch and store.is_blank else ""
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
     for mon, node in runner.damaged_stores:
-        if (
-            mon in runner.mons_in_endpoints or not runner.mons_in_endpoints
-        ):  # removed mons leave their folders behind
+        # Removed mons leave their folders behind, and those are not worth a line.
+        if mon in runner.mons_in_endpoints or not runner.mons_in_endpoints:
             yield f"  {node}: the store of mon.{mon} cannot be read"
     for node, scan in runner.scans.items():
         if intact := [osd.name for osd in scan.osds if not osd.problem]:

@@ -25,7 +25,7 @@ def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts
 def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Access:
     """Return the connection details for an account, with the keys of its root user."""
     # The mons store `<config hash>/<account id>/<root user id>` for each account that we have set
-    # up. `record.parts` has these three parts. It is not `is_complete` after an interrupted
+    # up. `record.parts` has these three parts. It is incomplete after an interrupted
     # creation.
     record = accounts.records(facts.cluster).get(accounts.qualified_name(child))
     if child.spec.root_user.skip_create:
