@@ -16,6 +16,7 @@ A fault is a pair of the action that repairs it and the reason for the plan.
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from orchestrator.model import deltas
 from orchestrator.model.daemons import supervisor
@@ -213,10 +214,14 @@ def _ceph_conf_fault(
         return Action.REPAIR, "it is missing"
     if host.conf.fsid != (fsid or ""):
         return Action.REPAIR, "it does not name the cluster"
-    difference = _mon_address_difference(
-        parse_mon_host(host.conf.mon_host), _wanted_mon_addresses(mons)
-    )
+    difference = _mon_host_difference(host.conf.mon_host, tuple(mons))
     return (Action.REPAIR, f"it {difference}") if difference else None
+
+
+@lru_cache(maxsize=16)
+def _mon_host_difference(mon_host: str, mons: tuple[PlacedMon, ...]) -> str:
+    """Return how the line `mon_host` is wrong, or "". Each OSD asks, so the answer is kept."""
+    return _mon_address_difference(parse_mon_host(mon_host), _wanted_mon_addresses(mons))
 
 
 def _crush_location_fault(host: Host, wanted: str) -> tuple[Action, str] | None:
