@@ -62,6 +62,15 @@ def test_an_operation_asks_most_hosts_only_at_its_beginning_and_end(
         assert life.ceph.clock - began <= 1.2 * plain_seconds
 
 
+def test_only_the_step_with_the_last_osds_lists_the_users_of_all_osds(life):
+    steps = []
+    life.ceph.after_play = lambda variables: steps.append(variables.extra)
+
+    life.key_rotation()
+
+    assert sum("osd" in extra["keys_groups"] for extra in steps) == 1
+
+
 def test_no_osd_stops_on_old_facts_of_its_host(life, monkeypatch):
     """Without recoveries there are no waits, which would have asked the next host."""
     monkeypatch.setattr(Large, "is_recovering", False)

@@ -20,6 +20,7 @@ Members are in groups by their kind, such as `mgr` or `osd`. A member has these 
 - `record_name`: the name under which the mons store its rotation state, such as `osd/osd.3`
 """
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -349,6 +350,18 @@ class Rotation:
             for group in self._pending_groups
         }
 
+    @cached_property
+    def _pending_counts(self) -> Counter[str]:
+        return Counter(member.group for member in self._pending)
+
+    def _groups_that_may_end(self, batch: Sequence[Member]) -> Mapping[str, Sequence[str]]:
+        """Return the members of each group, except for groups that need more than this batch."""
+        return {
+            group: names
+            for group, names in self._names_by_group.items()
+            if self._pending_counts[group] <= len(batch)
+        }
+
     def _step(self, batch: Sequence[Member], generation: int) -> KeyStep:
         """Return the step that rotates the keys in `batch`. All keys in it are of one kind.
 
@@ -370,7 +383,7 @@ class Rotation:
             "keys_generation": generation,
             "keys_type": self._key_type if is_regular_rotation else "",
             "keys_only_hosts": [str(host) for host in hosts] if skips_unreachable_hosts else [],
-            "keys_groups": self._names_by_group if is_regular_rotation else {},
+            "keys_groups": self._groups_that_may_end(batch) if is_regular_rotation else {},
         }
         reason = f"all keys have generation {generation}"
         subject = Subject(Noun.PART, "generation of keys")
